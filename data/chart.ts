@@ -51,7 +51,9 @@ function collectTypes(type: string): Table<Table<string>> {
   const leftOut = words(LEFT_OUT[type]);
   const gone = leftOut.find((name) => !(name in all));
   if (gone) throw new Error(`data/chart.ts: ${type}.${gone} does not exist; remove it`);
-  const fields = Object.entries(all).filter(([name]) => !leftOut.includes(name));
+  // Helm sets the namespace, so the values can only repeat it: see `CHART_KEYS`.
+  const omitted = type === 'RedisProps' ? [...leftOut, 'namespace'] : leftOut;
+  const fields = Object.entries(all).filter(([name]) => !omitted.includes(name));
   const nested = fields.map(([, field]) => collectTypes(elementType(field)));
   return Object.assign({ [type]: Object.fromEntries(fields) }, ...nested);
 }

@@ -1,5 +1,11 @@
 import { ApiObject, App, Chart } from 'cdk8s';
-import { QUIET_CONTEXT, type Refusal, refusalParts, refuse } from '../../lib/internal';
+import {
+  mayShareNamespace,
+  QUIET_CONTEXT,
+  type Refusal,
+  refusalParts,
+  refuse,
+} from '../../lib/internal';
 import { type Fault, parseDocuments, type YamlDocument } from './documents';
 import { checkKind, KINDS, type Kind } from './kinds';
 import { inYaml } from './notation';
@@ -147,28 +153,53 @@ function newRelease(app: App, fields: PlainMap): FileRelease {
   return { namespace, props, redis, warnings };
 }
 
-/** The release that owns each of an app's objects. */
-const owners = new WeakMap<App, Map<string, Release>>();
+/** A release that has an object of some kind and name, or that name itself. */
+interface Owner {
+  readonly release: string;
+  readonly namespace: string | undefined;
+}
 
-/** `redis` with a proxy has a Service `redis-master`, and so has a release `redis-master`. */
+/** For each app, the owners of each kind and name. */
+const ownersByApp = new WeakMap<App, Map<string, Owner[]>>();
+
+/**
+ * Finds the conflicts that synth would, while the position in the file is still known. For example,
+ * `redis` with a proxy has a Service `redis-master`, and so has a release `redis-master`.
+ */
 function checkNamesAreFree(app: App, redis: Release): void {
-  const taken = owners.get(app) ?? new Map<string, Release>();
-  owners.set(app, taken);
-  for (const object of redis.node.findAll().filter(ApiObject.isApiObject) as ApiObject[]) {
-    const identity = [object.kind, object.metadata.namespace, object.name].join(' ');
-    const other = taken.get(identity)?.name;
-    taken.set(identity, redis);
-    if (other === undefined) continue;
-    refuse({
-      prop: 'name',
-      reason:
-        other === redis.name
-          ? 'another release in this namespace has this name, and one would overwrite the other'
-          : `the release ${other} also has a ${object.kind} ${object.name}, and one would ` +
-            'overwrite the other',
-      got: redis.name,
-      allowed: 'releases whose objects have different names',
-      fix: 'give one of them another name or namespace',
-    });
+  const owners = ownersByApp.get(app) ?? new Map<string, Owner[]>();
+  ownersByApp.set(app, owners);
+  const objects = redis.node.findAll().filter(ApiObject.isApiObject) as ApiObject[];
+  const uses = [
+    { title: `release ${redis.name}`, namespace: redis.configMap.metadata.namespace },
+    ...objects.map(({ kind, name, metadata }) => ({
+      title: `${kind} ${name}`,
+      namespace: metadata.namespace,
+    })),
+  ];
+  for (const { title, namespace } of uses) {
+    const earlier = owners.get(title) ?? [];
+    const rival = earlier.find((owner) => mayShareNamespace(owner.namespace, namespace));
+    const owner = { release: redis.name, namespace };
+    if (rival) refuseConflict(title, owner, rival);
+    owners.set(title, [...earlier, owner]);
   }
+}
+
+function refuseConflict(title: string, owner: Owner, rival: Owner): never {
+  const isCertain = owner.namespace === rival.namespace;
+  const where = isCertain ? 'in this namespace' : 'that may go to the same namespace';
+  const conflict =
+    owner.release === rival.release
+      ? `another release ${where} has this name`
+      : `the release ${rival.release} also has a ${title}`;
+  return refuse({
+    prop: 'name',
+    reason: `${conflict}, and one would overwrite the other`,
+    got: owner.release,
+    allowed: 'releases whose objects have different names',
+    fix: isCertain
+      ? 'give one of them another name or namespace'
+      : 'give both a namespace, or one of them another name',
+  });
 }

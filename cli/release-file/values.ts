@@ -2,9 +2,8 @@ import { CLASSES, ENUMS, EXAMPLES, K8S_FIELDS, K8S_SPELLINGS, STRUCTS } from '..
 import * as library from '../../lib';
 import {
   checkType,
-  closestMatch,
+  describeUnknownField,
   findRefusal,
-  IMAGES,
   type Refusal,
   refuse,
 } from '../../lib/internal';
@@ -49,10 +48,10 @@ export class Reader {
     }
   }
 
-  /** The props of a release, its kind and its namespace. */
+  /** The props of a release, and its kind. */
   public release(given: PlainMap): PlainMap {
     const kind = checkKind(given.kind);
-    const types = { kind: 'string', namespace: 'string', ...propTypes(kind) };
+    const types = { kind: 'string', ...propTypes(kind) };
     return this.fields(types, given, '', (key) => refuseOtherKind(kind, key, given[key]));
   }
 
@@ -104,7 +103,8 @@ export class Reader {
       if (name !== undefined) return [name, this.value(fieldType(types, name), value, at)];
       this.attempt(() => {
         explain?.(written);
-        refuseKey(path, written, [...names.keys()]);
+        const writtenTypes = [...names].map(([key, field]) => [key, types[field]]);
+        refuseKey(path, written, Object.fromEntries(writtenTypes));
       });
       return [written, undefined];
     });
@@ -116,7 +116,8 @@ export class Reader {
     const factories = Object.keys(CLASSES[type]);
     const [factory, ...others] = isMap(given) ? Object.keys(given) : [];
     const unknown = [factory, ...others].find((name) => !factories.includes(name));
-    if (unknown !== undefined) refuseKey(path, unknown, factories);
+    if (unknown !== undefined)
+      refuseKey(path, unknown, Object.fromEntries(factories.map((name) => [name, type])));
     if (!isMap(given) || factory === undefined || others.length > 0) {
       return refuse({
         prop: path,
@@ -189,45 +190,12 @@ function scalar(given: unknown, path: string): unknown {
   return refuse({ prop: path, reason: `must be ${allowed}`, got: given, allowed, fix });
 }
 
-/** Common names for our fields in Helm charts and manifests. */
-const OTHER_NAMES = new Map([
-  ['replicas', 'members'],
-  ['replicaCount', 'members'],
-  ['name', 'secret'],
-  ['persistence', 'storage'],
-  ['storageClass', 'storageClassName'],
-]);
-
-/** Where a release file has what a pod spec or a chart has at these paths. */
-const OTHER_PLACES = new Map([
-  ['image', `engine: { redis: '${IMAGES.redis.tag}' }, and imageRegistry for a mirror`],
-  ['resources.limits', 'resources.redis.memoryLimit or resources.redis.cpuLimit'],
-  ['resources.requests', 'resources.redis.memoryRequest or resources.redis.cpuRequest'],
-  ['resources.redis.limits', 'memoryLimit or cpuLimit'],
-  ['resources.redis.requests', 'memoryRequest or cpuRequest'],
-  ['storage.size', 'storage.persistentVolumeClaim.size'],
-  ['storage.storageClassName', 'storage.persistentVolumeClaim.storageClassName'],
-  ['nodeTimeout', 'failover.nodeTimeout'],
-  ['podLabels', 'pod.labels'],
-  ['podAnnotations', 'pod.annotations'],
-  ...['placement', 'pod', 'failover'].flatMap((group) =>
-    Object.keys(STRUCTS[STRUCTS.RedisProps[group]]).map((key) => [key, `${group}.${key}`] as const),
-  ),
-]);
-
-function refuseKey(path: string, key: string, names: readonly string[]): never {
-  const place = OTHER_PLACES.get(path ? `${path}.${key}` : key);
-  const near =
-    place ?? closestMatch(key, names) ?? names.find((name) => name === OTHER_NAMES.get(key));
-  const step = /^[\w-]+$/.test(key) ? `${path && '.'}${key}` : `['${key}']`;
-  return refuse({
-    prop: `${path}${step}`,
-    reason: 'unknown field',
-    sensitive: false,
-    got: key,
-    allowed: place ? 'this setting under another name' : names.join(', '),
-    fix: near ? `write ${near}` : 'correct the name, or leave the field out',
-  });
+/** @param types the keys that are allowed at `path`, as a file spells them */
+function refuseKey(path: string, key: string, types: Types): never {
+  const isPlainWord = /^[\w-]+$/.test(key);
+  const separator = path === '' ? '' : '.';
+  const keyPath = isPlainWord ? `${path}${separator}${key}` : `${path}['${key}']`;
+  return refuse(describeUnknownField(keyPath, key, types));
 }
 
 /** A factory's positional arguments. In a file, the fields of `props` sit alongside the others. */

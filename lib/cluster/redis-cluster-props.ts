@@ -1,5 +1,6 @@
 import type { Duration } from 'cdk8s';
 import type { BackupProps } from '../backup';
+import type { HINTS } from '../core';
 import type { CommonMetricsProps } from '../metrics';
 import type { RedisNetworkPolicyProps } from '../network';
 import type {
@@ -148,4 +149,10 @@ export interface RedisClusterProps extends CommonRedisProps {
    * @default - no backups
    */
   readonly backup?: BackupProps;
+
+  /**
+   * @deprecated Not a prop: the type says what to write instead.
+   * @jsii ignore
+   */
+  readonly replicas?: typeof HINTS.membersPerShard;
 }

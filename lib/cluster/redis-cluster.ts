@@ -125,7 +125,7 @@ export class RedisCluster extends Construct {
     this.manager = apiObject(this, 'Manager', managerDeployment(manager, configMap.reference));
     this.backup = backup && RedisJob._create(this, 'Backup', backup);
 
-    refuseConflicts(this);
+    refuseConflicts(this, release);
     printWarnings(this);
   }
 

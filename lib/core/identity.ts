@@ -18,6 +18,7 @@ export interface IdentityInputs {
 /** The metadata of an object. */
 export interface ObjectMetadata {
   readonly name: string;
+  readonly namespace: string | undefined;
   readonly labels: StringMap;
   readonly annotations?: StringMap;
 }
@@ -90,6 +91,7 @@ export class ReleaseIdentity {
   public metadata(name: string, annotations = this.annotations): ObjectMetadata {
     return {
       name,
+      namespace: this.namespace,
       labels: this.labels,
       annotations: Object.keys(annotations).length > 0 ? annotations : undefined,
     };

@@ -92,7 +92,7 @@ export interface CommonMetricsProps {
    * Creates alerting rules, as the `<name>` PrometheusRule or as a rule file in a ConfigMap.
    *
    * @default - none
-   * @constraint only with metrics enabled, and `namespace` set in the cdk8s chart or release file
+   * @constraint only with metrics enabled, and a `namespace` for the release or its cdk8s chart
    */
   readonly alerts?: AlertsProps;
 

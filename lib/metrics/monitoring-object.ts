@@ -19,7 +19,7 @@ export interface MonitoringObjectProps {
    *
    * @default - the release's namespace
    * @limit namespace
-   * @constraint only if the cdk8s chart or release file also sets its own `namespace`
+   * @constraint only if the release or its cdk8s chart also has a `namespace`
    */
   readonly namespace?: string;
 

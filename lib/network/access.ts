@@ -106,9 +106,7 @@ export abstract class Access<R extends Release> {
         'namespace, so its host names may not resolve there',
       got: node.path,
       allowed: 'a release with a namespace, or a workload without one',
-      fix:
-        "set the namespace of the release's chart: " +
-        `new Chart(app, 'redis', { namespace: '${metadata.namespace}' })`,
+      fix: `give the release or its chart a namespace: { namespace: '${metadata.namespace}' }`,
     });
   }
 }

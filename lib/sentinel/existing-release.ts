@@ -162,8 +162,7 @@ export class ExistingRelease extends Construct implements IRedis {
 
   public constructor(scope: Construct, id: string, attributes: RedisAttributes) {
     checkType('RedisAttributes', '', attributes);
-    const namespace = attributes.namespace ?? Chart.of(scope).namespace;
-    const release = new SentinelRelease(id, namespace, attributes);
+    const release = new SentinelRelease(id, Chart.of(scope).namespace, attributes);
     const ids = resolveUserIds('securityContext', attributes.securityContext);
     const security = {
       // Not resolveCredentials(): its checks and warnings are for the owner of the release.

@@ -1,4 +1,5 @@
 import type { BackupProps, RestoreProps } from '../backup';
+import type { HINTS } from '../core';
 import type { RedisNetworkPolicyProps } from '../network';
 import type { CommonRedisProps, PlacementProps, RedisModule, RedisStorage } from '../server';
 import type { MigrationProps, StandbyProps } from './external-source';
@@ -202,4 +203,10 @@ export interface RedisProps extends CommonRedisProps {
    * @constraint incompatible with `migration`, `restore`, `copy` and `verification`
    */
   readonly standby?: StandbyProps;
+
+  /**
+   * @deprecated Not a prop: the type says what to write instead.
+   * @jsii ignore
+   */
+  readonly replicas?: typeof HINTS.members;
 }

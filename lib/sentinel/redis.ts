@@ -184,7 +184,7 @@ export class Redis extends Construct implements IRedis {
     this.copy = copy && RedisJob._create(this, 'Copy', copy);
     this.backup = backup && RedisJob._create(this, 'Backup', backup);
 
-    refuseConflicts(this);
+    refuseConflicts(this, release);
     printWarnings(this);
     this.node.defaultChild = this.statefulSet;
   }

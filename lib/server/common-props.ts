@@ -1,4 +1,5 @@
 import type { Size } from 'cdk8s';
+import type { HINTS } from '../core';
 import type { MaxmemoryPolicy } from './configuration';
 import type { RedisPodProps } from './pods';
 import type { ReleaseProps } from './release';
@@ -57,4 +58,16 @@ export interface CommonRedisProps extends ReleaseProps {
    * @default - no additions; user and group 999
    */
   readonly pod?: RedisPodProps;
+
+  /**
+   * @deprecated Not a prop: the type says what to write instead.
+   * @jsii ignore
+   */
+  readonly password?: typeof HINTS.auth;
+
+  /**
+   * @deprecated Not a prop: the type says what to write instead.
+   * @jsii ignore
+   */
+  readonly persistence?: typeof HINTS.storage;
 }

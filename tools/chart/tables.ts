@@ -18,6 +18,7 @@ import { AclAccess, Engine, RedisModule } from '../../lib';
 import * as core from '../../lib/core';
 import { readFormat, resolveLimits, UNITS } from '../../lib/core/checks/limits';
 import { NO_CHOICE, PLAIN } from '../../lib/core/checks/type';
+import { listHints } from '../../lib/core/checks/unknown-fields';
 import { runbookUrl } from '../../lib/metrics/alerts/runbooks';
 import { OPTION_RULES, RESERVED_ENV } from '../../lib/metrics/exporter-options';
 import * as sentinel from '../../lib/sentinel/configuration';
@@ -89,6 +90,14 @@ export const SCALARS = byName(
   describeScalar,
 );
 
+/** What to write in place of a key that does not exist, by its type and name. */
+function describeHints() {
+  const hints: Record<string, string> = {};
+  for (const [type, fields] of Object.entries(TYPES))
+    for (const [name, fix] of listHints(fields)) hints[`${type}.${name}`] = inYaml(fix);
+  return hints;
+}
+
 export function describeTypes() {
   const chartKeys = { ...byName(Object.keys(CHART_KEYS), () => 'any'), fullnameOverride: 'string' };
   return {
@@ -103,6 +112,7 @@ export function describeTypes() {
         ]),
       ),
     ),
+    hints: describeHints(),
     scalars: SCALARS,
     enums: ENUMS,
     units: UNITS,

@@ -185,10 +185,6 @@ export function renderReleaseSchema() {
       enum: ['Redis', 'RedisCluster'],
       default: 'Redis',
     },
-    namespace: {
-      ...limitedSchema('string', ['namespace']),
-      description: 'The namespace of the release.\n\nDefault: the namespace of `kubectl apply`',
-    },
   };
   const lines = (table: object, indent = '    ') =>
     Object.entries(table)
@@ -199,7 +195,7 @@ export function renderReleaseSchema() {
     return `{
     ${JSON.stringify(rest).slice(1, -1)},
     "properties": {
-${lines({ kind: {}, namespace: {}, ...properties }, '      ')}
+${lines({ kind: {}, ...properties }, '      ')}
     }
   }`;
   };

@@ -107,8 +107,12 @@ The result has no nulls, one spelling of each enum, and whole numbers. A choice 
   {{- $ways := list (get $types.leftOut $name) "install these values as a release file, with `cdk8s-redis-ha apply`" }}
   {{- include "redisha.refuse" (list (last .) "" "the chart does not have this setting" (compact $ways | join ", or ")) }}
 {{- end }}
+{{- $convert := "To convert the values of another chart, see docs/how-to/install-with-helm.md" }}
+{{- with get $types.hints $name }}
+  {{- include "redisha.refuse" (list (last $) "" "unknown key" (print . ". " $convert)) }}
+{{- end }}
 {{- $known := get $types.structs $type | keys | sortAlpha | join ", " | default "none" }}
-{{- $fix := "correct the name. To convert the values of another chart, see docs/how-to/install-with-helm.md" }}
+{{- $fix := print "correct the name. " $convert }}
 {{- include "redisha.refuse" (list (last .) "" (printf "unknown key (allowed: %s)" $known) $fix) }}
 {{- end }}
 

@@ -305,7 +305,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   {
     id: 'name',
     title: 'Rename a release, or move it to another namespace',
-    props: ['name'],
+    props: ['name', 'namespace'],
     why:
       'Applying creates a second, empty release. The data stays in the old release, which Argo ' +
       'CD or Flux may delete.',

@@ -3,3 +3,4 @@ export { checkFormat } from './limits';
 export { checkNamespaces } from './namespaces';
 export { closestMatch } from './spelling';
 export { checkArguments, checkType } from './type';
+export { describeUnknownField, HINTS } from './unknown-fields';

@@ -19,7 +19,7 @@ export function checkNamespaces(namespace: string | undefined, value: unknown, p
         'another namespace',
       got: other,
       allowed: namespace,
-      fix: "create it in the release's chart, or pass the name of a copy in that namespace",
+      fix: "create it in the release's namespace, or pass the name of a copy there",
     });
   }
   const isList = Array.isArray(value);

@@ -2,6 +2,7 @@ import { CLASSES, ENUMS, EXAMPLES, K8S_FIELDS, LIMITS, STRUCTS } from '../../../
 import { refuse } from '../refusal';
 import { checkLimits } from './limits';
 import { closestMatch } from './spelling';
+import { describeUnknownField } from './unknown-fields';
 
 /** A user-supplied object. */
 interface Given {
@@ -68,6 +69,9 @@ const isText = (value: unknown, field: string) =>
 const isReference = (kind: string, value: unknown) =>
   isText(value, 'name') && ((Object(value) as Given).kind ?? kind) === kind;
 
+const unwrapQuantity = (quantity: unknown) =>
+  `write the string '${Object(quantity).value}' instead of a Quantity`;
+
 export const PLAIN: { readonly [type: string]: Plain } = {
   string: {
     allowed: 'a string',
@@ -102,7 +106,8 @@ export const PLAIN: { readonly [type: string]: Plain } = {
   Size: {
     allowed: 'a size with a unit',
     accepts: (value) => typeof value === 'string' || hasMethod(value, 'toKibibytes'),
-    fix: () => "quote it and add a unit, like '8Gi' or '512Mi'",
+    fix: (value) =>
+      hasValue(value) ? unwrapQuantity(value) : "quote it and add a unit, like '8Gi' or '512Mi'",
   },
   Duration: {
     allowed: 'a duration with a unit',
@@ -127,7 +132,10 @@ export const PLAIN: { readonly [type: string]: Plain } = {
   Cpu: {
     allowed: 'a CPU quantity',
     accepts: (value) => isText(value, 'amount'),
-    fix: (value) => `write it in quotes: '${typeof value === 'number' ? value : '250m'}'`,
+    fix: (value) =>
+      hasValue(value)
+        ? unwrapQuantity(value)
+        : `write it in quotes: '${typeof value === 'number' ? value : '250m'}'`,
   },
   // Also accepts instances from another copy of the schema, such as cdk8s-plus's.
   Quantity: {
@@ -269,19 +277,9 @@ function refuseSettings(path: string, { enabled, ...settings }: Given): void {
 
 /** Refuses an unknown field, because the library would ignore it. */
 function refuseField(struct: string, path: string, name: string): void {
-  const fields = STRUCTS[struct] ?? K8S_FIELDS[struct];
-  const near = closestMatch(name, Object.keys(fields));
-  const otherwise = STRUCTS[struct]
-    ? 'correct the name, or leave the field out'
-    : 'correct the name, or add the field with a JSON patch';
-  refuse({
-    prop: path,
-    reason: 'unknown field',
-    sensitive: false,
-    got: name,
-    allowed: Object.keys(fields).join(', '),
-    fix: near === undefined ? otherwise : `write ${near}`,
-  });
+  if (STRUCTS[struct]) refuse(describeUnknownField(path, name, STRUCTS[struct]));
+  const fallback = 'correct the name, or add the field with a JSON patch';
+  refuse(describeUnknownField(path, name, K8S_FIELDS[struct], fallback));
 }
 
 function asObject(path: string, value: unknown, allowed: string, fix: string): Given {

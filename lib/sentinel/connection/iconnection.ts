@@ -55,7 +55,7 @@ export interface ConnectProps extends EnvProps, CommonConnectProps {}
  * The addresses, environment variables and Secrets that an application needs to connect. Unit tests
  * can supply their own implementation.
  *
- * If the chart has a namespace, the addresses include it and resolve from any namespace. An
+ * If the release has a namespace, the addresses include it and resolve from any namespace. An
  * application in another namespace needs Secrets of the same names there. Copy only its own
  * password and the CA certificate, because the other keys can grant full access. Releases in
  * different namespaces need different Secret names if their copies share a namespace.

@@ -1,5 +1,13 @@
 import type { Size } from 'cdk8s';
-import { formatBytes, k8s, parseBytes, parseMillicores, refuse, sizeText } from '../../core';
+import {
+  formatBytes,
+  type HINTS,
+  k8s,
+  parseBytes,
+  parseMillicores,
+  refuse,
+  sizeText,
+} from '../../core';
 
 /** An amount of CPU. Compatible with a cdk8s-plus `Cpu`. */
 export interface ICpuAmount {
@@ -66,6 +74,18 @@ export interface RedisContainerResources {
    * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
    */
   readonly ephemeralStorageLimit?: Size | string;
+
+  /**
+   * @deprecated Not a prop: the type says what to write instead.
+   * @jsii ignore
+   */
+  readonly requests?: typeof HINTS.requests;
+
+  /**
+   * @deprecated Not a prop: the type says what to write instead.
+   * @jsii ignore
+   */
+  readonly limits?: typeof HINTS.limits;
 }
 
 /** Resource requests and limits for each container in a member pod. */
@@ -84,6 +104,18 @@ export interface ResourcesProps {
    * @default - a CPU request of 10m, a memory request of 16Mi, and a memory limit of 64Mi
    */
   readonly exporter?: RedisContainerResources;
+
+  /**
+   * @deprecated Not a prop: the type says what to write instead.
+   * @jsii ignore
+   */
+  readonly requests?: typeof HINTS.redisRequests;
+
+  /**
+   * @deprecated Not a prop: the type says what to write instead.
+   * @jsii ignore
+   */
+  readonly limits?: typeof HINTS.redisLimits;
 }
 
 /** The requests and limits of the server and the exporters. */

@@ -1,6 +1,6 @@
 import type { Engine } from '../engine';
 
-/** A release's name, engine and metadata. */
+/** A release's name, namespace, engine and metadata. */
 export interface ReleaseProps {
   /**
    * The release name. The names of the release's objects begin with it.
@@ -10,6 +10,14 @@ export interface ReleaseProps {
    * @limit releaseName
    */
   readonly name?: string;
+
+  /**
+   * The namespace of the release's objects. The Secrets and PVCs that it uses must be there too.
+   *
+   * @default - the namespace of the cdk8s chart, or else the one that `kubectl apply` chooses
+   * @limit namespace
+   */
+  readonly namespace?: string;
 
   /**
    * The Redis or Valkey version and image. Before you change it, see

@@ -16,10 +16,11 @@ export abstract class Release extends ReleaseIdentity {
   protected constructor(
     topology: string,
     id: string,
-    namespace: string | undefined,
+    chartNamespace: string | undefined,
     props: ReleaseProps,
   ) {
     const engine = props.engine ?? defaultEngine();
+    const namespace = props.namespace ?? chartNamespace;
     super({ ...props, id, namespace, topology, version: engine.version });
     this.engine = engine;
     this.image = this.pulled(engine.image);

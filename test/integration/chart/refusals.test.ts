@@ -97,6 +97,8 @@ test.concurrent.each([
   [{ standby: {} }, /standby: the chart does not have .*`cdk8s-redis-ha apply`/],
   [{ pod: { sidecars: [] } }, /pod\.sidecars: the chart does not have/],
   [{ kind: 'RedisCluster' }, /kind: .*for shards/],
+  [{ replicas: 3 }, /replicas: unknown key.*write members: 3/],
+  [{ persistence: {} }, /persistence: unknown key.*write storage: \{ persistentVolumeClaim: /],
   [{ architecture: 'replication' }, /architecture: unknown key.*another chart/],
   [{ redisConfig: { requirepass: 'hunter2' } }, /^(?!.*hunter2).*use the auth setting/s],
 ])('%j is refused by name, with the way to get it', async (values, message) => {

@@ -1,10 +1,12 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Chart, Testing, YamlOutputType } from 'cdk8s';
 import { parseAllDocuments, stringify } from 'yaml';
 import { run } from '../../../cli';
 import { Session } from '../../../cli/session';
 import { Terminal } from '../../../cli/terminal';
+import { Redis } from '../../../lib';
 import type { Json } from '../../support';
 import { FakeCluster, managed } from '../../support/cli/cluster';
 import { type Call, failed, fakeKubectl, forbidden } from '../../support/cli/kubectl';
@@ -636,6 +638,29 @@ test.each([
   const { output } = await run(['rollback', '--yes']);
   expect(flat(output)).toMatch(/repaired: redis-\d.*redis:8.6.99 -> \S*redis:8.2.11.* is ready/);
   expect(read()).toEqual(before);
+});
+
+test('a first install that is stuck twice is not told to roll back', async () => {
+  await apply({ engine: { redis: '8.6.99' } });
+  const { stderr } = await apply({ engine: { redis: '8.6.99' }, ...TUNED });
+  expect(flat(stderr)).toContain('To go back: apply the previous file');
+  expect((await run(['rollback', '--yes'])).stderr).toContain('no earlier revision');
+});
+
+test('a stuck install without lasting data is told how uninstall accepts it', async () => {
+  const { stderr } = await apply({
+    engine: { redis: '8.6.99' },
+    storage: { persistentVolumeClaim: { size: '1Gi', retentionWhenDeleted: 'Delete' } },
+  });
+  expect(stderr).toContain('uninstall redis --delete-data -n shop');
+});
+
+test('installs from a directory with a file for each object', async () => {
+  const app = Testing.app({ yamlOutputType: YamlOutputType.FILE_PER_RESOURCE });
+  new Redis(new Chart(app, 'data'), 'redis');
+  app.synth();
+  expect((await run(['apply', app.outdir, '--yes'])).output).toContain('redis in shop is ready');
+  expect((await run(['apply', app.outdir, '--yes'])).output).toContain('is up to date');
 });
 
 test('a server that never starts ends the wait long before the timeout', async () => {

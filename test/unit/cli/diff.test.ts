@@ -209,6 +209,19 @@ describe('with the cluster', () => {
     expect(await run(['diff', plain])).toEqual({ output: 'No change for any release.\n', code: 0 });
   });
 
+  test('does not advise apply for a release that another tool manages', async () => {
+    const managedFields = [{ manager: 'argocd-controller' }];
+    cluster(
+      readObjects(plain).map((item) => ({
+        ...item,
+        metadata: { ...item.metadata, managedFields },
+      })),
+    );
+    const { output } = await run(['diff', manifests('tuned', 'namespace: shop\nlabels: { a: b }')]);
+    expect(output).toContain('a GitOps sync is enough');
+    expect(output).not.toContain('cdk8s-redis-ha apply');
+  });
+
   const info = (mebibytes: number, loading = 0) =>
     `loading:${loading}\r\nrole:master\r\n` +
     `used_memory:${mebibytes * 2 ** 20}\r\nmem_not_counted_for_evict:0\r\n`;

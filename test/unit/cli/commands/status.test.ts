@@ -467,6 +467,37 @@ test.each([
   expect((await run(['status'])).output).toContain(command);
 });
 
+test.each([
+  {
+    history: 'a revision that worked',
+    finished: 'true',
+    next: 'npx cdk8s-redis-ha rollback redis',
+  },
+  { history: 'no revision that worked', finished: undefined, next: 'kubectl -n shop apply -f' },
+])('the way back from a stuck update with $history is $next', async ({ finished, next }) => {
+  const revisions = [
+    { data: { number: '1', finished, 'manifests.json': '["old"]' } },
+    { data: { number: '2', 'manifests.json': '["new"]' } },
+  ];
+  kubectl({
+    ...updating,
+    pods: { 1: notReady({ restartCount: 1, state: { waiting: { reason: 'CrashLoopBackOff' } } }) },
+    first: { '^logs': '', '^get configmaps --selector=cdk8s-redis-ha/history=redis': revisions },
+  });
+  expect((await run(['status'])).output).toContain(`Next: ${next}`);
+});
+
+test('an empty standby is not told to restore, which it would refuse', async () => {
+  kubectl({
+    statefulSets: [statefulSet('shop', {}, { source: 'standby' })],
+    answers: [0, 1, 2].map((ordinal) => answer(ordinal, { keys: 0 })),
+    backups: { lastSuccessfulTime: '2026-12-24T02:00:09Z' },
+  });
+  const { output } = await run(['status']);
+  expect(output).toContain('the release has no keys, but it has a backup');
+  expect(output).not.toContain('restore latest');
+});
+
 test('without the permission to read Secrets, an event names the cause', async () => {
   const first = {
     '^get secret': forbidden('get', 'secrets'),

@@ -70,6 +70,14 @@ test('keeps and lists the data and the Secrets, and can delete them later', asyn
   expect(left()).toEqual(['secret/tls']);
 });
 
+test('points to the history only if there is one', async () => {
+  fakeKubectl(namespace().script);
+  expect((await run(['uninstall', '--yes'])).output).toContain('apply its file.');
+  const metadata = { labels: { 'cdk8s-redis-ha/history': 'redis' } };
+  fakeKubectl(namespace({}, [object('ConfigMap', 'redis-revision-1', { metadata })]).script);
+  expect((await run(['uninstall', '--yes'])).output).toContain('see history');
+});
+
 test("keeps its history until --delete-data, and never touches another release's objects", async () => {
   const revision = (release: string) =>
     object('ConfigMap', `${release}-revision-1`, {

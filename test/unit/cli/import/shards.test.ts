@@ -55,3 +55,9 @@ test.each([
 ])('version %s decides whether there is a NetworkPolicy', (version, enabled) => {
   expect((from('', version).release.networkPolicy as { enabled?: boolean }).enabled).toBe(enabled);
 });
+
+test("the file's comments advise no setting that only a release without shards has", () => {
+  const { file } = from('', '10.3.0');
+  expect(file).toContain('membersPerShard: 2');
+  expect(file).not.toMatch(/members: 3|proxy/);
+});

@@ -73,9 +73,9 @@ test.each([
   ['storage: { persistentVolumeClaim: { size: 8GB } }', /^storage.persistentVolumeClaim.size: /],
   ['engine: { valkey: 9.10 }', /^engine.valkey: must be a string .* in quotes$/],
   ['engine: redis:8', /^engine: .*; write it like \{ redis: '[\d.]+' \}$/],
-  ['backups: {}', /allowed: kind, namespace, .*\bbackup, .*; write backup$/],
+  ['backups: {}', /allowed: kind, name, namespace, .*\bbackup, .*; write backup$/],
   ['nodeSelector: { pool: data }', /; write placement.nodeSelector$/],
-  ['resources: { limits: { memory: 1Gi } }', /; write resources.redis.memoryLimit /],
+  ['resources: { limits: { memory: 1Gi } }', /; write resources: \{ redis: \{ memoryLimit: /],
   [
     'architecture: replication\nimage: { tag: 7.2.5 }',
     /Helm chart.*; convert them with .* import /,

@@ -26,7 +26,7 @@ describe('defaults', () => {
 });
 
 describe('every prop is rendered', () => {
-  const allProps: Required<RedisContainerResources> = {
+  const allProps: Required<Omit<RedisContainerResources, 'requests' | 'limits'>> = {
     cpuRequest: '333m',
     cpuLimit: '3',
     memoryRequest: '555Mi',

@@ -1,0 +1,107 @@
+// What to tell a user who writes a field that does not exist. Constructs, release files and the
+// Helm chart share these hints. They are written in TypeScript, and translated for YAML.
+
+import { STRUCTS } from '../../../data/props';
+import { IMAGES } from '../images';
+import type { Refusal } from '../refusal';
+import { closestMatch } from './spelling';
+
+/**
+ * The hints for the most common mistakes. The props declare such a field with its hint as its type,
+ * so that the TypeScript compiler prints the hint too.
+ */
+export const HINTS = {
+  members: 'write members: 3, which counts the master and its replicas',
+  membersPerShard: 'write membersPerShard: 2, which counts the master and its replicas',
+  auth: "put the password in a Secret, and write auth: Auth.fromSecret('redis')",
+  storage:
+    "write storage: RedisStorage.persistentVolumeClaim({ size: '8Gi' }), or RedisStorage.emptyDir()",
+  redisRequests: "write resources: { redis: { cpuRequest: '250m', memoryRequest: '512Mi' } }",
+  redisLimits: "write resources: { redis: { memoryLimit: '1Gi' } }; there is also cpuLimit",
+  requests: "write cpuRequest: '250m' or memoryRequest: '64Mi' in its place",
+  limits: "write memoryLimit: '1Gi' or cpuLimit: '1' in its place",
+} as const;
+
+/** A name from a pod spec, cdk8s-plus or another chart, for a setting that we name differently. */
+interface Synonym {
+  /** What users write. */
+  readonly names: readonly string[];
+  /** Our field. The hint applies to every struct that has it. */
+  readonly field: string;
+  readonly fix: string;
+}
+
+const SYNONYMS: readonly Synonym[] = [
+  { names: ['replicas', 'replicaCount'], field: 'members', fix: HINTS.members },
+  { names: ['replicas', 'replicaCount'], field: 'membersPerShard', fix: HINTS.membersPerShard },
+  { names: ['password', 'existingSecret'], field: 'auth', fix: HINTS.auth },
+  { names: ['password', 'existingSecret'], field: 'acl', fix: HINTS.auth },
+  { names: ['persistence'], field: 'storage', fix: HINTS.storage },
+  { names: ['requests', 'cpu'], field: 'redis', fix: HINTS.redisRequests },
+  { names: ['limits', 'memory'], field: 'redis', fix: HINTS.redisLimits },
+  { names: ['requests', 'cpu'], field: 'cpuRequest', fix: HINTS.requests },
+  { names: ['limits', 'memory'], field: 'memoryLimit', fix: HINTS.limits },
+  {
+    names: ['image'],
+    field: 'engine',
+    fix: `write engine: Engine.redis('${IMAGES.redis.tag}'), and imageRegistry for a mirror`,
+  },
+  { names: ['name'], field: 'secret', fix: 'write secret' },
+  { names: ['storageClass'], field: 'storageClassName', fix: 'write storageClassName' },
+  { names: ['podLabels'], field: 'pod', fix: 'write pod.labels' },
+  { names: ['podAnnotations'], field: 'pod', fix: 'write pod.annotations' },
+  // In YAML, these stand where the choice between a PVC and an emptyDir belongs.
+  {
+    names: ['size'],
+    field: 'persistentVolumeClaim',
+    fix: 'write storage.persistentVolumeClaim.size',
+  },
+  {
+    names: ['storageClass', 'storageClassName'],
+    field: 'persistentVolumeClaim',
+    fix: 'write storage.persistentVolumeClaim.storageClassName',
+  },
+];
+
+/** The props that group settings which other charts have at the top level. */
+const GROUPS = ['placement', 'pod', 'failover'];
+
+/** The type of each field of a struct, by the field's name. */
+type Fields = { readonly [name: string]: string };
+
+/** The hint for each name that users write in a struct with these fields, although it lacks it. */
+export function listHints(fields: Fields): Map<string, string> {
+  const hints = new Map<string, string>();
+  for (const group of GROUPS) {
+    const groupFields = STRUCTS[fields[group]] ?? {};
+    for (const name of Object.keys(groupFields)) hints.set(name, `write ${group}.${name}`);
+  }
+  for (const { names, field, fix } of SYNONYMS) {
+    if (!Object.hasOwn(fields, field)) continue;
+    for (const name of names) hints.set(name, fix);
+  }
+  for (const name of Object.keys(fields)) hints.delete(name);
+  return hints;
+}
+
+/**
+ * The refusal of an unknown field, which the library would otherwise ignore.
+ *
+ * @param path the path of the field, including its name
+ * @param fallback the fix if nothing shows what the user meant
+ */
+export function describeUnknownField(
+  path: string,
+  name: string,
+  fields: Fields,
+  fallback = 'correct the name, or leave the field out',
+): Refusal {
+  const problem = { prop: path, reason: 'unknown field', sensitive: false, got: name };
+  const hint = listHints(fields).get(name);
+  if (hint !== undefined)
+    return { ...problem, allowed: 'this setting under another name', fix: hint };
+  const known = Object.keys(fields);
+  const match = closestMatch(name, known);
+  const fix = match === undefined ? fallback : `write ${match}`;
+  return { ...problem, allowed: known.join(', '), fix };
+}
