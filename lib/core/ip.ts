@@ -1,4 +1,4 @@
-// IP addresses as regular expressions, so that the JSON schemas and the Helm chart can use them too.
+// IP addresses as patterns, so that the JSON schemas and the Helm chart can check them too.
 
 /** A number from 0 to 255, without leading zeros. */
 const BYTE = '(25[0-5]|(2[0-4]|1\\d|[1-9])?\\d)';

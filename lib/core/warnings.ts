@@ -3,7 +3,7 @@ import type { IConstruct } from 'constructs';
 /** Set this context key to `true` to print no warnings, in an app that reads `warnings` itself. */
 export const QUIET_CONTEXT = 'cdk8s-redis-ha:quiet';
 
-/** A release with its warnings about settings that are accepted, but probably unintended or unsafe. */
+/** A release, with warnings about settings that are accepted but probably unintended or unsafe. */
 interface HasWarnings {
   readonly name: string;
   readonly warnings: readonly string[];

@@ -1,27 +1,45 @@
 import { DESCRIPTOR_VERSION, type Descriptor, type ReplicaGroup } from '../core';
 import type { CommonRedisProps } from './common-props';
-import { checkPolicy, resolveSettings, type ServerProps } from './configuration';
+import {
+  checkPolicy,
+  resolveSettings,
+  type ServerProps,
+  type ServerSettings,
+} from './configuration';
 import { engineWarning, moduleFiles, type RedisModule } from './engine';
 import {
   givenSizes,
   type RedisStorage,
+  type ResourceSettings,
   type ResourcesProps,
   resolveResources,
   resolveStorage,
+  type StorageSettings,
 } from './pods';
 import type { Release } from './release';
 import {
   checkCommands,
   checkKnownVulnerability,
   type SecuritySettings,
-  warnOfIdleUsers,
+  warnOfUsersWithoutKeys,
 } from './security';
 
-/** Each topology declares the further props itself, because their constraints differ. */
+/**
+ * The props that a server is resolved from. Those below are not in `CommonRedisProps`, because each
+ * topology documents its own constraints for them.
+ */
 interface MemberProps extends CommonRedisProps, Pick<ServerProps, 'redisConfig'> {
   readonly storage?: RedisStorage;
   readonly resources?: ResourcesProps;
   readonly modules?: RedisModule[];
+}
+
+/** A member's server settings, volume and resources. */
+export interface ResolvedServer {
+  readonly settings: ServerSettings;
+  readonly storage: StorageSettings;
+  readonly resources: ResourceSettings;
+  readonly warnings: string[];
 }
 
 /**
@@ -34,7 +52,7 @@ export function resolveServer(
   props: MemberProps,
   { credentials, encryption }: SecuritySettings,
   topology: Pick<ServerProps, 'reserved' | 'receivesCopies'>,
-) {
+): ResolvedServer {
   const { engine } = release;
   const { maxmemory, development } = props;
   checkKnownVulnerability(release, encryption);
@@ -48,12 +66,11 @@ export function resolveServer(
   });
   const storage = resolveStorage(props.storage, settings.defaultVolume);
   const resources = resolveResources(props.resources, settings.memoryLimit, development);
-  const warnings = [
-    warnOfIdleUsers(credentials.users),
-    engineWarning(engine) ?? [],
-    settings.warnings,
-    checkCommands({ engine, modules: settings.modules }, credentials.users),
-  ].flat();
+  const warnings = warnOfUsersWithoutKeys(credentials.users);
+  const versionWarning = engineWarning(engine);
+  if (versionWarning !== undefined) warnings.push(versionWarning);
+  warnings.push(...settings.warnings);
+  warnings.push(...checkCommands({ engine, modules: settings.modules }, credentials.users));
   return { settings, storage, resources, warnings };
 }
 

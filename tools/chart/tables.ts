@@ -35,7 +35,7 @@ import { DIRECTIVES, LINES, VULNERABILITIES } from '../../lib/server/engine/vers
 import { RESERVED_PATHS } from '../../lib/server/pods/mounts';
 import { EXPORTER_RESOURCES } from '../../lib/server/pods/resources';
 import { SHARED_SCRIPTS } from '../../lib/server/scripts/files';
-import { OPTION_WORDS } from '../../lib/server/security/commands';
+import { OPTION_WORDS } from '../../lib/server/security/key-pattern-bypasses';
 import {
   allowCommands,
   CONNECT,

@@ -1,7 +1,7 @@
 // The grammar of image references, from the OCI distribution project (reference/reference.go).
 
 const LABEL = '[a-zA-Z0-9-]+';
-/** `localhost`, `docker.io` or `registry:5000`. Any other name without a dot is part of the path. */
+/** `localhost`, `docker.io` or `registry:5000`. A name without a dot or a port is a path. */
 const HOST = `(?:localhost|${LABEL}(?:\\.${LABEL})+|${LABEL}(?:\\.${LABEL})*:[0-9]+)`;
 /** `redis` or `redis_exporter` */
 const WORD = '[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*';
@@ -17,8 +17,8 @@ export const IMAGE_REFERENCE = `^(?:(${HOST})/)?(${PATH})(?::${TAG})?(?:@${IMAGE
 export const IMAGE_REGISTRY = `^${HOST}(?:/${PATH})?$`;
 
 /**
- * Splits `valkey/valkey:9.1` into `valkey/valkey` and `:9.1`. It accepts any text as the tag and the
- * digest, because they may be AWS CDK tokens.
+ * Splits `valkey/valkey:9.1` into `valkey/valkey` and `:9.1`. It accepts any text as the tag and
+ * the digest, because they may be AWS CDK tokens.
  */
 const NAME_AND_VERSION = /^(.*?)((?::[^/]*)?(?:@.*)?)$/;
 

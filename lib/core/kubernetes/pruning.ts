@@ -1,4 +1,4 @@
-// Annotations that keep Argo CD and Flux from deleting (pruning) objects that a release still needs.
+// Annotations that keep Argo CD and Flux from deleting (pruning) what a release still needs.
 // Argo CD's `PruneLast` is not used: it makes a sync wait for healthy pods, so after a bad change
 // the sync that would revert it never starts.
 
@@ -8,9 +8,9 @@ const SYNC_OPTIONS = 'argocd.argoproj.io/sync-options';
 const COMPARE_OPTIONS = 'argocd.argoproj.io/compare-options';
 
 /**
- * Keeps Argo CD from deleting the members' PVCs. When it tracks objects by label, it treats the PVCs
- * as its own once their StatefulSet is gone. Flux needs no annotation, because it deletes only what
- * it has applied. These are part of the claim template, which is immutable, so never change them.
+ * Keeps Argo CD from deleting the members' PVCs. When it tracks objects by label, it treats them as
+ * its own once their StatefulSet is gone. Flux needs no annotation, because it deletes only what it
+ * has applied. These are part of the claim template, which is immutable, so never change them.
  */
 export const CLAIM_ANNOTATIONS: StringMap = {
   [SYNC_OPTIONS]: 'Prune=false,Delete=false',

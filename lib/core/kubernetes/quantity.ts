@@ -1,4 +1,5 @@
 import type { Size } from 'cdk8s';
+import { k8s } from './k8s';
 
 /** One mebibyte in bytes. */
 export const MEBIBYTE = 1024 * 1024;
@@ -46,6 +47,11 @@ export function sizeText(given: Size | string): string {
   const kibibytes = given.toKibibytes();
   const isWholeMebibytes = kibibytes % 1024 === 0;
   return isWholeMebibytes ? formatBytes(kibibytes * 1024) : `${kibibytes}Ki`;
+}
+
+/** Converts a size, or any quantity as text, to the type that the Kubernetes schema expects. */
+export function toQuantity(given: Size | string): k8s.Quantity {
+  return k8s.Quantity.fromString(sizeText(given));
 }
 
 /** Formats bytes without rounding: `512Mi`, or `8 bytes`. */

@@ -25,23 +25,44 @@ export interface UserDirective extends Directive {
   readonly setting: string;
 }
 
+/** The directives that may occur once for each first argument. */
 const REPEATABLE = ['client-output-buffer-limit', 'loadmodule', 'rename-command'];
 
-// Control characters: everything below the space character, and DEL.
-const CONTROL = /[^ -~\u0080-\u{10ffff}]/gu;
+/** Everything below the space character, and DEL. */
+const CONTROL_CHARACTER = /[^ -~\u0080-\u{10ffff}]/u;
+/** `@MASTER@` */
+const SCRIPT_PLACEHOLDER = /@[A-Z_]+@/;
+/** `slowlog-max-len` or `search.timeout` */
+const DIRECTIVE_NAME = /^[a-zA-Z][a-zA-Z0-9._-]*$/;
+
+/** `"a \"b\""`, followed by a space or the end. Captures the text between the quotes. */
+const DOUBLE_QUOTED = /^"((?:[^"\\]|\\.)*)"(?= |$)/su;
+/** `'it\'s'`, followed by a space or the end. Captures the text between the quotes. */
+const SINGLE_QUOTED = /^'((?:\\'|\\(?!')|[^'\\])*)'(?= |$)/su;
+/** The text up to the next space or quote. */
+const UNQUOTED = /^[^ "']+/;
+/** `\x41` or `\n`. Captures what follows the backslash. */
+const ESCAPE_SEQUENCE = /\\(x[0-9a-fA-F]{2}|.)/gsu;
+const ESCAPED_CHARACTERS: { readonly [letter: string]: string } = {
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  b: '\b',
+  a: '\x07',
+};
 
 /**
  * The keys with their values in redis.conf syntax, where `true` is `yes`. They are sorted, so that
  * the output does not depend on the order of a map, which Helm and Go do not preserve.
  */
 export function sortedEntries(config: UserDirectives): [key: string, value: string][] {
-  return Object.keys(config)
-    .sort()
-    .map((key) => {
-      const value = config[key];
-      if (typeof value === 'boolean') return [key, value ? 'yes' : 'no'];
-      return [key, String(value)];
-    });
+  const keys = Object.keys(config).sort();
+  return keys.map((key) => [key, formatValue(config[key])]);
+}
+
+function formatValue(value: string | number | boolean): string {
+  if (typeof value === 'boolean') return value ? 'yes' : 'no';
+  return String(value);
 }
 
 /**
@@ -53,30 +74,49 @@ export function sortedEntries(config: UserDirectives): [key: string, value: stri
  */
 export function splitArguments(text: string): string[] | undefined {
   const args: string[] = [];
-  let rest = text.replace(/^ +/, '');
+  let rest = skipSpaces(text);
   while (rest !== '') {
     let argument = '';
-    while (rest !== '' && rest[0] !== ' ') {
-      const match =
-        /^"((?:[^"\\]|\\.)*)"(?= |$)|^'((?:\\'|\\(?!')|[^'\\])*)'(?= |$)|^[^ "']/su.exec(rest);
-      if (!match) return undefined;
-      if (match[1] !== undefined)
-        argument += match[1].replace(/\\(x[0-9a-fA-F]{2}|.)/gsu, (_, code: string) =>
-          decodeEscape(code),
-        );
-      else if (match[2] !== undefined) argument += match[2].replaceAll("\\'", "'");
-      else argument += match[0];
-      rest = rest.slice(match[0].length);
+    // An argument can have an unquoted and a quoted segment: name="a b".
+    while (rest !== '' && !rest.startsWith(' ')) {
+      const segment = readSegment(rest);
+      if (segment === undefined) return undefined;
+      argument += segment.value;
+      rest = rest.slice(segment.sourceLength);
     }
     args.push(argument);
-    rest = rest.replace(/^ +/, '');
+    rest = skipSpaces(rest);
   }
   return args;
 }
 
+function skipSpaces(text: string): string {
+  return text.replace(/^ +/, '');
+}
+
+/** Reads the quoted or unquoted text at the start. Returns undefined if a quote is invalid. */
+function readSegment(text: string): { value: string; sourceLength: number } | undefined {
+  const doubleQuoted = DOUBLE_QUOTED.exec(text);
+  if (doubleQuoted) {
+    const [source, content] = doubleQuoted;
+    const value = content.replace(ESCAPE_SEQUENCE, (_, code) => decodeEscape(code));
+    return { value, sourceLength: source.length };
+  }
+  const singleQuoted = SINGLE_QUOTED.exec(text);
+  if (singleQuoted) {
+    const [source, content] = singleQuoted;
+    return { value: content.replaceAll("\\'", "'"), sourceLength: source.length };
+  }
+  const unquoted = UNQUOTED.exec(text)?.[0];
+  if (unquoted === undefined) return undefined;
+  return { value: unquoted, sourceLength: unquoted.length };
+}
+
+/** @param code what follows the backslash: `x41` or `n` */
 function decodeEscape(code: string): string {
-  if (code.length === 3) return String.fromCharCode(Number.parseInt(code.slice(1), 16));
-  return { n: '\n', r: '\r', t: '\t', b: '\b', a: '\x07' }[code] ?? code;
+  const isHexadecimal = code.length === 3;
+  if (isHexadecimal) return String.fromCharCode(Number.parseInt(code.slice(1), 16));
+  return ESCAPED_CHARACTERS[code] ?? code;
 }
 
 /**
@@ -88,28 +128,9 @@ function decodeEscape(code: string): string {
  * placeholders or unbalanced quotes
  */
 export function parseDirective(prop: string, key: string, value: string): UserDirective {
-  if ((key + value).search(CONTROL) >= 0) {
-    refuse({
-      prop,
-      reason:
-        'contains a line break or control character, which would start another directive or ' +
-        'end the file',
-      got: value,
-      allowed: 'one line of text',
-      fix: 'give each directive its own key, and escape control characters in double quotes',
-    });
-  }
-  if (/@[A-Z_]+@/.test(key + value)) {
-    refuse({
-      prop,
-      reason: 'contains a placeholder that the scripts replace when a member starts',
-      got: value,
-      allowed: 'text without placeholders like @MASTER@',
-      fix: 'leave the placeholder out, or write it with an escape: "\\x40MASTER@"',
-    });
-  }
-  const [spelling, ...words] = key.trim().split(/ +/);
-  if (!/^[a-zA-Z][a-zA-Z0-9._-]*$/.test(spelling)) {
+  checkCharacters(prop, key, value);
+  const [spelling, ...wordsInKey] = key.trim().split(/ +/);
+  if (!DIRECTIVE_NAME.test(spelling)) {
     refuse({
       prop,
       reason: 'the key is not a valid directive name',
@@ -121,11 +142,7 @@ export function parseDirective(prop: string, key: string, value: string): UserDi
     });
   }
   const name = canonicalName(spelling);
-  // In `'rename-command KEYS': ''`, the empty value is the new name. Elsewhere, an empty value
-  // means that the key holds all arguments, if it has any.
-  const isComplete = words.length > (name === 'rename-command' ? 1 : 0);
-  if (value.trim() !== '' || !isComplete) words.push(value.trim() || '""');
-  const text = words.join(' ');
+  const text = joinArguments(name, wordsInKey, value.trim());
   const args = splitArguments(text);
   if (!args) {
     refuse({
@@ -136,9 +153,47 @@ export function parseDirective(prop: string, key: string, value: string): UserDi
       fix: 'close the quote, or escape it with a backslash within double quotes',
     });
   }
-  const selector = args[0].toLowerCase().replace(/^slave$/, 'replica');
-  const setting = REPEATABLE.includes(name) ? `${name} ${selector}` : name;
-  return { prop, value, name, text, args, setting };
+  return { prop, value, name, text, args, setting: settingName(name, args[0]) };
+}
+
+function checkCharacters(prop: string, key: string, value: string): void {
+  if (CONTROL_CHARACTER.test(key + value)) {
+    refuse({
+      prop,
+      reason:
+        'contains a line break or control character, which would start another directive or ' +
+        'end the file',
+      got: value,
+      allowed: 'one line of text',
+      fix: 'give each directive its own key, and escape control characters in double quotes',
+    });
+  }
+  if (SCRIPT_PLACEHOLDER.test(key + value)) {
+    refuse({
+      prop,
+      reason: 'contains a placeholder that the scripts replace when a member starts',
+      got: value,
+      allowed: 'text without placeholders like @MASTER@',
+      fix: 'leave the placeholder out, or write it with an escape: "\\x40MASTER@"',
+    });
+  }
+}
+
+/** Joins the arguments that follow the name in the key with those in the value. */
+function joinArguments(name: string, wordsInKey: string[], value: string): string {
+  if (value !== '') return [...wordsInKey, value].join(' ');
+  // An empty value is an empty argument only if the key lacks one: `save: ''` becomes `save ""`,
+  // and `'rename-command KEYS': ''` becomes `rename-command KEYS ""`.
+  const requiredArguments = name === 'rename-command' ? 2 : 1;
+  if (wordsInKey.length >= requiredArguments) return wordsInKey.join(' ');
+  return [...wordsInKey, '""'].join(' ');
+}
+
+function settingName(name: string, firstArgument: string): string {
+  if (!REPEATABLE.includes(name)) return name;
+  const subject = firstArgument.toLowerCase();
+  const currentSpelling = subject === 'slave' ? 'replica' : subject;
+  return `${name} ${currentSpelling}`;
 }
 
 /**

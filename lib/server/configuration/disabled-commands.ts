@@ -1,7 +1,7 @@
 import { refuse } from '../../core';
 import type { UserDirective } from './directives';
 
-/** The commands that `rename-command` may disable. A test checks that we never send them. */
+/** The commands that `rename-command` may disable. The release itself never sends them. */
 export const OPTIONAL_COMMANDS = ['DEBUG', 'FLUSHALL', 'FLUSHDB', 'KEYS'];
 
 /**
@@ -12,13 +12,14 @@ export const OPTIONAL_COMMANDS = ['DEBUG', 'FLUSHALL', 'FLUSHDB', 'KEYS'];
 export function checkDisabledCommand({ prop, args }: UserDirective): void {
   const [command, newName] = args;
   const isOptional = OPTIONAL_COMMANDS.includes(command.toUpperCase());
-  if (isOptional && newName === '' && args.length === 2) return;
+  const disablesCommand = args.length === 2 && newName === '';
+  if (isOptional && disablesCommand) return;
   refuse({
     prop,
     reason: isOptional
       ? 'a command can be disabled, but not renamed'
       : 'this command cannot be renamed or disabled, because the release may need it',
-    // The new name serves as a password.
+    // Show only the command. Its new name is a secret, because whoever knows it can run it.
     got: command,
     allowed: `the empty string, to disable one of ${OPTIONAL_COMMANDS.join(', ')}`,
     fix: 'leave it out, and give applications ACL users without the command: Auth.acl()',

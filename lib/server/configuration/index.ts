@@ -7,7 +7,14 @@ export {
   type UserDirectives,
 } from './directives';
 export { checkPolicy, MaxmemoryPolicy } from './maxmemory-policy';
-export { type Buffers, clientMemory, memoryNeeded, memoryPlan, smallestMaxmemory } from './memory';
+export {
+  type Buffers,
+  clientMemory,
+  memoryNeeded,
+  memoryPlan,
+  smallestMaxmemory,
+  wholeMebibytes,
+} from './memory';
 export { checkNotReserved, RESERVED_DIRECTIVES, type Reservation } from './reserved';
 export * from './settings';
 export { type GivenSizes, type GivenVolume, planSizes } from './sizes';

@@ -35,8 +35,10 @@ export enum MaxmemoryPolicy {
  */
 export function checkPolicy(engine: Engine, policy = MaxmemoryPolicy.NOEVICTION): MaxmemoryPolicy {
   const { lines } = closestLines(engine);
-  if (lines.every((line) => line.directives.get('maxmemory-policy')?.includes(policy)))
-    return policy;
+  const isSupported = lines.every((line) =>
+    line.directives.get('maxmemory-policy')?.includes(policy),
+  );
+  if (isSupported) return policy;
   return refuse({
     prop: 'maxmemoryPolicy',
     reason: `${engine.family} ${engine.version} does not have this policy, and would not start`,

@@ -33,22 +33,41 @@ export function parseRedisConfig(
   for (const directive of directives) checkNotReserved(directive, reserved);
   checkOnce(directives);
   const withModules = { ...server, modules: [...server.modules, ...loadedModules(directives)] };
-  const warnings = directives.flatMap((directive) => {
-    if (directive.name === 'rename-command') checkDisabledCommand(directive);
-    else if (directive.name === 'loadmodule') checkModule(server, directive);
-    else return [...checkDirective(withModules, directive), ...checkSafe(directive)];
-    return [];
-  });
+  const warnings: string[] = [];
+  for (const directive of directives) {
+    switch (directive.name) {
+      case 'rename-command':
+        checkDisabledCommand(directive);
+        break;
+      case 'loadmodule':
+        checkModule(server, directive);
+        break;
+      default:
+        warnings.push(...checkDirective(withModules, directive), ...checkSafe(directive));
+    }
+  }
   return { directives, warnings };
 }
 
-function checkModule({ modules }: Server, { prop, args: [file] }: UserDirective): void {
-  if (file !== '' && !modules.includes(file)) return;
-  refuse({
-    prop,
-    reason: file === '' ? 'has no file path' : 'the modules setting already loads this file',
-    got: file,
-    allowed: 'unique module paths',
-    fix: file === '' ? "write it like { loadmodule: '/modules/json.so' }" : 'remove one of them',
-  });
+function checkModule({ modules }: Server, { prop, args }: UserDirective): void {
+  const [file] = args;
+  const allowed = 'unique module paths';
+  if (file === '') {
+    refuse({
+      prop,
+      reason: 'has no file path',
+      got: file,
+      allowed,
+      fix: "write it like { loadmodule: '/modules/json.so' }",
+    });
+  }
+  if (modules.includes(file)) {
+    refuse({
+      prop,
+      reason: 'the modules setting already loads this file',
+      got: file,
+      allowed,
+      fix: 'remove one of them',
+    });
+  }
 }

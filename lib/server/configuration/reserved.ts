@@ -84,9 +84,9 @@ export function checkNotReserved(
   { prop, name, value }: UserDirective,
   reservations: readonly Reservation[],
 ): void {
-  const matches = (pattern: string) =>
-    pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : name === pattern;
-  const reservation = reservations.find(({ names }) => names.some(matches));
+  const reservation = reservations.find(({ names }) =>
+    names.some((pattern) => matchesName(pattern, name)),
+  );
   if (!reservation) return;
   refuse({
     prop,
@@ -96,4 +96,9 @@ export function checkNotReserved(
     fix: reservation.fix ?? 'leave it out',
     reserved: true,
   });
+}
+
+function matchesName(pattern: string, name: string): boolean {
+  if (pattern.endsWith('*')) return name.startsWith(pattern.slice(0, -1));
+  return name === pattern;
 }

@@ -1,5 +1,5 @@
 import { refuse } from '../../core';
-import { closestLines, type Server } from '../engine';
+import { closestLines, type Engine, type Server } from '../engine';
 import type { Directive, UserDirective, UserDirectives } from './directives';
 import type { MaxmemoryPolicy } from './maxmemory-policy';
 import type { Buffers } from './memory';
@@ -47,6 +47,7 @@ export function resolveSettings(inputs: ServerProps): ServerSettings {
     inputs.reserved,
   );
   const appendOnly = firstArgument(directives, 'appendonly') !== 'no';
+  // Snapshots are off if `save` is unset or empty.
   const snapshots = Boolean(firstArgument(directives, 'save'));
   const sizes = planSizes(inputs.sizes, givenBuffers(directives), {
     appendOnly,
@@ -57,21 +58,26 @@ export function resolveSettings(inputs: ServerProps): ServerSettings {
   checkHeartbeat(directives);
   if (!appendOnly && !snapshots) checkSyncFiles(directives);
   const modules = [...inputs.modules, ...loadedModules(directives)];
-  const hasBuiltIn = closestLines(inputs.engine).lines.some((line) => line.moduleCommands.size > 0);
-  if (appendOnly && (modules.length > 0 || hasBuiltIn)) checkPreamble(directives);
+  const hasModules = modules.length > 0 || hasBuiltInModules(inputs.engine);
+  if (appendOnly && hasModules) checkPreamble(directives);
+  const moduleDirectives = inputs.modules.map((file) => ({ name: 'loadmodule', text: file }));
   return {
     ...sizes,
     rewrites: defaultRewrites(sizes.memory.maxmemory),
     maxmemoryPolicy: inputs.maxmemoryPolicy,
     appendOnly,
     snapshots,
-    redis: [...inputs.modules.map((file) => ({ name: 'loadmodule', text: file })), ...directives],
+    redis: [...moduleDirectives, ...directives],
     modules,
     warnings,
   };
 }
 
-/** In lowercase, because the server ignores the case of keywords and units. */
+function hasBuiltInModules(engine: Engine): boolean {
+  return closestLines(engine).lines.some((line) => line.moduleCommands.size > 0);
+}
+
+/** A directive's first argument, in lowercase because the server ignores the case of keywords. */
 function firstArgument(directives: UserDirective[], name: string): string | undefined {
   return directives.find((directive) => directive.name === name)?.args[0].toLowerCase();
 }
@@ -83,6 +89,7 @@ function givenBuffers(directives: UserDirective[]): Buffers {
   );
   return {
     backlog: backlog && bufferSize(backlog.prop, backlog.args[0]),
+    // The hard limit follows the client class: `replica 256mb 64mb 60`.
     replicaBuffer: replica && bufferSize(replica.prop, replica.args[1]),
   };
 }
@@ -107,15 +114,16 @@ function givenRewrites(directives: UserDirective[]): Partial<Rewrites> {
 
 /**
  * An idle master sends only pings, and a replica drops a link that is silent for `repl-timeout`.
- * The defaults are those of our redis.conf.
+ * The defaults below are those of lib/server/scripts/redis.conf.
  */
 function checkHeartbeat(directives: UserDirective[]): void {
   const givenTimeout = firstArgument(directives, 'repl-timeout');
   const timeout = givenTimeout ?? '15';
   const period = firstArgument(directives, 'repl-ping-replica-period') ?? '5';
   if (Number(timeout) > Number(period)) return;
+  const givenDirective = givenTimeout ? 'repl-timeout' : 'repl-ping-replica-period';
   refuse({
-    prop: `redisConfig['${givenTimeout ? 'repl-timeout' : 'repl-ping-replica-period'}']`,
+    prop: `redisConfig['${givenDirective}']`,
     reason: 'replicas would keep disconnecting from an idle master',
     got: givenTimeout ?? period,
     allowed: `a repl-timeout (${timeout}) above repl-ping-replica-period (${period})`,
@@ -137,8 +145,9 @@ function checkSyncFiles(directives: UserDirective[]): void {
 }
 
 /**
- * Modules write data outside of keys, such as index definitions, only in the RDB format. So do the
- * vector sets that are built into Redis 8: one such key crashes every rewrite.
+ * Some data can be saved only in the RDB format, so the append-only file needs its RDB preamble:
+ * what modules keep outside of keys, such as index definitions, and the vector sets that are built
+ * into Redis 8. Without the preamble, a single vector set crashes every rewrite.
  */
 function checkPreamble(directives: UserDirective[]): void {
   if (firstArgument(directives, 'aof-use-rdb-preamble') !== 'no') return;

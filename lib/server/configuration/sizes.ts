@@ -2,18 +2,19 @@ import type { Size } from 'cdk8s';
 import { exactBytes, formatBytes, MEBIBYTE, refuse } from '../../core';
 import {
   type Buffers,
-  largest,
+  findLargestSize,
   type MemorySettings,
   memoryNeeded,
   memoryPlan,
   planMemory,
+  roundUp,
   smallestMaxmemory,
 } from './memory';
 import { type DataFiles, volumeContent, volumeNeeded } from './volume';
 
 const GIBIBYTE = 1024 * MEBIBYTE;
 const DEFAULTS = { memoryLimit: GIBIBYTE, volume: 8 * GIBIBYTE };
-const IN_DEVELOPMENT = { memoryLimit: 256 * MEBIBYTE, volume: GIBIBYTE };
+const DEVELOPMENT_DEFAULTS = { memoryLimit: 256 * MEBIBYTE, volume: GIBIBYTE };
 
 /** A data volume whose size the user has set. */
 export interface GivenVolume {
@@ -50,70 +51,111 @@ export interface Sizes {
  * @throws if the sizes that the user has set do not fit together
  */
 export function planSizes(given: GivenSizes, buffers: Buffers, files: DataFiles): Sizes {
-  const defaults = given.development ? IN_DEVELOPMENT : DEFAULTS;
-  const { volume } = given;
-  const volumeInMemory = volume?.inMemory ? volume.size : 0;
-  const usual = Math.max(defaults.memoryLimit, given.memoryRequest ?? 0);
-  const fits = (maxmemory: number) => !volume || volumeNeeded(maxmemory, files) <= volume.size;
-  const smallest = smallestMaxmemory(buffers);
-
-  let memory: MemorySettings;
-  if (given.memoryLimit !== undefined) {
-    const { memoryLimit: limit, maxmemory } = given;
-    memory = planMemory({ ...buffers, limit, volumeInMemory, maxmemory });
-  } else if (given.maxmemory !== undefined) {
-    memory = planMemory({
-      ...buffers,
-      limit: Number.POSITIVE_INFINITY,
-      maxmemory: given.maxmemory,
-    });
-  } else {
-    memory = planWithoutLimit(usual, buffers);
-    // Like a limit, a request above the default is an explicit ask for memory, so don't silently
-    // shrink maxmemory.
-    if (usual === defaults.memoryLimit && !fits(memory.maxmemory))
-      memory = memoryPlan(buffers, fits(smallest) ? largest(smallest, fits) : smallest);
+  const defaults = given.development ? DEVELOPMENT_DEFAULTS : DEFAULTS;
+  const memory = chooseMemoryPlan(given, buffers, files, defaults.memoryLimit);
+  if (given.volume && !fitsVolume(memory.maxmemory, given.volume, files)) {
+    refuseVolume(given.volume, memory, buffers, files);
   }
-  if (volume && !fits(memory.maxmemory))
-    refuseVolume(volume, memory, files, fits(smallest) ? largest(smallest, fits) : undefined);
-
-  const needed = memoryNeeded(memory) + volumeInMemory;
-  // Claim templates are immutable. Growing in powers of two keeps most memory changes from
-  // affecting the size.
-  const doublings = Math.ceil(Math.log2(volumeNeeded(memory.maxmemory, files) / defaults.volume));
   return {
     memory,
-    memoryLimit: given.memoryLimit ?? (needed <= usual ? usual : roundedUp(needed, 64 * MEBIBYTE)),
-    defaultVolume: defaults.volume * 2 ** Math.max(doublings, 0),
+    memoryLimit: given.memoryLimit ?? deriveMemoryLimit(given, memory, defaults.memoryLimit),
+    defaultVolume: deriveVolumeSize(memory, files, defaults.volume),
   };
 }
 
-/** The plan for the default limit. If larger buffers would displace data, it exceeds that limit. */
-function planWithoutLimit(usual: number, buffers: Buffers): MemorySettings {
-  const { maxmemory, backlog } = planMemory({ limit: usual });
-  const withSameData = maxmemory - backlog + roundedUp(buffers.backlog ?? backlog, MEBIBYTE);
-  const plan = memoryPlan(buffers, withSameData);
-  return memoryNeeded(plan) > usual ? plan : planMemory({ ...buffers, limit: usual });
+function chooseMemoryPlan(
+  given: GivenSizes,
+  buffers: Buffers,
+  files: DataFiles,
+  defaultLimit: number,
+): MemorySettings {
+  const { memoryLimit, memoryRequest = 0, maxmemory, volume } = given;
+  if (memoryLimit !== undefined) {
+    const volumeInMemory = memoryUsedBy(volume);
+    return planMemory({ ...buffers, limit: memoryLimit, volumeInMemory, maxmemory });
+  }
+  if (maxmemory !== undefined) {
+    return planMemory({ ...buffers, limit: Number.POSITIVE_INFINITY, maxmemory });
+  }
+  // Like a limit, a request above the default is an explicit ask for memory, so don't silently
+  // shrink maxmemory to fit the volume.
+  if (memoryRequest > defaultLimit) return planForSoftLimit(memoryRequest, buffers);
+
+  const plan = planForSoftLimit(defaultLimit, buffers);
+  if (volume === undefined || fitsVolume(plan.maxmemory, volume, files)) return plan;
+  // If nothing fits, the refusal that follows asks for a volume that holds the smallest plan.
+  const shrunk = largestMaxmemoryFor(volume, buffers, files) ?? smallestMaxmemory(buffers);
+  return memoryPlan(buffers, shrunk);
 }
 
-const roundedUp = (bytes: number, step: number) => Math.ceil(bytes / step) * step;
+/**
+ * The plan for a limit that the user has not set. If the user's buffers are larger than the default
+ * ones, the plan exceeds the limit rather than leave less room for data.
+ */
+function planForSoftLimit(limit: number, buffers: Buffers): MemorySettings {
+  const withDefaultBuffers = planMemory({ limit });
+  const roomForData = withDefaultBuffers.maxmemory - withDefaultBuffers.backlog;
+  const backlog = roundUp(buffers.backlog ?? withDefaultBuffers.backlog, MEBIBYTE);
+  const withSameRoom = memoryPlan(buffers, roomForData + backlog);
+  if (memoryNeeded(withSameRoom) > limit) return withSameRoom;
+  return planMemory({ ...buffers, limit });
+}
+
+/** The default limit or the request, whichever is larger, unless the plan needs even more. */
+function deriveMemoryLimit(given: GivenSizes, plan: MemorySettings, defaultLimit: number): number {
+  const softLimit = Math.max(defaultLimit, given.memoryRequest ?? 0);
+  const needed = memoryNeeded(plan) + memoryUsedBy(given.volume);
+  return needed <= softLimit ? softLimit : roundUp(needed, 64 * MEBIBYTE);
+}
+
+/**
+ * Doubles the default size until the data files fit. A claim template is immutable, and with such
+ * large steps most changes of the memory settings leave it as it is.
+ */
+function deriveVolumeSize(plan: MemorySettings, files: DataFiles, defaultSize: number): number {
+  const needed = volumeNeeded(plan.maxmemory, files);
+  let size = defaultSize;
+  while (size < needed) size *= 2;
+  return size;
+}
+
+function memoryUsedBy(volume: GivenVolume | undefined): number {
+  return volume?.inMemory ? volume.size : 0;
+}
+
+function fitsVolume(maxmemory: number, volume: GivenVolume, files: DataFiles): boolean {
+  return volumeNeeded(maxmemory, files) <= volume.size;
+}
+
+/** Undefined if the volume is too small for any maxmemory. */
+function largestMaxmemoryFor(
+  volume: GivenVolume,
+  buffers: Buffers,
+  files: DataFiles,
+): number | undefined {
+  const smallest = smallestMaxmemory(buffers);
+  if (!fitsVolume(smallest, volume, files)) return undefined;
+  return findLargestSize(smallest, (maxmemory) => fitsVolume(maxmemory, volume, files));
+}
 
 function refuseVolume(
-  { prop, size }: GivenVolume,
+  volume: GivenVolume,
   { maxmemory }: MemorySettings,
+  buffers: Buffers,
   files: DataFiles,
-  fitting: number | undefined,
 ): never {
   const needed = volumeNeeded(maxmemory, files);
-  const larger = formatBytes(needed > GIBIBYTE ? roundedUp(needed, GIBIBYTE) : needed);
-  const alternative = fitting ? `, or set maxmemory to at most ${fitting / MEBIBYTE}Mi` : '';
+  const suggestedSize = needed > GIBIBYTE ? roundUp(needed, GIBIBYTE) : needed;
+  const fixes = [`raise the size to ${formatBytes(suggestedSize)}`];
+  const fitting = largestMaxmemoryFor(volume, buffers, files);
+  if (fitting !== undefined) fixes.push(`set maxmemory to at most ${fitting / MEBIBYTE}Mi`);
   return refuse({
-    prop,
+    prop: volume.prop,
     reason:
       `the volume is too small for ${volumeContent(files)}, and a full ` +
       'volume makes a member fail',
-    got: exactBytes(size),
+    got: exactBytes(volume.size),
     allowed: `at least ${formatBytes(needed)}, for a maxmemory of ${formatBytes(maxmemory)}`,
-    fix: `raise the size to ${larger}${alternative}`,
+    fix: fixes.join(', or '),
   });
 }

@@ -1,5 +1,7 @@
+// Checks the arguments of a directive against its type, such as integer, size or enum.
+
 import { refuse } from '../../core';
-import { checkKnown, closestLines, type Server, warnUnverified } from '../engine';
+import { checkKnown, closestLines, type Server, unverifiedWarning } from '../engine';
 import { splitArguments, type UserDirective } from './directives';
 import { redisBytes } from './values';
 
@@ -14,106 +16,162 @@ const UNITS = 'in bytes or with a unit (k, kb, m, mb, g, gb)';
 const NO_MAXIMUM = 2n ** 63n - 1n;
 const LARGEST_INT = 2n ** 31n - 1n;
 
-const single = (allowed: string, accepts: (arg: string) => boolean): ValueType => ({
-  allowed,
-  accepts: (args) => args.length === 1 && accepts(args[0]),
-});
+/** The type of a directive that takes exactly one argument. */
+function oneArgument(allowed: string, accepts: (arg: string) => boolean): ValueType {
+  return { allowed, accepts: (args) => args.length === 1 && accepts(args[0]) };
+}
 
-/** The server splits a single quoted argument of these directives again: `save "900 1"`. */
-const several = (allowed: string, accepts: (args: string[]) => boolean): ValueType => ({
-  allowed,
-  accepts: (args) => accepts(args.length === 1 ? (splitArguments(args[0]) ?? args) : args),
-});
+/** The type of a directive that takes a list of arguments. */
+function argumentList(allowed: string, accepts: (args: string[]) => boolean): ValueType {
+  return { allowed, accepts: (args) => accepts(unquoteList(args)) };
+}
 
-const within = (value: bigint | undefined, minimum: bigint, maximum: bigint) =>
-  value !== undefined && value >= minimum && value <= maximum;
+/** The server also accepts a list as a single quoted argument: `save "900 1"`. */
+function unquoteList(args: string[]): string[] {
+  if (args.length !== 1) return args;
+  return splitArguments(args[0]) ?? args;
+}
 
-const isInteger = (text: string, minimum: bigint, maximum: bigint) =>
-  /^(0|-?[1-9]\d*)$/.test(text) && within(BigInt(text), minimum, maximum);
+export function integerType(minimum: bigint, maximum = LARGEST_INT): ValueType {
+  const allowed = `a whole number ${describeRange(minimum, maximum)}, without a unit`;
+  return oneArgument(allowed, (arg) => isInteger(arg, minimum, maximum));
+}
 
-const isSize = (text: string) => within(redisBytes(text), 0n, NO_MAXIMUM);
+function sizeType(minimum: bigint, maximum: bigint): ValueType {
+  const allowed = `a size ${describeRange(minimum, maximum)}, ${UNITS}`;
+  return oneArgument(allowed, (arg) => isSize(arg, minimum, maximum));
+}
 
-const range = (minimum: bigint, maximum: bigint) =>
-  maximum >= NO_MAXIMUM ? `of at least ${minimum}` : `from ${minimum} to ${maximum}`;
+function enumType(values: string[]): ValueType {
+  return oneArgument(values.join(', '), (arg) => values.includes(arg.toLowerCase()));
+}
 
-export const integerType = (minimum: bigint, maximum = LARGEST_INT) =>
-  single(`a whole number ${range(minimum, maximum)}, without a unit`, (arg) =>
-    isInteger(arg, minimum, maximum),
+function flagsType(flags: string): ValueType {
+  const allowed = `any of the characters ${flags}`;
+  return oneArgument(allowed, (arg) => [...arg].every((flag) => flags.includes(flag)));
+}
+
+const SIZE_OR_PERCENT_TYPE = oneArgument(
+  `a size ${UNITS}, or a percentage up to 100%`,
+  (arg) => isSize(arg) || isPercentage(arg),
+);
+
+export const TEXT_TYPE = oneArgument(
+  'one argument, in double quotes if it contains spaces',
+  () => true,
+);
+
+function describeRange(minimum: bigint, maximum: bigint): string {
+  return maximum >= NO_MAXIMUM ? `of at least ${minimum}` : `from ${minimum} to ${maximum}`;
+}
+
+/** `0`, `15` or `-15`, but not `015` or `+15`. */
+const INTEGER = /^(0|-?[1-9]\d*)$/;
+/** `99` or `99.9` */
+const DECIMAL = /^\d+(\.\d+)?$/;
+/** `C`, `C.UTF-8`, `C.utf8`, `POSIX` or the empty string. */
+const LOCALE = /^(C|C\.utf-?8|C\.UTF-?8|POSIX|)$/;
+/** `{title}` */
+const TITLE_VARIABLE = /\{(title|listen-addr|server-mode|port|tls-port|unixsocket|config-file)\}/g;
+const CLIENT_CLASSES = ['normal', 'replica', 'slave', 'pubsub'];
+
+function isInteger(text: string, minimum: bigint, maximum: bigint): boolean {
+  if (!INTEGER.test(text)) return false;
+  const value = BigInt(text);
+  return value >= minimum && value <= maximum;
+}
+
+function isSize(text: string, minimum = 0n, maximum = NO_MAXIMUM): boolean {
+  const bytes = redisBytes(text);
+  return bytes !== undefined && bytes >= minimum && bytes <= maximum;
+}
+
+function isPercentage(text: string): boolean {
+  return text.endsWith('%') && isInteger(text.slice(0, -1), 0n, 100n);
+}
+
+function isPercentile(text: string): boolean {
+  return DECIMAL.test(text) && Number(text) <= 100;
+}
+
+function areSavePoints(args: string[]): boolean {
+  if (args.length % 2 !== 0) return false;
+  for (let index = 0; index < args.length; index += 2) {
+    const [seconds, changes] = args.slice(index, index + 2);
+    if (!isInteger(seconds, 1n, LARGEST_INT) || !isInteger(changes, 0n, LARGEST_INT)) return false;
+  }
+  return true;
+}
+
+function isOutputBufferLimit(args: string[]): boolean {
+  if (args.length !== 4) return false;
+  const [clientClass, hardLimit, softLimit, seconds] = args;
+  return (
+    CLIENT_CLASSES.includes(clientClass.toLowerCase()) &&
+    isSize(hardLimit) &&
+    isSize(softLimit) &&
+    isInteger(seconds, 0n, LARGEST_INT)
   );
+}
 
-export const TEXT_TYPE = single('one argument, in double quotes if it contains spaces', () => true);
+function isTitleTemplate(text: string): boolean {
+  const hasUnknownVariable = text.replaceAll(TITLE_VARIABLE, '').includes('{');
+  return text.trim() !== '' && !hasUnknownVariable;
+}
 
-/** Directives with their own syntax, which can't be inferred from the server's error messages. */
-const SPECIAL = new Map<string, ValueType>(
+/** Directives with a syntax of their own, which the recorded types don't cover. */
+const SPECIAL_TYPES = new Map<string, ValueType>(
   Object.entries({
-    save: several(
+    save: argumentList(
       "pairs of seconds and changes, like '3600 1 300 100', or '\"\"' for no snapshots",
-      (args) =>
-        args.length % 2 === 0 &&
-        args.every((arg, index) => isInteger(arg, index % 2 === 0 ? 1n : 0n, LARGEST_INT)),
+      areSavePoints,
     ),
     'client-output-buffer-limit': {
       allowed:
         'one client class (normal, replica or pubsub), the hard limit, the soft limit and the ' +
         "seconds: 'pubsub 64mb 16mb 60'",
-      accepts: ([kind, hard, soft, seconds, ...more]: string[]) =>
-        seconds !== undefined &&
-        more.length === 0 &&
-        /^(normal|replica|slave|pubsub)$/i.test(kind) &&
-        [hard, soft].every(isSize) &&
-        isInteger(seconds, 0n, LARGEST_INT),
+      accepts: isOutputBufferLimit,
     },
-    'oom-score-adj-values': several(
+    'oom-score-adj-values': argumentList(
       'three whole numbers from -2000 to 2000',
       (args) => args.length === 3 && args.every((arg) => isInteger(arg, -2000n, 2000n)),
     ),
-    'latency-tracking-info-percentiles': several(
+    'latency-tracking-info-percentiles': argumentList(
       "numbers from 0 to 100, like '50 99 99.9'",
-      (args) => args.every((arg) => /^\d+(\.\d+)?$/.test(arg) && Number(arg) <= 100),
+      (args) => args.every(isPercentile),
     ),
-    'proc-title-template': single(
+    'proc-title-template': oneArgument(
       'one quoted argument with the variables {title}, {listen-addr}, {server-mode}, ' +
         '{port}, {tls-port}, {unixsocket} and {config-file}',
-      (arg) =>
-        arg.trim() !== '' &&
-        !arg
-          .replaceAll(
-            /\{(title|listen-addr|server-mode|port|tls-port|unixsocket|config-file)\}/g,
-            '',
-          )
-          .includes('{'),
+      isTitleTemplate,
     ),
-    'locale-collate': single('a locale in the official images: C, C.UTF-8, POSIX or ""', (arg) =>
-      /^(C|C\.utf-?8|C\.UTF-?8|POSIX|)$/.test(arg),
+    'locale-collate': oneArgument(
+      'a locale in the official images: C, C.UTF-8, POSIX or ""',
+      (arg) => LOCALE.test(arg),
     ),
   }),
 );
 
-/** The type that an entry of the generated table describes. */
-function valueType(name: string, entry: string): ValueType {
-  const [kind, ...values] = entry.split(' ');
+/**
+ * Parses a directive's type, as it was recorded from a real server.
+ *
+ * @param recorded for example `integer 0 100` or `enum yes no`
+ */
+function parseType(name: string, recorded: string): ValueType {
+  const [kind, ...values] = recorded.split(' ');
   switch (kind) {
     case 'enum':
-      return single(values.join(', '), (arg) => values.includes(arg.toLowerCase()));
+      return enumType(values);
     case 'flags':
-      return single(`any of the characters ${values[0]}`, (arg) =>
-        [...arg].every((flag) => values[0].includes(flag)),
-      );
+      return flagsType(values[0]);
     case 'integer':
       return integerType(BigInt(values[0]), BigInt(values[1]));
-    case 'size': {
-      const [minimum, maximum] = values.map(BigInt);
-      return single(`a size ${range(minimum, maximum)}, ${UNITS}`, (arg) =>
-        within(redisBytes(arg), minimum, maximum),
-      );
-    }
+    case 'size':
+      return sizeType(BigInt(values[0]), BigInt(values[1]));
     case 'size-or-percent':
-      return single(
-        `a size ${UNITS}, or a percentage up to 100%`,
-        (arg) => isSize(arg) || (arg.endsWith('%') && isInteger(arg.slice(0, -1), 0n, 100n)),
-      );
+      return SIZE_OR_PERCENT_TYPE;
     default:
-      return SPECIAL.get(name) ?? TEXT_TYPE;
+      return SPECIAL_TYPES.get(name) ?? TEXT_TYPE;
   }
 }
 
@@ -129,16 +187,17 @@ export function checkDirective(server: Server, directive: UserDirective): string
     prop,
     kind: 'directive',
     name,
-    among: (line) => line.directives.keys(),
+    listKnown: (line) => line.directives.keys(),
   });
-  const types = closestLines(server.engine).lines.flatMap(({ directives }) => {
-    const entry = directives.get(name);
-    return entry === undefined ? [] : [valueType(name, entry)];
-  });
-  const rejecting = types.filter((type) => !type.accepts(args));
-  if (rejecting.length === 0) return warnings;
-  if (rejecting.length === types.length) checkValue(server, directive, rejecting[0]);
-  return [...warnings, ...warnUnverified(server, prop, 'this value')];
+  // An engine between two recorded release lines has two types, which may disagree.
+  const { lines } = closestLines(server.engine);
+  const types = lines
+    .map((line) => line.directives.get(name))
+    .filter((recorded) => recorded !== undefined)
+    .map((recorded) => parseType(name, recorded));
+  if (types.every((type) => type.accepts(args))) return warnings;
+  if (!types.some((type) => type.accepts(args))) refuseValue(server, directive, types[0]);
+  return [...warnings, unverifiedWarning(server, prop, 'this value')];
 }
 
 /**
@@ -146,13 +205,12 @@ export function checkDirective(server: Server, directive: UserDirective): string
  *
  * @throws if they do not have the type
  */
-export function checkValue(
-  { engine }: Server,
-  { prop, args }: UserDirective,
-  type: ValueType,
-): void {
-  if (type.accepts(args)) return;
-  refuse({
+export function checkValue(server: Server, directive: UserDirective, type: ValueType): void {
+  if (!type.accepts(directive.args)) refuseValue(server, directive, type);
+}
+
+function refuseValue({ engine }: Server, { prop, args }: UserDirective, type: ValueType): never {
+  return refuse({
     prop,
     reason: `not a valid value for this directive in ${engine.family} ${engine.version}`,
     got: args.join(' '),

@@ -2,55 +2,55 @@ import { refuse } from '../../core';
 import type { UserDirective } from './directives';
 
 /** A value that the server accepts, and that would break the release or undo a protection. */
-interface Unsafe {
-  readonly is: (value: string) => boolean;
+interface UnsafeValue {
+  readonly matches: (value: string) => boolean;
   readonly reason: string;
   readonly allowed: string;
   readonly fix?: string;
 }
 
-const UNSAFE = new Map<string, Unsafe>(
-  Object.entries<Unsafe>({
+const UNSAFE_VALUES = new Map<string, UnsafeValue>(
+  Object.entries<UnsafeValue>({
     'acl-pubsub-default': {
-      is: (value) => value === 'allchannels',
+      matches: (value) => value === 'allchannels',
       reason: 'every user could publish on every channel, including those of the release itself',
       allowed: 'resetchannels',
       fix: "leave it out, and set channels: ['*'] on the users that need it",
     },
     'aof-disable-auto-gc': {
-      is: (value) => value === 'yes',
+      matches: (value) => value === 'yes',
       reason: 'old append-only files would never be deleted, and would fill the volume',
       allowed: 'no',
     },
     'aof-load-corrupt-tail-max-size': {
-      is: (value) => !/^0+\D*$/.test(value),
+      matches: (value) => !isZero(value),
       reason:
         'a master with a corrupted file would start without its last writes, and overwrite the ' +
         'intact copies on its replicas',
       allowed: '0',
     },
     'replica-ignore-maxmemory': {
-      is: (value) => value === 'no',
+      matches: (value) => value === 'no',
       reason:
         'a full replica would drop writes and still count as in sync, so a failover would lose ' +
         'them',
       allowed: 'yes',
     },
     'import-mode': {
-      is: (value) => value === 'yes',
+      matches: (value) => value === 'yes',
       reason: 'a server in import mode cannot become a replica, so a failover would not finish',
       allowed: 'no',
     },
     maxclients: {
-      is: (value) => Number(value) < 32,
+      matches: (value) => Number(value) < 32,
       reason: 'the members and the probes need connections too',
       allowed: 'at least 32',
     },
   }),
 );
 
-/** Risky features that are disabled by default, and what each one allows. */
-const GUARDS = new Map([
+/** Risky features that are disabled by default. Each text completes the sentence "this lets". */
+const RISKY_FEATURES = new Map([
   ['enable-debug-command', 'a client with admin rights crash the server and read its memory'],
   ['enable-module-command', 'a client with admin rights run code in the pod'],
   ['enable-protected-configs', 'a client with admin rights overwrite any file on the volume'],
@@ -66,11 +66,18 @@ const GUARDS = new Map([
  */
 export function checkSafe({ prop, name, args }: UserDirective): string[] {
   const value = args[0].toLowerCase();
-  if (GUARDS.has(name) && value !== 'no') return [`${prop}: this lets ${GUARDS.get(name)}`];
-  if (name === 'maxmemory-clients' && /^0+\D*$/.test(value))
+  const risk = RISKY_FEATURES.get(name);
+  if (risk !== undefined && value !== 'no') return [`${prop}: this lets ${risk}`];
+  if (name === 'maxmemory-clients' && isZero(value)) {
     return [`${prop}: without this limit, clients can get the container OOM-killed`];
-  const unsafe = UNSAFE.get(name);
-  if (!unsafe?.is(value)) return [];
+  }
+  const unsafe = UNSAFE_VALUES.get(name);
+  if (unsafe === undefined || !unsafe.matches(value)) return [];
   const { reason, allowed, fix = 'leave it out' } = unsafe;
   return refuse({ prop, reason, got: args[0], allowed, fix });
+}
+
+/** Whether a value is zero in any unit: `0`, `0mb` or `0%`. */
+function isZero(value: string): boolean {
+  return /^0+\D*$/.test(value);
 }

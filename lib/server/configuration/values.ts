@@ -1,16 +1,27 @@
-import { refuse } from '../../core';
+import { refuse, type Units } from '../../core';
 
-const FACTORS = { b: 1, k: 1e3, kb: 2 ** 10, m: 1e6, mb: 2 ** 20, g: 1e9, gb: 2 ** 30 };
+const BYTES_PER_UNIT: Units = {
+  b: 1,
+  k: 1e3,
+  kb: 2 ** 10,
+  m: 1e6,
+  mb: 2 ** 20,
+  g: 1e9,
+  gb: 2 ** 30,
+};
+
+/** `1024`, `64m` or `64mb`. Captures the digits and the unit. */
+const SIZE = /^(\d+)(b|[kmg]b?)?$/;
 
 /**
  * Parses a size in redis.conf syntax, where `1mb` is 1024 x 1024 bytes and `1m` is 1000 x 1000.
  * Returns undefined if the text is not a size.
  */
 export function redisBytes(text: string): bigint | undefined {
-  const [, digits, unit = 'b'] = /^(\d+)(b|[kmg]b?)?$/.exec(text.toLowerCase()) ?? [];
-  return digits === undefined
-    ? undefined
-    : BigInt(digits) * BigInt(FACTORS[unit as keyof typeof FACTORS]);
+  const match = SIZE.exec(text.toLowerCase());
+  if (match === null) return undefined;
+  const [, digits, unit = 'b'] = match;
+  return BigInt(digits) * BigInt(BYTES_PER_UNIT[unit]);
 }
 
 /**

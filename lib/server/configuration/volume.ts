@@ -18,7 +18,7 @@ export interface DataFiles {
   readonly rewrites: Partial<Rewrites>;
 }
 
-/** The minimum write volume to expect during a rewrite, since even a small one takes time. */
+/** Even a small rewrite takes time, so clients are assumed to write at least this much in one. */
 const LEAST_WRITTEN = 64 * MEBIBYTE;
 
 /**
@@ -39,12 +39,21 @@ export function defaultRewrites(maxmemory: number): Rewrites {
  * - No persistence: an incoming full sync.
  */
 export function volumeNeeded(maxmemory: number, files: DataFiles): number {
-  if (!files.appendOnly) return maxmemory * ((files.snapshots ? 2 : 0) + (files.copies ? 1 : 0));
+  if (files.appendOnly) return volumeForAppendOnly(maxmemory, files.rewrites);
+  const snapshots = files.snapshots ? 2 * maxmemory : 0;
+  const fullSync = files.copies ? maxmemory : 0;
+  return snapshots + fullSync;
+}
+
+function volumeForAppendOnly(maxmemory: number, rewrites: Partial<Rewrites>): number {
   const defaults = defaultRewrites(maxmemory);
-  const { percentage = defaults.percentage, minSize = defaults.minSize } = files.rewrites;
-  const newFile = maxmemory + Math.max(maxmemory, LEAST_WRITTEN);
+  const { percentage = defaults.percentage, minSize = defaults.minSize } = rewrites;
+  const writtenDuringRewrite = Math.max(maxmemory, LEAST_WRITTEN);
+  const newFile = maxmemory + writtenDuringRewrite;
   const grownFile = ((100 + percentage) * newFile) / 100;
-  return Math.ceil(Math.max(grownFile, minSize)) + newFile + maxmemory;
+  const oldFile = Math.ceil(Math.max(grownFile, minSize));
+  const snapshot = maxmemory;
+  return oldFile + newFile + snapshot;
 }
 
 /** Describes what fills the volume, for error messages. */

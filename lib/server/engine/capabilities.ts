@@ -1,5 +1,10 @@
+// The directives and commands that each release line supports, such as Redis 8.2. They were
+// recorded from real servers ("probed"), but not for every line, so an engine is checked against
+// the probed lines closest to it.
+
 import { SERVERS } from '../../../data/servers';
 import type { Engine } from './engine';
+import { isOlder, parseVersion, type Version } from './versions';
 
 /** What a real server of one release line accepts. */
 export interface Capabilities {
@@ -22,48 +27,56 @@ export interface ClosestLines {
   readonly newer: boolean;
 }
 
-const PROBED = [...new Set(SERVERS.flatMap(({ lines }) => lines.split(' ')))];
+/** Names such as `redis-8.2`. */
+const PROBED_LINES = [...new Set(SERVERS.flatMap(({ lines }) => splitWords(lines)))];
 
 /** Valkey 7.2 was forked from this line and has the same directives and commands. */
-const FORK = 'redis-7.2';
+const FORKED_LINE = 'redis-7.2';
 
 /** The probed lines against which an engine's directives and commands are checked. */
-export function closestLines({ family, version }: Engine): ClosestLines {
-  const history = PROBED.filter((line) => line.startsWith(family) || line === FORK).sort(
-    (one, other) => rank(one) - rank(other),
-  );
-  const before = history.filter((line) => rank(line) <= rank(version)).slice(-1);
-  const after = history.filter((line) => rank(line) >= rank(version)).slice(0, 1);
-  return {
-    lines: [...new Set([...before, ...after])].map(capabilities),
-    newer: after.length === 0,
-  };
+export function closestLines(engine: Engine): ClosestLines {
+  const version = parseVersion(engine.version);
+  const history = probedHistory(engine.family);
+  const atOrBefore = history.filter((line) => !isOlder(version, versionOf(line))).at(-1);
+  const atOrAfter = history.find((line) => !isOlder(versionOf(line), version));
+
+  const closest = new Set<string>();
+  if (atOrBefore !== undefined) closest.add(atOrBefore);
+  if (atOrAfter !== undefined) closest.add(atOrAfter);
+  return { lines: [...closest].map(cachedCapabilities), newer: atOrAfter === undefined };
 }
 
-function rank(version: string): number {
-  const [, major, minor] = /(\d+)\.(\d+)/.exec(version) ?? [];
-  return Number(major) * 1000 + Number(minor);
+/** The probed lines of a family, from the oldest to the newest. */
+function probedHistory(family: string): string[] {
+  const lines = PROBED_LINES.filter((line) => line.startsWith(family) || line === FORKED_LINE);
+  return lines.sort((a, b) => (isOlder(versionOf(a), versionOf(b)) ? -1 : 1));
+}
+
+function versionOf(line: string): Version {
+  const [, version] = line.split('-');
+  return parseVersion(version);
 }
 
 const cache = new Map<string, Capabilities>();
 
-function capabilities(line: string): Capabilities {
-  const found = cache.get(line) ?? fromTable(line);
-  cache.set(line, found);
-  return found;
+function cachedCapabilities(line: string): Capabilities {
+  const capabilities = cache.get(line) ?? readCapabilities(line);
+  cache.set(line, capabilities);
+  return capabilities;
 }
 
-function fromTable(line: string): Capabilities {
-  const groups = SERVERS.filter(({ lines }) => lines.split(' ').includes(line));
-  const names = (kind: 'commands' | 'moduleCommands' | 'categories') =>
-    new Set(groups.flatMap((group) => group[kind]?.split(' ') ?? []));
-  const entries = (kind: 'directives' | 'dangerous') =>
-    new Map(groups.flatMap((group) => Object.entries(group[kind] ?? {})));
+/** Each row of the table holds what several lines have in common, so a line has many rows. */
+function readCapabilities(line: string): Capabilities {
+  const rows = SERVERS.filter(({ lines }) => splitWords(lines).includes(line));
   return {
-    directives: entries('directives'),
-    commands: names('commands'),
-    moduleCommands: names('moduleCommands'),
-    categories: names('categories'),
-    dangerous: entries('dangerous'),
+    directives: new Map(rows.flatMap((row) => Object.entries(row.directives ?? {}))),
+    commands: new Set(rows.flatMap((row) => splitWords(row.commands))),
+    moduleCommands: new Set(rows.flatMap((row) => splitWords(row.moduleCommands))),
+    categories: new Set(rows.flatMap((row) => splitWords(row.categories))),
+    dangerous: new Map(rows.flatMap((row) => Object.entries(row.dangerous ?? {}))),
   };
+}
+
+function splitWords(text: string | undefined): string[] {
+  return text?.split(' ') ?? [];
 }

@@ -1,6 +1,7 @@
 import { checkType, refuse } from '../../core';
-import { officialImage, PROPOSED } from './official-image';
+import { officialImage, SUGGESTED_ENGINES } from './official-image';
 import {
+  canReadFormat,
   DIRECTIVES,
   type EngineFeature,
   type EngineLine,
@@ -8,7 +9,8 @@ import {
   isOlder,
   type KnownVulnerability,
   NEWEST_OF_REDIS_IN_VALKEY,
-  reads,
+  newestLine,
+  parseVersion,
   type Version,
   VULNERABILITIES,
 } from './versions';
@@ -121,7 +123,8 @@ export class Engine {
     this.version = props.version;
     this.server = `${props.family}-server`;
     this.cli = `${props.family}-cli`;
-    this.parsed = parseVersion(props.family, props.version);
+    this.parsed = parseVersion(props.version);
+    checkNotTooOld(props.family, props.version);
   }
 
   /**
@@ -129,7 +132,7 @@ export class Engine {
    * versions is assumed to read every data format of its own family.
    */
   public canRead(other: Engine): boolean {
-    return reads(this.readable, other.readable[other.readable.length - 1]);
+    return canReadFormat(this.readableFormats, other.writtenFormat);
   }
 
   /**
@@ -138,20 +141,24 @@ export class Engine {
    * @internal
    */
   public _knows(directive: string): boolean {
-    const only = DIRECTIVES[directive];
-    return only === undefined || this.has(only);
+    const feature = DIRECTIVES[directive];
+    const isInAllVersions = feature === undefined;
+    return isInAllVersions || this.has(feature);
   }
 
-  /**
-   * The newest Redis and Valkey RDB formats that the server reads, as file headers such as
-   * `REDIS0011`. It writes the last one.
-   */
-  private get readable(): string[] {
-    const isUnknown = this._newestKnown !== undefined;
-    const { writes } = this.closestLine;
-    if (this.family === 'redis') return [isUnknown ? 'REDIS9999' : writes];
-    const written = isUnknown ? 'VALKEY999' : writes;
-    return written.startsWith('REDIS') ? [written] : [NEWEST_OF_REDIS_IN_VALKEY, written];
+  /** The RDB format that the server writes, as a file header such as `REDIS0011`. */
+  private get writtenFormat(): string {
+    const isKnown = this._newestKnown === undefined;
+    if (isKnown) return this.closestLine.writes;
+    // Assume the highest possible format: this server reads all others, and no known one reads it.
+    return this.family === 'redis' ? 'REDIS9999' : 'VALKEY999';
+  }
+
+  /** The newest RDB format of each family that the server reads. */
+  private get readableFormats(): string[] {
+    const written = this.writtenFormat;
+    if (written.startsWith('REDIS')) return [written];
+    return [NEWEST_OF_REDIS_IN_VALKEY, written];
   }
 
   /**
@@ -161,16 +168,18 @@ export class Engine {
    * @internal
    */
   public get _knownVulnerability(): KnownVulnerability | undefined {
-    if (this._newestKnown !== undefined) return undefined;
-    const { family, _patch: patch } = this;
+    if (this._newestKnown !== undefined || this.hasVulnerabilityFix) return undefined;
+    const fixed = familyLines(this.family)
+      .filter((line) => line.fixedIn !== undefined)
+      .map((line) => `${line.major}.${line.minor}.${line.fixedIn}`);
+    return { ...VULNERABILITIES[this.family], fixed };
+  }
+
+  private get hasVulnerabilityFix(): boolean {
     const fixedIn = this._line?.fixedIn;
-    if (fixedIn !== undefined && (patch === undefined || patch >= fixedIn)) return undefined;
-    return {
-      ...VULNERABILITIES[family],
-      fixed: familyLines(family).flatMap((each) =>
-        each.fixedIn !== undefined ? [`${each.major}.${each.minor}.${each.fixedIn}`] : [],
-      ),
-    };
+    if (fixedIn === undefined) return false;
+    const { patch } = this.parsed;
+    return patch === undefined || patch >= fixedIn;
   }
 
   /**
@@ -183,7 +192,11 @@ export class Engine {
     return familyLines(this.family).find((line) => line.major === major && line.minor === minor);
   }
 
-  /** @internal */
+  /**
+   * The patch level; undefined for a version such as `8.2`.
+   *
+   * @internal
+   */
   public get _patch(): number | undefined {
     return this.parsed.patch;
   }
@@ -198,7 +211,7 @@ export class Engine {
   }
 
   /**
-   * Whether it moves a range of slots in one step, rather than key by key.
+   * Whether the server moves a range of slots in one step, rather than key by key.
    *
    * @internal
    */
@@ -215,42 +228,32 @@ export class Engine {
    * @internal
    */
   public get _newestKnown(): string | undefined {
-    const [newest] = familyLines(this.family).slice(-1);
+    const newest = newestLine(this.family);
     return isOlder(newest, this.parsed) ? `${newest.major}.${newest.minor}` : undefined;
   }
 
   private has({ family, from, before }: EngineFeature): boolean {
-    return (
-      family === this.family &&
-      !isOlder(this.parsed, from) &&
-      (before === undefined || isOlder(this.parsed, before))
-    );
+    if (family !== this.family || isOlder(this.parsed, from)) return false;
+    return before === undefined || isOlder(this.parsed, before);
   }
 
   /** The newest known line that is not newer than this version. */
   private get closestLine(): EngineLine {
-    return familyLines(this.family)
-      .filter((line) => !isOlder(this.parsed, line))
-      .slice(-1)[0];
+    const lines = familyLines(this.family).filter((line) => !isOlder(this.parsed, line));
+    return lines[lines.length - 1];
   }
 }
 
-function parseVersion(family: string, version: string): Version {
+function checkNotTooOld(family: string, version: string): void {
   const [oldest] = familyLines(family);
-  const [major, minor, patch] = version.split('-')[0].split('.');
-  const parsed = {
-    major: Number(major),
-    minor: Number(minor),
-    patch: patch === undefined ? undefined : Number(patch),
-  };
-  if (!isOlder(parsed, oldest)) return parsed;
-  return refuse({
+  if (!isOlder(parseVersion(version), oldest)) return;
+  refuse({
     prop: 'engine.version',
     reason: `${family} ${version} is too old: it cannot wait for its replicas when it stops`,
     got: version,
     allowed:
       `${family} ${oldest.major}.${oldest.minor} or newer, as major.minor with an optional ` +
       'patch level and suffix',
-    fix: `use ${PROPOSED[family]}`,
+    fix: `use ${SUGGESTED_ENGINES[family]}`,
   });
 }

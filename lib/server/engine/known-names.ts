@@ -11,44 +11,57 @@ export interface Server {
 }
 
 /** A name that the server must know in order to start. */
-export interface Named {
+export interface RequiredName {
   readonly prop: string;
   readonly kind: 'directive' | 'command' | 'ACL category';
   readonly name: string;
-  /** The names of this kind that a line knows. */
-  readonly among: (line: Capabilities) => Iterable<string>;
+  /** Lists the names of this kind that a release line knows. */
+  readonly listKnown: (line: Capabilities) => Iterable<string>;
 }
 
 /**
  * Checks that a server knows a name.
  *
- * @returns a warning if that is uncertain because its line was not probed
+ * @returns a warning if that is uncertain, because the names of its release line were not recorded
  * @throws if the name is misspelled, or neither the engine nor a loaded module defines it
  */
-export function checkKnown(server: Server, { prop, kind, name, among }: Named): string[] {
-  const { engine, modules } = server;
-  const { lines, newer } = closestLines(engine);
-  const known = lines.map((line) => [...among(line)]);
-  if (known.every((names) => names.includes(name))) return [];
-  const inSome = known.some((names) => names.includes(name));
-  // Module names contain a dot and can resemble built-in ones: `ft.info`.
-  const near = inSome || name.includes('.') ? undefined : closestMatch(name, known.flat());
-  if (near === undefined && mayDefine(modules, name)) return [];
-  if (inSome || (newer && near === undefined && !name.includes('.')))
-    return warnUnverified(server, prop, `the ${kind} ${name}`);
+export function checkKnown(server: Server, required: RequiredName): string[] {
+  const { prop, kind, name, listKnown } = required;
+  const { lines, newer } = closestLines(server.engine);
+  const namesByLine = lines.map((line) => [...listKnown(line)]);
+  if (namesByLine.every((names) => names.includes(name))) return [];
+
+  const knownNames = namesByLine.flat();
+  const isKnownToSomeLine = knownNames.includes(name);
+  // A module's names contain a dot, and can resemble built-in ones without being a typo: `ft.info`.
+  const isModuleName = name.includes('.');
+  if (!isKnownToSomeLine && !isModuleName) {
+    const intended = closestMatch(name, knownNames);
+    if (intended !== undefined) refuseUnknown(server, required, `write ${intended}`);
+  }
+
+  if (mayDefine(server.modules, name)) return [];
+  const mayBeNewBuiltIn = newer && !isModuleName;
+  if (isKnownToSomeLine || mayBeNewBuiltIn) {
+    return [unverifiedWarning(server, prop, `the ${kind} ${name}`)];
+  }
+  return refuseUnknown(server, required, 'leave it out, or use an engine or a module that has it');
+}
+
+function refuseUnknown({ engine }: Server, { prop, kind, name }: RequiredName, fix: string): never {
   return refuse({
     prop,
     reason: `${engine.family} ${engine.version} has no such ${kind} and would not start`,
     got: name,
     allowed: 'the names that this version and its loaded modules define',
-    fix: near ? `write ${near}` : 'leave it out, or use an engine or a module that has it',
+    fix,
   });
 }
 
-/** Warns of something that only some of the closest probed lines accept. */
-export function warnUnverified({ engine }: Server, prop: string, what: string): string[] {
-  return [
+/** The warning about a name or a value that the engine may or may not accept. */
+export function unverifiedWarning({ engine }: Server, prop: string, what: string): string {
+  return (
     `${prop}: cannot verify that ${engine.family} ${engine.version} supports ${what}; if it ` +
-      'does not, the pods will not start',
-  ];
+    'does not, the pods will not start'
+  );
 }

@@ -38,7 +38,7 @@ export function moduleFiles(engine: Engine, modules: readonly RedisModule[] = []
   return modules.map((module) => `/usr/local/lib/redis/modules/${module}.so`);
 }
 
-/** The prefixes of each official module's directives, commands and ACL categories. */
+/** The prefixes of each module's directives, commands and ACL categories: `json.get`. */
 export const PREFIXES: { readonly [module in RedisModule]: RegExp } = {
   [RedisModule.JSON]: /^(re)?json\b/,
   [RedisModule.SEARCH]: /^(search|_?ft)\b/,
@@ -49,7 +49,14 @@ export const PREFIXES: { readonly [module in RedisModule]: RegExp } = {
 /** Whether one of these module files may define a directive, a command or an ACL category. */
 export function mayDefine(files: readonly string[], name: string): boolean {
   return files.some((file) => {
-    const official = Object.values(RedisModule).find((each) => file.endsWith(`/${each}.so`));
-    return official === undefined || PREFIXES[official].test(name);
+    const official = Object.values(RedisModule).find((module) => isFileOf(module, file));
+    // Nothing is known about a third-party module, so it may define any name.
+    if (official === undefined) return true;
+    return PREFIXES[official].test(name);
   });
+}
+
+/** Whether a path names an official module's file. */
+export function isFileOf(module: RedisModule, file: string): boolean {
+  return file.endsWith(`/${module}.so`);
 }

@@ -1,4 +1,4 @@
-import { LINES } from './versions';
+import { familyLines, secureVersion } from './versions';
 
 /**
  * The newest known version that a short image tag can mean, in full. It reads the data of all
@@ -8,8 +8,9 @@ import { LINES } from './versions';
  * @returns the tag itself if no maintained version matches it
  */
 export function newestVersion(family: string, tag: string): string {
-  const versions = LINES.filter((line) => line.family === family && line.fixedIn !== undefined).map(
-    (line) => `${line.major}.${line.minor}.${line.securePatch ?? line.fixedIn}`,
-  );
-  return versions.filter((version) => tag === '' || version.startsWith(`${tag}.`)).pop() ?? tag;
+  const versions = familyLines(family)
+    .filter((line) => line.fixedIn !== undefined)
+    .map(secureVersion);
+  const matching = versions.filter((version) => tag === '' || version.startsWith(`${tag}.`));
+  return matching.at(-1) ?? tag;
 }

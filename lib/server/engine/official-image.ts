@@ -1,8 +1,8 @@
 import { checkArguments, IMAGES, refuse } from '../../core';
-import { familyLines, isOlder } from './versions';
+import { familyLines, isOlder, newestLine, parseVersion, type Version } from './versions';
 
 /** The engine that errors and warnings suggest for each family. */
-export const PROPOSED: { readonly [family: string]: string } = {
+export const SUGGESTED_ENGINES: { readonly [family: string]: string } = {
   redis: `Engine.redis('${IMAGES.redis.tag}')`,
   valkey: `Engine.valkey('${IMAGES.valkey.tag}')`,
 };
@@ -19,9 +19,9 @@ export function officialImage(
   digest: string | undefined,
 ): string {
   checkArguments(`Engine.${family}`, 'engine', { version: tag, digest });
-  const [major, minor, patch] = tag.split('-')[0].split('.');
-  checkReleased(family, Number(major), Number(minor));
-  if (digest !== undefined && patch === undefined)
+  const version = parseVersion(tag);
+  checkReleased(family, version);
+  if (digest !== undefined && version.patch === undefined) {
     refuse({
       prop: 'engine.version',
       reason:
@@ -30,21 +30,24 @@ export function officialImage(
       allowed: 'major.minor.patch with a digest',
       fix: `add the patch level that ${family}-server --version shows in that image`,
     });
+  }
   const image = `${IMAGES[family].repository}:${tag}`;
   return digest === undefined ? image : `${image}@${digest}`;
 }
 
 /** Rejects a version that was never released, often one from the other family. */
-function checkReleased(family: string, major: number, minor: number): void {
+function checkReleased(family: string, version: Version): void {
+  const { major, minor } = version;
   const lines = familyLines(family);
-  const newer = lines.find((line) => !isOlder(line, { major, minor }));
-  // The engine itself refuses a version that is older than all lines.
-  if (!newer || newer === lines[0] || !isOlder({ major, minor }, newer)) return;
+  // The `Engine` constructor refuses an older version, and a newer one gets only a warning.
+  if (isOlder(version, lines[0]) || isOlder(newestLine(family), version)) return;
+  if (lines.some((line) => line.major === major && line.minor === minor)) return;
+  const released = lines.map((line) => `${line.major}.${line.minor}`);
   refuse({
     prop: 'engine.version',
     reason: `there is no ${family} ${major}.${minor}, so there is no image`,
     got: `${major}.${minor}`,
-    allowed: `${lines.map((line) => `${line.major}.${line.minor}`).join(', ')} and newer`,
-    fix: `use ${PROPOSED[family]}`,
+    allowed: `${released.join(', ')} and newer`,
+    fix: `use ${SUGGESTED_ENGINES[family]}`,
   });
 }

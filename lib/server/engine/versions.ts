@@ -1,5 +1,6 @@
 /**
- * The release lines, with their sources.
+ * The known release lines of Redis and Valkey. A line is all versions with the same major and minor
+ * number, such as Redis 8.6. The facts in this file come from these sources:
  *
  * - Data formats: RDB_VERSION in each line's src/rdb.h. A server reads its own format and all older
  *   formats of its family. Valkey reads Redis formats up to 11 (RDB_FOREIGN_VERSION_MIN). Redis
@@ -34,7 +35,7 @@ export interface EngineLine {
   readonly minor: number;
   /** The header of the RDB files that it writes. */
   readonly writes: string;
-  /** The first patch level without the known vulnerability; undefined if there is none. */
+  /** The first patch level without the known vulnerability; undefined if the line has no fix. */
   readonly fixedIn?: number;
   /**
    * The last known patch level with security fixes.
@@ -141,9 +142,33 @@ export function familyLines(family: string): EngineLine[] {
   return LINES.filter((line) => line.family === family);
 }
 
-/** Compares the lines of two versions, and ignores patch levels. */
-export function isOlder(one: Version, other: Version): boolean {
-  return one.major < other.major || (one.major === other.major && one.minor < other.minor);
+/** The newest line of a family that this library knows. */
+export function newestLine(family: string): EngineLine {
+  const lines = familyLines(family);
+  return lines[lines.length - 1];
+}
+
+/** A line's last known patch level with security fixes; undefined if the line has no fix. */
+export function securePatchLevel(line: EngineLine): number | undefined {
+  return line.securePatch ?? line.fixedIn;
+}
+
+/** The full version with all known security fixes, for a line that has them: `8.2.10`. */
+export function secureVersion(line: EngineLine): string {
+  return `${line.major}.${line.minor}.${securePatchLevel(line)}`;
+}
+
+/** Parses a valid version, such as `8.2`, `8.2.11` or `8.2.11-alpine`. */
+export function parseVersion(text: string): Version {
+  const [numbers] = text.split('-');
+  const [major, minor, patch] = numbers.split('.').map(Number);
+  return { major, minor, patch };
+}
+
+/** Whether a version belongs to an older line than another. Patch levels are ignored. */
+export function isOlder(version: Version, than: Version): boolean {
+  if (version.major !== than.major) return version.major < than.major;
+  return version.minor < than.minor;
 }
 
 /**
@@ -151,11 +176,15 @@ export function isOlder(one: Version, other: Version): boolean {
  *
  * @param readable the newest format that it reads per family, as file headers: `REDIS0011`
  */
-export function reads(readable: readonly string[], format: string): boolean {
-  const [family, version] = splitFormat(format);
-  return readable.map(splitFormat).some(([other, newest]) => other === family && version <= newest);
+export function canReadFormat(readable: readonly string[], header: string): boolean {
+  const format = parseFormat(header);
+  return readable
+    .map(parseFormat)
+    .some((newest) => newest.family === format.family && newest.version >= format.version);
 }
 
-function splitFormat(format: string): [string, number] {
-  return [format.replace(/\d+$/, ''), Number(/\d+$/.exec(format))];
+/** Splits a file header: `REDIS0011` is version 11 of the family `REDIS`. */
+function parseFormat(header: string): { family: string; version: number } {
+  const family = header.replace(/\d+$/, '');
+  return { family, version: Number(header.slice(family.length)) };
 }

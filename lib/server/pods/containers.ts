@@ -18,7 +18,8 @@ const DATA_MOUNT: k8s.VolumeMount = { name: DATA_VOLUME, mountPath: '/data' };
 
 /** An environment variable reference that Kubernetes expands to a Service's cluster IP. */
 export function serviceAddress(service: string): string {
-  return `$(${service.toUpperCase().replaceAll('-', '_')}_SERVICE_HOST)`;
+  const variablePrefix = service.toUpperCase().replaceAll('-', '_');
+  return `$(${variablePrefix}_SERVICE_HOST)`;
 }
 
 /** What the scripts need to know about the pod. */
@@ -61,12 +62,13 @@ export function scriptContainer(
   name: string,
   script: string,
 ): k8s.Container {
-  const replacement = parts.find((part) => part.scripts?.[name])?.scripts?.[name];
+  const replacement = parts.map((part) => part.scripts?.[name]).find(Boolean);
+  const scriptToRun = replacement ?? script;
   return {
     name,
     image: release.image,
     imagePullPolicy: pod.imagePullPolicy,
-    command: ['sh', `${SCRIPTS_PATH}/${replacement ?? script}`],
+    command: ['sh', `${SCRIPTS_PATH}/${scriptToRun}`],
     env: [...identityEnv(group), ...parts.flatMap((part) => part.memberEnv ?? [])],
     volumeMounts: memberMounts(parts, name),
     securityContext: containerSecurityContext(),

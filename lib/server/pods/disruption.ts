@@ -16,10 +16,14 @@ export function memberDisruptionBudget(
 export function disruptionBudget(
   metadata: k8s.ObjectMeta,
   matchLabels: StringMap,
-  more: Pick<k8s.PodDisruptionBudgetSpec, 'unhealthyPodEvictionPolicy'> = {},
+  extraSpec: Pick<k8s.PodDisruptionBudgetSpec, 'unhealthyPodEvictionPolicy'> = {},
 ): ApiObjectProps {
   return k8s.KubePodDisruptionBudget.manifest({
     metadata,
-    spec: { ...more, maxUnavailable: k8s.IntOrString.fromNumber(1), selector: { matchLabels } },
+    spec: {
+      ...extraSpec,
+      maxUnavailable: k8s.IntOrString.fromNumber(1),
+      selector: { matchLabels },
+    },
   });
 }

@@ -1,4 +1,4 @@
-import { checkNames, firstRepeated, type k8s, type PodPart, refuse } from '../../core';
+import { checkNames, type k8s, type PodPart, refuse } from '../../core';
 import type { RedisPodProps } from './pod-props';
 import { restrictedContext } from './security-context';
 
@@ -19,28 +19,33 @@ export function resolveExtras(
 ): PodPart {
   const mounts = props.volumeMounts ?? [];
   const volumes = props.volumes ?? [];
-  const initContainers = (props.initContainers ?? []).map(secured);
-  const containers = (props.sidecars ?? []).map(secured);
+  const initContainers = (props.initContainers ?? []).map(withSecurityContext);
+  const sidecars = (props.sidecars ?? []).map(withSecurityContext);
   checkNames('pod.env', 'variable', props.env ?? []);
   checkNames('pod.volumes', 'volume', volumes);
   checkSources(volumes);
   checkNames('pod.initContainers', 'container', initContainers, reserved.names);
-  checkNames('pod.sidecars', 'container', containers, reserved.names);
-  checkSidecarNames(containers, initContainers);
-  const userContainers = { sidecars: containers, initContainers };
-  checkPorts(userContainers, reserved.ports);
-  checkImages(userContainers);
-  return { redisEnv: props.env, redisMounts: mounts, volumes, initContainers, containers };
+  checkNames('pod.sidecars', 'container', sidecars, reserved.names);
+  checkSidecarNames(sidecars, initContainers);
+  checkPorts(listenedPorts(sidecars, initContainers), reserved.ports);
+  checkImages('pod.initContainers', initContainers);
+  checkImages('pod.sidecars', sidecars);
+  return {
+    redisEnv: props.env,
+    redisMounts: mounts,
+    volumes,
+    initContainers,
+    containers: sidecars,
+  };
 }
 
-function secured(container: k8s.Container): k8s.Container {
+function withSecurityContext(container: k8s.Container): k8s.Container {
   return { ...container, securityContext: container.securityContext ?? restrictedContext() };
 }
 
 function checkSidecarNames(sidecars: k8s.Container[], initContainers: k8s.Container[]): void {
-  const repeated = sidecars.findIndex(({ name }) =>
-    initContainers.some((other) => other.name === name),
-  );
+  const initNames = initContainers.map(({ name }) => name);
+  const repeated = sidecars.findIndex(({ name }) => initNames.includes(name));
   if (repeated < 0) return;
   refuse({
     prop: `pod.sidecars[${repeated}].name`,
@@ -51,84 +56,82 @@ function checkSidecarNames(sidecars: k8s.Container[], initContainers: k8s.Contai
   });
 }
 
-function checkImages(containers: UserContainers): void {
-  for (const prop of ['initContainers', 'sidecars'] as const) {
-    const index = containers[prop].findIndex(({ image }) => !image);
-    if (index < 0) continue;
-    refuse({
-      prop: `pod.${prop}[${index}].image`,
-      reason: 'Kubernetes cannot create a pod with a container that has no image',
-      got: containers[prop][index].image,
-      allowed: 'an image',
-      fix: "add it, like image: 'registry.example.com/agent:1.0'",
-    });
-  }
-}
-
-/** The user's containers, by prop. */
-interface UserContainers {
-  readonly sidecars: k8s.Container[];
-  readonly initContainers: k8s.Container[];
-}
-
-function listPorts({ sidecars, initContainers }: UserContainers) {
-  const containers = [
-    ...sidecars.map((container, index) => ({ path: `pod.sidecars[${index}]`, container })),
-    ...initContainers.map((container, index) => ({
-      path: `pod.initContainers[${index}]`,
-      container,
-    })),
-  ];
-  return containers.flatMap(({ path, container }) =>
-    (container.ports ?? []).map(({ containerPort, protocol = 'TCP' }, at) => ({
-      path: `${path}.ports[${at}].containerPort`,
-      containerPort,
-      protocol,
-    })),
-  );
-}
-
-/**
- * Rejects port conflicts. Init containers exit before the member starts, so only native sidecars
- * count.
- */
-function checkPorts({ sidecars, initContainers }: UserContainers, ports: number[]): void {
-  const given = listPorts({
-    sidecars,
-    initContainers: initContainers.map((each) =>
-      each.restartPolicy === 'Always' ? each : { name: '' },
-    ),
-  });
-  const all = [
-    ...ports.map((port) => `${port} (TCP)`),
-    ...given.map(({ containerPort, protocol }) => `${containerPort} (${protocol})`),
-  ];
-  const repeated = firstRepeated(all);
-  if (repeated < 0) return;
-  const { path, containerPort } = given[repeated - ports.length];
+function checkImages(prop: string, containers: k8s.Container[]): void {
+  const index = containers.findIndex(({ image }) => !image);
+  if (index < 0) return;
   refuse({
-    prop: path,
-    reason:
-      "another container in the pod listens on this port, and a pod's containers share one IP " +
-      'address',
-    got: containerPort,
-    allowed: `any port except ${all.slice(0, repeated).join(', ')}`,
-    fix: 'make the container listen on another port',
+    prop: `${prop}[${index}].image`,
+    reason: 'Kubernetes cannot create a pod with a container that has no image',
+    got: containers[index].image,
+    allowed: 'an image',
+    fix: "add it, like image: 'registry.example.com/agent:1.0'",
   });
+}
+
+/** A port of one of the user's containers. */
+interface UserPort {
+  readonly prop: string;
+  readonly port: number;
+  readonly protocol: string;
+}
+
+/** The ports that the user's containers listen on while the member runs. */
+function listenedPorts(sidecars: k8s.Container[], initContainers: k8s.Container[]): UserPort[] {
+  const ports: UserPort[] = [];
+  for (const [index, container] of sidecars.entries()) {
+    ports.push(...containerPorts(`pod.sidecars[${index}]`, container));
+  }
+  for (const [index, container] of initContainers.entries()) {
+    // Any other init container exits before the member starts.
+    const isNativeSidecar = container.restartPolicy === 'Always';
+    if (isNativeSidecar) ports.push(...containerPorts(`pod.initContainers[${index}]`, container));
+  }
+  return ports;
+}
+
+function containerPorts(prop: string, container: k8s.Container): UserPort[] {
+  return (container.ports ?? []).map(({ containerPort, protocol = 'TCP' }, index) => ({
+    prop: `${prop}.ports[${index}].containerPort`,
+    port: containerPort,
+    protocol,
+  }));
+}
+
+function checkPorts(userPorts: UserPort[], reservedPorts: number[]): void {
+  const taken = reservedPorts.map((port) => `${port} (TCP)`);
+  for (const { prop, port, protocol } of userPorts) {
+    const portAndProtocol = `${port} (${protocol})`;
+    if (taken.includes(portAndProtocol)) {
+      refuse({
+        prop,
+        reason:
+          "another container in the pod listens on this port, and a pod's containers share one " +
+          'IP address',
+        got: port,
+        allowed: `any port except ${taken.join(', ')}`,
+        fix: 'make the container listen on another port',
+      });
+    }
+    taken.push(portAndProtocol);
+  }
 }
 
 /** Rejects a volume with several sources. One without a source is valid and becomes an emptyDir. */
 function checkSources(volumes: k8s.Volume[]): void {
-  const sources = volumes.map(({ name, ...source }) =>
-    Object.entries(source).flatMap(([kind, given]) => (given === undefined ? [] : [kind])),
-  );
-  const wrong = sources.findIndex((kinds) => kinds.length > 1);
-  if (wrong < 0) return;
+  const index = volumes.findIndex((volume) => sourcesOf(volume).length > 1);
+  if (index < 0) return;
   refuse({
-    prop: `pod.volumes[${wrong}]`,
+    prop: `pod.volumes[${index}]`,
     reason: 'Kubernetes accepts only one source per volume',
-    got: sources[wrong],
+    got: sourcesOf(volumes[index]),
     allowed: 'one source, like configMap or emptyDir',
     fix: 'write a volume for each source',
   });
+}
+
+/** Every field of a volume except its name is a source, such as `configMap`. */
+function sourcesOf(volume: k8s.Volume): string[] {
+  return Object.entries(volume)
+    .filter(([field, value]) => field !== 'name' && value !== undefined)
+    .map(([field]) => field);
 }

@@ -10,24 +10,28 @@ export function givenSizes(
   redis: RedisContainerResources = {},
 ): GivenSizes {
   return {
-    memoryLimit: bytes(redis.memoryLimit),
-    memoryRequest: bytes(redis.memoryRequest),
+    memoryLimit: optionalBytes(redis.memoryLimit),
+    memoryRequest: optionalBytes(redis.memoryRequest),
     volume: storage && givenVolume(storage, redis),
   };
 }
 
-/** An emptyDir volume on disk is ephemeral storage, so that limit applies to it too. */
+/** The data volume with the tightest size limit that the user has set for it, if any. */
 function givenVolume(
   storage: RedisStorage,
   redis: RedisContainerResources,
 ): GivenVolume | undefined {
   const { size, inMemory, claimTemplate } = storage._volume();
-  const limit = bytes(redis.ephemeralStorageLimit);
-  if (!inMemory && !claimTemplate && limit !== undefined && (size === undefined || limit < size))
-    return { prop: 'resources.redis.ephemeralStorageLimit', size: limit, inMemory };
-  return size === undefined ? undefined : { prop: 'storage', size, inMemory };
+  // An emptyDir volume on disk counts as ephemeral storage, so that limit applies to it too.
+  const isEphemeral = !inMemory && !claimTemplate;
+  const ephemeralLimit = isEphemeral ? optionalBytes(redis.ephemeralStorageLimit) : undefined;
+  if (ephemeralLimit !== undefined && ephemeralLimit < (size ?? Number.POSITIVE_INFINITY)) {
+    return { prop: 'resources.redis.ephemeralStorageLimit', size: ephemeralLimit, inMemory };
+  }
+  if (size === undefined) return undefined;
+  return { prop: 'storage', size, inMemory };
 }
 
-function bytes(given: Size | string | undefined): number | undefined {
+function optionalBytes(given: Size | string | undefined): number | undefined {
   return given === undefined ? undefined : parseBytes(given);
 }

@@ -90,8 +90,8 @@ export interface PlacementProps {
   readonly priorityClassName?: string;
 }
 
-const HOST = 'kubernetes.io/hostname';
-const ZONE = 'topology.kubernetes.io/zone';
+const HOST_LABEL = 'kubernetes.io/hostname';
+const ZONE_LABEL = 'topology.kubernetes.io/zone';
 
 /** A pod's scheduling fields. */
 export type PlacementSettings = Pick<
@@ -139,15 +139,15 @@ export function placePods(group: PodGroup, props: PlacementProps): PlacementSett
   const { path } = group;
   checkTolerations(`${path}.tolerations`, props.tolerations);
   return {
-    affinity: affinity(group, props),
-    topologySpreadConstraints: spread(group, props),
+    affinity: resolveAffinity(group, props),
+    topologySpreadConstraints: resolveSpread(group, props),
     nodeSelector: props.nodeSelector,
     tolerations: props.tolerations,
     priorityClassName: props.priorityClassName,
   };
 }
 
-function affinity(group: PodGroup, props: PlacementProps): k8s.Affinity | undefined {
+function resolveAffinity(group: PodGroup, props: PlacementProps): k8s.Affinity | undefined {
   const rule = props.antiAffinity ?? group.antiAffinity;
   if (rule !== AntiAffinity.NONE && props.affinity?.podAntiAffinity) {
     refuse({
@@ -159,55 +159,77 @@ function affinity(group: PodGroup, props: PlacementProps): k8s.Affinity | undefi
       fix: 'set antiAffinity to AntiAffinity.NONE, or leave podAntiAffinity out',
     });
   }
-  if (rule === AntiAffinity.NONE || (group.size === 1 && !props.antiAffinity))
-    return props.affinity;
-  const term = { labelSelector: { matchLabels: group.selectorLabels }, topologyKey: HOST };
-  const podAntiAffinity =
-    rule === AntiAffinity.REQUIRED
-      ? { requiredDuringSchedulingIgnoredDuringExecution: [term] }
-      : {
-          preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm: term }],
-        };
-  return { ...props.affinity, podAntiAffinity };
+  if (rule === AntiAffinity.NONE) return props.affinity;
+  // A single pod gets a rule only if the user asks for one.
+  if (group.size === 1 && !props.antiAffinity) return props.affinity;
+  return { ...props.affinity, podAntiAffinity: podAntiAffinity(group, rule) };
 }
 
-function spread(
+function podAntiAffinity(group: PodGroup, rule: AntiAffinity): k8s.PodAntiAffinity {
+  const term = { labelSelector: { matchLabels: group.selectorLabels }, topologyKey: HOST_LABEL };
+  if (rule === AntiAffinity.REQUIRED) {
+    return { requiredDuringSchedulingIgnoredDuringExecution: [term] };
+  }
+  return {
+    preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm: term }],
+  };
+}
+
+function resolveSpread(
   group: PodGroup,
   props: PlacementProps,
 ): k8s.TopologySpreadConstraint[] | undefined {
-  const labelSelector = { matchLabels: group.selectorLabels };
-  const rule = props.zoneSpread ?? ZoneSpread.PREFERRED;
-  const whenUnsatisfiable = rule === ZoneSpread.REQUIRED ? 'DoNotSchedule' : 'ScheduleAnyway';
-  const { matchLabelKeys } = group;
-  const zones =
-    rule === ZoneSpread.NONE || (group.size === 1 && !props.zoneSpread)
-      ? []
-      : [{ maxSkew: 1, topologyKey: ZONE, whenUnsatisfiable, labelSelector, matchLabelKeys }];
-  const all = [
-    ...zones,
-    ...(props.topologySpreadConstraints ?? []).map((constraint) => ({
-      ...constraint,
-      labelSelector: constraint.labelSelector ?? labelSelector,
-    })),
+  const zoneConstraints = spreadAcrossZones(group, props);
+  const userConstraints = (props.topologySpreadConstraints ?? []).map((constraint) => ({
+    ...constraint,
+    labelSelector: constraint.labelSelector ?? { matchLabels: group.selectorLabels },
+  }));
+  checkConstraintsUnique(group, zoneConstraints, userConstraints);
+  const constraints = [...zoneConstraints, ...userConstraints];
+  return constraints.length > 0 ? constraints : undefined;
+}
+
+/** The constraint that `zoneSpread` stands for, if any. */
+function spreadAcrossZones(
+  group: PodGroup,
+  { zoneSpread }: PlacementProps,
+): k8s.TopologySpreadConstraint[] {
+  if (zoneSpread === ZoneSpread.NONE) return [];
+  // A single pod gets a constraint only if the user asks for one.
+  if (group.size === 1 && !zoneSpread) return [];
+  return [
+    {
+      maxSkew: 1,
+      topologyKey: ZONE_LABEL,
+      whenUnsatisfiable: zoneSpread === ZoneSpread.REQUIRED ? 'DoNotSchedule' : 'ScheduleAnyway',
+      labelSelector: { matchLabels: group.selectorLabels },
+      matchLabelKeys: group.matchLabelKeys,
+    },
   ];
-  const pairs = all.map(
+}
+
+function checkConstraintsUnique(
+  group: PodGroup,
+  zoneConstraints: k8s.TopologySpreadConstraint[],
+  userConstraints: k8s.TopologySpreadConstraint[],
+): void {
+  const pairs = [...zoneConstraints, ...userConstraints].map(
     (constraint) => `${constraint.topologyKey} ${constraint.whenUnsatisfiable}`,
   );
   const repeated = firstRepeated(pairs);
-  if (repeated >= 0) {
-    refuse({
-      prop: `${group.path}.topologySpreadConstraints[${repeated - zones.length}]`,
-      reason:
-        'another constraint has the same topologyKey and whenUnsatisfiable, which Kubernetes ' +
-        'does not accept',
-      got: pairs[repeated],
-      allowed: 'unique pairs of topologyKey and whenUnsatisfiable',
-      fix:
-        "remove one of them, or set zoneSpread to ZoneSpread.NONE to replace the release's " +
-        'constraint',
-    });
-  }
-  return all.length > 0 ? all : undefined;
+  if (repeated < 0) return;
+  const userIndex = repeated - zoneConstraints.length;
+  refuse({
+    prop: `${group.path}.topologySpreadConstraints[${userIndex}]`,
+    reason:
+      'another constraint has the same topologyKey and whenUnsatisfiable, which Kubernetes ' +
+      'does not accept',
+    got: pairs[repeated],
+    allowed: 'unique pairs of topologyKey and whenUnsatisfiable',
+    fix:
+      "remove one of them, or set zoneSpread to ZoneSpread.NONE to replace the release's " +
+      'constraint',
+  });
 }
 
 function checkTolerations(path: string, tolerations: k8s.Toleration[] = []): void {

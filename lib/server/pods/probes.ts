@@ -9,6 +9,9 @@ export interface Probes {
   readonly readinessProbe?: k8s.Probe;
 }
 
+const TIMEOUT_SECONDS = 5;
+const LIVENESS_PERIOD_SECONDS = 30;
+
 // Each exec probe costs about 15 ms of CPU time, so they run infrequently.
 
 /**
@@ -24,20 +27,28 @@ export function redisProbes(
   downAfter: number,
 ): Probes {
   return {
-    startupProbe: probe(['sh', '/etc/redis/ready.sh'], {
+    startupProbe: execProbe(['sh', '/etc/redis/ready.sh'], {
       periodSeconds: 1,
       failureThreshold: 86_400,
     }),
     livenessProbe: pingProbe(release, encryption, release.redisPort, {
-      periodSeconds: 30,
-      // A hung server is killed after a minute or more, and 30 seconds after it was replaced.
-      failureThreshold: Math.max(3, Math.ceil(downAfter / 30_000) + 2),
+      periodSeconds: LIVENESS_PERIOD_SECONDS,
+      failureThreshold: livenessFailureThreshold(downAfter),
     }),
-    readinessProbe: probe(['sh', '/etc/redis/ready.sh'], {
+    readinessProbe: execProbe(['sh', '/etc/redis/ready.sh'], {
       periodSeconds: 20,
       failureThreshold: 2,
     }),
   };
+}
+
+/**
+ * The failed probes after which a hung server is killed. That takes at least a minute, and happens
+ * at least 30 seconds after a failover has replaced the server.
+ */
+function livenessFailureThreshold(downAfter: number): number {
+  const probesUntilFailover = Math.ceil(downAfter / (LIVENESS_PERIOD_SECONDS * 1000));
+  return Math.max(3, probesUntilFailover + 2);
 }
 
 /**
@@ -48,14 +59,12 @@ export function exporterProbes(port: string, scheme?: 'HTTPS'): Probes {
   return {
     livenessProbe: {
       httpGet: { path: '/health', port: k8s.IntOrString.fromString(port), scheme },
-      periodSeconds: 30,
-      timeoutSeconds: TIMEOUT,
+      periodSeconds: LIVENESS_PERIOD_SECONDS,
+      timeoutSeconds: TIMEOUT_SECONDS,
       failureThreshold: 3,
     },
   };
 }
-
-const TIMEOUT = 5;
 
 /**
  * A probe that succeeds on any reply, even an error. It accepts an expired certificate, which is no
@@ -67,9 +76,10 @@ export function pingProbe(
   port: number,
   timing: k8s.Probe,
 ): k8s.Probe {
-  return probe([engine.cli, ...cliOptions(encryption, false), '-p', String(port), 'PING'], timing);
+  const tlsOptions = cliOptions(encryption, { verifyCertificate: false });
+  return execProbe([engine.cli, ...tlsOptions, '-p', String(port), 'PING'], timing);
 }
 
-function probe(command: string[], timing: k8s.Probe): k8s.Probe {
-  return { exec: { command }, timeoutSeconds: TIMEOUT, ...timing };
+function execProbe(command: string[], timing: k8s.Probe): k8s.Probe {
+  return { exec: { command }, timeoutSeconds: TIMEOUT_SECONDS, ...timing };
 }

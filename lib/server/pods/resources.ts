@@ -2,11 +2,12 @@ import type { Size } from 'cdk8s';
 import {
   formatBytes,
   type HINTS,
-  k8s,
+  type k8s,
   parseBytes,
   parseMillicores,
   refuse,
   sizeText,
+  toQuantity,
 } from '../../core';
 
 /** An amount of CPU. Compatible with a cdk8s-plus `Cpu`. */
@@ -168,9 +169,9 @@ export function effectiveMemoryLimit(
   { memoryLimit, memoryRequest }: RedisContainerResources = {},
 ): Size | string {
   if (memoryLimit !== undefined) return memoryLimit;
-  const isLarger =
-    memoryRequest !== undefined && parseBytes(memoryRequest) > parseBytes(defaults.memoryLimit);
-  return isLarger ? memoryRequest : defaults.memoryLimit;
+  if (memoryRequest === undefined) return defaults.memoryLimit;
+  const exceedsDefault = parseBytes(memoryRequest) > parseBytes(defaults.memoryLimit);
+  return exceedsDefault ? memoryRequest : defaults.memoryLimit;
 }
 
 /**
@@ -184,73 +185,85 @@ export function requirements(
   given: RedisContainerResources,
 ): k8s.ResourceRequirements {
   const memoryLimit = sizeText(effectiveMemoryLimit(defaults, given));
-  const memoryRequest = request(
-    `${path}.memory`,
-    parseBytes,
-    given.memoryRequest,
-    memoryLimit,
-    defaults.memoryRequest ?? memoryLimit,
-  );
-  const cpuRequest = request(
-    `${path}.cpu`,
-    parseMillicores,
-    cpuText(given.cpuRequest),
-    cpuText(given.cpuLimit),
-    defaults.cpuRequest,
-  );
-  const diskRequest = request(
-    `${path}.ephemeralStorage`,
-    parseBytes,
-    given.ephemeralStorageRequest,
-    given.ephemeralStorageLimit,
-  );
+  const cpuLimit = cpuText(given.cpuLimit);
+  const memoryRequest = resolveRequest({
+    prop: `${path}.memoryRequest`,
+    request: given.memoryRequest,
+    defaultRequest: defaults.memoryRequest ?? memoryLimit,
+    limit: memoryLimit,
+    parse: parseBytes,
+  });
+  const cpuRequest = resolveRequest({
+    prop: `${path}.cpuRequest`,
+    request: cpuText(given.cpuRequest),
+    defaultRequest: defaults.cpuRequest,
+    limit: cpuLimit,
+    parse: parseMillicores,
+  });
+  const ephemeralStorageRequest = resolveRequest({
+    prop: `${path}.ephemeralStorageRequest`,
+    request: given.ephemeralStorageRequest,
+    limit: given.ephemeralStorageLimit,
+    parse: parseBytes,
+  });
   return {
-    requests: quantities({
+    requests: toQuantities({
       cpu: cpuRequest,
       memory: memoryRequest,
-      'ephemeral-storage': diskRequest,
+      'ephemeral-storage': ephemeralStorageRequest,
     }),
-    limits: quantities({
+    limits: toQuantities({
       memory: memoryLimit,
-      cpu: cpuText(given.cpuLimit),
+      cpu: cpuLimit,
       'ephemeral-storage': given.ephemeralStorageLimit,
     }),
   };
 }
 
-const cpuText = (cpu?: ICpuAmount | string) => (typeof cpu === 'object' ? cpu.amount : cpu);
+function cpuText(cpu: ICpuAmount | string | undefined): string | undefined {
+  return typeof cpu === 'object' ? cpu.amount : cpu;
+}
 
-/** The quantities that are defined. */
-function quantities(given: { readonly [resource: string]: Size | string | undefined }): {
-  [resource: string]: k8s.Quantity;
-} {
-  const entries = Object.entries(given).flatMap(([name, size]) =>
-    size === undefined ? [] : [[name, sizeText(size)] as const],
-  );
-  return Object.fromEntries(entries.map(([name, text]) => [name, k8s.Quantity.fromString(text)]));
+/** Converts the amounts that are defined, and leaves out the others. */
+function toQuantities(
+  amounts: Record<string, Size | string | undefined>,
+): Record<string, k8s.Quantity> {
+  const quantities: Record<string, k8s.Quantity> = {};
+  for (const [resource, amount] of Object.entries(amounts)) {
+    if (amount !== undefined) quantities[resource] = toQuantity(amount);
+  }
+  return quantities;
+}
+
+/** What the request for one resource, such as CPU, depends on. */
+interface RequestInputs<Amount> {
+  readonly prop: string;
+  /** The user's request. */
+  readonly request?: Amount;
+  readonly defaultRequest?: Amount;
+  readonly limit?: Amount;
+  /** Converts an amount to a number, for comparison. */
+  readonly parse: (amount: Amount) => number;
 }
 
 /**
  * The user's request, or else the default capped at the limit.
  *
- * @param path the path of both props, without `Request` and `Limit`
+ * @throws if the user's request is larger than the limit
  */
-function request<T extends Size | string>(
-  path: string,
-  parse: (given: T) => number,
-  given: T | undefined,
-  limit: T | undefined,
-  otherwise?: T,
-): T | undefined {
-  const maximum = limit === undefined ? Number.POSITIVE_INFINITY : parse(limit);
-  const chosen = given ?? otherwise;
-  if (chosen === undefined || parse(chosen) <= maximum) return chosen;
-  if (given === undefined) return limit;
+function resolveRequest<Amount extends Size | string>(
+  inputs: RequestInputs<Amount>,
+): Amount | undefined {
+  const { prop, request, defaultRequest, limit, parse } = inputs;
+  const wanted = request ?? defaultRequest;
+  if (wanted === undefined || limit === undefined) return wanted;
+  if (parse(wanted) <= parse(limit)) return wanted;
+  if (request === undefined) return limit;
   return refuse({
-    prop: `${path}Request`,
+    prop,
     reason: 'the request is larger than the limit',
-    got: sizeText(given),
-    allowed: `at most the limit, ${sizeText(limit as T)}`,
+    got: sizeText(request),
+    allowed: `at most the limit, ${sizeText(limit)}`,
     fix: 'lower the request or raise the limit',
   });
 }

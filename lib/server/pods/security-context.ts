@@ -94,16 +94,25 @@ export function applicationSecurityContext({
  */
 export function resolveUserIds(path: string, props: SecurityContextProps = {}): UserIds {
   if (props.assignedByPlatform) {
-    const given = (['runAsUser', 'runAsGroup'] as const).find((name) => props[name] !== undefined);
-    if (given === undefined) return {};
-    return refuse({
-      prop: `${path}.${given}`,
-      reason: 'the platform assigns the IDs',
-      got: props[given],
-      allowed: `${given} without assignedByPlatform`,
-      fix: `leave ${given} or assignedByPlatform out`,
-    });
+    checkIdUnset(path, props, 'runAsUser');
+    checkIdUnset(path, props, 'runAsGroup');
+    return {};
   }
   const { runAsUser = DEFAULT_USER, runAsGroup = runAsUser } = props;
   return { runAsUser, runAsGroup, fsGroup: runAsGroup };
+}
+
+function checkIdUnset(
+  path: string,
+  props: SecurityContextProps,
+  id: 'runAsUser' | 'runAsGroup',
+): void {
+  if (props[id] === undefined) return;
+  refuse({
+    prop: `${path}.${id}`,
+    reason: 'the platform assigns the IDs',
+    got: props[id],
+    allowed: `${id} without assignedByPlatform`,
+    fix: `leave ${id} or assignedByPlatform out`,
+  });
 }

@@ -25,7 +25,7 @@ export function statefulSet(members: MemberSettings, configMapName: string): Api
   const manifest = k8s.KubeStatefulSet.manifest({
     metadata: release.metadata(group.name, group.annotations),
     spec: {
-      // The fields down to the selector, and the claim templates, are immutable.
+      // serviceName, podManagementPolicy, selector and volumeClaimTemplates are immutable.
       serviceName: release.headlessServiceName,
       // Members elect the master together. With OrderedReady, the first would wait forever.
       podManagementPolicy: 'Parallel',
@@ -38,43 +38,53 @@ export function statefulSet(members: MemberSettings, configMapName: string): Api
       // Every other member must have found the restarted member before the next one stops.
       minReadySeconds: 10,
       revisionHistoryLimit: 3,
-      template: {
-        metadata: {
-          labels: { ...release.labels, ...members.pod.labels, ...group.selectorLabels },
-          annotations: {
-            ...release.annotations,
-            ...members.pod.annotations,
-            [DEFAULT_CONTAINER_ANNOTATION]: 'redis',
-            [DESCRIPTOR_ANNOTATION]: JSON.stringify(members.descriptor),
-          },
-        },
-        spec: memberPod(members, configMapName),
-      },
+      template: podTemplate(members, configMapName),
     },
   });
-  // Include `apiVersion` and `kind`. The template schema omits them but the API server adds them,
-  // so Argo CD would always show a diff.
-  const claims = storage.claimTemplate && [
-    k8s.KubePersistentVolumeClaim.manifest(storage.claimTemplate),
-  ];
-  return { ...manifest, spec: { ...manifest.spec, volumeClaimTemplates: claims } };
+  const volumeClaimTemplates = claimTemplates(storage);
+  return { ...manifest, spec: { ...manifest.spec, volumeClaimTemplates } };
 }
 
-function memberPod(members: MemberSettings, configMapName: string): k8s.PodSpec {
-  const { parts, pod } = members;
+/**
+ * The claim templates as full manifests, with `apiVersion` and `kind`. The StatefulSet's schema
+ * omits those fields but the API server adds them, so Argo CD would always show a diff.
+ */
+function claimTemplates({ claimTemplate }: StorageSettings): ApiObjectProps[] | undefined {
+  if (claimTemplate === undefined) return undefined;
+  return [k8s.KubePersistentVolumeClaim.manifest(claimTemplate)];
+}
+
+function podTemplate(members: MemberSettings, configMapName: string): k8s.PodTemplateSpec {
+  const { release, group, pod, parts } = members;
   const initContainers = parts.flatMap((part) => part.initContainers ?? []);
-  return podSpec(pod, {
-    ...members.placement,
-    terminationGracePeriodSeconds: pod.terminationGracePeriodSeconds,
-    initContainers: initContainers.length > 0 ? initContainers : undefined,
-    containers: [...members.containers, ...parts.flatMap((part) => part.containers ?? [])],
-    volumes: [
-      // Executable, because a server may run a script as a hook.
-      { name: 'config', configMap: { name: configMapName, defaultMode: 0o555 } },
-      // In memory, because it holds the passwords.
-      { name: 'run', emptyDir: { medium: 'Memory', sizeLimit: k8s.Quantity.fromString('1Mi') } },
-      ...(members.storage.podVolume ? [members.storage.podVolume] : []),
-      ...parts.flatMap((part) => part.volumes ?? []),
-    ],
-  });
+  const addedContainers = parts.flatMap((part) => part.containers ?? []);
+  return {
+    metadata: {
+      labels: { ...release.labels, ...pod.labels, ...group.selectorLabels },
+      annotations: {
+        ...release.annotations,
+        ...pod.annotations,
+        [DEFAULT_CONTAINER_ANNOTATION]: 'redis',
+        [DESCRIPTOR_ANNOTATION]: JSON.stringify(members.descriptor),
+      },
+    },
+    spec: podSpec(pod, {
+      ...members.placement,
+      terminationGracePeriodSeconds: pod.terminationGracePeriodSeconds,
+      initContainers: initContainers.length > 0 ? initContainers : undefined,
+      containers: [...members.containers, ...addedContainers],
+      volumes: podVolumes(members, configMapName),
+    }),
+  };
+}
+
+function podVolumes({ storage, parts }: MemberSettings, configMapName: string): k8s.Volume[] {
+  const volumes: k8s.Volume[] = [
+    // Executable, because a server may run a script as a hook.
+    { name: 'config', configMap: { name: configMapName, defaultMode: 0o555 } },
+    // In memory, because it holds the passwords.
+    { name: 'run', emptyDir: { medium: 'Memory', sizeLimit: k8s.Quantity.fromString('1Mi') } },
+  ];
+  if (storage.podVolume) volumes.push(storage.podVolume);
+  return [...volumes, ...parts.flatMap((part) => part.volumes ?? [])];
 }

@@ -3,10 +3,10 @@ import {
   CLAIM_ANNOTATIONS,
   checkType,
   formatBytes,
-  k8s,
+  type k8s,
   parseBytes,
   refuse,
-  sizeText,
+  toQuantity,
 } from '../../core';
 
 /** What happens to the PVCs of removed members. */
@@ -136,7 +136,7 @@ export class RedisStorage {
           accessModes,
           volumeMode: 'Filesystem',
           storageClassName: props.storageClassName,
-          resources: { requests: { storage: k8s.Quantity.fromString(sizeText(props.size)) } },
+          resources: { requests: { storage: toQuantity(props.size) } },
         },
       },
       retention: {
@@ -170,17 +170,16 @@ export class RedisStorage {
         fix: "set a sizeLimit like '1Gi', or use StorageMedium.DISK",
       });
     }
-    const size = props.sizeLimit === undefined ? undefined : parseBytes(props.sizeLimit);
-    const sizeLimit =
-      props.sizeLimit === undefined
-        ? undefined
-        : k8s.Quantity.fromString(sizeText(props.sizeLimit));
+    const { sizeLimit } = props;
     return new RedisStorage({
-      size,
+      size: sizeLimit === undefined ? undefined : parseBytes(sizeLimit),
       inMemory,
       podVolume: {
         name: DATA_VOLUME,
-        emptyDir: { medium: inMemory ? medium : undefined, sizeLimit },
+        emptyDir: {
+          medium: inMemory ? medium : undefined,
+          sizeLimit: sizeLimit === undefined ? undefined : toQuantity(sizeLimit),
+        },
       },
     });
   }
@@ -220,7 +219,6 @@ export function resolveStorage(
   storage: RedisStorage | undefined,
   defaultSize: number,
 ): StorageSettings {
-  return (
-    storage ?? RedisStorage.persistentVolumeClaim({ size: formatBytes(defaultSize) })
-  )._volume();
+  if (storage) return storage._volume();
+  return RedisStorage.persistentVolumeClaim({ size: formatBytes(defaultSize) })._volume();
 }

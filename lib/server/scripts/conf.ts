@@ -1,41 +1,54 @@
 import { fillTemplate, type TemplateValues } from '../../core';
 import type { Directive } from '../configuration';
 
+/** A template value such as `{{maxmemory-policy}}`. Captures its name. */
 const PLACEHOLDER = /\{\{([a-z-]+)\}\}/g;
+
+const ADDED_COMMENT = '# Added by the settings of this release. These override the lines above.';
+
+interface ConfOptions {
+  /**
+   * Whether the server version supports a directive.
+   *
+   * @default - it supports all
+   */
+  readonly knows?: (directive: string) => boolean;
+  /** The user's directives. They come last, because a server uses the last value. */
+  readonly added?: Directive[];
+}
 
 /**
  * Fills a server's config file, line by line. A line with an undefined value is omitted, and so is
- * a comment if all lines below it are. Words like `@SELF@` are left for the pod to fill in.
- *
- * @param knows whether the server version supports a directive
- * @param added the user's directives; they come last, because a server uses the last value
+ * a paragraph with only comments left. Words like `@SELF@` are left for the pod to fill in.
  */
 export function fillConf(
   template: string,
   values: TemplateValues,
-  {
-    knows = () => true,
-    added = [],
-  }: { knows?: (directive: string) => boolean; added?: Directive[] } = {},
+  { knows = () => true, added = [] }: ConfOptions = {},
 ): string {
-  const applies = (line: string) =>
-    knows(line.split(' ')[0]) &&
-    [...line.matchAll(PLACEHOLDER)].every(([, name]) => values[name] !== undefined);
-  const blocks = template
-    .trimEnd()
-    .split('\n\n')
-    .map((block) =>
-      block
-        .split('\n')
-        .filter(applies)
-        .map((line) => fillTemplate(line, values)),
-    );
-  blocks.push([
-    '# Added by the settings of this release. These override the lines above.',
-    ...added.map(({ name, text }) => `${name} ${text}`),
-  ]);
-  return `${blocks
-    .filter((lines) => lines.some((line) => !line.startsWith('#')))
-    .map((lines) => lines.join('\n'))
-    .join('\n\n')}\n`;
+  const templateParagraphs = template.trimEnd().split('\n\n');
+  const filledParagraphs = templateParagraphs.map((paragraph) =>
+    paragraph
+      .split('\n')
+      .filter((line) => knows(directiveName(line)) && hasAllValues(line, values))
+      .map((line) => fillTemplate(line, values)),
+  );
+  const addedParagraph = [ADDED_COMMENT, ...added.map(({ name, text }) => `${name} ${text}`)];
+  const paragraphs = [...filledParagraphs, addedParagraph]
+    .filter(hasDirective)
+    .map((lines) => lines.join('\n'));
+  return `${paragraphs.join('\n\n')}\n`;
+}
+
+function directiveName(line: string): string {
+  return line.split(' ')[0];
+}
+
+function hasAllValues(line: string, values: TemplateValues): boolean {
+  const names = [...line.matchAll(PLACEHOLDER)].map(([, name]) => name);
+  return names.every((name) => values[name] !== undefined);
+}
+
+function hasDirective(lines: string[]): boolean {
+  return lines.some((line) => !line.startsWith('#'));
 }

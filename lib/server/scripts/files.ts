@@ -27,7 +27,7 @@ export const LIBRARY_FILES = ['library.sh', 'topology.sh', 'timing.sh', 'release
 export interface FixedFile extends Conditional {
   /** Its name in the ConfigMap. */
   readonly name: string;
-  /** Its name in the repository, if that is another. */
+  /** Its name in the repository, if that differs. */
   readonly source?: string;
   /** Whether it is a script that runs in the background. */
   readonly isHelper?: boolean;
@@ -42,7 +42,11 @@ export const SHARED_SCRIPTS: FixedFile[] = [
   { name: 'snapshots.sh', unless: ['append-only'] },
 ];
 
-/** @param folder the files' folder in `lib/` */
+/**
+ * Returns the text of each file, by its name in the ConfigMap.
+ *
+ * @param folder the files' folder in `lib/`
+ */
 export function readFiles(folder: string, files: FixedFile[]): StringMap {
   return Object.fromEntries(
     files.map(({ name, source = name }) => [name, textFile(folder, source)]),

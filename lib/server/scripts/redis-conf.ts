@@ -1,5 +1,5 @@
-import { MEBIBYTE, textFile } from '../../core';
-import { clientMemory, type ServerSettings } from '../configuration';
+import { MEBIBYTE, type TemplateValues, textFile } from '../../core';
+import { clientMemory, type ServerSettings, wholeMebibytes } from '../configuration';
 import type { Release } from '../release';
 import type { EncryptionSettings } from '../security';
 import { fillConf } from './conf';
@@ -23,8 +23,10 @@ export function renderRedisConf(
   encryption: EncryptionSettings,
   replication: ReplicationSettings | undefined,
 ): string {
-  const buffer = Math.max(memory.replicaBuffer, memory.backlog);
-  const minReplicas = replication?.minReplicasToWrite || undefined;
+  const replicaBuffer = Math.max(memory.replicaBuffer, memory.backlog);
+  const hasReplicas = replication !== undefined;
+  const savesData = appendOnly || snapshots;
+  // An undefined value leaves its line out of the file.
   const values = {
     listen: listenDirectives(release.redisPort, encryption),
     maxmemory: formatSize(memory.maxmemory),
@@ -33,17 +35,25 @@ export function renderRedisConf(
     shutdown: appendOnly ? 'nosave force' : 'force',
     'rewrite-percentage': rewrites.percentage,
     'rewrite-min-size': formatSize(rewrites.minSize),
-    'min-replicas-to-write': minReplicas,
-    'min-replicas-max-lag': minReplicas && replication?.minReplicasMaxLagSeconds,
-    backlog: replication && formatSize(memory.backlog),
-    'replica-buffer': replication && formatSize(buffer),
-    'delete-copies': appendOnly || snapshots ? undefined : 'yes',
-    'replica-buffer-soft': formatSize(Math.floor(buffer / 2 / MEBIBYTE) * MEBIBYTE),
+    ...minReplicasValues(replication),
+    backlog: hasReplicas ? formatSize(memory.backlog) : undefined,
+    'replica-buffer': hasReplicas ? formatSize(replicaBuffer) : undefined,
+    'replica-buffer-soft': formatSize(wholeMebibytes(replicaBuffer / 2)),
+    'delete-copies': savesData ? undefined : 'yes',
   };
   return fillConf(textFile('server/scripts', 'redis.conf'), values, {
     knows: (name) => release.engine._knows(name),
     added: redis,
   });
+}
+
+/** Empty if a master accepts writes without any replica. */
+function minReplicasValues(replication: ReplicationSettings | undefined): TemplateValues {
+  if (replication === undefined || replication.minReplicasToWrite === 0) return {};
+  return {
+    'min-replicas-to-write': replication.minReplicasToWrite,
+    'min-replicas-max-lag': replication.minReplicasMaxLagSeconds,
+  };
 }
 
 /** A server's listen directives. With TLS, the plaintext port is off and replication uses TLS. */

@@ -1,11 +1,16 @@
 import { checkArguments } from '../../core';
 
+/** Commands, each with its ACL categories. */
+export interface CommandCategories {
+  readonly [command: string]: string;
+}
+
 /**
- * Commands outside `@dangerous` that key patterns do not restrict, with their categories. All users
- * share functions and scripts. Given STORE twice, most servers check the first destination of
- * GEORADIUS, and overwrite the second.
+ * Commands that get around a user's key patterns, although they are not in `@dangerous`. Functions
+ * and scripts are shared by all users. GEORADIUS can be given two STORE options, and then most
+ * servers check the permission for the first key but overwrite the second.
  */
-export const UNCONFINED: { readonly [command: string]: string } = {
+export const UNCONFINED: CommandCategories = {
   'function|load': '@write @slow @scripting',
   'function|delete': '@write @slow @scripting',
   'function|flush': '@write @slow @scripting',
@@ -24,13 +29,10 @@ export const FRAMEWORK_COMMANDS = ['+client|list', '+sort', '+sort_ro'];
 /** Not in `@dangerous`, although a debugging session blocks the server for all clients. */
 const NO_DEBUGGER = '-script|debug';
 
-export const XREADGROUP_CATEGORIES = '@write @stream @slow @blocking';
+/** The rules that allow SCRIPT DEBUG without naming it. */
+const RULES_WITH_DEBUGGER = ['+@all', '+@scripting', '+@slow', '+script'];
 
-/** The last rule that applies to a command, or the empty string. */
-export function decidingRule(rules: string[], command: string, categories: string): string {
-  const names = [command, command.split('|')[0], '@all', ...categories.split(' ')];
-  return rules.filter((rule) => names.includes(rule.slice(1))).pop() ?? '';
-}
+export const XREADGROUP_CATEGORIES = '@write @stream @slow @blocking';
 
 /** A user's ACL permissions. */
 export interface AclRights {
@@ -113,13 +115,10 @@ export class AclAccess {
    */
   public static commands(rules: string[]): AclAccess {
     checkArguments('AclAccess.commands', 'access', { rules });
-    const impliesDebugger =
-      rules.some((rule) => /^\+(@all|@scripting|@slow|script)$/.test(rule)) &&
-      !rules.includes('+script|debug');
-    return new AclAccess({
-      rules: ['-@all', ...rules, ...(impliesDebugger ? [NO_DEBUGGER] : [])],
-      listed: [...rules],
-    });
+    const allRules = ['-@all', ...rules];
+    const impliesDebugger = rules.some((rule) => RULES_WITH_DEBUGGER.includes(rule));
+    if (impliesDebugger && !rules.includes('+script|debug')) allRules.push(NO_DEBUGGER);
+    return new AclAccess({ rules: allRules, listed: [...rules] });
   }
 
   /**

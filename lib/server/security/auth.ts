@@ -9,7 +9,7 @@ import {
   secretName,
 } from '../../core';
 import type { Release } from '../release';
-import { type ApplicationUser, applicationUsers } from './acl';
+import { type ApplicationUser, resolveApplicationUsers } from './acl';
 import type { AclProps } from './acl-props';
 import type { SecretReference } from './secret-reference';
 import type { EncryptionSettings } from './tls';
@@ -30,6 +30,14 @@ export interface AuthProps {
    * @limit secretKey
    */
   readonly key?: string;
+}
+
+/** Where the password of the `default` user is, and which other users exist. */
+interface PasswordSource {
+  /** Undefined for the Secret named after the release. */
+  readonly secretName?: string;
+  readonly key: string;
+  readonly acl?: AclProps;
 }
 
 /** Authentication: a single password, ACL users, or none. Passwords are read from Secrets. */
@@ -53,7 +61,7 @@ export class Auth {
     checkType('AuthProps', 'auth', props);
     const name = secret === undefined ? undefined : secretName(secret);
     const key = props.key ?? 'redis-password';
-    return new Auth(name, key, undefined, { secret });
+    return new Auth({ secretName: name, key }, { secret });
   }
 
   /**
@@ -77,9 +85,10 @@ export class Auth {
     checkType('AclProps', 'auth', props);
     const name = props.secret === undefined ? undefined : secretName(props.secret);
     const key = props.internalKey ?? 'internal-password';
-    // The empty name stands in for the release name, which is not known yet.
-    applicationUsers(props, { name: name ?? '', key });
-    return new Auth(name, key, props, props);
+    // Resolve the users now only to report their errors early. The Secret's name defaults to the
+    // release name, which is not known yet, so the empty name stands in for it.
+    resolveApplicationUsers(props, { name: name ?? '', key });
+    return new Auth({ secretName: name, key, acl: props }, props);
   }
 
   /**
@@ -93,10 +102,13 @@ export class Auth {
   }
 
   private constructor(
-    private readonly name?: string,
-    private readonly key?: string,
-    private readonly acl?: AclProps,
-    /** @internal */
+    /** Undefined without authentication. */
+    private readonly source?: PasswordSource,
+    /**
+     * The factory's arguments, in which `checkNamespaces()` looks for Secrets.
+     *
+     * @internal
+     */
     public readonly _given?: object,
   ) {}
 
@@ -109,31 +121,70 @@ export class Auth {
     release: Release,
     { internalUser = 'default', components = [] }: InternalUsers = {},
   ): CredentialSettings {
-    if (this.key === undefined)
+    const { source } = this;
+    if (source === undefined) {
       return { mode: 'none', users: [], passwords: [], logins: {}, part: {} };
-    const secret = { name: this.name ?? release.name, key: this.key };
-    const users = this.acl && applicationUsers(this.acl, secret);
-    const ownLogin = (user: string): Login => ({
-      user,
-      secret: { name: secret.name, key: `${user}-password` },
-    });
-    const passwords = [
-      ...[...new Set(['default', internalUser])].map((user) => ({ user, secret })),
-      ...(users ? components.map(ownLogin) : []),
-      ...(users ?? []).map(({ name, secret }) => ({ user: name, secret })),
-    ];
-    return {
-      mode: users ? 'users' : 'password',
-      users: users ?? [],
-      secret: users ? undefined : secret,
-      internal: secret,
-      passwords,
-      logins: Object.fromEntries(
-        components.map((name) => [name, users ? ownLogin(name) : { user: internalUser, secret }]),
-      ),
-      part: { volumes: [passwordVolume(passwords)], memberMounts: [PASSWORD_MOUNT] },
-    };
+    }
+    const secret = { name: source.secretName ?? release.name, key: source.key };
+    if (source.acl === undefined) return sharedCredentials(secret, internalUser, components);
+    return aclCredentials(source.acl, secret, internalUser, components);
   }
+}
+
+/** One password for everyone: applications, members and components. */
+function sharedCredentials(
+  secret: SecretReference,
+  internalUser: string,
+  components: string[],
+): CredentialSettings {
+  const passwords = internalPasswords(secret, internalUser);
+  const login = { user: internalUser, secret };
+  return {
+    mode: 'password',
+    users: [],
+    secret,
+    internal: secret,
+    passwords,
+    logins: Object.fromEntries(components.map((component) => [component, login])),
+    part: passwordPart(passwords),
+  };
+}
+
+/** A user and a password for each application and each component. */
+function aclCredentials(
+  acl: AclProps,
+  internal: SecretReference,
+  internalUser: string,
+  components: string[],
+): CredentialSettings {
+  const users = resolveApplicationUsers(acl, internal);
+  const componentLogins = components.map((component) => ({
+    user: component,
+    secret: { name: internal.name, key: `${component}-password` },
+  }));
+  const passwords = [
+    ...internalPasswords(internal, internalUser),
+    ...componentLogins,
+    ...users.map(({ name, secret }) => ({ user: name, secret })),
+  ];
+  return {
+    mode: 'users',
+    users,
+    internal,
+    passwords,
+    logins: Object.fromEntries(componentLogins.map((login) => [login.user, login])),
+    part: passwordPart(passwords),
+  };
+}
+
+/** The `default` user and the members' user, who share a password and may be the same. */
+function internalPasswords(secret: SecretReference, internalUser: string): Password[] {
+  const users = new Set(['default', internalUser]);
+  return [...users].map((user) => ({ user, secret }));
+}
+
+function passwordPart(passwords: Password[]): PodPart {
+  return { volumes: [passwordVolume(passwords)], memberMounts: [PASSWORD_MOUNT] };
 }
 
 /** The credentials of one of the release's components. */

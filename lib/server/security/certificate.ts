@@ -89,8 +89,8 @@ export interface CertManagerProps extends TlsProps {
   readonly ipAddresses?: string[];
 }
 
-const DURATION = '2160h';
-const CLUSTER_DOMAIN = 'cluster.local';
+const DEFAULT_DURATION = '2160h';
+const DEFAULT_CLUSTER_DOMAIN = 'cluster.local';
 
 /**
  * Checks the settings of a Certificate.
@@ -99,9 +99,11 @@ const CLUSTER_DOMAIN = 'cluster.local';
  */
 export function checkCertificate(props: CertManagerProps): void {
   checkType('CertManagerProps', 'tls', props);
-  const duration = props.duration ?? DURATION;
-  const valid = parseDuration(duration);
-  if (props.renewBefore !== undefined && parseDuration(props.renewBefore) >= valid) {
+  const duration = props.duration ?? DEFAULT_DURATION;
+  if (
+    props.renewBefore !== undefined &&
+    parseDuration(props.renewBefore) >= parseDuration(duration)
+  ) {
     refuse({
       prop: 'tls.renewBefore',
       reason: 'cert-manager would renew the certificate continuously',
@@ -119,6 +121,12 @@ export function certificate(
   services: string[],
 ): ApiObjectProps {
   const name = release.certificateName;
+  const clusterDomain = props.clusterDomain ?? DEFAULT_CLUSTER_DOMAIN;
+  const dnsNames = [
+    ...releaseDnsNames(release, clusterDomain, services),
+    ...(props.dnsNames ?? []),
+  ];
+  const ipAddresses = ['127.0.0.1', ...(props.ipAddresses ?? [])];
   return Certificate.manifest({
     metadata: release.metadata(name),
     spec: {
@@ -128,25 +136,24 @@ export function certificate(
         kind: props.issuerRef.kind ?? 'Issuer',
         group: props.issuerRef.group ?? 'cert-manager.io',
       },
-      duration: durationText(props.duration ?? DURATION),
+      duration: durationText(props.duration ?? DEFAULT_DURATION),
       renewBefore: props.renewBefore && durationText(props.renewBefore),
       // ECDSA signs fastest, and every probe and hook opens a new connection.
       privateKey: { algorithm: 'ECDSA', size: 256, rotationPolicy: 'Always' },
       // Members connect to each other as clients with the same certificate.
       usages: ['digital signature', 'key encipherment', 'server auth', 'client auth'],
-      dnsNames: [
-        ...new Set([
-          ...serviceDnsNames(release, props.clusterDomain ?? CLUSTER_DOMAIN, services),
-          ...(props.dnsNames ?? []),
-        ]),
-      ],
-      ipAddresses: [...new Set(['127.0.0.1', ...(props.ipAddresses ?? [])])],
+      dnsNames: [...new Set(dnsNames)],
+      ipAddresses: [...new Set(ipAddresses)],
     },
   });
 }
 
 /** The DNS names of the Services, of the pods behind the headless Service, and localhost. */
-function serviceDnsNames(release: Release, domain: string, others: string[]): string[] {
+function releaseDnsNames(
+  release: Release,
+  clusterDomain: string,
+  moreServices: string[],
+): string[] {
   const { groups, headlessServiceName } = release;
   const memberNames = groups.flatMap((group) => group.memberNames);
   const services = [
@@ -154,13 +161,25 @@ function serviceDnsNames(release: Release, domain: string, others: string[]): st
     ...memberNames,
     headlessServiceName,
     release.metricsServiceName,
-    ...others,
+    ...moreServices,
   ];
   const pods = memberNames.map((pod) => `${pod}.${headlessServiceName}`);
-  const forms = (name: string) => {
-    if (release.namespace === undefined) return [name];
-    const full = `${name}.${release.namespace}.svc`;
-    return [name, `${name}.${release.namespace}`, full, `${full}.${domain}`];
-  };
-  return [...[...services, ...pods].flatMap(forms), 'localhost'];
+  const hosts = [...services, ...pods];
+  const names = hosts.flatMap((host) => qualifiedNames(host, release.namespace, clusterDomain));
+  return [...names, 'localhost'];
+}
+
+/** Every name by which a client in the cluster can reach a host. */
+function qualifiedNames(
+  host: string,
+  namespace: string | undefined,
+  clusterDomain: string,
+): string[] {
+  if (namespace === undefined) return [host];
+  return [
+    host,
+    `${host}.${namespace}`,
+    `${host}.${namespace}.svc`,
+    `${host}.${namespace}.svc.${clusterDomain}`,
+  ];
 }

@@ -1,67 +1,94 @@
+// The glob patterns of ACL rules: `*`, `?`, classes such as `[^a-c]`, and `\` to escape.
+
+/** Plain text followed by `*`, such as `order:*`. Captures the text. */
+const PREFIX_PATTERN = /^([^*?[\\]*)\*+$/;
+
+/** Whether a pattern is `*`, or the equivalent `**`. */
+export function matchesEverything(pattern: string): boolean {
+  return /^\*+$/.test(pattern);
+}
+
+/**
+ * Whether a pattern matches everything that a narrower one matches. Recognizes only equal patterns,
+ * and a literal prefix followed by `*`.
+ */
+export function globCovers(pattern: string, narrower: string): boolean {
+  if (pattern === narrower) return true;
+  const prefix = PREFIX_PATTERN.exec(pattern)?.[1];
+  return prefix !== undefined && narrower.startsWith(prefix);
+}
+
 /**
  * Matches globs as the server does (util.c, stringmatchlen): an unclosed class extends to the end
  * of the pattern, and a range may be reversed. Runs in O(pattern x text).
  */
 export function globMatches(pattern: string, text: string): boolean {
-  // The lengths of the prefixes of the text that match the pattern so far, in ascending order.
-  let lengths = [0];
-  for (let at = 0; at < pattern.length && lengths.length > 0; ) {
-    if (pattern[at] === '*') {
-      const [shortest] = lengths;
-      lengths = Array.from({ length: text.length - shortest + 1 }, (_, more) => shortest + more);
-      at += 1;
+  // Every position in the text where the pattern so far can end, in ascending order.
+  let positions = [0];
+  let index = 0;
+  while (index < pattern.length && positions.length > 0) {
+    if (pattern[index] === '*') {
+      positions = integersBetween(positions[0], text.length);
+      index += 1;
     } else {
-      const { matches, end } = readElement(pattern, at);
-      lengths = lengths.flatMap((n) => (n < text.length && matches(text[n]) ? [n + 1] : []));
-      at = end;
+      const element = readElement(pattern, index);
+      positions = positions
+        .filter((position) => position < text.length && element.matches(text[position]))
+        .map((position) => position + 1);
+      index = element.end;
     }
   }
-  return lengths.includes(text.length);
+  return positions.includes(text.length);
 }
 
-/**
- * Whether a pattern matches everything that another one matches. Recognizes only equal patterns,
- * and a literal prefix followed by `*`.
- */
-export function globCovers(pattern: string, other: string): boolean {
-  const [, prefix] = /^([^*?[\\]*)\*+$/.exec(pattern) ?? [];
-  return pattern === other || (prefix !== undefined && other.startsWith(prefix));
+function integersBetween(first: number, last: number): number[] {
+  return Array.from({ length: last - first + 1 }, (_, offset) => first + offset);
 }
 
-/** A part of a pattern that matches one character, and the index after it. */
+/** A part of a pattern that matches one character. */
 interface Element {
   readonly matches: (character: string) => boolean;
+  /** The index in the pattern after this element. */
   readonly end: number;
 }
 
-function readElement(pattern: string, at: number): Element {
-  if (pattern[at] === '?') return { matches: () => true, end: at + 1 };
-  if (pattern[at] === '[') return readClass(pattern, at + 1);
-  const literal = pattern[at] === '\\' && at + 1 < pattern.length ? at + 1 : at;
-  return { matches: (character) => character === pattern[literal], end: literal + 1 };
+function readElement(pattern: string, index: number): Element {
+  if (pattern[index] === '?') return { matches: () => true, end: index + 1 };
+  if (pattern[index] === '[') return readClass(pattern, index + 1);
+  return readLiteral(pattern, index);
 }
 
-/** A class in brackets, from the index after the opening bracket. */
+/** Reads `a` or `\*`. A backslash at the end of the pattern stands for itself. */
+function readLiteral(pattern: string, index: number): Element {
+  const literalIndex = isEscape(pattern, index) ? index + 1 : index;
+  return { matches: (character) => character === pattern[literalIndex], end: literalIndex + 1 };
+}
+
+function isEscape(pattern: string, index: number): boolean {
+  return pattern[index] === '\\' && index + 1 < pattern.length;
+}
+
+/** Reads a class such as `[^a-c_]`, from the index after the opening bracket. */
 function readClass(pattern: string, start: number): Element {
-  const negated = pattern[start] === '^';
-  const ranges: string[][] = [];
-  let at = negated ? start + 1 : start;
-  while (at < pattern.length && pattern[at] !== ']') {
-    const left = pattern.length - at;
-    if (pattern[at] === '\\' && left >= 2) {
-      ranges.push([pattern[at + 1], pattern[at + 1]]);
-      at += 2;
-    } else if (left >= 3 && pattern[at + 1] === '-') {
-      ranges.push([pattern[at], pattern[at + 2]].sort());
-      at += 3;
-    } else {
-      ranges.push([pattern[at], pattern[at]]);
-      at += 1;
-    }
+  const isNegated = pattern[start] === '^';
+  const entries: Element[] = [];
+  let index = isNegated ? start + 1 : start;
+  while (index < pattern.length && pattern[index] !== ']') {
+    const entry = readClassEntry(pattern, index);
+    entries.push(entry);
+    index = entry.end;
   }
-  return {
-    matches: (character) =>
-      ranges.some(([low, high]) => character >= low && character <= high) !== negated,
-    end: at + 1,
+  const matches = (character: string) => {
+    const isListed = entries.some((entry) => entry.matches(character));
+    return isNegated ? !isListed : isListed;
   };
+  return { matches, end: index + 1 };
+}
+
+/** Reads a range such as `a-c`, or a single character. */
+function readClassEntry(pattern: string, index: number): Element {
+  const isRange = pattern[index + 1] === '-' && index + 2 < pattern.length;
+  if (isEscape(pattern, index) || !isRange) return readLiteral(pattern, index);
+  const [low, high] = [pattern[index], pattern[index + 2]].sort();
+  return { matches: (character) => character >= low && character <= high, end: index + 3 };
 }

@@ -1,6 +1,16 @@
+// Builds the users' lines in the ACL file. acl-syntax.ts explains the syntax.
+
 import { closestLines, type Engine } from '../engine';
-import { decidingRule, XREADGROUP_CATEGORIES } from './access';
+import { XREADGROUP_CATEGORIES } from './access';
 import type { ApplicationUser } from './acl';
+import {
+  allowingRule,
+  isCategoryRule,
+  isReadOnlyRule,
+  isReadWriteRule,
+  parentCommand,
+  readOnlyRule,
+} from './acl-syntax';
 
 /** The commands that clients use to connect and to check a server's role. */
 export const CONNECT = [
@@ -15,11 +25,15 @@ export const CONNECT = [
   'client|id',
 ];
 
-/** CLIENT SETINFO, which newer clients send. A rule with an unknown command stops the server. */
-export const clientInfoCommands = (engine: Engine) =>
-  closestLines(engine).lines.every(({ commands }) => commands.has('client|setinfo'))
-    ? ['client|setinfo']
-    : [];
+/**
+ * CLIENT SETINFO, which newer clients send, if the engine has it. A server does not start with a
+ * rule for a command that it does not know.
+ */
+export function clientInfoCommands(engine: Engine): string[] {
+  const { lines } = closestLines(engine);
+  const hasSetInfo = lines.every(({ commands }) => commands.has('client|setinfo'));
+  return hasSetInfo ? ['client|setinfo'] : [];
+}
 
 /**
  * The ACL rules of an application user, without the password, which the scripts add.
@@ -31,59 +45,65 @@ export function applicationRules(
   { keyRules, channels, unlimited, commands, listed }: ApplicationUser,
   allChannels: string[],
 ): string {
-  const patterns = channels.flatMap((channel) => (channel === '*' ? allChannels : [channel]));
+  const givenChannels = channels.flatMap((channel) => (channel === '*' ? allChannels : [channel]));
+  const channelPatterns = unlimited ? ['*'] : givenChannels;
+  const connectCommands = [...CONNECT, ...clientInfoCommands(engine)].filter(
+    (command) => !isDeniedByName(command, listed),
+  );
   return [
     ...keyRules,
-    ...(unlimited ? ['*'] : patterns).map((pattern) => `&${pattern}`),
+    ...channelPatterns.map((pattern) => `&${pattern}`),
     ...commands,
-    allowCommands(notDenied([...CONNECT, ...clientInfoCommands(engine)], listed)),
-    ...groupReads(keyRules, commands),
+    allowCommands(connectCommands),
+    ...xreadgroupRules(keyRules, commands),
   ].join(' ');
+}
+
+/** A user may deny a connection command on purpose: `-select` confines it to database 0. */
+function isDeniedByName(command: string, rules: string[]): boolean {
+  return rules.includes(`-${command}`) || rules.includes(`-${parentCommand(command)}`);
+}
+
+/**
+ * Limits XREADGROUP to the user's writable keys. It takes messages away from a consumer group's
+ * other consumers, but the servers require only read permission for it. A user whose rules allow it
+ * by name keeps it for all keys.
+ */
+function xreadgroupRules(keyRules: string[], commands: string[]): string[] {
+  const rule = allowingRule(commands, 'xreadgroup', XREADGROUP_CATEGORIES);
+  if (rule === undefined || !isCategoryRule(rule)) return [];
+  if (!keyRules.some(isReadOnlyRule)) return [];
+  // Rules in parentheses are a selector: a second, independent set of permissions. A pattern that
+  // ends in a parenthesis would close the selector early, so it is left out.
+  const writable = keyRules.filter((keyRule) => isReadWriteRule(keyRule) && !keyRule.endsWith(')'));
+  if (writable.length === 0) return ['-xreadgroup'];
+  return ['-xreadgroup', `(${writable.join(' ')} +xreadgroup)`];
 }
 
 /** The ACL rules of the exporter's user, which may read the given keys. */
 export function exporterRules(keys: string[]): string {
-  return [...keys.map((each) => `%R~${each}`), allowCommands(exporterCommands(keys))].join(' ');
+  return [...keys.map(readOnlyRule), allowCommands(exporterCommands(keys))].join(' ');
 }
 
-// CONFIG GET is denied, because it reveals the replication password. The exporter may read keys
-// only if it has key patterns. Patterns do not restrict KEYS, which lists every key and blocks the
-// server, so dangerous commands are denied.
 function exporterCommands(keys: string[]): string[] {
-  const statistics = [
+  // CONFIG GET is left out, because it reveals the replication password.
+  const commands = [
+    'ping',
+    'info',
+    'select',
+    'client|setname',
     'slowlog|get',
     'slowlog|len',
     'latency|latest',
     'latency|histogram',
     'client|list',
   ];
-  const names = ['ping', 'info', 'select', 'client|setname', ...statistics];
-  return keys.length > 0 ? ['@read', '-@dangerous', ...names] : names;
-}
-
-/**
- * XREADGROUP takes messages away from a group's other consumers, but the servers require only read
- * permission for it. Unless a rule names it, a selector limits it to the writable keys.
- */
-function groupReads(keyRules: string[], commands: string[]): string[] {
-  const isImplied = decidingRule(commands, 'xreadgroup', XREADGROUP_CATEGORIES).startsWith('+@');
-  if (!isImplied || !keyRules.some((rule) => rule.startsWith('%R~'))) return [];
-  // A pattern that ends in a parenthesis would close the selector.
-  const writable = keyRules.filter((rule) => rule.startsWith('~') && !rule.endsWith(')'));
-  return ['-xreadgroup', ...(writable.length > 0 ? [`(${writable.join(' ')} +xreadgroup)`] : [])];
-}
-
-/** The commands that no rule denies by name: `-select` confines a user to database 0. */
-function notDenied(commands: string[], rules: string[]): string[] {
-  return commands.filter(
-    (command) =>
-      !rules.some(
-        (rule) => [command, command.split('|')[0]].includes(rule.slice(1)) && rule[0] === '-',
-      ),
-  );
+  if (keys.length === 0) return commands;
+  // `@read` includes the dangerous KEYS, which ignores key patterns and blocks the server.
+  return ['@read', '-@dangerous', ...commands];
 }
 
 /** Formats commands as ACL rules. A command with a minus sign stays denied. */
 export function allowCommands(commands: string[]): string {
-  return commands.map((each) => (each.startsWith('-') ? each : `+${each}`)).join(' ');
+  return commands.map((command) => (command.startsWith('-') ? command : `+${command}`)).join(' ');
 }

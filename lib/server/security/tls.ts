@@ -41,6 +41,26 @@ export interface TlsFromSecretProps extends TlsProps {
   readonly caKey?: string;
 }
 
+/** The keys in a TLS Secret. */
+interface CertificateKeys {
+  readonly certificate: string;
+  readonly privateKey: string;
+  readonly ca: string;
+}
+
+const DEFAULT_KEYS: CertificateKeys = {
+  certificate: 'tls.crt',
+  privateKey: 'tls.key',
+  ca: 'ca.crt',
+};
+
+/** Where the certificate comes from: an existing Secret, or cert-manager. */
+interface CertificateSource {
+  readonly keys: CertificateKeys;
+  readonly secretName?: string;
+  readonly certManager?: CertManagerProps;
+}
+
 /**
  * TLS for client, replication, failover, probe and metrics traffic. With TLS enabled, members
  * accept no plaintext connections.
@@ -63,21 +83,21 @@ export class Tls {
   public static fromSecret(secret: INamedSecret | string, props: TlsFromSecretProps = {}): Tls {
     checkArguments('Tls.fromSecret', 'tls', { secret });
     checkType('TlsFromSecretProps', 'tls', props);
-    const name = secretName(secret);
-    const keys = [
-      props.certificateKey ?? 'tls.crt',
-      props.privateKeyKey ?? 'tls.key',
-      props.caKey ?? 'ca.crt',
-    ];
-    if (keys[2] === keys[1])
+    const keys = {
+      certificate: props.certificateKey ?? DEFAULT_KEYS.certificate,
+      privateKey: props.privateKeyKey ?? DEFAULT_KEYS.privateKey,
+      ca: props.caKey ?? DEFAULT_KEYS.ca,
+    };
+    if (keys.ca === keys.privateKey) {
       refuse({
         prop: 'tls.caKey',
         reason: 'the same key as privateKeyKey, so applications would receive the private key',
-        got: keys[2],
+        got: keys.ca,
         allowed: 'the key of the CA certificate',
         fix: "add the CA certificate to the Secret under its own key, like 'ca.crt'",
       });
-    return new Tls(props, keys, name, undefined, { secret });
+    }
+    return new Tls(props, { secretName: secretName(secret), keys }, { secret });
   }
 
   /**
@@ -94,7 +114,7 @@ export class Tls {
    */
   public static certManager(props: CertManagerProps): Tls {
     checkCertificate(props);
-    return new Tls(props, ['tls.crt', 'tls.key', 'ca.crt'], undefined, props);
+    return new Tls(props, { keys: DEFAULT_KEYS, certManager: props });
   }
 
   /**
@@ -109,10 +129,13 @@ export class Tls {
 
   private constructor(
     private readonly props: TlsProps,
-    private readonly keys?: string[],
-    private readonly name?: string,
-    private readonly request?: CertManagerProps,
-    /** @internal */
+    /** Undefined without TLS. */
+    private readonly source?: CertificateSource,
+    /**
+     * The factory's arguments, in which `checkNamespaces()` looks for Secrets.
+     *
+     * @internal
+     */
     public readonly _given?: object,
   ) {}
 
@@ -122,24 +145,25 @@ export class Tls {
    * @internal
    */
   public _encryption(release: Release, services: string[]): EncryptionSettings {
-    const { keys, props } = this;
+    const { props, source } = this;
     const clientAuthentication = props.clientAuthentication ?? ClientAuthentication.NONE;
     const acceptsRemoteCodeExecution = props.acceptRemoteCodeExecution ?? false;
-    if (!keys)
+    if (source === undefined) {
       return { enabled: false, clientAuthentication, acceptsRemoteCodeExecution, part: {} };
-    const name = this.name ?? release.certificateName;
-    const [certificateKey, privateKeyKey, caKey] = keys;
+    }
+    const { keys, certManager } = source;
+    const name = source.secretName ?? release.certificateName;
     const items = [
-      { key: certificateKey, path: 'tls.crt' },
-      { key: privateKeyKey, path: 'tls.key' },
-      { key: caKey, path: 'ca.crt' },
+      { key: keys.certificate, path: 'tls.crt' },
+      { key: keys.privateKey, path: 'tls.key' },
+      { key: keys.ca, path: 'ca.crt' },
     ];
     return {
       enabled: true,
       clientAuthentication,
       acceptsRemoteCodeExecution,
-      authority: { name, key: caKey },
-      certificate: this.request && certificate(release, this.request, services),
+      authority: { name, key: keys.ca },
+      certificate: certManager && certificate(release, certManager, services),
       part: {
         volumes: [{ name: 'tls', secret: { secretName: name, items, defaultMode: 0o440 } }],
         memberMounts: [TLS_MOUNT],
@@ -178,21 +202,19 @@ export function resolveEncryption(
   return tls._encryption(release, services);
 }
 
-/**
- * The redis-cli options for connecting to a member; empty without TLS.
- *
- * @param verifies whether to verify the member's certificate
- */
+/** The redis-cli options for connecting to a member; empty without TLS. */
 export function cliOptions(
   { enabled, clientAuthentication }: EncryptionSettings,
-  verifies = true,
+  { verifyCertificate = true } = {},
 ): string[] {
   if (!enabled) return [];
-  const own =
-    clientAuthentication === ClientAuthentication.NONE
-      ? []
-      : ['--cert', '/run/tls/tls.crt', '--key', '/run/tls/tls.key'];
-  return ['--tls', ...(verifies ? ['--cacert', '/run/tls/ca.crt'] : ['--insecure']), ...own];
+  const options = ['--tls'];
+  if (verifyCertificate) options.push('--cacert', '/run/tls/ca.crt');
+  else options.push('--insecure');
+  if (clientAuthentication !== ClientAuthentication.NONE) {
+    options.push('--cert', '/run/tls/tls.crt', '--key', '/run/tls/tls.key');
+  }
+  return options;
 }
 
 /** The certificate mount, with fixed filenames. */

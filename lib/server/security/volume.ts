@@ -12,21 +12,23 @@ export interface Password {
  * group. Pods wait until these keys exist. `<user>.other` holds the optional second password.
  */
 export function passwordVolume(passwords: Password[]): k8s.Volume {
-  const secrets = [...new Set(passwords.map(({ secret }) => secret.name))];
-  const items = (name: string, keySuffix = '', fileSuffix = '') =>
-    passwords
-      .filter(({ secret }) => secret.name === name)
-      .map(({ secret, user }) => ({ key: secret.key + keySuffix, path: user + fileSuffix }));
-  return {
-    name: 'auth',
-    projected: {
-      defaultMode: 0o440,
-      sources: [
-        ...secrets.map((name) => ({ secret: { name, items: items(name) } })),
-        ...secrets.map((name) => ({
-          secret: { name, items: items(name, '-other', '.other'), optional: true },
-        })),
-      ],
-    },
-  };
+  const secretNames = [...new Set(passwords.map(({ secret }) => secret.name))];
+  const required = secretNames.map((name) => ({
+    secret: { name, items: passwordFiles(passwords, name) },
+  }));
+  const optional = secretNames.map((name) => ({
+    secret: { name, items: passwordFiles(passwords, name).map(secondPasswordFile), optional: true },
+  }));
+  return { name: 'auth', projected: { defaultMode: 0o440, sources: [...required, ...optional] } };
+}
+
+/** The files for the passwords in one Secret. */
+function passwordFiles(passwords: Password[], secretName: string): k8s.KeyToPath[] {
+  return passwords
+    .filter(({ secret }) => secret.name === secretName)
+    .map(({ secret, user }) => ({ key: secret.key, path: user }));
+}
+
+function secondPasswordFile({ key, path }: k8s.KeyToPath): k8s.KeyToPath {
+  return { key: `${key}-other`, path: `${path}.other` };
 }

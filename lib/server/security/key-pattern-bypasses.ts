@@ -1,0 +1,143 @@
+// Some commands reach keys outside an ACL user's key patterns. These functions warn if a user gets
+// such a command without having asked for it by name.
+
+import { isFileOf, RedisModule, type Server } from '../engine';
+import { type CommandCategories, UNCONFINED, XREADGROUP_CATEGORIES } from './access';
+import type { ApplicationUser } from './acl';
+import { allowingRule, isCategoryRule, isReadWriteRule, keyPattern } from './acl-syntax';
+import { matchesEverything } from './glob';
+
+/**
+ * The search module declares no keys for these commands. FT.ADD and FT.DEL take any key as a
+ * document. An index may have any prefix, and dropping it, or the expiry of a temporary one,
+ * deletes its documents.
+ */
+const SEARCH_COMMANDS: CommandCategories = {
+  'ft.add': '@write @search',
+  'ft.del': '@write @search',
+  'ft._dropifx': '@write @search',
+  'ft.create': '@search',
+  'ft._createifnx': '@search',
+};
+
+// These commands read several keys, but their modules declare only the first one.
+const JSON_MULTI_KEY_COMMANDS: CommandCategories = { 'json.mget': '@read @json' };
+const BLOOM_MULTI_KEY_COMMANDS: CommandCategories = {
+  'cms.merge': '@write @cms',
+  'tdigest.merge': '@write @tdigest',
+};
+
+/**
+ * In these commands, the servers' permission check can mistake a key for an option, and then miss
+ * another key. It compares only up to a null byte, so the key `by\0:shop` counts as the option BY.
+ */
+const MISPARSED_COMMANDS: CommandCategories = {
+  sort: '@write @set @sortedset @list @slow @dangerous',
+  xreadgroup: XREADGROUP_CATEGORIES,
+};
+
+/** The options of `MISPARSED_COMMANDS`. */
+export const OPTION_WORDS = [
+  'by',
+  'get',
+  'limit',
+  'group',
+  'count',
+  'block',
+  'claim',
+  'noack',
+  'streams',
+];
+
+/** Warns about commands that get around a user's key patterns, unless its rules name them. */
+export function warnOfKeyPatternBypasses(server: Server, user: ApplicationUser): string[] {
+  const writesAllKeys = user.keyRules
+    .filter(isReadWriteRule)
+    .map(keyPattern)
+    .some(matchesEverything);
+  if (writesAllKeys) return [];
+  return [
+    ...warnOfUnconfinedCommands(user),
+    ...warnOfSearchCommands(server, user),
+    ...warnOfMultiKeyCommands(server, user),
+    ...warnOfMisparsedCommands(user),
+  ];
+}
+
+function warnOfUnconfinedCommands(user: ApplicationUser): string[] {
+  const commands = impliedCommands(user, UNCONFINED);
+  if (commands.length === 0) return [];
+  return [
+    `categories let the user ${user.name} change other users' keys, functions or scripts; add ` +
+      `${formatDenials(commands)} after the categories, or allow these commands by name`,
+  ];
+}
+
+function warnOfSearchCommands(server: Server, user: ApplicationUser): string[] {
+  if (!loadsModule(server, RedisModule.SEARCH)) return [];
+  if (impliedCommands(user, SEARCH_COMMANDS).length === 0) return [];
+  return [
+    `the user ${user.name} can change or delete other users' keys with search commands such as ` +
+      "FT.DEL, which ignore key patterns; use AclAccess.commands() with '-@search' after the " +
+      "categories, then list the search commands it needs, like '+ft.search'",
+  ];
+}
+
+function warnOfMultiKeyCommands(server: Server, user: ApplicationUser): string[] {
+  // Without any keys, the check of the first key fails. With all keys, there is nothing to gain.
+  const patterns = user.keyRules.map(keyPattern);
+  if (patterns.length === 0 || patterns.some(matchesEverything)) return [];
+
+  const commands: string[] = [];
+  if (loadsModule(server, RedisModule.JSON)) {
+    commands.push(...impliedCommands(user, JSON_MULTI_KEY_COMMANDS));
+  }
+  if (loadsModule(server, RedisModule.BLOOM)) {
+    commands.push(...impliedCommands(user, BLOOM_MULTI_KEY_COMMANDS));
+  }
+  if (commands.length === 0) return [];
+  return [
+    `the user ${user.name} can read other users' keys, because key patterns apply only to the ` +
+      `first key of ${commands.join(', ')}; set its access to a list of commands with ` +
+      `${formatDenials(commands)} after the categories, or allow these commands by name`,
+  ];
+}
+
+function warnOfMisparsedCommands(user: ApplicationUser): string[] {
+  const commands = impliedCommands(user, MISPARSED_COMMANDS);
+  if (commands.length === 0) return [];
+  // A pattern for all keys restricts nothing that a user could get around.
+  const patterns = user.keyRules.map(keyPattern).filter((pattern) => !matchesEverything(pattern));
+  const weakPattern = patterns.find(canMatchOption);
+  if (weakPattern === undefined) return [];
+  return [
+    `the user ${user.name} can get around the key pattern ${weakPattern} with ` +
+      `${commands.join(' and ')}; begin the pattern with a fixed prefix, like '${user.name}:'`,
+  ];
+}
+
+/** Whether a pattern can match a key that looks like an option: `b*` can, and `shop:*` cannot. */
+function canMatchOption(pattern: string): boolean {
+  const firstWildcard = pattern.search(/[*?[]/);
+  if (firstWildcard < 0) return OPTION_WORDS.includes(pattern.toLowerCase());
+  const fixedPrefix = pattern.slice(0, firstWildcard).toLowerCase();
+  return OPTION_WORDS.some((option) => option.startsWith(fixedPrefix));
+}
+
+/** Those of the candidates that the user may run, but did not list by name. */
+function impliedCommands(user: ApplicationUser, candidates: CommandCategories): string[] {
+  return Object.keys(candidates).filter((command) => {
+    const rule = allowingRule(user.commands, command, candidates[command]);
+    if (rule === undefined) return false;
+    return isCategoryRule(rule) || !user.listed.includes(rule);
+  });
+}
+
+function loadsModule({ modules }: Server, module: RedisModule): boolean {
+  return modules.some((file) => isFileOf(module, file));
+}
+
+/** The rules that deny the commands, as the user would write them: `'-sort', '-xreadgroup'`. */
+function formatDenials(commands: string[]): string {
+  return commands.map((command) => `'-${command}'`).join(', ');
+}
