@@ -12,7 +12,7 @@ import { type Additions, notAWorkload, requireApiObject, Workload } from './work
 export abstract class Access<R extends Release> {
   /**
    * @param destinations the pods that clients may connect to
-   * @param clients the clients in its NetworkPolicy; undefined if this app renders none
+   * @param clients the clients in the release's NetworkPolicy; undefined if this app renders none
    */
   protected constructor(
     protected readonly release: R,
@@ -36,7 +36,7 @@ export abstract class Access<R extends Release> {
    * Adds environment variables, an init container and network access to a workload.
    *
    * @param destinations the pods that the workload connects to
-   * @param egress whether its egress is restricted; undefined to ask the cdk8s-plus workload
+   * @param egress whether the workload needs an egress policy; by default, if cdk8s-plus isolates it
    */
   protected connectWorkload(
     construct: IConstruct,
@@ -51,30 +51,38 @@ export abstract class Access<R extends Release> {
     this.clients?.allowWorkload(this.release, workload);
   }
 
-  /** The members, for cdk8s-plus scheduling rules. */
+  /** Selects the members, for cdk8s-plus scheduling rules. */
   public memberPods(): PlusPods {
     const { selectorLabels, namespace } = this.release;
     return toPlusPods({ matchLabels: { ...selectorLabels } }, namespace);
   }
 
-  /** All pods that serve clients, for cdk8s-plus NetworkPolicies. */
+  /** Selects all pods that serve clients, for cdk8s-plus NetworkPolicies. */
   public peer(): PlusPeer {
     const { selectorLabels, namespace } = this.release;
-    const { [COMPONENT_LABEL]: _, ...matchLabels } = selectorLabels;
-    const values = this.destinations.map(({ labels }) => labels[COMPONENT_LABEL]);
-    const matchExpressions = [{ key: COMPONENT_LABEL, operator: 'In', values }];
+    // The members' selector, with its one component replaced by a list of all that serve clients.
+    const { [COMPONENT_LABEL]: _memberComponent, ...matchLabels } = selectorLabels;
+    const components = this.destinations.map(({ labels }) => labels[COMPONENT_LABEL]);
+    const matchExpressions = [{ key: COMPONENT_LABEL, operator: 'In', values: components }];
     return { podSelector: toPlusPods({ matchLabels, matchExpressions }, namespace) };
   }
 
-  /** cdk8s-plus opens the ports of a peer's `containers`, and every port if it has none. */
-  public exposePorts(peer: IConstruct): void {
+  /**
+   * Gives the release's construct a hidden `containers` property with the ports for clients. When
+   * cdk8s-plus allows traffic to a peer, it opens the ports that it finds there, or else all ports.
+   */
+  public exposePorts(construct: IConstruct): void {
     const ports = new Set(this.destinations.flatMap((destination) => destination.ports));
-    const value = [{ ports: [...ports].map((number) => ({ number })) }];
-    Object.defineProperty(peer, 'containers', { value, writable: true, configurable: true });
+    const container = { ports: [...ports].map((number) => ({ number })) };
+    Object.defineProperty(construct, 'containers', {
+      value: [container],
+      writable: true,
+      configurable: true,
+    });
   }
 
   /**
-   * The pods for which cdk8s-plus writes the other half of a connection's policies.
+   * Selects the pods that get an ingress policy from cdk8s-plus in `connections.allowTo(redis)`.
    *
    * @throws if that could be their only policy, which would cut the members off from each other
    */
@@ -94,8 +102,11 @@ export abstract class Access<R extends Release> {
   private checkClient(construct: IConstruct): void {
     const { kind, name, metadata, node } = requireApiObject('connect', construct);
     const { release } = this;
-    const isGroup = release.groups.some((group) => group.name === name);
-    if (kind === 'StatefulSet' && isGroup && metadata.namespace === release.namespace)
+    const isMemberStatefulSet =
+      kind === 'StatefulSet' &&
+      metadata.namespace === release.namespace &&
+      release.groups.some((group) => group.name === name);
+    if (isMemberStatefulSet)
       refuse(notAWorkload('connect', node.path, 'the members would wait forever for themselves'));
     if (this.clients) checkHasNamespace('connect', release, construct, metadata);
     if (release.namespace !== undefined || metadata.namespace === undefined) return;

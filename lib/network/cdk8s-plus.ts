@@ -4,31 +4,37 @@
 import type { IConstruct } from 'constructs';
 import type { k8s } from '../core';
 
-interface Renders<T> {
+/** A cdk8s-plus object that can convert itself to its Kubernetes form. */
+interface Convertible<T> {
   _toKube(): T;
 }
 
 /** The cdk8s-plus `PodSelectorConfig`. */
 export interface PlusPods {
-  readonly labelSelector: Renders<k8s.LabelSelector>;
+  readonly labelSelector: Convertible<k8s.LabelSelector>;
   readonly namespaces?: {
     readonly names?: string[];
-    readonly labelSelector?: Renders<k8s.LabelSelector>;
+    readonly labelSelector?: Convertible<k8s.LabelSelector>;
   };
 }
 
 /** The cdk8s-plus `NetworkPolicyPeerConfig`. */
 export interface PlusPeer {
-  readonly ipBlock?: Renders<k8s.IpBlock>;
+  readonly ipBlock?: Convertible<k8s.IpBlock>;
   readonly podSelector?: PlusPods;
 }
 
+/** The properties that the library reads from cdk8s-plus constructs. No construct has them all. */
 interface PlusConstruct {
+  /** A workload's `isolate` prop. */
   readonly isolate?: unknown;
-  /** Of `Pods` and `Namespaces`: undefined after `Pods.all()`, empty after `Namespaces.all()`. */
+  /**
+   * The criteria of a `Pods` or `Namespaces` construct. Both are undefined after `Pods.all()`, and
+   * both are empty after `Namespaces.all()`.
+   */
   readonly labels?: object;
   readonly expressions?: object[];
-  /** Of `Pods`. */
+  /** The namespaces in which a `Pods` construct selects pods. */
   readonly namespaces?: PlusConstruct;
   toNamespaceSelectorConfig?(): unknown;
   toPodSelectorConfig?(): PlusPods;
@@ -48,13 +54,16 @@ export function plusPeer(construct: IConstruct): PlusPeer | undefined {
 /** Whether `Pods.select()` got labels or expressions. If they are empty, it selects all pods. */
 export function hasPodCriteria(construct: IConstruct): boolean {
   const { labels, expressions, toNamespaceSelectorConfig } = construct as PlusConstruct;
-  return toNamespaceSelectorConfig === undefined && (labels ?? expressions) !== undefined;
+  const isNamespaceSelector = toNamespaceSelectorConfig !== undefined;
+  if (isNamespaceSelector) return false;
+  return labels !== undefined || expressions !== undefined;
 }
 
-/** Whether this is `Namespaces.all()` or pods in it, the only call that sets both fields. */
+/** Whether this is `Namespaces.all()`, or a `Pods` construct with it as its namespaces. */
 export function isInAllNamespaces(construct: IConstruct): boolean {
-  const { labels, expressions } =
-    (construct as PlusConstruct).namespaces ?? (construct as PlusConstruct);
+  const plusConstruct = construct as PlusConstruct;
+  const { labels, expressions } = plusConstruct.namespaces ?? plusConstruct;
+  // `Namespaces.all()` sets both fields, each to an empty value.
   return labels !== undefined && expressions !== undefined;
 }
 
@@ -65,8 +74,10 @@ export function isPlusIsolated(construct: IConstruct): boolean {
 
 /** Converts a selector to cdk8s-plus's pod selector format. */
 export function toPlusPods(selector: k8s.LabelSelector, namespace: string | undefined): PlusPods {
+  // These are the two methods that cdk8s-plus calls on a `LabelSelector`.
+  const labelSelector = { _toKube: () => selector, isEmpty: () => false };
   return {
-    labelSelector: Object.assign({ _toKube: () => selector }, { isEmpty: () => false }),
+    labelSelector,
     namespaces: namespace === undefined ? undefined : { names: [namespace] },
   };
 }

@@ -2,56 +2,64 @@ import { Chart } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
 import { checkType, type k8s, refuse } from '../core';
 import type { Release } from '../server';
-import { hasPodCriteria, isInAllNamespaces, type PlusPeer, plusPeer } from './cdk8s-plus';
-import { inNamespace, Peer, refuseEmpty } from './peer';
+import { hasPodCriteria, isInAllNamespaces, type PlusPods, plusPeer } from './cdk8s-plus';
+import { inNamespace, namespaceLabel, Peer, refuseEmptySelector } from './peer';
 import { requireApiObject, Workload } from './workload';
+
+/** The pods of a workload that was passed to `connect()`. */
+interface ConnectedWorkload {
+  readonly peer: Peer;
+  readonly isInReleaseNamespace: boolean;
+}
 
 /** The peers that may connect as clients. The NetworkPolicies read them at synth time. */
 export class Clients {
-  private named?: Peer[];
-  private readonly connected: { readonly peer: Peer; readonly isLocal: boolean }[] = [];
+  /** The peers from `allowFrom`; undefined as long as the default applies. */
+  private allowed?: Peer[];
+  private readonly connected: ConnectedWorkload[] = [];
 
-  /** @param named the prop `networkPolicy.allowFrom` */
-  public constructor(named?: Peer[]) {
-    this.named = named && [...named];
+  /** @param allowFrom the prop `networkPolicy.allowFrom` */
+  public constructor(allowFrom?: Peer[]) {
+    this.allowed = allowFrom && [...allowFrom];
   }
 
   /**
-   * Adds peers, workloads and cdk8s-plus peers. As with the prop, naming any replaces the default.
+   * Adds peers, workloads and cdk8s-plus peers. As with the prop, they replace the default.
    *
    * @throws if a value is none of these, or its namespace is unknown
    */
   public allow(release: Release, peers: (Peer | IConstruct)[]): void {
-    const all = peers.flatMap((peer, index) => {
-      if (Construct.isConstruct(peer)) return toPeers(release, peer);
+    const added = peers.flatMap((peer, index) => {
+      if (Construct.isConstruct(peer)) return constructPeers(release, peer);
       checkType('Peer', `allowFrom[${index}]`, peer);
       return [peer as Peer];
     });
-    this.named = [...(this.named ?? []), ...all];
+    this.allowed = [...(this.allowed ?? []), ...added];
   }
 
   /** Adds the pods of a workload passed to `connect()`, without replacing the default. */
   public allowWorkload(release: Release, workload: Workload): void {
-    const isLocal = workload.object.metadata.namespace === release.namespace;
-    this.connected.push({ peer: workloadPeer(release, workload), isLocal });
+    this.connected.push({
+      peer: workloadPeer(release, workload),
+      isInReleaseNamespace: workload.object.metadata.namespace === release.namespace,
+    });
   }
 
-  /** The default is the release's namespace, because any pod there can mount the Secret anyway. */
   public peers(): Peer[] {
-    const uncovered = this.connected.filter(({ isLocal }) => this.named || !isLocal);
-    return [...(this.named ?? [Peer.pods()]), ...uncovered.map(({ peer }) => peer)];
+    if (this.allowed) return [...this.allowed, ...this.connected.map(({ peer }) => peer)];
+    // The default is the release's whole namespace, where any pod can mount the Secret anyway.
+    const elsewhere = this.connected.filter(({ isInReleaseNamespace }) => !isInReleaseNamespace);
+    return [Peer.pods(), ...elsewhere.map(({ peer }) => peer)];
   }
 }
 
-function toPeers(release: Release, construct: IConstruct): Peer[] {
-  const config = plusPeer(construct);
-  if (config !== undefined) return fromPlus(release, construct, config);
-  checkHasNamespace(
-    'allowFrom',
-    release,
-    construct,
-    requireApiObject('allowFrom', construct).metadata,
-  );
+/** Converts a cdk8s-plus peer or a workload to peers. */
+function constructPeers(release: Release, construct: IConstruct): Peer[] {
+  const plus = plusPeer(construct);
+  if (plus?.podSelector) return plusPodPeers(release, construct, plus.podSelector);
+  if (plus) return [Peer.of({ ipBlock: plus.ipBlock?._toKube() })];
+  const { metadata } = requireApiObject('allowFrom', construct);
+  checkHasNamespace('allowFrom', release, construct, metadata);
   return [workloadPeer(release, new Workload('allowFrom', construct))];
 }
 
@@ -59,29 +67,42 @@ function workloadPeer(release: Release, { object, selector }: Workload): Peer {
   return Peer.of({ ...inNamespace(object.metadata.namespace, release), podSelector: selector });
 }
 
-function fromPlus(release: Release, construct: IConstruct, config: PlusPeer): Peer[] {
-  if (config.podSelector === undefined) return [Peer.of({ ipBlock: config.ipBlock?._toKube() })];
-  const podSelector = config.podSelector.labelSelector._toKube();
-  if (Object.keys(podSelector).length === 0 && hasPodCriteria(construct))
-    refuseEmpty('allowFrom', 'use Pods.all()');
-  const { names, labelSelector } = config.podSelector.namespaces ?? {};
-  const labeled: k8s.LabelSelector | undefined = labelSelector?._toKube();
-  if (names === undefined && labeled !== undefined) {
-    if (Object.keys(labeled).length === 0 && !isInAllNamespaces(construct))
-      refuseEmpty('allowFrom', 'use Namespaces.all()');
-    return [Peer.of({ namespaceSelector: labeled, podSelector })];
+/** Converts cdk8s-plus pods to peers. Their namespaces are given by name, by label, or by both. */
+function plusPodPeers(release: Release, construct: IConstruct, pods: PlusPods): Peer[] {
+  const podSelector = pods.labelSelector._toKube();
+  if (isEmpty(podSelector) && hasPodCriteria(construct))
+    refuseEmptySelector('allowFrom', 'use Pods.all()');
+
+  const names = pods.namespaces?.names;
+  const namespaceSelector = pods.namespaces?.labelSelector?._toKube();
+  if (names !== undefined)
+    return names.map((name) => namedNamespacePeer(release, name, namespaceSelector, podSelector));
+  if (namespaceSelector !== undefined) {
+    if (isEmpty(namespaceSelector) && !isInAllNamespaces(construct))
+      refuseEmptySelector('allowFrom', 'use Namespaces.all()');
+    return [Peer.of({ namespaceSelector, podSelector })];
   }
   // Without a namespace, cdk8s-plus means the namespace of the chart that the construct is in.
-  if (names === undefined) checkHasNamespace('allowFrom', release, construct, Chart.of(construct));
-  return (names ?? [Chart.of(construct).namespace]).map((name) => {
-    if (Object.keys(labeled ?? {}).length === 0)
-      return Peer.of({ ...inNamespace(name, release), podSelector });
-    const matchLabels = {
-      ...labeled?.matchLabels,
-      ...inNamespace(name, {}).namespaceSelector?.matchLabels,
-    };
-    return Peer.of({ namespaceSelector: { ...labeled, matchLabels }, podSelector });
-  });
+  const chart = Chart.of(construct);
+  checkHasNamespace('allowFrom', release, construct, chart);
+  return [Peer.of({ ...inNamespace(chart.namespace, release), podSelector })];
+}
+
+/** Selects pods in one namespace, which must also match `namespaceSelector` if there is one. */
+function namedNamespacePeer(
+  release: Release,
+  namespace: string,
+  namespaceSelector: k8s.LabelSelector | undefined,
+  podSelector: k8s.LabelSelector,
+): Peer {
+  if (namespaceSelector === undefined || isEmpty(namespaceSelector))
+    return Peer.of({ ...inNamespace(namespace, release), podSelector });
+  const matchLabels = { ...namespaceSelector.matchLabels, ...namespaceLabel(namespace) };
+  return Peer.of({ namespaceSelector: { ...namespaceSelector, matchLabels }, podSelector });
+}
+
+function isEmpty(selector: k8s.LabelSelector): boolean {
+  return Object.keys(selector).length === 0;
 }
 
 /** @throws if the release has a namespace and a client has none, so that it could be anywhere */

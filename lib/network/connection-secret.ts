@@ -42,7 +42,11 @@ export interface ConnectionSecretKey {
   readonly key: string;
 }
 
-/** @param node the release's node, because the Secret is not a construct */
+/**
+ * Wraps a Secret key so that cdk8s-plus accepts it.
+ *
+ * @param node the release's node. cdk8s-plus expects a construct, but the Secret is not in the app.
+ */
 export function connectionSecret(node: Node, { name, key }: SecretReference): ConnectionSecretKey {
   return { secret: new ConnectionSecret(node, name), key };
 }
@@ -53,7 +57,8 @@ class ConnectionSecret implements IConnectionSecret {
   public readonly kind = 'Secret';
   public readonly resourceType = 'secrets';
   public readonly resourceName: string;
-  // Private, so that printing or comparing a connection does not walk the whole app.
+  // A # field is invisible at run time, so printing or comparing a connection does not walk the
+  // whole app.
   readonly #node: Node;
 
   public constructor(

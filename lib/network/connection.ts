@@ -12,6 +12,13 @@ import {
 import { type ConnectionSecretKey, connectionSecret } from './connection-secret';
 import type { ICommonConnection } from './iconnection';
 
+/** What an application logs in with. Only ACL users have a name. */
+interface Account {
+  readonly username?: string;
+  /** The Secret key with the password; undefined if there is none. */
+  readonly secret?: SecretReference;
+}
+
 /** The part of a release's connection that does not depend on its topology. */
 export abstract class CommonConnection implements ICommonConnection {
   public readonly serviceName: string;
@@ -45,9 +52,8 @@ export abstract class CommonConnection implements ICommonConnection {
     env: k8s.EnvVar[],
     certificate?: k8s.VolumeMount,
   ): k8s.Container {
-    const required =
-      this.security.encryption.clientAuthentication === ClientAuthentication.REQUIRED;
-    if (required && certificate === undefined) {
+    const { clientAuthentication } = this.security.encryption;
+    if (clientAuthentication === ClientAuthentication.REQUIRED && certificate === undefined) {
       refuse({
         prop: 'certificate',
         reason:
@@ -59,12 +65,14 @@ export abstract class CommonConnection implements ICommonConnection {
           "{ certificate: { name: 'tls', mountPath: '/tls' } }",
       });
     }
-    const directory = certificate && { name: 'REDIS_TLS_DIR', value: certificate.mountPath };
+    const certificateEnv = certificate
+      ? [{ name: 'REDIS_TLS_DIR', value: certificate.mountPath }]
+      : [];
     return {
       name: `wait-for-${this.release.name}`,
       image: this.release.image,
       command: ['sh', '-c', script],
-      env: [...env, ...(directory ? [directory] : [])],
+      env: [...env, ...certificateEnv],
       volumeMounts: certificate && [certificate],
       resources: {
         requests: { cpu: k8s.Quantity.fromString('10m'), memory: k8s.Quantity.fromString('16Mi') },
@@ -74,6 +82,7 @@ export abstract class CommonConnection implements ICommonConnection {
     };
   }
 
+  /** The variables with which a client verifies the members; none without TLS. */
   protected tlsEnv(prefix: string): k8s.EnvVar[] {
     const { authority } = this.security.encryption;
     if (!authority) return [];
@@ -85,16 +94,18 @@ export abstract class CommonConnection implements ICommonConnection {
   }
 
   /** A user's name and password, by default the first user's. */
-  protected account(user?: string): { username?: string; secret?: SecretReference } {
+  protected account(user?: string): Account {
     const { users, secret } = this.security.credentials;
-    const found = userNamed('user', users, user);
-    return found ? { username: found.name, secret: found.secret } : { secret };
+    const aclUser = userNamed('user', users, user);
+    if (aclUser === undefined) return { secret };
+    return { username: aclUser.name, secret: aclUser.secret };
   }
 
+  /** The variables with a user's name and password. */
   protected accountEnv(prefix: string, user?: string): k8s.EnvVar[] {
     const { username, secret } = this.account(user);
-    const { passwords } = this.security.credentials;
-    if (secret === undefined && passwords.length > 0) {
+    const requiresLogin = this.security.credentials.passwords.length > 0;
+    if (requiresLogin && secret === undefined) {
       refuse({
         prop: 'auth.users',
         reason: 'the release has no user for an application to connect as',
@@ -103,9 +114,9 @@ export abstract class CommonConnection implements ICommonConnection {
         fix: "add one: Auth.acl({ users: [{ name: 'shop', keys: ['*'] }] })",
       });
     }
-    return [
-      ...(username === undefined ? [] : [{ name: `${prefix}USERNAME`, value: username }]),
-      ...(secret ? [envFromSecret(`${prefix}PASSWORD`, secret.name, secret.key)] : []),
-    ];
+    const env: k8s.EnvVar[] = [];
+    if (username !== undefined) env.push({ name: `${prefix}USERNAME`, value: username });
+    if (secret) env.push(envFromSecret(`${prefix}PASSWORD`, secret.name, secret.key));
+    return env;
   }
 }

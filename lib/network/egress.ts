@@ -1,8 +1,8 @@
 import { ApiObject, Names } from 'cdk8s';
 import { isDnsName, k8s } from '../core';
 import type { Release } from '../server';
-import { type Destination, portRules } from './network-policy';
-import { inNamespace } from './peer';
+import { type Destination, dnsPortRules, portRules } from './network-policy';
+import { inNamespace, namespaceLabel } from './peer';
 import type { Workload } from './workload';
 
 export const COMPONENT_LABEL = 'app.kubernetes.io/component';
@@ -10,10 +10,13 @@ export const COMPONENT_LABEL = 'app.kubernetes.io/component';
 /** The cluster's DNS server, where most distributions and OpenShift run it. */
 const TO_DNS: k8s.NetworkPolicyEgressRule = {
   to: [
-    { ...inNamespace('kube-system', {}), podSelector: { matchLabels: { 'k8s-app': 'kube-dns' } } },
-    inNamespace('openshift-dns', {}),
+    {
+      namespaceSelector: { matchLabels: namespaceLabel('kube-system') },
+      podSelector: { matchLabels: { 'k8s-app': 'kube-dns' } },
+    },
+    { namespaceSelector: { matchLabels: namespaceLabel('openshift-dns') } },
   ],
-  ports: portRules([53, 5353], ['UDP', 'TCP']),
+  ports: dnsPortRules(),
 };
 
 /**
@@ -28,20 +31,34 @@ export function allowEgress(
   destinations: Destination[],
 ): void {
   const { construct, object, selector } = workload;
-  const others = destinations.slice(1).map(({ labels }) => labels[COMPONENT_LABEL]);
-  const id = ['egress-to', release.name, release.namespace, ...others].filter(Boolean).join('.');
-  if (construct.node.tryFindChild(id)) return;
-  // A generated name is truncated, and so not unique with `disableResourceNameHashes`.
-  const readable = `${object.kind.toLowerCase()}.${object.name}.${id}`;
-  const name = isDnsName(readable) ? readable : `${Names.toDnsLabel(object)}.${id}`;
+  const id = policyId(release, destinations);
+  const hasPolicy = construct.node.tryFindChild(id) !== undefined;
+  if (hasPolicy) return;
   const namespace = inNamespace(release.namespace, object.metadata);
   const rules = destinations.map(({ labels, ports }) => ({
     to: [{ ...namespace, podSelector: { matchLabels: labels } }],
     ports: portRules(ports),
   }));
   const manifest = k8s.KubeNetworkPolicy.manifest({
-    metadata: { name, namespace: object.metadata.namespace },
+    metadata: { name: policyName(object, id), namespace: object.metadata.namespace },
     spec: { podSelector: selector, policyTypes: ['Egress'], egress: [...rules, TO_DNS] },
   });
   new ApiObject(construct, id, manifest);
+}
+
+/** The policy's construct ID, such as `egress-to.redis.shop` or `egress-to.redis.shop.proxy`. */
+function policyId(release: Release, destinations: Destination[]): string {
+  const [_members, ...otherPods] = destinations;
+  const otherComponents = otherPods.map(({ labels }) => labels[COMPONENT_LABEL]);
+  const words = ['egress-to', release.name, release.namespace, ...otherComponents];
+  return words.filter(Boolean).join('.');
+}
+
+/**
+ * The policy's name, such as `deployment.web.egress-to.redis`. A name that cdk8s generates is only
+ * the fallback: it is truncated, so it may not be unique with `disableResourceNameHashes`.
+ */
+function policyName(workload: ApiObject, id: string): string {
+  const readable = `${workload.kind.toLowerCase()}.${workload.name}.${id}`;
+  return isDnsName(readable) ? readable : `${Names.toDnsLabel(workload)}.${id}`;
 }

@@ -36,17 +36,18 @@ export function resolveNetwork(
     });
   }
   const prometheus = Peer.podsAnywhere({ 'app.kubernetes.io/name': 'prometheus' });
-  const egress = (props.allowTo ?? []).map(userEgress);
+  const userEgress = (props.allowTo ?? []).map(toEgressRule);
   return {
     enabled: props.enabled ?? true,
     clients: new Clients(props.allowFrom),
     scrapers: [...(props.allowMetricsFrom ?? [prometheus])],
     jobs: jobs.map(podsWith),
-    egress: egress.length > 0 ? [...egress, egressAnywhere([])] : [],
+    // The user's destinations are usually reached by name, so any rule also allows DNS.
+    egress: userEgress.length > 0 ? [...userEgress, { ports: dnsPortRules() }] : [],
   };
 }
 
-function userEgress(rule: EgressRule): k8s.NetworkPolicyEgressRule {
+function toEgressRule(rule: EgressRule): k8s.NetworkPolicyEgressRule {
   const ports = [...portRules(rule.ports ?? []), ...portRules(rule.udpPorts ?? [], ['UDP'])];
   return { to: rule.to.map((peer) => peer._toKube()), ports: ports.length > 0 ? ports : undefined };
 }
@@ -57,11 +58,11 @@ export interface Destination {
   readonly ports: number[];
 }
 
-/** The traffic of pods that serve clients, besides that from the clients. */
+/** The traffic that a server's pods need, besides that from clients. */
 export interface ServerTraffic {
-  /** The labels of the release's own pods that connect to them. */
+  /** The labels of the release's pods that connect to the server's client ports. */
   readonly callers: StringMap[];
-  /** The ports on which these pods connect to each other, if they are not among the callers. */
+  /** The ports on which the server's pods connect to each other, unless they are in `callers`. */
   readonly peerPorts?: number[];
   readonly metricsPorts: number[];
   readonly egress: k8s.NetworkPolicyEgressRule[];
@@ -85,7 +86,7 @@ export function serverNetworkPolicy(
     ...ingressFrom(network.scrapers, metricsPorts),
     ...ingressFrom(network.jobs, [...ports, ...metricsPorts]),
   ];
-  return policy(network, metadata, labels, { ingress, egress });
+  return buildPolicy(network, metadata, labels, { ingress, egress });
 }
 
 /** The network access that a Job needs. */
@@ -101,7 +102,7 @@ export interface JobTraffic {
 /**
  * Builds a Job's NetworkPolicy, unless policies are disabled.
  *
- * @param labels the labels of its pods
+ * @param labels the labels of the Job's pods
  */
 export function jobNetworkPolicy(
   group: ReplicaGroup,
@@ -110,12 +111,12 @@ export function jobNetworkPolicy(
   labels: StringMap,
   { destinations, anywhere, ports = [] }: JobTraffic,
 ): ApiObjectProps | undefined {
-  return policy(network, metadata, labels, {
-    ingress: () => ingressFrom([podsWith(group.selectorLabels)], ports),
-    // Allow all ports: policies match pod ports, and only the Service port is known. This also
-    // covers STS and the node's credential endpoints.
-    egress: [...destinations.map(egressTo), ...(anywhere ? [{ ports: [] }] : [])],
-  });
+  const egress = destinations.map(egressTo);
+  // An empty list allows all ports. A policy matches a pod's port, but a URL gives only its
+  // Service's port. This also covers AWS STS and the node's credential endpoints.
+  if (anywhere) egress.push({ ports: [] });
+  const ingress = () => ingressFrom([podsWith(group.selectorLabels)], ports);
+  return buildPolicy(network, metadata, labels, { ingress, egress });
 }
 
 /** An egress rule to pods of the release. */
@@ -130,10 +131,10 @@ export function groupDestination({ selectorLabels, ports }: ReplicaGroup): Desti
 
 /** A rule for DNS and for these TCP ports, at any address. */
 export function egressAnywhere(ports: number[]): k8s.NetworkPolicyEgressRule {
-  return { ports: [...portRules(ports), ...portRules([53, 5353], ['UDP', 'TCP'])] };
+  return { ports: [...portRules(ports), ...dnsPortRules()] };
 }
 
-/** An ingress rule. Omitted without peers or ports, since an empty list means all. */
+/** One ingress rule, or none without peers or ports: in a rule, an empty list would allow all. */
 function ingressFrom(peers: readonly Peer[], ports: number[]): k8s.NetworkPolicyIngressRule[] {
   if (peers.length === 0 || ports.length === 0) return [];
   return [{ from: peers.map((peer) => peer._toKube()), ports: portRules(ports) }];
@@ -145,7 +146,7 @@ interface Rules {
   readonly egress: k8s.NetworkPolicyEgressRule[];
 }
 
-function policy(
+function buildPolicy(
   network: NetworkSettings,
   metadata: k8s.ObjectMeta,
   matchLabels: StringMap,
@@ -166,6 +167,11 @@ function policy(
 
 function podsWith(matchLabels: StringMap): Peer {
   return Peer.of({ podSelector: { matchLabels } });
+}
+
+/** The ports of DNS servers. OpenShift's DNS pods listen on 5353. */
+export function dnsPortRules(): k8s.NetworkPolicyPort[] {
+  return portRules([53, 5353], ['UDP', 'TCP']);
 }
 
 export function portRules(ports: number[], protocols: string[] = ['TCP']): k8s.NetworkPolicyPort[] {

@@ -9,9 +9,6 @@ import {
   type StringMap,
 } from '../core';
 
-/** The label that Kubernetes sets on every namespace. */
-const NAMESPACE_NAME = 'kubernetes.io/metadata.name';
-
 /**
  * A NetworkPolicy peer: pods selected by label, or a range of IP addresses. A list of peers allows
  * traffic that matches any of them.
@@ -42,7 +39,7 @@ export class Peer {
    */
   public static podsIn(namespace: string, labels?: { [key: string]: string }): Peer {
     checkArguments('Peer.podsIn', 'peer', { namespace, labels });
-    return Peer.podsInNamespaces({ [NAMESPACE_NAME]: namespace }, labels);
+    return Peer.podsInNamespaces(namespaceLabel(namespace), labels);
   }
 
   /**
@@ -93,7 +90,8 @@ export class Peer {
    */
   public static addresses(cidr: string): Peer {
     checkArguments('Peer.addresses', 'peer', { cidr });
-    return new Peer({ ipBlock: { cidr: checkUnambiguous('peer.cidr', cidr) } });
+    checkUnambiguousCidr('peer.cidr', cidr);
+    return new Peer({ ipBlock: { cidr } });
   }
 
   /**
@@ -107,27 +105,12 @@ export class Peer {
    */
   public static of(peer: k8s.NetworkPolicyPeer): Peer {
     checkType('NetworkPolicyPeer', 'peer', peer);
-    const kinds = [peer.ipBlock, peer.podSelector ?? peer.namespaceSelector].filter(
-      (kind) => kind !== undefined,
-    ).length;
-    for (const field of ['podSelector', 'namespaceSelector'] as const) {
-      const terms = Object.values(peer[field] ?? {});
-      if (terms.length > 0 && terms.every((term) => Object.keys(term ?? {}).length === 0))
-        refuseEmpty(`peer.${field}`, `write ${field}: {}`);
-      checkSelector(`peer.${field}`, peer[field]);
-    }
+    checkSelector('podSelector', peer.podSelector);
+    checkSelector('namespaceSelector', peer.namespaceSelector);
     if (peer.ipBlock) checkIpBlock(peer.ipBlock);
-    if (kinds === 1) return new Peer(JSON.parse(JSON.stringify(peer)));
-    return refuse({
-      prop: 'peer',
-      reason:
-        kinds === 0
-          ? 'selects neither pods nor addresses'
-          : 'selects both pods and addresses, which Kubernetes does not accept',
-      got: Object.keys(peer),
-      allowed: 'ipBlock alone, or podSelector, namespaceSelector or both',
-      fix: 'write one peer for pods, and another for addresses',
-    });
+    checkPodsOrAddresses(peer);
+    // A deep copy, so that later changes to the argument have no effect.
+    return new Peer(JSON.parse(JSON.stringify(peer)));
   }
 
   private constructor(private readonly rule: k8s.NetworkPolicyPeer) {}
@@ -142,25 +125,53 @@ export class Peer {
   }
 }
 
+/** The label that Kubernetes sets on every namespace, with its name. */
+export function namespaceLabel(namespace: string): StringMap {
+  return { 'kubernetes.io/metadata.name': namespace };
+}
+
 /** A peer's namespace selector, omitted if the policy is in the same namespace. */
 export function inNamespace(
   namespace: string | undefined,
   policy: { readonly namespace?: string },
 ): k8s.NetworkPolicyPeer {
   if (namespace === undefined || namespace === policy.namespace) return {};
-  return { namespaceSelector: { matchLabels: { [NAMESPACE_NAME]: namespace } } };
+  return { namespaceSelector: { matchLabels: namespaceLabel(namespace) } };
 }
 
 function selector(labels?: StringMap): k8s.LabelSelector {
   return labels === undefined ? {} : { matchLabels: { ...labels } };
 }
 
-/** If Kubernetes rejects a policy, `kubectl apply` still creates the pods, without that policy. */
-function checkSelector(prop: string, given?: k8s.LabelSelector): void {
+function checkPodsOrAddresses(peer: k8s.NetworkPolicyPeer): void {
+  const selectsPods = peer.podSelector !== undefined || peer.namespaceSelector !== undefined;
+  const selectsAddresses = peer.ipBlock !== undefined;
+  if (selectsPods && selectsAddresses)
+    refusePeer(peer, 'selects both pods and addresses, which Kubernetes does not accept');
+  if (!selectsPods && !selectsAddresses) refusePeer(peer, 'selects neither pods nor addresses');
+}
+
+function refusePeer(peer: k8s.NetworkPolicyPeer, reason: string): never {
+  return refuse({
+    prop: 'peer',
+    reason,
+    got: Object.keys(peer),
+    allowed: 'ipBlock alone, or podSelector, namespaceSelector or both',
+    fix: 'write one peer for pods, and another for addresses',
+  });
+}
+
+/**
+ * Refuses a selector that Kubernetes would reject. `kubectl apply` would then still create the
+ * pods, and they would run without a NetworkPolicy.
+ */
+function checkSelector(field: string, given?: k8s.LabelSelector): void {
+  const prop = `peer.${field}`;
+  if (given && hasOnlyEmptyFields(given)) refuseEmptySelector(prop, `write ${field}: {}`);
   checkFormat('labelSelector', prop, given);
   for (const { key, operator, values = [] } of given?.matchExpressions ?? []) {
-    const operators = values.length > 0 ? ['In', 'NotIn'] : ['Exists', 'DoesNotExist'];
-    if (operators.includes(operator)) continue;
+    const validOperators = values.length > 0 ? ['In', 'NotIn'] : ['Exists', 'DoesNotExist'];
+    if (validOperators.includes(operator)) continue;
     refuse({
       prop: `${prop}.matchExpressions`,
       reason: 'the operator does not fit the values, so Kubernetes would reject the NetworkPolicy',
@@ -171,15 +182,20 @@ function checkSelector(prop: string, given?: k8s.LabelSelector): void {
   }
 }
 
+/** True for `{ matchLabels: {} }`, but not for `{}`, which is how to select everything. */
+function hasOnlyEmptyFields(given: k8s.LabelSelector): boolean {
+  const fields = Object.values(given);
+  return fields.length > 0 && fields.every((field) => Object.keys(field ?? {}).length === 0);
+}
+
 function checkIpBlock({ cidr, except = [] }: k8s.IpBlock): void {
   checkFormat('cidr', 'peer.ipBlock.cidr', cidr);
-  checkUnambiguous('peer.ipBlock.cidr', cidr);
+  checkUnambiguousCidr('peer.ipBlock.cidr', cidr);
   for (const excluded of except) {
     checkFormat('cidr', 'peer.ipBlock.except', excluded);
-    checkUnambiguous('peer.ipBlock.except', excluded);
+    checkUnambiguousCidr('peer.ipBlock.except', excluded);
     if (hasToken(cidr) || hasToken(excluded)) continue;
-    const [outer, inner] = [cidr, excluded].map(networkPrefix);
-    if (inner !== outer && inner.startsWith(outer)) continue;
+    if (isSmallerRangeWithin(excluded, cidr)) continue;
     refuse({
       prop: 'peer.ipBlock.except',
       reason: 'the range is not inside cidr, so Kubernetes would reject the NetworkPolicy',
@@ -190,8 +206,19 @@ function checkIpBlock({ cidr, except = [] }: k8s.IpBlock): void {
   }
 }
 
-/** An empty map is usually computed, such as the `matchLabels` of a cdk8s-plus Job. */
-export function refuseEmpty(prop: string, selectAll: string): never {
+function isSmallerRangeWithin(inner: string, outer: string): boolean {
+  const innerPrefix = networkPrefix(inner);
+  const outerPrefix = networkPrefix(outer);
+  return innerPrefix !== outerPrefix && innerPrefix.startsWith(outerPrefix);
+}
+
+/**
+ * Refuses a selector without labels, which would allow everything. It is rarely meant that way: the
+ * `matchLabels` of a cdk8s-plus Job, for example, are empty.
+ *
+ * @param selectAll what to write in order to select everything on purpose
+ */
+export function refuseEmptySelector(prop: string, selectAll: string): never {
   return refuse({
     prop,
     reason: 'an empty selector matches everything',
@@ -201,18 +228,26 @@ export function refuseEmpty(prop: string, selectAll: string): never {
   });
 }
 
-/** Kubernetes 1.36 rejects these ranges. Before that, their meaning depends on the CNI plugin. */
-export function checkUnambiguous(prop: string, cidr: string): string {
-  if (hasToken(cidr)) return cidr;
+/**
+ * Refuses ranges such as `192.0.2.7/24` and `::ffff:192.0.2.0/120`. Kubernetes 1.36 rejects them,
+ * and in earlier versions their meaning depends on the CNI plugin.
+ */
+export function checkUnambiguousCidr(prop: string, cidr: string): void {
+  if (hasToken(cidr)) return;
   const [address] = cidr.split('/');
-  const bits = networkPrefix(`${address}/128`);
-  const isMapped = bits.startsWith(networkPrefix('::ffff:0:0/96'));
-  if (!isMapped && !bits.includes('1', networkPrefix(cidr).length)) return cidr;
+  // A prefix length of 128 keeps all bits of an address, in either IP version.
+  const addressBits = networkPrefix(`${address}/128`);
+  if (addressBits.startsWith(networkPrefix('::ffff:0:0/96')))
+    refuseAmbiguousCidr(prop, cidr, 'the address is IPv4-mapped');
+  const hostBits = addressBits.slice(networkPrefix(cidr).length);
+  if (hostBits.includes('1'))
+    refuseAmbiguousCidr(prop, cidr, 'the address has bits set beyond the prefix length');
+}
+
+function refuseAmbiguousCidr(prop: string, cidr: string, problem: string): never {
   return refuse({
     prop,
-    reason:
-      `the address ${isMapped ? 'is IPv4-mapped' : 'has bits set beyond the prefix length'}, ` +
-      'which Kubernetes 1.36 and later reject',
+    reason: `${problem}, which Kubernetes 1.36 and later reject`,
     got: cidr,
     allowed: 'the first IPv4 or IPv6 address of a range, a slash, and the prefix length',
     fix: "write it like '192.0.2.0/24', or '192.0.2.7/32' for one address",

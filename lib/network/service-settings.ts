@@ -1,6 +1,6 @@
 import { type k8s, refuse, type StringMap } from '../core';
 import { ClientAuthentication, type SecuritySettings } from '../server';
-import { checkUnambiguous } from './peer';
+import { checkUnambiguousCidr } from './peer';
 import {
   type CommonServicesProps,
   IpFamilyPolicy,
@@ -17,7 +17,10 @@ export interface ServiceSettings {
   readonly nodePort?: number;
 }
 
-/** The Services that every release has, with the user's settings. Withheld Services are absent. */
+/**
+ * The Services that every release has, with the user's settings. A Service is undefined if the
+ * release leaves it out, as it does during a migration.
+ */
 export interface CommonServicesSettings {
   readonly client?: ServiceSettings;
   readonly headless?: ServiceSettings;
@@ -36,61 +39,66 @@ export function resolveCommonServices(
   props: CommonServicesProps,
   portCount: number,
 ): CommonServicesSettings {
-  const { oneFamily, families } = resolveFamilies(props);
+  const allFamilies = allFamiliesSpec(props);
+  // Servers identify a member by one address, so the Services that name members have one family.
+  const firstFamily = firstFamilySpec(props);
   return {
-    ipFamilies: families.ipFamilies,
+    ipFamilies: allFamilies.ipFamilies,
     client: resolveClientService(props, 'client', portCount, props.client),
-    headless: { spec: oneFamily },
-    members: { spec: oneFamily },
-    metrics: { spec: families },
+    headless: { spec: firstFamily },
+    members: { spec: firstFamily },
+    metrics: { spec: allFamilies },
   };
 }
 
-/**
- * The IP families for client and metrics Services, and the single family for member Services,
- * because servers identify a member by one address.
- */
-function resolveFamilies({ ipFamilies, ipFamilyPolicy }: CommonServicesProps): {
-  families: k8s.ServiceSpec;
-  oneFamily: k8s.ServiceSpec;
-} {
-  if (!ipFamilies?.length) return { families: { ipFamilyPolicy }, oneFamily: {} };
-  const two = ipFamilies.length === 2;
-  return {
-    families: {
-      ipFamilies,
-      ipFamilyPolicy: ipFamilyPolicy ?? (two ? IpFamilyPolicy.REQUIRE_DUAL_STACK : undefined),
-    },
-    oneFamily: { ipFamilies: [ipFamilies[0]], ipFamilyPolicy: IpFamilyPolicy.SINGLE_STACK },
-  };
+function allFamiliesSpec({
+  ipFamilies = [],
+  ipFamilyPolicy,
+}: CommonServicesProps): k8s.ServiceSpec {
+  if (ipFamilies.length === 0) return { ipFamilyPolicy };
+  const defaultPolicy = ipFamilies.length === 2 ? IpFamilyPolicy.REQUIRE_DUAL_STACK : undefined;
+  return { ipFamilies, ipFamilyPolicy: ipFamilyPolicy ?? defaultPolicy };
 }
 
-const EXTERNAL_TYPES = [RedisServiceType.NODE_PORT, RedisServiceType.LOAD_BALANCER];
+function firstFamilySpec({ ipFamilies = [] }: CommonServicesProps): k8s.ServiceSpec {
+  if (ipFamilies.length === 0) return {};
+  return { ipFamilies: [ipFamilies[0]], ipFamilyPolicy: IpFamilyPolicy.SINGLE_STACK };
+}
+
+/** The types of Services that can be reached from outside the cluster. */
+const EXTERNAL_TYPES: string[] = [RedisServiceType.NODE_PORT, RedisServiceType.LOAD_BALANCER];
 
 /** Warns about Services that offer a release without authentication to any outside address. */
 export function warnOfOpenServices(
   services: { readonly [name: string]: ServiceSettings | undefined },
   { credentials, encryption }: SecuritySettings,
 ): string[] {
-  if (credentials.internal || encryption.clientAuthentication === ClientAuthentication.REQUIRED)
-    return [];
-  return Object.entries(services).flatMap(([name, service]) => {
-    const { type, loadBalancerSourceRanges } = service?.spec ?? {};
-    if (!EXTERNAL_TYPES.some((each) => each === type) || loadBalancerSourceRanges) return [];
-    return [
-      `services.${name}: the release has no password, so anyone who reaches this ${type} ` +
-        'Service can read and delete all data; set a password in auth',
-    ];
-  });
+  const hasPassword = credentials.internal !== undefined;
+  const requiresCertificate = encryption.clientAuthentication === ClientAuthentication.REQUIRED;
+  if (hasPassword || requiresCertificate) return [];
+  const warnings: string[] = [];
+  for (const [name, service] of Object.entries(services)) {
+    if (service === undefined || !isOpenToAnyAddress(service.spec)) continue;
+    warnings.push(
+      `services.${name}: the release has no password, so anyone who reaches this ` +
+        `${service.spec.type} Service can read and delete all data; set a password in auth`,
+    );
+  }
+  return warnings;
 }
 
-/** The types of Services that each setting needs. */
-const REQUIRED_TYPES = {
-  loadBalancerClass: [RedisServiceType.LOAD_BALANCER],
-  loadBalancerSourceRanges: [RedisServiceType.LOAD_BALANCER],
-  nodePort: EXTERNAL_TYPES,
-  externalTrafficPolicy: EXTERNAL_TYPES,
-};
+function isOpenToAnyAddress({ type, loadBalancerSourceRanges }: k8s.ServiceSpec): boolean {
+  const isExternal = type !== undefined && EXTERNAL_TYPES.includes(type);
+  return isExternal && loadBalancerSourceRanges === undefined;
+}
+
+/** The settings that Kubernetes accepts only on some types of Services. */
+const TYPE_SPECIFIC_FIELDS: { field: keyof RedisServiceProps; types: string[] }[] = [
+  { field: 'loadBalancerClass', types: [RedisServiceType.LOAD_BALANCER] },
+  { field: 'loadBalancerSourceRanges', types: [RedisServiceType.LOAD_BALANCER] },
+  { field: 'nodePort', types: EXTERNAL_TYPES },
+  { field: 'externalTrafficPolicy', types: EXTERNAL_TYPES },
+];
 
 /**
  * Resolves the prop `services.<name>` of a client-facing Service.
@@ -105,10 +113,7 @@ export function resolveClientService(
 ): ServiceSettings {
   const path = `services.${name}`;
   const type = props.type ?? RedisServiceType.CLUSTER_IP;
-  for (const [field, types] of Object.entries(REQUIRED_TYPES) as [
-    keyof typeof REQUIRED_TYPES,
-    RedisServiceType[],
-  ][]) {
+  for (const { field, types } of TYPE_SPECIFIC_FIELDS) {
     if (props[field] === undefined || types.includes(type)) continue;
     refuse({
       prop: `${path}.${field}`,
@@ -126,16 +131,17 @@ export function resolveClientService(
       allowed: 'nodePort for a Service with one port',
       fix: 'leave it out, or set the ports with a JSON patch',
     });
+  for (const [index, cidr] of (props.loadBalancerSourceRanges ?? []).entries()) {
+    checkUnambiguousCidr(`${path}.loadBalancerSourceRanges[${index}]`, cidr);
+  }
   return {
     labels: props.labels ?? {},
     annotations: props.annotations ?? {},
     spec: {
-      ...resolveFamilies(common).families,
+      ...allFamiliesSpec(common),
       type: props.type,
       loadBalancerClass: props.loadBalancerClass,
-      loadBalancerSourceRanges: props.loadBalancerSourceRanges?.map((cidr, index) =>
-        checkUnambiguous(`${path}.loadBalancerSourceRanges[${index}]`, cidr),
-      ),
+      loadBalancerSourceRanges: props.loadBalancerSourceRanges,
       externalTrafficPolicy: props.externalTrafficPolicy,
     },
     nodePort: props.nodePort,

@@ -72,8 +72,11 @@ export function service(
   });
 }
 
-// Service meshes detect the protocol from the name prefix or appProtocol. Use `tcp` rather than
-// `redis`, because their Redis filters handle only commands and would break replication.
+/**
+ * A Service port that forwards to the container port named `target`. Service meshes detect the
+ * protocol from the name's prefix or from `appProtocol`. It is `tcp` rather than `redis`, because
+ * their Redis filters handle only commands, and would break replication.
+ */
 export function clientPort(name: string, port: number, target = name): k8s.ServicePort {
   return {
     name,

@@ -1,10 +1,23 @@
+// Changes the user's own workloads for `connect()` and `allowFrom()`. They already exist by then,
+// so the changes are made at synth, by cdk8s resolvers.
+
 import { ApiObject, App, Names, type ResolutionContext } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
-import { isLabelValue, isOfRelease, k8s, refusalText, refuse, type StringMap } from '../core';
+import {
+  isLabelValue,
+  isOfRelease,
+  k8s,
+  type Refusal,
+  refusalText,
+  refuse,
+  type StringMap,
+} from '../core';
 import { plusPodSelector } from './cdk8s-plus';
 
 /** The pod label that identifies a workload that was not made with cdk8s-plus. */
 const CLIENT_LABEL = 'cdk8s-redis-ha/client';
+
+// The few fields of a workload's manifest that this file reads.
 
 interface Named {
   readonly name: string;
@@ -33,7 +46,7 @@ export interface Additions {
   /** The names of the containers that get `env`; undefined for the default. */
   readonly containers?: string[];
   /** The init container that waits for the master. */
-  readonly waiter: k8s.Container;
+  readonly waitContainer: k8s.Container;
 }
 
 /** An application's Deployment, Job or other workload, from cdk8s-plus, `k8s` or YAML. */
@@ -52,13 +65,9 @@ export class Workload {
     public readonly construct: IConstruct,
   ) {
     this.object = requireApiObject(method, construct);
-    const paths: { [kind: string]: string[] } = {
-      Pod: [],
-      CronJob: ['spec', 'jobTemplate', 'spec', 'template'],
-    };
-    this.templatePath = paths[this.object.kind] ?? ['spec', 'template'];
+    this.templatePath = podTemplatePath(this.object.kind);
     this.selector = plusPodSelector(construct) ?? { matchLabels: this.addClientLabel() };
-    this.object.node.addValidation({ validate: () => this.validate() });
+    this.object.node.addValidation({ validate: () => this.validatePods() });
   }
 
   /**
@@ -66,38 +75,20 @@ export class Workload {
    *
    * @throws at synth, if a container does not exist or already has one of the variables
    */
-  public add({ env, containers: names, waiter }: Additions): void {
-    // Classes from `cdk8s import` convert their fields to Kubernetes names after resolution.
-    const converts = 'manifest' in this.object.constructor;
-    const variables = converts ? env : env.map((each) => k8s.toJson_EnvVar(each) as Named);
-    const first = converts ? waiter : (k8s.toJson_Container(waiter) as Container);
-    this.amend<PodSpec>([...this.templatePath, 'spec'], (spec) => {
-      const containers = resolveList(spec.containers);
-      const initContainers = resolveList(spec.initContainers);
-      const existing = [...containers, ...initContainers].map(({ name }) => name);
-      checkExist(names ?? [], existing);
-      const isTask = ({ command, restartPolicy }: Container) =>
-        restartPolicy !== 'Always' && String(command) !== String(waiter.command);
-      const clients =
-        names ??
-        [...containers.slice(0, 1), ...initContainers.filter(isTask)].map(({ name }) => name);
-      const connected = (container: Container) =>
-        clients.includes(container.name) ? withEnv(container, variables) : container;
-      return {
-        ...spec,
-        containers: containers.map(connected),
-        initContainers: [
-          { ...first, name: unusedName(first.name, existing) },
-          ...initContainers.map(connected),
-        ],
-      };
-    });
-    for (const { name } of waiter.volumeMounts ?? [])
+  public add(additions: Additions): void {
+    // A class from `cdk8s import` converts its fields to their Kubernetes names after the resolvers
+    // have run. Any other object needs the additions in their final form.
+    const isImportedClass = 'manifest' in this.object.constructor;
+    const converted = isImportedClass ? additions : toKubernetesNames(additions);
+    this.changeAtSynth<PodSpec>([...this.templatePath, 'spec'], (spec) =>
+      withAdditions(spec, converted),
+    );
+    for (const { name } of additions.waitContainer.volumeMounts ?? [])
       this.object.node.addValidation({ validate: () => this.validateVolume(name) });
   }
 
   private validateVolume(wanted: string): string[] {
-    const volumes = (this.template()?.spec?.volumes ?? []).map(({ name }) => name);
+    const volumes = (this.renderPodTemplate()?.spec?.volumes ?? []).map(({ name }) => name);
     if (volumes.includes(wanted)) return [];
     return [
       refusalText({
@@ -112,19 +103,16 @@ export class Workload {
     ];
   }
 
-  /** The workload's own labels won't do: it may have none, or share them with other pods. */
+  /**
+   * Gives the pods a label that only they have, and returns it. The workload's existing labels
+   * cannot serve as a selector: it may have none, or share them with other pods.
+   */
   private addClientLabel(): StringMap {
     const { kind, name, metadata } = this.object;
     const readable = `${kind.toLowerCase()}.${name}`;
     const value = isLabelValue(readable) ? readable : Names.toLabelValue(this.object);
     if (kind === 'Pod') metadata.addLabel(CLIENT_LABEL, value);
-    else {
-      this.amend<PodTemplate>(this.templatePath, (template) => {
-        const own = resolveLazy(template.metadata);
-        const labels = { ...resolveLazy(own?.labels), [CLIENT_LABEL]: value };
-        return { ...template, metadata: { ...own, labels } };
-      });
-    }
+    else this.changeAtSynth<PodTemplate>(this.templatePath, (pod) => withClientLabel(pod, value));
     return { [CLIENT_LABEL]: value };
   }
 
@@ -133,56 +121,135 @@ export class Workload {
    * time, so it sees containers added after `connect()`, and before JSON patches, so they see its
    * result.
    */
-  private amend<T extends object>(path: string[], change: (value: T) => T): void {
-    // cdk8s resolves a replaced value again. It ignores symbols when it writes the manifest.
-    const amended = Symbol('amended');
+  private changeAtSynth<T extends object>(path: string[], change: (value: T) => T): void {
+    // cdk8s calls the resolvers again for a replaced value, so the result is marked as changed. The
+    // mark is a symbol, which cdk8s leaves out of the manifest.
+    const changed = Symbol('changed');
     const resolve = (context: ResolutionContext) => {
-      const { obj, key, value } = context;
-      if (obj !== this.object || key.join('/') !== path.join('/') || value[amended]) return;
-      context.replaceValue({ ...change(value), [amended]: true });
+      const isTarget = context.obj === this.object && context.key.join('/') === path.join('/');
+      if (!isTarget || context.value[changed]) return;
+      context.replaceValue({ ...change(context.value), [changed]: true });
     };
     App.of(this.object).resolvers.push({ resolve });
   }
 
-  private template(): PodTemplate | undefined {
-    return this.templatePath.reduce((parent, key) => parent?.[key], this.object.toJson());
+  /** The pod template as it will be written, after all resolvers and JSON patches. */
+  private renderPodTemplate(): PodTemplate | undefined {
+    let value = this.object.toJson();
+    for (const key of this.templatePath) value = value?.[key];
+    return value;
   }
 
-  private validate(): string[] {
+  /** Checks that the object has pods, and that they still have the labels of `selector`. */
+  private validatePods(): string[] {
     const { kind, node } = this.object;
-    const template = this.template();
+    const template = this.renderPodTemplate();
     if (template?.spec?.containers === undefined)
       return [refusalText(notAWorkload(this.method, node.path, `a ${kind} has no pods`))];
-    return Object.entries(this.selector.matchLabels ?? {})
-      .filter(([key, value]) => template.metadata?.labels?.[key] !== value)
-      .map(([key]) =>
-        refusalText({
-          prop: this.method,
-          reason:
-            `a JSON patch changed the pod label ${key}, which NetworkPolicies use to select ` +
-            'the pods',
-          got: node.path,
-          allowed: 'patches that keep this label',
-          fix: 'patch individual labels instead of replacing all of them',
-        }),
-      );
+    const selectorLabels = this.selector.matchLabels ?? {};
+    const podLabels = template.metadata?.labels ?? {};
+    const changedKeys = Object.keys(selectorLabels).filter(
+      (key) => podLabels[key] !== selectorLabels[key],
+    );
+    return changedKeys.map((key) =>
+      refusalText({
+        prop: this.method,
+        reason:
+          `a JSON patch changed the pod label ${key}, ` +
+          'which NetworkPolicies use to select the pods',
+        got: node.path,
+        allowed: 'patches that keep this label',
+        fix: 'patch individual labels instead of replacing all of them',
+      }),
+    );
   }
 }
 
-/** Resolves a possibly lazy value from the user's manifest. */
+/** Where the pods' `metadata` and `spec` are in the manifest of a workload. */
+function podTemplatePath(kind: string): string[] {
+  switch (kind) {
+    case 'Pod':
+      return [];
+    case 'CronJob':
+      return ['spec', 'jobTemplate', 'spec', 'template'];
+    default:
+      return ['spec', 'template'];
+  }
+}
+
+function toKubernetesNames({ env, containers, waitContainer }: Additions): Additions {
+  return {
+    env: env.map((variable) => k8s.toJson_EnvVar(variable) as k8s.EnvVar),
+    containers,
+    waitContainer: k8s.toJson_Container(waitContainer) as k8s.Container,
+  };
+}
+
+function withClientLabel(template: PodTemplate, value: string): PodTemplate {
+  const metadata = resolveLazy(template.metadata);
+  const labels = { ...resolveLazy(metadata?.labels), [CLIENT_LABEL]: value };
+  return { ...template, metadata: { ...metadata, labels } };
+}
+
+function withAdditions(spec: PodSpec, additions: Additions): PodSpec {
+  const { env, waitContainer } = additions;
+  const containers = resolveList(spec.containers);
+  const initContainers = resolveList(spec.initContainers);
+  const existingNames = [...containers, ...initContainers].map(({ name }) => name);
+  checkContainersExist(additions.containers ?? [], existingNames);
+
+  const clientNames =
+    additions.containers ?? defaultClientNames(containers, initContainers, waitContainer);
+  const addEnvIfClient = (container: Container) =>
+    clientNames.includes(container.name) ? withEnv(container, env) : container;
+  return {
+    ...spec,
+    containers: containers.map(addEnvIfClient),
+    initContainers: [
+      { ...waitContainer, name: unusedName(waitContainer.name, existingNames) },
+      ...initContainers.map(addEnvIfClient),
+    ],
+  };
+}
+
+/**
+ * The containers that get the environment variables by default: the first container, and the init
+ * containers, except for sidecars and those that an earlier `connect()` has added.
+ */
+function defaultClientNames(
+  containers: Container[],
+  initContainers: Container[],
+  waitContainer: Container,
+): string[] {
+  const initClients = initContainers.filter(({ command, restartPolicy }) => {
+    const isSidecar = restartPolicy === 'Always';
+    const isWaitContainer = String(command) === String(waitContainer.command);
+    return !isSidecar && !isWaitContainer;
+  });
+  return [...containers.slice(0, 1), ...initClients].map(({ name }) => name);
+}
+
+/**
+ * Resolves a value from the user's manifest that may be lazy. cdk8s computes a `Lazy` with
+ * `produce()`, and an implicit token with `resolve()`.
+ */
 function resolveLazy<T>(value: T): T {
   const { produce, resolve } = Object(value);
   const compute = produce ?? resolve;
   return typeof compute === 'function' ? resolveLazy(compute.call(value)) : value;
 }
 
-const resolveList = <T>(list?: T[]): T[] => (resolveLazy(list) ?? []).map(resolveLazy);
+/** Resolves a list that may be lazy, and each of its entries. */
+function resolveList<T>(list?: T[]): T[] {
+  return (resolveLazy(list) ?? []).map(resolveLazy);
+}
 
-/** Ours come first, so that the container's own variables can refer to them as `$(NAME)`. */
+/** The added variables come first, so that the existing ones can refer to them as `$(NAME)`. */
 function withEnv(container: Container, added: readonly Named[]): Container {
-  const own = resolveList(container.env);
-  const taken = own.find((variable) => added.some(({ name }) => name === variable.name));
-  if (taken === undefined) return { ...container, env: [...added, ...own] };
+  const existing = resolveList(container.env);
+  const addedNames = added.map(({ name }) => name);
+  const taken = existing.find(({ name }) => addedNames.includes(name));
+  if (taken === undefined) return { ...container, env: [...added, ...existing] };
   return refuse({
     prop: 'connect',
     reason: `the container ${container.name} already has the environment variable ${taken.name}`,
@@ -192,7 +259,7 @@ function withEnv(container: Container, added: readonly Named[]): Container {
   });
 }
 
-function checkExist(wanted: string[], existing: string[]): void {
+function checkContainersExist(wanted: string[], existing: string[]): void {
   const missing = wanted.find((name) => !existing.includes(name));
   if (missing === undefined) return;
   refuse({
@@ -204,13 +271,21 @@ function checkExist(wanted: string[], existing: string[]): void {
   });
 }
 
-/** Releases in different namespaces may have the same name. */
-function unusedName(name: string, taken: string[], count = 1): string {
-  const candidate = count === 1 ? name : `${name}-${count}`;
-  return taken.includes(candidate) ? unusedName(name, taken, count + 1) : candidate;
+/**
+ * Appends `-2`, `-3` and so on to a name that is taken. A workload may wait for two releases of the
+ * same name in different namespaces.
+ */
+function unusedName(name: string, taken: string[]): string {
+  let candidate = name;
+  for (let count = 2; taken.includes(candidate); count++) candidate = `${name}-${count}`;
+  return candidate;
 }
 
-/** @throws if the construct is not one object, or is part of a release */
+/**
+ * Returns the Kubernetes object behind a user's construct.
+ *
+ * @throws if the construct is not one object, or is part of a release
+ */
 export function requireApiObject(method: string, construct: IConstruct): ApiObject {
   if (Construct.isConstruct(construct) && isOfRelease(construct))
     refuse(notAWorkload(method, construct.node.path, 'the construct is part of a release'));
@@ -222,7 +297,8 @@ export function requireApiObject(method: string, construct: IConstruct): ApiObje
   }
 }
 
-export function notAWorkload(method: string, got: unknown, reason: string) {
+/** The refusal for a construct that `connect()` or `allowFrom()` cannot treat as a workload. */
+export function notAWorkload(method: string, got: unknown, reason: string): Refusal {
   return {
     prop: method,
     reason,

@@ -7,7 +7,7 @@ import type { IClusterConnection } from './connection';
 
 /** Gives applications access to the members of all shards. */
 export class ClusterAccess extends Access<ClusterRelease> {
-  /** @param clients the clients in its NetworkPolicy; undefined if that is disabled */
+  /** @param clients the clients in the release's NetworkPolicy; undefined if that is disabled */
   public constructor(
     release: ClusterRelease,
     private readonly connection: IClusterConnection,
@@ -19,8 +19,8 @@ export class ClusterAccess extends Access<ClusterRelease> {
   public connect(workload: IConstruct, props: CommonConnectProps): void {
     checkType('CommonConnectProps', 'connect', props);
     const { certificate, containers, egress, ...envProps } = props;
-    const waiter = this.connection.waitForCluster({ user: props.user, certificate });
+    const waitContainer = this.connection.waitForCluster({ user: props.user, certificate });
     const env = this.connection.env(envProps);
-    this.connectWorkload(workload, { env, containers, waiter }, this.destinations, egress);
+    this.connectWorkload(workload, { env, containers, waitContainer }, this.destinations, egress);
   }
 }

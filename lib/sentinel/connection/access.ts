@@ -7,7 +7,7 @@ import { type ConnectProps, EnvStyle, type IConnection } from './iconnection';
 
 /** Gives applications access to the members and the proxies. */
 export class SentinelAccess extends Access<SentinelRelease> {
-  /** @param clients the clients in its NetworkPolicy; undefined if this app renders none */
+  /** @param clients the clients in the release's NetworkPolicy; undefined if this app renders none */
   public constructor(
     release: SentinelRelease,
     private readonly connection: IConnection,
@@ -20,7 +20,7 @@ export class SentinelAccess extends Access<SentinelRelease> {
     checkType('ConnectProps', 'connect', props);
     const { release } = this;
     const { certificate, containers, egress, ...envProps } = props;
-    const waiter = this.connection.waitForMaster({ user: props.user, certificate });
+    const waitContainer = this.connection.waitForMaster({ user: props.user, certificate });
     const env = this.connection.env(envProps);
     if (release.replicatesFrom !== undefined)
       refuse({
@@ -35,6 +35,6 @@ export class SentinelAccess extends Access<SentinelRelease> {
       });
     const destinations =
       props.style === EnvStyle.PROXY ? this.destinations : [groupDestination(release.group)];
-    this.connectWorkload(workload, { env, containers, waiter }, destinations, egress);
+    this.connectWorkload(workload, { env, containers, waitContainer }, destinations, egress);
   }
 }
