@@ -1,3 +1,6 @@
+// The manager is one pod that runs manager.sh, which joins the members into a cluster and moves
+// slots between the shards.
+
 import type { ApiObjectProps } from 'cdk8s';
 import { envFromField, k8s } from '../core';
 import {
@@ -21,6 +24,8 @@ export const MANAGER_RESOURCES: ResourceDefaults = {
   memoryLimit: '64Mi',
 };
 
+const RUN_MOUNT: k8s.VolumeMount = { name: 'run', mountPath: '/run/redis' };
+
 /** What the manager's pod is made from. */
 export interface ManagerSettings {
   readonly release: ClusterRelease;
@@ -41,10 +46,8 @@ export function managerMetadata(release: ClusterRelease): k8s.ObjectMeta {
 export function managerDeployment(manager: ManagerSettings, configMapName: string): ApiObjectProps {
   const { release, pod, security } = manager;
   const { nodeSelector, tolerations, priorityClassName, affinity } = manager.placement;
-  const { internal } = security.credentials;
   const metadata = managerMetadata(release);
   const annotations = { ...release.annotations, ...pod.annotations };
-  const sizeLimit = k8s.Quantity.fromString('16Mi');
   return k8s.KubeDeployment.manifest({
     metadata,
     spec: {
@@ -66,12 +69,7 @@ export function managerDeployment(manager: ManagerSettings, configMapName: strin
           priorityClassName,
           affinity: affinity?.nodeAffinity && { nodeAffinity: affinity.nodeAffinity },
           containers: [managerContainer(manager)],
-          volumes: [
-            { name: CONFIG_MOUNT.name, configMap: { name: configMapName } },
-            { name: 'run', emptyDir: { medium: 'Memory', sizeLimit } },
-            ...(internal ? [passwordVolume([{ user: 'default', secret: internal }])] : []),
-            ...(security.encryption.part.volumes ?? []),
-          ],
+          volumes: managerVolumes(configMapName, security),
         }),
       },
     },
@@ -79,7 +77,6 @@ export function managerDeployment(manager: ManagerSettings, configMapName: strin
 }
 
 function managerContainer({ release, pod, security, resources }: ManagerSettings): k8s.Container {
-  const { credentials, encryption } = security;
   const members = release.groups.flatMap(({ memberNames }) => memberNames);
   return {
     name: 'manager',
@@ -94,13 +91,9 @@ function managerContainer({ release, pod, security, resources }: ManagerSettings
     ],
     resources,
     securityContext: containerSecurityContext(),
-    volumeMounts: [
-      CONFIG_MOUNT,
-      { name: 'run', mountPath: '/run/redis' },
-      ...(credentials.internal ? [PASSWORD_MOUNT] : []),
-      ...(encryption.mount ? [encryption.mount] : []),
-    ],
-    // Fails unless the file is empty, and prints it for `kubectl describe`.
+    volumeMounts: managerMounts(security),
+    // manager.sh writes to this file why it is not ready. The probe fails unless the file is empty,
+    // and prints it, so that `kubectl describe` shows the reason.
     readinessProbe: {
       exec: { command: ['awk', '{ print } END { exit NR }', '/run/redis/problem'] },
       periodSeconds: 5,
@@ -108,4 +101,25 @@ function managerContainer({ release, pod, security, resources }: ManagerSettings
       failureThreshold: 2,
     },
   };
+}
+
+function managerVolumes(
+  configMapName: string,
+  { credentials, encryption }: SecuritySettings,
+): k8s.Volume[] {
+  const sizeLimit = k8s.Quantity.fromString('16Mi');
+  const volumes: k8s.Volume[] = [
+    { name: CONFIG_MOUNT.name, configMap: { name: configMapName } },
+    { name: RUN_MOUNT.name, emptyDir: { medium: 'Memory', sizeLimit } },
+  ];
+  if (credentials.internal)
+    volumes.push(passwordVolume([{ user: 'default', secret: credentials.internal }]));
+  return [...volumes, ...(encryption.part.volumes ?? [])];
+}
+
+function managerMounts({ credentials, encryption }: SecuritySettings): k8s.VolumeMount[] {
+  const mounts = [CONFIG_MOUNT, RUN_MOUNT];
+  if (credentials.internal) mounts.push(PASSWORD_MOUNT);
+  if (encryption.mount) mounts.push(encryption.mount);
+  return mounts;
 }

@@ -24,7 +24,8 @@ export function memberNetworkPolicy(
 ): ApiObjectProps | undefined {
   const members = clientDestination(release);
   const peerPorts = [release.redisPort, release.busPort];
-  // Shards outlive a release that is removed from Git, and their bus has no password.
+  // Argo CD and Flux leave the shards running when the release is removed from Git. The policy must
+  // stay too, because the cluster bus has no password.
   const metadata = release.metadata(release.name, preventPruning(release.annotations));
   return serverNetworkPolicy(network, metadata, members, {
     callers: [release.managerLabels],
@@ -39,12 +40,16 @@ export function managerNetworkPolicy(
   release: ClusterRelease,
   network: NetworkSettings,
 ): ApiObjectProps | undefined {
+  // Like a Job, the manager connects to the members and accepts no connections.
   const traffic = { destinations: [clientDestination(release)] };
   const { groups, managerLabels } = release;
   return jobNetworkPolicy(groups[0], network, managerMetadata(release), managerLabels, traffic);
 }
 
-/** With TLS, the bus requires a client certificate. It never asks for a password. */
+/**
+ * Warns if nothing protects the cluster bus. It never asks for a password, so it needs either a
+ * NetworkPolicy or TLS, with which it requires a client certificate.
+ */
 export function warnOfOpenBus(
   release: ClusterRelease,
   network: NetworkSettings,

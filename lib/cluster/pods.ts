@@ -12,7 +12,7 @@ import {
 } from '../server';
 import type { ClusterRelease } from './release';
 
-const HOST = 'kubernetes.io/hostname';
+const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 
 /**
  * Where a member runs, so that the manager can spread the masters. Kubernetes copies the zone from
@@ -49,8 +49,9 @@ export function memberContainer(
 }
 
 /**
- * Resolves `placement` for one shard. Unless the user spreads pods by node, all members are spread
- * evenly: shards that share the same two nodes would leave most masters on one of them.
+ * Resolves `placement` for one shard. It also spreads the members of all shards evenly over the
+ * nodes, unless the user has a constraint for nodes. Otherwise, all shards could share the same two
+ * nodes, and one of those would run most masters.
  */
 export function placeShard(
   release: ClusterRelease,
@@ -60,12 +61,12 @@ export function placeShard(
 ): PlacementSettings {
   const placement = resolvePlacement(group, props, development);
   const constraints = placement.topologySpreadConstraints ?? [];
-  if (constraints.some(({ topologyKey }) => topologyKey === HOST)) return placement;
-  const overNodes = {
+  if (constraints.some(({ topologyKey }) => topologyKey === HOSTNAME_LABEL)) return placement;
+  const spreadOverNodes = {
     maxSkew: 1,
-    topologyKey: HOST,
+    topologyKey: HOSTNAME_LABEL,
     whenUnsatisfiable: 'ScheduleAnyway',
     labelSelector: { matchLabels: release.selectorLabels },
   };
-  return { ...placement, topologySpreadConstraints: [...constraints, overNodes] };
+  return { ...placement, topologySpreadConstraints: [...constraints, spreadOverNodes] };
 }

@@ -82,8 +82,8 @@ export class RedisCluster extends Construct {
     const resolved = resolveProps(id, Chart.of(scope).namespace, props);
     super(scope, id);
     const { release, manager, security, network, metrics, monitoring, backup } = resolved;
-    const object = (child: string, manifest?: ApiObjectProps) =>
-      optionalObject(this, child, manifest);
+    const addOptional = (childId: string, manifest?: ApiObjectProps) =>
+      optionalObject(this, childId, manifest);
 
     this.name = release.name;
     this.warnings = resolved.warnings;
@@ -103,24 +103,25 @@ export class RedisCluster extends Construct {
     const client = clientService(release, ports, PLAIN_SERVICE);
     this.clientService = apiObject(this, 'ClientService', client);
 
-    this.metricsService = object('MetricsService', monitoring.service);
-    this.serviceMonitor = object('ServiceMonitor', monitoring.serviceMonitor);
-    this.alerts = object('Alerts', monitoring.alerts);
-    this.dashboard = object('Dashboard', monitoring.dashboard);
+    this.metricsService = addOptional('MetricsService', monitoring.service);
+    this.serviceMonitor = addOptional('ServiceMonitor', monitoring.serviceMonitor);
+    this.alerts = addOptional('Alerts', monitoring.alerts);
+    this.dashboard = addOptional('Dashboard', monitoring.dashboard);
 
-    this.certificate = object('Certificate', security.encryption.certificate);
-    this.networkPolicy = object(
+    this.certificate = addOptional('Certificate', security.encryption.certificate);
+    this.networkPolicy = addOptional(
       'NetworkPolicy',
       memberNetworkPolicy(release, network, metrics.ports),
     );
-    this.managerNetworkPolicy = object(
+    this.managerNetworkPolicy = addOptional(
       'ManagerNetworkPolicy',
       managerNetworkPolicy(release, network),
     );
 
-    // A container gets environment variables only for Services that already exist.
-    this.shards = resolved.shards.map((members, number) =>
-      RedisShard._create(this, `Shard${number}`, members, configMap.reference),
+    // The manager and the Job find the members through the environment variables of their Services.
+    // A container gets those only for Services that already exist, so the shards come first.
+    this.shards = resolved.shards.map((members, index) =>
+      RedisShard._create(this, `Shard${index}`, members, configMap.reference),
     );
     this.manager = apiObject(this, 'Manager', managerDeployment(manager, configMap.reference));
     this.backup = backup && RedisJob._create(this, 'Backup', backup);

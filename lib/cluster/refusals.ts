@@ -1,3 +1,5 @@
+// The props, directives and modules that work in a `Redis` release, but not in a cluster.
+
 import { refuse } from '../core';
 import {
   RESERVED_DIRECTIVES,
@@ -42,9 +44,11 @@ const UNSUPPORTED: { readonly [prop: string]: { reason: string; fix: string } } 
 
 /** @throws if a prop that only `Redis` has is set */
 export function refuseUnsupported(props: object): void {
-  for (const [prop, got] of Object.entries(Object(props)))
-    if (got !== undefined && Object.hasOwn(UNSUPPORTED, prop))
-      refuse({ prop, got, allowed: 'only in a Redis release', ...UNSUPPORTED[prop] });
+  // This runs before the type check, so `props` may not be an object.
+  for (const [prop, got] of Object.entries(Object(props))) {
+    if (got === undefined || !Object.hasOwn(UNSUPPORTED, prop)) continue;
+    refuse({ prop, got, allowed: 'only in a Redis release', ...UNSUPPORTED[prop] });
+  }
 }
 
 /** The directives of redis.conf that users cannot set. */
@@ -76,27 +80,36 @@ export const RESERVED_IN_CLUSTER: readonly Reservation[] = [
   },
 ];
 
-/** @throws if the data would not survive a restart, or a module does not work across shards */
-export function checkData({ appendOnly, modules }: ServerSettings, storage: StorageSettings): void {
+const USE_REDIS_INSTEAD = 'leave it out, or use Redis instead of RedisCluster';
+
+/** @throws if a member's data would not survive a restart */
+export function checkPersistence({ appendOnly }: ServerSettings, storage: StorageSettings): void {
   const reason = 'a master returns from its own disk when no replica may replace it';
-  const alternative = 'leave it out, or use Redis instead of RedisCluster';
   if (storage.claimTemplate === undefined)
-    refuse({ prop: 'storage', reason, got: 'emptyDir', allowed: 'a PVC', fix: alternative });
+    refuse({ prop: 'storage', reason, got: 'emptyDir', allowed: 'a PVC', fix: USE_REDIS_INSTEAD });
   if (!appendOnly)
     refuse({
       prop: "redisConfig['appendonly']",
       reason,
       got: 'no',
       allowed: 'yes',
-      fix: alternative,
+      fix: USE_REDIS_INSTEAD,
     });
-  const search = modules.find((file) => /search[^/]*$/.test(file));
-  if (search !== undefined)
-    refuse({
-      prop: search.endsWith(`/${RedisModule.SEARCH}.so`) ? 'modules' : "redisConfig['loadmodule']",
-      reason: 'search indexes are not tested with moving slots',
-      got: search,
-      allowed: 'other modules',
-      fix: alternative,
-    });
+}
+
+/** A path with `search` in its filename, such as `/usr/lib/redis/modules/redisearch.so`. */
+const SEARCH_MODULE = /search[^/]*$/;
+
+/** @throws if a module does not work across shards */
+export function checkModules({ modules }: ServerSettings): void {
+  const searchModule = modules.find((path) => SEARCH_MODULE.test(path));
+  if (searchModule === undefined) return;
+  const isFromModulesProp = searchModule.endsWith(`/${RedisModule.SEARCH}.so`);
+  refuse({
+    prop: isFromModulesProp ? 'modules' : "redisConfig['loadmodule']",
+    reason: 'search indexes are not tested with moving slots',
+    got: searchModule,
+    allowed: 'other modules',
+    fix: USE_REDIS_INSTEAD,
+  });
 }

@@ -12,8 +12,11 @@ import type { RedisClusterProps } from './redis-cluster-props';
 /** The label with a member's shard number. */
 const SHARD_LABEL = 'cdk8s-redis-ha/shard';
 
-/** The manager reads every member's view of every member, so a round grows with the square. */
-const MOST_SHARDS = 32;
+/**
+ * In each round, the manager asks every member about every other member, so its work grows with the
+ * square of their number.
+ */
+const MAX_SHARDS = 32;
 
 /** A release with one replica group for each shard, whose masters the servers elect. */
 export class ClusterRelease extends Release {
@@ -40,7 +43,7 @@ export class ClusterRelease extends Release {
     this.shards = props.shards ?? 3;
     const draining = wholeNumber('drainingShards', props.drainingShards ?? 0, {
       minimum: 0,
-      maximum: MOST_SHARDS - this.shards,
+      maximum: MAX_SHARDS - this.shards,
       fix: 'set it to the number by which you lower shards',
     });
     this.membersPerShard = wholeNumber('membersPerShard', props.membersPerShard ?? 2, {
@@ -48,20 +51,27 @@ export class ClusterRelease extends Release {
       maximum: 3,
       below: 'a shard needs a replica to fail over; with development: true, one member is allowed',
     });
-    this.groups = Array.from({ length: this.shards + draining }, (_, shard) => this.shard(shard));
+    this.groups = Array.from({ length: this.shards + draining }, (_, index) =>
+      this.buildShard(index),
+    );
     this.nodeTimeoutMilliseconds = parseDuration(props.failover?.nodeTimeout ?? '4s');
     this.requireFullCoverage = props.requireFullCoverage ?? false;
     this.development = props.development ?? false;
   }
 
-  private shard(number: number): ReplicaGroup {
-    const name = `${this.name}-shard${number}`;
+  private buildShard(index: number): ReplicaGroup {
+    const name = `${this.name}-shard${index}`;
+    const isDraining = index >= this.shards;
     return {
       name,
-      memberNames: Array.from({ length: this.membersPerShard }, (_, at) => `${name}-${at}`),
-      selectorLabels: { ...this.selectorLabels, [SHARD_LABEL]: String(number) },
-      // A commit that lowers `shards` must not delete a shard that still owns slots.
-      annotations: number < this.shards ? preventPruning(this.annotations) : undefined,
+      memberNames: Array.from(
+        { length: this.membersPerShard },
+        (_, ordinal) => `${name}-${ordinal}`,
+      ),
+      selectorLabels: { ...this.selectorLabels, [SHARD_LABEL]: String(index) },
+      // Argo CD and Flux may delete a shard only after it was declared as draining. Otherwise, a
+      // commit that lowers `shards` would delete a shard that still owns slots.
+      annotations: isDraining ? undefined : preventPruning(this.annotations),
       ports: { 'tcp-redis': this.redisPort, 'tcp-bus': this.busPort },
     };
   }
@@ -81,6 +91,7 @@ function checkEngine(engine: Engine): void {
 }
 
 function checkNameLength(name: string): void {
+  // A StatefulSet's name has at most 52 characters, because a pod label adds a hash to it.
   const maximum = 52 - '-shard00'.length;
   if (name.length <= maximum) return;
   refuse({

@@ -1,5 +1,5 @@
 import type { JobManifests } from '../backup';
-import { checkFiles, checkNamespaces, checkType, type ReplicaGroup, type StringMap } from '../core';
+import { checkFiles, checkNamespaces, checkType, type StringMap } from '../core';
 import {
   type MetricsSettings,
   type MonitoringManifests,
@@ -25,7 +25,7 @@ import { resolveMonitoring } from './monitoring';
 import { warnOfOpenBus } from './network-policy';
 import { checkEnv, memberContainer, placeShard } from './pods';
 import type { RedisClusterProps } from './redis-cluster-props';
-import { checkData, RESERVED_IN_CLUSTER, refuseUnsupported } from './refusals';
+import { checkModules, checkPersistence, RESERVED_IN_CLUSTER, refuseUnsupported } from './refusals';
 import { ClusterRelease } from './release';
 import { clusterFiles } from './scripts';
 import { renderUsers } from './users';
@@ -65,22 +65,29 @@ export function resolveProps(
 
   // The servers.
   const encryption = resolveEncryption(release, props.tls);
-  const { exporter } = props.resources ?? {};
-  const metrics = resolveCommonMetrics(release, encryption, props.metrics ?? {}, [], exporter);
-  const components = metrics.enabled ? ['exporter'] : [];
-  const credentials = resolveCredentials(release, props.auth, { components }, metrics.readableKeys);
+  const exporterResources = props.resources?.exporter;
+  const metrics = resolveCommonMetrics(
+    release,
+    encryption,
+    props.metrics ?? {},
+    [],
+    exporterResources,
+  );
+  const internalUsers = { components: metrics.enabled ? ['exporter'] : [] };
+  const credentials = resolveCredentials(release, props.auth, internalUsers, metrics.readableKeys);
   const users = renderUsers(release, credentials, metrics.readableKeys);
   const security = { credentials, encryption };
   const { settings, storage, resources, warnings } = resolveServer(release, props, security, {
     reserved: RESERVED_IN_CLUSTER,
     receivesCopies: true,
   });
-  checkData(settings, storage);
+  checkPersistence(settings, storage);
+  checkModules(settings);
   const files = checkFiles(clusterFiles(release, { settings, security, persistent: true }, users));
 
-  // How they are reached.
-  const jobs = props.backup ? [release.componentLabels('backup')] : [];
-  const network = resolveNetwork(metrics.enabled, jobs, props.networkPolicy);
+  // The network and monitoring.
+  const jobLabels = props.backup ? [release.componentLabels('backup')] : [];
+  const network = resolveNetwork(metrics.enabled, jobLabels, props.networkPolicy);
   const monitoring = resolveMonitoring(release, metrics, PLAIN_SERVICE, {
     maxmemoryPolicy: settings.maxmemoryPolicy,
     hasClaims: true,
@@ -102,7 +109,7 @@ export function resolveProps(
   checkEnv(props.pod);
   checkMounts(parts, props.pod, props.metrics?.volumeMounts);
 
-  const resolveShard = (group: ReplicaGroup): MemberSettings => {
+  const shards = release.groups.map((group): MemberSettings => {
     const inputs = { release, group, pod, parts };
     return {
       ...inputs,
@@ -111,8 +118,7 @@ export function resolveProps(
       containers: [memberContainer(inputs, encryption, resources.redis)],
       descriptor: describeGroup(release, group, security),
     };
-  };
-  const shards = release.groups.map(resolveShard);
+  });
   const manager = {
     release,
     pod,
@@ -121,6 +127,7 @@ export function resolveProps(
     resources: requirements('resources.manager', MANAGER_RESOURCES, props.resources?.manager ?? {}),
   };
 
+  // The backup Job.
   const shared = { pod, placement: manager.placement, security, network, files };
   const dataset = { memoryLimit: resources.memoryLimit, modules: settings.modules, extras };
   const backup = props.backup && resolveClusterBackup(release, shared, props.backup, dataset);

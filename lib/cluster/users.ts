@@ -19,13 +19,15 @@ export function renderUsers(
   exporterKeys: string[] = [],
 ): string {
   users.forEach(checkUser);
-  const hasExporter = logins.exporter?.user === 'exporter';
+  const aclUsers = users.map((user) => ({
+    user: user.name,
+    rules: applicationRules(engine, user, ['*']),
+  }));
+  if (logins.exporter?.user === 'exporter')
+    aclUsers.unshift({ user: 'exporter', rules: exporterRules(exporterKeys) });
   return fillTemplate(textFile('cluster/scripts', 'users.acl'), {
     password: mode !== 'none',
-    users: [
-      ...(hasExporter ? [{ user: 'exporter', rules: exporterRules(exporterKeys) }] : []),
-      ...users.map((user) => ({ user: user.name, rules: applicationRules(engine, user, ['*']) })),
-    ],
+    users: aclUsers,
   });
 }
 

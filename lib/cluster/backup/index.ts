@@ -11,7 +11,8 @@ import type { Release } from '../../server';
 const FILES = ['archive.sh', 'index-line.awk'];
 
 /**
- * Builds one CronJob for all shards, so that a backup is one archive and a PVC has one user.
+ * Builds one CronJob for all shards, so that a backup is one archive, and only one pod mounts a
+ * backup PVC.
  *
  * @throws if a prop is invalid
  */
@@ -22,6 +23,7 @@ export function resolveClusterBackup(
   dataset: Dataset,
 ): JobManifests {
   const { name, groups, selectorLabels, redisPort } = release;
+  // A Job works on one replica group, so it gets one that has the members of all shards.
   const memberNames = groups.flatMap((shard) => shard.memberNames);
   const group = { name, memberNames, selectorLabels, ports: { 'tcp-redis': redisPort } };
   return resolveBackup(release, { ...shared, group }, props, dataset, {

@@ -8,7 +8,7 @@ import {
 
 const SLOTS = 16384;
 
-/** Adds the label `shard`, from the pod's name. */
+/** Adds the label `shard`, taken from the pod's name: `redis-shard2-0` gives `2`. */
 export function withShard(samples: string): string {
   return `label_replace(${samples}, "shard", "$1", "pod", ".*-shard([0-9]+)-[0-9]+")`;
 }
@@ -19,7 +19,7 @@ export const SLOT_ALERTS: Alert[] = [
   {
     name: 'RedisSlotsUnavailable',
     severity: 'critical',
-    // The best view, because a member that is new or cut off knows too few slots.
+    // Uses the highest count of any member, because one that is new or cut off knows too few slots.
     expression: `${SLOTS} - max(${redis('redis_cluster_slots_ok')}) > 0`,
     seconds: FAILOVER_SECONDS,
     summary: `{{ $value }} of ${SLOTS} slots have no working master`,
@@ -28,7 +28,8 @@ export const SLOT_ALERTS: Alert[] = [
   {
     name: 'RedisClusterDown',
     severity: 'critical',
-    // A member that has not joined yet reports the same state, but no client is sent to it.
+    // Counts only members that know others. One that has not joined yet also reports the cluster as
+    // down, but no client is sent to it.
     expression:
       `count(${redis('redis_cluster_state')} == 0 and ` +
       `${redis('redis_cluster_known_nodes')} > 1)`,
@@ -41,12 +42,16 @@ export const SLOT_ALERTS: Alert[] = [
 ];
 
 const MASTERS = redis('redis_instance_info', 'role="master"');
-const FILL =
+/** The share of maxmemory that each master uses. */
+const MEMORY_USAGE =
   `(${redis('redis_memory_used_bytes')} / ${redis('redis_memory_max_bytes')} ` +
   `and on (pod) ${MASTERS})`;
-const ELECTABLE =
-  `${redis('redis_master_link_up')} == 1 and on (pod) ` + `${redis('redis_slave_priority')} > 0`;
-// `0 * up` covers a shard without any replica.
+/** 1 for each replica that could replace its master: it is connected, and has a priority. */
+const ELECTABLE = [
+  `${redis('redis_master_link_up')} == 1`,
+  `${redis('redis_slave_priority')} > 0`,
+].join(' and on (pod) ');
+/** `0 * up` adds a 0 for every other member, so that a shard without any replica has a sum too. */
 const ELECTABLE_PER_MEMBER = withShard(`(${ELECTABLE}) or 0 * ${redis('up')}`);
 const PODS = 'kube_pod_info{namespace="{{namespace}}",pod=~"{{name}}-shard.+"}';
 const MASTERS_PER_NODE = `count by (node) (max by (node, pod) (${PODS}) and on (pod) ${MASTERS})`;
@@ -56,7 +61,8 @@ export const SHARD_ALERTS: Alert[] = [
   {
     name: 'RedisManagerNotReady',
     severity: 'warning',
-    // No metric tells a move that fails from one that works, so this waits out most scalings.
+    // The manager is also unready while it moves slots, and no metric shows whether a move is stuck.
+    // So the alert waits longer than most moves take.
     expression:
       'max(kube_deployment_status_replicas_available' +
       '{namespace="{{namespace}}",deployment="{{manager}}"}) == 0',
@@ -67,7 +73,8 @@ export const SHARD_ALERTS: Alert[] = [
   {
     name: 'RedisShardsUneven',
     severity: 'warning',
-    expression: `max by (pod) (${FILL}) > 0.5 > scalar(1.5 * avg(${FILL}))`,
+    // A master that uses over half of its maxmemory, and over 1.5 times as much as the average one.
+    expression: `max by (pod) (${MEMORY_USAGE}) > 0.5 > scalar(1.5 * avg(${MEMORY_USAGE}))`,
     seconds: 3600,
     summary:
       '{{ $labels.pod }} uses {{ $value | humanizePercentage }} of maxmemory, far more than ' +

@@ -9,14 +9,29 @@ import {
 } from '../../server';
 import type { ClusterRelease } from '../release';
 
-const SCRIPTS = [
-  ...['topology.sh', 'timing.sh', 'init.sh', 'ready.sh', 'stop.sh'],
-  ...['state.awk', 'undo-move.awk'],
-  ...['manager.sh', 'view.awk', 'columns.awk', 'overlap.awk', 'spread.awk'],
-  ...['move.sh', 'size-move.awk', 'has-room.awk'],
+const MEMBER_SCRIPTS = [
+  'topology.sh',
+  'timing.sh',
+  'init.sh',
+  'ready.sh',
+  'stop.sh',
+  'state.awk',
+  'undo-move.awk',
+];
+const MANAGER_SCRIPTS = [
+  'manager.sh',
+  'view.awk',
+  'columns.awk',
+  'overlap.awk',
+  'spread.awk',
+  'move.sh',
+  'size-move.awk',
+  'has-room.awk',
 ];
 
-const read = (name: string) => textFile('cluster/scripts', name);
+function read(name: string): string {
+  return textFile('cluster/scripts', name);
+}
 
 /**
  * The files of the ConfigMap that the members and the manager share. None depends on the number of
@@ -31,15 +46,17 @@ export function clusterFiles(
 ): StringMap {
   const { settings, security } = runtime;
   const { encryption } = security;
-  const helpers = ['reconcile.sh', ...(encryption.enabled ? ['tls.sh'] : [])];
+  // The scripts that run in the background, beside the server.
+  const helpers = encryption.enabled ? ['reconcile.sh', 'tls.sh'] : ['reconcile.sh'];
+  const scripts = [...MEMBER_SCRIPTS, ...MANAGER_SCRIPTS, ...helpers];
   // With two members, a master that required a replica would reject writes in each rolling update.
   const replication = { minReplicasToWrite: 0, minReplicasMaxLagSeconds: 0 };
-  const appendFsync = settings.redis.find(({ name }) => name === 'appendfsync')?.text;
   return {
     ...sharedScripts(settings),
-    ...Object.fromEntries([...SCRIPTS, ...helpers].map((name) => [name, read(name)])),
+    ...Object.fromEntries(scripts.map((name) => [name, read(name)])),
     README: fillTemplate(read('readme.txt'), {
       name: release.name,
+      // About how many seconds a shard is down when its master stops responding.
       detection: Math.round(release.nodeTimeoutMilliseconds / 1000) + 3,
     }),
     'engine.sh': read(`engine-${release.engine.family}.sh`),
@@ -50,13 +67,23 @@ export function clusterFiles(
       tls: encryption.enabled ? 'yes' : undefined,
     }),
     'users.acl': users,
-    'release.env':
-      renderSharedEnv(release, runtime, cliOptions(encryption)) +
-      fillTemplate(read('release.env'), {
-        name: release.name,
-        'node-timeout': release.nodeTimeoutMilliseconds,
-        appendfsync: appendFsync ?? 'everysec',
-        helpers: helpers.join(' '),
-      }),
+    'release.env': renderReleaseEnv(release, runtime, helpers),
   };
+}
+
+/** Renders `release.env`: the release's settings as shell variables. */
+function renderReleaseEnv(
+  release: ClusterRelease,
+  runtime: RuntimeSettings,
+  helpers: string[],
+): string {
+  const appendFsync = runtime.settings.redis.find(({ name }) => name === 'appendfsync')?.text;
+  const sharedEnv = renderSharedEnv(release, runtime, cliOptions(runtime.security.encryption));
+  const clusterEnv = fillTemplate(read('release.env'), {
+    name: release.name,
+    'node-timeout': release.nodeTimeoutMilliseconds,
+    appendfsync: appendFsync ?? 'everysec',
+    helpers: helpers.join(' '),
+  });
+  return sharedEnv + clusterEnv;
 }
