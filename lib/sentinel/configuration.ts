@@ -1,3 +1,5 @@
+// What users may set in `redisConfig` and `sentinelConfig` of a release with Sentinels.
+
 import { refuse } from '../core';
 import {
   checkDirective,
@@ -17,7 +19,7 @@ import {
   type UserDirectives,
 } from '../server';
 
-/** The directives of redis.conf that users cannot set. Sentinel reads them too. */
+/** The directives that users cannot set in redis.conf, nor in sentinel.conf. */
 export const RESERVED_IN_REDIS: readonly Reservation[] = [
   ...RESERVED_DIRECTIVES,
   {
@@ -46,7 +48,7 @@ export const RESERVED_IN_REDIS: readonly Reservation[] = [
   { names: ['cluster-*'], reason: 'cluster mode is incompatible with Sentinel' },
 ];
 
-/** What sentinel.conf reserves in addition, with or without the prefix `sentinel`. */
+/** The further directives that users cannot set in sentinel.conf, with or without `sentinel`. */
 export const RESERVED_IN_SENTINEL: readonly Reservation[] = [
   {
     names: ['monitor'],
@@ -104,7 +106,8 @@ export const PER_MASTER_DIRECTIVES = new Map([
   ['parallel-syncs', integerType(1n)],
 ]);
 
-const PREFIX = /^\s*sentinel\s+/i;
+/** The start of a per-master directive's key, as in `sentinel parallel-syncs`. */
+const SENTINEL_PREFIX = /^\s*sentinel\s+/i;
 
 /**
  * Parses `sentinelConfig`. A key that starts with `sentinel` is a per-master directive, into which
@@ -118,30 +121,41 @@ export function parseSentinelConfig(
   masterName: string,
 ): { directives: Directive[]; warnings: string[] } {
   const warnings: string[] = [];
-  const directives = sortedEntries(config).map(([key, value]) => {
-    const prop = `sentinelConfig['${key}']`;
-    const name = key.replace(PREFIX, '').trim();
-    // With arguments, a key could address another master.
-    if (/\s/.test(name)) {
-      refuse({
-        prop,
-        reason: 'the key must be just the directive name, because the release adds the master name',
-        got: value,
-        allowed: "'<directive>', or 'sentinel <directive>' for a per-master directive",
-        fix: "write it like { loglevel: 'verbose' } or { 'sentinel parallel-syncs': 1 }",
-      });
-    }
-    const directive = parseDirective(prop, name, value);
-    if (PREFIX.test(key)) checkPerMaster(server, directive);
+  const directives: UserDirective[] = [];
+  for (const [key, value] of sortedEntries(config)) {
+    const directive = parseEntry(key, value);
+    if (SENTINEL_PREFIX.test(key)) checkPerMaster(server, directive);
     else warnings.push(...checkGlobal(server, directive));
-    return directive;
-  });
+    directives.push(directive);
+  }
   checkOnce(directives);
-  const qualified = directives.map(({ name, text }) => ({
-    name: PER_MASTER_DIRECTIVES.has(name) ? `sentinel ${name} ${masterName}` : name,
-    text,
-  }));
-  return { directives: qualified, warnings };
+  return {
+    directives: directives.map((directive) => withMasterName(directive, masterName)),
+    warnings,
+  };
+}
+
+function parseEntry(key: string, value: UserDirectives[string]): UserDirective {
+  const prop = `sentinelConfig['${key}']`;
+  const name = key.replace(SENTINEL_PREFIX, '').trim();
+  // A key with arguments, such as `sentinel parallel-syncs other`, could address another master.
+  const hasArguments = /\s/.test(name);
+  if (hasArguments) {
+    refuse({
+      prop,
+      reason: 'the key must be just the directive name, because the release adds the master name',
+      got: value,
+      allowed: "'<directive>', or 'sentinel <directive>' for a per-master directive",
+      fix: "write it like { loglevel: 'verbose' } or { 'sentinel parallel-syncs': 1 }",
+    });
+  }
+  return parseDirective(prop, name, value);
+}
+
+/** Turns `parallel-syncs` into `sentinel parallel-syncs <master>`. Global directives need no name. */
+function withMasterName({ name, text }: UserDirective, masterName: string): Directive {
+  if (!PER_MASTER_DIRECTIVES.has(name)) return { name, text };
+  return { name: `sentinel ${name} ${masterName}`, text };
 }
 
 function checkPerMaster(server: Server, directive: UserDirective): void {
@@ -159,7 +173,7 @@ function checkPerMaster(server: Server, directive: UserDirective): void {
   checkValue(server, directive, type);
 }
 
-/** @returns the warnings */
+/** Checks a directive that applies to the whole Sentinel, and returns the warnings about it. */
 function checkGlobal(server: Server, directive: UserDirective): string[] {
   const { prop, name, value } = directive;
   checkNotReserved(directive, [...RESERVED_IN_REDIS, ...RESERVED_IN_SENTINEL]);

@@ -1,9 +1,9 @@
 import { Chart } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
 import { checkType, ifEnabled } from '../core';
-import type { Engine } from '../server';
 import {
   Auth,
+  type Engine,
   resolveEncryption,
   resolveUserIds,
   type SecurityContextProps,
@@ -165,7 +165,7 @@ export class ExistingRelease extends Construct implements IRedis {
     const release = new SentinelRelease(id, Chart.of(scope).namespace, attributes);
     const ids = resolveUserIds('securityContext', attributes.securityContext);
     const security = {
-      // Not resolveCredentials(): its checks and warnings are for the owner of the release.
+      // This skips the checks of resolveCredentials(), which are for the app that owns the release.
       credentials: (attributes.auth ?? Auth.fromSecret())._credentials(release),
       encryption: resolveEncryption(release, attributes.tls),
     };

@@ -17,8 +17,35 @@ export interface FailoverSettings {
  * is elected
  */
 export function resolveFailover(members: number, props: FailoverProps = {}): FailoverSettings {
+  const quorum = resolveQuorum(members, props);
+  const downAfter = resolveDownAfter(props);
+  const timeout = resolveTimeout(downAfter, props);
+  if (members > 1) checkTimeoutNotTooLong(timeout, downAfter);
+  const minReplicasToWrite = resolveMinReplicasToWrite(members, props);
+  const maxLag = resolveMaxLag(downAfter, props);
+  if (minReplicasToWrite > 0) checkLagBelowDownAfter(maxLag, downAfter, props);
+  else if (props.minReplicasMaxLag !== undefined)
+    refuse({
+      prop: 'failover.minReplicasMaxLag',
+      reason: 'the master needs no replicas to accept writes, so their lag would have no effect',
+      got: durationText(maxLag),
+      allowed: 'minReplicasMaxLag with minReplicasToWrite of at least 1',
+      fix: 'leave it out',
+    });
+  return {
+    quorum,
+    downAfterMilliseconds: downAfter,
+    timeoutMilliseconds: timeout,
+    minReplicasToWrite,
+    minReplicasMaxLagSeconds: Math.floor(maxLag / 1000),
+  };
+}
+
+// All durations below are in milliseconds.
+
+function resolveQuorum(members: number, { quorum }: FailoverProps): number {
   const majority = Math.floor(members / 2) + 1;
-  const quorum = wholeNumber('failover.quorum', props.quorum ?? majority, {
+  return wholeNumber('failover.quorum', quorum ?? majority, {
     minimum: majority,
     maximum: Math.max(1, members - 1),
     below:
@@ -27,42 +54,42 @@ export function resolveFailover(members: number, props: FailoverProps = {}): Fai
       "too few Sentinels would be left to fail over when the master's pod fails, and that pod " +
       'could return with older data and overwrite the replicas',
   });
-  const downAfterMilliseconds = parseDuration(props.downAfter ?? defaultDownAfter(props));
-  const timeoutMilliseconds = parseDuration(
-    props.timeout ?? durationText(Math.max(5000, downAfterMilliseconds)),
-  );
-  if (timeoutMilliseconds < downAfterMilliseconds)
+}
+
+/** The default is 4 seconds, or one second more than the user's maximum lag if that is longer. */
+function resolveDownAfter({ downAfter, minReplicasMaxLag }: FailoverProps): number {
+  if (downAfter !== undefined) return parseDuration(downAfter);
+  if (minReplicasMaxLag === undefined) return 4000;
+  return Math.max(4000, parseDuration(minReplicasMaxLag) + 1000);
+}
+
+/** The default is one second less than down-after, in whole seconds. */
+function resolveMaxLag(downAfter: number, { minReplicasMaxLag }: FailoverProps): number {
+  if (minReplicasMaxLag !== undefined) return parseDuration(minReplicasMaxLag);
+  const seconds = Math.max(2, Math.floor(downAfter / 1000) - 1);
+  return seconds * 1000;
+}
+
+function resolveTimeout(downAfter: number, props: FailoverProps): number {
+  if (props.timeout === undefined) return Math.max(5000, downAfter);
+  const timeout = parseDuration(props.timeout);
+  if (timeout < downAfter)
     refuse({
       prop: 'failover.timeout',
       reason: 'a failover would time out before the master counts as down',
-      got: durationText(props.timeout ?? timeoutMilliseconds),
-      allowed: `at least ${durationText(downAfterMilliseconds)}`,
+      got: durationText(props.timeout),
+      allowed: `at least ${durationText(downAfter)}`,
       fix: 'leave it out',
     });
-  if (members > 1) checkTimeout(timeoutMilliseconds, downAfterMilliseconds);
-  const minReplicasToWrite = checkReplicasToWrite(members, props);
-  const lag = parseDuration(props.minReplicasMaxLag ?? defaultLag(downAfterMilliseconds));
-  if (minReplicasToWrite > 0) checkLag(lag, downAfterMilliseconds, props);
-  else if (props.minReplicasMaxLag !== undefined)
-    refuse({
-      prop: 'failover.minReplicasMaxLag',
-      reason: 'the master needs no replicas to accept writes, so their lag would have no effect',
-      got: durationText(lag),
-      allowed: 'minReplicasMaxLag with minReplicasToWrite of at least 1',
-      fix: 'leave it out',
-    });
-  return {
-    quorum,
-    downAfterMilliseconds,
-    timeoutMilliseconds,
-    minReplicasToWrite,
-    minReplicasMaxLagSeconds: Math.floor(lag / 1000),
-  };
+  return timeout;
 }
 
-// After a failed attempt, as when the pods start at different times, Sentinel tries no failover for
-// twice the timeout. A restarted master waits only PROMOTION_SECONDS (timing.sh) for one.
-function checkTimeout(timeout: number, downAfter: number): void {
+/**
+ * After a failed attempt, as when the pods start at different times, Sentinel tries no failover for
+ * twice the timeout. A restarted master waits only PROMOTION_SECONDS (see timing.sh) for a failover
+ * before it takes its role back.
+ */
+function checkTimeoutNotTooLong(timeout: number, downAfter: number): void {
   const maximum = Math.max(10_000, downAfter);
   if (timeout <= maximum) return;
   refuse({
@@ -76,19 +103,11 @@ function checkTimeout(timeout: number, downAfter: number): void {
   });
 }
 
-function defaultDownAfter({ minReplicasMaxLag }: FailoverProps): string {
-  if (minReplicasMaxLag === undefined) return '4s';
-  const lag = parseDuration(minReplicasMaxLag);
-  return durationText(Math.max(4000, lag + 1000));
-}
-
-const defaultLag = (downAfter: number) => `${Math.max(2, Math.floor(downAfter / 1000) - 1)}s`;
-
 /**
  * By default, the master and its healthy replicas form a majority, so no other member can be
  * elected while the master accepts writes.
  */
-function checkReplicasToWrite(
+function resolveMinReplicasToWrite(
   members: number,
   { minReplicasToWrite, allowMinorityWrites }: FailoverProps,
 ): number {
@@ -107,20 +126,22 @@ function checkReplicasToWrite(
   });
 }
 
-// An isolated master must stop accepting writes before its successor starts. Tests found no overlap
-// when the lag is below down-after.
-function checkLag(lag: number, downAfter: number, props: FailoverProps): void {
+/**
+ * An isolated master must stop accepting writes before its successor starts. Tests found no overlap
+ * when the lag is below down-after.
+ */
+function checkLagBelowDownAfter(lag: number, downAfter: number, props: FailoverProps): void {
   if (lag < downAfter) return;
-  const minimum = durationText(lag + 1000);
+  const userSetLag = props.minReplicasMaxLag !== undefined;
+  const lagText = durationText(lag);
+  const downAfterText = durationText(downAfter);
   refuse({
-    prop:
-      props.minReplicasMaxLag === undefined ? 'failover.downAfter' : 'failover.minReplicasMaxLag',
+    prop: userSetLag ? 'failover.minReplicasMaxLag' : 'failover.downAfter',
     reason:
       'an isolated master would still accept writes after a new master is elected, and those ' +
       'writes would be lost',
-    got: durationText(props.minReplicasMaxLag === undefined ? downAfter : lag),
-    allowed:
-      `minReplicasMaxLag (${durationText(lag)}) below ` + `downAfter (${durationText(downAfter)})`,
-    fix: `raise downAfter to ${minimum} or more, or lower minReplicasMaxLag`,
+    got: userSetLag ? lagText : downAfterText,
+    allowed: `minReplicasMaxLag (${lagText}) below downAfter (${downAfterText})`,
+    fix: `raise downAfter to ${durationText(lag + 1000)} or more, or lower minReplicasMaxLag`,
   });
 }

@@ -28,6 +28,13 @@ export interface SentinelResourcesProps extends ResourcesProps {
 /** The names that a user's containers cannot have. */
 export const CONTAINER_NAMES = ['redis', 'sentinel', 'exporter', 'sentinel-exporter'];
 
+/** The resolved `resources.sentinel` prop. */
+export interface SentinelResources {
+  readonly container: k8s.ResourceRequirements;
+  /** The memory limit, in bytes. */
+  readonly memoryLimit: number;
+}
+
 export const SENTINEL_RESOURCES: ResourceDefaults = {
   cpuRequest: '100m',
   memoryRequest: '32Mi',
@@ -35,15 +42,14 @@ export const SENTINEL_RESOURCES: ResourceDefaults = {
 };
 
 /**
- * Resolves `resources.sentinel` to the container's resources, and its memory limit in bytes.
+ * Resolves `resources.sentinel`.
  *
  * @throws if a quantity is invalid, or a request is larger than its limit
  */
-export function resolveSentinelResources(given: RedisContainerResources = {}) {
-  const path = 'resources.sentinel';
+export function resolveSentinelResources(given: RedisContainerResources = {}): SentinelResources {
   const limit = effectiveMemoryLimit(SENTINEL_RESOURCES, given);
   return {
-    container: requirements(path, SENTINEL_RESOURCES, given),
+    container: requirements('resources.sentinel', SENTINEL_RESOURCES, given),
     memoryLimit: parseBytes(limit),
   };
 }
@@ -61,20 +67,23 @@ export function memberContainers(
     ...redisProbes(release, encryption, release.failover.downAfterMilliseconds),
     lifecycle: release.members > 1 ? preStop('sh', `${SCRIPTS_PATH}/stop-redis.sh`) : undefined,
   };
-  // The preStop hook would wait for Redis to exit, so a hung Sentinel gets a short grace period.
+  // To restart a hung Sentinel, the kubelet first runs its preStop hook, which would wait for Redis
+  // to exit. The probe's short grace period ends that wait.
   const livenessProbe = pingProbe(release, encryption, release.sentinelPort, {
     periodSeconds: 30,
     failureThreshold: 3,
     terminationGracePeriodSeconds: 5,
   });
+  // During a migration or in a standby, another script delays Sentinel's start indefinitely.
+  const startsLate = parts.some((part) => part.scripts?.sentinel);
   const sentinel = {
     ...scriptContainer(inputs, 'sentinel', 'sentinel.sh'),
     ports: [{ name: 'tcp-sentinel', containerPort: release.sentinelPort }],
     resources: resources.sentinel,
-    // Waits until Redis has exited. In a forced deletion, that gives the failover one more second.
+    // Keeps Sentinel running until Redis has exited and released this lock. In a forced deletion,
+    // that gives the failover one more second.
     lifecycle: preStop('flock', '/data/lock', 'true'),
-    // A replacement script may delay Sentinel indefinitely.
-    livenessProbe: parts.some((part) => part.scripts?.sentinel) ? undefined : livenessProbe,
+    livenessProbe: startsLate ? undefined : livenessProbe,
   };
   return [redis, sentinel];
 }

@@ -128,8 +128,8 @@ export class Redis extends Construct implements IRedis {
     const { release, members, security, network, services, metrics, monitoring } = resolved;
     const { proxy, backup, restore, copy, verification } = resolved;
     const { pod } = members;
-    const object = (child: string, manifest?: ApiObjectProps) =>
-      optionalObject(this, child, manifest);
+    const addOptional = (childId: string, manifest?: ApiObjectProps) =>
+      optionalObject(this, childId, manifest);
 
     this.name = release.name;
     this.warnings = resolved.warnings;
@@ -145,7 +145,7 @@ export class Redis extends Construct implements IRedis {
     this.configMap = configMap;
 
     const { headless, client } = services;
-    this.headlessService = object(
+    this.headlessService = addOptional(
       'HeadlessService',
       headless && headlessService(release, release.group.ports, headless),
     );
@@ -153,29 +153,30 @@ export class Redis extends Construct implements IRedis {
     this.memberServices = memberServices(release, release.group, services.members).map(
       (manifest, ordinal) => apiObject(perMember, String(ordinal), manifest),
     );
-    this.clientService = object(
+    this.clientService = addOptional(
       'ClientService',
       client && clientService(release, release.group.ports, client),
     );
-    this.masterService = object('MasterService', directMasterService(release, services));
+    this.masterService = addOptional('MasterService', directMasterService(release, services));
 
-    this.metricsService = object('MetricsService', monitoring.service);
-    this.serviceMonitor = object('ServiceMonitor', monitoring.serviceMonitor);
-    this.alerts = object('Alerts', monitoring.alerts);
-    this.dashboard = object('Dashboard', monitoring.dashboard);
+    this.metricsService = addOptional('MetricsService', monitoring.service);
+    this.serviceMonitor = addOptional('ServiceMonitor', monitoring.serviceMonitor);
+    this.alerts = addOptional('Alerts', monitoring.alerts);
+    this.dashboard = addOptional('Dashboard', monitoring.dashboard);
 
-    this.certificate = object('Certificate', security.encryption.certificate);
-    this.networkPolicy = object(
+    this.certificate = addOptional('Certificate', security.encryption.certificate);
+    this.networkPolicy = addOptional(
       'NetworkPolicy',
       memberNetworkPolicy(release, network, metrics.ports, members.parts),
     );
 
-    // A container gets environment variables only for Services that already exist, so the restore
-    // Service comes before the StatefulSet, and the other Jobs come last.
+    // The scripts find Services through environment variables, which a container gets only for
+    // Services that already exist. So the restore Job, whose Service the members need, comes before
+    // the StatefulSet, and the other Jobs come last.
     this.proxy =
       proxy && RedisProxy._create(this, 'Proxy', proxy, { release, pod, network, services });
     this.restore = restore && RedisJob._create(this, 'Restore', restore);
-    this.podDisruptionBudget = object(
+    this.podDisruptionBudget = addOptional(
       'PodDisruptionBudget',
       memberDisruptionBudget(release.metadata(release.policyName), release.group),
     );

@@ -53,7 +53,8 @@ export class SentinelRelease extends Release {
     this.failover = resolveFailover(this.members, props.failover);
     this.passwordlessDiscovery = props.passwordlessDiscovery ?? false;
     this.hasProxy = ifEnabled(props.proxy) !== undefined;
-    this.replicatesFrom = props.standby ? 'standby' : props.migration && 'migration';
+    if (props.standby) this.replicatesFrom = 'standby';
+    else if (props.migration) this.replicatesFrom = 'migration';
   }
 
   /**

@@ -1,10 +1,17 @@
-import { type JobManifests, type RestoreSettings, resolveBackup } from '../backup';
+import {
+  type Dataset,
+  type JobManifests,
+  type JobSettings,
+  type RestoreSettings,
+  resolveBackup,
+} from '../backup';
 import {
   checkFiles,
   checkNamespaces,
   checkType,
   type Descriptor,
   ifEnabled,
+  type PodPart,
   type StringMap,
 } from '../core';
 import { type MetricsSettings, type MonitoringManifests, resolveExporters } from '../metrics';
@@ -23,7 +30,7 @@ import {
   type SecuritySettings,
 } from '../server';
 import { parseSentinelConfig, RESERVED_IN_REDIS } from './configuration';
-import { checkCanEnd, checkNotItself, resolveReplication } from './external-source';
+import { checkDataSurvivesPromotion, checkNotItself, resolveReplication } from './external-source';
 import { resolveCopy, resolveRestore, resolveVerification, warnOfUnverifiedSource } from './jobs';
 import { resolveMetrics, resolveMonitoring } from './monitoring';
 import { CONTAINER_NAMES, memberContainers, resolveSentinelResources } from './pods';
@@ -75,11 +82,7 @@ export function resolveProps(
   // The members.
   const placement = resolvePlacement(release.group, props.placement, props.development);
   const pod = resolvePod(props.pod);
-  const { master } = props.services ?? {};
-  const serviceNames = proxyProps
-    ? release.proxyServiceNames
-    : master && [release.masterServiceName];
-  const encryption = resolveEncryption(release, props.tls, serviceNames);
+  const encryption = resolveEncryption(release, props.tls, extraServiceNames(release, props));
   const metrics = resolveMetrics(release, encryption, props.metrics, props.resources?.exporter);
   const credentials = resolveCredentials(
     release,
@@ -91,8 +94,7 @@ export function resolveProps(
   const security = { credentials, encryption };
   const { settings, storage, resources, warnings } = resolveServer(release, props, security, {
     reserved: RESERVED_IN_REDIS,
-    receivesCopies:
-      release.members > 1 || [props.restore, props.migration, props.standby].some(Boolean),
+    receivesCopies: receivesFullSyncs(release, props),
   });
   const sentinelConfig = parseSentinelConfig(
     props.sentinelConfig ?? {},
@@ -110,24 +112,15 @@ export function resolveProps(
     users,
   });
 
-  // How they are reached.
-  const jobLabels = JOB_COMPONENTS.filter((job) => props[job]).map((job) =>
-    release.componentLabels(job),
-  );
-  const network = resolveNetwork(
-    metrics.enabled || release.hasProxy,
-    jobLabels,
-    props.networkPolicy,
-  );
+  // The network and monitoring. The proxy has metrics even if the members have no exporters.
+  const hasMetrics = metrics.enabled || release.hasProxy;
+  const network = resolveNetwork(hasMetrics, jobLabels(release, props), props.networkPolicy);
   const proxy = proxyProps && resolveProxy(release, security, proxyProps, metrics.encrypted);
   const allServices = resolveServices(release, props.services);
   const replication = resolveReplication(release, encryption, allServices, props);
-  checkCanEnd(release, isDurable({ persistent, settings }));
+  checkDataSurvivesPromotion(release, isDurable({ persistent, settings }));
   const services = replication?.services ?? allServices;
-  for (const prop of ['migration', 'standby', 'copy'] as const) {
-    const source = props[prop]?.from._settings;
-    if (source) checkNotItself(`${prop}.from`, source, release, services);
-  }
+  checkSourcesAreExternal(release, services, props);
   const monitoring = resolveMonitoring(release, metrics, services.metrics, {
     maxmemoryPolicy: props.maxmemoryPolicy ?? 'noeviction',
     hasClaims: persistent,
@@ -141,16 +134,7 @@ export function resolveProps(
   });
   const shared = { group: release.group, pod, placement, security, network, files };
   const dataset = { memoryLimit: resources.memoryLimit, modules: settings.modules, extras };
-  const backup =
-    props.backup &&
-    resolveBackup(release, shared, props.backup, dataset, {
-      // A standby has no master of its own.
-      env: props.standby ? [{ name: 'STANDBY', value: 'yes' }] : [],
-    });
-  const restore = props.restore && resolveRestore(release, shared, props.restore, dataset);
-  const copy = props.copy && resolveCopy(release, shared, props.copy);
-  const verification =
-    props.verification && resolveVerification(release, shared, props.verification, metrics, proxy);
+  const jobs = resolveJobs(release, props, { shared, dataset, metrics, proxy });
 
   // What all of this adds to the members' pods.
   const parts = [
@@ -159,21 +143,16 @@ export function resolveProps(
     resolveExporters(metrics, security, resources.exporter, pod.imagePullPolicy),
     extras,
     replication?.part ?? {},
-    restore?.part ?? {},
+    jobs.restore?.part ?? {},
   ];
   checkMounts(parts, props.pod, props.metrics?.volumeMounts);
 
-  const external = (props.migration ?? props.standby)?.from._settings;
   const inputs = { release, group: release.group, pod, parts };
   const containers = memberContainers(inputs, encryption, {
     redis: resources.redis,
     sentinel: sentinelResources.container,
   });
-  const descriptor: Descriptor = {
-    ...describeGroup(release, release.group, security),
-    source: release.replicatesFrom,
-    sourceAddress: external && `${external.hosts}:${external.port}/${external.masterName ?? ''}`,
-  };
+  const descriptor = describeRelease(release, security, props);
 
   return {
     release,
@@ -184,11 +163,8 @@ export function resolveProps(
     metrics,
     monitoring,
     proxy,
-    backup,
-    restore,
-    copy,
-    verification,
-    files: checkFiles(Object.assign({}, files, ...parts.map((part) => part.files))),
+    ...jobs,
+    files: checkFiles(withFilesOfParts(files, parts)),
     warnings: [
       ...warnings,
       ...sentinelConfig.warnings,
@@ -200,4 +176,79 @@ export function resolveProps(
       ...warnOfUnverifiedSource(props.copy),
     ],
   };
+}
+
+/** The Services for clients without Sentinel support, which the certificate must also name. */
+function extraServiceNames(release: SentinelRelease, props: RedisProps): string[] | undefined {
+  if (release.hasProxy) return release.proxyServiceNames;
+  if (props.services?.master) return [release.masterServiceName];
+  return undefined;
+}
+
+/** Whether a member ever copies a whole dataset: from another member, a backup or a source. */
+function receivesFullSyncs(release: SentinelRelease, props: RedisProps): boolean {
+  return release.members > 1 || props.restore !== undefined || release.replicatesFrom !== undefined;
+}
+
+/** The pod labels of each Job that the release has. */
+function jobLabels(release: SentinelRelease, props: RedisProps): StringMap[] {
+  const components = JOB_COMPONENTS.filter((component) => props[component]);
+  return components.map((component) => release.componentLabels(component));
+}
+
+function checkSourcesAreExternal(
+  release: SentinelRelease,
+  services: ServicesSettings,
+  props: RedisProps,
+): void {
+  for (const prop of ['migration', 'standby', 'copy'] as const) {
+    const source = props[prop]?.from._settings;
+    if (source) checkNotItself(`${prop}.from`, source, release, services);
+  }
+}
+
+/** The settings of the rest of the release that its Jobs depend on. */
+interface JobInputs {
+  readonly shared: JobSettings;
+  readonly dataset: Dataset;
+  readonly metrics: MetricsSettings;
+  readonly proxy?: ProxySettings;
+}
+
+function resolveJobs(
+  release: SentinelRelease,
+  { backup, restore, copy, verification, standby }: RedisProps,
+  { shared, dataset, metrics, proxy }: JobInputs,
+): Pick<ResolvedProps, 'backup' | 'restore' | 'copy' | 'verification'> {
+  // Tells backup.sh that the release has no master of its own.
+  const backupEnv = standby ? [{ name: 'STANDBY', value: 'yes' }] : [];
+  return {
+    backup: backup && resolveBackup(release, shared, backup, dataset, { env: backupEnv }),
+    restore: restore && resolveRestore(release, shared, restore, dataset),
+    copy: copy && resolveCopy(release, shared, copy),
+    verification:
+      verification && resolveVerification(release, shared, verification, metrics, proxy),
+  };
+}
+
+/** The descriptor, from which the command line learns what an installed release is. */
+function describeRelease(
+  release: SentinelRelease,
+  security: SecuritySettings,
+  { migration, standby }: RedisProps,
+): Descriptor {
+  const descriptor = describeGroup(release, release.group, security);
+  const replication = migration ?? standby;
+  if (replication === undefined) return descriptor;
+  const { hosts, port, masterName = '' } = replication.from._settings;
+  return {
+    ...descriptor,
+    source: release.replicatesFrom,
+    sourceAddress: `${hosts.join(',')}:${port}/${masterName}`,
+  };
+}
+
+/** Adds the files of each part, which replace files of the same name. */
+function withFilesOfParts(files: StringMap, parts: PodPart[]): StringMap {
+  return Object.assign({}, files, ...parts.map((part) => part.files));
 }

@@ -11,11 +11,14 @@ import {
 import type { SentinelRelease } from './release';
 import type { ServicesProps } from './services-props';
 
-/** The release's Services, with the user's settings for each. Withheld Services are absent. */
+/**
+ * The release's Services, with the user's settings for each. A Service is undefined if the release
+ * leaves it out, as it does during a migration.
+ */
 export interface ServicesSettings extends CommonServicesSettings {
   readonly master?: ServiceSettings;
   readonly replicas?: ServiceSettings;
-  /** The name of `master`, if it selects the only member and not a proxy. */
+  /** The name of the `master` Service, if it selects the only member and not a proxy. */
   readonly directMaster?: string;
 }
 
@@ -30,31 +33,38 @@ export function resolveServices(
 ): ServicesSettings {
   checkMasterServiceName(release);
   // A single member is always the master, so a Service can select it without a proxy.
-  const directMaster =
-    props.master && release.members === 1 ? release.masterServiceName : undefined;
-  for (const name of ['master', 'replicas'] as const) {
-    if (props[name] === undefined || release.hasProxy) continue;
-    if (name === 'master' && directMaster !== undefined) continue;
-    refuse({
-      prop: `services.${name}`,
-      reason: 'the release has no such Service',
-      got: props[name],
-      allowed: `${name} with a proxy`,
-      fix: 'set proxy: {}, or leave it out',
-    });
+  const hasDirectMaster = props.master !== undefined && release.members === 1;
+  if (!release.hasProxy) {
+    if (props.master && !hasDirectMaster) refuseWithoutProxy('master', props.master);
+    if (props.replicas) refuseWithoutProxy('replicas', props.replicas);
   }
   return {
     ...resolveCommonServices(props, release.ports.length),
     master: resolveClientService(props, 'master', 1, props.master),
     replicas: resolveClientService(props, 'replicas', 1, props.replicas),
-    directMaster,
+    directMaster: hasDirectMaster ? release.masterServiceName : undefined,
   };
 }
 
+function refuseWithoutProxy(name: 'master' | 'replicas', got: object): never {
+  return refuse({
+    prop: `services.${name}`,
+    reason: 'the release has no such Service',
+    got,
+    allowed: `${name} with a proxy`,
+    fix: 'set proxy: {}, or leave it out',
+  });
+}
+
 function checkMasterServiceName(release: SentinelRelease): void {
-  const { name, memberNames, headlessServiceName, metricsServiceName } = release;
-  const ofProxy = [release.replicasServiceName, release.proxyMetricsServiceName];
-  const taken = [name, ...memberNames, headlessServiceName, metricsServiceName, ...ofProxy];
+  const taken = [
+    release.name,
+    ...release.memberNames,
+    release.headlessServiceName,
+    release.metricsServiceName,
+    release.replicasServiceName,
+    release.proxyMetricsServiceName,
+  ];
   if (!taken.includes(release.masterServiceName)) return;
   refuse({
     prop: 'services.master.name',

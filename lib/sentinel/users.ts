@@ -13,15 +13,21 @@ import type { SentinelRelease } from './release';
 /** The channel on which Sentinels announce the master to each other. */
 export const HELLO_CHANNEL = '__sentinel__:hello';
 
-/** All channels except Sentinel's. Rails and .NET also use names that start with underscores. */
+/**
+ * Glob patterns for every channel that does not start with `__s`, as Sentinel's does. ACL rules
+ * cannot exclude a channel, and Rails and .NET use channels that start with underscores too.
+ */
 export const APPLICATION_CHANNELS = ['[^_]*', '_[^_]*', '__[^s]*'];
 
-/** Who logs in besides applications. With passwordless discovery, `default` is Sentinel's guest. */
+/**
+ * The users that the release itself logs in as. With passwordless discovery, `default` is the user
+ * of clients without a password, so the members log in as `members`.
+ */
 export function internalUsers(release: SentinelRelease, hasExporter: boolean): InternalUsers {
-  return {
-    internalUser: release.passwordlessDiscovery ? 'members' : 'default',
-    components: [...(hasExporter ? ['exporter'] : []), ...(release.hasProxy ? ['proxy'] : [])],
-  };
+  const components: string[] = [];
+  if (hasExporter) components.push('exporter');
+  if (release.hasProxy) components.push('proxy');
+  return { internalUser: release.passwordlessDiscovery ? 'members' : 'default', components };
 }
 
 /**
@@ -60,11 +66,14 @@ export function renderUsers(
   });
 }
 
-function checkChannels({ channels }: ApplicationUser, user: number): void {
-  const index = channels.findIndex((each) => each !== '*' && globMatches(each, HELLO_CHANNEL));
-  if (index < 0) return;
+function checkChannels({ channels }: ApplicationUser, userIndex: number): void {
+  // `*` is safe, because users.acl gets APPLICATION_CHANNELS in its place.
+  const index = channels.findIndex(
+    (pattern) => pattern !== '*' && globMatches(pattern, HELLO_CHANNEL),
+  );
+  if (index === -1) return;
   refuse({
-    prop: `auth.users[${user}].channels[${index}]`,
+    prop: `auth.users[${userIndex}].channels[${index}]`,
     reason:
       `the pattern matches ${HELLO_CHANNEL}, and a client that publishes there can make any ` +
       'address the master',

@@ -36,10 +36,14 @@ export class Connection extends CommonConnection implements IConnection {
   public env(props: EnvProps = {}): k8s.EnvVar[] {
     checkType('EnvProps', 'env', props);
     const { style = EnvStyle.SENTINEL, user, prefix = '' } = props;
-    if (style === EnvStyle.PROXY) return this.proxyEnv(prefix, user);
-    return style === EnvStyle.SPRING
-      ? this.springEnv(prefix, user)
-      : this.sentinelEnv(prefix, user);
+    switch (style) {
+      case EnvStyle.PROXY:
+        return this.proxyEnv(prefix, user);
+      case EnvStyle.SPRING:
+        return this.springEnv(prefix, user);
+      default:
+        return this.sentinelEnv(prefix, user);
+    }
   }
 
   public envVariables(props: EnvProps = {}): { [name: string]: k8s.EnvVar } {
@@ -76,40 +80,46 @@ export class Connection extends CommonConnection implements IConnection {
     }
     const { username = '', secret } = this.account(user);
     const login = secret ? `${username}:$(${prefix}REDIS_PASSWORD)@` : '';
-    const tls = this.proxy.originatesTls ? [] : this.tlsEnv(prefix);
+    // If the proxy originates TLS, its clients connect in plaintext.
+    const tlsEnv = this.proxy.originatesTls ? [] : this.tlsEnv(prefix);
+    const scheme = tlsEnv.length > 0 ? 'rediss' : 'redis';
     return [
       { name: `${prefix}REDIS_HOST`, value: this.masterAddress },
       { name: `${prefix}REDIS_PORT`, value: String(this.port) },
       { name: `${prefix}REDIS_REPLICAS_HOST`, value: this.replicasAddress },
       { name: `${prefix}REDIS_REPLICAS_PORT`, value: String(this.port) },
       ...this.accountEnv(`${prefix}REDIS_`, user),
-      ...tls,
+      ...tlsEnv,
       // Kubernetes expands the password only if its variable is defined before this one.
       {
         name: `${prefix}REDIS_URL`,
-        value: `redis${tls.length > 0 ? 's' : ''}://${login}${this.masterAddress}:${this.port}`,
+        value: `${scheme}://${login}${this.masterAddress}:${this.port}`,
       },
     ];
   }
 
   private springEnv(prefix: string, user?: string): k8s.EnvVar[] {
-    const spring = `${prefix}SPRING_DATA_REDIS_`;
-    const { authority } = this.security.encryption;
+    const springPrefix = `${prefix}SPRING_DATA_REDIS_`;
     return [
-      { name: `${spring}SENTINEL_MASTER`, value: this.masterName },
-      { name: `${spring}SENTINEL_NODES`, value: this.sentinels.join(',') },
-      ...this.loginEnv(spring, user),
-      ...(authority
-        ? [
-            { name: `${spring}SSL_ENABLED`, value: 'true' },
-            { name: `${spring}SSL_BUNDLE`, value: 'redis' },
-            envFromSecret(
-              `${prefix}SPRING_SSL_BUNDLE_PEM_REDIS_TRUSTSTORE_CERTIFICATE`,
-              authority.name,
-              authority.key,
-            ),
-          ]
-        : []),
+      { name: `${springPrefix}SENTINEL_MASTER`, value: this.masterName },
+      { name: `${springPrefix}SENTINEL_NODES`, value: this.sentinels.join(',') },
+      ...this.loginEnv(springPrefix, user),
+      ...this.springTlsEnv(prefix),
+    ];
+  }
+
+  /** The variables that define an SSL bundle named `redis`, and make Spring Boot use it. */
+  private springTlsEnv(prefix: string): k8s.EnvVar[] {
+    const { authority } = this.security.encryption;
+    if (!authority) return [];
+    return [
+      { name: `${prefix}SPRING_DATA_REDIS_SSL_ENABLED`, value: 'true' },
+      { name: `${prefix}SPRING_DATA_REDIS_SSL_BUNDLE`, value: 'redis' },
+      envFromSecret(
+        `${prefix}SPRING_SSL_BUNDLE_PEM_REDIS_TRUSTSTORE_CERTIFICATE`,
+        authority.name,
+        authority.key,
+      ),
     ];
   }
 

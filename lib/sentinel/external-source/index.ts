@@ -1,4 +1,4 @@
-export { checkCanEnd, resolveReplication } from './replication';
+export { checkDataSurvivesPromotion, resolveReplication } from './replication';
 export type { MigrationProps, StandbyProps } from './replication-props';
 export {
   checkNotItself,

@@ -1,7 +1,14 @@
-import type { PodPart } from '../../core';
-import { hasToken, refuse, textFile } from '../../core';
+// The `migration` and `standby` props. With either one, the release has no master of its own: every
+// member replicates from an external server, the source, until a user promotes one of them.
+
+import { hasToken, type k8s, type PodPart, refuse, type StringMap, textFile } from '../../core';
 import { egressAnywhere } from '../../network';
-import { ClientAuthentication, cliOptions, type EncryptionSettings } from '../../server';
+import {
+  ClientAuthentication,
+  cliOptions,
+  type EncryptionSettings,
+  type SecretReference,
+} from '../../server';
 import type { MetricsProps } from '../monitoring';
 import type { SentinelRelease } from '../release';
 import type { ServicesSettings } from '../services';
@@ -18,9 +25,15 @@ export interface ReplicationSettings {
   readonly warnings: string[];
 }
 
+/** The prop that makes the release replicate. */
+type Mode = 'migration' | 'standby';
+
 /** The `migration` and `standby` props, and those that require a master. */
-interface ReplicationProps
-  extends Partial<Record<'backup' | 'restore' | 'copy' | 'verification', object>> {
+interface ReplicationProps {
+  readonly backup?: object;
+  readonly restore?: object;
+  readonly copy?: object;
+  readonly verification?: object;
   readonly migration?: MigrationProps;
   readonly standby?: StandbyProps;
   readonly services?: ServicesProps;
@@ -29,7 +42,20 @@ interface ReplicationProps
 
 const OR_COPY = 'or copy the data: `npx cdk8s-redis-ha docs copy-data`';
 
-const MOUNT = { name: 'source', mountPath: '/run/secrets/source', readOnly: true };
+const SOURCE_MOUNT = { name: 'source', mountPath: '/run/secrets/source', readOnly: true };
+
+const COMMON_SCRIPTS = ['source.sh', 'init-from-source.sh', 'await-takeover.sh'];
+const SCRIPTS: Record<Mode, string[]> = {
+  migration: [...COMMON_SCRIPTS, 'handover.sh', 'take-over.sh', 'go-back.sh'],
+  standby: [
+    ...COMMON_SCRIPTS,
+    'guard.sh',
+    'resume.sh',
+    'promote.sh',
+    'certain-choice.awk',
+    'objection.awk',
+  ],
+};
 
 /**
  * Resolves `migration` and `standby`. Returns undefined if neither is set.
@@ -40,22 +66,34 @@ const MOUNT = { name: 'source', mountPath: '/run/secrets/source', readOnly: true
 export function resolveReplication(
   release: SentinelRelease,
   encryption: EncryptionSettings,
-  { members, ipFamilies, headless, metrics }: ServicesSettings,
+  services: ServicesSettings,
   props: ReplicationProps,
 ): ReplicationSettings | undefined {
-  const prop = release.replicatesFrom;
-  if (prop === undefined) return undefined;
-  const source = (props[prop] as MigrationProps | StandbyProps).from._settings;
-  const standby = prop === 'standby';
-  if (standby && props.migration)
+  const mode = release.replicatesFrom;
+  if (mode === undefined) return undefined;
+  const source = (props[mode] as MigrationProps | StandbyProps).from._settings;
+  if (mode === 'standby') checkStandby(props, source);
+  checkMasterName(release, source);
+  checkNoJobs(mode, props);
+  checkSameTls(mode, source, encryption);
+  checkDefaultUser(mode, source);
+  return {
+    warnings: warnOfOmittedObjects(mode, props),
+    services: remainingServices(mode, services),
+    part: replicationPart(release, mode, source, encryption),
+  };
+}
+
+function checkStandby(props: ReplicationProps, source: SourceSettings): void {
+  if (props.migration)
     refuse({
-      prop,
+      prop: 'standby',
       reason: 'a release can replicate from only one server',
       got: 'standby and migration',
       allowed: 'one of them',
       fix: 'keep migration to move data once, or standby for disaster recovery',
     });
-  if (standby && source.masterName !== undefined)
+  if (source.masterName !== undefined)
     refuse({
       prop: 'standby.from',
       reason: "Sentinels return addresses that only work inside the primary's cluster",
@@ -63,124 +101,160 @@ export function resolveReplication(
       allowed: 'ExternalRedis.server()',
       fix: "use the address of the primary's read-only proxy Service, <name>-replicas",
     });
-  // The source's Sentinels learn of this release's failovers only under their own master name.
-  // Otherwise they turn a newly elected master back into a replica.
-  const { masterName = release.masterName } = source;
-  if (masterName !== release.masterName && !hasToken([masterName, release.masterName]))
+}
+
+/**
+ * The source's Sentinels learn of this release's failovers only under their own master name. With
+ * another name, they would turn a newly elected master back into a replica.
+ */
+function checkMasterName(release: SentinelRelease, { masterName }: SourceSettings): void {
+  if (masterName === undefined || masterName === release.masterName) return;
+  if (hasToken(masterName) || hasToken(release.masterName)) return;
+  refuse({
+    prop: 'masterName',
+    reason:
+      "during a migration, the master name must be the same as the source's, or the source's " +
+      'Sentinels can undo a failover of this release',
+    got: release.masterName,
+    allowed: `${masterName}, as in migration.from`,
+    fix: `set masterName to '${masterName}'`,
+  });
+}
+
+/** Refuses the Jobs that need a master. */
+function checkNoJobs(mode: Mode, props: ReplicationProps): void {
+  for (const job of ['restore', 'copy', 'verification', 'backup'] as const) {
+    if (!props[job]) continue;
+    // A standby's backups are taken from a replica, and survive the loss of the primary.
+    if (mode === 'standby' && job === 'backup') continue;
     refuse({
-      prop: 'masterName',
+      prop: job,
       reason:
-        "during a migration, the master name must be the same as the source's, or the source's " +
-        'Sentinels can undo a failover of this release',
-      got: release.masterName,
-      allowed: `${masterName}, as in migration.from`,
-      fix: `set masterName to '${masterName}'`,
+        'the release replicates from another server, so it has no master or client Services yet',
+      got: `${job} and ${mode}`,
+      allowed: 'one of them',
+      fix: `add ${job} after you promote a member and remove ${mode}`,
     });
-  // A standby may have backups: they are taken from a replica, and survive the loss of the primary.
-  for (const job of ['restore', 'copy', 'verification', 'backup'] as const)
-    if (props[job] && !(standby && job === 'backup'))
-      refuse({
-        prop: job,
-        reason:
-          'the release replicates from another server, so it has no master or client Services yet',
-        got: `${job} and ${prop}`,
-        allowed: 'one of them',
-        fix: `add ${job} after you promote a member and remove ${prop}`,
-      });
-  const { tls = false, username } = source;
-  if (tls !== encryption.enabled)
-    refuse({
-      prop: `${prop}.from.tls`,
-      reason:
-        'both must use TLS, or neither: the release and the old server replicate from each ' +
-        'other in turn, and clients keep their settings',
-      got: tls,
-      allowed: `${encryption.enabled}, as in the release`,
-      fix: tls
-        ? `set tls, with certificates from the same CA, ${OR_COPY}`
-        : `add TLS after the migration, ${OR_COPY}`,
-    });
-  if (username !== undefined)
-    refuse({
-      prop: `${prop}.from.username`,
-      reason:
-        'the release has no such user with replication rights, so the old server could not ' +
-        'become its replica',
-      got: username,
-      allowed: 'no username (the default user)',
-      fix: `use the default user's password, ${OR_COPY}`,
-    });
-  // Only a warning, so that removing this prop is the only edit needed after a promotion.
-  const deferred = Object.entries({
-    services: props.services,
-    'metrics.serviceMonitor': !standby && props.metrics?.serviceMonitor,
-    'metrics.alerts': !standby && props.metrics?.alerts,
-  }).flatMap(([name, given]) => (given ? [name] : []));
-  const warnings =
-    deferred.length > 0
-      ? [`the objects for ${deferred.join(', ')} are omitted until ${prop} is removed`]
-      : [];
-  const { passwordSecret: secret } = source;
-  // The proxy of a release in the same cluster serves reads on a separate port.
-  const ports = [source.port, release.redisPort, ...(standby ? [release.proxyReplicasPort] : [])];
+  }
+}
+
+function checkSameTls(
+  mode: Mode,
+  { tls = false }: SourceSettings,
+  encryption: EncryptionSettings,
+): void {
+  if (tls === encryption.enabled) return;
+  refuse({
+    prop: `${mode}.from.tls`,
+    reason:
+      'both must use TLS, or neither: the release and the old server replicate from each ' +
+      'other in turn, and clients keep their settings',
+    got: tls,
+    allowed: `${encryption.enabled}, as in the release`,
+    fix: tls
+      ? `set tls, with certificates from the same CA, ${OR_COPY}`
+      : `add TLS after the migration, ${OR_COPY}`,
+  });
+}
+
+function checkDefaultUser(mode: Mode, { username }: SourceSettings): void {
+  if (username === undefined) return;
+  refuse({
+    prop: `${mode}.from.username`,
+    reason:
+      'the release has no such user with replication rights, so the old server could not ' +
+      'become its replica',
+    got: username,
+    allowed: 'no username (the default user)',
+    fix: `use the default user's password, ${OR_COPY}`,
+  });
+}
+
+/**
+ * Warns about props that have no effect yet. They are not refused, so that removing `migration` or
+ * `standby` is the only edit needed after a promotion.
+ */
+function warnOfOmittedObjects(mode: Mode, { services, metrics }: ReplicationProps): string[] {
+  const omitted: string[] = [];
+  if (services) omitted.push('services');
+  if (mode === 'migration' && metrics?.serviceMonitor) omitted.push('metrics.serviceMonitor');
+  if (mode === 'migration' && metrics?.alerts) omitted.push('metrics.alerts');
+  if (omitted.length === 0) return [];
+  return [`the objects for ${omitted.join(', ')} are omitted until ${mode} is removed`];
+}
+
+/**
+ * Without a master, there are no client Services. A migration also has no headless or metrics
+ * Service: its source may be in this namespace, with Services of the same names and its own alerts.
+ */
+function remainingServices(mode: Mode, services: ServicesSettings): ServicesSettings {
+  const { members, ipFamilies, headless, metrics } = services;
+  if (mode === 'migration') return { members, ipFamilies };
+  return { members, ipFamilies, headless, metrics };
+}
+
+/** What the members need in order to replicate from the source. */
+function replicationPart(
+  release: SentinelRelease,
+  mode: Mode,
+  source: SourceSettings,
+  encryption: EncryptionSettings,
+): PodPart {
+  const { hosts, passwordSecret } = source;
+  const ports = new Set([source.port, release.redisPort]);
+  // A NetworkPolicy matches the pod's port, not the Service's. If the primary is in this cluster,
+  // that is the port on which its proxy serves reads.
+  if (mode === 'standby') ports.add(release.proxyReplicasPort);
   return {
-    warnings,
-    // Omit client Services while there is no master. A migration's source may also be in this
-    // namespace, with Services of the same names and its own alerts.
-    services: standby ? { members, ipFamilies, headless, metrics } : { members, ipFamilies },
-    part: {
-      scripts: { redis: 'init-from-source.sh', sentinel: 'await-takeover.sh' },
-      egress: [egressAnywhere([...new Set(ports)])],
-      volumes: secret && [
-        {
-          name: MOUNT.name,
-          secret: {
-            secretName: secret.name,
-            defaultMode: 0o440,
-            items: [{ key: secret.key, path: 'password' }],
-          },
-        },
-      ],
-      redisMounts: secret && [MOUNT],
-      // The ConfigMap cannot hold a value that is known only at deploy time.
-      memberEnv: hasToken(source.hosts)
-        ? [{ name: 'SOURCE_HOSTS', value: source.hosts.join(' ') }]
-        : [],
-      files: {
-        README: (standby ? standbyReadme : migrationReadme)(release, source),
-        'source.env': sourceEnv(source, standby, encryption),
-        ...Object.fromEntries(
-          [
-            ...SCRIPTS,
-            ...(standby
-              ? ['guard.sh', 'resume.sh', 'promote.sh', 'certain-choice.awk', 'objection.awk']
-              : ['handover.sh', 'take-over.sh', 'go-back.sh']),
-          ].map((name) => [name, textFile('sentinel/external-source', name)]),
-        ),
-      },
+    scripts: { redis: 'init-from-source.sh', sentinel: 'await-takeover.sh' },
+    egress: [egressAnywhere([...ports])],
+    volumes: passwordSecret && [sourcePasswordVolume(passwordSecret)],
+    redisMounts: passwordSecret && [SOURCE_MOUNT],
+    // The ConfigMap cannot hold a value that is known only at deploy time.
+    memberEnv: hasToken(hosts) ? [{ name: 'SOURCE_HOSTS', value: hosts.join(' ') }] : [],
+    files: {
+      README:
+        mode === 'standby' ? standbyReadme(release, source) : migrationReadme(release, source),
+      'source.env': renderSourceEnv(mode, source, encryption),
+      ...readScripts(mode),
     },
   };
 }
 
-const SCRIPTS = ['source.sh', 'init-from-source.sh', 'await-takeover.sh'];
+function sourcePasswordVolume({ name, key }: SecretReference): k8s.Volume {
+  return {
+    name: SOURCE_MOUNT.name,
+    secret: { secretName: name, defaultMode: 0o440, items: [{ key, path: 'password' }] },
+  };
+}
+
+function readScripts(mode: Mode): StringMap {
+  return Object.fromEntries(
+    SCRIPTS[mode].map((name) => [name, textFile('sentinel/external-source', name)]),
+  );
+}
 
 /** Renders `source.env`: the source's settings as shell variables. */
-function sourceEnv(
+function renderSourceEnv(
+  mode: Mode,
   source: SourceSettings,
-  standby: boolean,
   encryption: EncryptionSettings,
 ): string {
-  const hosts = hasToken(source.hosts) ? '' : `SOURCE_HOSTS='${source.hosts.join(' ')}'\n`;
+  const { hosts, port, masterName = '' } = source;
   // The source may require a client certificate even if this release does not.
   const options = cliOptions({
     ...encryption,
     clientAuthentication: ClientAuthentication.REQUIRED,
   });
-  return `${hosts}SOURCE_PORT=${source.port}
-SOURCE_MASTER_NAME=${source.masterName ?? ''}
-SOURCE_OPTIONS='${options.join(' ')}'
-STANDBY=${standby ? 'yes' : ''}
-`;
+  const lines = [
+    `SOURCE_PORT=${port}`,
+    `SOURCE_MASTER_NAME=${masterName}`,
+    `SOURCE_OPTIONS='${options.join(' ')}'`,
+    mode === 'standby' ? 'STANDBY=yes' : 'STANDBY=',
+  ];
+  // Hosts that are known only at deploy time are in the container's environment instead.
+  if (!hasToken(hosts)) lines.unshift(`SOURCE_HOSTS='${hosts.join(' ')}'`);
+  return `${lines.join('\n')}\n`;
 }
 
 /**
@@ -189,7 +263,7 @@ STANDBY=${standby ? 'yes' : ''}
  * @param isDurable whether a member's data survives the replacement of its pod
  * @throws if the only member would lose its data
  */
-export function checkCanEnd(
+export function checkDataSurvivesPromotion(
   { replicatesFrom, members }: SentinelRelease,
   isDurable: boolean,
 ): void {

@@ -152,28 +152,35 @@ export function checkNotItself(
   release: SentinelRelease,
   services: ServicesSettings,
 ): void {
-  const { namespace, memberNames, headlessServiceName } = release;
-  const names = [
-    ...memberNames,
-    ...memberNames.map((member) => `${member}.${headlessServiceName}`),
-    services.client && release.name,
-    services.headless && headlessServiceName,
-    services.directMaster,
-    ...(release.hasProxy && services.master ? release.proxyServiceNames : []),
-  ].filter((name) => name !== undefined);
-  const domains = namespace === undefined ? [] : ['', '.svc', '.svc.cluster.local'];
-  const suffixes = ['', ...domains.map((domain) => `.${namespace}${domain}`)];
-  const own = hosts.find((host) =>
-    names.some((name) => suffixes.some((suffix) => host.replace(/\.$/, '') === name + suffix)),
-  );
-  if (own === undefined) return;
+  const releaseHosts = releaseHostNames(release, services);
+  // A fully qualified name may end with a dot.
+  const releaseHost = hosts.find((host) => releaseHosts.includes(host.replace(/\.$/, '')));
+  if (releaseHost === undefined) return;
   refuse({
     prop,
     reason: 'once the release is applied, this host points to the release itself, not the source',
-    got: own,
+    got: releaseHost,
     allowed: "any host except the release's own pods and Services",
     fix: "use the source's address; if it has a Service with this name, rename the release",
   });
+}
+
+/** Every DNS name of the release's pods and Services, from `redis` to the fully qualified one. */
+function releaseHostNames(release: SentinelRelease, services: ServicesSettings): string[] {
+  const { namespace, memberNames, headlessServiceName } = release;
+  const podNames = memberNames.map((member) => `${member}.${headlessServiceName}`);
+  const names = [...memberNames, ...podNames];
+  if (services.client) names.push(release.name);
+  if (services.headless) names.push(headlessServiceName);
+  if (services.directMaster) names.push(services.directMaster);
+  if (services.master && release.hasProxy) names.push(...release.proxyServiceNames);
+  if (namespace === undefined) return names;
+  return names.flatMap((name) => [
+    name,
+    `${name}.${namespace}`,
+    `${name}.${namespace}.svc`,
+    `${name}.${namespace}.svc.cluster.local`,
+  ]);
 }
 
 function resolveLogin({ username, passwordSecret, tls }: ExternalRedisProps): Login {

@@ -6,12 +6,17 @@ import {
 } from '../../backup';
 import { isIP, type k8s, refuse, resolveSecretKey } from '../../core';
 import { groupDestination } from '../../network';
+import type { SecretReference } from '../../server';
 import type { SourceSettings } from '../external-source';
 import type { SentinelRelease } from '../release';
 import type { CopyProps } from './job-props';
 
 /** The source's password and CA certificate. */
-const MOUNT: k8s.VolumeMount = { name: 'source', mountPath: '/run/secrets/source', readOnly: true };
+const SOURCE_MOUNT: k8s.VolumeMount = {
+  name: 'source',
+  mountPath: '/run/secrets/source',
+  readOnly: true,
+};
 
 /**
  * The Job that copies the keys of another server into a release.
@@ -33,13 +38,7 @@ export function resolveCopy(
       allowed: 'a certificate only if the source uses TLS',
       fix: 'set tls: true on the source, or leave caSecret out',
     });
-  const secrets = [
-    ...(source.passwordSecret ? [{ ...source.passwordSecret, path: 'password' }] : []),
-    ...(caSecret ? [{ ...caSecret, path: 'ca.crt' }] : []),
-  ];
-  const sources = secrets.map(({ name, key, path }) => ({
-    secret: { name, items: [{ key, path }] },
-  }));
+  const volume = sourceVolume(source.passwordSecret, caSecret);
   return jobManifests(release, shared, {
     component: 'copy',
     props,
@@ -51,19 +50,20 @@ export function resolveCopy(
       { name: 'SOURCE_HOSTS', value: source.hosts.join(' ') },
       { name: 'SOURCE_PORT', value: String(source.port) },
       { name: 'SOURCE_MASTER_NAME', value: source.masterName ?? '' },
-      { name: 'SOURCE_OPTIONS', value: options(source, caSecret !== undefined).join(' ') },
+      { name: 'SOURCE_OPTIONS', value: sourceCliOptions(source, caSecret).join(' ') },
     ],
-    // The Job holds several copies of an entire key in memory.
+    // The Job holds several copies of one key's whole value in memory.
     resources: { cpuRequest: '100m', memoryRequest: '64Mi', memoryLimit: '512Mi' },
-    volumes:
-      secrets.length > 0 ? [{ name: MOUNT.name, projected: { defaultMode: 0o440, sources } }] : [],
-    mounts: secrets.length > 0 ? [MOUNT] : [],
+    volumes: volume && [volume],
+    mounts: volume && [SOURCE_MOUNT],
     traffic: { destinations: [groupDestination(release.group)], anywhere: true },
   });
 }
 
+/** Warns if the Job connects over TLS, but trusts every public CA. */
 export function warnOfUnverifiedSource(props?: CopyProps): string[] {
-  if (!props?.from._settings.tls || props.caSecret) return [];
+  const usesTls = props?.from._settings.tls;
+  if (!usesTls || props.caSecret) return [];
   return [
     "copy: the Job cannot verify the source's hostname, so any server with a publicly trusted " +
       'certificate can impersonate the source and collect its password; set copy.caSecret to ' +
@@ -71,19 +71,29 @@ export function warnOfUnverifiedSource(props?: CopyProps): string[] {
   ];
 }
 
+/** The volume with the source's password and CA certificate; undefined if it has neither. */
+function sourceVolume(password?: SecretReference, ca?: SecretReference): k8s.Volume | undefined {
+  const sources: k8s.VolumeProjection[] = [];
+  if (password) sources.push(secretFile(password, 'password'));
+  if (ca) sources.push(secretFile(ca, 'ca.crt'));
+  if (sources.length === 0) return undefined;
+  return { name: SOURCE_MOUNT.name, projected: { defaultMode: 0o440, sources } };
+}
+
+function secretFile({ name, key }: SecretReference, path: string): k8s.VolumeProjection {
+  return { secret: { name, items: [{ key, path }] } };
+}
+
 /** The redis-cli options for the source. */
-function options(
-  { username, tls, hosts, masterName }: SourceSettings,
-  hasAuthority: boolean,
-): string[] {
-  const user = username === undefined ? [] : ['--user', username];
-  if (!tls) return user;
-  // Some managed services route connections by SNI.
-  const named = masterName === undefined && isIP(hosts[0]) === 0 ? ['--sni', hosts[0]] : [];
-  return [
-    ...user,
-    '--tls',
-    ...named,
-    ...(hasAuthority ? ['--cacert', `${MOUNT.mountPath}/ca.crt`] : []),
-  ];
+function sourceCliOptions(source: SourceSettings, ca?: SecretReference): string[] {
+  const options: string[] = [];
+  if (source.username !== undefined) options.push('--user', source.username);
+  if (!source.tls) return options;
+  options.push('--tls');
+  // Some managed services route connections by SNI, which takes the hostname of a single server.
+  const [host] = source.hosts;
+  const usesSentinel = source.masterName !== undefined;
+  if (!usesSentinel && !isIP(host)) options.push('--sni', host);
+  if (ca) options.push('--cacert', `${SOURCE_MOUNT.mountPath}/ca.crt`);
+  return options;
 }

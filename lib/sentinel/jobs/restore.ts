@@ -21,6 +21,7 @@ export function resolveRestore(
 ): RestoreSettings {
   const { part, ...manifests } = resolveRestoreJob(release, shared, props, dataset);
   const job = `job/${manifests.job.metadata?.name}`;
+  // The README in the members' pods gets two more lines at its top.
   const readme =
     'RESTORE PENDING? While no member has data, Redis waits for a backup. ' +
     'If its Job has ended, run\n' +

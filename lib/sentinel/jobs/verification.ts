@@ -29,34 +29,37 @@ export function resolveVerification(
     annotations: props.annotations ?? {},
     // A retry would hide the first failure.
     spec: { backoffLimit: 0 },
-    env: [{ name: 'WAIT_SECONDS', value: '300' }, ...addresses(release, metrics, proxy)],
+    env: [{ name: 'WAIT_SECONDS', value: '300' }, ...addressEnv(release, metrics, proxy)],
     resources: { cpuRequest: '50m', memoryRequest: '32Mi', memoryLimit: '128Mi' },
     traffic: { destinations: proxy ? [members, proxies] : [members] },
   });
 }
 
 /**
- * The Service addresses for the script. It skips HTTPS metrics, because the Debian images have no
- * client for them.
+ * The environment variables with the Service addresses that verify.sh checks. They leave out metrics
+ * that are served over HTTPS, because the Debian images have no client for that.
  */
-function addresses(
+function addressEnv(
   release: SentinelRelease,
   metrics: MetricsSettings,
   proxy: ProxySettings | undefined,
 ): k8s.EnvVar[] {
-  const metricsAddresses = [
-    ...metrics.ports.map((port) => `${serviceAddress(release.metricsServiceName)}:${port}`),
-    ...(proxy ? [`${serviceAddress(release.proxyMetricsServiceName)}:${PROXY_METRICS_PORT}`] : []),
-  ];
-  return [
-    { name: 'CLIENT_SERVICE', value: serviceAddress(release.name) },
-    ...(proxy
-      ? [
-          { name: 'WRITE_PROXY', value: serviceAddress(release.masterServiceName) },
-          { name: 'READ_PROXY', value: serviceAddress(release.replicasServiceName) },
-        ]
-      : []),
-    ...(proxy?.originatesTls ? [{ name: 'PROXY_OPTIONS', value: '' }] : []),
-    ...(metrics.encrypted ? [] : [{ name: 'METRICS', value: metricsAddresses.join(' ') }]),
-  ];
+  const env = [{ name: 'CLIENT_SERVICE', value: serviceAddress(release.name) }];
+  if (proxy) {
+    env.push({ name: 'WRITE_PROXY', value: serviceAddress(release.masterServiceName) });
+    env.push({ name: 'READ_PROXY', value: serviceAddress(release.replicasServiceName) });
+  }
+  // A proxy that originates TLS takes plaintext, so redis-cli must not use the members' options.
+  if (proxy?.originatesTls) env.push({ name: 'PROXY_OPTIONS', value: '' });
+  if (!metrics.encrypted)
+    env.push({ name: 'METRICS', value: metricsAddresses(release, metrics).join(' ') });
+  return env;
+}
+
+function metricsAddresses(release: SentinelRelease, metrics: MetricsSettings): string[] {
+  const exporters = serviceAddress(release.metricsServiceName);
+  const addresses = metrics.ports.map((port) => `${exporters}:${port}`);
+  if (release.hasProxy)
+    addresses.push(`${serviceAddress(release.proxyMetricsServiceName)}:${PROXY_METRICS_PORT}`);
+  return addresses;
 }

@@ -10,8 +10,8 @@ import { SENTINEL_ENDPOINT } from './metrics';
 const sentinel = serviceSeries('{{metrics-service}}', SENTINEL_ENDPOINT);
 const proxy = serviceSeries('{{proxy-metrics-service}}');
 
-const STATUS = sentinel('redis_sentinel_master_status');
-const MASTERS = `count(${redis('redis_instance_info', 'role="master"')})`;
+const MASTER_STATUS = sentinel('redis_sentinel_master_status');
+const MASTER_COUNT = `count(${redis('redis_instance_info', 'role="master"')})`;
 
 /** Alerts for the master and the Sentinels. */
 export const FAILOVER_ALERTS: Alert[] = [
@@ -20,7 +20,7 @@ export const FAILOVER_ALERTS: Alert[] = [
     name: 'RedisNoMaster',
     unless: ['standby'],
     severity: 'critical',
-    expression: `count(${redis('redis_up')} == 1) unless ${MASTERS}`,
+    expression: `count(${redis('redis_up')} == 1) unless ${MASTER_COUNT}`,
     seconds: FAILOVER_SECONDS,
     summary: 'no member is responding as master',
     description:
@@ -31,7 +31,7 @@ export const FAILOVER_ALERTS: Alert[] = [
     name: 'RedisSeveralMasters',
     when: ['replicas'],
     severity: 'critical',
-    expression: `${MASTERS} > 1`,
+    expression: `${MASTER_COUNT} > 1`,
     // A demoted member still shows as master until its next scrape.
     seconds: '{{down-after-seconds + 2 * scrape-seconds}}',
     summary: '{{ $value }} members claim to be master',
@@ -41,7 +41,7 @@ export const FAILOVER_ALERTS: Alert[] = [
     name: 'RedisSentinelsDisagree',
     when: ['replicas'],
     severity: 'critical',
-    expression: `count(count by (master_address) (${STATUS})) > 1`,
+    expression: `count(count by (master_address) (${MASTER_STATUS})) > 1`,
     seconds: 120,
     summary: 'the Sentinels report {{ $value }} different masters',
     description: 'Some clients are sent to a member that rejects writes.',

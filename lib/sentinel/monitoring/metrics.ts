@@ -32,9 +32,10 @@ export function resolveMetrics(
   props: MetricsProps = {},
   resources?: RedisContainerResources,
 ): MetricsSettings {
-  const needsSentinel = (ifEnabled(props.alerts) ?? ifEnabled(props.dashboard)) !== undefined;
-  const hasSentinel = props.sentinel ?? needsSentinel;
-  if (needsSentinel && !hasSentinel)
+  const needsSentinelExporter =
+    ifEnabled(props.alerts) !== undefined || ifEnabled(props.dashboard) !== undefined;
+  const hasSentinelExporter = props.sentinel ?? needsSentinelExporter;
+  if (needsSentinelExporter && !hasSentinelExporter)
     refuse({
       prop: 'metrics.sentinel',
       reason: 'alerts and the dashboard need Sentinel metrics',
@@ -42,7 +43,7 @@ export function resolveMetrics(
       allowed: 'true with alerts or dashboard',
       fix: 'leave it out',
     });
-  if (props.sentinelPort !== undefined && !hasSentinel)
+  if (props.sentinelPort !== undefined && !hasSentinelExporter)
     refuse({
       prop: 'metrics.sentinelPort',
       reason: 'there is no Sentinel exporter',
@@ -58,5 +59,6 @@ export function resolveMetrics(
     serverPort: release.sentinelPort,
     metricRelabelings: [KEEP_SENTINEL_METRICS],
   };
-  return resolveCommonMetrics(release, encryption, props, hasSentinel ? [exporter] : [], resources);
+  const otherExporters = hasSentinelExporter ? [exporter] : [];
+  return resolveCommonMetrics(release, encryption, props, otherExporters, resources);
 }

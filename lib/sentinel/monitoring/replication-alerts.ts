@@ -1,13 +1,21 @@
 import { type Alert, FULL_SYNC_ALERT, redisSeries as redis, serviceSeries } from '../../metrics';
 import { SENTINEL_ENDPOINT } from './metrics';
 
-/** The addresses that a standby's members announce; see init-from-source.sh. */
+/** A PromQL pattern for the addresses that a standby's members announce (init-from-source.sh). */
 const STANDBY = '".*standby.invalid"';
 
 const sentinel = serviceSeries('{{metrics-service}}', SENTINEL_ENDPOINT);
-const lags = (...matchers: string[]) =>
-  redis('redis_connected_slave_lag_seconds', `slave_ip!~${STANDBY}`, ...matchers);
 
+/** The lag of each of the release's own replicas, without the members of a standby. */
+function replicaLags(...matchers: string[]): string {
+  return redis('redis_connected_slave_lag_seconds', `slave_ip!~${STANDBY}`, ...matchers);
+}
+
+/** The number of replicas that count toward min-replicas-to-write. `vector(0)` stands for none. */
+const IN_SYNC_REPLICAS = `(count(${replicaLags('slave_state="online"')} <= {{max-lag-seconds}}) or vector(0))`;
+const MASTER_COUNT = `count(${redis('redis_instance_info', 'role="master"')})`;
+
+/** What the two variants of this alert share: one is for a standby, one for any other release. */
 const DISCONNECTED = {
   name: 'RedisReplicaDisconnected',
   severity: 'warning',
@@ -22,10 +30,8 @@ export const REPLICATION_ALERTS: Alert[] = [
     name: 'RedisWritesBlocked',
     when: ['min-replicas'],
     severity: 'critical',
-    // The exporter has no metric for this. `vector(0)` covers the case of no replicas.
-    expression:
-      `(count(${lags('slave_state="online"')} <= {{max-lag-seconds}}) or vector(0)) ` +
-      `< {{min-replicas}} and count(${redis('redis_instance_info', 'role="master"')})`,
+    // No metric says that the master rejects writes, so this repeats the server's own calculation.
+    expression: `${IN_SYNC_REPLICAS} < {{min-replicas}} and ${MASTER_COUNT}`,
     seconds: '{{max-lag-seconds + 2 * scrape-seconds}}',
     summary:
       'the master has {{ $value }} in-sync replicas, but needs {{min-replicas}} to accept ' +
@@ -60,7 +66,7 @@ export const REPLICATION_ALERTS: Alert[] = [
     name: 'RedisReplicaLags',
     when: ['replicas'],
     severity: 'warning',
-    expression: `max by (slave_ip) (${lags()}) > {{max-lag-seconds}}`,
+    expression: `max by (slave_ip) (${replicaLags()}) > {{max-lag-seconds}}`,
     seconds: 300,
     summary: 'the replica {{ $labels.slave_ip }} is {{ $value }} s behind',
     description:
@@ -71,6 +77,7 @@ export const REPLICATION_ALERTS: Alert[] = [
     name: 'RedisStandbyLags',
     when: ['replicas'],
     severity: 'warning',
+    // The standby has not yet reached the offset that the master had a minute ago.
     expression:
       `max(${redis('redis_connected_slave_offset_bytes', `slave_ip=~${STANDBY}`)}) < ` +
       `max(${redis('redis_master_repl_offset')} offset {{60 + scrape-seconds}}s)`,

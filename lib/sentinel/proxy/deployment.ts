@@ -1,5 +1,5 @@
 import type { ApiObjectProps } from 'cdk8s';
-import { DEFAULT_CONTAINER_ANNOTATION, envFromSecret, k8s } from '../../core';
+import { DEFAULT_CONTAINER_ANNOTATION, envFromSecret, k8s, type StringMap } from '../../core';
 import { containerSecurityContext, type PodSettings, podSpec } from '../../server';
 import type { SentinelRelease } from '../release';
 import { PROXY_PATH } from './haproxy-cfg';
@@ -49,17 +49,12 @@ export function proxyDeployment(
       template: {
         metadata: {
           labels: { ...metadata.labels, ...pod.labels },
-          annotations: {
-            ...release.annotations,
-            ...pod.annotations,
-            [DEFAULT_CONTAINER_ANNOTATION]: 'haproxy',
-            ...(proxy.originatesTls && { [ORIGINATES_TLS_ANNOTATION]: 'true' }),
-          },
+          annotations: podAnnotations(release, proxy, pod),
         },
         spec: podSpec(pod, {
           ...proxy.placement,
           terminationGracePeriodSeconds: GRACE_SECONDS + 10,
-          containers: [haproxy(release, proxy, pod)],
+          containers: [haproxyContainer(release, proxy, pod)],
           volumes: [
             { name: 'config', configMap: { name: configMapName } },
             ...(proxy.encryption.part.volumes ?? []),
@@ -70,7 +65,25 @@ export function proxyDeployment(
   });
 }
 
-function haproxy(release: SentinelRelease, proxy: ProxySettings, pod: PodSettings): k8s.Container {
+function podAnnotations(
+  release: SentinelRelease,
+  proxy: ProxySettings,
+  pod: PodSettings,
+): StringMap {
+  const annotations = {
+    ...release.annotations,
+    ...pod.annotations,
+    [DEFAULT_CONTAINER_ANNOTATION]: 'haproxy',
+  };
+  if (!proxy.originatesTls) return annotations;
+  return { ...annotations, [ORIGINATES_TLS_ANNOTATION]: 'true' };
+}
+
+function haproxyContainer(
+  release: SentinelRelease,
+  proxy: ProxySettings,
+  pod: PodSettings,
+): k8s.Container {
   const { login, encryption } = proxy;
   const scheme = proxy.metricsUseTls ? 'HTTPS' : undefined;
   const probe = (path: string) => ({
@@ -90,10 +103,10 @@ function haproxy(release: SentinelRelease, proxy: ProxySettings, pod: PodSetting
     ],
     resources: proxy.resources,
     securityContext: containerSecurityContext(),
-    volumeMounts: [CONFIG_MOUNT, ...(encryption.mount ? [encryption.mount] : [])],
+    volumeMounts: encryption.mount ? [CONFIG_MOUNT, encryption.mount] : [CONFIG_MOUNT],
     livenessProbe: { ...probe('/alive'), periodSeconds: 10, failureThreshold: 3 },
-    // A failover takes less than 20 seconds. If this proxy sees no master for longer, another one
-    // might.
+    // A proxy stays ready for 20 seconds without a master, which is longer than a failover takes.
+    // After that, the fault may be its own, so clients are better off with another proxy.
     readinessProbe: { ...probe('/ready'), periodSeconds: 2, failureThreshold: 10 },
     // Let new connections move to other proxies before this one closes its sessions.
     lifecycle: { preStop: { exec: { command: ['sleep', String(GRACE_SECONDS)] } } },

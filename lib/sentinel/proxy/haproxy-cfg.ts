@@ -12,12 +12,13 @@ export function haproxyCfg(
   proxy: ProxySettings,
   ipFamilies: string[] = [],
 ): string {
+  const isIpv4Only = ipFamilies.length === 1 && ipFamilies[0] === 'IPv4';
   return fillTemplate(textFile('sentinel/proxy', 'haproxy.cfg'), {
     port: release.redisPort,
     'replicas-port': release.proxyReplicasPort,
     'metrics-port': PROXY_METRICS_PORT,
-    // Some nodes have no IPv6 at all.
-    ipv6: ipFamilies.join() !== 'IPv4',
+    // In an IPv4-only cluster, the nodes may have no IPv6 for HAProxy to listen on.
+    ipv6: !isIpv4Only,
     connections: proxy.maxConnections,
     'down-after': release.failover.downAfterMilliseconds,
     'min-replicas': release.failover.minReplicasToWrite,
@@ -29,6 +30,7 @@ export function haproxyCfg(
     'user-length': proxy.login?.user.length,
     members: release.memberNames.map((member) => ({
       member,
+      // The prefix of the environment variables of the member's Service: `REDIS_0` for `redis-0`.
       variable: member.toUpperCase().replaceAll('-', '_'),
     })),
   });

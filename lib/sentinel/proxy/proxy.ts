@@ -15,6 +15,7 @@ import {
   type EncryptionSettings,
   effectiveMemoryLimit,
   type Login,
+  type PlacementProps,
   type PlacementSettings,
   placePods,
   type ResourceDefaults,
@@ -45,7 +46,7 @@ export interface ProxySettings {
 /** The port for metrics and probes. */
 export const PROXY_METRICS_PORT = 8405;
 
-const HAPROXY = defaultImage('haproxy');
+const HAPROXY_IMAGE = defaultImage('haproxy');
 export const PROXY_RESOURCES: ResourceDefaults = {
   cpuRequest: '50m',
   memoryRequest: '64Mi',
@@ -55,6 +56,7 @@ export const PROXY_RESOURCES: ResourceDefaults = {
 export const BASE_BYTES = 48 * MEBIBYTE;
 /** Memory per client connection: a stream and a 16 KiB buffer per direction. TLS doubles it. */
 export const CONNECTION_BYTES = 40 * 1024;
+const MIN_CONNECTIONS = 10;
 
 /**
  * Resolves the `proxy` prop.
@@ -64,9 +66,9 @@ export const CONNECTION_BYTES = 40 * 1024;
  */
 export function resolveProxy(
   release: SentinelRelease,
-  { credentials, encryption }: SecuritySettings,
+  security: SecuritySettings,
   props: ProxyProps,
-  metricsUseTls = encryption.enabled,
+  metricsUseTls = security.encryption.enabled,
 ): ProxySettings {
   if (release.members === 1)
     refuse({
@@ -78,66 +80,17 @@ export function resolveProxy(
         'use members: 3, or leave proxy out: ' +
         `the Service ${release.name} points to the only member`,
     });
-  // The longest name of the proxy's Services.
-  serviceName(release.name, release.proxyMetricsServiceName.slice(release.name.length));
+  // Refuses a release name that is too long for the longest of the proxy's Service names.
+  const longestSuffix = release.proxyMetricsServiceName.slice(release.name.length);
+  serviceName(release.name, longestSuffix);
   const originatesTls = props.tls === ProxyTls.ORIGINATE;
-  if (originatesTls && !encryption.enabled)
-    refuse({
-      prop: 'proxy.tls',
-      reason: 'the members accept only plaintext, so there is no TLS to originate',
-      got: props.tls,
-      allowed: 'ProxyTls.ORIGINATE with TLS',
-      fix: 'leave it out, or turn on TLS for the release',
-    });
-  const reliesOnCertificates =
-    credentials.internal === undefined &&
-    encryption.clientAuthentication === ClientAuthentication.REQUIRED;
-  if (originatesTls && reliesOnCertificates)
-    refuse({
-      prop: 'proxy.tls',
-      reason:
-        "client certificates are the release's only authentication, and the proxy would present " +
-        'one for any client',
-      got: props.tls,
-      allowed: 'ProxyTls.ORIGINATE with a password, or without required client certificates',
-      fix: 'leave it out so that clients present their own certificates, or set a password in auth',
-    });
-  // The liveness probe sees the certificate's expiry only over HTTPS: see haproxy.cfg.
-  if (encryption.clientAuthentication !== ClientAuthentication.NONE && !metricsUseTls)
-    refuse({
-      prop: 'metrics.tls',
-      reason:
-        'the proxy would keep presenting its old client certificate after a renewal, and the ' +
-        'members would reject it once it expires',
-      got: false,
-      allowed: 'true, if the release has both a proxy and client authentication',
-      fix: 'leave it out',
-    });
-  const memoryLimit = effectiveMemoryLimit(PROXY_RESOURCES, props.resources);
-  // One connection on the write port and one on the read port.
-  const eachBytes = 2 * CONNECTION_BYTES * (originatesTls ? 2 : 1);
-  const maxConnections = Math.floor((parseBytes(memoryLimit) - BASE_BYTES) / eachBytes);
-  const minimum = formatBytes(BASE_BYTES + 10 * eachBytes);
-  if (maxConnections < 10)
-    refuse({
-      prop: 'proxy.resources.memoryLimit',
-      reason: 'too little memory for ten client connections',
-      got: sizeText(memoryLimit),
-      allowed: `at least ${minimum}`,
-      fix: `use ${PROXY_RESOURCES.memoryLimit}`,
-    });
+  if (originatesTls) checkCanOriginateTls(security);
+  if (!metricsUseTls) checkPlaintextMetrics(security.encryption);
+  const maxConnections = resolveMaxConnections(props, originatesTls);
   const replicas = props.replicas ?? 2;
-  if (props.placement?.antiAffinity === AntiAffinity.REQUIRED)
-    refuse({
-      prop: 'proxy.placement.antiAffinity',
-      reason:
-        'a rollout starts all new proxies before the old ones stop, and would wait forever for ' +
-        'free nodes',
-      got: 'AntiAffinity.REQUIRED',
-      allowed: 'AntiAffinity.PREFERRED or AntiAffinity.NONE',
-      fix: 'leave it out: the proxies run on separate nodes if possible',
-    });
-  const group = {
+  const placement = props.placement ?? {};
+  checkAntiAffinity(placement);
+  const podGroup = {
     path: 'proxy.placement',
     selectorLabels: release.proxyLabels,
     size: replicas,
@@ -146,15 +99,87 @@ export function resolveProxy(
   };
   return {
     replicas,
-    image: release.pulled(props.image ?? HAPROXY),
+    image: release.pulled(props.image ?? HAPROXY_IMAGE),
     maxConnections,
     metricsUseTls,
     originatesTls,
-    login: credentials.logins.proxy,
-    encryption,
+    login: security.credentials.logins.proxy,
+    encryption: security.encryption,
     resources: requirements('proxy.resources', PROXY_RESOURCES, props.resources ?? {}),
-    placement: placePods(group, props.placement ?? {}),
+    placement: placePods(podGroup, placement),
   };
+}
+
+function checkCanOriginateTls({ credentials, encryption }: SecuritySettings): void {
+  if (!encryption.enabled)
+    refuse({
+      prop: 'proxy.tls',
+      reason: 'the members accept only plaintext, so there is no TLS to originate',
+      got: ProxyTls.ORIGINATE,
+      allowed: 'ProxyTls.ORIGINATE with TLS',
+      fix: 'leave it out, or turn on TLS for the release',
+    });
+  const reliesOnCertificates =
+    credentials.internal === undefined &&
+    encryption.clientAuthentication === ClientAuthentication.REQUIRED;
+  if (reliesOnCertificates)
+    refuse({
+      prop: 'proxy.tls',
+      reason:
+        "client certificates are the release's only authentication, and the proxy would present " +
+        'one for any client',
+      got: ProxyTls.ORIGINATE,
+      allowed: 'ProxyTls.ORIGINATE with a password, or without required client certificates',
+      fix: 'leave it out so that clients present their own certificates, or set a password in auth',
+    });
+}
+
+/**
+ * A proxy loads a renewed certificate when its liveness probe restarts it. That probe uses the
+ * metrics port, and sees that the certificate expires only if the port uses TLS (see haproxy.cfg).
+ */
+function checkPlaintextMetrics({ clientAuthentication }: EncryptionSettings): void {
+  if (clientAuthentication === ClientAuthentication.NONE) return;
+  refuse({
+    prop: 'metrics.tls',
+    reason:
+      'the proxy would keep presenting its old client certificate after a renewal, and the ' +
+      'members would reject it once it expires',
+    got: false,
+    allowed: 'true, if the release has both a proxy and client authentication',
+    fix: 'leave it out',
+  });
+}
+
+/** The number of client connections per port that fit in the proxy's memory limit. */
+function resolveMaxConnections(props: ProxyProps, originatesTls: boolean): number {
+  const memoryLimit = effectiveMemoryLimit(PROXY_RESOURCES, props.resources);
+  const connectionBytes = originatesTls ? 2 * CONNECTION_BYTES : CONNECTION_BYTES;
+  // The write port and the read port may both be at the limit.
+  const bytesOnBothPorts = 2 * connectionBytes;
+  const maxConnections = Math.floor((parseBytes(memoryLimit) - BASE_BYTES) / bytesOnBothPorts);
+  if (maxConnections >= MIN_CONNECTIONS) return maxConnections;
+  const minimum = formatBytes(BASE_BYTES + MIN_CONNECTIONS * bytesOnBothPorts);
+  return refuse({
+    prop: 'proxy.resources.memoryLimit',
+    reason: 'too little memory for ten client connections',
+    got: sizeText(memoryLimit),
+    allowed: `at least ${minimum}`,
+    fix: `use ${PROXY_RESOURCES.memoryLimit}`,
+  });
+}
+
+function checkAntiAffinity({ antiAffinity }: PlacementProps): void {
+  if (antiAffinity !== AntiAffinity.REQUIRED) return;
+  refuse({
+    prop: 'proxy.placement.antiAffinity',
+    reason:
+      'a rollout starts all new proxies before the old ones stop, and would wait forever for ' +
+      'free nodes',
+    got: 'AntiAffinity.REQUIRED',
+    allowed: 'AntiAffinity.PREFERRED or AntiAffinity.NONE',
+    fix: 'leave it out: the proxies run on separate nodes if possible',
+  });
 }
 
 /** The proxies, with their ports for writes and for reads. */

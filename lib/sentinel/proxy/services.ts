@@ -11,7 +11,8 @@ export function roleService(
   settings: ServiceSettings,
 ): ApiObjectProps {
   const ports = [clientPort('tcp-redis', release.redisPort, `tcp-${role}`)];
-  const metadata = release.proxyMetadata(release[`${role}ServiceName`]);
+  const name = role === 'master' ? release.masterServiceName : release.replicasServiceName;
+  const metadata = release.proxyMetadata(name);
   return service(metadata, { selector: release.proxyLabels, ports }, settings);
 }
 

@@ -24,7 +24,10 @@ export interface SentinelRuntimeSettings extends RuntimeSettings {
   readonly users: string;
 }
 
-/** A release carries only the files that it uses. A single member has no failover. */
+/**
+ * The files that are copied into the ConfigMap, and which releases get them. `replicas` marks those
+ * for a failover, which a single member does not have. A helper runs in the background.
+ */
 export const FIXED_FILES: FixedFile[] = [
   { name: 'README', source: 'readme.txt', when: ['replicas'] },
   { name: 'README', source: 'readme-single.txt', unless: ['replicas'] },
@@ -78,8 +81,7 @@ function renderSentinelConf(
 ): string {
   const { encryption } = security;
   const values = {
-    // Sentinel accounts for only a sixth of the memory used by a command with many tiny arguments.
-    clients: formatSize(Math.max(4, Math.floor(sentinelMemoryLimit / 10 / MEBIBYTE)) * MEBIBYTE),
+    clients: formatSize(maxClientMemory(sentinelMemoryLimit)),
     'step-down': release.members > 1 ? '/etc/redis/step-down.sh' : undefined,
     listen: listenDirectives(release.sentinelPort, encryption),
     'sentinel-user': release.passwordlessDiscovery ? 'members' : undefined,
@@ -94,6 +96,16 @@ function renderSentinelConf(
   });
 }
 
+/**
+ * The bytes that all of Sentinel's clients may use: a tenth of its memory limit, and at least 4 MiB.
+ * The share is that small because a command with many tiny arguments takes six times the memory
+ * that Sentinel counts for it.
+ */
+function maxClientMemory(memoryLimit: number): number {
+  const mebibytes = Math.floor(memoryLimit / 10 / MEBIBYTE);
+  return Math.max(4, mebibytes) * MEBIBYTE;
+}
+
 /** Renders `release.env`: the release's settings as shell variables. */
 function renderReleaseEnv(
   release: SentinelRelease,
@@ -102,15 +114,13 @@ function renderReleaseEnv(
 ): string {
   const { failover, members } = release;
   const { encryption } = runtime.security;
-  const options = [
-    ...(release.passwordlessDiscovery ? ['--user', 'members'] : []),
-    ...cliOptions(encryption),
-  ];
-  const own = fillTemplate(textFile('sentinel/scripts', 'release.env'), {
+  const userOptions = release.passwordlessDiscovery ? ['--user', 'members'] : [];
+  const options = [...userOptions, ...cliOptions(encryption)];
+  const sentinelEnv = fillTemplate(textFile('sentinel/scripts', 'release.env'), {
     'master-name': release.masterName,
     'down-after': failover.downAfterMilliseconds,
     'replicas-for-handover': Math.min(failover.minReplicasToWrite + 1, members - 1),
     helpers: helpers.join(' '),
   });
-  return renderSharedEnv(release, runtime, options) + own;
+  return renderSharedEnv(release, runtime, options) + sentinelEnv;
 }
