@@ -88,7 +88,7 @@ const CA_MOUNT: k8s.VolumeMount = {
   readOnly: true,
 };
 
-/** What one aspect of a store, such as its credentials, adds to the rclone container and its pod. */
+/** What one aspect of a store, such as its credentials, adds to rclone's container and pod. */
 interface RclonePart {
   readonly env: k8s.EnvVar[];
   readonly volumes: k8s.Volume[];
@@ -147,14 +147,18 @@ export class BackupStore {
   }
 
   private constructor(
-    /** @internal */
+    /**
+     * The factory's arguments, in which `checkNamespaces()` looks for constructs.
+     *
+     * @internal
+     */
     public readonly _given: object,
     /** @internal */
     public readonly _settings: StoreSettings,
   ) {}
 }
 
-/** One setting of the rclone remote named `store`, as the environment variable that rclone reads. */
+/** The environment variable for one setting of the rclone remote named `store`. */
 function remoteSetting(name: string, value: string): k8s.EnvVar {
   return { name: `RCLONE_CONFIG_STORE_${name}`, value };
 }

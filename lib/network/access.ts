@@ -36,7 +36,7 @@ export abstract class Access<R extends Release> {
    * Adds environment variables, an init container and network access to a workload.
    *
    * @param destinations the pods that the workload connects to
-   * @param egress whether the workload needs an egress policy; by default, if cdk8s-plus isolates it
+   * @param egress whether the workload gets an egress policy; by default, if it is isolated
    */
   protected connectWorkload(
     construct: IConstruct,

@@ -135,7 +135,7 @@ export function parseSentinelConfig(
   };
 }
 
-function parseEntry(key: string, value: UserDirectives[string]): UserDirective {
+function parseEntry(key: string, value: string): UserDirective {
   const prop = `sentinelConfig['${key}']`;
   const name = key.replace(SENTINEL_PREFIX, '').trim();
   // A key with arguments, such as `sentinel parallel-syncs other`, could address another master.
@@ -152,7 +152,7 @@ function parseEntry(key: string, value: UserDirectives[string]): UserDirective {
   return parseDirective(prop, name, value);
 }
 
-/** Turns `parallel-syncs` into `sentinel parallel-syncs <master>`. Global directives need no name. */
+/** Turns `parallel-syncs` into `sentinel parallel-syncs <master>`; a global directive stays. */
 function withMasterName({ name, text }: UserDirective, masterName: string): Directive {
   if (!PER_MASTER_DIRECTIVES.has(name)) return { name, text };
   return { name: `sentinel ${name} ${masterName}`, text };

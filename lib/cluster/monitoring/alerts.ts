@@ -61,8 +61,8 @@ export const SHARD_ALERTS: Alert[] = [
   {
     name: 'RedisManagerNotReady',
     severity: 'warning',
-    // The manager is also unready while it moves slots, and no metric shows whether a move is stuck.
-    // So the alert waits longer than most moves take.
+    // The manager is also unready while it moves slots, and no metric shows whether a move is
+    // stuck. So the alert waits longer than most moves take.
     expression:
       'max(kube_deployment_status_replicas_available' +
       '{namespace="{{namespace}}",deployment="{{manager}}"}) == 0',

@@ -7,7 +7,7 @@ import { type ConnectProps, EnvStyle, type IConnection } from './iconnection';
 
 /** Gives applications access to the members and the proxies. */
 export class SentinelAccess extends Access<SentinelRelease> {
-  /** @param clients the clients in the release's NetworkPolicy; undefined if this app renders none */
+  /** @param clients the clients in the release's NetworkPolicy; undefined if this app has none */
   public constructor(
     release: SentinelRelease,
     private readonly connection: IConnection,

@@ -132,7 +132,11 @@ export class ExternalRedis {
   }
 
   private constructor(
-    /** @internal */
+    /**
+     * The factory's arguments, in which `checkNamespaces()` looks for constructs.
+     *
+     * @internal
+     */
     public readonly _given: object,
     /** @internal */
     public readonly _settings: SourceSettings,

@@ -36,8 +36,8 @@ export function resolveVerification(
 }
 
 /**
- * The environment variables with the Service addresses that verify.sh checks. They leave out metrics
- * that are served over HTTPS, because the Debian images have no client for that.
+ * The environment variables with the Service addresses that verify.sh checks. They leave out
+ * metrics that are served over HTTPS, because the Debian images have no client for that.
  */
 function addressEnv(
   release: SentinelRelease,

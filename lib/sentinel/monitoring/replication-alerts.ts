@@ -11,8 +11,9 @@ function replicaLags(...matchers: string[]): string {
   return redis('redis_connected_slave_lag_seconds', `slave_ip!~${STANDBY}`, ...matchers);
 }
 
+const ONLINE_REPLICA_LAGS = replicaLags('slave_state="online"');
 /** The number of replicas that count toward min-replicas-to-write. `vector(0)` stands for none. */
-const IN_SYNC_REPLICAS = `(count(${replicaLags('slave_state="online"')} <= {{max-lag-seconds}}) or vector(0))`;
+const IN_SYNC_REPLICAS = `(count(${ONLINE_REPLICA_LAGS} <= {{max-lag-seconds}}) or vector(0))`;
 const MASTER_COUNT = `count(${redis('redis_instance_info', 'role="master"')})`;
 
 /** What the two variants of this alert share: one is for a standby, one for any other release. */

@@ -105,8 +105,8 @@ function haproxyContainer(
     securityContext: containerSecurityContext(),
     volumeMounts: encryption.mount ? [CONFIG_MOUNT, encryption.mount] : [CONFIG_MOUNT],
     livenessProbe: { ...probe('/alive'), periodSeconds: 10, failureThreshold: 3 },
-    // A proxy stays ready for 20 seconds without a master, which is longer than a failover takes.
-    // After that, the fault may be its own, so clients are better off with another proxy.
+    // A proxy stays ready for 20 seconds without a server, which is longer than a failover takes.
+    // After that, the fault may be its own, and clients are better off with another proxy.
     readinessProbe: { ...probe('/ready'), periodSeconds: 2, failureThreshold: 10 },
     // Let new connections move to other proxies before this one closes its sessions.
     lifecycle: { preStop: { exec: { command: ['sleep', String(GRACE_SECONDS)] } } },

@@ -97,9 +97,9 @@ function renderSentinelConf(
 }
 
 /**
- * The bytes that all of Sentinel's clients may use: a tenth of its memory limit, and at least 4 MiB.
- * The share is that small because a command with many tiny arguments takes six times the memory
- * that Sentinel counts for it.
+ * The bytes that Sentinel's clients may use: a tenth of its memory limit, and at least 4 MiB. The
+ * share is that small because a command with many tiny arguments takes six times the memory that
+ * Sentinel counts for it.
  */
 function maxClientMemory(memoryLimit: number): number {
   const mebibytes = Math.floor(memoryLimit / 10 / MEBIBYTE);
