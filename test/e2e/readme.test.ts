@@ -1,8 +1,10 @@
 import { cpSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { blocks, install, ROOT, temporaryFolder } from '../support/e2e/reader';
+import { install, ROOT, temporaryFolder, withNamespace } from '../support/e2e/reader';
+import { findCode } from '../support/markdown';
 
-// The README's other ways in, word for word, in a built clone. cdk8s.test.ts has the first one.
+// The two ways in without cdk8s that the README links to, as their guides have them, in a built
+// clone.
 
 const clone = temporaryFolder();
 
@@ -12,8 +14,12 @@ beforeAll(() => {
   symlinkSync(join(ROOT, 'node_modules'), join(clone, 'node_modules'));
 }, 300_000);
 
-test.each(blocks('sh').filter((block) => !/^(npm ci|kubectl)/.test(block)))(
-  'installs a release and writes to it: block %#',
-  (block) => install(clone, block),
+test.each(['install-with-helm.md', 'write-a-release-file.md'])(
+  'installs a release and writes to it: %s',
+  (page) => {
+    const block = findCode(`docs/how-to/${page}`, 'sh', 'SET greeting hello');
+    // cdk8s.test.ts may be using the namespace `shop` meanwhile.
+    return withNamespace('demo', () => install(clone, block.replaceAll('-n shop', '-n demo')));
+  },
   900_000,
 );

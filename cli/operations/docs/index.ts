@@ -30,10 +30,17 @@ export function readTopic(topic: string): string {
     const target = Object.keys(PAGES).find((each) => PAGES[each].path === path);
     return target ? `${label} (${guide(id ? `${target}/${id}` : target)})` : label;
   };
-  return text
+  return unfold(text)
     .replaceAll(/^(<a id=|!\[).*\n\n?/gm, '')
     .replaceAll(/\[([^\]]+)\]\(([^):#]*)(?:#([^)]*))?\)/g, replaceLink)
     .trimEnd();
+}
+
+/** A terminal cannot fold a section, so `<details><summary>Title</summary>` becomes `Title:`. */
+function unfold(text: string): string {
+  return text
+    .replaceAll(/<details>\s*<summary>(.*)<\/summary>/g, '$1:')
+    .replaceAll(/\n\n *<\/details>/g, '');
 }
 
 /** A heading, which may have a second anchor above it, and all below it up to the next such one. */

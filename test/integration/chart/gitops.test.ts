@@ -1,12 +1,10 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { parse } from 'yaml';
 import { expectSame, HELMS, template } from '../../support/chart/helm';
 import { ARGO_CD_FLAGS, PRUNES } from '../../support/gitops';
+import { findCode } from '../../support/markdown';
 
-const page = readFileSync(join(__dirname, '../../../docs/how-to/gitops.md'), 'utf8');
-const examples = [...page.matchAll(/^```yaml\n(.*?)^```/gms)].map(([, block]) => parse(block));
-const example = (kind: string) => examples.find((each) => each.kind === kind).spec;
+/** The spec of the guide's manifest that contains a text. */
+const example = (text: string) => parse(findCode('docs/how-to/gitops.md', 'yaml', text)).spec;
 
 const PASSWORD = { auth: { password: 'chosen-in-the-values' } };
 
@@ -22,7 +20,7 @@ describe.each(HELMS)('Argo CD with %s', (program) => {
   });
 
   test.each([
-    example('Application').source.helm.valuesObject,
+    example('valuesObject').source.helm.valuesObject,
     { auth: { acl: { secret: 'users' } } },
     PASSWORD,
     { auth: { none: {} } },

@@ -8,6 +8,8 @@ import { STRUCTS } from '../../../data/props';
 import { Redis } from '../../../lib';
 import { parseBytes } from '../../../lib/core';
 import { type Json, Rendered, render } from '../../support';
+import { expectSame, template } from '../../support/chart/helm';
+import { findCode, listPages, readSettingsExamples } from '../../support/markdown';
 import { notRun } from '../../support/not-run';
 import { read, root } from '../../support/releases';
 import { Network, podSpec } from '../../unit/lib/network/network';
@@ -38,11 +40,7 @@ const run = (program: string, ...args: string[]) =>
 
 /** The code block of a how-to page that contains a text. */
 function recipe(page: string, language: string, text: string): string {
-  const markdown = readFileSync(join(root, 'docs', 'how-to', page), 'utf8');
-  const blocks = [...markdown.matchAll(/^```(\w+)\n(.*?)^```$/gms)];
-  const found = blocks.find(([, each, code]) => each === language && code.includes(text));
-  if (!found) throw new Error(`${page} has no ${language} block with ${text}`);
-  return found[2];
+  return findCode(`docs/how-to/${page}`, language, text);
 }
 
 function withTool(tool: string, tests: () => void): void {
@@ -90,6 +88,18 @@ withTool('helm', () => {
     expect(text).toContain(`maxmemory ${/holds (\d+) MiB/.exec(values)?.[1]}mb`);
     expect(objects.map(({ metadata }) => metadata.name)).toContain('kv-master');
   });
+
+  const examples = listPages('docs').flatMap(readSettingsExamples);
+
+  test.each(examples.filter(({ summary }) => summary.includes('Helm')))(
+    '$yaml.page:$yaml.line: the YAML that is offered as Helm values makes the same objects',
+    async ({ yaml }) => expect(await expectSame(parse(yaml.code))).toBe('equal'),
+  );
+
+  test.each(examples.filter(({ summary }) => !summary.includes('Helm')))(
+    '$yaml.page:$yaml.line: the chart refuses the YAML that is not offered as Helm values',
+    async ({ yaml }) => expect((await template(parse(yaml.code))).refusal).toBeDefined(),
+  );
 
   const expectSameObjects = (chart: string) =>
     expect(byName(parseObjects(run('helm', 'template', chart)))).toEqual(expected);

@@ -1,20 +1,12 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inTerminal } from '../cli/terminal';
 import { kubectl } from './command';
 
-// A reader of the README, with a terminal and folders of their own.
+// A reader of the documentation, with a terminal and folders of their own.
 
 export const ROOT = join(__dirname, '../../..');
-
-/** The README's code blocks in a language. */
-export function blocks(language: string): string[] {
-  const readme = readFileSync(join(ROOT, 'README.md'), 'utf8');
-  return [...readme.matchAll(/^```(\w+)\n(.*?)^```$/gms)].flatMap(([, name, code]) =>
-    name === language ? code : [],
-  );
-}
 
 export function temporaryFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'reader-'));
@@ -40,22 +32,21 @@ export async function shell(cwd: string, script: string): Promise<string> {
   return screen;
 }
 
-/** Runs a block that creates a namespace, installs a release and writes a key. */
-export async function install(
-  cwd: string,
-  block: string,
-  inspect?: (namespace: string) => Promise<void>,
-): Promise<void> {
-  const [, namespace] = / -n (\w+)/.exec(block) ?? [];
+/** Runs steps that create a namespace, and deletes it afterward. */
+export async function withNamespace(namespace: string, steps: () => Promise<void>): Promise<void> {
   // These are ordinary names, so the test must not touch a namespace that it has not created.
   const existing = await kubectl(`get namespace ${namespace} --ignore-not-found`);
   if (existing.includes('Terminating'))
     await kubectl(`wait --for=delete namespace/${namespace} --timeout=300s`);
   else expect(existing).toBe('');
   try {
-    expect(await shell(cwd, block)).toMatch(/^\W*OK$/m);
-    await inspect?.(namespace);
+    await steps();
   } finally {
     await kubectl(`delete namespace ${namespace} --ignore-not-found --wait=false`);
   }
+}
+
+/** Runs a block that installs a release and writes a key. */
+export async function install(cwd: string, block: string): Promise<void> {
+  expect(await shell(cwd, block)).toMatch(/^\W*OK$/m);
 }

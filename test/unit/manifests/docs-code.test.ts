@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatTypescript } from '../../../cli/import';
 import * as library from '../../../lib';
+import { readBlocks } from '../../support/markdown';
 import { imported, markdown, root } from '../../support/releases';
 import { complaints } from './compiler';
 
@@ -17,12 +18,13 @@ interface Block {
 }
 
 function codeBlocks(page: string): Block[] {
-  const text = readFileSync(join(root, page), 'utf8');
-  return [...text.matchAll(/^( *)```ts\n(.*?)^ *```$/gms)].map(({ index, 2: code }) => ({
-    page,
-    line: text.slice(0, index).split('\n').length + 1,
-    code: code.replace(/^(new \w+)\(this,/, '$1(chart,'), // an excerpt from a chart's constructor
-  }));
+  return readBlocks(page)
+    .filter(({ language }) => language === 'ts')
+    .map(({ line, code }) => ({
+      page,
+      line: line + 1,
+      code: code.replace(/^(new \w+)\(this,/, '$1(chart,'), // an excerpt from a chart's constructor
+    }));
 }
 
 /** The sources of the library. */

@@ -7,6 +7,7 @@ import { LINES } from '../../../lib/server/engine/versions';
 import { scripts } from '../../../package.json';
 import { PROGRAMS } from '../../nightly/clients/programs';
 import { createChart, render } from '../../support';
+import { isReleaseFile, readBlocks } from '../../support/markdown';
 import { markdown, read, root } from '../../support/releases';
 
 // Files, commands and names in the documentation must exist.
@@ -50,12 +51,10 @@ test.each(markdown)('%s: every link to a heading has one', (file) => {
   ).toEqual([]);
 });
 
-/** YAML blocks other than manifests, and files that a comment on their first line names. */
 const releaseFiles = markdown.flatMap((file) =>
-  [...text(file).matchAll(/^( *)```yaml\n(.*?)^ *```$/gms)]
-    .map(([, indent, block]) => block.replaceAll(new RegExp(`^${indent}`, 'gm'), ''))
-    .filter((block) => !/^(apiVersion:|# \S+\.ya?ml\n)/.test(block))
-    .map((block, index) => ({ file, number: index + 1, block })),
+  readBlocks(file)
+    .filter(isReleaseFile)
+    .map(({ code }, index) => ({ file, number: index + 1, block: code })),
 );
 
 test.each(releaseFiles)('$file: release file $number is valid', ({ file, block }) => {

@@ -31,6 +31,12 @@ test('a section ends at the next one, and its links are commands', async () => {
   expect(output).not.toContain('](');
 });
 
+test('a folded section is printed below its title, without HTML', async () => {
+  const { output = '' } = await run(['docs', 'back-up']);
+  expect(output).toContain('   ```\n\n   Release file or Helm values:\n\n   ```yaml\n   backup:');
+  expect(output).not.toMatch(/<\/?(details|summary)>/);
+});
+
 test('fails for a topic that does not exist', async () => {
   for (const topic of ['nothing', 'operate/nothing', 'constructor'])
     expect((await run(['docs', topic])).code).toBe(1);
