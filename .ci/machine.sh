@@ -71,7 +71,8 @@ start_cluster() {
   for image in $(npx tsx tools/testing/images.ts | grep -v redis_exporter); do
     "$cluster" alias "${image%.*}" "$image" || return
   done
-  export CLUSTER_EXEC="$cluster exec env TEST_KUBECONFIG=$("$cluster" exec printenv KUBECONFIG)"
+  CLUSTER_EXEC="$cluster exec env TEST_KUBECONFIG=$("$cluster" exec printenv KUBECONFIG)"
+  export CLUSTER_EXEC
   export CLUSTER_CUT_NODE="$cluster cut" CLUSTER_JOIN_NODE="$cluster join"
 }
 

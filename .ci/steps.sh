@@ -1,7 +1,7 @@
 # shellcheck shell=bash
-# How the gate and the soak run their steps, count them, and end.
+# How `run` and `nightly` run their steps, count them, and end.
 set -uo pipefail
-export CI=true TEST_STRICT=true NO_COLOR=1
+export CI=true NO_COLOR=1
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 work=$(mktemp -d)
@@ -20,18 +20,21 @@ check() {
   fi
 }
 
-# run_tests COMMAND...: adds the command's own sum. Its lines are indented, so that only the sum of
-# all stands alone.
+# run_tests COMMAND...: adds up the numbers in Jest's summary. Its lines are indented, so that
+# only the sum of all stands alone.
 run_tests() {
-  local status good bad
+  local status summary good bad
   begin_step "$*"
   timeout --kill-after=30s 45m "$@" 2>&1 < /dev/null | tee "$work/log" | sed -u 's/^/    /'
   status=${PIPESTATUS[0]}
-  read -r good _ bad _ < <(grep -E '^[0-9]+ passed, [0-9]+ failed' "$work/log" | tail -n 1)
-  if [ "$status" -ne 0 ] && [ "${bad:-0}" -eq 0 ]; then
-    bad=1
+  # Tests:       1 failed, 238 passed, 239 total
+  summary=$(grep '^Tests: ' "$work/log" | tail -n 1)
+  good=$(sed -n 's/.* \([0-9]*\) passed.*/\1/p' <<< "$summary")
+  bad=$(sed -n 's/.* \([0-9]*\) failed.*/\1/p' <<< "$summary")
+  if [ "$status" -ne 0 ] || [ -z "$good" ]; then
+    bad=${bad:-1}
   fi
-  end_step "${good:-0}" "${bad:-1}"
+  end_step "${good:-0}" "${bad:-0}"
 }
 
 begin_step() {
@@ -48,23 +51,23 @@ end_step() {
   [ "$2" -eq 0 ]
 }
 
-list_parts() {
-  npm run --silent "$1" -- --list | tee "$work/parts"
+list_jobs() {
+  tools/testing/jobs.sh list "$1" | tee "$work/jobs"
 }
 
-# run_parts SCRIPT [PART...]: runs parts of test/run/parts.ts, by default all that the npm script
-# lists. The cluster starts only when it is needed, because it takes CPU from other tests.
-run_parts() {
-  local script=$1 parts part
+# run_jobs commit|nightly [FOLDER...]: runs those test folders, or all. The cluster starts only when
+# it is needed, because it takes CPU from other tests.
+run_jobs() {
+  local schedule=$1 folders folder
   shift
-  check list_parts "$script" || return
+  check list_jobs "$schedule" || return
   check install_servers || return
-  parts=${*:-$(cut -d ' ' -f 1 "$work/parts")}
-  for part in $parts; do
-    if grep -qE "^$part +cluster" "$work/parts"; then
+  folders=${*:-$(cut -d ' ' -f 1 "$work/jobs")}
+  for folder in $folders; do
+    if grep -qx "$folder cluster" "$work/jobs"; then
       check start_cluster || return
     fi
-    run_tests npm run --silent "$script" -- --built "$part"
+    run_tests tools/testing/jobs.sh run "$folder"
   done
 }
 

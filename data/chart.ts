@@ -1,5 +1,5 @@
 // The settings that the Helm chart has: every prop that is not left out here.
-// test/chart/effects.test.ts fails for a prop that the templates don't render.
+// test/integration/chart/effects.test.ts fails for a prop that the templates don't render.
 
 import { CLASSES, STRUCTS } from './props';
 

@@ -1,4 +1,4 @@
-# The gate, on public runners. CONTRIBUTING.md describes it.
+# What each commit must pass, on public runners. CONTRIBUTING.md describes it.
 name: CI
 
 on:
@@ -32,8 +32,7 @@ jobs:
       - name: Allow the namespaces that the failover needs
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: npm ci && npm run synth
-      - run: npm ci && npm test
-        env: { TEST_STRICT: 'true' }
+      - run: npm test
 
   lint:
     name: Lint, generated files and the site
@@ -53,7 +52,7 @@ jobs:
       - run: npm ci --no-audit && npm run build && npm run lint
         working-directory: site
 
-  gate:
-    name: Gate
-    uses: ./.github/workflows/parts.yml
-    with: { script: test }
+  jobs:
+    name: Integration and e2e
+    uses: ./.github/workflows/jobs.yml
+    with: { schedule: commit }

@@ -10,17 +10,17 @@ permissions:
   contents: read
 
 jobs:
-  gate:
-    name: Gate
+  ci:
+    name: CI
     uses: ./.github/workflows/ci.yml
 
-  soak:
-    name: Soak
-    uses: ./.github/workflows/soak.yml
+  nightly:
+    name: Nightly
+    uses: ./.github/workflows/nightly.yml
 
   pack:
     name: Pack
-    needs: [gate, soak]
+    needs: [ci, nightly]
     runs-on: ubuntu-24.04
     timeout-minutes: 40
     steps:
@@ -51,8 +51,8 @@ jobs:
           npm pkg set "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git" \
             "jsii.targets.java.maven.groupId=io.github.$owner" \
             "jsii.targets.go.moduleName=github.com/$GITHUB_REPOSITORY-go"
-      - run: npm test -- unit
-      - run: npm run prepack
+      - run: npm test
+      - run: npm run build
       - run: npx jsii-pacmak --targets js python java go
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         with:

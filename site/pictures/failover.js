@@ -9,7 +9,7 @@ import { parseHTML } from 'linkedom';
 import { root } from '../repository.js';
 import { COLORS, escaped, FONT, pictureFile, save, themed } from './svg.js';
 
-/** By the names in test/cluster/faults.ts. */
+/** By the names in test/support/e2e/faults.ts. */
 const TITLES = {
   deleted: "The master's pod is deleted",
   rollout: 'Rolling update',

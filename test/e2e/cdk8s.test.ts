@@ -78,7 +78,7 @@ async function createApp(): Promise<void> {
   edit(app, 'jest.config.js', 'ts-jest', '@swc/jest');
   // Its scripts would rebuild the checkout, which other tests are using.
   await shell(ROOT, `npm pack --ignore-scripts --pack-destination "${tools}"`);
-  // Resolving peers needs a registry. test/package does that.
+  // Resolving peers needs a registry. test/integration/package does that.
   await shell(app, `npm install --legacy-peer-deps "${tools}"/*.tgz`);
 }
 

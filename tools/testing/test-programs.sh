@@ -1,12 +1,12 @@
 #!/bin/sh
-# test-programs.sh FOLDER test|soak: installs the programs that the parts of that npm script need.
+# test-programs.sh FOLDER commit|nightly: installs the programs that those CI jobs need.
 # Put FOLDER/bin in PATH afterwards. It is meant for a CI machine: it needs root,
 # Debian or Ubuntu, and micromamba or conda.
 set -eu
 folder=$1
 conda=$(command -v micromamba || command -v conda)
 packages='busybox dash mawk iproute2 openssl patchelf wget'
-if [ "$2" = soak ]; then
+if [ "$2" = nightly ]; then
   packages="$packages ruby-sidekiq ruby-activesupport ruby-actioncable"
   packages="$packages php-cli php-redis php-illuminate-redis"
   command -v chromium || packages="$packages chromium"

@@ -161,7 +161,7 @@ describe.each(CONSTRUCTS)('$construct', ({ construct, releases, refused }) => {
     values,
   }));
 
-  test.each(cases)('$path changes the output or is refused @gate', ({ path, values }) => {
+  test.each(cases)('$path changes the output or is refused', ({ path, values }) => {
     const verdicts = Object.entries(releases).map(([name, release]) => {
       const outputs = values.flatMap((value) => output(merged(release, value)) ?? []);
       const isDeferred = outputs

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from 'node:tls';
 import { Tls } from '../../../lib';
-import { describeReport } from '../../support/load';
 import { Authority } from '../../support/servers/certificates';
 import { until } from '../../support/servers/poll';
 import { type LocalRelease, PASSWORD } from '../../support/servers/release';
@@ -85,34 +84,4 @@ test('a renewed certificate reaches Redis and Sentinel, and clients do not notic
     expect(report.lost).toBe(0);
     expect(report.errorKinds).toEqual({});
   });
-});
-
-test('a CA changes its key while clients write, in the three steps of the docs @soak', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'authority-'));
-  const [old, next] = ['old', 'next'].map((name) => ({
-    ...new Authority(folder, name).sign({ name: 'redis.shop.svc', serial: 1 }),
-  }));
-  const both = old['ca.crt'] + next['ca.crt'];
-  const tls = { ca: both, servername: 'redis.shop.svc' };
-  const secrets = { redis: { 'redis-password': PASSWORD }, 'redis-tls': old };
-  await withRelease(
-    'valkey-9.1',
-    { redis: { tls: Tls.fromSecret('redis-tls') }, secrets, client: { password: PASSWORD, tls } },
-    async (release) => {
-      const load = await release.load();
-      for (const files of [{ ...old, 'ca.crt': both }, { ...next, 'ca.crt': both }, next]) {
-        release.changeSecret('redis-tls', files);
-        for (const ordinal of [2, 1, 0]) {
-          await release.restart(ordinal);
-          await release.settled();
-        }
-      }
-      const report = await load.finish();
-      process.stderr.write(`figure: ${describeReport('another authority', report)}\n`);
-      expect(report.lost).toBe(0);
-      expect(
-        await release.ask(0, (redis) => redis.ping(), { tls: { ...tls, ca: next['ca.crt'] } }),
-      ).toBe('PONG');
-    },
-  );
 });

@@ -4,7 +4,7 @@ import { unavailableChoices } from '../../support/matrix/setup';
 import { notRun } from '../../support/not-run';
 
 // A fixed sample of the matrix, in which every engine and every choice that Sentinel accepts
-// occurs. `npm run soak -- matrix` runs every pair, also with shards.
+// occurs. test/nightly/matrix runs every pair, also with shards.
 
 const SAMPLE: Partial<Case>[] = [
   {

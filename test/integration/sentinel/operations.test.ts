@@ -11,7 +11,7 @@ import { until } from '../../support/servers/poll';
 import { JOB, type LocalRelease } from '../../support/servers/release';
 import { withRelease } from '../../support/servers/with-release';
 
-// What `restore` and `backup download` run in the pods. test/cluster has the whole commands.
+// What `restore` and `backup download` run in the pods. The e2e tests run the commands.
 
 let helperPod: Pod | undefined;
 

@@ -1,45 +1,19 @@
+// Storage that misbehaves while clients write.
+
 import { appendFileSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { busybox } from '../../support/servers/engines';
 import { awaitSuccessor, expectRecovery } from '../../support/servers/events';
 import { until } from '../../support/servers/poll';
 import type { LocalRelease } from '../../support/servers/release';
+import { VOLUMES, whileFrozen } from '../../support/servers/storage';
 import { withRelease } from '../../support/servers/with-release';
-
-// Storage that misbehaves while clients write.
-
-const VOLUMES = { volumeMegabytes: 256 };
-
-async function whileFrozen(release: LocalRelease, ordinals: number[], wait: () => Promise<void>) {
-  for (const ordinal of ordinals) release.freeze(ordinal);
-  try {
-    await wait();
-  } finally {
-    for (const ordinal of ordinals) release.thaw(ordinal);
-  }
-}
 
 test('a volume that hangs costs its member the lead, and no confirmed write', () =>
   withRelease('redis-8.2', VOLUMES, async (release) => {
     await expectRecovery(release, (master) =>
       whileFrozen(release, [master], () => awaitSuccessor(release, master)),
     );
-  }));
-
-// Sentinels hang too, while they save their votes, and enter TILT mode. One that has won the
-// election replaces the healthy master 30 s later. The writes of that second are not promised.
-test('when all volumes hang for ten seconds, writes wait, and no confirmed one is lost @soak', () =>
-  withRelease('redis-8.2', VOLUMES, async (release) => {
-    const load = await release.load({ witness: true });
-    await load.steady();
-    await whileFrozen(release, [0, 1, 2], () => sleep(10_000));
-    expect(load.ledger.errors).toBeGreaterThan(0);
-    await load.steady();
-    await load.stop();
-    await release.settled();
-    expect((await load.finish()).lostConfirmed).toBe(0);
-    expect(await release.masters()).toHaveLength(1);
   }));
 
 test('a master with a read-only volume is replaced, and rejoins with a new volume', () =>

@@ -1,4 +1,4 @@
-// The scripts of a RedisCluster's backup and restore. test/cluster has the whole commands.
+// The scripts of a RedisCluster's backup and restore. The e2e tests run the commands.
 
 import { execFileSync, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';

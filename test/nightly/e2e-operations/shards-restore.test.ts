@@ -5,7 +5,7 @@ import { askingCluster } from '../../support/load';
 import { until } from '../../support/servers/poll';
 
 // Data moves from a Sentinel release into shards, and outlives the loss of one. Single members keep
-// this short; test/servers/shards-backup.test.ts has replicas, and every type of key.
+// this short; test/integration/shards/shards-backup.test.ts has replicas, and every type of key.
 
 const small = { development: true, metrics: { enabled: false } };
 const { release, edit, variant, command, attempt, step } = sessionWith(

@@ -14,10 +14,10 @@ import {
 import { runLifecycle } from '../../support/matrix/lifecycle';
 import { unavailableChoices } from '../../support/matrix/setup';
 
-const HELP = `npx tsx test/matrix/matrix.ts [options]
+const HELP = `npx tsx test/nightly/matrix/matrix.ts [options]
 
 Runs every pair of options through the whole life of a release, on real servers. It needs what
-the tests in test/servers need, and haproxy, rclone and redis_exporter in PATH.
+the integration tests need, and haproxy, rclone and redis_exporter in PATH.
 
   --seed N       chooses the cases that cover the pairs (default: TEST_SEED, or 1)
   --pods N       pods at a time; one with TLS counts twice (default: 7 for each core)
@@ -59,7 +59,7 @@ async function main(): Promise<void> {
   if (failed.length > 0) {
     const smallest = values['no-shrink'] ? failed[0] : await shrink(failed[0], fails);
     console.log(`\nThe smallest release file found that fails:\n\n${releaseFile(smallest)}`);
-    console.log(`To run it: npx tsx test/matrix/matrix.ts --case '${caseTitle(smallest)}'`);
+    console.log(`To run it: npx tsx test/nightly/matrix/matrix.ts --case '${caseTitle(smallest)}'`);
   }
   console.log(`\n${total - failed.length} passed, ${failed.length} failed`);
   process.exitCode = failed.length > 0 ? 1 : 0;

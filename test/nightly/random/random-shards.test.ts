@@ -1,6 +1,6 @@
 // Faults in a random order, under load and while the number of shards changes. No old key is lost,
 // and a counter goes back only by what a crash or a cut may lose.
-//   RANDOM_MINUTES=15 TEST_SEED=7 npm run soak -- random
+//   RANDOM_MINUTES=15 TEST_SEED=7 npm run test:nightly -- random
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { requireEngine } from '../../support/servers/engines';
@@ -100,7 +100,7 @@ async function play(run: ShardsRun, { shards, faults }: Round, random: () => num
 }
 
 test.each(['valkey-9.1', 'redis-8.6'])(
-  `${minutes} minutes of random faults lose no old key on %s (seed ${seed}) @soak`,
+  `${minutes} minutes of random faults lose no old key on %s (seed ${seed})`,
   async (engineName) => {
     const random = randomNumbers(seed);
     const run = new ShardsRun({ engine: requireEngine(engineName) });

@@ -17,7 +17,7 @@ import { LocalRelease } from '../../support/servers/release';
 
 // Faults in a random order, several at once, under load. After each round one master is there, and
 // nothing is lost that was promised.
-//   RANDOM_MINUTES=15 TEST_SEED=7 npm run soak -- random
+//   RANDOM_MINUTES=15 TEST_SEED=7 npm run test:nightly -- random
 
 const FAULTS: Record<string, Fault<LocalRelease>> = {
   ...COMMON_FAULTS,
@@ -63,7 +63,7 @@ async function stopsUnderLag(
 const LAG = 'lags while the master stops';
 
 test.each(['valkey-9.1', 'redis-8.2'])(
-  `${minutes} minutes of random faults lose nothing on %s (seed ${seed}) @soak`,
+  `${minutes} minutes of random faults lose nothing on %s (seed ${seed})`,
   async (engineName) => {
     const random = randomNumbers(seed);
     const release = new LocalRelease({ engine: requireEngine(engineName), volumeMegabytes: 256 });

@@ -59,8 +59,8 @@ export interface Scenario {
   readonly props?: ScenarioChange['to'];
   /** Whether the release replicates from servers that the test starts. */
   readonly hasSource?: boolean;
-  /** Whether it runs in the gate, instead of the soak. */
-  readonly gate?: boolean;
+  /** Whether the integration tests run it. The nightly tests run the others. */
+  readonly isEssential?: boolean;
   readonly changes: readonly ScenarioChange[];
 }
 
@@ -146,7 +146,7 @@ export const SCENARIOS: readonly Scenario[] = [
     name: 'everyday changes',
     engine: 'redis-8.2',
     props: { auth: Auth.none() },
-    gate: true,
+    isEssential: true,
     changes: [
       { rows: ['password'], to: { auth: Auth.fromSecret() } },
       {
@@ -168,7 +168,7 @@ export const SCENARIOS: readonly Scenario[] = [
   {
     name: 'three and five members',
     engine: 'redis-8.2',
-    gate: true,
+    isEssential: true,
     changes: [
       { rows: ['more-members'], to: { members: 5 } },
       { rows: ['fewer-members'], to: { members: 3 }, prepare: makeLastMemberMaster },

@@ -1,107 +1,40 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import '../../support/cli/apply'; // first, because it mocks modules of the command line
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Chart, Testing, YamlOutputType } from 'cdk8s';
-import { parseAllDocuments, stringify } from 'yaml';
+import { stringify } from 'yaml';
 import { run } from '../../../cli';
 import { Session } from '../../../cli/session';
 import { Terminal } from '../../../cli/terminal';
 import { Redis } from '../../../lib';
 import type { Json } from '../../support';
-import { FakeCluster, managed } from '../../support/cli/cluster';
-import { type Call, failed, fakeKubectl, forbidden } from '../../support/cli/kubectl';
-import { CTRL_C, ENTER, inTerminal } from '../../support/cli/terminal';
+import {
+  advanceClock,
+  apply,
+  BASE,
+  calls,
+  clock,
+  cluster,
+  DOUBLED,
+  file,
+  folder,
+  install,
+  inventory,
+  rendered,
+  sabotage,
+  secret,
+  sized,
+  sizes,
+  succeed,
+  USERS,
+  verbs,
+} from '../../support/cli/apply';
+import { managed } from '../../support/cli/cluster';
+import { failed, forbidden } from '../../support/cli/kubectl';
 
-let cluster: FakeCluster;
-let calls: Call[];
-let clock = 0;
-/** After this many writes, the command line is as good as killed. */
-let lastWrite = Number.POSITIVE_INFINITY;
-let override: ((call: Call) => Error | string | false) | undefined;
-
-jest.mock('node:timers/promises', () => ({
-  setTimeout: async () => {
-    clock += 5000;
-    cluster.tick();
-  },
-}));
-jest.mock('../../../cli/topology/sentinel/status', () => ({
-  ...jest.requireActual('../../../cli/topology/sentinel/status'),
-  readStatus: async () => cluster.state,
-}));
-jest.mock('../../../cli/topology/sentinel/switchover', () => ({
-  planSwitchover: (_: unknown, to: string) => ({ to }),
-  switchOver: async (_: unknown, { to, afterHandover }: Json) => {
-    if (cluster.switchoverError) return { problem: cluster.switchoverError };
-    cluster.master = to;
-    cluster.writes.push(`switchover ${to}`);
-    await afterHandover?.();
-    return {};
-  },
-}));
-
-const folder = mkdtempSync(join(tmpdir(), 'apply-'));
-const file = join(folder, 'release.yaml');
-afterAll(() => rmSync(folder, { recursive: true }));
-beforeEach(() => {
-  cluster = new FakeCluster();
-  override = undefined;
-  jest.spyOn(Date, 'now').mockImplementation(() => clock);
-  calls = fakeKubectl((call) =>
-    cluster.writes.length >= lastWrite
-      ? failed('killed')
-      : override?.(call) || cluster.kubectl(call),
-  );
-});
-
-const sized = (memoryLimit: string, size: string) => ({
-  resources: { redis: { memoryLimit } },
-  storage: { persistentVolumeClaim: { size } },
-});
-const BASE = { name: 'redis', engine: { redis: '8.2.11' }, ...sized('256Mi', '1Gi') };
-const DOUBLED = sized('512Mi', '2Gi');
-const USERS = { auth: { acl: {} } };
 const TUNED = { redisConfig: { hz: 20 } };
 const SOURCE = { from: { server: { host: 'redis.example.org' } } };
-
-function apply(settings: object = {}, flags = ['--yes']) {
-  writeFileSync(file, stringify({ ...BASE, ...settings }));
-  return run(['apply', file, ...flags]);
-}
-
-async function succeed(settings: object = {}, flags?: string[]) {
-  const result = await apply(settings, flags);
-  if (result.code) throw new Error(result.stderr);
-  return result;
-}
-
-async function install(settings: object = {}) {
-  await succeed(settings);
-  cluster.writes.length = 0;
-}
-
-const sizes = () =>
-  cluster.all('PersistentVolumeClaim').map(({ spec }) => spec.resources.requests.storage);
-/** The verbs of the writes, without those to the history. */
-const verbs = () =>
-  cluster.writes.filter((line) => !line.includes('-revision-')).map((line) => line.split(' ')[0]);
 const flat = (text = '') => text.replace(/\s+/g, ' ');
-const secret = () => cluster.find('Secret', 'redis').data;
-
-/** What is on the cluster, without what is random or depends on the way there. */
-const inventory = () =>
-  cluster.objects
-    .filter(({ kind }) => kind !== 'ControllerRevision')
-    .map(({ kind, metadata, spec, data = {} }) =>
-      JSON.stringify([
-        kind,
-        metadata.name,
-        metadata.deletionTimestamp,
-        spec,
-        kind === 'Secret' && Object.keys(data).sort(),
-      ]),
-    )
-    .sort();
 
 test('installs with a random password that is neither an argument nor printed', async () => {
   const { output, stderr } = await succeed();
@@ -160,7 +93,7 @@ test('with several releases, a failure says which of them have changed', async (
   const others = [{ name: 'cart' }, { name: 'queue' }];
   const documents = [{ ...BASE, ...USERS }, ...others].map((each) => stringify(each));
   writeFileSync(file, documents.join('---\n'));
-  override = ({ line }) => /release=cart/.test(line) && forbidden('get', 'statefulsets');
+  sabotage.override = ({ line }) => /release=cart/.test(line) && forbidden('get', 'statefulsets');
   const { stderr, code } = await run(['apply', file, '--yes']);
   expect(stderr).toMatch(/redis changed, cart failed, queue skipped\.\n$/);
   expect(code).toBe(1);
@@ -211,9 +144,9 @@ test("the end of a migration keeps the chart's NetworkPolicy for the old pods on
   cluster.add('Secret', 'redis', { data: { 'redis-password': btoa('old') } });
   await install({ migration: { from: { server: { host: 'redis-master' } } } });
   // The copy must exist before the original is overwritten.
-  override = ({ line }) => /^apply --server-side/.test(line) && failed('killed');
+  sabotage.override = ({ line }) => /^apply --server-side/.test(line) && failed('killed');
   expect((await apply()).code).toBe(1);
-  override = undefined;
+  sabotage.override = undefined;
   const matchExpressions = [{ key: 'cdk8s-redis-ha/release', operator: 'DoesNotExist' }];
   const expected = { podSelector: { matchLabels, matchExpressions }, ingress };
   expect(cluster.find('NetworkPolicy', 'redis-source').spec).toEqual(expected);
@@ -244,9 +177,9 @@ test('the end of a migration continues after an interruption between its two app
   addForeign('Service', 'redis');
   cluster.add('Secret', 'redis', { data: { 'redis-password': btoa('old') } });
   await install({ migration: { from: { server: { host: 'redis-master' } } } });
-  override = () => cluster.writes.join().includes('--server-side') && failed('killed');
+  sabotage.override = () => cluster.writes.join().includes('--server-side') && failed('killed');
   expect((await apply()).code).toBe(1);
-  override = undefined;
+  sabotage.override = undefined;
   for (let tick = 0; tick < 30; tick++) cluster.tick();
   cluster.writes.length = 0;
   await succeed();
@@ -280,89 +213,11 @@ test("keeps its NetworkPolicy until the file's own replacement exists", async ()
   expect(await run(['apply', file, '--yes'])).not.toHaveProperty('code');
 });
 
-/** Renders the release file once, and without its scripts: a hundred applies then take seconds. */
-async function rendered(): Promise<string> {
-  const { output = '' } = await run(['synth', file]);
-  const items = parseAllDocuments(output).map((each) => each.toJSON());
-  const json = JSON.stringify({ apiVersion: 'v1', kind: 'List', items }, (key, value) =>
-    key.endsWith('.sh') ? undefined : value,
-  );
-  writeFileSync(join(folder, 'manifests.json'), json.replace('{', '{\n'));
-  return join(folder, 'manifests.json');
-}
-
-interface Change {
-  readonly from?: object;
-  readonly to: object;
-  readonly canExpand?: boolean;
-  check(): void;
-}
-
-const CHANGES: { readonly [name: string]: Change } = {
-  'larger volumes, by expansion': {
-    to: DOUBLED,
-    canExpand: true,
-    check: () => {
-      expect(sizes()).toEqual(['2Gi', '2Gi', '2Gi']);
-      expect(cluster.writes.join()).not.toContain('delete persistentvolumeclaim');
-    },
-  },
-  'larger volumes, by replacement': {
-    to: DOUBLED,
-    check: () => expect(sizes()).toEqual(['2Gi', '2Gi', '2Gi']),
-  },
-  'fewer members': {
-    from: { members: 5 },
-    to: { members: 3 },
-    check: () => {
-      expect(sizes()).toHaveLength(5); // retentionWhenScaled is Retain
-      expect(cluster.find('Service', 'redis-3')).toBeUndefined();
-      // Only the revision is recorded before it.
-      expect(cluster.writes.slice(0, 2)).toEqual(['create --filename=-', 'switchover redis-0']);
-    },
-  },
-  users: { to: USERS, check: () => expect(secret()).toHaveProperty('internal-password') },
-};
-
-test.each(Object.keys(CHANGES))(
-  '%s: continues after an interruption at any write @gate',
-  async (name) => {
-    const { from, to, canExpand = false, check } = CHANGES[name];
-    await install(from);
-    const installed = JSON.stringify(cluster.objects);
-    const reset = () => {
-      Object.assign(cluster, { objects: JSON.parse(installed), canExpand, master: 'redis-1' });
-      cluster.writes.length = 0;
-    };
-    reset();
-    await succeed(to);
-    check();
-    expect(cluster.all('ConfigMap').filter(({ data }) => data['redis.conf'])).toHaveLength(1);
-    const [expected, writes] = [inventory(), cluster.writes.length];
-    expect((await succeed(to)).output).toContain('up to date');
-
-    const manifests = await rendered();
-    const again = () => run(['apply', manifests, '--yes']);
-    for (let count = 1; count < writes; count++)
-      for (const ticks of [0, 4, 30]) {
-        reset();
-        lastWrite = count;
-        expect((await again()).code).toBe(1);
-        lastWrite = Number.POSITIVE_INFINITY;
-        for (let tick = 0; tick < ticks; tick++) cluster.tick();
-        expect(await again()).not.toHaveProperty('code');
-        cluster.tick();
-        expect([count, ticks, inventory()]).toEqual([count, ticks, expected]);
-      }
-    expect(cluster.violations).toEqual([]);
-  },
-);
-
 /** Applies settings, and is killed after the first write that matches. */
 async function interrupt(settings: object, last: RegExp) {
-  override = () => cluster.writes.some((each) => last.test(each)) && failed('killed');
+  sabotage.override = () => cluster.writes.some((each) => last.test(each)) && failed('killed');
   expect((await apply(settings, ['--yes', '--checked'])).code).toBe(1);
-  override = undefined;
+  sabotage.override = undefined;
   cluster.writes.length = 0;
 }
 
@@ -575,7 +430,7 @@ test('does not evict an old pod that is unready, but has its data', async () => 
   await interrupt(TUNED, /^apply/);
   cluster.haltedPod = 'redis-1';
   const pod = cluster.find('Pod', 'redis-1');
-  override = () => {
+  sabotage.override = () => {
     pod.status.containerStatuses = [{ name: 'redis', started: true }];
     return false;
   };
@@ -616,7 +471,7 @@ test.each([
 
 test('deletes no further PVC once another member is down', async () => {
   await install();
-  override = () => {
+  sabotage.override = () => {
     if (sizes().includes('2Gi')) cluster.lostPod = 'redis-1';
     return false;
   };
@@ -795,7 +650,8 @@ describe('stops with its reason, before it changes anything:', () => {
     [
       /jo is not allowed to get statefulsets/,
       () => {
-        override = ({ line }) => line.includes('statefulset') && forbidden('get', 'statefulsets');
+        sabotage.override = ({ line }) =>
+          line.includes('statefulset') && forbidden('get', 'statefulsets');
       },
       {},
     ],
@@ -809,56 +665,6 @@ describe('stops with its reason, before it changes anything:', () => {
     expect(cluster.writes).toEqual([]);
   });
 });
-
-test.each([
-  ['y', 0, ['create', 'create', 'create', 'apply']],
-  [ENTER, 1, []],
-  [CTRL_C, 130, []],
-])('asks in a terminal, and takes %j for an answer @gate', async (key, code, expected) => {
-  writeFileSync(file, stringify(BASE));
-  jest.restoreAllMocks(); // this test starts a real process
-  cluster.denied = /exec/;
-  cluster.remove(...cluster.all('Namespace')); // the plan offers to create it
-  const kubectl = (call: Call) => {
-    for (let tick = 0; tick < 3; tick++) cluster.tick();
-    return cluster.kubectl(call);
-  };
-  const result = await inTerminal(['apply', file], { kubectl, keys: [[/Install redis\?/, key]] });
-  expect(result).toMatchObject({ code, screen: expect.stringContaining('a random password') });
-  expect(verbs()).toEqual(expected);
-});
-
-test('shows readable progress in a terminal that reports no width @gate', async () => {
-  writeFileSync(file, stringify(BASE));
-  jest.restoreAllMocks();
-  cluster.denied = /exec/;
-  const kubectl = (call: Call) => {
-    for (let tick = 0; tick < 3; tick++) cluster.tick();
-    return cluster.kubectl(call);
-  };
-  const { code, screen } = await inTerminal(['apply', file, '--yes'], { kubectl, columns: 0 });
-  expect(code).toBe(0);
-  expect(screen.split('\n').filter((line) => line.trim().length === 1)).toEqual([]);
-});
-
-test.each([
-  ['y', /Install redis\?/, 1],
-  [ENTER, /add\s+--checked/, 2],
-])(
-  'asks in a terminal about the steps that are up to the user: %j @gate',
-  async (key, next, code) => {
-    await install();
-    cluster.remove(...cluster.all('StatefulSet'), ...cluster.all('Pod'));
-    jest.restoreAllMocks();
-    const keys = [
-      [/Have you done/, key] as const,
-      ...(key === 'y' ? [[next, ENTER] as const] : []),
-    ];
-    const result = await inTerminal(['apply', file], { kubectl: cluster.kubectl, keys });
-    expect(result).toMatchObject({ code, screen: expect.stringMatching(next) });
-    expect(cluster.writes).toEqual([]);
-  },
-);
 
 test('more memory and larger volumes restart each pod once', async () => {
   await install();
@@ -913,7 +719,7 @@ describe('backups', () => {
       stderr: expect.stringContaining('no such bucket'),
     });
     cluster.backupError = undefined;
-    clock += 1000;
+    advanceClock(1000);
     await succeed(BACKUPS);
     await succeed({ ...BACKUPS, redisConfig: { hz: 20 } });
     expect(jobs()).toHaveLength(2);
@@ -932,7 +738,7 @@ describe('backups', () => {
         metadata: { labels: metadata.labels },
         spec: { template },
       });
-      clock += 1000;
+      advanceClock(1000);
       expect((await run([...words, '--yes'])).code).toBeUndefined();
       expect(jobs()).toEqual([metadata.name, expect.not.stringMatching(/-1$/)]);
     },
@@ -940,12 +746,12 @@ describe('backups', () => {
 });
 
 async function uninstall() {
-  override = () => {
+  sabotage.override = () => {
     if (!cluster.find('StatefulSet', 'redis')) cluster.remove(...cluster.all('Pod'));
     return false;
   };
   expect((await run(['uninstall', '--yes'])).code).toBeUndefined();
-  override = undefined;
+  sabotage.override = undefined;
 }
 
 test('an uninstall during an update does not vouch for the settings of the data', async () => {
@@ -1032,9 +838,9 @@ describe('the history', () => {
     const objects = JSON.stringify(cluster.objects);
     for (let count = 1; count <= 3; count++) {
       cluster.objects = JSON.parse(objects);
-      [cluster.writes.length, lastWrite] = [0, count];
+      [cluster.writes.length, sabotage.lastWrite] = [0, count];
       expect((await run(['rollback', '--yes'])).code).toBe(1);
-      lastWrite = Number.POSITIVE_INFINITY;
+      sabotage.lastWrite = Number.POSITIVE_INFINITY;
       await run(['rollback', '--yes']);
       expect([count, await isAt(hz(11))]).toEqual([count, true]);
     }
@@ -1078,7 +884,7 @@ describe.each([
     const [installed, old] = [JSON.stringify(cluster.objects), secret()[key]];
     const lockouts: string[] = [];
     let isRevoking = false;
-    override = ({ line }) => {
+    sabotage.override = ({ line }) => {
       const members = user === 'default' ? accepted().map(([first]) => first) : [];
       const inUse = [secret()[key], ...members, ...(isRevoking ? [] : [old])];
       if (accepted().some((own) => inUse.some((each) => !own.includes(each)))) lockouts.push(line);
@@ -1089,9 +895,9 @@ describe.each([
       cluster.objects = JSON.parse(installed);
       for (const flags of [[], ['--finish']]) {
         isRevoking = flags.length > 0;
-        [cluster.writes.length, lastWrite] = [0, count];
+        [cluster.writes.length, sabotage.lastWrite] = [0, count];
         const { code } = await rotate(...flags);
-        lastWrite = Number.POSITIVE_INFINITY;
+        sabotage.lastWrite = Number.POSITIVE_INFINITY;
         if (code) expect(await rotate(...flags)).toMatchObject({ code: 0 });
       }
       expect(secret()[key]).not.toBe(old);
@@ -1182,12 +988,15 @@ describe('rotate-password', () => {
   });
 
   test('stops once the release is unhealthy, and then revokes nothing', async () => {
-    override = () => {
-      if (verbs().includes('delete')) [cluster.obstacle, clock] = ['no quorum', clock + 3_600_000];
+    sabotage.override = () => {
+      if (verbs().includes('delete')) {
+        cluster.obstacle = 'no quorum';
+        advanceClock(3_600_000);
+      }
       return false;
     };
     expect([(await rotate()).code, verbs()]).toEqual([2, ['replace', 'delete']]);
-    override = cluster.obstacle = undefined;
+    sabotage.override = cluster.obstacle = undefined;
     expect([(await rotate('--finish')).code, verbs()]).toEqual([1, ['replace', 'delete']]);
   });
 
@@ -1219,7 +1028,7 @@ describe('rotate-password', () => {
   test("lets the API server refuse to overwrite another's change, as apply does", async () => {
     const { metadata } = cluster.find('Secret', 'redis');
     metadata.resourceVersion = '7';
-    override = ({ line, input }) =>
+    sabotage.override = ({ line, input }) =>
       /^replace/.test(line) && input.includes('"resourceVersion":"7"') && failed('Conflict');
     expect([(await rotate()).code, (await apply(USERS)).code, verbs()]).toEqual([1, 1, []]);
   });

@@ -2,7 +2,7 @@ import { all, titled } from '../../support/releases';
 import { allContainers, findPodSpec, violations } from './pod-security';
 
 // Pod Security `restricted`, in every example, by the text of the standard;
-// test/cluster/admission.ts asks a real API server.
+// The e2e tests ask a real API server.
 
 // biome-ignore lint/suspicious/noExplicitAny: a pod of a manifest
 type Json = any;

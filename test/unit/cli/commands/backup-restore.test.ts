@@ -1,19 +1,22 @@
-import {
-  existsSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { App, Chart } from 'cdk8s';
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { run } from '../../../../cli';
 import { Kubectl } from '../../../../cli/kube';
 import { BackupStore, Redis } from '../../../../lib';
-import type { Json } from '../../../support';
+import {
+  ADDRESSES,
+  at,
+  type Cluster,
+  COPIES,
+  chart,
+  cluster,
+  created,
+  expectNoHelpers,
+  findObject,
+  folder,
+  LISTING,
+  RDB,
+  restore,
+} from '../../../support/cli/backup-restore';
 import { statefulSet } from '../../../support/cli/cluster';
 import {
   type Answer,
@@ -22,101 +25,16 @@ import {
   failed,
   fakeKubectl,
   forbidden,
-  type Script,
   skipWaits,
 } from '../../../support/cli/kubectl';
 import { createTar } from '../../../support/cli/tar';
-import { CTRL_C, DOWN, ENTER, inTerminal } from '../../../support/cli/terminal';
 
-// backup, restore and promote with a scripted cluster. test/servers/operations.test.ts runs their
-// scripts, and test/cluster the whole commands.
-
-const chart = new Chart(new App(), 'test', { namespace: 'shop' });
 new Redis(chart, 'redis', { backup: { schedule: '0 2 * * *', to: BackupStore.volume('store') } });
-const objects: Json[] = chart.toJson();
-const findObject = (kind: string) => objects.find((each) => each.kind === kind);
 
 const UPDATING = {
   ...findObject('StatefulSet'),
   status: { currentRevision: 'a', updateRevision: 'b' },
 };
-const RDB = Buffer.from('REDIS0012data\xff12345678', 'latin1');
-const STREAMED = Buffer.concat([RDB, Buffer.from('ab'.repeat(20))]);
-const ADDRESSES = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
-const LISTING = `shop.redis.3f9a1c2e
-${RDB.length};shop.redis.3f9a1c2e.2026-12-24T02-00-10Z.4001-keys.rdb
-90;shop.redis.3f9a1c2e.2026-12-25T02-00-09Z.1-keys.suspect.rdb
-70;shop.redis.00000000.2026-12-26T02-00-09Z.7-keys.rdb
-`;
-const COPIES = `POD      REDIS    KEYS
-redis-0  down     -
-redis-1  replica  7
-redis-2  replica  7
-newest=2
-`;
-
-let folder: string;
-beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'data-'));
-  writeFileSync(join(folder, 'dump.rdb'), RDB);
-});
-afterEach(() => rmSync(folder, { recursive: true }));
-const at = (name: string) => join(folder, name);
-
-interface Cluster {
-  readonly isMasterLost?: boolean;
-  readonly isNodeDown?: boolean;
-  /** Changes what a member's probe prints. */
-  readonly probe?: (text: string, pod: string) => string;
-  /** The NetworkPolicies, instead of the release's own. */
-  readonly policies?: object[];
-  /** Answers instead of the cluster, unless it returns undefined. */
-  readonly instead?: (call: Call) => Answer | Promise<Answer>;
-}
-
-function cluster({ isMasterLost, isNodeDown, policies, probe, instead }: Cluster = {}): Script {
-  let master = 0;
-  const info = (ordinal: number) => {
-    if (ordinal === 0 && isMasterLost) return '';
-    const role = ordinal === master ? 'master' : 'slave\nmaster_link_status:up';
-    return `role:${role}\nmaster_host:${ADDRESSES[master]}\nmaxmemory:1000\ndb0:keys=7,expires=0`;
-  };
-  const pod = (name: string, nodeName: string) => ({
-    metadata: { name },
-    spec: { nodeName },
-    status: {
-      phase: 'Running',
-      podIP: '10.1.0.9',
-      conditions: [{ type: 'Ready', status: 'True' }],
-      containerStatuses: [{ name: 'helper', restartCount: 0, state: { running: {} } }],
-    },
-  });
-  const conditions = [{ type: 'Ready', status: isNodeDown ? 'Unknown' : 'True' }];
-  return async (call) => {
-    const { args, line, input } = call;
-    const [verb, what] = args;
-    const given = await instead?.(call);
-    if (given !== undefined) return given;
-    const helper = /helper=(\S+)/.exec(line)?.[1];
-    if (verb === 'get' && helper) return [pod(`${helper}-x7k2p`, 'n0')];
-    if (line.startsWith('get cronjobs.batch redis-backup')) return findObject('CronJob');
-    if (what.startsWith('networkpolicies')) return policies ?? [findObject('NetworkPolicy')];
-    if (what === 'statefulsets.apps') return [findObject('StatefulSet')];
-    if (what === 'pods') return [0, 1, 2].map((each) => pod(`redis-${each}`, `n${each}`));
-    if (what === 'nodes') return [{ metadata: { name: 'n2', labels: {} }, status: { conditions } }];
-    if (verb === 'get') return [];
-    if (verb !== 'exec') return input;
-    if (args.includes('load.sh')) return 'keys=4001\nused_memory=500\n';
-    if (args.includes('dump.sh')) return STREAMED;
-    if (line.includes('rclone lsf')) return LISTING;
-    if (line.includes('rclone cat')) return RDB;
-    if (line.includes('/status.sh')) return COPIES;
-    if (line.endsWith('/choose-copy.sh')) master = Number(what.at(-1));
-    const text = `=== members\n${ADDRESSES.join(' ')}\n=== info\n${info(Number(what.at(-1)))}
-=== sentinel\nip\n${ADDRESSES[master]}\n=== quorum\nOK 3\n`;
-    return probe?.(text, what) ?? text;
-  };
-}
 
 /** Plays replace.sh, and records whether the old data was saved when it got its order. */
 function replaceScript(canFreeze = true): { savedAtOrder?: boolean } {
@@ -138,20 +56,6 @@ function replaceScript(canFreeze = true): { savedAtOrder?: boolean } {
   });
   return seen;
 }
-
-const created = (calls: readonly Call[], kind: string): Json[] =>
-  calls
-    .filter(({ args, input }) => args[0] === 'create' && input !== '')
-    .map(({ input }) => JSON.parse(input))
-    .filter((object) => object.kind === kind);
-
-function expectNoHelpers(calls: readonly Call[]): void {
-  const deleted = calls.filter(({ args }) => args[0] === 'delete').map(({ args }) => args[1]);
-  const jobs = created(calls, 'Job').map(({ metadata }) => `job/${metadata.name}`);
-  expect(deleted.sort()).toEqual(jobs.sort());
-}
-
-const restore = (backup = at('dump.rdb')) => ['restore', backup, '--save-to', at('old.rdb')];
 const when = (word: string, answer: Answer) => (call: Call) =>
   call.args.includes(word) ? answer : undefined;
 const exited = (code: number, text = '') =>
@@ -371,30 +275,6 @@ describe('restore', () => {
     expect(metadata.labels).not.toMatchObject(findObject('StatefulSet').spec.selector.matchLabels);
     expect(JSON.stringify(spec)).not.toMatch(/persistentVolumeClaim|podAntiAffinity/);
   });
-
-  it('wants the name typed, and deletes its helper on Ctrl-C @gate', async () => {
-    for (const [key, code] of [
-      [`yes${ENTER}`, 1],
-      [CTRL_C, 130],
-    ] as const) {
-      const calls: Call[] = [];
-      const kubectl = cluster({ instead: (call) => void calls.push(call) });
-      const keys = [[/4001 keys.*confirm\./s, key] as const];
-      expect(await inTerminal(restore(), { kubectl, keys })).toMatchObject({ code });
-      expect(calls.filter(({ args }) => args.includes('replace.sh'))).toEqual([]);
-      expect(created(calls, 'Job')).toHaveLength(1);
-      expectNoHelpers(calls);
-    }
-  });
-
-  it('asks which backup "latest" means after a loss @gate', async () => {
-    const keys = [[/Which backup/, ENTER] as const];
-    const { screen } = await inTerminal([...restore('latest'), '--dry-run'], {
-      kubectl: cluster(),
-      keys,
-    });
-    expect(screen).toMatch(/Backup: .* in 2026-12-24T02-00-10Z/);
-  });
 });
 
 describe('backup', () => {
@@ -466,16 +346,6 @@ describe('backup', () => {
     const calls = fakeKubectl(cluster({ instead }));
     expect((await run(['backup', 'create'])).stderr).toContain('already running');
     expect(calls.filter(({ args }) => args[0] === 'delete')).toEqual([]);
-  });
-
-  it('asks in a terminal, and creates no Job without a yes @gate', async () => {
-    const calls: Call[] = [];
-    const { screen, code } = await inTerminal(['backup', 'create'], {
-      kubectl: cluster({ instead: (call) => void calls.push(call) }),
-      keys: [[/Back up redis\?/, 'n']],
-    });
-    expect([screen, code]).toEqual([expect.stringContaining('not confirmed'), 1]);
-    expect(calls.filter(({ line }) => /^create (?!.*--dry-run)/.test(line))).toEqual([]);
   });
 
   it('gives up on a helper pod whose node has just failed', async () => {
@@ -598,20 +468,6 @@ describe('promote', () => {
     const calls = fakeKubectl(cluster({ isMasterLost: true, instead }));
     await run(['promote', '--yes', '--to', 'redis-1']);
     expect(chosen(calls)).toEqual(['redis-1']);
-  });
-
-  it('shows all copies, and promotes the one that the user picks @gate', async () => {
-    const calls: Call[] = [];
-    const { screen, code } = await inTerminal(['promote'], {
-      kubectl: cluster({ isMasterLost: true, instead: (call) => void calls.push(call) }),
-      keys: [
-        [/want to keep/, DOWN + ENTER],
-        [/confirm\./, `redis${ENTER}`],
-      ],
-    });
-    expect(screen).toMatch(/redis-0 +down[\s\S]*TIE/);
-    expect(screen).not.toContain('kubectl');
-    expect([code, chosen(calls)]).toEqual([0, ['redis-2']]);
   });
 });
 

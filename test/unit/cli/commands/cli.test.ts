@@ -1,7 +1,6 @@
 import { run } from '../../../../cli';
 import { cluster, type Faults } from '../../../support/cli/cluster';
 import { fakeKubectl, forbidden } from '../../../support/cli/kubectl';
-import { inTerminal } from '../../../support/cli/terminal';
 
 const never = new Promise(() => {});
 
@@ -40,13 +39,5 @@ test.each<[string[], Faults, string]>([
   expect(await run(['cli', ...words])).toEqual({
     stderr: expect.stringContaining(message),
     code: 1,
-  });
-});
-
-test('in a terminal, it says where it is and passes the terminal on @gate', async () => {
-  const kubectl = cluster({ first: { '--stdin --tty': 'the prompt' } });
-  expect(await inTerminal(['cli'], { kubectl })).toEqual({
-    screen: 'redis-0, the master, in the namespace shop of prod\nthe prompt',
-    code: 0,
   });
 });

@@ -15,7 +15,7 @@ import { type Answer, type Call, failed, skipWaits } from '../../../support/cli/
 import { ShardedCluster } from '../../../support/cli/sharded-cluster';
 import { createTar } from '../../../support/cli/tar';
 
-// backup download and restore with scripted shards. test/servers/shards-backup.test.ts runs their
+// backup download and restore with scripted shards. test/integration/shards/shards-backup.test.ts runs their
 // scripts.
 
 const chart = new Chart(new App(), 'test', { namespace: 'shop' });

@@ -1,11 +1,6 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { run } from '../../../../cli';
 import { answer, cluster, type Faults, statefulSet } from '../../../support/cli/cluster';
 import { failed, fakeKubectl, forbidden } from '../../../support/cli/kubectl';
-import { inTerminal } from '../../../support/cli/terminal';
-import { Authority } from '../../../support/servers/certificates';
 
 const kubectl = (broken?: Faults) => fakeKubectl(cluster(broken));
 
@@ -326,19 +321,6 @@ test('a full cache is well', async () => {
   expect((await run(['status'])).code).toBe(0);
 });
 
-test('a CA that expires before its certificate is a problem, another is not @gate', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'authority-'));
-  const files = new Authority(folder).sign({ name: 'redis', serial: 1, days: 365 });
-  const other = new Authority(folder, 'other').certificate;
-  rmSync(folder, { recursive: true });
-  kubectl({ answers: [`${answer(0)}${files['tls.crt']}=== authorities\n${other}`] });
-  expect((await run(['status'])).code).toBe(0);
-  kubectl({
-    answers: [`${answer(0)}${files['tls.crt']}=== authorities\n${other}${files['ca.crt']}`],
-  });
-  expect((await run(['status'])).output).toContain('the certificate or its CA expires on');
-});
-
 test('fails for a release of a chart, and says where it can go', async () => {
   const spec = { template: { spec: { containers: [{ image: 'bitnami/redis:7' }] } } };
   kubectl({ statefulSets: [{ metadata: { name: 'cache-node', labels: {} }, spec }] });
@@ -530,14 +512,4 @@ test('-A has a line for each release', async () => {
   expect(
     calls.filter(({ args, flags }) => args[0] === 'exec' && flags.namespace === 'cart'),
   ).toHaveLength(3);
-});
-
-test.each([80, 120])('fits %d columns, and leaves nothing out @gate', async (columns) => {
-  const message = `0/3 nodes are available: ${'3 Insufficient memory. '.repeat(8)}`;
-  const broken = {
-    pods: { 2: { phase: 'Pending', conditions: [{ type: 'PodScheduled', message }] } },
-  };
-  const { screen } = await inTerminal(['status'], { kubectl: cluster(broken), columns });
-  expect(screen.split('\n').filter((line) => line.length > columns)).toEqual([]);
-  expect(screen).toMatch(/^cluster +prod$.*RESTARTS.*node-0 +north.*Insufficient/ms);
 });

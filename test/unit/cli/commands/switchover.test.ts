@@ -3,40 +3,8 @@ import { Kubectl } from '../../../../cli/kube';
 import { findRelease } from '../../../../cli/release';
 import { switchOver } from '../../../../cli/topology/sentinel/switchover';
 import { answer, cluster, type Faults, statefulSet } from '../../../support/cli/cluster';
-import {
-  type Call,
-  duringQuestion,
-  failed,
-  fakeKubectl,
-  forbidden,
-  type Script,
-} from '../../../support/cli/kubectl';
-import { CTRL_C, inTerminal } from '../../../support/cli/terminal';
-
-const isChange = ({ line }: Call) => /^delete(?!.*--dry-run)|CONFIG SET/.test(line);
-
-/** Hands over to redis-2 when redis-0 is deleted, which is then unready for one read. */
-function handingOver(before: Faults = {}): Script {
-  const answers = [0, 1, 2].map((ordinal) => answer(ordinal, { master: 2 }));
-  let deleted = () => {};
-  const deletion = new Promise<void>((resolve) => (deleted = resolve));
-  let reads: number | undefined;
-  return async (call) => {
-    if (call.line.includes('CONFIG SET')) return 'OK\n';
-    if (call.line.includes('state=measuring')) {
-      call.print('state=measuring\n');
-      await deletion;
-      return 'pause_ms=120\n';
-    }
-    if (isChange(call)) {
-      reads = 0;
-      deleted();
-    }
-    if (reads === undefined) return cluster(before)(call);
-    if (call.line.startsWith('get pods')) reads++;
-    return cluster({ answers, pods: reads < 2 ? [{ conditions: [] }] : [] })(call);
-  };
-}
+import { duringQuestion, failed, fakeKubectl, forbidden } from '../../../support/cli/kubectl';
+import { handingOver, isChange } from '../../../support/cli/switchover';
 
 test('prefers the next master, deletes the old one, and returns when that is back', async () => {
   const answers = { 1: answer(1).replace('# Server', 'slave_priority:10') };
@@ -148,26 +116,4 @@ test("leaves the master's volume alone if no other member accepts writes", async
 test('--force goes on although a member is down', async () => {
   fakeKubectl(handingOver({ pods: { 1: { phase: 'Pending' } } }));
   expect((await run(['switchover', '--force', '-y'])).code).toBe(0);
-});
-
-test.each([
-  ['y', 0, /redis-2 is the master now/],
-  ['\r', 1, /nothing was changed/],
-  [CTRL_C, 130, /interrupted/],
-])('asks in a terminal, and takes %j @gate', async (key, expected, text) => {
-  const { screen, code } = await inTerminal(['switchover', '--to', 'redis-2'], {
-    kubectl: handingOver(),
-    keys: [[/Make redis-2 the master instead of redis-0\?/, key]],
-  });
-  expect([screen, code]).toEqual([expect.stringMatching(text), expected]);
-});
-
-test('Ctrl-C during a spinner is no success @gate', async () => {
-  const script = handingOver();
-  const { screen, code } = await inTerminal(['switchover', '--yes'], {
-    kubectl: (call) => (isChange(call) ? new Promise(() => {}) : script(call)),
-    keys: [[/Handing over/, CTRL_C]],
-  });
-  expect([screen, code]).toEqual([expect.stringContaining('Run the same command again'), 130]);
-  expect(screen).toMatch(/[■x] {2}Interrupted/);
 });

@@ -2,57 +2,9 @@ import { run } from '../../../../cli';
 import { BackupStore, ClaimRetention, type RedisProps, RedisStorage, Tls } from '../../../../lib';
 import { type Json, render } from '../../../support';
 import { labels, statefulSet } from '../../../support/cli/cluster';
-import {
-  failed,
-  fakeKubectl,
-  forbidden,
-  isSelected,
-  type Script,
-} from '../../../support/cli/kubectl';
-import { ENTER, inTerminal } from '../../../support/cli/terminal';
+import { failed, fakeKubectl, forbidden } from '../../../support/cli/kubectl';
+import { DATA, namespace, object } from '../../../support/cli/uninstall';
 
-const object = (kind: string, name: string, more: Json = {}) => ({
-  kind,
-  ...more,
-  metadata: { name, namespace: 'shop', labels, ...more.metadata },
-});
-
-/** A namespace in which deletions take effect. */
-function namespace(props: RedisProps = {}, others: Json[] = [], generated = ['secret/redis']) {
-  let objects: Json[] = [
-    ...render(props, 'redis', 'shop').objects,
-    object('ConfigMap', 'redis-config-old'),
-    object('PersistentVolumeClaim', 'data-redis-0'),
-    object('PersistentVolumeClaim', 'data-redis-4'),
-    ...['redis', 'tls'].map((name) => object('Secret', name, { metadata: { labels: {} } })),
-    ...others,
-  ];
-  const reference = ({ kind, metadata }: Json) => `${kind.toLowerCase()}/${metadata.name}`;
-  const labeled = [...generated];
-  const script: Script = (call) => {
-    const {
-      args: [verb, kinds, ...rest],
-      line,
-    } = call;
-    if (verb === 'label') labeled.push(kinds);
-    if (['api-resources', 'label', 'annotate'].includes(verb)) return '';
-    if (kinds === 'secrets')
-      return objects
-        .filter(({ kind }) => kind === 'Secret')
-        .filter((each) => labeled.includes(reference(each)) || isSelected(call, each))
-        .map(reference)
-        .join('\n');
-    if (kinds === 'pods') return [];
-    if (verb === 'get') return objects.filter((each) => isSelected(call, each));
-    const names = [kinds, ...rest].map((each) => each.replace(/\..*\//, '/'));
-    if (!line.includes('--dry-run'))
-      objects = objects.filter((each) => !names.includes(reference(each)));
-    return '';
-  };
-  return { script, left: () => objects.map(reference) };
-}
-
-const DATA = ['persistentvolumeclaim/data-redis-0', 'persistentvolumeclaim/data-redis-4'];
 const FULL = {
   tls: Tls.fromSecret('tls'),
   proxy: {},
@@ -242,29 +194,4 @@ test('deletes nothing unless it may delete everything', async () => {
     /^delete.*service\//.test(call.line) ? forbidden('delete', 'services') : script(call),
   );
   expect([(await run(['uninstall', '-y'])).code, left()]).toEqual([1, before]);
-});
-
-test.each([
-  [ENTER, 1],
-  ['y', 0],
-])('in a terminal, it asks; %j gives %d @gate', async (key, expected) => {
-  const { script, left } = namespace();
-  const { code } = await inTerminal(['uninstall'], {
-    kubectl: script,
-    keys: [[/Uninstall redis\?/, key]],
-  });
-  expect([code, left().includes('statefulset/redis')]).toEqual([expected, expected === 1]);
-});
-
-test.each([
-  ['y', 1],
-  ['redis', 0],
-])('in a terminal, --delete-data wants the name; %s gives %d @gate', async (typed, expected) => {
-  const { script, left } = namespace();
-  const { screen, code } = await inTerminal(['uninstall', '--delete-data'], {
-    kubectl: script,
-    keys: [[/confirm\./, typed + ENTER]],
-  });
-  expect([code, left().includes(DATA[0])]).toEqual([expected, expected === 1]);
-  expect(screen).toMatch(/Cluster: +prod\nNamespace: +shop/);
 });

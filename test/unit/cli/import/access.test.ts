@@ -6,7 +6,7 @@ import { refusal } from '../../../support';
 import { bitnami, dangerousKeys, imported, synthesize } from './support';
 
 // A release never allows more than its values did, unless the report calls a key dangerous. A real
-// server judges the ACL rules, in test/servers/import-acl.test.ts.
+// server judges the ACL rules, in test/integration/sentinel/import-acl.test.ts.
 
 const at = (key: string, value: unknown) =>
   key.split('.').reduceRight((below, step) => ({ [step]: below }), value) as Tree;

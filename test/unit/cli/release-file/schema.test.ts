@@ -1,48 +1,8 @@
-import Ajv from 'ajv';
 import { parse } from 'yaml';
 import { ENUMS } from '../../../../data/props';
 import schema from '../../../../release.schema.json';
-import { CLUSTER_PLACES, findProblems, PLACES } from '../../../support/cli/release-files';
-
-const inSchema = new Ajv({ allowUnionTypes: true, keywords: ['errorMessage'] }).compile(schema);
-
-const SHAPES = [null, true, 7, 'shop', 'Not Valid!', [], ['shop'], {}, { name: 'shop' }];
-/** Values around the limits of each type. */
-const VALUES: { readonly [type: string]: readonly unknown[] } = {
-  number: [-1, 0, 1, 1.5, 2, 3, 4, 9, 10, 1024, 65535, 65536, 2 ** 31],
-  Size: ['8Gi', '256Mi', '1.5G', '8589934592', '8GB', '8 Gi', '8gi', '512', '0Gi', '500m', 8],
-  Duration: ['90s', '2m', '48h', '90000ms', '1.5s', '1d', '30', '0s', '1m30s', 30],
-  Secret: ['shop.redis', 'Shop', '-shop', ''],
-  string: ['', 'a.b', 'A_b'],
-  Cpu: ['250m', '2', '1.5', '0', '2 cores', 1],
-};
-
-function valuesAt(type: string): readonly unknown[] {
-  const members = Object.entries(ENUMS[type] ?? {}).flat();
-  return VALUES[type] ?? [...members, ...members.map((each) => `${each.toLowerCase()}_`)];
-}
-
-/** Reasons that depend on one value alone, so that a schema can know them. */
-const KNOWABLE = new RegExp(
-  'unknown field|not one of the choices|: must be (a|an|true) |required field|takes no value|' +
-    'not a valid (size|duration|CPU quantity|Secret name)|without a suffix|at least one byte',
-);
-
-test.each([...PLACES, ...CLUSTER_PLACES])('the schema and synth agree on $path @gate', (place) => {
-  const disagreements: string[] = [];
-  for (const value of [...SHAPES, ...valuesAt(place.type)]) {
-    const file = place.with(value);
-    const [problem] = findProblems(file);
-    const isUnderlined = !inSchema(file);
-    const given = JSON.stringify(value);
-    if (isUnderlined && problem === undefined) disagreements.push(`${given} works`);
-    if (!isUnderlined && KNOWABLE.test(problem ?? '')) disagreements.push(`${given}: ${problem}`);
-    // A range can depend on other props, but no prop takes these.
-    if (place.type === 'number' && !isUnderlined && [-1, 1.5, 2 ** 31].includes(value as number))
-      disagreements.push(`${given} is not underlined`);
-  }
-  expect(disagreements).toEqual([]);
-});
+import { inSchema, VALUES, valuesAt } from '../../../support/cli/release-file-schema';
+import { findProblems, PLACES } from '../../../support/cli/release-files';
 
 test('most places take one of the values, or the agreement would prove little', () => {
   const typed = PLACES.filter(({ type }) => type !== 'string' && (type in VALUES || type in ENUMS));

@@ -1,15 +1,6 @@
-import {
-  caseTitle,
-  contains,
-  coveringCases,
-  pairs,
-  refusedPairs,
-  SIMPLEST,
-  shrink,
-  synthesize,
-} from '../../../support/matrix/cases';
+import { caseTitle, refusedPairs, SIMPLEST, shrink } from '../../../support/matrix/cases';
 
-// The synth side of the matrix. test/servers/matrix.test.ts and the soak run the cases.
+// The synth side of the matrix. Other tiers run the cases on real servers.
 
 const refused = refusedPairs();
 
@@ -40,20 +31,6 @@ test.each(['shards', 'shards of 1', 'shards of 3'])('%s refuse only these option
     ...['auth discovery', 'proxy on', 'metrics sentinel', 'restore on', 'standby on'],
     ...['renamed config', 'neighbour colliding name'],
   ]);
-});
-
-test('the cases of a seed can run, and contain every other pair @gate', () => {
-  // As on a machine whose default engine is built without TLS.
-  const unavailable = { engine: 'redis-8.2', tls: 'on' } as const;
-  const excluded = [...refused.map(({ pair }) => pair), unavailable];
-  const cases = coveringCases(4, excluded);
-  expect(cases.filter((choices) => typeof synthesize(choices) === 'string')).toEqual([]);
-  expect(cases.filter((choices) => contains(choices, unavailable))).toEqual([]);
-  const missing = pairs().filter(
-    (pair) => ![...excluded, ...cases].some((each) => contains(each, pair)),
-  );
-  expect(missing).toEqual([]);
-  expect(cases).not.toEqual(coveringCases(2, excluded));
 });
 
 test('a failing case shrinks to the choices that cause the failure', async () => {

@@ -15,7 +15,7 @@ const APP = `
   app.synthYaml();
 `;
 
-test('an app prints each warning once, but none of a quiet or referenced release @gate', () => {
+test('an app prints each warning once, but none of a quiet or referenced release', () => {
   const cwd = `${__dirname}/../../../..`;
   const { status, stderr } = spawnSync(process.execPath, ['-e', APP], { cwd, encoding: 'utf8' });
   expect([status, stderr.match(/^.*(?=: .*idle)/gm)]).toEqual([

@@ -3,7 +3,7 @@ import * as kplus from 'cdk8s-plus-27';
 import { Peer, Redis, type RedisNetworkPolicyProps, type RedisProps } from '../../../../lib';
 import { type Json, Rendered, render } from '../../../support';
 
-// These tests check the rules; test/manifests/network.test.ts computes from the YAML which
+// These tests check the rules; test/unit/manifests/network.test.ts computes from the YAML which
 // connections they allow.
 
 const policy = (props: RedisProps = {}): Json => render(props).object('NetworkPolicy').spec;

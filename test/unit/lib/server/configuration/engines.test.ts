@@ -3,7 +3,7 @@ import { findRefusal } from '../../../../../lib/core/refusal';
 import { render } from '../../../../support';
 
 // What no installed server can answer: lines that were not probed, and modules.
-// test/servers/configuration.test.ts holds the rest against real servers.
+// test/integration/sentinel/configuration.test.ts holds the rest against real servers.
 
 function verdict(props: RedisProps): string {
   try {

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { root } from '../../../tools/repository';
 import { writeFiles } from '../../support/servers/kubelet';
 
-const folder = mkdtempSync(join(tmpdir(), 'gate-'));
+const folder = mkdtempSync(join(tmpdir(), 'ci-'));
 const log = join(folder, 'steps');
 afterAll(() => rmSync(folder, { recursive: true }));
 
@@ -15,8 +15,8 @@ const STEP = `#!/bin/sh
 echo "$*" >> ${log}
 [ "$(wc -l < ${log})" -ne "$FAULTY_STEP" ] || eval "$FAULT"
 case $* in
-  *--list) printf 'one -\\ntwo servers\\nthree cluster\\n' ;;
-  *) echo '5 passed, 0 failed' ;;
+  'jobs list'*) printf 'one nothing\\ntwo servers\\nthree cluster\\n' ;;
+  *) echo 'Tests:       5 passed, 5 total' ;;
 esac
 `;
 const SETUP = ['install_programs', 'install_servers', 'start_cluster', 'with_node22'];
@@ -28,7 +28,8 @@ writeFiles(
   {
     'bin/step': STEP,
     'bin/npm': '#!/bin/sh\nexec step npm "$@"\n',
-    'bin/node': '#!/bin/sh\nexec step node "$@"\n',
+    'bin/npx': '#!/bin/sh\nexec step npx "$@"\n',
+    'tools/testing/jobs.sh': '#!/bin/sh\nexec step jobs "$@"\n',
     '.ci/machine.sh': `${machine}stop_cluster() { true; }\n`,
   },
   0o755,
@@ -37,7 +38,7 @@ execSync('git init -q && git add . && git -c user.name=a -c user.email=a@b commi
   cwd: folder,
 });
 
-function runGate(faultyStep = 0, FAULT = '') {
+function runCi(faultyStep = 0, FAULT = '') {
   writeFileSync(log, '');
   const PATH = `${folder}/bin:${process.env.PATH}`;
   const { status, stdout } = spawnSync('bash', [join(folder, '.ci/run')], {
@@ -48,7 +49,7 @@ function runGate(faultyStep = 0, FAULT = '') {
   return { status, failed, steps: readFileSync(log, 'utf8').trim().split('\n') };
 }
 
-const green = runGate();
+const green = runCi();
 
 test('passes if every step does, and runs every part', () => {
   expect(green).toMatchObject({ status: 0, failed: 0 });
@@ -56,20 +57,20 @@ test('passes if every step does, and runs every part', () => {
 });
 
 test("begins with the README's two commands, word for word", () => {
-  const commands = readFileSync(join(root, 'README.md'), 'utf8').match(/^npm ci && [^#\n]*/gm);
-  expect(green.steps.slice(0, 4)).toEqual(commands?.flatMap((each) => each.trim().split(' && ')));
+  const commands = readFileSync(join(root, 'README.md'), 'utf8').match(/^npm (ci|test)[^#\n]*/gm);
+  expect(green.steps.slice(0, 3)).toEqual(commands?.flatMap((each) => each.trim().split(' && ')));
 });
 
 test.each(green.steps.map((step, index) => [index + 1, step] as const))(
   'fails if step %i fails: %s',
-  (number) => expect(runGate(number, 'exit 1')).toMatchObject({ status: 1, failed: 1 }),
+  (number) => expect(runCi(number, 'exit 1')).toMatchObject({ status: 1, failed: 1 }),
 );
 
 test.each([
-  ['report failures, but exit with 0', 'echo 3 passed, 2 failed; exit 0', 2],
-  ['report no failure, but exit with 1', 'echo 3 passed, 0 failed; exit 1', 1],
+  ['report failures, but exit with 0', 'echo Tests: 2 failed, 3 passed; exit 0', 2],
+  ['report no failure, but exit with 1', 'echo Tests: 3 passed; exit 1', 1],
   ['report nothing', 'exit 0', 1],
   ['leave a file in the checkout', 'touch stray', 1],
 ])('fails if the last tests %s', (_, fault, failed) => {
-  expect(runGate(green.steps.length, fault)).toMatchObject({ status: 1, failed });
+  expect(runCi(green.steps.length, fault)).toMatchObject({ status: 1, failed });
 });

@@ -1,12 +1,12 @@
-# Runs each part of the gate or the soak (test/run/parts.ts) as a job of its own. The servers are
+# Runs each test folder that tools/testing/jobs.sh lists as a job of its own. The servers are
 # those of the official images, and kind makes the cluster.
-name: Parts
+name: Jobs
 
 on:
   workflow_call:
     inputs:
-      script:
-        description: The npm script, test or soak
+      schedule:
+        description: commit or nightly
         type: string
         required: true
 
@@ -18,37 +18,34 @@ defaults:
     shell: bash # with pipefail
 
 env:
-  SCRIPT: ${{ inputs.script }}
+  SCHEDULE: ${{ inputs.schedule }}
 
 jobs:
   list:
-    name: List the parts
+    name: List the folders
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     outputs:
-      parts: ${{ steps.list.outputs.parts }}
+      folders: ${{ steps.list.outputs.folders }}
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with: { persist-credentials: false }
-      - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
-        with: { node-version: 24, cache: npm }
-      - run: npm ci
       - id: list
         run: |
-          parts=$(npm run --silent "$SCRIPT" -- --list |
+          folders=$(tools/testing/jobs.sh list "$SCHEDULE" |
             jq --compact-output --raw-input --null-input \
-              '[inputs | capture("(?<part>[^ ]+) +(?<needs>[^ ]+)")]')
-          echo "parts=$parts" >> "$GITHUB_OUTPUT"
+              '[inputs | capture("(?<folder>[^ ]+) +(?<needs>[^ ]+)")]')
+          echo "folders=$folders" >> "$GITHUB_OUTPUT"
 
-  part:
-    name: ${{ matrix.part }}
+  test:
+    name: ${{ matrix.folder }}
     needs: list
     runs-on: ubuntu-24.04
-    timeout-minutes: 70 # 45 for the part, and its setup
+    timeout-minutes: 70 # 45 for the tests, and its setup
     strategy:
       fail-fast: false
       matrix:
-        include: ${{ fromJSON(needs.list.outputs.parts) }}
+        include: ${{ fromJSON(needs.list.outputs.folders) }}
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with: { persist-credentials: false }
@@ -61,7 +58,7 @@ jobs:
       - run: npm ci && npm run build
       - name: Install the programs
         run: |
-          sudo env "PATH=$PATH:$CONDA/bin" tools/testing/test-programs.sh "$RUNNER_TEMP/programs" "$SCRIPT"
+          sudo env "PATH=$PATH:$CONDA/bin" tools/testing/test-programs.sh "$RUNNER_TEMP/programs" "$SCHEDULE"
           echo "$RUNNER_TEMP/programs/bin" >> "$GITHUB_PATH"
       - name: Copy the servers from the official images
         if: matrix.needs == 'servers'
@@ -79,8 +76,10 @@ jobs:
           tools/testing/kind.sh up
           echo 'CLUSTER_EXEC=tools/testing/kind.sh run' >> "$GITHUB_ENV"
       # As root, for namespaces. The values files of other projects are not in this repository.
-      - name: Run the part
-        run: sudo -E env "PATH=$PATH" npm run "$SCRIPT" -- "$PART" --excuse TEST_VALUES
+      - name: Run the tests
+        run: sudo -E env "PATH=$PATH" tools/testing/jobs.sh run "$FOLDER"
         env:
-          PART: ${{ matrix.part }}
+          TEST_EXCUSE: TEST_VALUES
+          TEST_SEED: ${{ inputs.schedule == 'nightly' && github.run_number || 1 }}
+          FOLDER: ${{ matrix.folder }}
           TEST_HELMS: helm,helm3

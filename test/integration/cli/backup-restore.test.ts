@@ -1,0 +1,60 @@
+import { cluster, created, expectNoHelpers, restore } from '../../support/cli/backup-restore';
+import type { Call } from '../../support/cli/kubectl';
+import { CTRL_C, DOWN, ENTER, inTerminal } from '../../support/cli/terminal';
+
+describe('restore', () => {
+  it('wants the name typed, and deletes its helper on Ctrl-C', async () => {
+    for (const [key, code] of [
+      [`yes${ENTER}`, 1],
+      [CTRL_C, 130],
+    ] as const) {
+      const calls: Call[] = [];
+      const kubectl = cluster({ instead: (call) => void calls.push(call) });
+      const keys = [[/4001 keys.*confirm\./s, key] as const];
+      expect(await inTerminal(restore(), { kubectl, keys })).toMatchObject({ code });
+      expect(calls.filter(({ args }) => args.includes('replace.sh'))).toEqual([]);
+      expect(created(calls, 'Job')).toHaveLength(1);
+      expectNoHelpers(calls);
+    }
+  });
+
+  it('asks which backup "latest" means after a loss', async () => {
+    const keys = [[/Which backup/, ENTER] as const];
+    const { screen } = await inTerminal([...restore('latest'), '--dry-run'], {
+      kubectl: cluster(),
+      keys,
+    });
+    expect(screen).toMatch(/Backup: .* in 2026-12-24T02-00-10Z/);
+  });
+});
+
+describe('backup', () => {
+  it('asks in a terminal, and creates no Job without a yes', async () => {
+    const calls: Call[] = [];
+    const { screen, code } = await inTerminal(['backup', 'create'], {
+      kubectl: cluster({ instead: (call) => void calls.push(call) }),
+      keys: [[/Back up redis\?/, 'n']],
+    });
+    expect([screen, code]).toEqual([expect.stringContaining('not confirmed'), 1]);
+    expect(calls.filter(({ line }) => /^create (?!.*--dry-run)/.test(line))).toEqual([]);
+  });
+});
+
+describe('promote', () => {
+  const chosen = (calls: readonly Call[]) =>
+    calls.filter(({ line }) => line.endsWith('/choose-copy.sh')).map(({ args }) => args[1]);
+
+  it('shows all copies, and promotes the one that the user picks', async () => {
+    const calls: Call[] = [];
+    const { screen, code } = await inTerminal(['promote'], {
+      kubectl: cluster({ isMasterLost: true, instead: (call) => void calls.push(call) }),
+      keys: [
+        [/want to keep/, DOWN + ENTER],
+        [/confirm\./, `redis${ENTER}`],
+      ],
+    });
+    expect(screen).toMatch(/redis-0 +down[\s\S]*TIE/);
+    expect(screen).not.toContain('kubectl');
+    expect([code, chosen(calls)]).toEqual([0, ['redis-2']]);
+  });
+});

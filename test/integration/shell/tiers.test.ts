@@ -1,0 +1,87 @@
+// What keeps CI honest, and a developer's cluster safe.
+
+import { execFileSync, spawnSync } from 'node:child_process';
+import { relative } from 'node:path';
+import { root } from '../../../tools/repository';
+
+const JEST = require.resolve('jest/bin/jest');
+const CONFIGS = ['.', 'test/integration', 'test/e2e', 'test/nightly'].map(
+  (folder) => `${folder}/jest.config.js`,
+);
+
+function printedLines(program: string, ...args: string[]): string[] {
+  return execFileSync(program, args, { cwd: root, encoding: 'utf8' }).trim().split('\n');
+}
+
+function listTests(config: string): string[] {
+  const files = printedLines(process.execPath, JEST, '--config', config, '--listTests');
+  return files.map((file) => relative(root, file));
+}
+
+function runJest(args: string[], variables: NodeJS.ProcessEnv) {
+  const env = { ...process.env, ...variables };
+  return spawnSync(process.execPath, [JEST, ...args], { cwd: root, env, encoding: 'utf8' });
+}
+
+const testFiles = printedLines('git', 'ls-files', '*.test.ts');
+
+test('every test file belongs to exactly one tier', () => {
+  expect(CONFIGS.flatMap(listTests).sort()).toEqual([...testFiles].sort());
+});
+
+test('CI has a job for every test file that npm test leaves out', () => {
+  const folders = ['commit', 'nightly']
+    .flatMap((schedule) => printedLines('tools/testing/jobs.sh', 'list', schedule))
+    .map((line) => line.split(' ')[0]);
+  const hasJob = (file: string) => folders.some((folder) => file.startsWith(`${folder}/`));
+  expect(testFiles.filter((file) => !hasJob(file))).toEqual(['main.test.ts']);
+});
+
+describe('a test that cannot run', () => {
+  const failover = ['test/unit/failover.test.ts'];
+  const withoutPrograms = { PATH: '/nonexistent' };
+
+  test('fails in CI', () => {
+    expect(runJest(failover, { ...withoutPrograms, CI: 'true' })).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining('no failover was tested'),
+    });
+  });
+
+  test('passes elsewhere, and says so', () => {
+    expect(runJest(failover, { ...withoutPrograms, CI: '' })).toMatchObject({
+      status: 0,
+      stderr: expect.stringContaining('no failover was tested'),
+    });
+  });
+});
+
+test('a test of real servers fails on a machine without them', () => {
+  const args = ['--config', 'test/integration/jest.config.js', 'sentinel/credentials'];
+  expect(runJest(args, { TEST_ENGINES: '' })).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining('TEST_ENGINES'),
+  });
+});
+
+const clusterTests = printedLines('git', 'grep', '-l', 'support/e2e/', '--', '*.test.ts').filter(
+  (file) => file !== relative(root, __filename),
+);
+
+test('only the e2e folders use the helpers that reach a cluster', () => {
+  const isE2e = (file: string) => /^test\/(e2e|nightly\/e2e-\w+)\//.test(file);
+  expect(clusterTests.filter((file) => !isE2e(file))).toEqual([]);
+});
+
+test.each([
+  { config: 'test/e2e/jest.config.js', kubeconfig: '' },
+  { config: 'test/e2e/jest.config.js', kubeconfig: '/nonexistent' },
+  { config: 'test/nightly/jest.config.js', kubeconfig: '' },
+])('$config runs no e2e test with TEST_KUBECONFIG=$kubeconfig', ({ config, kubeconfig }) => {
+  // Without a PATH, a test that started all the same would find no kubectl.
+  const variables = { TEST_KUBECONFIG: kubeconfig, PATH: '/nonexistent' };
+  const { status, stderr } = runJest(['--config', config, 'e2e'], variables);
+  expect(stderr).toContain('TEST_KUBECONFIG must name');
+  expect(stderr).not.toContain('Tests:');
+  expect(status).toBe(1);
+});

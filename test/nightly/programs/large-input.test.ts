@@ -1,0 +1,20 @@
+import { COMMANDS, outcome, repeated } from '../../support/cli/any-input';
+
+test.each(
+  Object.entries({
+    'unknown keys': repeated(20_000, (n) => `key${n}: 1`),
+    'refused directives': `redisConfig:\n${repeated(5000, (n) => `  key${n}: 1`)}`,
+    aliases: `a: &a 1\nb:\n${repeated(20_000, () => '  - *a')}`,
+    'documents with mistakes': repeated(10_000, () => '---\nmembers: 2'),
+    'wildcards in a channel':
+      'auth: { acl: { users: [{ name: a, keys: [a], ' +
+      `channels: ['${'*?'.repeat(18)}${'a'.repeat(3000)}'] }] } }`,
+    'letters in a value': `masterName: ${'a:'.repeat(200_000)}!`,
+  }),
+)('synth is not slowed down by thousands of %s', async (_, text) => {
+  // CPU time, because other tests run beside this one. Each took over 25 seconds, or could.
+  const before = process.cpuUsage();
+  const { stderr } = await outcome(COMMANDS.synth, text);
+  expect(process.cpuUsage(before).user / 1e6).toBeLessThan(8);
+  expect(stderr.length).toBeLessThan(100_000);
+});

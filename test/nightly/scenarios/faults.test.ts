@@ -1,0 +1,3 @@
+import { testFaults } from '../../support/servers/fault-tests';
+
+describe('valkey-9.1', () => testFaults('valkey-9.1'));

@@ -1,0 +1,18 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { VOLUMES, whileFrozen } from '../../support/servers/storage';
+import { withRelease } from '../../support/servers/with-release';
+
+// Sentinels hang too, while they save their votes, and enter TILT mode. One that has won the
+// election replaces the healthy master 30 s later. The writes of that second are not promised.
+test('when all volumes hang for ten seconds, writes wait, and no confirmed one is lost', () =>
+  withRelease('redis-8.2', VOLUMES, async (release) => {
+    const load = await release.load({ witness: true });
+    await load.steady();
+    await whileFrozen(release, [0, 1, 2], () => sleep(10_000));
+    expect(load.ledger.errors).toBeGreaterThan(0);
+    await load.steady();
+    await load.stop();
+    await release.settled();
+    expect((await load.finish()).lostConfirmed).toBe(0);
+    expect(await release.masters()).toHaveLength(1);
+  }));

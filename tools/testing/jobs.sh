@@ -1,0 +1,71 @@
+#!/bin/sh
+# How CI splits the tests after `npm test` into jobs: one for each folder, of at most 45 minutes on
+# two cores. Run it in the root of the repository.
+#
+#   jobs.sh list commit|nightly  prints each folder, and whether it needs servers or a cluster
+#   jobs.sh run FOLDER           runs Jest on that folder
+set -eu
+
+needs() {
+  case $1 in
+    test/e2e | test/nightly/e2e-*) echo cluster ;;
+    test/integration/sentinel | test/integration/shards) echo servers ;;
+    test/nightly/languages | test/nightly/programs) echo nothing ;;
+    test/nightly/*) echo servers ;;
+    *) echo nothing ;;
+  esac
+}
+
+# Tests with servers mostly wait, so some folders can have more workers than there are cores.
+workers() {
+  case $1 in
+    test/integration/sentinel | test/nightly/languages) echo 4 ;;
+    test/nightly/scenarios) echo 3 ;;
+    test/integration/shards | test/nightly/random | test/e2e) echo 2 ;;
+    test/nightly/clients | test/nightly/e2e-*) echo 1 ;;
+    *) echo 100% ;;
+  esac
+}
+
+describe() {
+  for folder in "$@"; do
+    echo "${folder%/} $(needs "${folder%/}")"
+  done
+}
+
+list_commit() {
+  describe test/integration/*/ test/e2e
+}
+
+list_nightly() {
+  # Their generated tests run again, with the night's seed.
+  describe test/unit test/integration/*/ | grep ' nothing$'
+  # A cluster takes CPU from other tests, so its jobs come last.
+  describe test/nightly/*/ | grep -v ' cluster$'
+  describe test/nightly/*/ | grep ' cluster$'
+}
+
+run() {
+  folder=$1
+  tier=$(echo "$folder" | cut -d / -f 2)
+  script=test:$tier
+  if [ "$tier" = unit ]; then
+    script='test'
+  fi
+  wrapper=''
+  if [ "$(needs "$folder")" = cluster ]; then
+    wrapper=${CLUSTER_EXEC:-}
+  fi
+  # shellcheck disable=SC2086 # a command with its arguments
+  exec $wrapper npm run "$script" -- --maxWorkers="$(workers "$folder")" "$folder/"
+}
+
+case "${1:-} ${2:-}" in
+  'list commit') list_commit ;;
+  'list nightly') list_nightly ;;
+  'run '?*) run "$2" ;;
+  *)
+    echo 'usage: jobs.sh list commit|nightly, or jobs.sh run FOLDER' >&2
+    exit 2
+    ;;
+esac
