@@ -1,57 +1,73 @@
 import { isDeepStrictEqual } from 'node:util';
 import { ownLine } from '../../command';
 import { CommandError } from '../../errors';
-import { type CronJob, filterKind, type KubeObject, objectNames } from '../../kube';
+import { type CronJob, filterKind, type Job, type KubeObject, objectNames } from '../../kube';
 import { findRelease, jobStatus, newestFirst } from '../../release';
+import type { Progress } from '../../terminal';
 import { findBlockedJobs, takeBackup } from '../backup';
 import type { Context, Task } from './task';
 
-/** Where a CronJob stores its backups, and how it logs in there. */
-function readStore({ spec }: CronJob) {
-  const { containers, volumes = [], serviceAccountName } = spec.jobTemplate.spec.template.spec;
-  const claims = volumes.flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim ?? []);
-  return [containers.map(({ env }) => env), claims, serviceAccountName];
-}
-
 /**
- * A backup that shows today whether the backups work, unless the last one has shown that.
+ * The task that takes a backup, so that wrong settings show now and not at the next scheduled run.
+ * Empty if the last backup has already shown that these settings work.
  *
  * @param live the release's objects on the cluster, including its pods
  * @param after its objects after the apply
  */
 export function backupTasks(
-  { kubectl, release }: Context,
+  context: Context,
   live: readonly KubeObject[],
   after: readonly KubeObject[],
 ): Task[] {
-  const [old, next] = [live, after].map((objects) => filterKind(objects, 'CronJob').at(0));
+  const { release } = context;
+  const cronJob = filterKind(after, 'CronJob').at(0);
   // A migration has no master to back up until it has taken over.
   const canRun = release.replicas > 0 && release.descriptor.source !== 'migration';
-  if (next === undefined || next.spec.suspend || !canRun) return [];
-  const [newest] = newestFirst('backup', filterKind(live, 'Job'));
-  const blocked = findBlockedJobs(live, next);
-  const isProven =
-    old?.status?.lastSuccessfulTime !== undefined &&
-    isDeepStrictEqual(readStore(old), readStore(next)) &&
-    blocked.length === 0 &&
-    !(newest && jobStatus(newest, []).state === 'failed');
-  if (isProven) return [];
-  const task: Task = {
-    text:
-      'Take a backup, to check that backups work.' +
-      (blocked.length > 0 ? ` It replaces the outdated Job ${objectNames(blocked)}.` : ''),
+  if (cronJob === undefined || cronJob.spec.suspend || !canRun) return [];
+  const blockedJobs = findBlockedJobs(live, cronJob);
+  if (blockedJobs.length === 0 && isKnownToWork(cronJob, live)) return [];
+  return [backupTask(context, blockedJobs)];
+}
+
+/** Whether a backup to the same store has succeeded, and the newest backup has not failed. */
+function isKnownToWork(cronJob: CronJob, live: readonly KubeObject[]): boolean {
+  const liveCronJob = filterKind(live, 'CronJob').at(0);
+  if (liveCronJob?.status?.lastSuccessfulTime === undefined) return false;
+  if (!isDeepStrictEqual(storeSettings(liveCronJob), storeSettings(cronJob))) return false;
+  const newestJob = newestFirst('backup', filterKind(live, 'Job')).at(0);
+  return newestJob === undefined || jobStatus(newestJob, []).state !== 'failed';
+}
+
+/** Where a CronJob stores its backups, and how it logs in there. */
+function storeSettings({ spec }: CronJob): object {
+  const { containers, volumes = [], serviceAccountName } = spec.jobTemplate.spec.template.spec;
+  const environments = containers.map(({ env }) => env);
+  const claims = volumes.map((volume) => volume.persistentVolumeClaim).filter(Boolean);
+  return { environments, claims, serviceAccountName };
+}
+
+function backupTask(context: Context, blockedJobs: readonly Job[]): Task {
+  const note =
+    blockedJobs.length > 0 ? ` It replaces the outdated Job ${objectNames(blockedJobs)}.` : '';
+  return {
+    text: `Take a backup, to check that backups work.${note}`,
     title: 'Taking a backup',
     needs: ['create jobs.batch'],
-    run: async (progress) =>
-      takeBackup(await findRelease(kubectl, release.name), progress).catch((error) => {
-        if (!(error instanceof CommandError)) throw error;
-        const retry = ownLine(release.namespace, 'backup', 'create', release.name);
-        throw new CommandError(
-          `${release.name} is running, but its backups do not work: ${error.message}\n` +
-            `Correct "backup" in the file and apply it, or fix the store and run \`${retry}\`.`,
-          2,
-        );
-      }),
+    run: (progress) => testBackup(context, progress),
   };
-  return [task];
+}
+
+async function testBackup({ kubectl, release }: Context, progress: Progress): Promise<void> {
+  const installed = await findRelease(kubectl, release.name);
+  try {
+    await takeBackup(installed, progress);
+  } catch (error) {
+    if (!(error instanceof CommandError)) throw error;
+    const retry = ownLine(release.namespace, 'backup', 'create', release.name);
+    throw new CommandError(
+      `${release.name} is running, but its backups do not work: ${error.message}\n` +
+        `Correct "backup" in the file and apply it, or fix the store and run \`${retry}\`.`,
+      2,
+    );
+  }
 }

@@ -1,8 +1,8 @@
 // Preflight checks that stop an apply before it changes anything. Each throws a CommandError.
 
+import type { Taint, Toleration } from 'kubernetes-types/core/v1';
 import { CommandError } from '../../errors';
 import {
-  type Claim,
   findCondition,
   isReady,
   type Kubectl,
@@ -15,24 +15,33 @@ import {
   podRevision,
   unless,
 } from '../../kube';
-import { kindsOn, releaseSelector, waitForPreflight } from '../../release';
+import {
+  kindsOn,
+  type Problem,
+  type ReleaseStatus,
+  releaseSelector,
+  waitForPreflight,
+} from '../../release';
 import { counted } from '../../terminal';
 import { type Change, replacesPods } from '../../topology';
 import { type Plan, restartsAll, stopsAll } from '../diff';
-import type { Group } from './group';
 import { currentStatus, hasMaster } from './members';
+import type { Group } from './observation';
 import { hasStarted } from './rollout';
 import type { Context, Task } from './task';
 
+/** Who installs the CRDs of each API group. */
 const OPERATORS = {
   'monitoring.coreos.com': 'the Prometheus Operator',
   'cert-manager.io': 'cert-manager',
 };
 
+/** Checks that the cluster has the CRDs that the manifests need. */
 export async function checkKinds(kubectl: Kubectl, manifests: readonly KubeObject[]) {
   for (const [group, operator] of Object.entries(OPERATORS)) {
     const custom = manifests.filter(({ apiVersion }) => apiVersion.startsWith(`${group}/`));
-    const known: string[] = custom.length > 0 ? await kindsOn(kubectl) : [];
+    if (custom.length === 0) continue;
+    const known: string[] = await kindsOn(kubectl);
     const unknown = custom.find(({ kind }) => !known.includes(`${kind.toLowerCase()}s.${group}`));
     if (unknown)
       throw new CommandError(
@@ -49,122 +58,155 @@ export async function checkGroups(
   plan: Plan | undefined,
   replacesVolumes: boolean,
 ): Promise<void> {
-  const { members } = context.release;
   if (!context.force) {
-    if (groups.some((each) => each.pods.length < members && each.replacesPods))
-      await checkNodes(context);
-    if (replacesVolumes || groups.some(({ claims }) => claims.length < members))
-      await checkStorageClass(context);
-    if (plan && groups.some((each) => each.set && (each.replacesPods || replacesVolumes)))
-      await checkMembers(context, plan);
+    await checkCapacity(context, groups, replacesVolumes);
+    const stopsMembers = groups.some(
+      (group) => group.set && (group.replacesPods || replacesVolumes),
+    );
+    if (plan && stopsMembers) await checkMembers(context, plan);
   }
-  for (const { context: own, change, set, pods, claims } of groups) {
-    if (change && !context.force) await checkCopies(own, change, pods, claims);
-    if (change && plan && !set) await checkOrphans(own, plan, pods);
+  if (plan === undefined) return;
+  for (const group of groups) {
+    if (group.change === undefined) continue;
+    if (!context.force) await checkCopies(group, group.change);
+    if (group.set === undefined) await checkOrphans(group, plan);
   }
+}
+
+/** Checks that the cluster can provide the pods and the volumes that do not exist yet. */
+async function checkCapacity(
+  context: Context,
+  groups: readonly Group[],
+  replacesVolumes: boolean,
+): Promise<void> {
+  const { members } = context.release;
+  const addsPods = groups.some(({ pods, replacesPods }) => pods.length < members && replacesPods);
+  const addsVolumes = replacesVolumes || groups.some(({ claims }) => claims.length < members);
+  if (addsPods) await checkNodes(context);
+  if (addsVolumes) await checkStorageClass(context);
 }
 
 /** Checks that there are enough nodes for the required anti-affinity. */
 async function checkNodes({ kubectl, release }: Context): Promise<void> {
   const nodes = await kubectl.list('nodes').catch(unless('forbidden'));
   if (nodes === undefined) return;
-  const usable = nodes.filter((node) => accepts(node, release.pod));
+  const usable = nodes.filter((node) => canRun(node, release.pod));
   const key = release.antiAffinityKey;
+  // Each member needs its own topology domain, such as a node or a zone.
   const domains = usable.map(({ metadata }) => metadata.labels?.[String(key)] ?? metadata.name);
-  const room = new Set(domains).size;
+  const available = new Set(domains).size;
   const needed = key ? release.members : 1;
-  if (room >= needed) return;
-  const need = counted(needed, key?.endsWith('/zone') ? 'zone' : 'node');
+  if (available >= needed) return;
+  const unit = key?.endsWith('/zone') ? 'zone' : 'node';
   throw new CommandError(
-    `${release.name} needs ${need}, and the cluster has ${room} that can run its pods; add ` +
-      'nodes, change placement, or use --force if an autoscaler adds them',
+    `${release.name} needs ${counted(needed, unit)}, and the cluster has ${available} that can ` +
+      'run its pods; add nodes, change placement, or use --force if an autoscaler adds them',
   );
 }
 
-function accepts(node: Node, { nodeSelector = {}, tolerations = [] }: PodSpec): boolean {
-  const isTolerated = (node.spec?.taints ?? []).every(
-    (taint) =>
-      taint.effect === 'PreferNoSchedule' ||
-      tolerations.some(
-        ({ key, operator, value = '', effect }) =>
-          (!key || key === taint.key) &&
-          (!effect || effect === taint.effect) &&
-          (operator === 'Exists' || value === (taint.value ?? '')),
-      ),
+function canRun(node: Node, { nodeSelector = {}, tolerations = [] }: PodSpec): boolean {
+  const isNodeReady = findCondition(node, 'Ready')?.status === 'True';
+  const isSelected = Object.entries(nodeSelector).every(
+    ([key, value]) => node.metadata.labels?.[key] === value,
   );
-  return (
-    findCondition(node, 'Ready')?.status === 'True' &&
-    isTolerated &&
-    Object.entries(nodeSelector).every(([key, value]) => node.metadata.labels?.[key] === value)
-  );
+  const areTaintsTolerated = (node.spec?.taints ?? [])
+    .filter(({ effect }) => effect !== 'PreferNoSchedule')
+    .every((taint) => tolerations.some((toleration) => tolerates(toleration, taint)));
+  return isNodeReady && isSelected && areTaintsTolerated;
+}
+
+/** A toleration without a key or an effect matches any. */
+function tolerates({ key, operator, value = '', effect }: Toleration, taint: Taint): boolean {
+  if (key && key !== taint.key) return false;
+  if (effect && effect !== taint.effect) return false;
+  return operator === 'Exists' || value === (taint.value ?? '');
 }
 
 async function checkStorageClass({ kubectl, release }: Context): Promise<void> {
   const wanted = release.claimTemplate?.spec?.storageClassName;
+  // An empty name asks for a PersistentVolume that has no class.
   if (release.claimTemplate === undefined || wanted === '') return;
   const classes = await kubectl.list('storageclasses').catch(unless('forbidden'));
-  const fits = ({ metadata }: KubeObject) =>
+  const isWanted = ({ metadata }: KubeObject) =>
     wanted === undefined
       ? metadata.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true'
       : metadata.name === wanted;
-  if (classes === undefined || classes.some(fits)) return;
+  if (classes === undefined || classes.some(isWanted)) return;
   const names = objectNames(classes);
   const fix = names
     ? `set storage.persistentVolumeClaim.storageClassName to one of: ${names}`
     : 'install a volume provisioner, or use storage.emptyDir';
-  const lack = wanted === undefined ? 'default StorageClass' : `StorageClass ${wanted}`;
-  throw new CommandError(`the cluster has no ${lack}; ${fix}`);
+  const missing = wanted === undefined ? 'default StorageClass' : `StorageClass ${wanted}`;
+  throw new CommandError(`the cluster has no ${missing}; ${fix}`);
 }
 
 /**
- * The pre-flight, except for the problems that this change may be the fix for. Kubernetes replaces
- * the last pod even if another is down, and two pods down is an outage.
+ * Checks that a member can be stopped. Kubernetes replaces the last pod even if another is down,
+ * and two pods down is an outage.
  */
 async function checkMembers(context: Context, plan: Plan): Promise<void> {
   const { kubectl, release } = context;
-  const { before } = plan.change;
-  const { groups } = before;
-  let listed: Pod[] = [];
+  // Each poll reads the pods together with the status.
+  let pods: Pod[] = [];
   const read = async () => {
-    listed = await kubectl.list('pods', releaseSelector(release.name));
+    pods = await kubectl.list('pods', releaseSelector(release.name));
     return currentStatus(context);
   };
-  await waitForPreflight(read, ({ risk, subject }, status) => {
-    // A member is judged within its group, and anything else across all groups.
-    const group = status.members.find(({ name }) => name === subject)?.group;
-    const members = status.members.filter((each) => !group || each.group === group);
-    const pods = groups
-      .filter((each) => !group || each.group === group)
-      .flatMap((each) => each.filterPods(listed));
-    const ready = pods.filter(isReady);
-    const pod = pods.find(({ metadata }) => metadata.name === subject);
-    switch (risk) {
-      case 'node':
-        return false;
-      case 'password':
-      case 'address':
-        return restartsAll(plan);
-      case 'member': {
-        const isDown = ready.length <= members.length / 2;
-        const isStuck = pod && !ready.map(podRevision).includes(podRevision(pod));
-        return isDown || (!isReady(pod) && (isStuck || subject === members.at(-1)?.name));
-      }
-      case 'failover':
-        // It follows from a member that is down, or cannot be judged.
-        return (
-          ready.length < members.length ||
-          before.descriptor.source !== undefined ||
-          !members.some(({ probed }) => probed)
-        );
-      default:
-        // `secretTasks` and `checkCopies` know whether the new pods need that Secret or that disk.
-        return true;
+  await waitForPreflight(read, (problem, status) => mayProceedDespite(problem, status, pods, plan));
+}
+
+/** Whether the change may be the fix for a problem, or another check is responsible for it. */
+function mayProceedDespite(
+  { risk, subject }: Problem,
+  status: ReleaseStatus,
+  allPods: readonly Pod[],
+  plan: Plan,
+): boolean {
+  const { before } = plan.change;
+  // A member's problem is judged within its group, and any other across all groups.
+  const subjectGroup = status.members.find(({ name }) => name === subject)?.group;
+  const isInScope = ({ group }: { group?: string }) => !subjectGroup || group === subjectGroup;
+  const members = status.members.filter(isInScope);
+  const pods = before.groups.filter(isInScope).flatMap((group) => group.filterPods(allPods));
+  switch (risk) {
+    case 'node':
+      return false;
+    case 'password':
+    case 'address':
+      return restartsAll(plan);
+    case 'member':
+      return mayRepairMember(subject, members, pods);
+    case 'failover': {
+      // A member that is down causes this problem too, and is judged by its own.
+      const hasMemberDown = pods.filter(isReady).length < members.length;
+      const cannotBeJudged =
+        before.descriptor.source !== undefined || !members.some(({ probed }) => probed);
+      return hasMemberDown || cannotBeJudged;
     }
-  });
+    default:
+      // `secretTasks` and `checkCopies` know whether the new pods need that Secret or that disk.
+      return true;
+  }
+}
+
+/** Whether a rollout may repair an unavailable member, without causing an outage on the way. */
+function mayRepairMember(
+  name: string | undefined,
+  members: ReleaseStatus['members'],
+  pods: readonly Pod[],
+): boolean {
+  const readyPods = pods.filter(isReady);
+  const isAlreadyDown = readyPods.length <= members.length / 2;
+  if (isAlreadyDown) return true;
+  const pod = pods.find(({ metadata }) => metadata.name === name);
+  if (isReady(pod)) return false;
+  const hasFailedRevision = pod && !readyPods.map(podRevision).includes(podRevision(pod));
+  const isReplacedFirst = name === members.at(-1)?.name;
+  return hasFailedRevision || isReplacedFirst;
 }
 
 /** Removing members needs the StatefulSet, so without one, it must have been done already. */
-async function checkOrphans(context: Context, { steps }: Plan, pods: readonly Pod[]) {
+async function checkOrphans({ context, pods }: Group, { steps }: Plan): Promise<void> {
   if (!steps.some(({ id }) => id === 'scale-down')) return;
   const { name, memberNames } = context.release;
   const isScaled = pods.every(({ metadata }) => memberNames.includes(metadata.name));
@@ -176,47 +218,61 @@ async function checkOrphans(context: Context, { steps }: Plan, pods: readonly Po
   );
 }
 
+const dataLossError = (cause: string) =>
+  new CommandError(`${cause}, so this change could lose data; repair it first, or use --force`, 2);
+
 /** Checks that a copy of the data outlives the pods that this change stops. */
-async function checkCopies(
-  context: Context,
-  change: Change,
-  pods: readonly Pod[],
-  claims: readonly Claim[],
-): Promise<void> {
+async function checkCopies({ context, pods, claims }: Group, change: Change): Promise<void> {
   const { before, after } = change;
-  const refusal = (what: string) =>
-    new CommandError(`${what}, so this change could lose data; repair it first, or use --force`, 2);
   if (stopsAll(change)) {
-    const doomed = claims.find(({ metadata }) => metadata.deletionTimestamp);
-    if (doomed) throw refusal(`the PVC ${doomed.metadata.name} is being deleted`);
-  } else {
-    // A replica that has lost its master is not ready, but still has the data.
-    const up = objectNames(pods.filter((pod) => isReady(pod) || hasStarted(pod)));
-    if (before.members === 1 || !replacesPods(change) || up !== after.memberNames.at(-1)) return;
-    if (!before.isDurable) throw refusal(`only ${up} is up, and its data does not outlive its pod`);
+    const terminating = claims.find(({ metadata }) => metadata.deletionTimestamp);
+    if (terminating) throw dataLossError(`the PVC ${terminating.metadata.name} is being deleted`);
+    return checkSnapshots(context, change);
   }
-  // With an append-only file, a master that cannot write it acknowledges nothing.
+  if (before.members === 1 || !replacesPods(change)) return;
+
+  // The rollout replaces the last member first, even if no other member is up. A replica that has
+  // lost its master counts as up: it is not ready, but still has the data.
+  const lastMember = after.memberNames.at(-1);
+  const podsUp = pods.filter((pod) => isReady(pod) || hasStarted(pod));
+  const isOnlyLastUp = podsUp.length === 1 && podsUp[0].metadata.name === lastMember;
+  if (!isOnlyLastUp) return;
+  if (!before.isDurable)
+    throw dataLossError(`only ${lastMember} is up, and its data does not outlive its pod`);
+  return checkSnapshots(context, change);
+}
+
+/** Checks that the members can save their data, when it is about to exist only on their volumes. */
+async function checkSnapshots(context: Context, { before }: Change): Promise<void> {
+  // An append-only file needs no check: a master that cannot write it acknowledges nothing.
   if (before.conf.persistence !== 'rdb') return;
   const status = await currentStatus(context).catch(() => undefined);
   const failing = status?.members.find(({ persistenceFails }) => persistenceFails);
-  if (failing) throw refusal(`${failing.name} cannot save its snapshots`);
+  if (failing) throw dataLossError(`${failing.name} cannot save its snapshots`);
 }
 
 /** Checks permissions up front, so that a missing one doesn't surface halfway through. */
 export async function checkPermissions({ kubectl }: Context, tasks: readonly Task[]) {
-  const needs = new Set(tasks.flatMap((task) => task.needs ?? []));
-  const answers = [...needs].map((need) =>
-    kubectl.run(['auth', 'can-i', ...need.split(' ')]).then(
-      () => [],
-      (error) => {
-        if (!(error instanceof KubectlError && error.stdout.startsWith('no'))) throw error;
-        return [need.replace(' --subresource=', '/')];
-      },
-    ),
+  const permissions = [...new Set(tasks.flatMap((task) => task.needs ?? []))];
+  const answers = await Promise.all(
+    permissions.map((permission) => isAllowed(kubectl, permission)),
   );
-  const denied = (await Promise.all(answers)).flat().join(', ');
-  if (denied)
-    throw new CommandError(
-      `you lack permissions for this change in the namespace ${kubectl.flags.namespace}: ${denied}`,
-    );
+  const denied = permissions
+    .filter((_, index) => !answers[index])
+    .map((permission) => permission.replace(' --subresource=', '/'));
+  if (denied.length === 0) return;
+  const { namespace } = kubectl.flags;
+  throw new CommandError(
+    `you lack permissions for this change in the namespace ${namespace}: ${denied.join(', ')}`,
+  );
+}
+
+async function isAllowed(kubectl: Kubectl, permission: string): Promise<boolean> {
+  try {
+    await kubectl.run(['auth', 'can-i', ...permission.split(' ')]);
+    return true;
+  } catch (error) {
+    if (error instanceof KubectlError && error.stdout.startsWith('no')) return false;
+    throw error;
+  }
 }

@@ -9,61 +9,74 @@ import {
 import { releaseSelector } from '../../release';
 import type { Context, Task } from './task';
 
-const isFinished = (object: Pod | Job) =>
-  object.kind === 'Pod'
-    ? object.status.phase === 'Succeeded' || object.status.phase === 'Failed'
-    : findCondition(object, 'Complete') || findCondition(object, 'Failed');
+function isFinished(object: Pod | Job): boolean {
+  if (object.kind === 'Pod')
+    return object.status.phase === 'Succeeded' || object.status.phase === 'Failed';
+  return Boolean(findCondition(object, 'Complete') ?? findCondition(object, 'Failed'));
+}
 
 /**
  * The tasks that prune objects no longer in the file, once the rollout has finished.
  *
- * @param left the objects that the last apply declared and this one does not
+ * @param left the objects that the last apply declared and this one does not. They never include
+ * PVCs: `retentionWhenScaled` governs those of removed members
  * @param installed all objects of the release on the cluster
  */
 export function leftoverTasks(
-  { kubectl, release }: Context,
+  context: Context,
   left: readonly KubeObject[],
   installed: readonly KubeObject[],
 ): Task[] {
+  const { release } = context;
   // An object in another namespace may belong to another release of this name.
-  const isOurs = ({ metadata }: KubeObject) =>
+  const mayDelete = ({ metadata }: KubeObject) =>
     metadata.namespace === release.namespace && metadata.ownerReferences === undefined;
-  // PVCs are never among them: `retentionWhenScaled` governs those of removed members.
-  const objects = left
-    .filter((each) => isOurs(each) && !isVersioned(each))
-    .filter((each) => each.kind !== 'Job' || isFinished(each));
-  const references = objects.map(objectReference);
-  const configMaps = installed
-    .filter((each) => isVersioned(each) && isOurs(each))
-    .filter(
-      ({ metadata }) => !release.objects.some((each) => each.metadata.name === metadata.name),
-    );
+  const isInFile = (object: KubeObject) =>
+    release.objects.some(({ metadata }) => metadata.name === object.metadata.name);
+  const isRunningJob = (object: KubeObject) => object.kind === 'Job' && !isFinished(object);
 
-  const deleteObjects: Task = {
+  const objects = left
+    .filter(mayDelete)
+    .filter((object) => !isVersioned(object) && !isRunningJob(object));
+  const configMaps = installed
+    .filter(mayDelete)
+    .filter((object) => isVersioned(object) && !isInFile(object));
+  const tasks: Task[] = [];
+  if (objects.length > 0) tasks.push(deleteObjectsTask(context, objects));
+  if (configMaps.length > 0) tasks.push(deleteConfigMapsTask(context, configMaps));
+  return tasks;
+}
+
+function deleteObjectsTask({ kubectl }: Context, objects: readonly KubeObject[]): Task {
+  const references = objects.map(objectReference);
+  return {
     text: `Delete the objects no longer in use: ${references.join(', ')}.`,
     title: 'Deleting unused objects',
     needs: objects.map(({ kind }) => `delete ${kind.toLowerCase()}`),
     run: () => kubectl.delete(references),
   };
-  const deleteConfigMaps: Task = {
+}
+
+function deleteConfigMapsTask(context: Context, configMaps: readonly KubeObject[]): Task {
+  return {
     text: 'Delete the ConfigMaps of earlier revisions.',
     title: 'Deleting old ConfigMaps',
     isRoutine: true,
     needs: ['delete configmaps'],
-    run: async () => {
-      // A running backup keeps its scripts until the next apply.
-      const users = await kubectl.list(['pods', 'jobs.batch'], releaseSelector(release.name));
-      const specs = JSON.stringify(
-        users
-          .filter((each) => !isFinished(each) && !each.metadata.deletionTimestamp)
-          .map(({ spec }) => spec),
-      );
-      const unused = configMaps.filter(({ metadata }) => !specs.includes(`"${metadata.name}"`));
-      await kubectl.delete(unused.map(objectReference));
-    },
+    run: () => deleteUnlessInUse(context, configMaps),
   };
-  return [
-    ...(references.length > 0 ? [deleteObjects] : []),
-    ...(configMaps.length > 0 ? [deleteConfigMaps] : []),
-  ];
+}
+
+/** A running backup may still need the scripts in an old ConfigMap. The next apply deletes that. */
+async function deleteUnlessInUse(
+  { kubectl, release }: Context,
+  configMaps: readonly KubeObject[],
+): Promise<void> {
+  const podsAndJobs = await kubectl.list(['pods', 'jobs.batch'], releaseSelector(release.name));
+  const active = podsAndJobs.filter(
+    (object) => !isFinished(object) && !object.metadata.deletionTimestamp,
+  );
+  const activeSpecs = JSON.stringify(active.map(({ spec }) => spec));
+  const unused = configMaps.filter(({ metadata }) => !activeSpecs.includes(`"${metadata.name}"`));
+  await kubectl.delete(unused.map(objectReference));
 }

@@ -1,7 +1,10 @@
+// What an apply asks of, and does to, the running members.
+
 import { CommandError } from '../../errors';
-import { isReady, type Pod, podRevision, type StatefulSet, unless } from '../../kube';
+import { isReady, podRevision, unless } from '../../kube';
 import { findRelease, Member, type Problem, pollHealth, type ReleaseStatus } from '../../release';
 import { EXEC, readStatus, selectTopology } from '../../topology';
+import type { Group } from './observation';
 import type { Context, Task } from './task';
 
 /** How long a ready member may take to be eligible for a failover, in seconds. */
@@ -25,7 +28,7 @@ export async function waitUntilHealthy(context: Context): Promise<ReleaseStatus>
   const status = await pollHealth(
     SETTLE_SECONDS,
     () => currentStatus(context),
-    (each) => findLostMember(each) !== undefined,
+    (current) => findLostMember(current) !== undefined,
   );
   if (status.unhealthy === undefined) return status;
   throw new CommandError(`cannot continue, because ${status.unhealthy}; run status to see why`);
@@ -57,10 +60,11 @@ export async function makeMaster(
   context: Context,
   to: string,
   afterHandover?: () => Promise<void>,
-) {
+): Promise<void> {
   const { kubectl, release, force } = context;
   const topology = selectTopology(release.descriptor);
-  // After an interrupted scale-down, the master is in place, but members seem to be missing.
+  // Check this before the health: after an interrupted scale-down, the master is already in place,
+  // but the release looks unhealthy because of the removed members.
   if (findMaster(context, await currentStatus(context)) === to) return afterHandover?.();
   const status = await waitUntilHealthy(context);
   const plan = topology.planSwitchover(status, to, force || afterHandover !== undefined);
@@ -69,41 +73,50 @@ export async function makeMaster(
   if (problem) throw new CommandError(`${problem}; run this command again`);
 }
 
-const member = ({ kubectl }: Context, pod: string) => new Member(kubectl, pod, { seconds: 10 });
+const connectTo = ({ kubectl }: Context, pod: string) => new Member(kubectl, pod, { seconds: 10 });
 
 /** Whether a member that stays is a master. Unlike the status, this needs no StatefulSet. */
 export async function hasMaster(context: Context): Promise<boolean> {
   const infos = context.release.memberNames.map((pod) =>
-    member(context, pod).info().catch(unless()),
+    connectTo(context, pod).info().catch(unless()),
   );
   return (await Promise.all(infos)).some((info) => info?.role === 'master');
 }
+
+const MIN_REPLICAS = 'min-replicas-to-write';
 
 /**
  * Restores `min-replicas-to-write` in pods that are not replaced. A scale-down lowers it first, so
  * after an abandoned one, a master that is cut off would keep accepting writes.
  */
-export async function minReplicasTasks(context: Context, pods: readonly Pod[], set: StatefulSet) {
+export async function minReplicasTasks(group: Group): Promise<Task[]> {
+  const { context, set, pods, replacesPods } = group;
   const { minReplicas, replicas } = context.release;
-  if (minReplicas === 0) return [];
-  const setting = 'min-replicas-to-write';
+  if (set === undefined || replacesPods || minReplicas === 0) return [];
   const staying = pods
     .filter((pod) => isReady(pod) && podRevision(pod) === set.status?.updateRevision)
     .map(({ metadata }) => metadata.name);
-  const replies = await Promise.all(
-    staying.map((pod) => member(context, pod).send('CONFIG', 'GET', setting).catch(unless())),
-  );
-  const lowered = staying.filter(
-    (_, index) => Number(/\d+$/.exec(replies[index] ?? '')?.[0]) < minReplicas,
-  );
-  const task: Task = {
-    text: `Set ${setting} back to ${minReplicas} in ${lowered.join(', ')}.`,
-    title: `Restoring ${setting}`,
-    needs: [EXEC],
-    run: async () => {
-      await waitUntilHealthy(context);
-      for (const pod of lowered) await member(context, pod).configure(setting, minReplicas);
+  const answers = await Promise.all(staying.map((pod) => hasLoweredMinReplicas(context, pod)));
+  const lowered = staying.filter((_, index) => answers[index]);
+  if (lowered.length === 0 || replicas === 0) return [];
+  return [
+    {
+      text: `Set ${MIN_REPLICAS} back to ${minReplicas} in ${lowered.join(', ')}.`,
+      title: `Restoring ${MIN_REPLICAS}`,
+      needs: [EXEC],
+      run: async () => {
+        await waitUntilHealthy(context);
+        for (const pod of lowered)
+          await connectTo(context, pod).configure(MIN_REPLICAS, minReplicas);
+      },
     },
-  };
-  return lowered.length > 0 && replicas > 0 ? [task] : [];
+  ];
+}
+
+/** False also if the member does not answer. */
+async function hasLoweredMinReplicas(context: Context, pod: string): Promise<boolean> {
+  const reply = await connectTo(context, pod).send('CONFIG', 'GET', MIN_REPLICAS).catch(unless());
+  // The reply is the setting's name, followed by its value.
+  const value = reply?.match(/\d+$/)?.[0];
+  return value !== undefined && Number(value) < context.release.minReplicas;
 }

@@ -1,30 +1,44 @@
+// The objects that a release refers to but does not define: its namespace, PVCs and Secrets.
+
 import { CommandError } from '../../errors';
-import { findPodSpec, type KubeObject, type Resource, secretUses, unless } from '../../kube';
-import { requestedSize } from '../../release';
+import { findPodSpec, KubectlError, type KubeObject, type Resource, secretUses } from '../../kube';
+import { type RenderedRelease, requestedSize } from '../../release';
 import type { Context, Task } from './task';
 
-const mountedClaims = (object: KubeObject) =>
-  findPodSpec(object)?.volumes?.flatMap((each) => each.persistentVolumeClaim?.claimName ?? []) ??
-  [];
+function mountedClaims(object: KubeObject): string[] {
+  const volumes = findPodSpec(object)?.volumes ?? [];
+  return volumes
+    .map((volume) => volume.persistentVolumeClaim?.claimName)
+    .filter((name) => name !== undefined);
+}
 
-/** The names that no object has, as far as the user may check. */
-async function filterMissing({ kubectl }: Context, kind: Resource, names: readonly string[]) {
-  const missing = [...new Set(names)].map((name) =>
-    kubectl.get(kind, name).then((found) => (found ? undefined : name), unless('forbidden')),
-  );
-  return (await Promise.all(missing)).filter((name) => name !== undefined);
+/** False also if the user may not look. */
+async function isMissing({ kubectl }: Context, kind: Resource, name: string): Promise<boolean> {
+  try {
+    return (await kubectl.get(kind, name)) === undefined;
+  } catch (error) {
+    if (error instanceof KubectlError && error.failure === 'forbidden') return false;
+    throw error;
+  }
+}
+
+async function filterMissing(context: Context, kind: Resource, names: readonly string[]) {
+  const uniqueNames = [...new Set(names)];
+  const answers = await Promise.all(uniqueNames.map((name) => isMissing(context, kind, name)));
+  return uniqueNames.filter((_, index) => answers[index]);
 }
 
 /** The task that creates the release's namespace, if that is missing. */
 export async function namespaceTasks(context: Context, mayCreate: boolean): Promise<Task[]> {
   const { kubectl, release } = context;
-  const [name] = await filterMissing(context, 'namespaces', [String(release.namespace)]);
-  if (name === undefined) return [];
-  if (!mayCreate)
+  const name = String(release.namespace);
+  if (!(await isMissing(context, 'namespaces', name))) return [];
+  if (!mayCreate) {
+    const cluster = (await kubectl.target()).context;
     throw new CommandError(
-      `${(await kubectl.target()).context} has no namespace ${name}; add --create-namespace to ` +
-        'create it',
+      `${cluster} has no namespace ${name}; add --create-namespace to create it`,
     );
+  }
   const run = () => kubectl.run(['create', 'namespace', name]);
   return [{ text: `Create the namespace ${name}.`, title: 'Creating the namespace', run }];
 }
@@ -36,43 +50,49 @@ export async function namespaceTasks(context: Context, mayCreate: boolean): Prom
  * @throws CommandError if anything else is missing
  */
 export async function referenceTasks(context: Context): Promise<Task[]> {
-  const { kubectl, release, force } = context;
-  // The members' Secrets have their own tasks, and cert-manager creates the certificate.
-  const known = secretUses(release.pod).map(({ name }) => name);
-  const secrets = release.objects
-    .flatMap((each) => secretUses(findPodSpec(each)))
-    .filter(({ name, optional }) => !optional && !known.includes(name))
-    .map(({ name }) => name);
-  const [claims, [secret]] = await Promise.all([
+  const { release, force } = context;
+  const [missingClaims, missingSecrets] = await Promise.all([
     filterMissing(context, 'persistentvolumeclaims', release.objects.flatMap(mountedClaims)),
-    filterMissing(context, 'secrets', secrets),
+    filterMissing(context, 'secrets', nonMemberSecrets(release)),
   ]);
+  const backupClaims = missingClaims.filter((name) => canCreateClaim(release, name));
+  const otherClaims = missingClaims.filter((name) => !canCreateClaim(release, name));
 
-  // An empty PVC suits new backups, but not a restore or a module. A member's volume has room for
-  // several RDB files.
-  const template = release.claimTemplate;
-  const isForBackups = (name: string) =>
-    template &&
-    release.objects.every((each) => each.kind === 'CronJob' || !mountedClaims(each).includes(name));
-  const claim = claims.find((name) => !isForBackups(name));
-  const lack = secret ? `the Secret ${secret}` : claim && `the PVC ${claim}`;
-  if (lack && !force)
-    throw new CommandError(
-      `${lack} does not exist in the namespace ${release.namespace}; create it first, or use ` +
+  const refusal = (object: string) =>
+    new CommandError(
+      `${object} does not exist in the namespace ${release.namespace}; create it first, or use ` +
         '--force',
     );
+  if (missingSecrets.length > 0 && !force) throw refusal(`the Secret ${missingSecrets[0]}`);
+  if (otherClaims.length > 0 && !force) throw refusal(`the PVC ${otherClaims[0]}`);
+  return backupClaims.map((name) => backupClaimTask(context, name));
+}
 
-  return claims.filter(isForBackups).map((name) => {
-    const spec = { ...template?.spec, accessModes: ['ReadWriteOnce'] };
-    // It has no release label, so that it outlives the release.
-    const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name }, spec };
-    return {
-      text:
-        `Create the PVC ${name} for the backups: ${requestedSize(template)}, like a member's ` +
-        'volume.',
-      title: `Creating the PVC ${name}`,
-      needs: ['create persistentvolumeclaims'],
-      run: () => kubectl.run(['create', '--filename=-'], { input: JSON.stringify(claim) }),
-    };
-  });
+/** The required Secrets that the members do not use. `secretTasks` checks those that they do. */
+function nonMemberSecrets({ pod, objects }: RenderedRelease): string[] {
+  const memberSecrets = secretUses(pod).map(({ name }) => name);
+  return objects
+    .flatMap((object) => secretUses(findPodSpec(object)))
+    .filter(({ name, optional }) => !optional && !memberSecrets.includes(name))
+    .map(({ name }) => name);
+}
+
+/** An empty PVC suits new backups, but not a restore or a module. */
+function canCreateClaim({ claimTemplate, objects }: RenderedRelease, name: string): boolean {
+  const users = objects.filter((object) => mountedClaims(object).includes(name));
+  return claimTemplate !== undefined && users.every(({ kind }) => kind === 'CronJob');
+}
+
+/** The PVC is as large as a member's volume, which has room for several RDB files. */
+function backupClaimTask({ kubectl, release: { claimTemplate } }: Context, name: string): Task {
+  const spec = { ...claimTemplate?.spec, accessModes: ['ReadWriteOnce'] };
+  // It has no release label, so that it outlives the release.
+  const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name }, spec };
+  const size = requestedSize(claimTemplate);
+  return {
+    text: `Create the PVC ${name} for the backups: ${size}, like a member's volume.`,
+    title: `Creating the PVC ${name}`,
+    needs: ['create persistentvolumeclaims'],
+    run: () => kubectl.run(['create', '--filename=-'], { input: JSON.stringify(claim) }),
+  };
 }

@@ -1,32 +1,33 @@
+// Waits for a rollout, and tells a slow one from one that will not finish by itself.
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { CommandError } from '../../errors';
 import {
   containerStatuses,
-  filterKind,
   findCondition,
   isReady,
-  type KubeObject,
   type Pod,
-  podNames,
   podRevision,
   podState,
   waitingMessage,
 } from '../../kube';
-import {
-  type ReleaseStatus,
-  type RenderedRelease,
-  readWarning,
-  releaseSelector,
-} from '../../release';
+import { type ReleaseStatus, readWarning, releaseSelector } from '../../release';
 import type { Progress } from '../../terminal';
 import type { Pending } from '../../topology';
 import { isObserved } from '../diff';
 import { currentStatus, findLostMember } from './members';
+import { inspectRollout, type RolloutState } from './rollout-state';
 import type { Context } from './task';
 
-/** How long to tolerate each pod symptom. Autoscalers and registries need some time. */
-const GRACE_SECONDS = { crash: 0, start: 15, schedule: 60, halted: 90, blocked: 30 };
+const POLL_MILLISECONDS = 2000;
+
+/** How long to tolerate each symptom. Autoscalers and registries need some time. */
+const GRACE_SECONDS = { crashing: 0, cannotStart: 15, unschedulable: 60, halted: 90, blocked: 30 };
+type Symptom = keyof typeof GRACE_SECONDS;
+
+/** Why a container may be waiting, such as `ErrImagePull` or `CreateContainerConfigError`. */
 const CANNOT_START = /^(ErrImage|ImagePullBackOff|InvalidImageName|CreateContainer)/;
+
 /** How often to read the status of a stalled rollout. */
 const DIAGNOSE_SECONDS = 20;
 
@@ -36,81 +37,177 @@ export class StuckError extends CommandError {}
 /**
  * Waits until all pods of a release are up to date and ready.
  *
- * @param only the one pod to wait for
+ * @param onlyPod the one pod to wait for
  * @throws StuckError with the cause
  */
 export async function watchRollout(
   context: Context,
   progress: Progress,
-  only?: string,
+  onlyPod?: string,
 ): Promise<void> {
-  const { kubectl, release, seconds } = context;
-  const firstSeen = new Map<string, number>();
-  const age = (event: string) => {
-    const since = firstSeen.get(event) ?? Date.now();
-    firstSeen.set(event, since);
-    return (Date.now() - since) / 1000;
-  };
-  const evicted = new Set<string>();
-  /** Why a pod, by its UID, has not started, if only an event says so. */
-  const warnings = new Map<string, string | undefined>();
-  for (; ; await sleep(2000)) {
+  const { kubectl, release } = context;
+  const monitor = new RolloutMonitor(context);
+  while (true) {
     const objects = await kubectl.list(
       ['statefulsets.apps', 'deployments.apps', 'pods'],
       releaseSelector(release.name),
     );
-    const { groups, members, waiting, text } = inspectRollout(release, objects);
-    const isAwaited = (pod: Pod) => pod.metadata.name === only && isReady(pod);
-    if (text === undefined || members.some(isAwaited)) return;
+    const rollout = inspectRollout(release, objects);
+    const awaitedPod = rollout.members.find(({ metadata }) => metadata.name === onlyPod);
+    if (rollout.isDone || isReady(awaitedPod)) return;
+    progress(monitor.describe(rollout));
+    await monitor.checkPods(rollout);
+    await monitor.checkProgress(rollout);
+    await sleep(POLL_MILLISECONDS);
+  }
+}
+
+/** Measures how long conditions have lasted. Each has a timer that starts when it is first read. */
+class Timers {
+  private readonly startTimes = new Map<string, number>();
+
+  public elapsedSeconds(condition: string): number {
+    const startTime = this.startTimes.get(condition) ?? Date.now();
+    this.startTimes.set(condition, startTime);
+    return (Date.now() - startTime) / 1000;
+  }
+
+  public restart(condition: string): void {
+    this.startTimes.set(condition, Date.now());
+  }
+
+  public clear(condition: string): void {
+    this.startTimes.delete(condition);
+  }
+}
+
+/** Follows one rollout from poll to poll. Its checks throw a StuckError. */
+class RolloutMonitor {
+  private readonly timers = new Timers();
+  private readonly deletedPods = new Set<string>();
+  /** Why a pod, by its UID, has not started, if only an event says so. */
+  private readonly eventMessages = new Map<string, string | undefined>();
+
+  public constructor(private readonly context: Context) {}
+
+  public describe({ text, waiting }: RolloutState): string {
     const reason = waiting
-      .map((pod) => waitingMessage(pod) ?? warnings.get(pod.metadata.uid))
+      .map((pod) => waitingMessage(pod) ?? this.eventMessages.get(pod.metadata.uid))
       .find(Boolean);
-    progress(reason ? `${text}: ${reason}` : text);
+    return reason ? `${text}: ${reason}` : text;
+  }
 
+  /** Looks for the symptoms that the pods themselves show. */
+  public async checkPods({ groups, waiting }: RolloutState): Promise<void> {
+    if (!groups.every(({ set }) => isObserved(set))) return;
     for (const pod of waiting) {
-      const { name, uid, deletionTimestamp } = pod.metadata;
-      if (deletionTimestamp || !groups.every(({ set }) => isObserved(set))) continue;
+      if (pod.metadata.deletionTimestamp) continue;
       const group = groups.find(({ pods }) => pods.includes(pod));
-      if (group && podRevision(pod) !== group.set.status?.updateRevision) {
-        // Kubernetes can wait forever for a pod from an abandoned revision. It serves no traffic,
-        // so delete it.
-        if (hasStarted(pod) || age(uid) < GRACE_SECONDS.start || evicted.has(name)) continue;
-        evicted.add(name);
-        await kubectl.delete([`pod/${name}`], '--wait=false');
-        continue;
-      }
-      const symptom = findSymptom(pod);
-      if (symptom && age(`${uid} ${symptom}`) >= GRACE_SECONDS[symptom])
-        throw stuckAt(pod, await currentStatus(context));
+      const isOutdated = group && podRevision(pod) !== group.set.status?.updateRevision;
+      if (isOutdated) await this.deleteIfNeverStarted(pod);
+      else await this.checkSymptom(pod);
     }
+  }
 
-    const idle = age(members.map((pod) => `${pod.metadata.uid} ${isReady(pod)}`).join());
-    if (idle < seconds && Math.min(idle, age('diagnosed')) < DIAGNOSE_SECONDS) continue;
-    const status = await currentStatus(context);
-    firstSeen.set('diagnosed', Date.now());
+  /** Kubernetes can wait forever for a pod from an abandoned revision, which serves no traffic. */
+  private async deleteIfNeverStarted(pod: Pod): Promise<void> {
+    const { name, uid } = pod.metadata;
+    if (hasStarted(pod) || this.deletedPods.has(name)) return;
+    if (this.timers.elapsedSeconds(uid) < GRACE_SECONDS.cannotStart) return;
+    this.deletedPods.add(name);
+    await this.context.kubectl.delete([`pod/${name}`], '--wait=false');
+  }
+
+  private async checkSymptom(pod: Pod): Promise<void> {
+    const symptom = findSymptom(pod);
+    if (symptom && this.outlastsGrace(pod, symptom))
+      throw stuckAt(pod, await currentStatus(this.context));
+  }
+
+  private outlastsGrace(pod: Pod, symptom: Symptom): boolean {
+    return this.timers.elapsedSeconds(symptomTimer(pod, symptom)) >= GRACE_SECONDS[symptom];
+  }
+
+  /** While no member changes, reads the release's status now and then to look for a cause. */
+  public async checkProgress(rollout: RolloutState): Promise<void> {
+    const { seconds } = this.context;
+    // Any progress gives this text a new value, and so starts a new timer.
+    const readiness = rollout.members.map((pod) => `${pod.metadata.uid} ${isReady(pod)}`).join();
+    const idleSeconds = this.timers.elapsedSeconds(readiness);
+    const hasTimedOut = idleSeconds >= seconds;
+    const sinceDiagnosis = this.timers.elapsedSeconds('diagnosis');
+    const isDiagnosisDue = idleSeconds >= DIAGNOSE_SECONDS && sinceDiagnosis >= DIAGNOSE_SECONDS;
+    if (!hasTimedOut && !isDiagnosisDue) return;
+
+    const status = await currentStatus(this.context);
+    this.timers.restart('diagnosis');
+    await this.diagnoseRelease(rollout, status);
+    for (const pod of rollout.waiting) {
+      if (hasTimedOut || status.missingSecrets.length > 0) throw stuckAt(pod, status);
+      this.diagnosePod(pod, status);
+    }
+    if (hasTimedOut)
+      throw new StuckError(
+        `the rollout has made no progress for ${seconds} seconds: ${rollout.text}`,
+      );
+  }
+
+  private async diagnoseRelease({ groups }: RolloutState, status: ReleaseStatus): Promise<void> {
     const lost = findLostMember(status);
     if (lost) throw new StuckError(`the rollout is stuck at ${lost.name}: ${lost.pod}`);
     if (status.waitsForBackup && status.restore?.state === 'failed')
       throw new StuckError(`the restore failed: ${status.restore.reason}`);
-    // Such as a quota or an admission policy.
-    const short = groups.find(({ set, pods }) => pods.length < set.spec.replicas);
-    const refusal = short && (await readWarning(kubectl, short.set.metadata.uid));
-    if (refusal) throw new StuckError(`the rollout is stuck: ${refusal}`);
-    for (const pod of waiting) {
-      const member = status.members.find(({ name }) => name === pod.metadata.name);
-      warnings.set(
-        pod.metadata.uid,
-        member?.state === 'starting' ? member.logTail?.[0] : undefined,
-      );
-      if (idle >= seconds || status.missingSecrets.length > 0) throw stuckAt(pod, status);
-      const event = `${pod.metadata.uid} halted`;
-      // A server that is loading data can miss a single query.
-      if (!refusesToStart(status, pod.metadata.name)) firstSeen.delete(event);
-      else if (age(event) >= GRACE_SECONDS.halted) throw stuckAt(pod, status);
-    }
-    if (idle >= seconds)
-      throw new StuckError(`the rollout has made no progress for ${seconds} seconds: ${text}`);
+    // If a quota or an admission policy rejects a pod, only an event of its StatefulSet says so.
+    const incomplete = groups.find(({ set, pods }) => pods.length < set.spec.replicas);
+    if (incomplete === undefined) return;
+    const warning = await readWarning(this.context.kubectl, incomplete.set.metadata.uid);
+    if (warning) throw new StuckError(`the rollout is stuck: ${warning}`);
   }
+
+  private diagnosePod(pod: Pod, status: ReleaseStatus): void {
+    const { name, uid } = pod.metadata;
+    const member = status.members.find((candidate) => candidate.name === name);
+    this.eventMessages.set(uid, member?.state === 'starting' ? member.logTail?.[0] : undefined);
+    // A server that is loading data can miss a single query, so only a lasting halt counts.
+    if (!isHalted(status, name)) this.timers.clear(symptomTimer(pod, 'halted'));
+    else if (this.outlastsGrace(pod, 'halted')) throw stuckAt(pod, status);
+  }
+}
+
+const symptomTimer = (pod: Pod, symptom: Symptom) => `${pod.metadata.uid} ${symptom}`;
+
+/** Whether a member has not started its server, although it has no pod or backup to wait for. */
+const isHalted = ({ members, waitsForBackup }: ReleaseStatus, member: string) =>
+  !waitsForBackup &&
+  members.every(({ state }) => state === 'running') &&
+  members.some(({ name, probed, role }) => name === member && probed && role === undefined);
+
+export const hasStarted = (pod: Pod) =>
+  containerStatuses(pod).some(({ name, started }) => name === 'redis' && started);
+
+function findSymptom(pod: Pod): Symptom | undefined {
+  const containers = containerStatuses(pod);
+  if (
+    containers.some(
+      ({ ready, restartCount, state }) => !ready && restartCount >= 2 && !state?.running,
+    )
+  )
+    return 'crashing';
+  if (containers.some(({ state }) => CANNOT_START.test(state?.waiting?.reason ?? '')))
+    return 'cannotStart';
+  if (findCondition(pod, 'PodScheduled')?.status === 'False') return 'unschedulable';
+  return undefined;
+}
+
+/** Reports the cause as `status` does. */
+function stuckAt(pod: Pod, { members, problems }: ReleaseStatus): StuckError {
+  const { name } = pod.metadata;
+  const logTail = members.find((member) => member.name === name)?.logTail ?? [];
+  const { state, pod: reason } = podState(pod);
+  const symptom = state === 'running' ? 'it is not becoming ready' : reason;
+  const loginProblem = problems.find(({ risk }) => risk === 'secret' || risk === 'password');
+  const cause = loginProblem?.what ?? symptom;
+  return new StuckError([`the rollout is stuck at ${name}: ${cause}`, ...logTail].join('\n  '));
 }
 
 /**
@@ -123,106 +220,22 @@ export async function watchPending(
   read: () => Promise<Pending | undefined>,
   progress: Progress,
 ): Promise<void> {
-  // Work that keeps failing alternates between texts, which is no progress.
-  const seen = new Set<string>();
-  let [progressed, unblocked] = [Date.now(), Date.now()];
-  for (let pending = await read(); pending; pending = await sleep(2000).then(read)) {
+  // Work that keeps failing alternates between texts, so only a new text counts as progress.
+  const seenTexts = new Set<string>();
+  let lastProgressAt = Date.now();
+  let lastUnblockedAt = Date.now();
+  while (true) {
+    const pending = await read();
+    if (pending === undefined) return;
     const { text, isBlocked } = pending;
     const now = Date.now();
     progress(text);
-    if (!seen.has(text)) progressed = now;
-    if (!isBlocked) unblocked = now;
-    seen.add(text);
-    if (now - unblocked >= GRACE_SECONDS.blocked * 1000) throw new StuckError(text);
-    if (now - progressed >= seconds * 1000)
+    if (!seenTexts.has(text)) lastProgressAt = now;
+    if (!isBlocked) lastUnblockedAt = now;
+    seenTexts.add(text);
+    if (now - lastUnblockedAt >= GRACE_SECONDS.blocked * 1000) throw new StuckError(text);
+    if (now - lastProgressAt >= seconds * 1000)
       throw new StuckError(`there has been no progress for ${seconds} seconds: ${text}`);
+    await sleep(POLL_MILLISECONDS);
   }
-}
-
-/** Whether a member has not started its server, although it has no pod or backup to wait for. */
-const refusesToStart = ({ members, waitsForBackup }: ReleaseStatus, member: string) =>
-  !waitsForBackup &&
-  members.every(({ state }) => state === 'running') &&
-  members.some(({ name, probed, role }) => name === member && probed && role === undefined);
-
-export const hasStarted = (pod: Pod) =>
-  containerStatuses(pod).some(({ name, started }) => name === 'redis' && started);
-
-function inspectGroup(release: RenderedRelease, objects: readonly KubeObject[]) {
-  const { group } = release;
-  const set = filterKind(objects, 'StatefulSet').find(({ metadata }) => metadata.name === group);
-  if (set === undefined) throw new CommandError(`the StatefulSet ${group} was deleted`);
-  const { currentRevision, updateRevision } = set.status ?? {};
-  const pods = release.filterPods(objects);
-  const names = podNames(group, 0, set.spec.replicas).reverse();
-  const done = pods.filter(
-    (pod) =>
-      names.includes(pod.metadata.name) &&
-      isReady(pod) &&
-      isObserved(set) &&
-      podRevision(pod) === updateRevision,
-  ).length;
-  const isDone =
-    isObserved(set) &&
-    currentRevision === updateRevision &&
-    done === names.length &&
-    pods.length === done;
-  return { set, pods, names, done, isDone };
-}
-
-/** `text` says what the rollout waits for, and is undefined once it has finished. */
-export function inspectRollout(release: RenderedRelease, objects: readonly KubeObject[]) {
-  const groups = release.groups.map((group) => inspectGroup(group, objects));
-  const members = groups.flatMap(({ pods }) => pods);
-  const names = groups.flatMap((group) => group.names);
-  const findPod = (member: string) => members.find(({ metadata }) => metadata.name === member);
-  const count = `${groups.reduce((sum, { done }) => sum + done, 0)} of ${names.length} done`;
-  if (!groups.every(({ isDone }) => isDone)) {
-    const unready = names.filter((member) => !isReady(findPod(member)));
-    const activities = unready.map(findPod).map(describeActivity);
-    // Pods in the same state are grouped, so that the line fits the terminal.
-    const busy = [...new Set(activities)].map((activity) => {
-      const alike = unready.filter((_, index) => activities[index] === activity);
-      return `${alike.length === 1 ? alike[0] : alike.length} ${activity}`;
-    });
-    const waiting = members.filter((pod) => !isReady(pod));
-    return { groups, members, waiting, text: [count, ...busy].join(', ') };
-  }
-
-  // A Deployment's pods only have to start: they may not be ready until there is a master.
-  const hasRolled = filterKind(objects, 'Deployment').every(
-    (each) => isObserved(each) && each.status.replicas === each.status.updatedReplicas,
-  );
-  const waiting = filterKind(objects, 'Pod').filter(
-    (pod) => pod.metadata.ownerReferences?.[0]?.kind === 'ReplicaSet' && !isReady(pod),
-  );
-  const isStarting = waiting.some(({ status }) => status.phase === 'Pending');
-  const text = hasRolled && !isStarting ? undefined : `${count}, waiting for the Deployment`;
-  return { groups, members, waiting, text };
-}
-
-function describeActivity(pod: Pod | undefined): string {
-  if (pod?.metadata.deletionTimestamp) return 'stopping';
-  if (!pod?.spec.nodeName) return 'pending';
-  return pod.status.phase === 'Running' ? 'syncing' : 'starting';
-}
-
-function findSymptom(pod: Pod): keyof typeof GRACE_SECONDS | undefined {
-  const containers = containerStatuses(pod);
-  if (containers.some((each) => !each.ready && each.restartCount >= 2 && !each.state?.running))
-    return 'crash';
-  if (containers.some(({ state }) => CANNOT_START.test(state?.waiting?.reason ?? '')))
-    return 'start';
-  return findCondition(pod, 'PodScheduled')?.status === 'False' ? 'schedule' : undefined;
-}
-
-/** Reports the cause as `status` does. */
-function stuckAt(pod: Pod, { members, problems }: ReleaseStatus): StuckError {
-  const { name } = pod.metadata;
-  const { logTail = [] } = members.find((each) => each.name === name) ?? {};
-  const { state, pod: reason } = podState(pod);
-  const symptom = state === 'running' ? 'it is not becoming ready' : reason;
-  const cause =
-    problems.find(({ risk }) => risk === 'secret' || risk === 'password')?.what ?? symptom;
-  return new StuckError([`the rollout is stuck at ${name}: ${cause}`, ...logTail].join('\n  '));
 }

@@ -1,9 +1,9 @@
 import { kubectlLine, ownLine } from '../../command';
 import { CommandError } from '../../errors';
-import { canRollBack, type Problem } from '../../release';
+import { canRollBack, type Problem, type RenderedRelease } from '../../release';
 import type { Session } from '../../session';
 import { selectTopology } from '../../topology';
-import { formatCost, formatSummary, numberedStep } from '../diff';
+import { formatCost, formatSummary, numberedStep, type Plan } from '../diff';
 import { finishRevision } from '../history';
 import { readFinalProblems } from './members';
 import { type ApplyPlan, planApply } from './plan';
@@ -35,63 +35,89 @@ export async function applyRelease(
   session: Session,
 ): Promise<ApplyResult> {
   const { terminal } = session;
-  const { name, namespace, descriptor } = release;
+  const { name, namespace } = release;
   const { seconds, force, print } = settings;
   const context = { kubectl: session.kubectl.in(namespace), release, seconds, force };
   // A user who is prompted sees the namespace in the plan, and so would notice a typo.
-  const makePlan = () => planApply(context, desired, settings.createsNamespace || session.mayAsk);
+  const mayCreateNamespace = settings.createsNamespace || session.mayAsk;
+  const makePlan = () => planApply(context, desired, mayCreateNamespace);
 
   const plan = await terminal.step(`Comparing ${name} with the cluster`, makePlan);
-  const [change] = plan.changes.plans;
+  const change = plan.changes.plans.at(0);
+  const isInstall = change === undefined;
   const steps = listSteps(plan);
+  const hasWork = steps.length > 0;
   if (change?.verdict === 'impossible') {
     print(formatSummary(plan.changes));
     throw new CommandError(`this change to ${name} is not possible; nothing was changed`, 2);
   }
-  if (steps.length > 0) {
+  if (hasWork) {
     print(formatPlan(plan));
-    if (!(await confirmPlan(context, plan, settings.isChecked, makePlan, session)))
-      return { name, namespace, result: 'dry run', steps, problems: [] };
+    const isConfirmed = await confirmPlan(context, plan, settings.isChecked, makePlan, session);
+    if (!isConfirmed) return { name, namespace, result: 'dry run', steps, problems: [] };
   }
 
-  await runTasks(context, plan.tasks, change !== undefined, session);
+  await runTasks(context, plan.tasks, session, isInstall ? adviseUninstall : adviseRevert);
   if (!session.dryRun) await finishRevision(context.kubectl, name, desired);
-  await runTasks(context, plan.proofs, true, session);
+  await runTasks(context, plan.verifications, session, adviseRevert);
   const problems = await terminal.step(`Checking ${name}`, () =>
-    readFinalProblems(context, steps.length > 0),
+    readFinalProblems(context, hasWork),
   );
-  const state = steps.length === 0 ? 'up to date' : problems.length > 0 ? 'applied' : 'ready';
-  print(`${name} in ${namespace} is ${state}.`, problems);
-  if (plan.keptClaims?.length)
-    print(
-      `The PVCs of the removed members are kept: ${plan.keptClaims.join(', ')}.\n` +
-        `To delete them: \`${kubectlLine(namespace, 'delete', 'pvc', ...plan.keptClaims)}\``,
-    );
-  if (!descriptor.source && (!change || change.steps.some(({ id }) => id === 'update-clients'))) {
-    const lines = selectTopology(descriptor)
-      .describeConnection(release)
-      .map(([title, text]) => `  ${`${title}:`.padEnd(14)}${text}`);
-    print(['Clients connect with:', ...lines].join('\n'));
-  }
-  const result = steps.length === 0 ? 'unchanged' : change ? 'changed' : 'installed';
-  return { name, namespace, result, steps, problems };
+
+  print(`${name} in ${namespace} is ${describeState(hasWork, problems)}.`, problems);
+  if (plan.keptClaims?.length) print(formatKeptClaims(namespace, plan.keptClaims));
+  if (hasNewConnectionSettings(release, change)) print(formatConnection(release));
+  if (!hasWork) return { name, namespace, result: 'unchanged', steps, problems };
+  return { name, namespace, result: isInstall ? 'installed' : 'changed', steps, problems };
 }
 
-const listTasks = ({ tasks, proofs }: ApplyPlan) => [...tasks, ...proofs];
+const listTasks = ({ tasks, verifications }: ApplyPlan) => [...tasks, ...verifications];
 const listSteps = (plan: ApplyPlan) => listTasks(plan).map(({ text }) => text);
 
 function formatPlan(plan: ApplyPlan): string {
   const { changes, handovers, reusedClaims } = plan;
   const tasks = listTasks(plan);
-  const steps = tasks.map(({ text, run }) => (run ? text : `Up to you: ${text}`)).map(numberedStep);
   const summary = formatSummary(changes);
-  const parts = [
-    summary || 'The settings do not change.',
-    reusedClaims && `The release starts with the data on ${reusedClaims}.`,
-    (!summary || tasks.some(({ isRoutine }) => !isRoutine)) && `Steps:\n${steps.join('\n')}`,
-    ...changes.plans.map((each) => formatCost(each, handovers)),
-  ];
-  return `${parts.filter(Boolean).join('\n\n')}\n`;
+  const paragraphs = [summary || 'The settings do not change.'];
+  if (reusedClaims) paragraphs.push(`The release starts with the data on ${reusedClaims}.`);
+  if (summary === '' || tasks.some(({ isRoutine }) => !isRoutine)) {
+    const steps = tasks.map(describeTask).map(numberedStep);
+    paragraphs.push(['Steps:', ...steps].join('\n'));
+  }
+  const costs = changes.plans.map((change) => formatCost(change, handovers));
+  paragraphs.push(...costs.filter((cost) => cost !== ''));
+  return `${paragraphs.join('\n\n')}\n`;
+}
+
+const describeTask = ({ text, run }: Task) => (run ? text : `Up to you: ${text}`);
+
+function describeState(hasChanged: boolean, problems: readonly Problem[]): string {
+  if (!hasChanged) return 'up to date';
+  return problems.length > 0 ? 'applied' : 'ready';
+}
+
+function formatKeptClaims(namespace: string | undefined, claims: readonly string[]): string {
+  const command = kubectlLine(namespace, 'delete', 'pvc', ...claims);
+  return (
+    `The PVCs of the removed members are kept: ${claims.join(', ')}.\n` +
+    `To delete them: \`${command}\``
+  );
+}
+
+/** @param change undefined for an install */
+function hasNewConnectionSettings(release: RenderedRelease, change: Plan | undefined): boolean {
+  // Clients stay with the source of a migration or a standby.
+  if (release.descriptor.source) return false;
+  return change === undefined || change.steps.some(({ id }) => id === 'update-clients');
+}
+
+function formatConnection(release: RenderedRelease): string {
+  const settings = selectTopology(release.descriptor).describeConnection(release);
+  const lines = settings.map(([title, text]) => {
+    const label = `${title}:`.padEnd(14);
+    return `  ${label}${text}`;
+  });
+  return ['Clients connect with:', ...lines].join('\n');
 }
 
 /** @returns false for a dry run */
@@ -102,21 +128,16 @@ async function confirmPlan(
   makePlan: () => Promise<ApplyPlan>,
   session: Session,
 ): Promise<boolean> {
-  const { terminal } = session;
-  const isChange = plan.changes.plans.length > 0;
-  if (plan.tasks.some((task) => task.isPrerequisite) && !isChecked && !session.dryRun) {
-    const question = 'Have you done the "Up to you" steps that must come first?';
-    if (!(session.mayAsk && (await terminal.agrees(question))))
-      throw new CommandError(
-        'nothing was changed; do the "Up to you" steps, then add --checked',
-        2,
-      );
-  }
-  if (!(await session.confirm(`${isChange ? 'Change' : 'Install'} ${name}`, { namespace })))
-    return false;
+  const hasPrerequisites = plan.tasks.some((task) => task.isPrerequisite);
+  if (hasPrerequisites && !isChecked && !session.dryRun) await confirmPrerequisites(session);
+
+  const isInstall = plan.changes.plans.length === 0;
+  const action = isInstall ? `Install ${name}` : `Change ${name}`;
+  if (!(await session.confirm(action, { namespace }))) return false;
+  if (session.yes || isInstall) return true;
+
   // The user may have taken a while to answer, and an earlier rollout may have moved on meanwhile.
-  if (session.yes || !isChange) return true;
-  const latest = await terminal.step(`Checking ${name} again`, makePlan);
+  const latest = await session.terminal.step(`Checking ${name} again`, makePlan);
   if (listSteps(latest).join() === listSteps(plan).join()) return true;
   throw new CommandError(
     `${name} now needs different steps, so nothing was changed; run this command again`,
@@ -124,18 +145,27 @@ async function confirmPlan(
   );
 }
 
+async function confirmPrerequisites({ mayAsk, terminal }: Session): Promise<void> {
+  const question = 'Have you done the "Up to you" steps that must come first?';
+  if (mayAsk && (await terminal.agrees(question))) return;
+  throw new CommandError('nothing was changed; do the "Up to you" steps, then add --checked', 2);
+}
+
+/** @param adviseWayBack says how to undo the apply, if it gets stuck */
 async function runTasks(
   context: Context,
   tasks: readonly Task[],
-  isChange: boolean,
   { terminal }: Session,
+  adviseWayBack: (context: Context) => string | Promise<string>,
 ): Promise<void> {
   try {
-    for (const { text, title = text, run } of tasks)
-      await (run ? terminal.step(title, run) : terminal.info(`Up to you: ${text}`));
+    for (const task of tasks) {
+      if (task.run) await terminal.step(task.title ?? task.text, task.run);
+      else terminal.info(describeTask(task));
+    }
   } catch (error) {
     if (!(error instanceof StuckError)) throw error;
-    const wayBack = isChange ? await adviseRevert(context) : adviseUninstall(context);
+    const wayBack = await adviseWayBack(context);
     throw new CommandError(
       `${error.message}\nTo continue, fix the cause and run this command again.\n` +
         `To go back: ${wayBack}`,

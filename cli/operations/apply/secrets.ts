@@ -1,16 +1,26 @@
 import { RELEASE_LABEL } from '../../../lib/internal';
 import { guide, kubectlLine } from '../../command';
 import { CommandError } from '../../errors';
-import { type Pod, unless } from '../../kube';
+import { type Kubectl, type Pod, type Resources, unless } from '../../kube';
 import {
   isSameKey,
   listPasswords,
   printPasswordCommand,
+  type RenderedRelease,
   randomPassword,
   type SecretKey,
 } from '../../release';
 import { formatKey, type Step } from '../diff';
 import type { Context, Task } from './task';
+
+/** The Secrets on the cluster, by name. One that does not exist is undefined. */
+type Secrets = ReadonlyMap<string, Resources['secrets'] | undefined>;
+
+/** A password that moves to another key. */
+interface PasswordCopy {
+  readonly from: SecretKey;
+  readonly to: SecretKey;
+}
 
 /**
  * The tasks that create missing passwords. Existing keys are never changed.
@@ -24,87 +34,119 @@ export async function secretTasks(
   pods: readonly Pod[],
 ): Promise<Task[]> {
   const { kubectl, release } = context;
-  const copies = steps
-    .flatMap(({ actions }) => actions)
-    .flatMap((each) => (each.kind === 'secret' && each.sameAs ? [[each.key, each.sameAs]] : []));
-  const names = new Set([...release.secrets, ...copies.flat()].map(({ secret }) => secret));
-  const reading = Promise.all(
-    [...names].map(async (name) => [name, await kubectl.get('secrets', name)] as const),
-  );
-  // Many deployers cannot read Secrets. A missing one then surfaces during the rollout.
-  const found = await (copies.length > 0 ? reading : reading.catch(unless('forbidden')));
-  if (found === undefined) return [];
-  const secrets = new Map(found);
-  const stored = ({ secret, key = '' }: SecretKey) => secrets.get(secret)?.data?.[key];
+  const copies = listCopies(steps);
+  const keys = [...release.secrets, ...copies.flatMap(({ from, to }) => [to, from])];
+  const reading = readSecrets(kubectl, keys);
+  // Many deployers cannot read Secrets. Unless a password must be copied, the apply goes ahead, and
+  // a missing Secret surfaces during the rollout.
+  const secrets = copies.length > 0 ? await reading : await reading.catch(unless('forbidden'));
+  if (secrets === undefined) return [];
 
-  for (const [to, from] of copies) {
-    const password = stored(from);
-    if (password === undefined) throw new CommandError(`${formatKey(from)} does not exist`);
-    if (atob(stored(to) ?? password).trimEnd() !== atob(password).trimEnd())
-      throw new CommandError(
-        `${formatKey(to)} differs from ${formatKey(from)}, so old and new pods would reject ` +
-          `each other; see ${guide('rotate-passwords')}`,
-        2,
-      );
-  }
-  if (!context.force) checkDistinct(release.passwords, stored);
-  const missing = release.secrets.filter((each) =>
-    each.key === undefined ? !secrets.get(each.secret) : stored(each) === undefined,
-  );
-  // A migration must use its source's password.
-  const passwords =
-    release.descriptor.source === 'migration' ? [] : [...release.passwords.values()];
-  const foreign = missing.find((key) => !passwords.some((each) => isSameKey(each, key)));
-  if (foreign)
-    throw new CommandError(
-      `${formatKey(foreign)} does not exist in the namespace ${release.namespace}; create it first`,
-    );
+  for (const copy of copies) checkCopy(copy, secrets);
+  if (!context.force) checkDistinct(release, secrets);
+  const missing = release.secrets.filter((key) => !exists(key, secrets));
+  for (const key of missing) checkCanGenerate(release, key);
+  for (const key of missing) checkUnused(release, key, pods, secrets);
 
-  for (const key of missing) checkUnused(context, key, pods, !!secrets.get(key.secret));
-
-  return [...new Set(missing.map(({ secret }) => secret))].map((name) => {
-    const existing = secrets.get(name);
-    const added = missing
+  return secretNames(missing).map((name) => {
+    const newKeys = missing
       .filter(({ secret }) => secret === name)
-      .map((each) => {
-        const origin = copies.find(([to]) => isSameKey(to, each))?.[1];
-        return {
-          entry: [each.key, origin ? stored(origin) : randomPassword()],
-          text: `${each.key} (${origin ? `a copy of ${formatKey(origin)}` : 'a random password'})`,
-        };
-      });
-    // `uninstall --delete-data` deletes only Secrets with this label.
-    const metadata = { name, labels: { [RELEASE_LABEL]: release.name } };
-    const input = JSON.stringify({
-      ...(existing ?? { apiVersion: 'v1', kind: 'Secret', metadata }),
-      data: { ...Object.fromEntries(added.map(({ entry }) => entry)), ...existing?.data },
-    });
-    const keys = added.map(({ text }) => text).join(', ');
-    return {
-      text: `${existing ? 'Add to' : 'Create'} the Secret ${name}: ${keys}.`,
-      title: `Writing the Secret ${name}`,
-      needs: [existing ? `update secrets/${name}` : 'create secrets'],
-      // Both verbs fail if the Secret has been written since it was read.
-      run: () => kubectl.run([existing ? 'replace' : 'create', '--filename=-'], { input }),
-    };
+      .map((key) => chooseValue(key, copies, secrets));
+    return writeSecretTask(context, name, newKeys, secrets);
   });
 }
 
-/** A new password would lock out the next pod that starts, and every client that restarts. */
+function listCopies(steps: readonly Step[]): PasswordCopy[] {
+  const copies: PasswordCopy[] = [];
+  for (const action of steps.flatMap((step) => step.actions)) {
+    if (action.kind === 'secret' && action.sameAs)
+      copies.push({ from: action.sameAs, to: action.key });
+  }
+  return copies;
+}
+
+const secretNames = (keys: readonly SecretKey[]) => [...new Set(keys.map(({ secret }) => secret))];
+
+async function readSecrets(kubectl: Kubectl, keys: readonly SecretKey[]): Promise<Secrets> {
+  const entries = secretNames(keys).map(
+    async (name) => [name, await kubectl.get('secrets', name)] as const,
+  );
+  return new Map(await Promise.all(entries));
+}
+
+/** In Base64. */
+const storedValue = ({ secret, key = '' }: SecretKey, secrets: Secrets) =>
+  secrets.get(secret)?.data?.[key];
+
+function exists(key: SecretKey, secrets: Secrets): boolean {
+  const isWholeSecret = key.key === undefined;
+  if (isWholeSecret) return secrets.get(key.secret) !== undefined;
+  return storedValue(key, secrets) !== undefined;
+}
+
+/** The old key must exist, and the new one must not hold another password. */
+function checkCopy({ from, to }: PasswordCopy, secrets: Secrets): void {
+  const oldValue = storedValue(from, secrets);
+  const newValue = storedValue(to, secrets);
+  if (oldValue === undefined) throw new CommandError(`${formatKey(from)} does not exist`);
+  if (newValue !== undefined && atob(newValue).trimEnd() !== atob(oldValue).trimEnd())
+    throw new CommandError(
+      `${formatKey(to)} differs from ${formatKey(from)}, so old and new pods would reject ` +
+        `each other; see ${guide('rotate-passwords')}`,
+      2,
+    );
+}
+
+/** Usernames are no secret, so whoever has a shared password can log in as either user. */
+function checkDistinct({ passwords }: RenderedRelease, secrets: Secrets): void {
+  const owners = new Map<string, { user: string; key: SecretKey }>();
+  for (const [user, mainKey] of passwords) {
+    if (user === 'members') continue; // another name for `default`
+    // During a rotation, a user has a second password.
+    const secondKey = { ...mainKey, key: `${mainKey.key}-other` };
+    for (const key of [mainKey, secondKey]) {
+      // The servers use only the first line.
+      const [password] = atob(storedValue(key, secrets) ?? '').split('\n');
+      const owner = owners.get(password);
+      if (owner && owner.user !== user)
+        throw new CommandError(
+          `${formatKey(key)} has the same password as ${formatKey(owner.key)}, so the users ` +
+            `${user} and ${owner.user} can log in as each other; change one in its Secret ` +
+            '(with rotate-password, if running pods use it), or use --force',
+        );
+      if (password.trim() !== '') owners.set(password, { user, key });
+    }
+  }
+}
+
+/** Only passwords can be generated, and not for a migration, which must use its source's. */
+function checkCanGenerate({ passwords, descriptor, namespace }: RenderedRelease, key: SecretKey) {
+  const isPassword = [...passwords.values()].some((password) => isSameKey(password, key));
+  if (isPassword && descriptor.source !== 'migration') return;
+  throw new CommandError(
+    `${formatKey(key)} does not exist in the namespace ${namespace}; create it first`,
+  );
+}
+
+/**
+ * Checks that no running pod uses a key that is missing. A new password would lock out the next pod
+ * that starts, and every client that restarts.
+ */
 function checkUnused(
-  { release }: Context,
+  { namespace }: RenderedRelease,
   key: SecretKey,
   pods: readonly Pod[],
-  hasSecret: boolean,
+  secrets: Secrets,
 ): void {
-  for (const { metadata, spec, status } of pods) {
-    const [user] = [...listPasswords(spec)].find(([, used]) => isSameKey(used, key)) ?? [];
-    if (user === undefined || status.phase !== 'Running') continue;
-    const print = kubectlLine(release.namespace, ...printPasswordCommand(metadata.name, user));
-    const create = ['create', 'secret', 'generic', key.secret, `--from-file=${key.key}=/dev/stdin`];
-    const fix = hasSecret
+  for (const pod of pods) {
+    const user = findUser(pod, key);
+    if (user === undefined || pod.status.phase !== 'Running') continue;
+    const print = kubectlLine(namespace, ...printPasswordCommand(pod.metadata.name, user));
+    const fromStdin = `--from-file=${key.key}=/dev/stdin`;
+    const create = kubectlLine(namespace, 'create', 'secret', 'generic', key.secret, fromStdin);
+    const fix = secrets.get(key.secret)
       ? `Put it back into the Secret. This prints it:\n  \`${print}\``
-      : `Copy it back from a pod:\n  \`${print} | ${kubectlLine(release.namespace, ...create)}\``;
+      : `Copy it back from a pod:\n  \`${print} | ${create}\``;
     throw new CommandError(
       `nothing was changed, because ${formatKey(key)} is gone, and the running pods still use ` +
         `that password. ${fix}\nHelp: ${guide('rotate-passwords/recover-a-password')}`,
@@ -113,25 +155,57 @@ function checkUnused(
   }
 }
 
-/** Usernames are no secret, so whoever has a shared password can log in as either user. */
-function checkDistinct(
-  passwords: ReadonlyMap<string, SecretKey>,
-  stored: (key: SecretKey) => string | undefined,
-): void {
-  const seen = new Map<string, { user: string; key: SecretKey }>();
-  for (const [user, first] of passwords) {
-    if (user === 'members') continue; // another name for `default`
-    for (const key of [first, { ...first, key: `${first.key}-other` }]) {
-      // The servers accept the first line alone.
-      const [password] = atob(stored(key) ?? '').split('\n');
-      const other = seen.get(password);
-      if (other && other.user !== user)
-        throw new CommandError(
-          `${formatKey(key)} has the same password as ${formatKey(other.key)}, so the users ` +
-            `${user} and ${other.user} can log in as each other; change one in its Secret ` +
-            '(with rotate-password, if running pods use it), or use --force',
-        );
-      if (password.trim() !== '') seen.set(password, { user, key });
-    }
+/** The user whose password a pod reads from this key. */
+function findUser(pod: Pod, key: SecretKey): string | undefined {
+  for (const [user, userKey] of listPasswords(pod.spec)) {
+    if (isSameKey(userKey, key)) return user;
   }
+  return undefined;
+}
+
+/** A key to add to a Secret. */
+interface NewKey {
+  readonly name?: string;
+  /** In Base64. */
+  readonly value?: string;
+  /** Where the value comes from, for the plan. */
+  readonly origin: string;
+}
+
+function chooseValue(key: SecretKey, copies: readonly PasswordCopy[], secrets: Secrets): NewKey {
+  const from = copies.find(({ to }) => isSameKey(to, key))?.from;
+  if (!from) return { name: key.key, value: randomPassword(), origin: 'a random password' };
+  const origin = `a copy of ${formatKey(from)}`;
+  return { name: key.key, value: storedValue(from, secrets), origin };
+}
+
+/** Both `create` and `replace` fail if the Secret has been written since it was read. */
+function writeSecretTask(
+  { kubectl, release }: Context,
+  name: string,
+  newKeys: readonly NewKey[],
+  secrets: Secrets,
+): Task {
+  const data = Object.fromEntries(newKeys.map((key) => [key.name, key.value]));
+  const keyList = newKeys.map((key) => `${key.name} (${key.origin})`).join(', ');
+  const title = `Writing the Secret ${name}`;
+  const send = (verb: string, secret: object) =>
+    kubectl.run([verb, '--filename=-'], { input: JSON.stringify(secret) });
+
+  const existing = secrets.get(name);
+  if (existing)
+    return {
+      text: `Add to the Secret ${name}: ${keyList}.`,
+      title,
+      needs: [`update secrets/${name}`],
+      run: () => send('replace', { ...existing, data: { ...data, ...existing.data } }),
+    };
+  // `uninstall --delete-data` deletes only Secrets with this label.
+  const metadata = { name, labels: { [RELEASE_LABEL]: release.name } };
+  return {
+    text: `Create the Secret ${name}: ${keyList}.`,
+    title,
+    needs: ['create secrets'],
+    run: () => send('create', { apiVersion: 'v1', kind: 'Secret', metadata, data }),
+  };
 }

@@ -1,6 +1,8 @@
 import { RELEASE_LABEL } from '../../../lib/internal';
-import { filterKind, isOfRelease, type KubeObject } from '../../kube';
+import { filterKind, isOfRelease, type KubeObject, type Resources } from '../../kube';
 import type { Context, Task } from './task';
+
+type NetworkPolicy = Resources['networkpolicies.networking.k8s.io'];
 
 /**
  * The end of a migration overwrites the source's NetworkPolicy if it has the release's name. The
@@ -8,30 +10,39 @@ import type { Context, Task } from './task';
  *
  * @param installed the objects on the cluster that the manifests replace
  */
-export function sourcePolicyTasks({ kubectl, release }: Context, installed: readonly KubeObject[]) {
-  return filterKind(installed, 'NetworkPolicy')
-    .filter((each) => !isOfRelease(each))
-    .map(({ apiVersion, kind, metadata: { name, namespace }, spec }): Task => {
-      const notOurs = { key: RELEASE_LABEL, operator: 'DoesNotExist' };
-      const matchExpressions = [...(spec.podSelector?.matchExpressions ?? []), notOurs];
-      const copy = {
-        apiVersion,
-        kind,
-        // With this label, it is listed among the chart's remaining objects.
-        metadata: {
-          name: `${name}-source`,
-          namespace,
-          labels: { 'app.kubernetes.io/instance': release.name },
-        },
-        spec: { ...spec, podSelector: { ...spec.podSelector, matchExpressions } },
-      };
-      return {
-        text:
-          `Copy the NetworkPolicy ${name} to ${name}-source, which protects the old pods until ` +
-          'you remove them.',
-        title: "Copying the source's NetworkPolicy",
-        needs: ['create networkpolicies.networking.k8s.io'],
-        run: () => kubectl.apply([copy]),
-      };
-    });
+export function sourcePolicyTasks(
+  { kubectl, release }: Context,
+  installed: readonly KubeObject[],
+): Task[] {
+  const foreignPolicies = filterKind(installed, 'NetworkPolicy').filter(
+    (policy) => !isOfRelease(policy),
+  );
+  return foreignPolicies.map((policy) => {
+    const copy = copyForSource(policy, release.name);
+    return {
+      text:
+        `Copy the NetworkPolicy ${policy.metadata.name} to ${copy.metadata.name}, which protects ` +
+        'the old pods until you remove them.',
+      title: "Copying the source's NetworkPolicy",
+      needs: ['create networkpolicies.networking.k8s.io'],
+      run: () => kubectl.apply([copy]),
+    };
+  });
+}
+
+/** A copy of a policy that does not select the pods of any release. */
+function copyForSource({ apiVersion, kind, metadata, spec }: NetworkPolicy, releaseName: string) {
+  const notOfRelease = { key: RELEASE_LABEL, operator: 'DoesNotExist' };
+  const matchExpressions = [...(spec.podSelector?.matchExpressions ?? []), notOfRelease];
+  return {
+    apiVersion,
+    kind,
+    metadata: {
+      name: `${metadata.name}-source`,
+      namespace: metadata.namespace,
+      // With this label, the user finds it among the remaining objects of the source's chart.
+      labels: { 'app.kubernetes.io/instance': releaseName },
+    },
+    spec: { ...spec, podSelector: { ...spec.podSelector, matchExpressions } },
+  };
 }

@@ -1,3 +1,5 @@
+// What `apply` and `rollback` are to install: the releases of a file, or an earlier revision.
+
 import { CommandError } from '../../errors';
 import { filterKind, isOfRelease, type Kubectl, type KubeObject, releaseName } from '../../kube';
 import { listReleases, type RenderedRelease } from '../../release';
@@ -5,7 +7,7 @@ import type { Session } from '../../session';
 import { counted } from '../../terminal';
 import { dryRun, readInstalled, readManifests } from '../diff';
 import { type Desired, findHistory, findRevision, isSameState, type Revision } from '../history';
-import { isApplied } from './plan';
+import { isApplied } from './observation';
 
 /** One release to apply. */
 export interface Target {
@@ -23,15 +25,69 @@ export async function readTargets(file: string, { kubectl, terminal }: Session):
       `Skipping ${counted(others.length, 'object')} in ${file}: this command installs only ` +
         'Redis. Use kubectl apply for the rest.',
     );
-  const releases = await splitByRelease(kubectl, manifests, others);
+  const releases = listReleases(manifests);
   if (releases.length === 0) throw new CommandError(`${file} contains no release StatefulSet`);
-  return releases.map(({ release, manifests: own }, index) => ({
+  for (const release of releases) {
+    checkNamespace(kubectl, release);
+    await checkSkippedPolicies(kubectl, release, others);
+  }
+  return releases.map((release, index) => ({
     release,
-    desired: { manifests: own, file: sources[index] },
+    desired: { manifests: selectManifests(release, releases, manifests), file: sources[index] },
   }));
 }
 
-/** The revision with this number, or else the one that a rollback means. */
+/** @throws CommandError if the release is in another namespace than the one that the user gave */
+function checkNamespace(kubectl: Kubectl, { namespace }: RenderedRelease): void {
+  const given = kubectl.flags.namespace;
+  if (given && namespace !== given)
+    throw new CommandError(`the file sets the namespace ${namespace}, but --namespace is ${given}`);
+}
+
+/**
+ * @param skipped the file's objects that belong to no release
+ * @throws CommandError if the release seems to rely on a skipped NetworkPolicy that does not exist
+ */
+async function checkSkippedPolicies(
+  kubectl: Kubectl,
+  release: RenderedRelease,
+  skipped: readonly KubeObject[],
+): Promise<void> {
+  if (release.find('NetworkPolicy')) return;
+  const { name, namespace } = release;
+  for (const { metadata } of filterKind(skipped, 'NetworkPolicy')) {
+    const policyNamespace = metadata.namespace ?? namespace;
+    if (policyNamespace !== namespace) continue;
+    const live = await kubectl
+      .in(namespace)
+      .get('networkpolicies.networking.k8s.io', metadata.name);
+    // A live policy that belongs to a release is not the user's, although it has the same name.
+    if (!live || isOfRelease(live))
+      throw new CommandError(
+        `${name} has no NetworkPolicy, and apply skips your NetworkPolicy ${metadata.name}; ` +
+          'create it with kubectl first',
+        2,
+      );
+  }
+}
+
+/**
+ * The manifests of one release. Its monitoring objects can be in another namespace, so it gets all
+ * with its label, except those that a release of the same name has in its own namespace.
+ */
+function selectManifests(
+  release: RenderedRelease,
+  allReleases: readonly RenderedRelease[],
+  manifests: readonly KubeObject[],
+): KubeObject[] {
+  return manifests.filter((manifest) => {
+    if (releaseName(manifest) !== release.name) return false;
+    const owner = allReleases.find(({ objects }) => objects.includes(manifest));
+    return owner === undefined || owner === release;
+  });
+}
+
+/** The revision with this number. Without one, the last revision that worked before this state. */
 export async function chooseRollback(
   kubectl: Kubectl,
   name?: string,
@@ -54,54 +110,12 @@ async function findPrevious(kubectl: Kubectl, revisions: readonly Revision[]): P
   if (newest.isFinished) {
     // The change to undo may have come from kubectl, which records nothing.
     const before = await readInstalled(kubectl, newest.manifests);
-    if (!isApplied(before, await dryRun(kubectl, before, newest.manifests))) return newest;
+    const after = await dryRun(kubectl, before, newest.manifests);
+    if (!isApplied(before, after)) return newest;
   }
-  const previous = earlier.find((each) => each.isFinished && !isSameState(each, newest));
+  const previous = earlier.find(
+    (revision) => revision.isFinished && !isSameState(revision, newest),
+  );
   if (previous) return previous;
   throw new CommandError(`${newest.release} has no earlier revision that worked; see history`);
-}
-
-/**
- * Splits the manifests of a file by release.
- *
- * @param skipped the file's objects that belong to no release
- * @throws CommandError if a release is in another namespace than the one that the user gave, or
- * seems to rely on a skipped NetworkPolicy
- */
-async function splitByRelease(
-  kubectl: Kubectl,
-  manifests: readonly KubeObject[],
-  skipped: readonly KubeObject[],
-) {
-  const releases = listReleases(manifests);
-  for (const release of releases) {
-    const { name, namespace } = release;
-    const given = kubectl.flags.namespace;
-    if (given && namespace !== given)
-      throw new CommandError(
-        `the file sets the namespace ${namespace}, but --namespace is ${given}`,
-      );
-    if (release.find('NetworkPolicy')) continue;
-    for (const { metadata } of filterKind(skipped, 'NetworkPolicy')) {
-      if ((metadata.namespace ?? namespace) !== namespace) continue;
-      const found = await kubectl
-        .in(namespace)
-        .get('networkpolicies.networking.k8s.io', metadata.name);
-      if (!found || isOfRelease(found))
-        throw new CommandError(
-          `${name} has no NetworkPolicy, and apply skips your NetworkPolicy ${metadata.name}; ` +
-            'create it with kubectl first',
-          2,
-        );
-    }
-  }
-  // Monitoring objects can be in a different namespace from their release.
-  const findOwner = (object: KubeObject) =>
-    releases.find(({ objects }) => objects.includes(object));
-  return releases.map((release) => ({
-    release,
-    manifests: manifests.filter(
-      (each) => releaseName(each) === release.name && (findOwner(each) ?? release) === release,
-    ),
-  }));
 }

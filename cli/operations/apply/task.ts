@@ -24,7 +24,7 @@ export interface Task {
   readonly needs?: readonly string[];
   /** Absent for a manual step. */
   readonly run?: (progress: Progress) => Promise<unknown>;
-  /** Whether every change has it, so that it alone is not worth a list of steps. */
+  /** Whether every change has this task. The plan lists its steps only if one is not routine. */
   readonly isRoutine?: boolean;
   /** Whether the user must have done it before anything changes. */
   readonly isPrerequisite?: boolean;

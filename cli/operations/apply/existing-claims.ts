@@ -1,0 +1,88 @@
+// Protects the data on PVCs that already exist when a release is installed.
+
+import { ownLine } from '../../command';
+import { CommandError } from '../../errors';
+import { type Claim, isOfRelease, type KubeObject, objectNames } from '../../kube';
+import { compareWithKeptData, hasHistory, type RenderedRelease } from '../../release';
+import { type Context, prerequisite, type Task } from './task';
+
+/**
+ * What the user must check before an install.
+ *
+ * @param objects the objects with the release's label, including its PVCs
+ * @throws CommandError if the install would overwrite the data of an earlier install, start from
+ * only some of its copies, or might not load it
+ */
+export async function existingClaimTasks(
+  context: Context,
+  objects: readonly KubeObject[],
+): Promise<Task[]> {
+  const keptClaims = context.release.filterAllClaims(objects);
+  const reuse = keptClaims.length > 0 ? await reuseTasks(context, keptClaims) : [];
+  return [...reuse, ...(await foreignClaimTasks(context))];
+}
+
+/** For the PVCs of an earlier install. Only `uninstall` records the settings that wrote them. */
+async function reuseTasks(context: Context, claims: readonly Claim[]): Promise<Task[]> {
+  const { release, force } = context;
+  checkNoDataIsLost(release, claims);
+  const comparisons = claims.map((claim) => compareWithKeptData(release, claim));
+  const mismatches = new Set(comparisons.flatMap((settings) => settings ?? []));
+  if (mismatches.size > 0 && !force) throw await mismatchError(context, claims, [...mismatches]);
+  const areAllRecorded = comparisons.every((settings) => settings !== undefined);
+  if (areAllRecorded) return [];
+  return [
+    prerequisite(
+      `Nothing records the settings that wrote ${objectNames(claims)}. ` +
+        'Check that this file has the same engine, persistence and memory as the earlier one.',
+    ),
+  ];
+}
+
+function checkNoDataIsLost(
+  { descriptor, groups }: RenderedRelease,
+  claims: readonly Claim[],
+): void {
+  const refusal = (danger: string) =>
+    new CommandError(`an earlier install left ${objectNames(claims)}, and ${danger}`, 2);
+  if (descriptor.source)
+    throw refusal(
+      `a ${descriptor.source} would overwrite their data; install with the earlier settings, or ` +
+        'run uninstall --delete-data first',
+    );
+  const unused = claims.filter((claim) => !groups.some((group) => group.usesClaim(claim)));
+  if (unused.length > 0)
+    throw refusal(
+      'this file does not use all of them, so it could lose the newest data; install with the ' +
+        `earlier settings, or, if ${objectNames(unused)} held no master when the release ` +
+        'stopped, delete only those',
+    );
+}
+
+async function mismatchError(
+  { kubectl, release: { name, namespace } }: Context,
+  claims: readonly Claim[],
+  settings: readonly string[],
+): Promise<CommandError> {
+  const history = ownLine(namespace, 'history', name);
+  const hint = (await hasHistory(kubectl, name)) ? `. \`${history}\` has the earlier files` : '';
+  return new CommandError(
+    `the data on ${objectNames(claims)} was written with other settings ` +
+      `(${settings.join('; ')}). Install with those, and change them afterward${hint}`,
+    2,
+  );
+}
+
+/** A StatefulSet finds its PVCs by name, so it also adopts those that a chart has left behind. */
+async function foreignClaimTasks({ kubectl, release }: Context): Promise<Task[]> {
+  const all = await kubectl.list('persistentvolumeclaims');
+  const used = release.groups.flatMap((group) => all.filter((claim) => group.usesClaim(claim)));
+  const foreign = used.filter((claim) => !isOfRelease(claim));
+  if (foreign.length === 0) return [];
+  return [
+    prerequisite(
+      `Check that you do not need the data on ${objectNames(foreign)}. The release did not create ` +
+        'them, but it will use them and may overwrite them. To keep them, choose another name.',
+    ),
+  ];
+}

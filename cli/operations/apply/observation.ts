@@ -1,0 +1,131 @@
+// What an apply reads from the cluster, and plans its tasks from.
+
+import { CommandError } from '../../errors';
+import {
+  type Claim,
+  declared,
+  filterKind,
+  type KubeObject,
+  lastApplied,
+  type Pod,
+  pairObjects,
+  type StatefulSet,
+} from '../../kube';
+import { findManager } from '../../release';
+import type { Change } from '../../topology';
+import {
+  type Changes,
+  compare,
+  compareWithRunning,
+  differences,
+  dryRun,
+  type Installed,
+  type Plan,
+  readInstalled,
+  splitByGroup,
+} from '../diff';
+import type { Desired } from '../history';
+import type { Context } from './task';
+
+export interface Observation {
+  readonly desired: Desired;
+  /** The objects on the cluster that belong to the release, or that its manifests replace. */
+  readonly before: readonly KubeObject[];
+  /** The manifests after a dry run. */
+  readonly after: readonly KubeObject[];
+  /** The release's Deployments, pods and PVCs. */
+  readonly running: readonly KubeObject[];
+  readonly changes: Changes;
+  /** What the table of changes says. Undefined for an install. */
+  readonly plan?: Plan;
+  readonly groups: readonly Group[];
+}
+
+/** One replica group of the file, and what the cluster has of it. */
+export interface Group {
+  /** The context whose `release` is this group. */
+  readonly context: Context;
+  /** The StatefulSet on the cluster. */
+  readonly set?: StatefulSet;
+  /** The StatefulSet after the apply. */
+  readonly newSet: StatefulSet;
+  /** Undefined if the group is new. */
+  readonly change?: Change;
+  readonly pods: readonly Pod[];
+  /** The PVCs of the members that it has after the apply. */
+  readonly claims: readonly Claim[];
+  readonly replacesPods: boolean;
+}
+
+/**
+ * @param running the release's Deployments, pods and PVCs
+ * @throws CommandError if another tool manages the release
+ */
+export async function observe(
+  context: Context,
+  desired: Desired,
+  running: readonly KubeObject[],
+  hasNamespace: boolean,
+): Promise<Observation> {
+  const { kubectl, release } = context;
+  const { manifests } = desired;
+  const before = hasNamespace ? await readInstalled(kubectl, manifests) : [];
+  const sets = filterKind(before, 'StatefulSet');
+  // The other tool could revert the apply.
+  const manager = sets.map(findManager).find(Boolean);
+  if (manager)
+    throw new CommandError(
+      `${manager} manages ${release.name}, so make the change there; diff shows the steps that ` +
+        'it needs',
+      2,
+    );
+
+  const after = hasNamespace ? await dryRun(kubectl, before, manifests) : manifests;
+  const installed = release.groups.map((groupRelease) => ({
+    release: groupRelease,
+    set: sets.find(({ metadata }) => metadata.name === groupRelease.group),
+    objects: running,
+  }));
+  const changes = await compareWithRunning(kubectl, installed, before, after);
+  const plan = changes.plans.at(0);
+  const groups = installed.map((group) => observeGroup(context, group, plan, after));
+  return { desired, before, after, running, changes, plan, groups };
+}
+
+function observeGroup(
+  context: Context,
+  { release, set, objects }: Installed,
+  plan: Plan | undefined,
+  after: readonly KubeObject[],
+): Group {
+  const [newSet] = filterKind(after, 'StatefulSet').filter(
+    ({ metadata }) => metadata.name === release.group,
+  );
+  const groupChanges = plan ? splitByGroup(plan.change) : [];
+  return {
+    context: { ...context, release },
+    set,
+    newSet,
+    change: groupChanges.find((change) => change.after.group === release.group),
+    pods: release.filterPods(objects),
+    claims: release.filterClaims(objects).filter((claim) => release.usesClaim(claim)),
+    // Without a StatefulSet, nothing shows which template the pods have, so assume an outdated one.
+    replacesPods: !set || differences(set.spec.template, newSet.spec.template).length > 0,
+  };
+}
+
+/** Whether the apply replaces the pods of a group that is already installed. */
+export const replacesExistingPods = ({ groups }: Observation) =>
+  groups.some((group) => group.change && group.replacesPods);
+
+export const endsMigration = ({ plan }: Observation) =>
+  plan?.steps.some(({ endsSource }) => endsSource === 'migration') ?? false;
+
+/** Whether applying the manifests again would change nothing. */
+export function isApplied(before: readonly KubeObject[], after: readonly KubeObject[]): boolean {
+  const { pods, objects, added, taken } = compare(before, after);
+  const hasChanges = pods.length > 0 || objects.length > 0 || added.length > 0 || taken.length > 0;
+  if (hasChanges) return false;
+  // A run may have been interrupted between its server-side and its client-side apply.
+  return pairObjects(declared(before), after).every((pair) => lastApplied(pair.before));
+}

@@ -1,0 +1,103 @@
+// How far a rollout has come, judging by the release's workloads and pods.
+
+import { CommandError } from '../../errors';
+import {
+  filterKind,
+  isReady,
+  type KubeObject,
+  type Pod,
+  podNames,
+  podRevision,
+  type StatefulSet,
+} from '../../kube';
+import type { RenderedRelease } from '../../release';
+import { isObserved } from '../diff';
+
+export interface RolloutState {
+  readonly groups: readonly GroupState[];
+  /** The pods of all groups. */
+  readonly members: readonly Pod[];
+  /** The members that are not ready. Once all groups are done, the Deployments' pods that aren't. */
+  readonly waiting: readonly Pod[];
+  readonly isDone: boolean;
+  /** What an unfinished rollout waits for: `1 of 3 done, redis-1 syncing`. */
+  readonly text: string;
+}
+
+interface GroupState {
+  readonly set: StatefulSet;
+  readonly pods: readonly Pod[];
+  /** The pods that the StatefulSet should have, in the order in which it updates them. */
+  readonly expectedNames: readonly string[];
+  /** How many of those are updated and ready. */
+  readonly doneCount: number;
+  readonly isDone: boolean;
+}
+
+export function inspectRollout(
+  release: RenderedRelease,
+  objects: readonly KubeObject[],
+): RolloutState {
+  const groups = release.groups.map((group) => inspectGroup(group, objects));
+  const members = groups.flatMap((group) => group.pods);
+  const expectedNames = groups.flatMap((group) => group.expectedNames);
+  const doneCount = groups.reduce((sum, group) => sum + group.doneCount, 0);
+  const count = `${doneCount} of ${expectedNames.length} done`;
+  if (!groups.every((group) => group.isDone)) {
+    const waiting = members.filter((pod) => !isReady(pod));
+    const text = [count, ...describeUnready(expectedNames, members)].join(', ');
+    return { groups, members, waiting, isDone: false, text };
+  }
+
+  const areDeploymentsUpdated = filterKind(objects, 'Deployment').every(
+    (deployment) =>
+      isObserved(deployment) && deployment.status.replicas === deployment.status.updatedReplicas,
+  );
+  const waiting = filterKind(objects, 'Pod').filter(
+    (pod) => pod.metadata.ownerReferences?.[0]?.kind === 'ReplicaSet' && !isReady(pod),
+  );
+  // A Deployment's pods only have to start: they may not be ready until there is a master.
+  const haveStarted = waiting.every(({ status }) => status.phase !== 'Pending');
+  const isDone = areDeploymentsUpdated && haveStarted;
+  return { groups, members, waiting, isDone, text: `${count}, waiting for the Deployment` };
+}
+
+function inspectGroup(release: RenderedRelease, objects: readonly KubeObject[]): GroupState {
+  const { group } = release;
+  const set = filterKind(objects, 'StatefulSet').find(({ metadata }) => metadata.name === group);
+  if (set === undefined) throw new CommandError(`the StatefulSet ${group} was deleted`);
+  const pods = release.filterPods(objects);
+  const expectedNames = podNames(group, 0, set.spec.replicas).reverse();
+  // Until the controller has seen the latest spec, the status describes an earlier one.
+  if (!isObserved(set)) return { set, pods, expectedNames, doneCount: 0, isDone: false };
+
+  const { currentRevision, updateRevision } = set.status ?? {};
+  const doneCount = pods
+    .filter((pod) => expectedNames.includes(pod.metadata.name))
+    .filter((pod) => isReady(pod) && podRevision(pod) === updateRevision).length;
+  const hasOnlyDonePods = doneCount === expectedNames.length && doneCount === pods.length;
+  const isDone = currentRevision === updateRevision && hasOnlyDonePods;
+  return { set, pods, expectedNames, doneCount, isDone };
+}
+
+/** `redis-2 syncing`, or `2 pending` for members in the same state, so that the line stays short. */
+function describeUnready(expectedNames: readonly string[], pods: readonly Pod[]): string[] {
+  const namesByActivity = new Map<string, string[]>();
+  for (const name of expectedNames) {
+    const pod = pods.find(({ metadata }) => metadata.name === name);
+    if (isReady(pod)) continue;
+    const activity = describeActivity(pod);
+    const earlierNames = namesByActivity.get(activity) ?? [];
+    namesByActivity.set(activity, [...earlierNames, name]);
+  }
+  return [...namesByActivity].map(([activity, names]) => {
+    const subject = names.length === 1 ? names[0] : names.length;
+    return `${subject} ${activity}`;
+  });
+}
+
+function describeActivity(pod: Pod | undefined): string {
+  if (pod?.metadata.deletionTimestamp) return 'stopping';
+  if (!pod?.spec.nodeName) return 'pending';
+  return pod.status.phase === 'Running' ? 'syncing' : 'starting';
+}

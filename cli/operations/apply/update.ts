@@ -1,0 +1,220 @@
+// The tasks that update a release: the steps from the table of changes, the apply itself, and the
+// wait for its rollout.
+
+import { filterKind, isOfRelease, isReady, type KubeObject, SERVER_SIDE, write } from '../../kube';
+import { Conf } from '../../release';
+import type { Progress } from '../../terminal';
+import { type Action, selectTopology } from '../../topology';
+import {
+  joinSteps,
+  ROLLOUT,
+  readInstalled,
+  resolveSteps,
+  restartsAll,
+  type Step,
+  type StepId,
+  sizeChange,
+} from '../diff';
+import { hasMaster, makeMaster } from './members';
+import {
+  endsMigration,
+  type Group,
+  isApplied,
+  type Observation,
+  replacesExistingPods,
+} from './observation';
+import { recordChange } from './revision';
+import { watchPending, watchRollout } from './rollout';
+import { inspectRollout } from './rollout-state';
+import { sourcePolicyTasks } from './source-policy';
+import type { Context, Task } from './task';
+import type { VolumeTasks } from './volumes';
+
+/** The steps that remove members. */
+const SCALING_STEPS: readonly string[] = ['switchover', 'lower-min-replicas', 'scale-down'];
+
+/** The steps that run between the apply and the end of its rollout. */
+const STEPS_DURING_ROLLOUT: readonly string[] = ['restart-all', 'update-clients'];
+
+/** The steps whose tasks are planned from the cluster's objects, instead of from the table. */
+const SEPARATELY_PLANNED_STEPS: readonly string[] = [
+  'create-secrets',
+  'copy-passwords',
+  'expand-volumes',
+  'orphan-pods',
+  'apply',
+  'wait',
+  'delete-snapshots',
+  'delete-members',
+  'delete-groups',
+];
+
+/** The steps from the table of changes that still have to be done. */
+function listDueSteps({ release }: Context, observation: Observation): Step[] {
+  const { plan, groups } = observation;
+  // A group without a StatefulSet is already scaled, or `checkOrphans` would have stopped the apply.
+  // The replicas count too: `kubectl rollout undo` restores the template, but keeps added members.
+  const mustScale = groups.some(
+    ({ set, replacesPods }) => set && (replacesPods || set.spec.replicas > release.members),
+  );
+  return (plan?.steps ?? []).filter(({ id, endsSource }) => {
+    if (SCALING_STEPS.includes(id)) return mustScale;
+    // Once the StatefulSet has the new template, it is too late to end the replication.
+    if (endsSource) return replacesExistingPods(observation);
+    return !SEPARATELY_PLANNED_STEPS.includes(id);
+  });
+}
+
+/** Whether the manifests are applied and rolled out, and no step is left. */
+export function isUpToDate(context: Context, observation: Observation): boolean {
+  const { before, after, running, groups } = observation;
+  if (groups.some(({ set }) => set === undefined)) return false;
+  if (listDueSteps(context, observation).length > 0) return false;
+  const sets = filterKind(before, 'StatefulSet');
+  const rollout = inspectRollout(context.release, [...sets, ...running]);
+  return rollout.isDone && isApplied(before, after);
+}
+
+/** Whether each pod can be replaced together with its volume, so that it restarts only once. */
+export function canReplaceInOnePass(
+  { release }: Context,
+  { plan, groups }: Observation,
+  volumes: VolumeTasks,
+): boolean {
+  if (plan === undefined || !volumes.replacesAll) return false;
+  const { before } = plan.change;
+  const replacesReadyPods = groups.every(
+    ({ replacesPods, pods }) => replacesPods && pods.every(isReady),
+  );
+  const needsOwnRollout =
+    before.members !== release.members ||
+    before.conf.persistence !== release.conf.persistence ||
+    before.descriptor.source !== undefined ||
+    restartsAll(plan);
+  return replacesReadyPods && !needsOwnRollout;
+}
+
+/** The tasks from the first step until the end of the rollout. */
+export function updateTasks(
+  context: Context,
+  observation: Observation,
+  volumes: VolumeTasks,
+): Task[] {
+  const { manifests } = observation.desired;
+  const steps = listDueSteps(context, observation);
+  const stepsBefore = steps.filter(({ id }) => !STEPS_DURING_ROLLOUT.includes(id));
+  const stepsDuring = steps.filter(({ id }) => STEPS_DURING_ROLLOUT.includes(id));
+  const resizedGroups = observation.groups.filter(
+    ({ set, newSet }) => set && sizeChange(set, newSet) !== 0,
+  );
+
+  const tasks = stepsBefore.map((step) => stepTask(context, observation, step));
+  if (endsMigration(observation)) tasks.push(...sourcePolicyTasks(context, observation.before));
+  tasks.push(...volumes.expand);
+  tasks.push(...groupTasks(context, observation, 'orphan-pods', resizedGroups));
+  if (canReplaceInOnePass(context, observation, volumes)) {
+    const text = 'Apply the manifests, but hold the rollout.';
+    tasks.push(applyTask(context, observation, manifests.map(holdRollout), text));
+    tasks.push(...volumes.replace);
+  }
+  tasks.push(applyTask(context, observation, manifests, ROLLOUT.apply.text));
+  tasks.push(...stepsDuring.map((step) => stepTask(context, observation, step)));
+  tasks.push(waitTask(context));
+  return tasks;
+}
+
+/** The task that deletes the members' snapshots, if persistence has been turned off. */
+export function snapshotTasks(context: Context, observation: Observation): Task[] {
+  const { plan, before, groups } = observation;
+  const isPlanned = plan?.steps.some(({ id }) => id === 'delete-snapshots');
+  // After an interruption, only the old ConfigMaps, which are deleted last, show the old setting.
+  const isLeftOver =
+    context.release.conf.persistence === 'none' &&
+    filterKind(before, 'ConfigMap')
+      .filter(isOfRelease)
+      .some(({ data }) => new Conf(data?.['redis.conf']).hasSnapshots);
+  if (!isPlanned && !isLeftOver) return [];
+  return groupTasks(context, observation, 'delete-snapshots', groups);
+}
+
+/** With this strategy, a pod gets the new template only when it is deleted. */
+function holdRollout(object: KubeObject): KubeObject {
+  if (object.kind !== 'StatefulSet') return object;
+  return { ...object, spec: { ...object.spec, updateStrategy: { type: 'OnDelete' } } };
+}
+
+function applyTask(
+  context: Context,
+  observation: Observation,
+  manifests: readonly KubeObject[],
+  text: string,
+): Task {
+  const takesOverObjects = endsMigration(observation) || observation.changes.taken.length > 0;
+  return {
+    text,
+    title: 'Applying the manifests',
+    isRoutine: true,
+    run: async () => {
+      await recordChange(context, observation);
+      // Monitoring objects can be in other namespaces.
+      const kubectl = context.kubectl.in(undefined);
+      // A client-side apply would merge the selectors of another owner's Services.
+      if (takesOverObjects) await kubectl.apply(manifests, ...SERVER_SIDE);
+      await write(kubectl, await readInstalled(kubectl, manifests), manifests);
+    },
+  };
+}
+
+function waitTask(context: Context): Task {
+  return {
+    text: ROLLOUT.wait.text,
+    title: 'Waiting for the pods',
+    isRoutine: true,
+    run: (progress) => watchRollout(context, progress),
+  };
+}
+
+/** The task that performs one step for some groups. Empty if there is nothing to do. */
+function groupTasks(
+  context: Context,
+  observation: Observation,
+  id: StepId,
+  groups: readonly Group[],
+): Task[] {
+  const topology = selectTopology(context.release.descriptor);
+  const steps = groups.flatMap(({ change }) => (change ? resolveSteps([id], change) : []));
+  return joinSteps(topology, steps).map((step) => stepTask(context, observation, step));
+}
+
+/** Converts a step from the table of changes into a task. */
+function stepTask(context: Context, observation: Observation, step: Step): Task {
+  const { id, text, title, needs, actions, endsSource } = step;
+  const isManual = actions.length === 0;
+  if (isManual) return { text, isPrerequisite: !STEPS_DURING_ROLLOUT.includes(id) };
+  return {
+    text,
+    title,
+    needs,
+    run: async (progress) => {
+      if (endsSource && (await hasMaster(context))) return;
+      // Record first, or `rollback` would mistake an interrupted step for a change by kubectl.
+      await recordChange(context, observation);
+      for (const action of actions) await perform(context, action, progress);
+    },
+  };
+}
+
+async function perform(context: Context, action: Action, progress: Progress): Promise<unknown> {
+  const { kubectl, seconds } = context;
+  switch (action.kind) {
+    case 'switchover':
+      return makeMaster(context, action.to);
+    case 'kubectl':
+      return kubectl.run(action.args, { seconds });
+    case 'wait':
+      return watchPending(context, () => action.readPending(kubectl), progress);
+    default:
+      // The other kinds occur only in the steps that are planned separately.
+      return undefined;
+  }
+}
