@@ -7,6 +7,7 @@ import type { LocalRelease } from '../../support/servers/release';
 import {
   createWithSource,
   makeWriteFail,
+  SOURCE_MASTER,
   type SourceServers,
   startReplicating,
 } from '../../support/servers/source-servers';
@@ -28,6 +29,26 @@ async function end(): Promise<void> {
 /** Runs a script in the first member, and returns its output. */
 const run = async (script: string, ...args: string[]) =>
   (await release.script(0, script, ...args)).output;
+
+/** Runs a script in the first member, and fails with its output unless it succeeds. */
+async function runToSuccess(script: string): Promise<void> {
+  const { code, output } = await release.script(0, script);
+  if (code !== 0) throw new Error(`${script} ended with ${code}: ${output}`);
+}
+
+/** take-over.sh refuses until then, and a member is ready before that. */
+async function awaitCompleteDisk(): Promise<void> {
+  const container = release.pod(0).container('redis');
+  await until('a complete disk', 60, async () => {
+    const { output } = await container.exec(['sh', '-c', '. /etc/redis/disk.sh; disk_state']);
+    return output === 'complete\n';
+  });
+}
+
+async function takeOver(): Promise<void> {
+  await awaitCompleteDisk();
+  await runToSuccess('take-over.sh');
+}
 
 /** All servers that say they are master: those of the source by address, members by number. */
 async function masters(): Promise<(string | number)[]> {
@@ -115,14 +136,14 @@ describe('redis 8.2 migrates from a master with three sentinels', () => {
   test('takes over, goes back, and takes over again, without losing a write', async () => {
     const load = await clients();
     const before = await masters();
-    await run('take-over.sh');
+    await takeOver();
     expect(await masters()).toEqual([0]);
     await load.steady();
-    await run('go-back.sh');
+    await runToSuccess('go-back.sh');
     expect(await masters()).toEqual(before);
     await load.steady();
     await canFailOver(servers.hosts[0]);
-    await run('take-over.sh');
+    await takeOver();
     expect(await masters()).toEqual([0]);
     await nothingLost('over, back, and over', load);
   });
@@ -185,24 +206,20 @@ describe('valkey 9.1 migrates from redis 7.0 without sentinels', () => {
     expect(await run('take-over.sh')).toMatch(/nothing changed.* to disk/);
     await configure('SET', 'rdb-key-save-delay', '0', 'appendonly', 'no');
     await configure('SET', 'appendonly', 'yes');
-    const container = release.pod(0).container('redis');
-    await until('a complete disk', 60, async () => {
-      const { output } = await container.exec(['sh', '-c', '. /etc/redis/disk.sh; disk_state']);
-      return output === 'complete\n';
-    });
+    await awaitCompleteDisk();
   });
 
   test('takes over, goes back, and takes over again, without losing a write', async () => {
     await atSource((redis) => redis.config('SET', 'replica-read-only', 'no'));
     const load = await release.load({ connect });
-    await run('take-over.sh');
+    await takeOver();
     expect(await masters()).toEqual([0]);
     await expect(atSource((redis) => redis.set('late', 1))).rejects.toThrow('READONLY');
     await load.steady();
-    await run('go-back.sh');
+    await runToSuccess('go-back.sh');
     expect(await masters()).toEqual(servers.hosts);
     await load.steady();
-    await run('take-over.sh');
+    await takeOver();
     await load.steady();
     // Somebody else's replica: go-back.sh must not guess which one was the old master.
     const stranger = servers.addReplica(release.network.address(0));
@@ -264,11 +281,22 @@ describe('a member that lags', () => {
   beforeAll(() => start('redis-8.2', 'redis-8.2', false));
   afterAll(end);
 
+  const configureLaggard = (...words: string[]) =>
+    release.ask(2, (redis) => redis.call('CONFIG', 'SET', ...words));
+
   test("does not lead the Sentinels to the source's master", async () => {
-    release.network.throttle(2, 2);
-    await release.askAt(servers.hosts[0], 6379, (redis) => redis.set('large', 'x'.repeat(700_000)));
+    // Member 2 lags until the test ends that, however slow the machine is. Its link to the source
+    // looks fine and carries nothing, and it cannot log in at its next master.
+    await configureLaggard('repl-timeout', '3600', 'masteruser', 'nobody');
+    release.network.cut(2, [SOURCE_MASTER]);
     await servers.announce();
-    await run('take-over.sh');
+    await takeOver();
+    // A message reaches only those who are subscribed at that moment.
+    await until('Sentinel 0 subscribes at member 2', 60, async () => {
+      const subscribers = await release.ask(2, (redis) => redis.client('LIST', 'TYPE', 'PUBSUB'));
+      return String(subscribers).includes(` addr=${release.network.address(0)}:`);
+    });
+    await configureLaggard('masteruser', '');
     await until('the replay of the announcement', 60, async () =>
       String(await release.askSentinel(0, 'SENTINELS', 'redis')).includes(servers.hosts[0]),
     );
@@ -276,7 +304,7 @@ describe('a member that lags', () => {
   });
 
   test("prevents going back, because it would replay our Sentinels' announcements", async () => {
-    await release.ask(2, (redis) => redis.call('CLIENT', 'PAUSE', 20_000, 'WRITE'));
+    await release.ask(2, (redis) => redis.call('CLIENT', 'PAUSE', 3_600_000, 'WRITE'));
     await release.ask(0, (redis) => redis.set('later', 1));
     expect(await run('go-back.sh')).toMatch(/nothing changed: redis-2 .*lagging/);
     expect(await masters()).toEqual([0]);

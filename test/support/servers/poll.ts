@@ -17,13 +17,14 @@ export async function until<T>(
   const end = Date.now() + seconds * 1000;
   let failure = '';
   do {
-    const answer = await Promise.resolve()
-      .then(question)
-      .catch((error: Error) => {
-        failure = error.message;
-        return undefined;
-      });
-    if (answer !== undefined && answer !== null && answer !== false) return answer;
+    try {
+      const answer = await question();
+      if (answer !== undefined && answer !== null && answer !== false) return answer;
+      // An earlier error, as from a server that was still starting, is not why the wait fails.
+      failure = '';
+    } catch (error) {
+      failure = (error as Error).message;
+    }
     await sleep(pauseMilliseconds);
   } while (Date.now() < end);
   const seen = describe === undefined ? '' : await describe();

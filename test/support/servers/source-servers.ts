@@ -7,6 +7,9 @@ import { LocalRelease, PASSWORD } from './release';
 const passwordSecret = { secret: 'redis', key: 'redis-password' };
 const password = JSON.stringify(PASSWORD); // as a conf file has it
 
+/** The number of the address of the source's first master. */
+export const SOURCE_MASTER = 100;
+
 /** Servers outside the release: a master alone, or with two replicas and three Sentinels. */
 export class SourceServers {
   readonly hosts: string[];
@@ -23,7 +26,7 @@ export class SourceServers {
     { name, programs }: InstalledEngine,
     withSentinels: boolean,
   ) {
-    const numbers = withSentinels ? [100, 101, 102] : [100];
+    const numbers = withSentinels ? [SOURCE_MASTER, 101, 102] : [SOURCE_MASTER];
     this.hosts = numbers.map((number) => release.network.address(number));
     const [master, replica] = this.hosts;
     this.replicas = ExternalRedis.server({ host: replica ?? master, passwordSecret });
