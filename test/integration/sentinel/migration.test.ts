@@ -30,12 +30,6 @@ async function end(): Promise<void> {
 const run = async (script: string, ...args: string[]) =>
   (await release.script(0, script, ...args)).output;
 
-/** Runs a script in the first member, and fails with its output unless it succeeds. */
-async function runToSuccess(script: string): Promise<void> {
-  const { code, output } = await release.script(0, script);
-  if (code !== 0) throw new Error(`${script} ended with ${code}: ${output}`);
-}
-
 /** take-over.sh refuses until then, and a member is ready before that. */
 async function awaitCompleteDisk(): Promise<void> {
   const container = release.pod(0).container('redis');
@@ -47,7 +41,7 @@ async function awaitCompleteDisk(): Promise<void> {
 
 async function takeOver(): Promise<void> {
   await awaitCompleteDisk();
-  await runToSuccess('take-over.sh');
+  await release.scriptMustSucceed(0, 'take-over.sh');
 }
 
 /** All servers that say they are master: those of the source by address, members by number. */
@@ -139,7 +133,7 @@ describe('redis 8.2 migrates from a master with three sentinels', () => {
     await takeOver();
     expect(await masters()).toEqual([0]);
     await load.steady();
-    await runToSuccess('go-back.sh');
+    await release.scriptMustSucceed(0, 'go-back.sh');
     expect(await masters()).toEqual(before);
     await load.steady();
     await canFailOver(servers.hosts[0]);
@@ -216,7 +210,7 @@ describe('valkey 9.1 migrates from redis 7.0 without sentinels', () => {
     expect(await masters()).toEqual([0]);
     await expect(atSource((redis) => redis.set('late', 1))).rejects.toThrow('READONLY');
     await load.steady();
-    await runToSuccess('go-back.sh');
+    await release.scriptMustSucceed(0, 'go-back.sh');
     expect(await masters()).toEqual(servers.hosts);
     await load.steady();
     await takeOver();

@@ -181,7 +181,7 @@ describe('a standby whose pods restart after the source is lost', () => {
     release.start(0);
     await waitForKeys(0, 1, 3);
 
-    await promote('redis-2');
+    await release.scriptMustSucceed(0, 'promote.sh', '--two-masters', 'redis-2');
     expect(await release.settled()).toBe(2);
     expect(await keyCounts()).toEqual([3, 3, 3]);
 
@@ -245,14 +245,15 @@ describe('a standby whose primary is recreated', () => {
     expect([await keyCounts(), await release.probe(2)]).toEqual([[100, 100, 0], false]);
     await waitForState('paused', [0, 1]);
     expect((await probe(1)).section('login')).toBe('paused');
-    await run('resume.sh');
+    await release.scriptMustSucceed(0, 'resume.sh');
     await waitForKeys(170, 170, 170);
   });
 
   test('warns of skipped writes and of too little memory', async () => {
     await makeWriteFail(release, 1, 'list');
-    await atSource((redis) => redis.lpush('list', 1).then(() => redis.wait(1, 2000)));
-    expect((await probe(1)).info.get('unexpected_error_replies')).toBe('1');
+    await atSource((redis) => redis.lpush('list', 1));
+    const skippedWrites = async () => (await probe(1)).info.get('unexpected_error_replies');
+    await until('the skipped write', 60, async () => (await skippedWrites()) === '1');
     await release.ask(0, (redis) =>
       redis.call('CONFIG', 'SET', 'maxmemory', '100kb', 'maxmemory-policy', 'allkeys-lru'),
     );
@@ -264,7 +265,7 @@ describe('a standby whose primary is recreated', () => {
   test('evicts nothing once promoted, and attaches a member that missed that', async () => {
     await until('the write', 60, () => release.ask(0, (redis) => redis.lindex('list', 0)));
     release.network.cut(1, [0, 2]);
-    await run('promote.sh', '--two-masters', 'redis-0');
+    await release.scriptMustSucceed(0, 'promote.sh', '--two-masters', 'redis-0');
     release.network.heal();
     // That member still relays the announcements of the primary's Sentinels.
     const timer = setInterval(() => servers.announce().catch(() => undefined), 200);
@@ -342,7 +343,7 @@ describe('a standby with one member', () => {
 
   test('is not promoted unasked before a full sync has reached the disk', async () => {
     await release.ask(0, (redis) => redis.config('SET', 'rdb-key-save-delay', '60000000'));
-    await run('resume.sh');
+    await release.scriptMustSucceed(0, 'resume.sh');
     await waitForKeys(3);
     expect(await run('promote.sh', '--two-masters')).toMatch(/ to disk.*\n.*nothing changed/);
     expect(await release.masters()).toEqual([]);

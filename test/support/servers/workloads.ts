@@ -307,6 +307,12 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
       .exec(['sh', `/etc/redis/${name}`, ...words]);
   }
 
+  /** Runs a script as a step of a test. A refusal fails there, and not in a later wait. */
+  async scriptMustSucceed(number: number, name: string, ...words: string[]): Promise<void> {
+    const { code, output } = await this.script(number, name, ...words);
+    if (code !== 0) throw new Error(`${name} ended with ${code}: ${output}`);
+  }
+
   /** The readiness probe of redis. */
   async probe(number: number): Promise<boolean> {
     const redis = this.pod(number).container('redis');
