@@ -13,7 +13,7 @@ import {
 import { until } from '../../support/servers/poll';
 import { PASSWORD } from '../../support/servers/release';
 
-// The chart's Job on real servers. guards-transfers.test.ts has its guards.
+// The chart's Job on real servers. unit/scripts/guards-transfers.test.ts has its guards.
 
 test('redis-7.0 is adopted by redis-8.2 with every write, with Sentinels', () =>
   expectAdoption('redis-7.0', 'redis-8.2', true, {}));

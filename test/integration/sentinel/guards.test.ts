@@ -8,7 +8,8 @@ import { runJob } from '../../support/servers/job';
 import { writeFiles } from '../../support/servers/kubelet';
 import { until } from '../../support/servers/poll';
 import { LocalRelease } from '../../support/servers/release';
-import * as staged from '../../support/servers/stage';
+import { SENTINEL_COMMANDS } from '../../support/stage/commands';
+import * as staged from '../../support/stage/info';
 
 // Guards whose effect only a real server shows. The tests share one release.
 
@@ -130,11 +131,13 @@ test("copy.lua does not continue from another server's cursor", () =>
 
 test("distribute.lua leaves out keys beyond a file's slots", async () => {
   await call(master, 'SET a 1'); // in slot 15495
-  const count = async (slots: string) =>
-    String(await evaluate('cluster/backup', 'distribute.lua', '0', slots, 'target/0-16383')).split(
-      ' ',
-    )[1];
-  expect([await count('15495'), await count('0-99')]).toEqual(['1', '0']);
+  async function count(slots: string): Promise<string> {
+    const reply = await evaluate('cluster/backup', 'distribute.lua', '0', slots, 'target/0-16383');
+    const [, keys] = String(reply).split(' ');
+    return keys;
+  }
+  expect(await count('15495')).toBe('1');
+  expect(await count('0-99')).toBe('0');
 });
 
 /** Runs the body while no replica can connect to the master. */
@@ -146,9 +149,16 @@ async function withoutSyncs(body: () => Promise<void>): Promise<void> {
 }
 
 test('the staged replies have only fields that real ones have', async () => {
-  const names = (info: string) => info.match(/^\w+:/gm) ?? [];
-  const compare = async (ordinal: number, info: string) =>
-    expect(names(await call(ordinal, 'INFO'))).toEqual(expect.arrayContaining(names(info)));
+  /** `role:master` becomes `role`. A heading such as `# Memory` stays as it is. */
+  const names = (lines: string[]) => lines.map((line) => line.split(':')[0]);
+  async function compare(ordinal: number, { sections }: staged.Info): Promise<void> {
+    const everything = (await call(ordinal, 'INFO')).split('\r\n');
+    for (const [section, lines] of Object.entries(sections)) {
+      const real = (await call(ordinal, `INFO ${section}`)).split('\r\n');
+      expect(names(real)).toEqual(expect.arrayContaining(names(lines)));
+      expect(names(everything)).toEqual(expect.arrayContaining(names(lines)));
+    }
+  }
   const replica = (master + 1) % 3;
   await call(master, 'SET a 1');
   await until('the key', 60, async () => (await call(replica, 'GET a')) === '1');
@@ -158,6 +168,11 @@ test('the staged replies have only fields that real ones have', async () => {
     await call(replica, 'CLIENT KILL TYPE master');
     await compare(replica, staged.unlinked());
   });
+});
+
+test('a real Sentinel has the commands that staged ones accept', async () => {
+  const real = (await call(0, 'COMMAND LIST', 26379)).split(',');
+  expect(real).toEqual(expect.arrayContaining(SENTINEL_COMMANDS));
 });
 
 test('a master without replicas takes no writes', () =>

@@ -3,6 +3,7 @@ import { textFile } from '../../../lib/core';
 import { render } from '../../support';
 import {
   EMPTY,
+  type Fields,
   HELD_BACK,
   master,
   NOW,
@@ -11,9 +12,9 @@ import {
   unlinked,
   WITH_DATA,
   when,
-} from '../../support/servers/stage';
+} from '../../support/stage';
 
-// What the scripts of a Sentinel release's members refuse to do. stage.ts explains the notation.
+// What the scripts of a Sentinel release's members refuse to do. support/stage/ explains the notation.
 
 const { files } = render({ engine: Engine.valkey('9.1') });
 
@@ -59,7 +60,8 @@ stage(files, 'init.sh', {
   'only a client says that their disks have data': when('* CLIENT LIST', report('10.0.0.9')),
 });
 
-const follower = (changes = {}) => replica({ ...HELD_BACK, master_host: 'peer', ...changes });
+const follower = (changes: Fields = {}) =>
+  replica({ ...HELD_BACK, master_host: 'peer', ...changes });
 
 stage(files, 'reconcile.sh', {
   replies: { 'self INFO': follower(), '* INFO': master() },

@@ -3,18 +3,20 @@ import { textFile } from '../../../lib/core';
 import { render } from '../../support';
 import {
   EMPTY,
+  type Fields,
   filesOf,
   HELD_BACK,
   master,
+  type Reply,
   replica,
   sentScript,
   stage,
   unlinked,
   WITH_DATA,
   when,
-} from '../../support/servers/stage';
+} from '../../support/stage';
 
-// What backups, restores, copies, migrations and standbys refuse to do. See stage.ts.
+// What backups, restores, copies, migrations and standbys refuse to do. See support/stage/.
 
 const filesWith = (props: RedisProps) => filesOf(render(props).objects);
 const NAMED = 'SENTINEL GET-MASTER-ADDR';
@@ -236,21 +238,24 @@ describe('migration:', () => {
       'an old Sentinel stays active': when('one:26379 SENTINEL SET', 'NOPERM'),
     });
 
-  const leading = (host: string) =>
-    handsOver('self', master({ slave0: `ip=${host},port=6379,state=online` }));
+  const masterOf = (host: string) => master({ slave0: `ip=${host},port=6379,state=online` });
   stage(files, 'go-back.sh', {
-    replies: { ...sentinels, 'self INFO': leading('source'), '* INFO': replica(HELD_BACK) },
+    replies: {
+      ...sentinels,
+      'self INFO': handsOver('self', masterOf('source')),
+      '* INFO': replica(HELD_BACK),
+    },
   })
     .does('holds back the members', ['peer CONFIG SET replica-priority 0', 'peer REPLICAOF source'])
     .unless('hands back', ['self FAILOVER TO'], {
-      'the only candidate is a backup': when('self INFO', leading('backup.invalid')),
+      'the only candidate is a backup': when('self INFO', masterOf('backup.invalid')),
       'one of our Sentinels stays active': when('peer:26379 SENTINEL REMOVE', null),
     });
 });
 
 describe('standby:', () => {
   const files = filesWith({ standby: { from } });
-  const copy = (changes = {}) => unlinked({ master_host: 'source', ...changes });
+  const copy = (changes: Fields = {}) => unlinked({ master_host: 'source', ...changes });
 
   stage(files, 'guard.sh', {
     before: 'echo ours 100 > source-position',
@@ -267,7 +272,7 @@ describe('standby:', () => {
   });
 
   const login = 'self CONFIG SET masteruser  masterauth';
-  const afterLogin = (first: string, later: string) => ({ first, after: login, later });
+  const afterLogin = (first: Reply, later: Reply) => ({ first, after: login, later });
   const recreated = master({ master_replid: 'new' });
   stage(files, 'guard.sh', {
     before: 'echo ours 100 > source-position',
@@ -311,9 +316,8 @@ describe('adopt:', () => {
   const files = { ...filesWith({ backup }), 'adopt.sh': textFile('sentinel/jobs', 'adopt.sh') };
   const MINIMUM = 'CONFIG GET min-replicas-to-write';
   const FENCE = 'peer CONFIG SET min-replicas-to-write 1001';
-  const copy = (changes = {}) => `${replica(changes)}\naof_buffer_length:0`;
-  const onceFenced = (first: string, later: string | null) => ({ first, after: FENCE, later });
-  const copyBecomes = (later: string) => when('private INFO', onceFenced(copy(), later));
+  const onceFenced = (first: Reply, later: Reply) => ({ first, after: FENCE, later });
+  const copyBecomes = (later: Reply) => when('private INFO', onceFenced(replica(), later));
 
   const tests = stage(files, 'adopt.sh', {
     env: { OLD_SERVERS: 'peer third', ROOM: '2000', FENCE: '1000', LIFT_COMMAND: 'lift' },
@@ -321,7 +325,7 @@ describe('adopt:', () => {
     replies: {
       'peer INFO': master(),
       'third INFO': replica(),
-      'private INFO': copy(),
+      'private INFO': replica(),
       'private SHUTDOWN': '',
       [`* ${MINIMUM}`]: onceFenced('1', '1001'),
       '* CONFIG GET min-replicas-max-lag': '10',
@@ -337,9 +341,9 @@ describe('adopt:', () => {
       'there is no master': when('peer INFO', replica()),
       'CONFIG is disabled': when('third CONFIG', 'ERR unknown command'),
       'the fence would have no effect': when('third CONFIG GET min-replicas-max-lag', '0'),
-      'the copy is not on the disk': when('private INFO', copy({ aof_rewrite_in_progress: 1 })),
-      'the disk is full': when('private INFO', copy({ aof_last_bgrewrite_status: 'err' })),
-      'the data does not fit': when('private INFO', copy({ used_memory: 3000 })),
+      'the copy is not on the disk': when('private INFO', replica({ aof_rewrite_in_progress: 1 })),
+      'the disk is full': when('private INFO', replica({ aof_last_bgrewrite_status: 'err' })),
+      'the data does not fit': when('private INFO', replica({ used_memory: 3000 })),
     });
 
   for (const [obstacle, scene] of Object.entries({
@@ -350,10 +354,10 @@ describe('adopt:', () => {
       'peer INFO',
       onceFenced(master(), master({ master_repl_offset: 101 })),
     ),
-    'the copy has another history': copyBecomes(copy({ master_replid: 'other' })),
-    'the copy syncs anew': copyBecomes(copy({ aof_rewrite_in_progress: 1 })),
-    'the copy skips a write': copyBecomes(copy({ unexpected_error_replies: 1 })),
-    'a write is not in the AOF': copyBecomes(`${replica()}\naof_buffer_length:9`),
+    'the copy has another history': copyBecomes(replica({ master_replid: 'other' })),
+    'the copy syncs anew': copyBecomes(replica({ aof_rewrite_in_progress: 1 })),
+    'the copy skips a write': copyBecomes(replica({ unexpected_error_replies: 1 })),
+    'a write is not in the AOF': copyBecomes(replica({ aof_buffer_length: 9 })),
     'the copy does not shut down': when('private SHUTDOWN', 'ERR'),
   }))
     tests.does(

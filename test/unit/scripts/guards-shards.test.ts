@@ -1,12 +1,11 @@
 import { Testing } from 'cdk8s';
-import { Auth, BackupStore, Engine, RedisCluster } from '../../../lib';
+import { BackupStore, Engine, RedisCluster } from '../../../lib';
 import { createChart } from '../../support';
-import { requireEngine } from '../../support/servers/engines';
-import { until } from '../../support/servers/poll';
-import { LocalShards } from '../../support/servers/shards';
 import {
+  type Fields,
   filesOf,
   master,
+  type Replies,
   replica,
   type Scene,
   sentScript,
@@ -14,9 +13,9 @@ import {
   unlinked,
   WITH_DATA,
   when,
-} from '../../support/servers/stage';
+} from '../../support/stage';
 
-// What the scripts of a RedisCluster refuse to do. stage.ts explains the notation.
+// What the scripts of a RedisCluster refuse to do. support/stage/ explains the notation.
 
 function filesFor(engine: Engine) {
   const chart = createChart();
@@ -55,7 +54,7 @@ const leading = {
   'peer INFO': replica(),
   '* CLUSTER INFO': 'cluster_state:ok',
 };
-const own = (changes = {}) => replica({ master_host: 'peer', ...changes });
+const own = (changes: Fields = {}) => replica({ master_host: 'peer', ...changes });
 const following = {
   ...cluster(owner('peer'), follower('self', 'peer')).replies,
   'self INFO': own(),
@@ -63,40 +62,9 @@ const following = {
 };
 const HELD_BACK_PEER = cluster(owner('self'), follower('peer', 'self', ',nofailover'));
 
-test('a new member is held back, and admits no replica and no application as admin', async () => {
-  const release = new LocalShards({
-    engine: requireEngine('valkey-9.1'),
-    redis: { auth: Auth.acl() },
-    secrets: {
-      redis: { 'internal-password': 'own', 'redis-password': 'a', 'exporter-password': 'e' },
-    },
-    client: { password: 'own' },
-  });
-  release.startManager = () => {}; // it would give the member a place
-  const call = (line: string) => {
-    const [command, ...words] = line.split(' ');
-    return release.ask(0, (redis) => redis.call(command, ...words), { commandTimeout: 60_000 });
-  };
-  try {
-    release.start(0);
-    await until('the server', 60, () => call('PING'));
-    expect(await call('CLUSTER NODES')).toMatch(
-      /^\w+ \S+:6379@16379\S* myself,master,nofailover - /,
-    );
-    await expect(call('AUTH replica own')).rejects.toThrow('WRONGPASS');
-    expect(await call('CONFIG GET masteruser')).toContain('replica');
-    expect(await call('CONFIG GET cluster-allow-replica-migration')).toContain('no');
-    for (const user of ['app', 'exporter'])
-      for (const command of ['RESET', 'FAILOVER', 'FORGET a', 'MEET a 1', 'DELSLOTS 1'])
-        expect(await call(`ACL DRYRUN ${user} CLUSTER ${command}`)).toMatch(/no permissions/);
-  } finally {
-    await release.close();
-  }
-}, 120_000);
-
 describe('members:', () => {
   const RELEASE = 'self CONFIG SET cluster-replica-no-failover no';
-  const reconcile = (replies: Scene['replies'], scripts = files) =>
+  const reconcile = (replies: Replies = {}, scripts = files) =>
     stage(scripts, 'reconcile.sh', {
       env,
       replies: { ...replies, 'self CONFIG GET': 'yes' },
@@ -199,7 +167,7 @@ describe('members:', () => {
 describe('manager:', () => {
   const first = [owner('self'), follower('peer', 'self')];
   const second = [owner('target', ''), follower('spare', 'target')];
-  const manager = (replies: Scene['replies']) =>
+  const manager = (replies: Replies = {}) =>
     stage(files, 'manager.sh', {
       env: {
         MEMBERS: 'self peer target spare',
@@ -210,7 +178,7 @@ describe('manager:', () => {
       replies: {
         ...replies,
         '* CONFIG GET': 'cluster-announce-human-nodename\npod/node/zone',
-        '* INFO': `# Memory\n${master()}`,
+        '* INFO': master(),
         '* CLUSTER SLOT-STATS': '16383\nkey-count\n1',
       },
       sleeps: 0,

@@ -1,0 +1,37 @@
+import { Auth } from '../../../lib';
+import { requireEngine } from '../../support/servers/engines';
+import { until } from '../../support/servers/poll';
+import { LocalShards } from '../../support/servers/shards';
+
+// Guards of a RedisCluster whose effect only a real server shows.
+
+test('a new member is held back, and admits no replica and no application as admin', async () => {
+  const release = new LocalShards({
+    engine: requireEngine('valkey-9.1'),
+    redis: { auth: Auth.acl() },
+    secrets: {
+      redis: { 'internal-password': 'own', 'redis-password': 'a', 'exporter-password': 'e' },
+    },
+    client: { password: 'own' },
+  });
+  release.startManager = () => {}; // it would give the member a place
+  const call = (line: string) => {
+    const [command, ...words] = line.split(' ');
+    return release.ask(0, (redis) => redis.call(command, ...words), { commandTimeout: 60_000 });
+  };
+  try {
+    release.start(0);
+    await until('the server', 60, () => call('PING'));
+    expect(await call('CLUSTER NODES')).toMatch(
+      /^\w+ \S+:6379@16379\S* myself,master,nofailover - /,
+    );
+    await expect(call('AUTH replica own')).rejects.toThrow('WRONGPASS');
+    expect(await call('CONFIG GET masteruser')).toContain('replica');
+    expect(await call('CONFIG GET cluster-allow-replica-migration')).toContain('no');
+    for (const user of ['app', 'exporter'])
+      for (const command of ['RESET', 'FAILOVER', 'FORGET a', 'MEET a 1', 'DELSLOTS 1'])
+        expect(await call(`ACL DRYRUN ${user} CLUSTER ${command}`)).toMatch(/no permissions/);
+  } finally {
+    await release.close();
+  }
+}, 120_000);
