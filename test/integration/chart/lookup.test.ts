@@ -71,7 +71,8 @@ describe.each(HELMS)('%s', (program) => {
 
     test('of the previous chart stays in the release, with its data', async () => {
       const [{ data, metadata }] = await secrets([ownedBy('redis', SECRET)]);
-      expect([data, metadata.annotations]).toEqual([DATA, { 'helm.sh/resource-policy': 'keep' }]);
+      expect(data).toEqual(DATA);
+      expect(metadata.annotations).toEqual({ 'helm.sh/resource-policy': 'keep' });
     });
 
     test.each([

@@ -35,7 +35,8 @@ describe('backup', () => {
       kubectl: cluster({ instead: (call) => void calls.push(call) }),
       keys: [[/Back up redis\?/, 'n']],
     });
-    expect([screen, code]).toEqual([expect.stringContaining('not confirmed'), 1]);
+    expect(screen).toContain('not confirmed');
+    expect(code).toBe(1);
     expect(calls.filter(({ line }) => /^create (?!.*--dry-run)/.test(line))).toEqual([]);
   });
 });
@@ -55,6 +56,7 @@ describe('promote', () => {
     });
     expect(screen).toMatch(/redis-0 +down[\s\S]*TIE/);
     expect(screen).not.toContain('kubectl');
-    expect([code, chosen(calls)]).toEqual([0, ['redis-2']]);
+    expect(code).toBe(0);
+    expect(chosen(calls)).toEqual(['redis-2']);
   });
 });

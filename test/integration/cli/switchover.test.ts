@@ -10,7 +10,8 @@ test.each([
     kubectl: handingOver(),
     keys: [[/Make redis-2 the master instead of redis-0\?/, key]],
   });
-  expect([screen, code]).toEqual([expect.stringMatching(text), expected]);
+  expect(screen).toEqual(expect.stringMatching(text));
+  expect(code).toEqual(expected);
 });
 
 test('Ctrl-C during a spinner is no success', async () => {
@@ -19,6 +20,7 @@ test('Ctrl-C during a spinner is no success', async () => {
     kubectl: (call) => (isChange(call) ? new Promise(() => {}) : script(call)),
     keys: [[/Handing over/, CTRL_C]],
   });
-  expect([screen, code]).toEqual([expect.stringContaining('Run the same command again'), 130]);
+  expect(screen).toContain('Run the same command again');
+  expect(code).toBe(130);
   expect(screen).toMatch(/[■x] {2}Interrupted/);
 });

@@ -10,7 +10,8 @@ test.each([
     kubectl: script,
     keys: [[/Uninstall redis\?/, key]],
   });
-  expect([code, left().includes('statefulset/redis')]).toEqual([expected, expected === 1]);
+  expect(code).toEqual(expected);
+  expect(left().includes('statefulset/redis')).toEqual(expected === 1);
 });
 
 test.each([
@@ -22,6 +23,7 @@ test.each([
     kubectl: script,
     keys: [[/confirm\./, typed + ENTER]],
   });
-  expect([code, left().includes(DATA[0])]).toEqual([expected, expected === 1]);
+  expect(code).toEqual(expected);
+  expect(left().includes(DATA[0])).toEqual(expected === 1);
   expect(screen).toMatch(/Cluster: +prod\nNamespace: +shop/);
 });

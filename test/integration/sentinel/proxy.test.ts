@@ -180,7 +180,8 @@ else {
         (await release.ask(master, (redis) => redis.info('stats'))).match(/^sync_.*/gm);
       const before = await syncs();
       await sleep(3000);
-      expect([await syncs(), await linkOfStandby()]).toEqual([before, 'connected']);
+      expect(await syncs()).toEqual(before);
+      expect(await linkOfStandby()).toBe('connected');
     });
   });
 

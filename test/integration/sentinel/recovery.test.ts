@@ -52,10 +52,8 @@ test.each([
       expect((await release.script(master, 'status.sh', '--fields')).output).toMatch(/^newest=2$/m);
       const container = release.pod(master).container('redis');
       const probe = new MemberProbe((await container.exec(probeCommand(SENTINEL_SECTIONS))).output);
-      expect([probe.section('started'), probe.section('disk')]).toEqual([
-        'no',
-        expect.stringContaining(state),
-      ]);
+      expect(probe.section('started')).toBe('no');
+      expect(probe.section('disk')).toContain(state);
       expect((await release.script(copy, 'choose-copy.sh')).code).toBe(0);
       expect(await release.settled()).toBe(copy);
       expect(await release.ask(master, (redis) => redis.get('greeting'))).toBe('hello');

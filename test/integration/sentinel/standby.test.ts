@@ -242,7 +242,8 @@ describe('a standby whose primary is recreated', () => {
     release.start(2);
     await waitForKeys(100, 100, 0);
     await sleep(3000);
-    expect([await keyCounts(), await release.probe(2)]).toEqual([[100, 100, 0], false]);
+    expect(await keyCounts()).toEqual([100, 100, 0]);
+    expect(await release.probe(2)).toBe(false);
     await waitForState('paused', [0, 1]);
     expect((await probe(1)).section('login')).toBe('paused');
     await release.scriptMustSucceed(0, 'resume.sh');

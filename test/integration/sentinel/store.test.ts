@@ -75,7 +75,8 @@ function stores(): void {
       only: ['download'],
     });
     if (code === 0) return readFileSync(join(folder, 'dump.rdb'), 'utf8');
-    expect([code, readdirSync(folder)]).toEqual([3, []]);
+    expect(code).toBe(3);
+    expect(readdirSync(folder)).toEqual([]);
     return `refused: ${log.trim().split('\n').at(-2)}`;
   }
 
@@ -110,7 +111,8 @@ function stores(): void {
     // Not even root can delete a mount point.
     execFileSync('mount', ['--bind', oldest, oldest]);
     const result = await backUp(PROD, 100, 'third').finally(() => execFileSync('umount', [oldest]));
-    expect([result.undeleted, contents()]).toEqual([1, ['first', 'second', 'third']]);
+    expect(result.undeleted).toBe(1);
+    expect(contents()).toEqual(['first', 'second', 'third']);
     expect(await backUp(PROD, 100, 'fourth')).toMatchObject({ undeleted: 0 });
     expect(contents()).toEqual(['third', 'fourth']);
   });

@@ -219,7 +219,8 @@ async function restoreLostShard(): Promise<void> {
     'shards.txt\nshard0.rdb\nshard1.rdb\nshard2.rdb\n',
   );
   const { parts = [], engine } = await parseHeader(file, readFileSync(path));
-  expect([engine?.family, parts.map(({ slots }) => slots)]).toEqual(['redis', SLOTS]);
+  expect(engine?.family).toBe('redis');
+  expect(parts.map(({ slots }) => slots)).toEqual(SLOTS);
 
   const lost = release.shard(1);
   await Promise.all(lost.map((number) => release.crash(number)));

@@ -172,7 +172,8 @@ describe.each(HELMS)('a subchart under %s', (program) => {
     await run('sh', ['-ec', /kubectl .*/.exec(refusal)?.[0] ?? 'false']);
     await upgrade('--wait');
     await load.steady();
-    expect([await countLost(early), await countLost(load)]).toEqual([0, 0]);
+    expect(await countLost(early)).toBe(0);
+    expect(await countLost(load)).toBe(0);
   });
 
   step('a rollback lifts the fence, and loses only the writes since', async () => {

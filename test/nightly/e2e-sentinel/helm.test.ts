@@ -96,7 +96,8 @@ step('`helm template`, applied twice, changes no password and no pod', async () 
     const text = await helm('template', 'redis', CHART, '--skip-tests', '-f', edit({}));
     await release.kubectl('apply -f -', ...parseAllDocuments(text).map((each) => each.toJS()));
   }
-  expect([await readPassword(), await readGeneration()]).toEqual([password, generation]);
+  expect(await readPassword()).toEqual(password);
+  expect(await readGeneration()).toEqual(generation);
 });
 
 step('a reinstall continues with every write, and the password', async () => {

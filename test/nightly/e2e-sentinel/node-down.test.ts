@@ -66,7 +66,8 @@ function withNodeDown(): void {
 
   step('`uninstall` names the node that it waits for, and finishes when that is back', async () => {
     const { stderr, code } = await attempt('uninstall', '--yes', '--delete-data');
-    expect([code, stderr]).toEqual([1, expect.stringContaining(`when its node ${node} is back`)]);
+    expect(code).toBe(1);
+    expect(stderr).toContain(`when its node ${node} is back`);
     await join();
     await command('uninstall', '--yes', '--delete-data');
     const left = await release.kubectl('get all,networkpolicies,pdb,pvc,secrets -o name');

@@ -30,7 +30,8 @@ step('`apply` installs a primary and its standby', async () => {
 
 step('`promote` refuses while the primary has a master', async () => {
   const { stderr, code } = await attempt('promote', 'redis', '--yes');
-  expect([code, stderr]).toEqual([1, expect.stringMatching(/^[^\n]*--two-masters[^\n]*\n$/)]);
+  expect(code).toBe(1);
+  expect(stderr).toMatch(/^[^\n]*--two-masters[^\n]*\n$/);
 });
 
 step('`promote` proposes a copy once the primary is lost, and loses no write', async () => {

@@ -53,11 +53,9 @@ test('a rollback drains too, and an interrupted one continues', async () => {
   expect(cluster.writes.at(-1)).toContain('SHARD_COUNT=3');
   sabotage.lastWrite = Number.POSITIVE_INFINITY;
   expect(await run(['rollback', '--yes'])).not.toHaveProperty('code');
-  expect([cluster.slots, names('StatefulSet').length, cluster.violations]).toEqual([
-    [...THREE, 0],
-    3,
-    [],
-  ]);
+  expect(cluster.slots).toEqual([...THREE, 0]);
+  expect(names('StatefulSet')).toHaveLength(3);
+  expect(cluster.violations).toEqual([]);
 });
 
 test('a rollback removes a shard that never started', async () => {
@@ -72,9 +70,11 @@ test('a drain that is blocked removes nothing, and a rollback undoes it', async 
   await install({ shards: 4 });
   cluster.blocked = 'move-failing';
   const { code, stderr } = await apply({});
-  expect([code, stderr]).toEqual([1, expect.stringContaining('move-failing')]);
+  expect(code).toBe(1);
+  expect(stderr).toContain('move-failing');
   expect(await run(['rollback', '--yes'])).not.toHaveProperty('code');
-  expect([names('StatefulSet').length, cluster.status.manager.state]).toEqual([4, 'ready']);
+  expect(names('StatefulSet')).toHaveLength(4);
+  expect(cluster.status.manager.state).toBe('ready');
 });
 
 test.each([{}, { drainingShards: 1 }])('refuses to drain without room: %j', async (settings) => {
@@ -95,7 +95,8 @@ test('diff approves the second commit only once the shard is drained', async () 
   // The manifests are applied already, but apply still waits.
   await succeed({ drainingShards: 1 });
   const { code = 0, output } = await run(['diff', write({})]);
-  expect([code, output]).toEqual([0, expect.stringContaining('delete statefulset/redis-shard3')]);
+  expect(code).toBe(0);
+  expect(output).toContain('delete statefulset/redis-shard3');
   expect(output).not.toContain('The release');
   cluster.first = {
     '^get statefulsets.apps --show-managed-fields': forbidden('list', 'statefulsets'),
@@ -128,7 +129,8 @@ test('refuses to install fewer shards than the kept PVCs have', async () => {
   await install({ shards: 4 });
   cluster.remove(...['StatefulSet', 'Deployment', 'Pod'].flatMap(cluster.all));
   const { code, stderr } = await apply({}, '--checked');
-  expect([code, stderr]).toEqual([2, expect.stringContaining('data-redis-shard3-0')]);
+  expect(code).toBe(2);
+  expect(stderr).toContain('data-redis-shard3-0');
 });
 
 test.each<[object, object, number, string]>([
@@ -147,7 +149,8 @@ test.each<[object, object, number, string]>([
   [{}, { kind: 'Redis' }, 2, 'operate-shards/go-back-to-sentinel'],
 ])('diff of two files: %j to %j', async (from, to, expected, text) => {
   const { code = 0, output } = await run(['diff', write(from, 'old.yaml'), write(to)]);
-  expect([code, output?.replace(/\s+/g, ' ')]).toEqual([expected, expect.stringContaining(text)]);
+  expect(code).toEqual(expected);
+  expect(output?.replace(/\s+/g, ' ')).toContain(text);
   expect(output).not.toContain('is removed');
 });
 

@@ -167,7 +167,8 @@ test.each<[object, string | undefined]>([
   await install({ migration: { from: { server: { host: 'redis-master' } } } });
   if (kept) {
     const { code, output, stderr } = await apply();
-    expect([code, cluster.writes]).toEqual([2, []]);
+    expect(code).toBe(2);
+    expect(cluster.writes).toEqual([]);
     expect(`${output}${stderr}`.replace(/\s+/g, ' ')).toContain(kept);
   }
   await succeed({}, kept ? ['--yes', '--checked'] : ['--yes']);
@@ -208,7 +209,8 @@ test("keeps its NetworkPolicy until the file's own replacement exists", async ()
   const { output } = await run(['synth', file]);
   const own = { apiVersion: 'v1', kind: 'NetworkPolicy', metadata: { name: 'own' } };
   writeFileSync(file, `${output}---\n${stringify(own)}`);
-  expect([(await run(['apply', file, '--yes'])).code, cluster.writes]).toEqual([2, []]);
+  expect((await run(['apply', file, '--yes'])).code).toBe(2);
+  expect(cluster.writes).toEqual([]);
   addForeign('NetworkPolicy', 'own');
   expect(await run(['apply', file, '--yes'])).not.toHaveProperty('code');
 });
@@ -232,7 +234,8 @@ test.each<[object, object]>([
 ])('a rare change from %j to %j waits for the user, and then only applies', async (from, to) => {
   await install(from);
   const { code, output } = await apply(to);
-  expect([code, cluster.writes]).toEqual([2, []]);
+  expect(code).toBe(2);
+  expect(cluster.writes).toEqual([]);
   expect(output).toMatch(/Up to you: .* docs operate\//s);
   await succeed(to, ['--yes', '--checked']);
   expect(verbs()).toEqual(['create', 'apply', 'delete']); // the first one records the revision
@@ -258,7 +261,8 @@ describe('an interruption, and then another file:', () => {
     await install({ members: 5 });
     cluster.master = 'redis-4';
     cluster.remove(...cluster.all('StatefulSet'), ...cluster.all('Pod').slice(3));
-    expect([(await apply()).code, cluster.writes]).toEqual([2, []]);
+    expect((await apply()).code).toBe(2);
+    expect(cluster.writes).toEqual([]);
   });
 
   test('pods without their StatefulSet get the manual steps, also from diff', async () => {
@@ -312,7 +316,9 @@ describe('an interruption, and then another file:', () => {
       const { code } = await apply({ ...settings, members: 1 }, []);
       expect(confirm).toHaveBeenCalled();
       confirm.mockRestore();
-      expect([code, cluster.writes, cluster.violations]).toEqual([2, [], []]);
+      expect(code).toBe(2);
+      expect(cluster.writes).toEqual([]);
+      expect(cluster.violations).toEqual([]);
     },
   );
 
@@ -334,7 +340,8 @@ describe('an interruption, and then another file:', () => {
     await install({ auth: { none: {} } });
     await interrupt({}, /^apply/);
     const { stderr } = await apply({ services: { client: { type: 'NodePort' } } });
-    expect([stderr, cluster.writes]).toEqual([expect.stringContaining('is not possible'), []]);
+    expect(stderr).toContain('is not possible');
+    expect(cluster.writes).toEqual([]);
   });
 });
 
@@ -384,7 +391,8 @@ describe('larger volumes after kubectl rollout restart', () => {
     cluster.restart();
     const restarted = pods();
     const { code } = await apply({ ...settings, ...LARGER });
-    expect([code, pods()]).toEqual([2, restarted]);
+    expect(code).toBe(2);
+    expect(pods()).toEqual(restarted);
   });
 
   test('are announced as a restart, by apply and by diff', async () => {
@@ -399,7 +407,8 @@ describe('larger volumes after kubectl rollout restart', () => {
 
 test('does not choose between the namespaces of the file and of the command', async () => {
   const { code } = await apply({ namespace: 'shop' }, ['--yes', '--namespace=staging']);
-  expect([code, cluster.writes]).toEqual([1, []]);
+  expect(code).toBe(1);
+  expect(cluster.writes).toEqual([]);
 });
 
 test("prunes nothing that is in use, has an owner, holds data or is another release's", async () => {
@@ -453,7 +462,8 @@ test.each([
   cluster.find('PersistentVolumeClaim', 'data-redis-1').metadata.deletionTimestamp = 'now';
   await succeed(DOUBLED);
   const deleted = cluster.writes.join().match(/(?<=persistentvolumeclaim\/data-redis-)\d/g);
-  expect([deleted?.sort(), cluster.violations]).toEqual([expected, []]);
+  expect(deleted?.sort()).toEqual(expected);
+  expect(cluster.violations).toEqual([]);
 });
 
 test.each([
@@ -777,7 +787,8 @@ test.each<[object, RegExp | undefined]>([
   await install();
   await uninstall();
   const { code, stderr } = await apply(settings);
-  expect([code, stderr]).toEqual([refusal && 2, expect.stringMatching(refusal ?? /Install redis/)]);
+  expect(code).toEqual(refusal && 2);
+  expect(stderr).toEqual(expect.stringMatching(refusal ?? /Install redis/));
 });
 
 describe('the history', () => {
@@ -984,7 +995,8 @@ describe('rotate-password', () => {
   beforeEach(() => install());
 
   test('changes nothing in a dry run', async () => {
-    expect([(await rotate('--dry-run')).code, cluster.writes]).toEqual([undefined, []]);
+    expect((await rotate('--dry-run')).code).toBeUndefined();
+    expect(cluster.writes).toEqual([]);
   });
 
   test('stops once the release is unhealthy, and then revokes nothing', async () => {
@@ -995,15 +1007,18 @@ describe('rotate-password', () => {
       }
       return false;
     };
-    expect([(await rotate()).code, verbs()]).toEqual([2, ['replace', 'delete']]);
+    expect((await rotate()).code).toBe(2);
+    expect(verbs()).toEqual(['replace', 'delete']);
     sabotage.override = cluster.obstacle = undefined;
-    expect([(await rotate('--finish')).code, verbs()]).toEqual([1, ['replace', 'delete']]);
+    expect((await rotate('--finish')).code).toBe(1);
+    expect(verbs()).toEqual(['replace', 'delete']);
   });
 
   test('does not switch to a password that the new pods do not get', async () => {
     const old = secret()['redis-password'];
     cluster.first = { sha256sum: 'outdated' };
-    expect([(await rotate()).code, secret()['redis-password']]).toEqual([2, old]);
+    expect((await rotate()).code).toBe(2);
+    expect(secret()['redis-password']).toEqual(old);
   });
 
   test('revokes nothing until its own proxies have restarted', async () => {
@@ -1030,6 +1045,8 @@ describe('rotate-password', () => {
     metadata.resourceVersion = '7';
     sabotage.override = ({ line, input }) =>
       /^replace/.test(line) && input.includes('"resourceVersion":"7"') && failed('Conflict');
-    expect([(await rotate()).code, (await apply(USERS)).code, verbs()]).toEqual([1, 1, []]);
+    expect((await rotate()).code).toBe(1);
+    expect((await apply(USERS)).code).toBe(1);
+    expect(verbs()).toEqual([]);
   });
 });

@@ -275,7 +275,8 @@ test.each<[RedisProps, RedisProps]>([
   [backup('0 2 * * *'), backup('0 3 * * *')],
 ])('objects: a change to other objects rolls, and replaces no member (%#)', (before, after) => {
   const { plans, pods, objects, added } = compare(renderObjects(before), renderObjects(after));
-  expect([plans[0].verdict, pods]).toEqual(['rolls', []]);
+  expect(plans[0].verdict).toBe('rolls');
+  expect(pods).toEqual([]);
   expect(objects.length + added.length).toBeGreaterThan(0);
 });
 
@@ -356,7 +357,8 @@ test("password-reuse: the release's password does not become an application's", 
     auth: Auth.acl({ users: [...users, { name: 'app', key: 'redis-password', keys: ['app:*'] }] }),
   };
   expect(plan(before, reused)).toMatchObject({ verdict: 'impossible', steps: [] });
-  expect([plan(before, moved).verdict, plan(moved, reused).verdict]).toEqual(['steps', 'steps']);
+  expect(plan(before, moved).verdict).toBe('steps');
+  expect(plan(moved, reused).verdict).toBe('steps');
 });
 
 test.each([

@@ -293,7 +293,8 @@ describe('with the cluster', () => {
     for (const everywhere of [sets, forbidden('list', 'statefulsets')]) {
       cluster(kept, { 'all-namespaces': everywhere, '^get statefulsets(?!.*--selector)': sets });
       const result = await run(['diff', plain]);
-      expect([result.code, result.output?.includes('release cache')]).toEqual([code, code === 2]);
+      expect(result.code).toEqual(code);
+      expect(result.output?.includes('release cache')).toEqual(code === 2);
     }
   });
 

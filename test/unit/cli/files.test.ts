@@ -52,5 +52,6 @@ test.each([
   const writer = `yes '#' | head -n 100000; sleep 0.2; echo '${input}'`;
   const line = `(${writer}) | "$0" "$1" ${command}`;
   const { stdout, status } = spawnSync('sh', ['-c', line, process.execPath, program]);
-  expect([status, String(stdout)]).toEqual([0, expect.stringContaining(output)]);
+  expect(status).toBe(0);
+  expect(String(stdout)).toContain(output);
 });

@@ -123,6 +123,7 @@ test.each<[string, string[], RegExp]>([
   ['values without a chart', [values], /the values do not say their chart/],
 ])('fails for %s', async (_, words, message) => {
   const { output, stderr, code } = await run(['import', ...words]);
-  expect([output, code]).toEqual([undefined, 1]);
+  expect(output).toBeUndefined();
+  expect(code).toBe(1);
   expect(stderr?.replace('cdk8s-redis-ha: ', '')).toMatch(message);
 });

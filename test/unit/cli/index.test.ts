@@ -96,7 +96,8 @@ describe.each([['status'], ['switchover'], ['cli'], ['report'], ['uninstall']])(
     ])('%#', async (answer, message) => {
       fakeKubectl(({ args }) => (args[0] === 'api-resources' ? '' : answer));
       const { stderr, code } = await run(words);
-      expect([stderr, code]).toEqual([expect.stringContaining(message), 1]);
+      expect(stderr).toContain(message);
+      expect(code).toBe(1);
       expect(stderr).toMatch(/^cdk8s-redis-ha: .*\n$/);
     });
   },

@@ -69,7 +69,8 @@ describe('a shop', () => {
 
   test('configures the release with the objects of cdk8s-plus', () => {
     const { requests, limits } = pod('redis').containers[0].resources;
-    expect([requests.cpu, limits.cpu]).toEqual(['500m', '2']);
+    expect(requests.cpu).toBe('500m');
+    expect(limits.cpu).toBe('2');
     expect(JSON.stringify(pod('redis').volumes)).toContain(secret.name);
     expect(network.workload('redis-backup').spec.schedule).toBe('0 0 * * *');
     expect(pod('redis-backup').volumes).toContainEqual(

@@ -127,11 +127,9 @@ describe('a construct of cdk8s', () => {
 
   test('takes ids in PascalCase and camelCase', () => {
     const chart = createChart();
-    expect([
-      new Redis(chart, 'Cache').name,
-      new Redis(chart, 'SessionCache').name,
-      new Redis(chart, 'pageCache').name,
-    ]).toEqual(['cache', 'session-cache', 'page-cache']);
+    expect(new Redis(chart, 'Cache').name).toBe('cache');
+    expect(new Redis(chart, 'SessionCache').name).toBe('session-cache');
+    expect(new Redis(chart, 'pageCache').name).toBe('page-cache');
   });
 
   test('accepts an object of another kind, name, or namespace', () => {

@@ -111,7 +111,8 @@ test('the attribute and the pods follow a patch of the ConfigMap', () => {
   const before = redis.configMap.name;
   redis.configMap.addJsonPatch(JsonPatch.add('/data/notes', 'text'));
   expect(mounted()).not.toBe(before);
-  expect([redis.configMap.name, redis.configMap.metadata.name]).toEqual([mounted(), mounted()]);
+  expect(redis.configMap.name).toEqual(mounted());
+  expect(redis.configMap.metadata.name).toEqual(mounted());
   redis.configMap.addJsonPatch(JsonPatch.replace('/metadata/name', 'mine'));
   expect(mounted()).toBe('mine');
 });

@@ -116,7 +116,8 @@ test('Jobs with a volume store reach only the members, unless they push metrics'
       name,
     ).spec.egress;
   const toMembers = egress('redis').slice(0, 1);
-  expect([egress('redis-backup'), egress('redis-restore')]).toEqual([toMembers, toMembers]);
+  expect(egress('redis-backup')).toEqual(toMembers);
+  expect(egress('redis-restore')).toEqual(toMembers);
   expect(egress('redis-backup', { pushgateway: 'http://push:9091' })).toEqual([{ ports: [] }]);
 });
 

@@ -123,7 +123,8 @@ describe('restore', () => {
     fakeKubectl(cluster());
     replaceScript(false);
     const { code } = await run([...restore(), '--yes']);
-    expect([code, readdirSync(folder)]).toEqual([1, ['dump.rdb']]);
+    expect(code).toBe(1);
+    expect(readdirSync(folder)).toEqual(['dump.rdb']);
   });
 
   it.each([
@@ -138,7 +139,8 @@ describe('restore', () => {
     });
     const seen = replaceScript();
     const { stderr } = await run([...restore(), ...words]);
-    expect([stderr, seen]).toEqual([expect.stringContaining('redis-2 is unavailable'), {}]);
+    expect(stderr).toContain('redis-2 is unavailable');
+    expect(seen).toEqual({});
   });
 
   it.each<[string, () => string[]]>([
@@ -149,7 +151,8 @@ describe('restore', () => {
     writeFileSync(at('blank'), '');
     const calls = fakeKubectl(cluster());
     const { stderr } = await run([...words(), '--dry-run']);
-    expect([stderr, created(calls, 'Job')]).toEqual([expect.stringContaining(reason), []]);
+    expect(stderr).toContain(reason);
+    expect(created(calls, 'Job')).toEqual([]);
   });
 
   it('does not take a stray file for the latest backup', async () => {
@@ -172,7 +175,8 @@ describe('restore', () => {
       .mockReturnValue((() => cancellations.push({ ...seen })) as never);
     await run([...restore(), '--yes']);
     // The helper's deletion at exit is called off before the master gets its order.
-    expect([cancellations[0], seen]).toEqual([{}, { savedAtOrder: true }]);
+    expect(cancellations[0]).toEqual({});
+    expect(seen).toEqual({ savedAtOrder: true });
   });
 
   it('lets only the members connect to the helper, which has all data', async () => {
@@ -205,7 +209,8 @@ describe('restore', () => {
     const calls = fakeKubectl(cluster());
     const { output = '', code } = await run([...restore(), '--dry-run', '-o', 'json']);
     const plan = { backup: at('dump.rdb'), keys: 4001, saved: at('old.rdb'), dryRun: true };
-    expect([JSON.parse(output), code]).toEqual([plan, undefined]);
+    expect(JSON.parse(output)).toEqual(plan);
+    expect(code).toBeUndefined();
     expect(calls.filter(({ args }) => args[0] === 'patch')).toEqual([]);
     expectNoHelpers(calls);
   });
@@ -228,7 +233,9 @@ describe('restore', () => {
     fakeKubectl(cluster());
     const seen = replaceScript();
     const { code, stderr } = await run([...restore(at(name)), '--yes']);
-    expect([code, stderr, seen]).toEqual([1, expect.stringContaining('only the base'), {}]);
+    expect(code).toBe(1);
+    expect(stderr).toContain('only the base');
+    expect(seen).toEqual({});
   });
 
   it.each([
@@ -302,7 +309,8 @@ describe('backup', () => {
   it('does not overwrite a file that appears during the download', async () => {
     fakeKubectl(cluster({ instead: () => void writeFileSync(at('now.rdb'), 'mine') }));
     const { code } = await run(['backup', 'download', '--to', at('now.rdb')]);
-    expect([code, readFileSync(at('now.rdb'), 'utf8')]).toEqual([1, 'mine']);
+    expect(code).toBe(1);
+    expect(readFileSync(at('now.rdb'), 'utf8')).toBe('mine');
   });
 
   /** redis-0 lists redis-1 as its replica. */

@@ -106,7 +106,8 @@ describe('restore', () => {
   it('sends two files to three shards, once all are blocked and saved', async () => {
     const { closed, replaced } = shards();
     const { stderr, code } = await restore(at('backup'));
-    expect([code, stderr]).toEqual([undefined, expect.stringContaining('not at one moment')]);
+    expect(code).toBeUndefined();
+    expect(stderr).toContain('not at one moment');
     expect(replaced).toEqual([
       {
         files: 'shard0.rdb/0-8191 shard1.rdb/8192-16383',
@@ -158,14 +159,16 @@ describe('restore', () => {
       if (line.includes('rclone lsf')) return `shop.redis.3f9a1c2e\n${rdb().length};${file}\n`;
       return line.includes('rclone cat') ? rdb() : undefined;
     });
-    expect([(await restore('latest')).code, replaced]).toEqual([1, []]);
+    expect((await restore('latest')).code).toBe(1);
+    expect(replaced).toEqual([]);
     expect((await restore(file)).code).toBeUndefined();
     expect(replaced).toMatchObject([{ files: 'dump.rdb/0-16383' }]);
   });
 
   it('empties no shard that has its data', async () => {
     const { replaced } = shards();
-    expect([(await restore('empty', '--shard', '1')).code, replaced]).toEqual([1, []]);
+    expect((await restore('empty', '--shard', '1')).code).toBe(1);
+    expect(replaced).toEqual([]);
   });
 
   it.each<[string, (call: Call) => Answer]>([
@@ -181,7 +184,9 @@ describe('restore', () => {
   ])('changes nothing if %s', async (_, instead) => {
     const { closed, replaced } = shards(instead);
     expect((await restore(at('backup'))).code).toBe(1);
-    expect([replaced, closed.size, readdirSync(folder)]).toEqual([[], 0, ['backup']]);
+    expect(replaced).toEqual([]);
+    expect(closed.size).toBe(0);
+    expect(readdirSync(folder)).toEqual(['backup']);
   });
 
   it('saves no shard while its clients can still write', async () => {
@@ -196,7 +201,8 @@ describe('restore', () => {
 
   it('changes nothing once a master no longer blocks its clients', async () => {
     const { replaced } = shards(undefined, 'redis-shard0-0');
-    expect([(await restore(at('backup'))).code, replaced]).toEqual([1, []]);
+    expect((await restore(at('backup'))).code).toBe(1);
+    expect(replaced).toEqual([]);
   });
 
   it.each<[string, (fake: ShardedCluster) => unknown]>([
@@ -210,7 +216,8 @@ describe('restore', () => {
       return undefined;
     });
     const { stderr } = await restore(at('backup'));
-    expect([stderr, replaced]).toEqual([expect.stringContaining(reason), []]);
+    expect(stderr).toContain(reason);
+    expect(replaced).toEqual([]);
   });
 
   it('gives no lost slots away while another shard has no master', async () => {
@@ -219,7 +226,8 @@ describe('restore', () => {
     loseShard(fake);
     fake.member(2, 0).silent = 'dead';
     const { stderr } = await restore('empty', '--shard=1');
-    expect([stderr, replaced]).toEqual([expect.stringContaining('shard 2 has no master'), []]);
+    expect(stderr).toContain('shard 2 has no master');
+    expect(replaced).toEqual([]);
   });
 
   it.each([
@@ -228,14 +236,16 @@ describe('restore', () => {
   ])('refuses an archive that begins with %s: %j', async (name, index) => {
     writeFileSync(at('backup'), createTar({ [name]: index }));
     const { replaced } = shards();
-    expect([(await restore(at('backup'))).code, replaced]).toEqual([1, []]);
+    expect((await restore(at('backup'))).code).toBe(1);
+    expect(replaced).toEqual([]);
   });
 
   it('lets clients in again after a failure, and names the saved file', async () => {
     const { closed } = shards(({ args }) => (args.includes('replace') ? failed('EOF') : undefined));
     const { stderr = '', code } = await restore(at('backup'));
     expect(stderr.trim().split('\n').at(-1)).toMatch(/only a part of the keys.*old\.tar/);
-    expect([code, closed.size]).toEqual([1, 0]);
+    expect(code).toBe(1);
+    expect(closed.size).toBe(0);
   });
 
   it('sizes the helper for a large RDB file, and names the engine that reads it', async () => {
@@ -248,10 +258,8 @@ describe('restore', () => {
     expect(variable(check, 'FILES')).toBe('dump.rdb/0-16383');
     expect(variable(check, 'UNREADABLE')).toMatch(/redis 8\.2\.3 .* valkey 9\.1.* newest redis/);
     const members = filter('NetworkPolicy')[0].spec.podSelector;
-    expect([ingress.spec.podSelector, egress.spec.egress[0].to[0].podSelector]).toEqual([
-      members,
-      members,
-    ]);
+    expect(ingress.spec.podSelector).toEqual(members);
+    expect(egress.spec.egress[0].to[0].podSelector).toEqual(members);
   });
 });
 
@@ -274,12 +282,14 @@ describe('backup download', () => {
       if (args[1] === 'redis-shard2-1' && args.includes('dump.sh')) change(fake);
       return undefined;
     });
-    expect([(await download()).code, readdirSync(folder)]).toEqual([1, ['backup']]);
+    expect((await download()).code).toBe(1);
+    expect(readdirSync(folder)).toEqual(['backup']);
   });
 
   it('writes no file that lacks a shard', async () => {
     loseShard(shards().fake);
-    expect([(await download()).code, readdirSync(folder)]).toEqual([1, ['backup']]);
+    expect((await download()).code).toBe(1);
+    expect(readdirSync(folder)).toEqual(['backup']);
   });
 
   it('saves the master of a replica that is not in sync', async () => {

@@ -91,7 +91,9 @@ All is well.
     lost.slots = '';
     fake.problem = 'lost-shard: shard 1 has lost its volumes';
     const { problems, straySlots, unhealthy, code } = await readStatus();
-    expect([straySlots, typeof unhealthy, code]).toEqual([5461, 'string', 2]);
+    expect(straySlots).toBe(5461);
+    expect(typeof unhealthy).toBe('string');
+    expect(code).toBe(2);
     expect(problems).toMatchObject([{ next: expect.stringMatching(/restore .* --shard 1 /) }]);
   });
 
@@ -130,11 +132,9 @@ All is well.
   it('lets a release that lacks memory be changed', async () => {
     new ShardedCluster(4, 3).problem = 'no-room: shard 0 lacks the memory for more slots';
     const { manager, problems, unhealthy } = await readStatus();
-    expect([manager.state, problems.map(({ risk }) => risk), unhealthy]).toEqual([
-      'no-room',
-      [undefined],
-      undefined,
-    ]);
+    expect(manager.state).toBe('no-room');
+    expect(problems.map(({ risk }) => risk)).toEqual([undefined]);
+    expect(unhealthy).toBeUndefined();
   });
 });
 
@@ -143,7 +143,8 @@ describe('switchover', () => {
     const fake = new ShardedCluster();
     fake.ages = [19, 20];
     const { output = '', code } = await run(['switchover', '--shard', '1', '-y', '-o', 'json']);
-    expect([JSON.parse(output).master, code]).toEqual(['redis-shard1-1', 0]);
+    expect(JSON.parse(output).master).toBe('redis-shard1-1');
+    expect(code).toBe(0);
     const steps = fake.calls.flatMap(({ line }) => /CLIENT LIST|FAILOVER|^delete/.exec(line) ?? []);
     expect(steps).toEqual(['CLIENT LIST', 'CLIENT LIST', 'FAILOVER']);
   });
@@ -158,7 +159,8 @@ describe('switchover', () => {
   ])('refuses "%s", case %#', async (words, create, message) => {
     const fake = create();
     const { stderr } = await run(['switchover', '-y', ...(words.match(/\S+/g) ?? [])]);
-    expect([stderr, fake.failovers]).toEqual([expect.stringContaining(message), []]);
+    expect(stderr).toContain(message);
+    expect(fake.failovers).toEqual([]);
   });
 
   it.each<[string, (fake: ShardedCluster) => unknown]>([
@@ -170,7 +172,8 @@ describe('switchover', () => {
     skipWaits();
     duringQuestion(() => change(fake));
     const { stderr } = await run(['switchover', '--shard=1', '--force']);
-    expect([stderr, fake.failovers]).toEqual([expect.stringContaining(message), []]);
+    expect(stderr).toContain(message);
+    expect(fake.failovers).toEqual([]);
   });
 
   it('refuses during an update', async () => {
@@ -213,7 +216,8 @@ describe('promote', () => {
     const fake = headless();
     duringQuestion(() => delete fake.member(1, 0).silent);
     const { code } = await run(['promote', '--to', 'redis-shard1-1']);
-    expect([code, fake.failovers]).toEqual([1, []]);
+    expect(code).toBe(1);
+    expect(fake.failovers).toEqual([]);
   });
 
   it('does not prefer an empty replica to one with keys', async () => {
@@ -228,7 +232,8 @@ describe('promote', () => {
   it('leaves the choice to a person, even of the only replica', async () => {
     const fake = headless();
     const { stderr, code } = await run(['promote', '--shard', '1', '-y']);
-    expect([code, fake.failovers]).toEqual([2, []]);
+    expect(code).toBe(2);
+    expect(fake.failovers).toEqual([]);
     expect(stderr).toMatch(/redis-shard1-1 +replica +100 /);
     await run(['promote', '--to', 'redis-shard1-1', '-y']);
     expect(fake.failovers).toEqual(['redis-shard1-1']);
@@ -238,7 +243,8 @@ describe('promote', () => {
     const fake = headless();
     fake.member(1, 0).silent = 'hidden';
     const { code } = await run(['promote', '--to', 'redis-shard1-1', '-y']);
-    expect([code, fake.failovers]).toEqual([1, []]);
+    expect(code).toBe(1);
+    expect(fake.failovers).toEqual([]);
   });
 });
 
@@ -255,13 +261,15 @@ describe('cli', () => {
   ])('%s runs %j, also while slots move', async (words, expected) => {
     const fake = growing();
     const { code } = await run(['cli', ...words.split(' ')]);
-    expect([clients(fake), code]).toEqual([expected, expected.length > 0 ? 0 : 1]);
+    expect(clients(fake)).toEqual(expected);
+    expect(code).toEqual(expected.length > 0 ? 0 : 1);
   });
 
   it('runs nothing on any master if one shard has none', async () => {
     const fake = headless();
     const { code } = await run(['cli', '--all-masters', '--', 'FLUSHALL']);
-    expect([clients(fake), code]).toEqual([[], 1]);
+    expect(clients(fake)).toEqual([]);
+    expect(code).toBe(1);
   });
 });
 

@@ -430,7 +430,8 @@ test.each<[string, Faults, object]>([
 ])('%s is named as the one cause', async (_, broken, problem) => {
   kubectl(broken);
   const { output = '', code } = await run(['status', '-o', 'json']);
-  expect([JSON.parse(output).problems, code]).toMatchObject([[problem], 2]);
+  expect(JSON.parse(output).problems).toMatchObject([problem]);
+  expect(code).toBe(2);
 });
 
 test.each([
@@ -492,7 +493,8 @@ test('without the permission to read Secrets, an event names the cause', async (
 test('an update shows its progress, and the pod that is being replaced is no problem', async () => {
   kubectl({ ...updating, pods: { 1: creating } });
   const { output, code } = await run(['status']);
-  expect([output, code]).toEqual([expect.stringMatching(/^update +1 of 3 pods$/m), 2]);
+  expect(output).toMatch(/^update +1 of 3 pods$/m);
+  expect(code).toBe(2);
   expect(output).not.toMatch(/Problems|All is well/);
 });
 

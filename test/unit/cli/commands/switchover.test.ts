@@ -14,10 +14,8 @@ test('prefers the next master, deletes the old one, and returns when that is bac
     stderr,
     code,
   } = await run(['switchover', '--to', 'redis-2', '-y', '-o', 'json']);
-  expect([JSON.parse(output), code]).toEqual([
-    { master: 'redis-2', pauseMilliseconds: 120, problems: [] },
-    0,
-  ]);
+  expect(JSON.parse(output)).toEqual({ master: 'redis-2', pauseMilliseconds: 120, problems: [] });
+  expect(code).toBe(0);
   expect(stderr).toMatch(/Cluster: +prod\nNamespace: +shop\n.*redis-0 is not ready/s);
   expect(calls.filter(isChange).map(({ line }) => line)).toEqual([
     expect.stringMatching(/^exec redis-2 .* replica-priority 9$/),
@@ -31,7 +29,8 @@ test('a switchover that fails gives the replica its priority back', async () => 
   const first = { 'CONFIG SET': 'OK\n', 'state=measuring': refusal };
   const calls = fakeKubectl(cluster({ answers, first }));
   const { stderr, code } = await run(['switchover', '--to', 'redis-2', '-y']);
-  expect([stderr, code]).toEqual([expect.stringContaining('the master rejects writes'), 1]);
+  expect(stderr).toContain('the master rejects writes');
+  expect(code).toBe(1);
   expect(calls.at(-1)?.line).toMatch(/^exec redis-2 .*configure replica-priority .* 10 100$/s);
 });
 
@@ -90,7 +89,8 @@ test.each<[string[], Faults, string, number]>([
 ])('changes nothing for %j, case %#', async (words, broken, message, expected) => {
   const calls = fakeKubectl(cluster(broken));
   const { output = '', stderr = '', code = 0 } = await run(['switchover', ...words]);
-  expect([stderr + output, code]).toEqual([expect.stringContaining(message), expected]);
+  expect(stderr + output).toContain(message);
+  expect(code).toEqual(expected);
   expect(calls.filter(isChange)).toEqual([]);
 });
 
@@ -102,7 +102,8 @@ test.each<[string, Faults]>([
   duringQuestion(() => Object.assign(faults, later));
   const calls = fakeKubectl((call) => cluster(faults)(call));
   const { stderr } = await run(['switchover', '--to', 'redis-2']);
-  expect([stderr, calls.filter(isChange)]).toEqual([expect.stringContaining(message), []]);
+  expect(stderr).toContain(message);
+  expect(calls.filter(isChange)).toEqual([]);
 });
 
 test("leaves the master's volume alone if no other member accepts writes", async () => {

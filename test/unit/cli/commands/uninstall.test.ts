@@ -181,10 +181,8 @@ test.each<[string[], RedisProps, Json[], string]>([
   const { script, left } = namespace(props, others);
   const before = left();
   fakeKubectl(script);
-  expect([(await run(['uninstall', ...words])).stderr, left()]).toEqual([
-    expect.stringContaining(message),
-    before,
-  ]);
+  expect((await run(['uninstall', ...words])).stderr).toContain(message);
+  expect(left()).toEqual(before);
 });
 
 test('deletes nothing unless it may delete everything', async () => {
@@ -193,5 +191,6 @@ test('deletes nothing unless it may delete everything', async () => {
   fakeKubectl((call) =>
     /^delete.*service\//.test(call.line) ? forbidden('delete', 'services') : script(call),
   );
-  expect([(await run(['uninstall', '-y'])).code, left()]).toEqual([1, before]);
+  expect((await run(['uninstall', '-y'])).code).toBe(1);
+  expect(left()).toEqual(before);
 });

@@ -139,5 +139,6 @@ test.each([
 ])("the report says if the StatefulSet of %s has the release's name (%s)", (chart, values, is) => {
   const collides = (keepNames: boolean) =>
     imported(values, { chart, keepNames }).steps.some((step) => step.includes('--names new'));
-  expect([collides(true), collides(false)]).toEqual([is, false]);
+  expect(collides(true)).toEqual(is);
+  expect(collides(false)).toBe(false);
 });

@@ -22,7 +22,8 @@ test.each<object>([
   { auth: { none: {}, fromSecret: {} } },
   { pod: { sidecars: [{ name: 'a', ports: [{ hostIp: '10.0.0.1', containerPort: 80 }] }] } },
 ])('both refuse %j', (file) => {
-  expect([inSchema(file), findProblems(file).length]).toEqual([false, 1]);
+  expect(inSchema(file)).toBe(false);
+  expect(findProblems(file)).toHaveLength(1);
 });
 
 /** Files in which each `<a|b>` stands for both alternatives. */
@@ -49,5 +50,6 @@ test.each(COMBINATIONS)('the schema underlines exactly what synth refuses in %s'
 test('the schema has what a prop is, and its default', () => {
   const { members, maxmemoryPolicy } = schema.else.properties;
   expect(members.description).toMatch(/^The number of members\..*\n\nDefault: `3`/s);
-  expect([members.default, maxmemoryPolicy.default]).toEqual([3, 'noeviction']);
+  expect(members.default).toBe(3);
+  expect(maxmemoryPolicy.default).toBe('noeviction');
 });

@@ -26,7 +26,8 @@ const restore = () =>
 
 test('a backup is test-restored with the memory of a member, and then uploaded', () => {
   const { schedule, concurrencyPolicy, jobTemplate } = backup();
-  expect([schedule, concurrencyPolicy]).toEqual(['0 2 * * *', 'Forbid']);
+  expect(schedule).toBe('0 2 * * *');
+  expect(concurrencyPolicy).toBe('Forbid');
   const { initContainers, containers } = jobTemplate.spec.template.spec;
   expect([initContainers, containers].map((list) => list.map(({ name }: Json) => name))).toEqual([
     ['backup'],
@@ -55,7 +56,8 @@ test('a Job runs on the nodes of the release, with the image of rclone that it i
 
 test('a restore loads the file after it was fetched', () => {
   const { initContainers, containers } = restore().template.spec;
-  expect([initContainers[0].name, containers[0].name]).toEqual(['download', 'restore']);
+  expect(initContainers[0].name).toBe('download');
+  expect(containers[0].name).toBe('restore');
   expect(initContainers[0].env).toContainEqual({ name: 'RELEASE', value: 'old' });
 });
 

@@ -83,11 +83,9 @@ describe('wholeNumber', () => {
   const range = { minimum: 1, maximum: 3 };
 
   it('returns a number in its range, the ends included', () => {
-    expect([
-      wholeNumber('p', 1, range),
-      wholeNumber('p', 3, range),
-      wholeNumber('p', 1e9, { minimum: 1 }),
-    ]).toEqual([1, 3, 1e9]);
+    expect(wholeNumber('p', 1, range)).toBe(1);
+    expect(wholeNumber('p', 3, range)).toBe(3);
+    expect(wholeNumber('p', 1e9, { minimum: 1 })).toBe(1e9);
   });
 
   it.each([

@@ -18,8 +18,6 @@ const APP = `
 test('an app prints each warning once, but none of a quiet or referenced release', () => {
   const cwd = `${__dirname}/../../../..`;
   const { status, stderr } = spawnSync(process.execPath, ['-e', APP], { cwd, encoding: 'utf8' });
-  expect([status, stderr.match(/^.*(?=: .*idle)/gm)]).toEqual([
-    0,
-    ['[WARNING] cache', '[WARNING] shards'],
-  ]);
+  expect(status).toBe(0);
+  expect(stderr.match(/^.*(?=: .*idle)/gm)).toEqual(['[WARNING] cache', '[WARNING] shards']);
 });

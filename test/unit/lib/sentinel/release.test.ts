@@ -73,12 +73,10 @@ describe('derived values', () => {
       'cache-2',
     ]);
     const named = new SentinelRelease('Any Id', undefined, { name: 'sessions', members: 1 });
-    expect([
-      named.memberNames,
-      named.configMapName,
-      named.headlessServiceName,
-      named.metricsServiceName,
-    ]).toEqual([['sessions-0'], 'sessions-config', 'sessions-headless', 'sessions-metrics']);
+    expect(named.memberNames).toEqual(['sessions-0']);
+    expect(named.configMapName).toBe('sessions-config');
+    expect(named.headlessServiceName).toBe('sessions-headless');
+    expect(named.metricsServiceName).toBe('sessions-metrics');
     expect(named.masterName).toBe('sessions');
   });
 

@@ -82,7 +82,8 @@ describe('services', () => {
       ipFamilies: ['IPv6'],
     });
     const { spec } = service('redis', { ipFamilyPolicy: IpFamilyPolicy.PREFER_DUAL_STACK });
-    expect([spec.ipFamilies, spec.ipFamilyPolicy]).toEqual([undefined, 'PreferDualStack']);
+    expect(spec.ipFamilies).toBeUndefined();
+    expect(spec.ipFamilyPolicy).toBe('PreferDualStack');
     expect(
       service('redis-0', { ipFamilyPolicy: IpFamilyPolicy.PREFER_DUAL_STACK }).spec.ipFamilyPolicy,
     ).toBeUndefined();

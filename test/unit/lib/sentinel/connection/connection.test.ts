@@ -97,15 +97,14 @@ describe('connection with users', () => {
     Object.fromEntries(env.map((each) => [each.name, each]));
 
   it('returns the first user, or another by name, for redis and for Sentinel', () => {
-    expect([connection.username, connection.passwordSecret]).toMatchObject([
-      'shop',
-      { secret: { name: 'redis' }, key: 'shop-password' },
-    ]);
+    expect(connection.username).toBe('shop');
+    expect(connection.passwordSecret).toMatchObject({
+      secret: { name: 'redis' },
+      key: 'shop-password',
+    });
     const env = named(connection.env());
-    expect([env.REDIS_USERNAME, env.REDIS_SENTINEL_USERNAME]).toMatchObject([
-      { value: 'shop' },
-      { value: 'shop' },
-    ]);
+    expect(env.REDIS_USERNAME).toMatchObject({ value: 'shop' });
+    expect(env.REDIS_SENTINEL_USERNAME).toMatchObject({ value: 'shop' });
     const other = named(connection.env({ style: EnvStyle.SPRING, user: 'reports' }));
     expect(other.SPRING_DATA_REDIS_SENTINEL_USERNAME).toMatchObject({ value: 'reports' });
     expect(other.SPRING_DATA_REDIS_PASSWORD).toMatchObject({
@@ -117,10 +116,8 @@ describe('connection with users', () => {
 describe('connection with TLS', () => {
   it('returns the server name and the authority for verification', () => {
     const { connection } = render({ tls: Tls.fromSecret('certificates') }, 'redis', 'shop').redis;
-    expect([connection.tlsServerName, connection.caSecret]).toMatchObject([
-      'redis.shop.svc',
-      { secret: { name: 'certificates' }, key: 'ca.crt' },
-    ]);
+    expect(connection.tlsServerName).toBe('redis.shop.svc');
+    expect(connection.caSecret).toMatchObject({ secret: { name: 'certificates' }, key: 'ca.crt' });
     expect(connection.env().slice(-3)).toEqual([
       { name: 'REDIS_TLS', value: 'true' },
       { name: 'REDIS_TLS_SERVERNAME', value: 'redis.shop.svc' },

@@ -148,7 +148,8 @@ describe('the other objects', () => {
       'PodDisruptionBudget',
       'redis-proxy',
     ).spec;
-    expect([maxUnavailable, unhealthyPodEvictionPolicy]).toEqual([1, 'AlwaysAllow']);
+    expect(maxUnavailable).toBe(1);
+    expect(unhealthyPodEvictionPolicy).toBe('AlwaysAllow');
     expect(rendered({ replicas: 1 }).names()).not.toContain('PodDisruptionBudget redis-proxy');
   });
 

@@ -21,7 +21,9 @@ describe('Engine', () => {
       'valkey-cli',
     ],
   ])('knows image and programs', (engine, expected, server, cli) => {
-    expect([engine.image, engine.server, engine.cli]).toEqual([expected, server, cli]);
+    expect(engine.image).toEqual(expected);
+    expect(engine.server).toEqual(server);
+    expect(engine.cli).toEqual(cli);
   });
 
   it.each([

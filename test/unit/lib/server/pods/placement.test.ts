@@ -37,7 +37,8 @@ describe('placement', () => {
 
   it('has no anti-affinity with one member, unless it is set', () => {
     const single = pod({}, 1);
-    expect([single.affinity, single.topologySpreadConstraints]).toEqual([undefined, undefined]);
+    expect(single.affinity).toBeUndefined();
+    expect(single.topologySpreadConstraints).toBeUndefined();
     expect(pod({ antiAffinity: AntiAffinity.REQUIRED }, 1).affinity).toBeDefined();
   });
 

@@ -114,12 +114,10 @@ describe('certificates by cert-manager', () => {
       ])
         expect(dnsNames).toContain(name);
     }
-    expect([dnsNames.at(-1), ipAddresses, secretName, duration]).toEqual([
-      'localhost',
-      ['127.0.0.1'],
-      'redis-tls',
-      '2160h',
-    ]);
+    expect(dnsNames.at(-1)).toBe('localhost');
+    expect(ipAddresses).toEqual(['127.0.0.1']);
+    expect(secretName).toBe('redis-tls');
+    expect(duration).toBe('2160h');
     expect(usages).toEqual(expect.arrayContaining(['server auth', 'client auth']));
     expect(issuerRef).toEqual({ name: 'redis-ca', kind: 'Issuer', group: 'cert-manager.io' });
   });
