@@ -39,12 +39,12 @@ export class ReleaseIdentity {
 
   /** @throws if the name or the namespace is invalid */
   public constructor(inputs: IdentityInputs) {
-    const { namespace, imageRegistry: registry } = inputs;
     this.name = inputs.name ?? nameFromId(inputs.id);
     checkFormat('releaseName', 'name', this.name);
-    this.namespace = namespace === undefined ? undefined : checkNamespace(namespace);
+    checkNamespace(inputs.namespace);
+    this.namespace = inputs.namespace;
     this.topology = inputs.topology;
-    this.registry = registry;
+    this.registry = inputs.imageRegistry;
     this.selectorLabels = {
       'app.kubernetes.io/name': 'redis',
       'app.kubernetes.io/instance': this.name,
@@ -103,9 +103,12 @@ export class ReleaseIdentity {
   }
 }
 
-// Hostnames contain the namespace, where a lazy value would become `[object Object]`.
-function checkNamespace(namespace: unknown): string {
+/**
+ * A chart's namespace has not been checked yet, and may be a cdk8s `Lazy`. That is refused, because
+ * it would become `[object Object]` in a hostname.
+ */
+function checkNamespace(namespace: unknown): void {
+  if (namespace === undefined) return;
   checkType('string', 'namespace', namespace);
   checkFormat('namespace', 'namespace', namespace);
-  return namespace as string;
 }

@@ -1,7 +1,8 @@
 // Valid values of the props, for the generated tests that each prop has an effect.
 
 import { CLASSES, ENUMS, LIMITS, STRUCTS } from '../../data/props';
-import { meetsLimit, resolveLimits, UNITS } from '../../lib/core/checks/limits';
+import { meetsLimit, UNITS } from '../../lib/core/checks/limits';
+import { resolveLimits } from '../../lib/core/checks/resolve-limits';
 
 const digest = (digit: string) => `sha256:${digit.repeat(64)}`;
 const images = ['a', 'b'].map((name) => `example.com/${name}@${digest('1')}`);

@@ -16,8 +16,10 @@ import { CLASSES, ENUMS, LIMITS } from '../../data/props';
 import { SERVERS } from '../../data/servers';
 import { AclAccess, Engine, RedisModule } from '../../lib';
 import * as core from '../../lib/core';
-import { readFormat, resolveLimits, UNITS } from '../../lib/core/checks/limits';
-import { NO_CHOICE, PLAIN } from '../../lib/core/checks/type';
+import { UNITS } from '../../lib/core/checks/limits';
+import { PLAIN_TYPES } from '../../lib/core/checks/plain-types';
+import { readFormat, resolveLimits } from '../../lib/core/checks/resolve-limits';
+import { NO_CHOICE } from '../../lib/core/checks/type';
 import { listHints } from '../../lib/core/checks/unknown-fields';
 import { runbookUrl } from '../../lib/metrics/alerts/runbooks';
 import { OPTION_RULES, RESERVED_ENV } from '../../lib/metrics/exporter-options';
@@ -77,7 +79,7 @@ function describeScalar(type: string) {
     const allowed = [...spellings(type).values()].join(', ');
     return { kinds: ['string'], oneOf: Object.entries(ENUMS[type]).flat(), allowed, ...NO_CHOICE };
   }
-  const { accepts, allowed, fix } = PLAIN[type];
+  const { accepts, allowed, fix } = PLAIN_TYPES[type];
   const kinds = KINDS.filter(([, value]) => accepts(value)).map(([kind]) => kind);
   return { kinds, allowed, reason: `must be ${allowed}`, fix: fix(undefined) };
 }
@@ -86,7 +88,7 @@ function describeScalar(type: string) {
 export const SCALARS = byName(
   Object.values(TYPES)
     .flatMap((fields) => Object.values(fields).map(elementType))
-    .filter((type) => type in PLAIN || type in ENUMS),
+    .filter((type) => type in PLAIN_TYPES || type in ENUMS),
   describeScalar,
 );
 

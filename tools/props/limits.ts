@@ -7,7 +7,7 @@ import { inYaml } from '../../cli/release-file/notation';
 import type { Declaration, Limit } from '../../data/limit';
 import { K8S_FIELDS } from '../../data/props';
 import { LARGEST } from '../../lib/core';
-import { resolveLimits } from '../../lib/core/checks/limits';
+import { resolveLimits } from '../../lib/core/checks/resolve-limits';
 import { allProps, compactType, typeNamed } from './assembly';
 
 const isLimit = new Ajv({ allowUnionTypes: true }).compile({

@@ -7,7 +7,7 @@ import { parse } from 'yaml';
 import { inYaml, spellings } from '../../cli/release-file/notation';
 import type { Declaration } from '../../data/limit';
 import { ENUMS, K8S_FIELDS } from '../../data/props';
-import { readFormat, resolveLimits } from '../../lib/core/checks/limits';
+import { readFormat, resolveLimits } from '../../lib/core/checks/resolve-limits';
 import {
   allProps,
   compactType,

@@ -81,8 +81,8 @@ function readDirectory(directory: string): InputFile[] {
   const otherFile = files.find((file) => !hasManifests(file));
   if (manifestFile && otherFile)
     throw new CommandError(
-      `${manifestFile.path} has manifests, but ${otherFile.path} does not; specify one file, or a ` +
-        'directory with only manifests, such as the output of cdk8s synth',
+      `${manifestFile.path} has manifests, but ${otherFile.path} does not; specify one file, or ` +
+        'a directory with only manifests, such as the output of cdk8s synth',
     );
   return files;
 }

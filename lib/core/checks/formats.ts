@@ -1,3 +1,6 @@
+// The limits that several props share. Go reads the patterns too, for the Helm chart, so they have
+// no lookaround. A limit without `allowed` or `fix` takes that of the limit before it.
+
 import type { Limit } from '../../../data/limit';
 import { DESCRIPTOR_ANNOTATION } from '../descriptor';
 import { IMAGES } from '../images';
@@ -18,8 +21,11 @@ import {
 
 type Format = readonly Partial<Limit>[];
 
+/** Matches `my-agent`. */
 const DNS_LABEL = '^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$';
+/** Matches zero with any unit: `0`, `0.0Gi`, `0ms`. */
 const ZERO = '^[0.]+[a-zA-Z]*$';
+/** Matches a number below 1048576 without a unit: `512`, `1.5`, `1048575`. */
 const BELOW_A_MEBIBYTE =
   /^0*(\d{1,6}|10[0-3]\d{4}|104[0-7]\d{3}|1048[0-4]\d\d|10485[0-6]\d|104857[0-5])(\.\d+)?$/;
 
@@ -42,7 +48,7 @@ const SERVICE_NAME = {
   fix: "set a name like 'redis'",
 };
 
-const limitLength = (maxLength: number, purpose: string) => ({
+const nameLengthLimit = (maxLength: number, purpose: string) => ({
   maxLength,
   reason: `the name has too many characters for ${purpose}`,
   allowed: `at most ${maxLength} characters`,
@@ -52,6 +58,7 @@ const limitLength = (maxLength: number, purpose: string) => ({
 const LABEL_KEY = {
   keys: true,
   pattern: `^(${DNS_NAME}/)?${LABEL_WORD}$`,
+  // The prefix before the slash has at most 253 characters.
   except: '^[^/]{254}',
   reason: 'not a valid label or annotation key',
   allowed:
@@ -69,7 +76,8 @@ const LABEL_VALUE = {
   fix: 'correct it, or use an annotation instead',
 };
 
-const OWN_KEYS = [
+/** The labels and annotations that the library or the Helm chart sets. */
+const RESERVED_KEYS = [
   RELEASE_LABEL,
   TOPOLOGY_LABEL,
   METRICS_LABEL,
@@ -81,7 +89,7 @@ const STANDARD_LABELS = ['name', 'instance', 'component', 'version'].map(
   (name) => `app.kubernetes.io/${name}`,
 );
 
-const reserveKeys = (noneOf: string[]) => ({
+const reservedKeysLimit = (noneOf: string[]) => ({
   keys: true,
   noneOf,
   reason: 'the release sets this key itself',
@@ -96,7 +104,8 @@ const DIGEST = {
   fix: "copy the digest from the registry, including the 'sha256:' prefix",
 };
 
-const limitName = (kind: string) => ({
+/** For the `name` field of a Kubernetes struct, such as a container or a volume. */
+const nameFieldLimit = (kind: string) => ({
   field: 'name',
   pattern: DNS_LABEL,
   literal: true,
@@ -106,8 +115,8 @@ const limitName = (kind: string) => ({
 });
 
 /**
- * The limits that several props share, or that are built from parts. A prop names one in its
- * `@limit` tag. A format with the name of a type applies to every prop of that type.
+ * The formats by name. A prop names one in its `@limit` tag. A format with the name of a type, such
+ * as `Size`, applies to every prop of that type.
  */
 export const FORMATS: { readonly [name: string]: Format } = {
   // Unlike Kubernetes, this rejects the `m` suffix (millibytes), which is always a mistake.
@@ -144,6 +153,7 @@ export const FORMATS: { readonly [name: string]: Format } = {
       fix: "write it like '250m' or '2'",
     },
     {
+      // Matches `0.125` and `250m`, but not `0.0005` or `0.5m`.
       pattern: '^\\d+((\\.\\d{1,3}0*)?|(\\.0+)?m)$',
       except: ZERO,
       reason: 'must be a whole number of millicores, at least 1m',
@@ -177,14 +187,16 @@ export const FORMATS: { readonly [name: string]: Format } = {
   Claim: [OBJECT_NAME],
 
   objectName: [OBJECT_NAME],
+  // The empty string is valid: it means a volume without a StorageClass.
   storageClass: [{ ...OBJECT_NAME, pattern: `^(${DNS_NAME})?$` }],
-  serviceName: [{ ...SERVICE_NAME, literal: true }, limitLength(63, 'a Service')],
-  otherRelease: [SERVICE_NAME, limitLength(63, 'a release')],
+  serviceName: [{ ...SERVICE_NAME, literal: true }, nameLengthLimit(63, 'a Service')],
+  // The name of a release that is only referred to, such as the one whose backup is restored.
+  otherRelease: [SERVICE_NAME, nameLengthLimit(63, 'a release')],
   releaseName: [
     { ...SERVICE_NAME, literal: true },
     // The controller-revision-hash label is the StatefulSet name plus 11 characters, and a label
     // value is limited to 63.
-    limitLength(52, 'the labels that Kubernetes derives from it'),
+    nameLengthLimit(52, 'the labels that Kubernetes derives from it'),
     {
       noneOf: ['kubernetes'],
       reason: 'its Service would override KUBERNETES_SERVICE_HOST in every pod of the namespace',
@@ -213,8 +225,8 @@ export const FORMATS: { readonly [name: string]: Format } = {
     },
   ],
 
-  labels: [LABEL_KEY, reserveKeys([...STANDARD_LABELS, ...OWN_KEYS]), LABEL_VALUE],
-  annotations: [LABEL_KEY, reserveKeys(OWN_KEYS)],
+  labels: [LABEL_KEY, reservedKeysLimit([...STANDARD_LABELS, ...RESERVED_KEYS]), LABEL_VALUE],
+  annotations: [LABEL_KEY, reservedKeysLimit(RESERVED_KEYS)],
   nodeLabels: [LABEL_KEY, LABEL_VALUE],
   peerLabels: [
     {
@@ -233,9 +245,9 @@ export const FORMATS: { readonly [name: string]: Format } = {
     { ...LABEL_VALUE, field: 'matchExpressions.values' },
   ],
 
-  volumes: [limitName('volume')],
+  volumes: [nameFieldLimit('volume')],
   containers: [
-    limitName('container'),
+    nameFieldLimit('container'),
     {
       field: 'ports.containerPort',
       minimum: 1,
@@ -245,10 +257,11 @@ export const FORMATS: { readonly [name: string]: Format } = {
       fix: 'write the port that the container listens on',
     },
   ],
-  // Kubernetes is stricter before 1.32.
+  // Environment variables. Before version 1.32, Kubernetes itself allows fewer characters.
   variables: [
     {
       field: 'name',
+      // The printable ASCII characters before and after `=`.
       pattern: '^[ -<>-~]+$',
       reason: 'not a valid variable name',
       allowed: 'names of one or more printable ASCII characters, without =',
@@ -258,6 +271,7 @@ export const FORMATS: { readonly [name: string]: Format } = {
 
   digest: [DIGEST],
   image: [
+    // Checks only what follows an `@`, if there is one.
     { ...DIGEST, pattern: `^[^@]*(@${IMAGE_DIGEST})?$` },
     {
       pattern: IMAGE_REFERENCE,
@@ -266,6 +280,7 @@ export const FORMATS: { readonly [name: string]: Format } = {
       fix: "write it like 'registry.example.com/name:1.2.3'",
     },
     {
+      // Matches the end of `redis:8.2`, but not the port in `example.com:5000/redis`.
       pattern: ':[^/]+$',
       reason: 'no tag or digest, so a restarted pod could run a different version',
     },
@@ -281,6 +296,7 @@ export const FORMATS: { readonly [name: string]: Format } = {
   ],
   version: [
     {
+      // Matches `8.2`, `8.2.3` and `8.2.3-alpine`.
       pattern: '^\\d{1,3}(\\.\\d{1,3}){1,2}(-[a-zA-Z0-9][-.a-zA-Z0-9]{0,38}[a-zA-Z0-9])?$',
       literal: true,
       reason: 'not a valid version, and the supported directives depend on it',
@@ -288,9 +304,10 @@ export const FORMATS: { readonly [name: string]: Format } = {
       fix: `use Engine.redis('${IMAGES.redis.tag}') or Engine.valkey('${IMAGES.valkey.tag}')`,
     },
   ],
-  // The images of other builds have different binaries and paths.
+  // Only tags of the official images: other builds have different binaries and paths.
   officialTag: [
     {
+      // Matches `8.2`, `8.4-rc1`, `8.2.3-alpine3.22` and `8.2.3-bookworm`.
       pattern:
         '^[1-9]\\d?\\.[1-9]?\\d(\\.\\d+)?(-(rc|m)\\d+[a-z\\d]*)?(-(alpine\\d+\\.\\d+|[a-z]+))?$',
       reason: 'the official image has no such tag',
@@ -326,6 +343,7 @@ export const FORMATS: { readonly [name: string]: Format } = {
   ],
   cidr: [
     {
+      // Matches `192.0.2.0/24` and `2001:db8::/32`, with a prefix length up to 32 or 128.
       pattern: `^(${IPV4}/([12]?\\d|3[0-2])|${IPV6}/([1-9]?\\d|1[01]\\d|12[0-8]))$`,
       reason: 'not a valid CIDR range',
       allowed: 'an IPv4 or IPv6 address, a slash, and the prefix length',
@@ -334,6 +352,7 @@ export const FORMATS: { readonly [name: string]: Format } = {
   ],
   host: [
     {
+      // Matches `redis.shop.svc`, `192.0.2.7` and `2001:db8::7`.
       pattern: `^(${DNS_NAME}|[0-9a-fA-F.:]+)$`,
       maxLength: 253,
       reason: 'not a hostname or an IP address',
@@ -377,6 +396,7 @@ export const FORMATS: { readonly [name: string]: Format } = {
 
   aclRule: [
     {
+      // Matches `+get`, `-@dangerous` and `+script|load`.
       pattern: '^[+-](@[a-z]+|[a-z][a-z0-9_.-]*(\\|[a-z][a-z0-9_.-]*)?)$',
       literal: true,
       reason: 'not a valid ACL command rule, so the server would not start',
@@ -389,6 +409,7 @@ export const FORMATS: { readonly [name: string]: Format } = {
   ],
   aclPattern: [
     {
+      // Matches the start of `~order:*`, `&news` and `%RW~order:*`.
       except: '^([~&]|%[RrWw]{1,2}~)',
       literal: true,
       reason: 'begins like an ACL rule, but the release adds this prefix itself',
@@ -397,6 +418,7 @@ export const FORMATS: { readonly [name: string]: Format } = {
     },
     // The server writes patterns back to its config file without quoting them.
     {
+      // Printable ASCII, except for the space and both kinds of quotes.
       pattern: '^[!#-&(-~]+$',
       literal: true,
       reason: 'not a valid pattern: it must be a single word in an ACL file',
@@ -404,6 +426,7 @@ export const FORMATS: { readonly [name: string]: Format } = {
       fix: 'write a question mark in place of such a character',
     },
     {
+      // Matches `price\*` and `a\\b`, but not `a\b`.
       pattern: /^([^\\]|\\[\\*?[\]^-])*$/.source,
       literal: true,
       reason: 'a backslash escapes the next character, so this one would not match a backslash',

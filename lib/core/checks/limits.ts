@@ -1,3 +1,5 @@
+// Checks a value against the limits of its prop. The Helm chart does the same in `_limits.tpl`.
+
 import type { Duration, Size } from 'cdk8s';
 import type { Declaration, Limit } from '../../../data/limit';
 import {
@@ -9,77 +11,21 @@ import {
   sizeText,
   type Units,
 } from '../kubernetes';
-import { hasToken, LARGEST, refuse } from '../refusal';
-import { FORMATS } from './formats';
+import { hasToken, refuse } from '../refusal';
+import { resolveLimits } from './resolve-limits';
+import { baseType } from './type-notation';
 
-/** The units of the types that have an order. */
+/** The units of the types whose minimum and maximum are quantities, such as `16Mi`. */
 export const UNITS: { readonly [type: string]: Units } = {
   Size: SIZE_UNITS,
   Duration: DURATION_UNITS,
   Cpu: CPU_UNITS,
 };
 
-const elementType = (type: string) => type.replace(/\W+$/, '');
-
-/** The limits of a format, with complete hints. */
-export function readFormat(name: string): Limit[] {
-  if (!Object.hasOwn(FORMATS, name)) throw new Error(`formats.ts has no format ${name}`);
-  return completeHints(FORMATS[name]);
-}
-
-/** A prop's limits in the order of checking: its type's format, its other formats, its own. */
-export function resolveLimits(type: string, declared: readonly Declaration[] = []) {
-  const element = elementType(type);
-  const named = declared.filter((each) => typeof each === 'string');
-  const formats = Object.hasOwn(FORMATS, element) ? [element, ...named] : named;
-  const inline = declared
-    .filter((each) => typeof each !== 'string')
-    .flatMap((each) =>
-      'format' in each
-        ? readFormat(each.format).map((limit) => ({ ...limit, field: each.field }))
-        : [each],
-    );
-  const own = completeHints(inline);
-  return { formats, own, all: [...formats.flatMap(readFormat), ...own] };
-}
-
-function completeHints(limits: readonly Partial<Limit>[]): Limit[] {
-  const lower = limits.find((each) => each.minimum !== undefined);
-  const upper = limits.find((each) => each.maximum !== undefined);
-  let allowed = describeRange(lower?.minimum, upper?.maximum);
-  let fix = 'leave it out to use the default';
-  return limits.flatMap((limit) => {
-    allowed = limit.allowed ?? allowed;
-    fix = limit.fix ?? fix;
-    if (allowed === undefined) throw new Error(`add allowed to ${JSON.stringify(limit)}`);
-    const complete = { ...limit, reason: limit.reason ?? defaultReason(limit), allowed, fix };
-    const { field, minimum } = limit;
-    if (typeof minimum !== 'number') return [complete];
-    // The servers and Kubernetes take only whole numbers of 32 bits.
-    const whole = { field, whole: true, reason: 'must be a whole number', allowed, fix };
-    const largest = completeHints([
-      { field, maximum: LARGEST, allowed: describeRange(minimum, LARGEST), fix },
-    ]);
-    return [whole, complete, ...(upper ? [] : largest)];
-  });
-}
-
-function describeRange(minimum?: number | string, maximum?: number | string): string | undefined {
-  if (minimum === undefined) return maximum === undefined ? undefined : `at most ${maximum}`;
-  const isNumber = typeof minimum === 'number';
-  if (maximum === undefined) return `${isNumber ? 'a whole number of ' : ''}at least ${minimum}`;
-  return `${isNumber ? 'a whole number ' : ''}from ${minimum} to ${maximum}`;
-}
-
-function defaultReason({ minimum, maximum }: Partial<Limit>): string {
-  if ((minimum === undefined) === (maximum === undefined)) return 'not a valid value';
-  return `the number is too ${minimum === undefined ? 'large' : 'small'}`;
-}
-
 /**
- * Checks a value that is known to have its type. The chart does the same in `_limits.tpl`.
+ * Checks a value that is known to have its type.
  *
- * @throws with the hint of the first limit that the value breaks
+ * @throws with the message of the first limit that the value breaks
  */
 export function checkLimits(
   type: string,
@@ -88,7 +34,7 @@ export function checkLimits(
   declared?: readonly Declaration[],
 ): void {
   for (const limit of resolveLimits(type, declared).all)
-    checkLimit(limit, elementType(type), path, value);
+    checkLimit(limit, baseType(type), path, value);
 }
 
 /** Checks a value that no prop declares, such as a derived name. */
@@ -96,46 +42,80 @@ export function checkFormat(format: string, path: string, value: unknown): void 
   checkLimits('string', path, value, [format]);
 }
 
+/** Applies a limit to a single value, or to everything in a list, a struct or a map. */
 function checkLimit(limit: Limit, type: string, path: string, given: unknown): void {
   if (given === undefined) return;
-  const value = Array.isArray(given) ? given : toWritten(type, given);
-  const { field, keys, reason, allowed, fix, sensitive } = limit;
-  if (typeof value !== 'object' || (limit.nonEmpty && !field)) {
-    if (!meetsLimit(limit, UNITS[type], value))
-      refuse({ prop: path, got: value, reason, allowed, fix, sensitive });
-  } else if (Array.isArray(value)) {
-    for (const [index, each] of value.entries()) checkLimit(limit, type, `${path}[${index}]`, each);
-  } else if (field) {
-    const [name, ...rest] = field.split('.');
-    checkLimit({ ...limit, field: rest.join('.') }, type, `${path}.${name}`, Object(value)[name]);
-  } else {
-    for (const [key, each] of Object.entries(Object(value)))
-      checkLimit(limit, type, `${path}['${key}']`, keys ? key : each);
-  }
+  const value = unwrap(type, given);
+  const appliesToCollection = limit.nonEmpty && !limit.field;
+  if (typeof value !== 'object' || appliesToCollection) checkValue(limit, type, path, value);
+  else if (Array.isArray(value)) checkElements(limit, type, path, value);
+  else if (limit.field) checkField(limit, limit.field, type, path, value);
+  else checkEntries(limit, type, path, value);
+}
+
+function checkValue(limit: Limit, type: string, path: string, value: unknown): void {
+  if (meetsLimit(limit, UNITS[type], value)) return;
+  const { reason, allowed, fix, sensitive } = limit;
+  refuse({ prop: path, got: value, reason, allowed, fix, sensitive });
+}
+
+function checkElements(limit: Limit, type: string, path: string, list: unknown[]): void {
+  for (const [index, element] of list.entries())
+    checkLimit(limit, type, `${path}[${index}]`, element);
+}
+
+/** Goes one step down a field path such as `ports.containerPort`. */
+function checkField(limit: Limit, field: string, type: string, path: string, struct: unknown) {
+  const [name, ...rest] = field.split('.');
+  const innerLimit = { ...limit, field: rest.join('.') };
+  checkLimit(innerLimit, type, `${path}.${name}`, Object(struct)[name]);
+}
+
+function checkEntries(limit: Limit, type: string, path: string, map: unknown): void {
+  for (const [key, value] of Object.entries(Object(map)))
+    checkLimit(limit, type, `${path}['${key}']`, limit.keys ? key : value);
 }
 
 /** Replaces an object that stands for a string, such as a cdk8s `Size`, with that string. */
-function toWritten(type: string, value: unknown): unknown {
-  if (typeof value !== 'object') return value;
-  if (type === 'Size') return sizeText(value as Size);
-  if (type === 'Duration') return durationText(value as Duration);
-  const field = { Secret: 'name', Claim: 'name', Cron: 'expressionString', Cpu: 'amount' }[type];
-  return field ? Object(value)[field] : value;
+function unwrap(type: string, value: unknown): unknown {
+  if (typeof value !== 'object' || Array.isArray(value)) return value;
+  switch (type) {
+    case 'Size':
+      return sizeText(value as Size);
+    case 'Duration':
+      return durationText(value as Duration);
+    case 'Secret':
+    case 'Claim':
+      return Object(value).name;
+    case 'Cron':
+      return Object(value).expressionString;
+    case 'Cpu':
+      return Object(value).amount;
+    default:
+      return value;
+  }
 }
 
+/** @param units those of the value's type, if it is a quantity */
 export function meetsLimit(limit: Limit, units: Units | undefined, value: unknown): boolean {
   if (limit.nonEmpty) return Object.keys(Object(value)).length > 0;
   const text = String(value);
+  // An AWS CDK token is accepted unchecked where it is only copied into a manifest as a value.
   if (hasToken(text) && !limit.literal && !limit.keys) return true;
-  const { pattern, except, maxLength, minimum, maximum, whole, noneOf = [] } = limit;
-  const toNumber = (each: unknown) => (units ? measure(String(each), units) : Number(each));
-  return (
-    (pattern === undefined || new RegExp(pattern).test(text)) &&
-    (except === undefined || !new RegExp(except).test(text)) &&
-    (maxLength === undefined || text.length <= maxLength) &&
-    (minimum === undefined || toNumber(value) >= toNumber(minimum)) &&
-    (maximum === undefined || toNumber(value) <= toNumber(maximum)) &&
-    (!whole || Number.isInteger(value)) &&
-    noneOf.every((each) => each !== value)
-  );
+  if (limit.whole && !Number.isInteger(value)) return false;
+  if (limit.noneOf?.some((forbidden) => forbidden === value)) return false;
+  return hasAllowedForm(limit, text) && isInRange(limit, units, value);
+}
+
+function hasAllowedForm({ pattern, except, maxLength }: Limit, text: string): boolean {
+  if (pattern !== undefined && !new RegExp(pattern).test(text)) return false;
+  if (except !== undefined && new RegExp(except).test(text)) return false;
+  return maxLength === undefined || text.length <= maxLength;
+}
+
+function isInRange({ minimum, maximum }: Limit, units: Units | undefined, value: unknown): boolean {
+  const toNumber = (amount: unknown) => (units ? measure(String(amount), units) : Number(amount));
+  const isLargeEnough = minimum === undefined || toNumber(value) >= toNumber(minimum);
+  const isSmallEnough = maximum === undefined || toNumber(value) <= toNumber(maximum);
+  return isLargeEnough && isSmallEnough;
 }

@@ -1,29 +1,45 @@
-import { Construct } from 'constructs';
+import { Construct, type IConstruct } from 'constructs';
 import { hasToken, refuse } from '../refusal';
+import { fieldPath } from './type-notation';
 
 /**
- * Checks each Secret and PVC that the props refer to by its construct. A class like `Auth` keeps
- * the arguments of its factory as `_given`.
+ * Searches the props for Secrets and PVCs that are given as constructs, and checks where they are.
  *
+ * @param namespace the release's namespace
+ * @param path the path of `value` in the props
  * @throws if one is known to be in another namespace than the release
  */
 export function checkNamespaces(namespace: string | undefined, value: unknown, path = ''): void {
   if (namespace === undefined || typeof value !== 'object' || value === null) return;
   if (Construct.isConstruct(value)) {
-    const other = Object(value).metadata?.namespace ?? namespace;
-    if (other === namespace || hasToken([namespace, other])) return;
-    refuse({
-      prop: `${path}.namespace`,
-      reason:
-        `the release is in namespace ${namespace}, and pods cannot use a Secret or PVC in ` +
-        'another namespace',
-      got: other,
-      allowed: namespace,
-      fix: "create it in the release's namespace, or pass the name of a copy there",
-    });
+    checkConstruct(namespace, value, path);
+  } else if (Array.isArray(value)) {
+    for (const [index, element] of value.entries())
+      checkNamespaces(namespace, element, `${path}[${index}]`);
+  } else {
+    for (const [name, field] of Object.entries(readUserInput(value)))
+      checkNamespaces(namespace, field, fieldPath(path, name));
   }
-  const isList = Array.isArray(value);
-  const fields = isList || value.constructor === Object ? value : Object(value)._given;
-  for (const [key, each] of Object.entries(fields ?? {}))
-    checkNamespaces(namespace, each, isList ? `${path}[${key}]` : `${path}${path && '.'}${key}`);
+}
+
+/** An object literal itself. A class like `Auth` keeps the arguments of its factory as `_given`. */
+function readUserInput(value: object): object {
+  if (value.constructor === Object) return value;
+  return Object(value)._given ?? {};
+}
+
+function checkConstruct(releaseNamespace: string, construct: IConstruct, path: string): void {
+  const namespace = Object(construct).metadata?.namespace ?? releaseNamespace;
+  if (namespace === releaseNamespace) return;
+  // The value of an AWS CDK token is unknown until deployment.
+  if (hasToken(namespace) || hasToken(releaseNamespace)) return;
+  refuse({
+    prop: `${path}.namespace`,
+    reason:
+      `the release is in namespace ${releaseNamespace}, and pods cannot use a Secret or PVC in ` +
+      'another namespace',
+    got: namespace,
+    allowed: releaseNamespace,
+    fix: "create it in the release's namespace, or pass the name of a copy there",
+  });
 }

@@ -5,6 +5,7 @@ import { STRUCTS } from '../../../data/props';
 import { IMAGES } from '../images';
 import type { Refusal } from '../refusal';
 import { closestMatch } from './spelling';
+import type { Fields } from './type-notation';
 
 /**
  * The hints for the most common mistakes. The props declare such a field with its hint as its type,
@@ -14,8 +15,7 @@ export const HINTS = {
   members: 'write members: 3, which counts the master and its replicas',
   membersPerShard: 'write membersPerShard: 2, which counts the master and its replicas',
   auth: "put the password in a Secret, and write auth: Auth.fromSecret('redis')",
-  storage:
-    "write storage: RedisStorage.persistentVolumeClaim({ size: '8Gi' }), or RedisStorage.emptyDir()",
+  storage: "write storage: RedisStorage.persistentVolumeClaim({ size: '8Gi' })",
   redisRequests: "write resources: { redis: { cpuRequest: '250m', memoryRequest: '512Mi' } }",
   redisLimits: "write resources: { redis: { memoryLimit: '1Gi' } }; there is also cpuLimit",
   requests: "write cpuRequest: '250m' or memoryRequest: '64Mi' in its place",
@@ -35,6 +35,7 @@ const SYNONYMS: readonly Synonym[] = [
   { names: ['replicas', 'replicaCount'], field: 'members', fix: HINTS.members },
   { names: ['replicas', 'replicaCount'], field: 'membersPerShard', fix: HINTS.membersPerShard },
   { names: ['password', 'existingSecret'], field: 'auth', fix: HINTS.auth },
+  // In YAML, `acl` is one of the keys of `auth`, so this is the hint for `auth.password`.
   { names: ['password', 'existingSecret'], field: 'acl', fix: HINTS.auth },
   { names: ['persistence'], field: 'storage', fix: HINTS.storage },
   { names: ['requests', 'cpu'], field: 'redis', fix: HINTS.redisRequests },
@@ -50,7 +51,7 @@ const SYNONYMS: readonly Synonym[] = [
   { names: ['storageClass'], field: 'storageClassName', fix: 'write storageClassName' },
   { names: ['podLabels'], field: 'pod', fix: 'write pod.labels' },
   { names: ['podAnnotations'], field: 'pod', fix: 'write pod.annotations' },
-  // In YAML, these stand where the choice between a PVC and an emptyDir belongs.
+  // In YAML, users write these directly under `storage`.
   {
     names: ['size'],
     field: 'persistentVolumeClaim',
@@ -66,10 +67,7 @@ const SYNONYMS: readonly Synonym[] = [
 /** The props that group settings which other charts have at the top level. */
 const GROUPS = ['placement', 'pod', 'failover'];
 
-/** The type of each field of a struct, by the field's name. */
-type Fields = { readonly [name: string]: string };
-
-/** The hint for each name that users write in a struct with these fields, although it lacks it. */
+/** The hints that apply to a struct with these fields, by the name that a user wrongly writes. */
 export function listHints(fields: Fields): Map<string, string> {
   const hints = new Map<string, string>();
   for (const group of GROUPS) {
@@ -80,6 +78,7 @@ export function listHints(fields: Fields): Map<string, string> {
     if (!Object.hasOwn(fields, field)) continue;
     for (const name of names) hints.set(name, fix);
   }
+  // A struct can have both, such as `name` and `secret`.
   for (const name of Object.keys(fields)) hints.delete(name);
   return hints;
 }

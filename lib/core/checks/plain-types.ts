@@ -1,0 +1,127 @@
+// The types whose values have no fields to check: strings, numbers, sizes and the like.
+
+/** What a type accepts, and how to tell a user who gave something else. */
+export interface PlainType {
+  readonly allowed: string;
+  accepts(value: unknown): boolean;
+  /** What to write instead of a value that is not accepted. */
+  fix(value: unknown): string;
+}
+
+export const PLAIN_TYPES: { readonly [type: string]: PlainType } = {
+  string: {
+    allowed: 'a string',
+    accepts: (value) => typeof value === 'string',
+    fix: adviseString,
+  },
+  boolean: {
+    allowed: 'true or false',
+    accepts: (value) => typeof value === 'boolean',
+    fix: () => 'write true or false, without quotes',
+  },
+  number: {
+    allowed: 'a number',
+    accepts: (value) => typeof value === 'number',
+    fix: () => 'write a number, without quotes',
+  },
+  integer: {
+    allowed: 'a whole number',
+    accepts: Number.isSafeInteger,
+    fix: () => 'write a whole number, without quotes',
+  },
+  'string | number | boolean': {
+    allowed: 'a string, a number, true or false',
+    accepts: (value) =>
+      typeof value === 'string' || typeof value === 'boolean' || Number.isFinite(value),
+    fix: () => "write it as a string, like '100'",
+  },
+  // A number without a unit would count bytes, which nobody means.
+  Size: {
+    allowed: 'a size with a unit',
+    accepts: (value) => typeof value === 'string' || hasMethod(value, 'toKibibytes'),
+    fix: adviseSize,
+  },
+  Duration: {
+    allowed: 'a duration with a unit',
+    accepts: (value) => typeof value === 'string' || hasMethod(value, 'toMilliseconds'),
+    fix: () => "quote it and add a unit, like '30s' or '24h'",
+  },
+  Secret: {
+    allowed: 'the name of a Secret',
+    accepts: (value) => isReferenceTo('Secret', value),
+    fix: () => "write the name of the Secret, like 'redis'",
+  },
+  Claim: {
+    allowed: 'the name of a PVC',
+    accepts: (value) => isReferenceTo('PersistentVolumeClaim', value),
+    fix: () => "write the PVC's name, like 'redis-backups'",
+  },
+  Cron: {
+    allowed: 'a cron schedule',
+    accepts: (value) => isStringOrHasString(value, 'expressionString'),
+    fix: () => "write it in quotes, like '0 2 * * *'",
+  },
+  Cpu: {
+    allowed: 'a CPU quantity',
+    accepts: (value) => isStringOrHasString(value, 'amount'),
+    fix: adviseCpu,
+  },
+  Quantity: {
+    allowed: 'a k8s.Quantity',
+    accepts: isValueWrapper,
+    fix: () => "write it like k8s.Quantity.fromString('1Gi')",
+  },
+  IntOrString: {
+    allowed: 'a k8s.IntOrString',
+    accepts: isValueWrapper,
+    fix: () => 'write it like k8s.IntOrString.fromNumber(8080)',
+  },
+};
+
+export function hasMethod(value: unknown, name: string): boolean {
+  return typeof Object(value)[name] === 'function';
+}
+
+/**
+ * Whether a value has the shape of a `Quantity` or an `IntOrString`. `instanceof` would reject
+ * those from an app's own `cdk8s import`, or from cdk8s-plus.
+ */
+function isValueWrapper(wrapper: unknown): boolean {
+  const { value } = Object(wrapper);
+  return typeof value === 'string' || typeof value === 'number';
+}
+
+/** Whether a value is a string, or an object with a string in the given field. */
+function isStringOrHasString(value: unknown, field: string): boolean {
+  if (typeof value === 'object') return typeof Object(value)[field] === 'string';
+  return typeof value === 'string';
+}
+
+/** Whether a value is a name, or an object with a name that is not of another kind. */
+function isReferenceTo(kind: string, value: unknown): boolean {
+  const givenKind = Object(value).kind ?? kind;
+  return givenKind === kind && isStringOrHasString(value, 'name');
+}
+
+function adviseString(value: unknown): string {
+  const isScalar = typeof value === 'number' || typeof value === 'boolean';
+  // An unquoted 8.10 arrives as 8.1, so don't suggest a decimal number back to the user.
+  if (!isScalar || String(value).includes('.')) return 'write it in quotes';
+  return `write it in quotes: '${value}'`;
+}
+
+function adviseSize(value: unknown): string {
+  if (isValueWrapper(value)) return adviseUnwrapping(value);
+  return "quote it and add a unit, like '8Gi' or '512Mi'";
+}
+
+function adviseCpu(value: unknown): string {
+  if (isValueWrapper(value)) return adviseUnwrapping(value);
+  const example = typeof value === 'number' ? value : '250m';
+  return `write it in quotes: '${example}'`;
+}
+
+function adviseUnwrapping(quantity: unknown): string {
+  const { value } = Object(quantity);
+  return `write the string '${value}' instead of a Quantity`;
+}

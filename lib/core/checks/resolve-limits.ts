@@ -1,0 +1,91 @@
+// Turns what a prop declares in its `@limit` tag into a list of limits, each with a full message.
+// Synth checks values against that list, and the schemas and the Helm chart are generated from it.
+
+import type { Declaration, Limit } from '../../../data/limit';
+import { LARGEST } from '../refusal';
+import { FORMATS } from './formats';
+import { baseType } from './type-notation';
+
+/** The limits of one prop. */
+export interface ResolvedLimits {
+  /** The names of the shared formats that apply: that of its type, then those that it declares. */
+  readonly formats: string[];
+  /** The limits that only this prop has. */
+  readonly own: Limit[];
+  /** The limits of the formats, then its own: the order in which they are checked. */
+  readonly all: Limit[];
+}
+
+export function resolveLimits(type: string, declared: readonly Declaration[] = []): ResolvedLimits {
+  const formats: string[] = [];
+  const inline: Partial<Limit>[] = [];
+  if (Object.hasOwn(FORMATS, baseType(type))) formats.push(baseType(type));
+  for (const declaration of declared) {
+    if (typeof declaration === 'string') formats.push(declaration);
+    else if ('format' in declaration) inline.push(...applyToField(declaration));
+    else inline.push(declaration);
+  }
+  const own = completeLimits(inline);
+  return { formats, own, all: [...formats.flatMap(readFormat), ...own] };
+}
+
+/** The limits of a shared format, each with a full message. */
+export function readFormat(name: string): Limit[] {
+  if (!Object.hasOwn(FORMATS, name)) throw new Error(`formats.ts has no format ${name}`);
+  return completeLimits(FORMATS[name]);
+}
+
+function applyToField({ format, field }: { format: string; field: string }): Limit[] {
+  return readFormat(format).map((limit) => ({ ...limit, field }));
+}
+
+/**
+ * Fills in the messages: a limit without `allowed` or `fix` takes that of the limit before it. A
+ * numeric minimum also implies a whole number of 32 bits, as the servers and Kubernetes require.
+ */
+function completeLimits(limits: readonly Partial<Limit>[]): Limit[] {
+  const minimum = limits.find((limit) => limit.minimum !== undefined)?.minimum;
+  const maximum = limits.find((limit) => limit.maximum !== undefined)?.maximum;
+  let allowed = describeRange(minimum, maximum);
+  let fix = 'leave it out to use the default';
+
+  const completed: Limit[] = [];
+  for (const limit of limits) {
+    allowed = limit.allowed ?? allowed;
+    fix = limit.fix ?? fix;
+    if (allowed === undefined) throw new Error(`add allowed to ${JSON.stringify(limit)}`);
+    const complete = { ...limit, reason: limit.reason ?? defaultReason(limit), allowed, fix };
+    if (typeof limit.minimum !== 'number') {
+      completed.push(complete);
+      continue;
+    }
+    completed.push(requireWholeNumber(complete), complete);
+    if (maximum === undefined) completed.push(...require32Bits(complete));
+  }
+  return completed;
+}
+
+function requireWholeNumber({ field, allowed, fix }: Limit): Limit {
+  return { field, whole: true, reason: 'must be a whole number', allowed, fix };
+}
+
+function require32Bits({ field, minimum, fix }: Limit): Limit[] {
+  const allowed = describeRange(minimum, LARGEST);
+  return completeLimits([{ field, maximum: LARGEST, allowed, fix }]);
+}
+
+/** A bound is a number, or a quantity with its unit, such as `16Mi`. */
+function describeRange(minimum?: number | string, maximum?: number | string): string | undefined {
+  if (minimum === undefined && maximum === undefined) return undefined;
+  if (minimum === undefined) return `at most ${maximum}`;
+  if (typeof minimum === 'string')
+    return maximum === undefined ? `at least ${minimum}` : `from ${minimum} to ${maximum}`;
+  if (maximum === undefined) return `a whole number of at least ${minimum}`;
+  return `a whole number from ${minimum} to ${maximum}`;
+}
+
+function defaultReason({ minimum, maximum }: Partial<Limit>): string {
+  if (minimum !== undefined && maximum === undefined) return 'the number is too small';
+  if (minimum === undefined && maximum !== undefined) return 'the number is too large';
+  return 'not a valid value';
+}
