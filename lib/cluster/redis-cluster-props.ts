@@ -1,6 +1,5 @@
 import type { Duration } from 'cdk8s';
 import type { BackupProps } from '../backup';
-import type { HINTS } from '../core';
 import type { CommonMetricsProps } from '../metrics';
 import type { RedisNetworkPolicyProps } from '../network';
 import type {
@@ -11,6 +10,7 @@ import type {
   RedisStorage,
   ResourcesProps,
 } from '../server';
+import type { REPLICAS_HINT } from './refusals';
 
 /** Failover timing of a `RedisCluster`. */
 export interface ClusterFailoverProps {
@@ -154,5 +154,5 @@ export interface RedisClusterProps extends CommonRedisProps {
    * @deprecated Not a prop: the type says what to write instead.
    * @jsii ignore
    */
-  readonly replicas?: typeof HINTS.membersPerShard;
+  readonly replicas?: typeof REPLICAS_HINT;
 }

@@ -42,12 +42,24 @@ const UNSUPPORTED: { readonly [prop: string]: { reason: string; fix: string } } 
   passwordlessDiscovery: NO_SENTINEL,
 };
 
-/** @throws if a prop that only `Redis` has is set */
+/** Like those in `HINTS`, this is also the type of its prop, so that the compiler prints it. */
+export const REPLICAS_HINT = 'write membersPerShard: 2, which counts the master and its replicas';
+
+/** @throws if a prop that only `Redis` has is set, or another chart's name for `members` */
 export function refuseUnsupported(props: object): void {
   // This runs before the type check, so `props` may not be an object.
   for (const [prop, got] of Object.entries(Object(props))) {
-    if (got === undefined || !Object.hasOwn(UNSUPPORTED, prop)) continue;
-    refuse({ prop, got, allowed: 'only in a Redis release', ...UNSUPPORTED[prop] });
+    if (got === undefined) continue;
+    if (prop === 'replicas' || prop === 'replicaCount')
+      refuse({
+        prop,
+        got,
+        reason: 'unknown field',
+        allowed: 'membersPerShard',
+        fix: REPLICAS_HINT,
+      });
+    if (Object.hasOwn(UNSUPPORTED, prop))
+      refuse({ prop, got, allowed: 'only in a Redis release', ...UNSUPPORTED[prop] });
   }
 }
 

@@ -13,7 +13,6 @@ import type { Fields } from './type-notation';
  */
 export const HINTS = {
   members: 'write members: 3, which counts the master and its replicas',
-  membersPerShard: 'write membersPerShard: 2, which counts the master and its replicas',
   auth: "put the password in a Secret, and write auth: Auth.fromSecret('redis')",
   storage: "write storage: RedisStorage.persistentVolumeClaim({ size: '8Gi' })",
   redisRequests: "write resources: { redis: { cpuRequest: '250m', memoryRequest: '512Mi' } }",
@@ -33,7 +32,6 @@ interface Synonym {
 
 const SYNONYMS: readonly Synonym[] = [
   { names: ['replicas', 'replicaCount'], field: 'members', fix: HINTS.members },
-  { names: ['replicas', 'replicaCount'], field: 'membersPerShard', fix: HINTS.membersPerShard },
   { names: ['password', 'existingSecret'], field: 'auth', fix: HINTS.auth },
   // In YAML, `acl` is one of the keys of `auth`, so this is the hint for `auth.password`.
   { names: ['password', 'existingSecret'], field: 'acl', fix: HINTS.auth },

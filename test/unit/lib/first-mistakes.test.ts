@@ -72,10 +72,18 @@ test('the compiler, which speaks first, gives the same hints', () => {
 
 test.each([
   { field: 'requests', hint: "cpuRequest: '250m'" },
+  { field: 'memory', hint: "memoryLimit: '1Gi'" },
   { field: 'limits', hint: "memoryLimit: '1Gi'" },
 ])("$field in any container's resources gets a hint", ({ field, hint }) => {
   const props: Json = { proxy: { resources: { [field]: {} } } };
   expect(refusal(() => new Redis(createChart(), 'redis', props))).toContain(`write ${hint}`);
+});
+
+test('storageClass gets its name in Kubernetes', () => {
+  const props: Json = { size: '8Gi', storageClass: 'fast' };
+  expect(refusal(() => RedisStorage.persistentVolumeClaim(props))).toMatch(
+    /; write storageClassName$/,
+  );
 });
 
 describe('a Quantity gets the string to write', () => {

@@ -16,14 +16,14 @@ test.each<[string, (props: Json) => unknown, Json, string]>([
   [
     'a container',
     render,
-    { resources: { redis: { memory: '2Gi' } } },
-    'resources.redis.memory.*; correct the name',
+    { resources: { redis: { gpu: '1' } } },
+    'resources.redis.gpu.*; correct the name',
   ],
   [
     'no container',
     render,
-    { resources: { limits: { memory: '2Gi' } } },
-    'resources.limits.*; correct the name',
+    { resources: { server: { memoryLimit: '2Gi' } } },
+    'resources.server.*; correct the name',
   ],
   [
     'placement',
@@ -34,8 +34,8 @@ test.each<[string, (props: Json) => unknown, Json, string]>([
   [
     'a claim',
     RedisStorage.persistentVolumeClaim,
-    { size: '8Gi', storageClass: 'x' },
-    'storage.storageClass.*; correct the name',
+    { size: '8Gi', provisioner: 'x' },
+    'storage.provisioner.*; correct the name',
   ],
   [
     'a user in snake case',
@@ -62,12 +62,7 @@ test.each<[string, (props: Json) => unknown, Json, string]>([
     'namespac.*; write namespace',
   ],
   ['a release', render, { storge: RedisStorage.emptyDir() }, 'storge.*; write storage'],
-  [
-    'a release by the name that charts use',
-    render,
-    { replicaCount: 3 },
-    'replicaCount.*; correct the name',
-  ],
+  ['a release that resembles no prop', render, { tier: 'cache' }, 'tier.*; correct the name'],
   [
     'a struct of Kubernetes',
     render,
@@ -82,7 +77,7 @@ test.each<[string, (props: Json) => unknown, Json, string]>([
   expect(text).toMatch(refusalForm);
 });
 
-test.each(['namespace', 'backups', 'team'])(
+test.each(['replicaCount', 'backups', 'team'])(
   'fails for the unknown prop %s of a release',
   (prop) => {
     expect(refusal(() => render({ [prop]: 'shop' }))).toMatch(`${prop}: unknown field`);
