@@ -64,7 +64,7 @@ test('in a fresh clone, edits of main.ts, a template and a script reach the pods
 async function createApp(): Promise<void> {
   symlinkSync('/usr/bin/true', join(tools, 'npm'));
   await shell(app, `PATH="${tools}:${ROOT}/node_modules/.bin:$PATH" cdk8s init typescript-app`);
-  const isNeeded = /^(cdk8s(-cli|-plus-27)?|constructs|typescript|jest|@(swc|types)\/.*)$/;
+  const isNeeded = /^(cdk8s(-cli|-plus-34)?|constructs|typescript|jest|@(swc|types)\/.*)$/;
   const needed = Object.entries(devDependencies).filter(([name]) => isNeeded.test(name));
   const manifest = {
     name: 'shop',
