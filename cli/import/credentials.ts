@@ -1,16 +1,34 @@
+// Finds passwords in a chart's values, so that import never copies one into a release file.
+
 import { isTree, leaves, type Tree } from './tree';
 
 /** The names of variables, flags, directives and annotations that hold a password. */
-const SECRET_NAME =
-  /(pass(word|wd|phrase)?|pwd|_pw|token|credentials?|[^/]secret|auth)$|(private|api|access).?key$/i;
+const SECRET_NAMES = [
+  // REDIS_PASSWORD, requirepass, masterauth, GITHUB_TOKEN; but not example.com/secret
+  /(pass(word|wd|phrase)?|pwd|_pw|token|credentials?|[^/]secret|auth)$/i,
+  // API_KEY, privateKey, aws-access-key
+  /(private|api|access).?key$/i,
+];
+
+/** A Kubernetes reference to another variable: `$(REDIS_PASSWORD)`. */
+const VARIABLE_REFERENCE = /^\$\(\w+\)$/;
 
 /** Literal credentials in a text. A value that begins with `$`, `{` or `%` is a reference. */
-const CREDENTIALS = [
+const LITERAL_CREDENTIALS = [
+  // redis://user:hunter2@host
   /:\/\/[^\s/:@]*:[^\s$%{][^\s]*@/,
+  // password=hunter2, "token": "hunter2"
   /(pass(word|wd)?|pwd|secret|token|api[_-]?key|_auth)\\?["']?\s*[=:]\s*\\?["']?[^\s"'\\$%{/]/i,
+  // redis-cli -h host -a hunter2, --redis.password hunter2
   /(-cli\s([^;|&]{0,200}\s)?-a|--([\w.-]*[.-])?pass(word)?)\s+["']?[^\s"'$%{-]/,
+  // requirepass hunter2, AUTH hunter2
   /(requirepass|masterauth|\bAUTH)\s+["']?[^\s"'$%{-]/,
 ];
+
+/** A shorter password, such as `redis`, would also be found in harmless text. */
+const MIN_PASSWORD_LENGTH = 8;
+/** These are long enough, but they are also common names for the key of a Secret. */
+const COMMON_WORDS = ['password', 'redis-password'];
 
 /**
  * Whether a value contains a password, judging by its name or its syntax.
@@ -18,24 +36,32 @@ const CREDENTIALS = [
  * @param passwords the passwords that the values set elsewhere
  */
 export function hasCredentials(value: unknown, passwords: readonly string[], name = ''): boolean {
-  const contains = (part: unknown) => hasCredentials(part, passwords);
-  if (Array.isArray(value)) return value.some(contains) || contains(value.join(' '));
-  if (isTree(value))
-    return 'value' in value
-      ? hasCredentials(value.value, passwords, String(value.name))
-      : Object.values(value).some(contains);
+  if (Array.isArray(value)) {
+    if (value.some((element) => hasCredentials(element, passwords))) return true;
+    // In a command, a flag and its password can be separate elements.
+    return hasCredentials(value.join(' '), passwords);
+  }
+  if (isTree(value)) {
+    const isVariable = 'value' in value;
+    if (isVariable) return hasCredentials(value.value, passwords, String(value.name));
+    return Object.values(value).some((field) => hasCredentials(field, passwords));
+  }
   const text = String(value);
-  return (
-    (SECRET_NAME.test(name) && !/^(\$\(\w+\)|true|false|)$/.test(text)) ||
-    passwords.some((password) => text.includes(password)) ||
-    CREDENTIALS.some((pattern) => pattern.test(text))
-  );
+  const hasSecretName = SECRET_NAMES.some((pattern) => pattern.test(name));
+  if (hasSecretName && couldBePassword(text)) return true;
+  if (passwords.some((password) => text.includes(password))) return true;
+  return LITERAL_CREDENTIALS.some((pattern) => pattern.test(text));
 }
 
-/** The passwords in the values. A short one, such as `redis`, would match harmless text. */
+function couldBePassword(text: string): boolean {
+  return !['', 'true', 'false'].includes(text) && !VARIABLE_REFERENCE.test(text);
+}
+
+/** The passwords in the values that are distinctive enough to search for in other settings. */
 export function listPasswords(values: Tree): string[] {
   return leaves(values)
     .filter(({ path }) => /password$/i.test(path.join('.')))
-    .map(({ value }) => (typeof value === 'string' ? value : ''))
-    .filter((password) => password.length >= 8 && !/^(password|redis-password)$/.test(password));
+    .map(({ value }) => value)
+    .filter((value) => typeof value === 'string')
+    .filter((text) => text.length >= MIN_PASSWORD_LENGTH && !COMMON_WORDS.includes(text));
 }

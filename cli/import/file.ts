@@ -1,8 +1,10 @@
+// Writes an imported release as the text of a release file.
+
 import * as yaml from 'yaml';
 import { STRUCTS } from '../../data/props';
 import { wrap } from '../text';
-import type { Entry } from './conversion';
-import type { Tree } from './tree';
+import type { Entry } from './entry';
+import { isInSection, type Path, type Tree } from './tree';
 
 /** The prop order of the reference documentation. */
 const ORDER = [
@@ -15,7 +17,7 @@ const ORDER = [
   ...Object.keys(STRUCTS.RedisClusterProps),
 ];
 
-/** Why a user might remove a line that keeps a chart's default, by the path of a prop or its parent. */
+/** Why a user might remove a line that keeps a chart's default, for a prop or a group of props. */
 const ADVICE = Object.entries({
   members: 'A single server has no failover. For that, set members: 3 and proxy: {}.',
   'auth.none': 'Without this setting, clients need a password.',
@@ -31,9 +33,8 @@ const ADVICE = Object.entries({
 
 /** Sorts a release's props into reference order. */
 export function sortProps(release: Tree): Tree {
-  return Object.fromEntries(
-    Object.entries(release).sort(([one], [other]) => ORDER.indexOf(one) - ORDER.indexOf(other)),
-  );
+  const sorted = Object.entries(release).sort(([a], [b]) => ORDER.indexOf(a) - ORDER.indexOf(b));
+  return Object.fromEntries(sorted);
 }
 
 /** Formats a release file, with a comment on each prop that keeps a default of the chart. */
@@ -46,13 +47,32 @@ export function formatReleaseFile(
   document.commentBefore = ` Imported from ${origin}.`;
   for (const { isChartDefault, prop } of entries) {
     if (!isChartDefault || prop === undefined) continue;
-    const parent = document.getIn(prop.slice(0, -1), true);
-    const pair = yaml.isMap(parent) && parent.items.find(({ key }) => `${key}` === prop.at(-1));
-    const [, advice = ''] =
-      ADVICE.find(([path]) => `${prop.join('.')}.`.startsWith(`${path}.`)) ?? [];
-    const lines = wrap(`As in the chart. ${advice}`, 80 - 2 * prop.length);
-    if (pair && yaml.isScalar(pair.key)) pair.key.commentBefore = ` ${lines.join('\n ')}`;
+    const key = findKeyNode(document, prop);
+    if (key !== undefined) key.commentBefore = formatDefaultComment(prop);
   }
+  const text = document.toString({ lineWidth: 0 });
   // The YAML library omits the final newline after an empty map.
-  return document.toString({ lineWidth: 0 }).replace(/\n?$/, '\n');
+  return text.endsWith('\n') ? text : `${text}\n`;
+}
+
+/** The node of a prop's key; undefined if the release does not have the prop. */
+function findKeyNode(document: yaml.Document, prop: Path): yaml.Scalar | undefined {
+  const parent = document.getIn(prop.slice(0, -1), true);
+  if (!yaml.isMap(parent)) return undefined;
+  const key = parent.items.find((pair) => String(pair.key) === prop.at(-1))?.key;
+  return yaml.isScalar(key) ? key : undefined;
+}
+
+function formatDefaultComment(prop: Path): string {
+  // 80 columns, less two for the `# ` and two for each level of indentation.
+  const width = 80 - 2 * prop.length;
+  const lines = wrap(`As in the chart. ${findAdvice(prop)}`, width);
+  return lines.map((line) => ` ${line}`).join('\n');
+}
+
+function findAdvice(prop: Path): string {
+  for (const [section, advice] of ADVICE) {
+    if (isInSection(prop.join('.'), section)) return advice;
+  }
+  return '';
 }

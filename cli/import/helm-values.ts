@@ -1,39 +1,51 @@
+// An imported release can also be installed with this project's Helm chart. With `--adopt`, that
+// chart replaces the old one in a single `helm upgrade`, and takes over its names and its data.
+
 import { elementType, LEFT_OUT, TYPES, words } from '../../data/chart';
-import { merge, type Path, type Tree, trees, valueAt } from './tree';
+import { isTree, type Path, type Tree, toList, toTree, valueAt } from './tree';
 
 /** The settings of a release that our Helm chart does not have. */
 export function listNotInChart(release: Tree): string[] {
   if (release.kind !== undefined) return [`kind: ${release.kind}`];
-  return [...new Set(listLeftOut('RedisProps', release, []))];
+  return [...new Set(listLeftOutFields('RedisProps', release, []))];
 }
 
-function listLeftOut(type: string, value: unknown, above: Path): string[] {
-  return trees([value].flat())
-    .flatMap(Object.entries)
-    .flatMap(([key, below]) => {
-      const path = [...above, key];
-      if (words(LEFT_OUT[type]).includes(key)) return path.join('.');
-      const field = TYPES[type]?.[key];
-      return typeof field === 'string' ? listLeftOut(elementType(field), below, path) : [];
-    });
+/** The dotted paths of the fields that the chart lacks, in a struct or in a list of structs. */
+function listLeftOutFields(type: string, value: unknown, parentPath: Path): string[] {
+  const structs = toList(value).filter(isTree);
+  return structs.flatMap(Object.entries).flatMap(([field, fieldValue]) => {
+    const path = [...parentPath, field];
+    if (words(LEFT_OUT[type]).includes(field)) return [path.join('.')];
+    const fieldType = TYPES[type]?.[field];
+    if (typeof fieldType !== 'string') return [];
+    return listLeftOutFields(elementType(fieldType), fieldValue, path);
+  });
 }
 
-/** The settings that the chart has, but refuses together with `adopt`. */
+/** A message for each setting that the chart has, but refuses together with `adopt`. */
 export function listAdoptObstacles(release: Tree): string[] {
-  const { appendonly, save } = merge(release.redisConfig);
-  return Object.entries({
-    'with TLS': release.tls,
-    'without PVCs': valueAt(release, 'storage.emptyDir'),
-    'without persistence': appendonly === false && save === '""',
-  })
-    .filter(([, applies]) => applies)
-    .map(([when]) => `adopt does not work ${when}: import without it, and migrate or start empty.`);
+  const { appendonly, save } = toTree(release.redisConfig);
+  const obstacles: string[] = [];
+  if (release.tls) obstacles.push('with TLS');
+  if (valueAt(release, 'storage.emptyDir')) obstacles.push('without PVCs');
+  if (appendonly === false && save === '""') obstacles.push('without persistence');
+  return obstacles.map(
+    (obstacle) => `adopt does not work ${obstacle}: import without it, and migrate or start empty.`,
+  );
 }
 
-/** Turns a release file into the values for a swap, in a subchart's section if there is one. */
-export function formatSwapValues(file: string, section: Path): string {
-  return section.reduceRight(
-    (text, key) => `${key}:\n${text.replaceAll(/^(?=.)/gm, '  ')}`,
-    `${file}adopt: {}\n`,
-  );
+/**
+ * Turns a release file into values for our Helm chart that adopt the old chart's data.
+ *
+ * @param section the path of the subchart's section; empty if the chart is not a subchart
+ */
+export function formatAdoptValues(file: string, section: Path): string {
+  if (section.length === 0) return `${file}adopt: {}\n`;
+  const [key, ...rest] = section;
+  return `${key}:\n${indent(formatAdoptValues(file, rest))}`;
+}
+
+/** Indents every line that is not empty. */
+function indent(text: string): string {
+  return text.replaceAll(/^.+/gm, (line) => `  ${line}`);
 }

@@ -1,15 +1,24 @@
-import { App } from 'cdk8s';
-import { formatBytes, refuse } from '../../lib/internal';
+import { refuse } from '../../lib/internal';
 import { guide } from '../command';
-import { readReleases, YamlFileError } from '../release-file';
 import { CHARTS, type Chart, type Mode } from './charts';
-import { Conversion, type Entry } from './conversion';
+import { Conversion } from './conversion';
+import type { Entry } from './entry';
 import { formatReleaseFile } from './file';
-import { formatSwapValues, listAdoptObstacles, listNotInChart } from './helm-values';
-import { convertProps, readSize } from './props';
-import { parseChart, refuseSharding, refuseUmbrella, selectChart, selectValues } from './selection';
+import { formatAdoptValues, listAdoptObstacles, listNotInChart } from './helm-values';
+import { convertProps } from './props';
+import { identifyChart, selectValues } from './selection';
 import type { HelmRelease } from './source';
-import { isOn, type Tree } from './tree';
+import {
+  describeMove,
+  describeNotInChart,
+  describeServerCheck,
+  KEEP_PARENT_CHART,
+  listSubchartChecks,
+  SUGGEST_ADOPT,
+  UPGRADE,
+} from './steps';
+import type { Path, Tree } from './tree';
+import { trySynth } from './trial-synth';
 
 export interface ImportOptions {
   /**
@@ -63,145 +72,113 @@ export interface ImportedRelease {
   readonly steps: readonly string[];
 }
 
+const UNREAD_SOURCE =
+  "import does not read this, and it may change the chart's values or manifests: pass such " +
+  'values as files, and repeat such changes in the release file';
+
 /**
  * Converts a Helm release. A value that synth refuses stays, unless it has one safe replacement.
  *
  * @throws if the chart is unknown or ambiguous, or its sharded mode is not supported
  */
 export function importRelease(source: HelmRelease, options: ImportOptions = {}): ImportedRelease {
-  const { at, adopt = false, keepNames = adopt || at === undefined, accepted = [] } = options;
+  const { at, adopt = false, accepted = [] } = options;
+  const isSubchart = at !== undefined;
+  const keepNames = options.keepNames ?? (adopt || !isSubchart);
   const values = selectValues(source.values, at);
-  // An umbrella chart's name and version say nothing about its subchart.
-  const stated = at === undefined ? source.chart : undefined;
-  const wanted = options.chart === undefined ? stated : parseChart(options.chart, stated);
-  refuseSharding(values, wanted?.name);
-  const { chart, version, range } = selectChart(wanted ?? { origins: [] });
-  if (at === undefined && stated?.name !== chart.helmName) refuseUmbrella(values, chart);
+  const { chart, version, range } = identifyChart(values, {
+    option: options.chart,
+    stated: source.chart,
+    isSubchart,
+  });
   if (adopt) checkAdoptable(chart, keepNames);
 
   const mode = chart.selectMode(range, values);
-  const keys = { ...mode.keys, ...(at === undefined ? {} : SUBCHART_KEYS) };
-  const conversion = new Conversion({ ...mode, keys }, values);
-  for (const key of source.unread ?? []) conversion.warn({ key }, UNREAD);
-  if (at !== undefined) {
-    if (!isOn(values.enabled ?? true))
-      conversion.steps.push(`${at}.enabled is false, so the subchart may not be installed at all.`);
-    if (source.hasParentValues !== true) conversion.steps.push(PARENT_VALUES);
-    if (!adopt) conversion.steps.push(SUBCHART);
+  const conversion = new Conversion(isSubchart ? withSubchartKeys(mode) : mode, values);
+  for (const key of source.unread ?? []) conversion.warn({ key }, UNREAD_SOURCE);
+  if (isSubchart) {
+    conversion.steps.push(...listSubchartChecks(source, at, values));
+    if (!adopt) conversion.steps.push(KEEP_PARENT_CHART);
   }
+  const section = at?.split('.') ?? [];
   convertProps(conversion, chart, {
     release: source.name,
     namespace: options.namespace ?? source.namespace,
-    section: at?.split('.').pop(),
+    section: section.at(-1),
     keepNames,
     adopt,
   });
-  const entries = conversion.finish().map((entry): Entry => {
-    const isAccepted = entry.outcome === 'dangerous' && accepted.includes(entry.key);
-    return isAccepted ? { ...entry, outcome: 'accepted' } : entry;
-  });
-  const { release } = conversion;
+
+  const { release, steps } = conversion;
+  const entries = conversion.finish().map((entry) => markIfAccepted(entry, accepted));
   const origin = `${chart.name} ${version} (${mode.name})`;
   const file = formatReleaseFile(release, entries, origin);
-  const section = (adopt && at?.split('.')) || [];
-  // Each key of the section moves the line numbers by one.
-  const { refusals, warnings, room } = trySynth('\n'.repeat(section.length) + file);
-  const notInChart = listNotInChart(release);
-  const obstacles = notInChart.length > 0 ? [describeNotInChart(notInChart)] : [];
-  const swapObstacles = [...obstacles, ...listAdoptObstacles(release)];
+  const draft = { origin, release, file, entries, steps, notInChart: listNotInChart(release) };
+  if (adopt) return finishAdoptValues(draft, chart, section);
+  return finishReleaseFile(draft, chart, describeMove(mode, keepNames));
+}
+
+/** An imported release that synth has not checked yet. */
+type Draft = Omit<ImportedRelease, 'refusals'>;
+
+/** @param moveStep the step that says how to move the data */
+function finishReleaseFile(draft: Draft, chart: Chart, moveStep: string): ImportedRelease {
+  const { release, notInChart } = draft;
+  const { refusals, steps } = checkDraft(draft, chart);
+  if (notInChart.length > 0)
+    return { ...draft, refusals, steps: [describeNotInChart(notInChart), ...steps, moveStep] };
+  const canAdopt = chart.isAdoptable && listAdoptObstacles(release).length === 0;
+  const lastSteps = canAdopt ? [moveStep, SUGGEST_ADOPT] : [moveStep];
+  return { ...draft, refusals, steps: [...steps, ...lastSteps] };
+}
+
+/** @param section the path of the subchart's section; empty if the chart is not a subchart */
+function finishAdoptValues(draft: Draft, chart: Chart, section: Path): ImportedRelease {
+  const { release, file, notInChart } = draft;
+  // In the values, each key of the section takes a line above the release. The same number of blank
+  // lines makes the line numbers in synth's refusals fit the values.
+  const shiftedFile = '\n'.repeat(section.length) + file;
+  const { refusals, steps } = checkDraft({ ...draft, file: shiftedFile }, chart);
+  const chartRefusals = notInChart.length > 0 ? [describeNotInChart(notInChart)] : [];
+  return {
+    ...draft,
+    file: formatAdoptValues(file, section),
+    refusals: [...refusals, ...chartRefusals, ...listAdoptObstacles(release)],
+    steps: [...steps, UPGRADE],
+  };
+}
+
+/** Runs synth on the draft. Returns its refusals, and the steps with what synth found added. */
+function checkDraft(draft: Draft, chart: Chart): Pick<ImportedRelease, 'refusals' | 'steps'> {
+  const { refusals, warnings, roomForData } = trySynth(draft.file);
   const steps = [
     ...warnings.map((text) => `Warning: ${text}`),
-    ...conversion.steps,
-    describeServerCheck(chart, release, room),
+    ...draft.steps,
+    describeServerCheck(chart, draft.release, roomForData),
   ];
-  const shared = { origin, release, entries, notInChart };
-  if (adopt)
-    return {
-      ...shared,
-      file: formatSwapValues(file, section),
-      refusals: [...refusals, ...swapObstacles],
-      steps: [...steps, SWAP],
-    };
-  const offer = chart.isAdoptable && swapObstacles.length === 0 ? [OFFER] : [];
-  const move = describeMove(mode, keepNames);
-  return { ...shared, file, refusals, steps: [...obstacles, ...steps, move, ...offer] };
+  return { refusals, steps };
 }
 
+/** @throws unless our Helm chart can take this chart's place */
 function checkAdoptable(chart: Chart, keepNames: boolean): void {
-  if (chart.isAdoptable && keepNames) return;
-  const charts = CHARTS.filter(({ isAdoptable }) => isAdoptable).map(({ name }) => name);
-  refuse({
+  const adoptable = CHARTS.filter(({ isAdoptable }) => isAdoptable).map(({ name }) => name);
+  const refusal = {
     prop: '--adopt',
-    reason: keepNames ? "our chart cannot take over this chart's data" : 'a swap keeps the names',
-    got: keepNames ? chart.name : '--names new',
-    allowed: `${charts.join(' or ')}, with the old names`,
+    allowed: `${adoptable.join(' or ')}, with the old names`,
     fix: `leave it out, and follow ${guide('move-from-a-chart')}`,
-  });
+  };
+  if (!keepNames) refuse({ ...refusal, reason: 'a swap keeps the names', got: '--names new' });
+  if (!chart.isAdoptable)
+    refuse({ ...refusal, reason: "our chart cannot take over this chart's data", got: chart.name });
 }
 
-function describeNotInChart(settings: readonly string[]): string {
-  return (
-    `Our Helm chart cannot install this file, because it lacks ${settings.join(', ')}. ` +
-    'Install a release file with `apply` instead.'
-  );
+/** Adds the keys that a subchart's section has besides the chart's own. */
+function withSubchartKeys(mode: Mode): Mode {
+  const rule = { harmless: 'this key is for the parent chart, or for other subcharts' };
+  return { ...mode, keys: { ...mode.keys, enabled: rule, global: rule } };
 }
 
-const OFFER = 'To keep the names and the data in one `helm upgrade`, import with --adopt.';
-const SWAP = `Upgrade to our chart with these values: follow ${guide('move-your-data')}.`;
-
-const NOT_FOR_SUBCHART = { harmless: 'this key is for the parent chart, or for other subcharts' };
-const SUBCHART_KEYS = { enabled: NOT_FOR_SUBCHART, global: NOT_FOR_SUBCHART };
-
-const UNREAD =
-  "import does not read this, and it may change the chart's values or manifests: pass such " +
-  'values as files, and repeat such changes in the release file';
-const PARENT_VALUES =
-  "The parent chart's own values may enable a password or TLS. Unless this file has them, import " +
-  'with --helm instead.';
-const SUBCHART =
-  'Do not uninstall the parent chart. After the move, disable the subchart: Helm then deletes ' +
-  'its Services and its Secret.';
-
-/** Runs synth on a release file, and collects what it would print. */
-function trySynth(file: string): { refusals: string[]; warnings: string[]; room?: string } {
-  try {
-    const app = new App();
-    const warnings = readReleases(file, 'release.yaml', app).flatMap((each) => each.warnings);
-    const manifests = JSON.stringify(app.charts.flatMap((chart) => chart.toJson()));
-    const [maxmemory, backlog = 0] = ['maxmemory', 'repl-backlog-size'].map((name) =>
-      readSize(new RegExp(`\\\\n${name} (\\w+)`).exec(manifests)?.[1]),
-    );
-    return {
-      refusals: [],
-      warnings,
-      room: maxmemory ? formatBytes(maxmemory - backlog) : undefined,
-    };
-  } catch (error) {
-    if (!(error instanceof YamlFileError)) throw error;
-    const refusals = error.problems.map(({ line, text }) => `Line ${line}: ${text}`);
-    return { refusals, warnings: [] };
-  }
-}
-
-/** Without maxmemory, a chart stores data until it is OOM-killed. A release has a limit. */
-function describeServerCheck({ family }: Chart, release: Tree, room = 'maxmemory'): string {
-  const modules = family === 'redis' && !release.modules ? ', and module data needs `modules`' : '';
-  return (
-    `Check \`${family}-cli info\` on the running server: its version must not be newer than ` +
-    `\`engine\`, used_memory must fit in ${room}${modules}.`
-  );
-}
-
-function describeMove({ name, hasSameStatefulSet }: Mode, keepNames: boolean): string {
-  const advice =
-    name === 'cluster'
-      ? `Moving the data needs downtime: follow ${guide('operate-shards')}.`
-      : `Follow ${guide('move-from-a-chart')}.`;
-  if (!keepNames) return `The release starts empty. ${advice}`;
-  if (hasSameStatefulSet)
-    return (
-      "The release starts empty, and has the name of the chart's StatefulSet: to run both, " +
-      `import with --names new. ${advice}`
-    );
-  return `The release starts empty, and applying it overwrites the chart's Services. ${advice}`;
+function markIfAccepted(entry: Entry, acceptedKeys: readonly string[]): Entry {
+  const isAccepted = entry.outcome === 'dangerous' && acceptedKeys.includes(entry.key);
+  return isAccepted ? { ...entry, outcome: 'accepted' } : entry;
 }

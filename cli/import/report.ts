@@ -1,9 +1,11 @@
+// The report that `import` prints: what became of each key, and what the user must do next.
+
 import { printable, wrap } from '../text';
-import type { Entry } from './conversion';
+import type { Entry, Outcome } from './entry';
 import type { ImportedRelease } from './import';
 
-/** The width of a section's lines: 80 columns, less the indentation. */
-const WIDTH = 78;
+/** The width of a list item's text: 80 columns, less the indentation and the bullet. */
+const ITEM_WIDTH = 76;
 
 /** Whether synth refuses the release, or the user has yet to accept a dangerous key. */
 export function needsDecision({ refusals, entries }: ImportedRelease): boolean {
@@ -17,57 +19,70 @@ export function needsDecision({ refusals, entries }: ImportedRelease): boolean {
  */
 export function formatReport(imported: ImportedRelease, isVerbose = false): string {
   const { origin, release, entries, refusals, steps } = imported;
-  const select = (outcome: Entry['outcome']) =>
-    entries.filter(
-      (entry) => entry.outcome === outcome && (outcome === 'dangerous' || !entry.isChartDefault),
-    );
-  const details = [
-    ...section('Dangerous, but accepted', groupByReason(select('accepted'))),
-    ...section(
-      'Converted',
-      select('converted').map((entry) => `${label(entry)} -> ${entry.prop?.join('.')}`),
-    ),
-    ...section('Not needed', groupByReason(select('harmless'))),
-  ];
-  return [
+  const details = isVerbose
+    ? formatDetails(entries)
+    : ['', 'To see what became of every key, add --verbose.'];
+  const lines = [
     `Release ${release.name}, from ${origin}`,
-    ...section(
+    ...formatSection(
       'Fix in the release file, then run synth for further problems',
-      refusals.flatMap(item),
+      refusals.flatMap(formatItem),
     ),
-    ...section(
+    ...formatSection(
       'Dangerous: resolve each key, or pass --accept KEY',
-      groupByReason(select('dangerous')),
+      formatByReason(selectEntries(entries, 'dangerous')),
     ),
-    ...section('Changed for you', groupByReason(select('adjusted'))),
-    ...section('Before you apply', steps.flatMap(item)),
-    ...(isVerbose ? details : ['', 'To see what became of every key, add --verbose.']),
+    ...formatSection('Changed for you', formatByReason(selectEntries(entries, 'adjusted'))),
+    ...formatSection('Before you apply', steps.flatMap(formatItem)),
+    ...details,
     '',
-  ]
-    .map(printable)
-    .join('\n');
+  ];
+  return lines.map(printable).join('\n');
 }
 
-function section(title: string, lines: readonly string[]): string[] {
-  return lines.length === 0 ? [] : ['', title, ...lines.map((line) => `  ${line}`)];
+/** The sections for the keys that need no decision. */
+function formatDetails(entries: readonly Entry[]): string[] {
+  return [
+    ...formatSection('Dangerous, but accepted', formatByReason(selectEntries(entries, 'accepted'))),
+    ...formatSection('Converted', selectEntries(entries, 'converted').map(formatConverted)),
+    ...formatSection('Not needed', formatByReason(selectEntries(entries, 'harmless'))),
+  ];
+}
+
+/** The entries with an outcome. A chart's default is listed only if it is dangerous. */
+function selectEntries(entries: readonly Entry[], outcome: Outcome): Entry[] {
+  const matching = entries.filter((entry) => entry.outcome === outcome);
+  if (outcome === 'dangerous') return matching;
+  return matching.filter((entry) => !entry.isChartDefault);
+}
+
+function formatSection(title: string, lines: readonly string[]): string[] {
+  if (lines.length === 0) return [];
+  return ['', title, ...lines.map((line) => `  ${line}`)];
 }
 
 /** Formats a list item: its text, then its commands, unwrapped so that they can be pasted. */
-function item(text: string): string[] {
-  const [words, ...commands] = text.split('\n');
-  return [
-    ...wrap(words, WIDTH - 2).map((line, index) => `${index === 0 ? '-' : ' '} ${line}`),
-    ...commands.map((command) => `    ${command}`),
-  ];
+function formatItem(item: string): string[] {
+  const [text, ...commands] = item.split('\n');
+  const textLines = wrap(text, ITEM_WIDTH).map((line, index) =>
+    index === 0 ? `- ${line}` : `  ${line}`,
+  );
+  return [...textLines, ...commands.map((command) => `    ${command}`)];
 }
 
-function groupByReason(entries: readonly Entry[]): string[] {
-  return [...new Set(entries.map(({ why }) => why))].flatMap((why) => {
-    const keys = entries.filter((entry) => entry.why === why).map(label);
-    return item(printable(`${keys.join(', ')}: ${why}`));
+/** Formats one list item for each reason, with all the keys that share it. */
+function formatByReason(entries: readonly Entry[]): string[] {
+  const reasons = [...new Set(entries.map(({ why }) => why))];
+  return reasons.flatMap((why) => {
+    const keys = entries.filter((entry) => entry.why === why).map(formatKey);
+    return formatItem(printable(`${keys.join(', ')}: ${why}`));
   });
 }
 
-function label({ key, part }: Entry): string {
+function formatConverted(entry: Entry): string {
+  return `${formatKey(entry)} -> ${entry.prop?.join('.')}`;
+}
+
+function formatKey({ key, part }: Entry): string {
   return part === undefined ? key : `${key} (${part})`;
 }

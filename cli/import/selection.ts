@@ -1,3 +1,5 @@
+// Decides what to import: which part of the values, and which chart and version they are for.
+
 import { refuse } from '../../lib/internal';
 import { BITNAMI_REDIS_CLUSTER, CHARTS, type Chart, type VersionRange } from './charts';
 import type { StatedChart } from './source';
@@ -10,14 +12,32 @@ export interface SelectedChart {
   readonly range: VersionRange;
 }
 
+/** What says which chart the values are for. */
+export interface ChartHints {
+  /** The value of `--chart`. */
+  readonly option?: string;
+  /** The chart that the Helm release states. */
+  readonly stated?: StatedChart;
+  /** Whether the values are a section of an umbrella chart's values. */
+  readonly isSubchart: boolean;
+}
+
+/** A key in JSON that would shadow a property of every JavaScript object: `"constructor":`. */
+const RESERVED_KEY = /"(__proto__|constructor|toString)":/;
+
+/** A name, and optionally a version after `@` or `-`: `bitnami/redis@20.1.0`, `redis-20.1.0`. */
+const NAME_AND_VERSION = /^(.*?)(?:(?:@|-(?=\d))(.*))?$/s;
+
+/** The three numbers of a version: `20.1.0` in `v20.1.0-rc.1`. */
+const FULL_VERSION = /^v?(\d+\.\d+\.\d+)(?=$|[-+])/;
+
 /**
  * The values of the chart itself, or those that an umbrella chart passes to its subchart.
  *
  * @param at the dotted path of the subchart's section
  */
 export function selectValues(values: Tree, at?: string): Tree {
-  // Such a key would shadow a property of every JavaScript object.
-  const reserved = /"(__proto__|constructor|toString)":/.exec(JSON.stringify(values));
+  const reserved = RESERVED_KEY.exec(JSON.stringify(values));
   if (reserved)
     refuse({
       prop: 'values',
@@ -36,11 +56,26 @@ export function selectValues(values: Tree, at?: string): Tree {
       allowed: 'the dotted path of a map in the values',
       fix: "name the subchart's section; for a subchart without values, import an empty file",
     });
-  return merge(section, isTree(values.global) ? { global: values.global } : {});
+  // Helm passes the parent's `global` section to every subchart.
+  const inherited = isTree(values.global) ? { global: values.global } : {};
+  return merge(section, inherited);
+}
+
+/** @throws unless the hints name one supported chart and its version, and the values fit it */
+export function identifyChart(values: Tree, hints: ChartHints): SelectedChart {
+  const { option, isSubchart } = hints;
+  // An umbrella chart's name and version say nothing about its subchart.
+  const stated = isSubchart ? undefined : hints.stated;
+  const wanted = option === undefined ? stated : parseChartOption(option, stated);
+  refuseSharding(values, wanted?.name);
+  const selected = selectChart(wanted ?? { origins: [] });
+  const mayBeUmbrella = !isSubchart && stated?.name !== selected.chart.helmName;
+  if (mayBeUmbrella) refuseUmbrella(values, selected.chart);
+  return selected;
 }
 
 /** @throws if the values have a section that is named like the chart, as for a subchart */
-export function refuseUmbrella(values: Tree, { helmName }: Chart): void {
+function refuseUmbrella(values: Tree, { helmName }: Chart): void {
   if (isTree(values[helmName]))
     refuse({
       prop: 'values',
@@ -52,10 +87,11 @@ export function refuseUmbrella(values: Tree, { helmName }: Chart): void {
 }
 
 /** @throws if the chart or its values are for Redis Cluster, unless import knows that chart */
-export function refuseSharding(values: Tree, chart = ''): void {
+function refuseSharding(values: Tree, chart = ''): void {
   const { name, helmName } = BITNAMI_REDIS_CLUSTER;
   const isSharded =
-    /(redis|valkey)-cluster/.test(`${chart} ${valueAt(values, 'image.repository')}`) ||
+    isClusterName(chart) ||
+    isClusterName(String(valueAt(values, 'image.repository'))) ||
     valueAt(values, 'cluster.nodes') !== undefined ||
     values.architecture === 'cluster';
   if (isSharded && chart !== name && chart !== helmName)
@@ -70,18 +106,23 @@ export function refuseSharding(values: Tree, chart = ''): void {
     });
 }
 
-/** Splits `--chart`: `bitnami/redis@20.1.0`, or `redis-20.1.0` as `helm list` prints it. */
-export function parseChart(option: string, stated?: StatedChart): StatedChart {
-  const [, name, version] = /^(.*?)(?:(?:@|-(?=\d))(.*))?$/s.exec(option) ?? [];
-  const same = stated?.name === name.split('/').pop() ? stated : undefined;
-  return { name, version: version ?? same?.version, origins: same?.origins ?? [] };
+function isClusterName(name: string): boolean {
+  return name.includes('redis-cluster') || name.includes('valkey-cluster');
+}
+
+/** Parses `--chart`. If the Helm release states the same chart, it supplies what is missing. */
+function parseChartOption(option: string, stated?: StatedChart): StatedChart {
+  const [, name, version] = NAME_AND_VERSION.exec(option) ?? [];
+  const nameWithoutRepository = name.split('/').at(-1);
+  if (stated === undefined || stated.name !== nameWithoutRepository)
+    return { name, version, origins: [] };
+  return { name, version: version ?? stated.version, origins: stated.origins };
 }
 
 /** @throws unless exactly one supported chart, and its full version, is stated */
-export function selectChart({ name, version = '', origins }: StatedChart): SelectedChart {
-  const [full] = /^\d+\.\d+\.\d+(?=$|[-+])/.exec(version.replace(/^v/, '')) ?? [];
-  const named = CHARTS.filter((chart) => name === chart.name || name === chart.helmName);
-  if (named.length === 0)
+function selectChart({ name, version = '', origins }: StatedChart): SelectedChart {
+  const candidates = CHARTS.filter((chart) => name === chart.name || name === chart.helmName);
+  if (candidates.length === 0)
     refuse({
       prop: '--chart',
       reason: name === undefined ? 'the values do not say their chart' : 'not a supported chart',
@@ -89,7 +130,8 @@ export function selectChart({ name, version = '', origins }: StatedChart): Selec
       allowed: CHARTS.map((chart) => chart.name).join(', '),
       fix: 'add --chart NAME@VERSION, and --at PATH for a subchart; `helm list` shows the version',
     });
-  if (full === undefined)
+  const fullVersion = FULL_VERSION.exec(version)?.[1];
+  if (fullVersion === undefined)
     return refuse({
       prop: '--chart',
       reason: "the chart's version decides its keys and defaults, and is missing or incomplete",
@@ -97,19 +139,33 @@ export function selectChart({ name, version = '', origins }: StatedChart): Selec
       allowed: 'a full version, such as 20.1.0',
       fix: `use the version that \`helm list\` shows: --chart ${name}@VERSION`,
     });
-  const published = named.filter(({ origin }) => origins.some((each) => origin.test(each)));
-  const unique = named.filter(({ uniqueSince }) => uniqueSince && isAtLeast(full, uniqueSince));
-  const chart = [named, published, unique].find((charts) => charts.length === 1)?.[0];
+  const chart = disambiguate(candidates, fullVersion, origins);
   if (chart === undefined)
     return refuse({
       prop: '--chart',
       reason: 'several charts have this name',
       got: name,
-      allowed: named.map((each) => `${each.name}@${full}`).join(', '),
+      allowed: candidates.map((candidate) => `${candidate.name}@${fullVersion}`).join(', '),
       fix: 'pass the one that you installed as --chart',
     });
-  const range = chart.ranges.find(({ since }) => isAtLeast(full, since)) as VersionRange;
-  return { chart, version: full, range };
+  // One range always matches, because a chart's last one begins at 0.
+  const range = chart.ranges.find(({ since }) => isAtLeast(fullVersion, since)) as VersionRange;
+  return { chart, version: fullVersion, range };
+}
+
+/** Tells charts with the same name apart, by their publisher or else by the version. */
+function disambiguate(
+  charts: readonly Chart[],
+  version: string,
+  origins: readonly string[],
+): Chart | undefined {
+  if (charts.length === 1) return charts[0];
+  const byPublisher = charts.filter((chart) => origins.some((origin) => chart.origin.test(origin)));
+  if (byPublisher.length === 1) return byPublisher[0];
+  const byVersion = charts.filter(
+    ({ uniqueSince }) => uniqueSince !== undefined && isAtLeast(version, uniqueSince),
+  );
+  return byVersion.length === 1 ? byVersion[0] : undefined;
 }
 
 function isAtLeast(version: string, minimum: string): boolean {

@@ -1,6 +1,8 @@
+// Reads a Helm release from files: plain values, a Flux HelmRelease or an Argo CD Application.
+
 import { refuse } from '../../lib/internal';
 import { parseDocuments, YamlFileError } from '../release-file';
-import { isEmpty, isTree, merge, nest, type Tree, trees, valueAt } from './tree';
+import { isEmpty, isTree, merge, nest, type Tree, treesIn, valueAt } from './tree';
 
 /** A values file, a Flux HelmRelease or an Argo CD Application. */
 export interface ValuesFile {
@@ -43,16 +45,10 @@ export function readFiles(files: readonly ValuesFile[]): HelmRelease {
 }
 
 function readFile(file: ValuesFile): HelmRelease {
-  const documents = parse(file);
-  const isWrapped = documents.some(
-    ({ kind, apiVersion, spec, helmCharts, releases }) =>
-      (kind && (apiVersion || spec)) || Array.isArray(helmCharts ?? releases),
-  );
-  if (!isWrapped) return { values: merge(...documents) };
-  const releases = documents.flatMap((document) => {
-    if (document.kind === 'HelmRelease') return readFlux(document);
-    return document.kind === 'Application' ? readArgo(document) : [];
-  });
+  const documents = parseFile(file);
+  const isPlainValues = !documents.some(isManifest);
+  if (isPlainValues) return { values: merge(...documents) };
+  const releases = documents.flatMap(readManifest);
   if (releases.length !== 1)
     refuse({
       prop: 'values',
@@ -61,13 +57,13 @@ function readFile(file: ValuesFile): HelmRelease {
       allowed: 'values, one Flux HelmRelease, or one Argo CD Application with one chart',
       fix: 'use --helm RELEASE, or put the values in a file of their own',
     });
-  const policies = documents
-    .map(({ kind }) => String(kind))
-    .filter((kind) => /Policy$|^PeerAuthentication$/.test(kind));
-  return { ...releases[0], unread: [...(releases[0].unread ?? []), ...policies] };
+  const [release] = releases;
+  const { unread = [] } = release;
+  const policyKinds = documents.map(({ kind }) => String(kind)).filter(isPolicyKind);
+  return { ...release, unread: [...unread, ...policyKinds] };
 }
 
-function parse({ name, text }: ValuesFile): Tree[] {
+function parseFile({ name, text }: ValuesFile): Tree[] {
   return parseDocuments(text, { kind: 'a values file' }).map(({ content, fault, findPosition }) => {
     if (isTree(content)) return content;
     const problem = fault ?? {
@@ -78,6 +74,24 @@ function parse({ name, text }: ValuesFile): Tree[] {
   });
 }
 
+/** Whether a document is a Kubernetes object, a kustomization or a Helmfile, and not values. */
+function isManifest({ kind, apiVersion, spec, helmCharts, releases }: Tree): boolean {
+  if (kind && (apiVersion || spec)) return true;
+  return Array.isArray(helmCharts ?? releases);
+}
+
+function readManifest(document: Tree): HelmRelease[] {
+  if (document.kind === 'HelmRelease') return [readFlux(document)];
+  if (document.kind === 'Application') return readArgo(document);
+  return [];
+}
+
+/** Whether objects of this kind may control access to the chart's pods, as a NetworkPolicy does. */
+function isPolicyKind(kind: string): boolean {
+  return kind.endsWith('Policy') || kind === 'PeerAuthentication';
+}
+
+/** The keys of a HelmRelease that supply further values, or change the chart's manifests. */
 const FLUX_UNREAD = [
   'spec.valuesFrom',
   'spec.chart.spec.valuesFile',
@@ -87,60 +101,76 @@ const FLUX_UNREAD = [
 ];
 
 function readFlux(document: Tree): HelmRelease {
-  const field = (path: string) => textAt(document, path);
-  const [name, target] = [field('metadata.name'), field('spec.targetNamespace')];
   return {
     values: merge(valueAt(document, 'spec.values')),
     chart: {
-      name: field('spec.chart.spec.chart'),
-      version: field('spec.chart.spec.version'),
-      origins: [field('spec.chart.spec.sourceRef.name') ?? ''],
+      name: textAt(document, 'spec.chart.spec.chart'),
+      version: textAt(document, 'spec.chart.spec.version'),
+      origins: [textAt(document, 'spec.chart.spec.sourceRef.name') ?? ''],
     },
-    name: field('spec.releaseName') ?? (name && target ? `${target}-${name}` : name),
-    namespace: target ?? field('metadata.namespace'),
+    name: textAt(document, 'spec.releaseName') ?? defaultFluxReleaseName(document),
+    namespace: textAt(document, 'spec.targetNamespace') ?? textAt(document, 'metadata.namespace'),
     unread: FLUX_UNREAD.filter((key) => !isEmpty(valueAt(document, key))),
   };
 }
 
+/** Flux names the Helm release after the object, with the target namespace as a prefix. */
+function defaultFluxReleaseName(document: Tree): string | undefined {
+  const name = textAt(document, 'metadata.name');
+  const targetNamespace = textAt(document, 'spec.targetNamespace');
+  return name && targetNamespace ? `${targetNamespace}-${name}` : name;
+}
+
+/** The keys of an Application's source that supply further values, or change the manifests. */
 const ARGO_UNREAD = ['helm.valueFiles', 'helm.fileParameters', 'plugin', 'kustomize'];
 
-function readArgo(document: Tree): HelmRelease[] {
-  const sources = trees(valueAt(document, 'spec.sources') ?? [valueAt(document, 'spec.source')]);
-  return sources
+/** One Helm release for each source of the Application that is a Helm chart. */
+function readArgo(application: Tree): HelmRelease[] {
+  const sources = valueAt(application, 'spec.sources') ?? [valueAt(application, 'spec.source')];
+  return treesIn(sources)
     .filter(({ chart, helm }) => chart ?? helm)
-    .map((source) => {
-      const text = textAt(source, 'helm.values') ?? '';
-      const parameters = trees(valueAt(source, 'helm.parameters'));
-      return {
-        values: merge(
-          // Argo CD ignores `values` if `valuesObject` is set.
-          valueAt(source, 'helm.valuesObject') ?? merge(...parse({ name: 'helm.values', text })),
-          ...parameters.map(readParameter),
-        ),
-        chart: {
-          name: textAt(source, 'chart'),
-          version: textAt(source, 'targetRevision'),
-          origins: [String(source.repoURL)],
-        },
-        name: textAt(source, 'helm.releaseName') ?? textAt(document, 'metadata.name'),
-        namespace: textAt(document, 'spec.destination.namespace'),
-        unread: [
-          ...ARGO_UNREAD.filter((key) => !isEmpty(valueAt(source, key))),
-          ...(parameters.some(({ name }) => String(name).includes('[')) ? ['helm.parameters'] : []),
-        ],
-      };
-    });
+    .map((source) => readArgoSource(application, source));
 }
 
-/** As in `--set`, dots separate keys unless they are escaped, and two words are booleans. */
+function readArgoSource(application: Tree, source: Tree): HelmRelease {
+  const parameters = treesIn(valueAt(source, 'helm.parameters'));
+  const unread = ARGO_UNREAD.filter((key) => !isEmpty(valueAt(source, key)));
+  // `readParameter` does not understand an index, as in `tolerations[0].key`.
+  const setsListElement = parameters.some(({ name }) => String(name).includes('['));
+  if (setsListElement) unread.push('helm.parameters');
+  return {
+    values: merge(readArgoValues(source), ...parameters.map(readParameter)),
+    chart: {
+      name: textAt(source, 'chart'),
+      version: textAt(source, 'targetRevision'),
+      origins: [String(source.repoURL)],
+    },
+    name: textAt(source, 'helm.releaseName') ?? textAt(application, 'metadata.name'),
+    namespace: textAt(application, 'spec.destination.namespace'),
+    unread,
+  };
+}
+
+/** Argo CD ignores `values` if `valuesObject` is set. */
+function readArgoValues(source: Tree): unknown {
+  const text = textAt(source, 'helm.values') ?? '';
+  return valueAt(source, 'helm.valuesObject') ?? merge(...parseFile({ name: 'helm.values', text }));
+}
+
+/** A dot without a backslash before it: only the first one in `podLabels.example\.com/team`. */
+const KEY_SEPARATOR = /(?<!\\)\./;
+
+/** Reads a parameter as Helm reads `--set`, for which the words true and false are booleans. */
 function readParameter({ name, value, forceString }: Tree): unknown {
   const path = String(name)
-    .split(/(?<!\\)\./)
+    .split(KEY_SEPARATOR)
     .map((key) => key.replaceAll('\\.', '.'));
-  const isBoolean = !forceString && (value === 'true' || value === 'false');
-  return nest(path, isBoolean ? value === 'true' : value);
+  if (!forceString && value === 'true') return nest(path, true);
+  if (!forceString && value === 'false') return nest(path, false);
+  return nest(path, value);
 }
 
+/** The string or number at a path, as a string; undefined for any other value. */
 function textAt(document: Tree, path: string): string | undefined {
   const value = valueAt(document, path);
   return typeof value === 'string' || typeof value === 'number' ? String(value) : undefined;

@@ -1,3 +1,5 @@
+// Reads and combines parsed YAML of unknown shape, by Helm's rules.
+
 /** A YAML map: a chart's values, or part of them. */
 export interface Tree {
   readonly [key: string]: unknown;
@@ -16,16 +18,22 @@ export function isTree(value: unknown): value is Tree {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** The maps in a list. */
-export function trees(list: unknown): Tree[] {
+/** The maps in a list; none if the value is not a list. */
+export function treesIn(list: unknown): Tree[] {
   return Array.isArray(list) ? list.filter(isTree) : [];
 }
 
+/** A list as it is, and any other value as a list of one. */
+export function toList(value: unknown): unknown[] {
+  return Array.isArray(value) ? value : [value];
+}
+
 /** The leaves of a map, in the order of the file. */
-export function leaves(tree: Tree, above: Path = []): Leaf[] {
+export function leaves(tree: Tree, parentPath: Path = []): Leaf[] {
   return Object.entries(tree).flatMap(([key, value]) => {
-    const path = [...above, key];
-    return isTree(value) && Object.keys(value).length > 0 ? leaves(value, path) : { path, value };
+    const path = [...parentPath, key];
+    const hasChildren = isTree(value) && !isEmpty(value);
+    return hasChildren ? leaves(value, path) : [{ path, value }];
   });
 }
 
@@ -33,18 +41,33 @@ export function toPath(path: Path | string): Path {
   return typeof path === 'string' ? path.split('.') : path;
 }
 
-/** The value at a path; undefined if there is none. */
-export function valueAt(value: unknown, path: Path | string): unknown {
-  return toPath(path).reduce(
-    (found, key) => (isTree(found) && Object.hasOwn(found, key) ? found[key] : undefined),
-    value,
-  );
+/** Whether a dotted key is the section itself or lies below it, as `tls.enabled` does for `tls`. */
+export function isInSection(key: string, section: string): boolean {
+  return key === section || key.startsWith(`${section}.`);
 }
 
-/** Merges values as Helm does: a later map key by key, and anything else replaces. */
-export function merge(...all: readonly unknown[]): Tree {
+/** The value at a path; undefined if there is none. */
+export function valueAt(root: unknown, path: Path | string): unknown {
+  let value = root;
+  for (const key of toPath(path)) {
+    if (!isTree(value) || !Object.hasOwn(value, key)) return undefined;
+    value = value[key];
+  }
+  return value;
+}
+
+/** A map as it is, and an empty map for any other value. */
+export function toTree(value: unknown): Tree {
+  return isTree(value) ? value : {};
+}
+
+/**
+ * Merges maps as Helm merges values files: nested maps are merged key by key, and any other value
+ * replaces the earlier one. Arguments that are not maps are skipped.
+ */
+export function merge(...maps: readonly unknown[]): Tree {
   const result = new Map<string, unknown>();
-  for (const [key, value] of all.filter(isTree).flatMap(Object.entries)) {
+  for (const [key, value] of maps.filter(isTree).flatMap(Object.entries)) {
     if (value === undefined) continue;
     const earlier = result.get(key);
     result.set(key, isTree(earlier) && isTree(value) ? merge(earlier, value) : value);
@@ -52,9 +75,11 @@ export function merge(...all: readonly unknown[]): Tree {
   return Object.fromEntries(result);
 }
 
-/** A map that has only this value. */
+/** Wraps a value in maps: `nest(['a', 'b'], 1)` is `{ a: { b: 1 } }`. */
 export function nest(path: Path, value: unknown): unknown {
-  return path.reduceRight((below, key) => ({ [key]: below }), value);
+  if (path.length === 0) return value;
+  const [key, ...rest] = path;
+  return { [key]: nest(rest, value) };
 }
 
 /** Whether a value is null or an empty string, map or list, so that a chart uses its default. */
@@ -63,15 +88,20 @@ export function isEmpty(value: unknown): boolean {
   return typeof value === 'object' && Object.keys(value).length === 0;
 }
 
-/** Whether a toggle is on. As in Helm, a placeholder such as `$AUTH` is. */
+/** Whether a toggle is on. As in Helm, a placeholder such as `$AUTH` counts as on. */
 export function isOn(value: unknown): boolean {
   return !isEmpty(value) && !/^(false|no|off|0)$/i.test(String(value));
 }
 
 /** Sets the value at a path. Undefined removes it, along with any maps left empty. */
-export function put(tree: { [key: string]: unknown }, [key, ...below]: Path, value: unknown): void {
-  const child = isTree(tree[key]) ? { ...tree[key] } : {};
-  if (below.length > 0) put(child, below, value);
-  if (value === undefined && (below.length === 0 || isEmpty(child))) delete tree[key];
-  else tree[key] = below.length > 0 ? child : value;
+export function put(tree: { [key: string]: unknown }, [key, ...rest]: Path, value: unknown): void {
+  if (rest.length === 0) {
+    if (value === undefined) delete tree[key];
+    else tree[key] = value;
+    return;
+  }
+  const child = { ...toTree(tree[key]) };
+  put(child, rest, value);
+  if (value === undefined && isEmpty(child)) delete tree[key];
+  else tree[key] = child;
 }

@@ -1,26 +1,34 @@
+// Writes releases as a TypeScript app, for `import --as typescript`. It is the inverse of
+// cli/release-file/values.ts, and reads the types of the props from the same tables.
+
 import { CLASSES, ENUMS, K8S_FIELDS, K8S_SPELLINGS, STRUCTS } from '../../data/props';
-import { hasParameterNames, positional } from '../release-file';
+import { hasParameterNames, toPositional, withoutRequiredMark } from '../release-file';
 import { sortProps } from './file';
-import { isTree, type Tree } from './tree';
+import { isEmpty, isTree, type Tree } from './tree';
 
 /** The longest line that a formatter would not break. */
-const WIDTH = 100;
+const MAX_WIDTH = 100;
+
+/** A key that needs no quotes: `memoryLimit`, but not `maxmemory-policy`. */
+const IDENTIFIER = /^[a-zA-Z_]\w*$/;
+
+/** The names that the app imports from the library. Each function adds the ones that it writes. */
+type Imports = Set<string>;
 
 /** Generates a TypeScript app for the releases in a release file. */
 export function formatTypescript(releases: readonly Tree[]): string {
-  const used = new Set<string>();
+  const imports: Imports = new Set();
   const statements = releases.map((release, index) => {
-    const { kind = 'Redis', name = 'redis', namespace, ...props } = sortProps(release);
-    used.add(`${kind}`);
-    const suffix = index === 0 ? '' : index + 1;
-    const scope = namespace === undefined ? '' : `, { namespace: ${quote(namespace)} }`;
+    const number = index + 1;
+    const variable = number === 1 ? 'chart' : `chart${number}`;
+    const { name = 'redis' } = release;
     // Releases in different namespaces can have the same name.
-    const id = releases.length === 1 ? name : `${index + 1}-${name}`;
-    return `const chart${suffix} = new Chart(app, ${quote(id)}${scope});
-new ${kind}(chart${suffix}, ${quote(name)}, ${formatValue(`${kind}Props`, props, used)});`;
+    const chartId = releases.length === 1 ? name : `${number}-${name}`;
+    return formatRelease(release, { variable, id: chartId }, imports);
   });
+  const importedNames = [...imports].sort().join(', ');
   return `import { App, Chart } from 'cdk8s';
-import { ${[...used].sort().join(', ')} } from 'cdk8s-redis-ha';
+import { ${importedNames} } from 'cdk8s-redis-ha';
 
 const app = new App();
 ${statements.join('\n')}
@@ -28,73 +36,113 @@ app.synth();
 `;
 }
 
-/**
- * Formats a value as TypeScript.
- *
- * @param type as in `data/props.ts`
- * @param used the names that the app imports
- */
-function formatValue(type: string, value: unknown, used: Set<string>): string {
-  if (Array.isArray(value))
-    return enclose(
-      '[',
-      value.map((each) => formatValue(type.replace(/\[\]$/, ''), each, used)),
-      ']',
-    );
+/** Formats the statements that create a cdk8s chart, and the release in it. */
+function formatRelease(
+  release: Tree,
+  chart: { readonly variable: string; readonly id: unknown },
+  imports: Imports,
+): string {
+  const { kind = 'Redis', name = 'redis', namespace, ...props } = sortProps(release);
+  imports.add(String(kind));
+  const chartArguments = ['app', formatScalar(chart.id)];
+  if (namespace !== undefined) chartArguments.push(`{ namespace: ${formatScalar(namespace)} }`);
+  const releaseProps = formatValue(`${kind}Props`, props, imports);
+  return `const ${chart.variable} = new Chart(${chartArguments.join(', ')});
+new ${kind}(${chart.variable}, ${formatScalar(name)}, ${releaseProps});`;
+}
+
+/** @param type as in `data/props.ts`, where `[]` marks a list and `{}` a map */
+function formatValue(type: string, value: unknown, imports: Imports): string {
+  if (Array.isArray(value)) {
+    const elementType = type.replace(/\[\]$/, '');
+    return formatList(value.map((element) => formatValue(elementType, element, imports)));
+  }
   if (type === 'Quantity' || type === 'IntOrString') {
-    used.add('k8s');
-    return `k8s.${type}.from${typeof value === 'number' ? 'Number' : 'String'}(${quote(value)})`;
+    imports.add('k8s');
+    const factory = typeof value === 'number' ? 'fromNumber' : 'fromString';
+    return `k8s.${type}.${factory}(${formatScalar(value)})`;
   }
-  if (isTree(value) && Object.hasOwn(CLASSES, type)) return formatFactory(type, value, used);
-  if (isTree(value)) {
-    const fields = STRUCTS[type] ?? K8S_FIELDS[type] ?? {};
-    const entries = Object.entries(value).map(([written, fieldValue]) => {
-      const name = Object.hasOwn(fields, written) ? written : (K8S_SPELLINGS[written] ?? written);
-      const below = type.endsWith('{}')
-        ? type.slice(0, -2)
-        : (fields[name] ?? 'any').replace('!', '');
-      const key = /^[a-zA-Z_]\w*$/.test(name) ? name : quote(name);
-      return `${key}: ${formatValue(below, fieldValue, used)}`;
-    });
-    return enclose('{', entries, '}');
-  }
-  if (Object.hasOwn(ENUMS, type)) {
-    used.add(type);
-    const member = Object.entries(ENUMS[type]).find((spellings) => spellings.includes(`${value}`));
-    if (member) return `${type}.${member[0]}`;
-  }
-  return quote(value);
+  if (isTree(value) && Object.hasOwn(CLASSES, type)) return formatFactoryCall(type, value, imports);
+  if (isTree(value)) return formatStructOrMap(type, value, imports);
+  if (Object.hasOwn(ENUMS, type)) return formatEnumMember(type, value, imports);
+  return formatScalar(value);
 }
 
-/** Formats a factory call. */
-function formatFactory(type: string, value: Tree, used: Set<string>): string {
-  used.add(type);
-  const [[factory, given]] = Object.entries(value);
-  const parameters = Object.entries(CLASSES[type][factory]);
-  const isNone = given === null || (isTree(given) && Object.keys(given).length === 0);
-  if (parameters.length === 0 || isNone) return `${type}.${factory}()`;
-  const values =
-    isTree(given) && hasParameterNames(CLASSES[type][factory], given)
-      ? positional(CLASSES[type][factory], given).map((each, index) =>
-          each === undefined
-            ? 'undefined'
-            : formatValue(parameters[index][1].replace('!', ''), each, used),
-        )
-      : [formatValue(parameters[0][1].replace('!', ''), given, used)];
-  while (values[values.length - 1] === 'undefined') values.pop();
-  return `${type}.${factory}(${values.join(', ')})`;
+function formatStructOrMap(type: string, value: Tree, imports: Imports): string {
+  const isMap = type.endsWith('{}');
+  const fields = STRUCTS[type] ?? K8S_FIELDS[type] ?? {};
+  const properties = Object.entries(value).map(([yamlKey, fieldValue]) => {
+    // cdk8s spells a few Kubernetes fields differently: `hostIP` is `hostIp`.
+    const name = Object.hasOwn(fields, yamlKey) ? yamlKey : (K8S_SPELLINGS[yamlKey] ?? yamlKey);
+    const key = IDENTIFIER.test(name) ? name : formatScalar(name);
+    const fieldType = isMap
+      ? type.replace(/\{\}$/, '')
+      : withoutRequiredMark(fields[name] ?? 'any');
+    return `${key}: ${formatValue(fieldType, fieldValue, imports)}`;
+  });
+  return formatObject(properties);
 }
 
-/** On one line if there is room, like a formatter. */
-function enclose(open: string, elements: readonly string[], close: string): string {
-  const blank = open === '{' && elements.length > 0 ? ' ' : '';
-  const line = `${open}${blank}${elements.join(', ')}${blank}${close}`;
-  if (line.length <= WIDTH && !line.includes('\n')) return line;
-  const lines = elements.map((each) => `  ${each.replaceAll('\n', '\n  ')},\n`);
-  return `${open}\n${lines.join('')}${close}`;
+/** A release file may have a member's name or its value. Any other value is written as it is. */
+function formatEnumMember(type: string, value: unknown, imports: Imports): string {
+  imports.add(type);
+  const text = String(value);
+  for (const [name, memberValue] of Object.entries(ENUMS[type])) {
+    if (text === name || text === memberValue) return `${type}.${name}`;
+  }
+  return formatScalar(value);
 }
 
-function quote(value: unknown): string {
+/** `{ emptyDir: {} }` becomes `RedisStorage.emptyDir()`. */
+function formatFactoryCall(type: string, value: Tree, imports: Imports): string {
+  imports.add(type);
+  const [factory] = Object.keys(value);
+  const args = formatArguments(CLASSES[type][factory], value[factory], imports);
+  while (args.at(-1) === 'undefined') args.pop();
+  return `${type}.${factory}(${args.join(', ')})`;
+}
+
+/** @param parameters the type of each of the factory's parameters, by name */
+function formatArguments(
+  parameters: { readonly [name: string]: string },
+  given: unknown,
+  imports: Imports,
+): string[] {
+  const types = Object.values(parameters).map(withoutRequiredMark);
+  const isBlank = given === null || (isTree(given) && isEmpty(given));
+  if (types.length === 0 || isBlank) return [];
+  const isFirstArgument = !isTree(given) || !hasParameterNames(parameters, given);
+  if (isFirstArgument) return [formatValue(types[0], given, imports)];
+  return toPositional(parameters, given).map((argument, index) =>
+    argument === undefined ? 'undefined' : formatValue(types[index], argument, imports),
+  );
+}
+
+function formatList(elements: readonly string[]): string {
+  const line = `[${elements.join(', ')}]`;
+  return fitsOneLine(line) ? line : `[\n${formatOnePerLine(elements)}]`;
+}
+
+function formatObject(properties: readonly string[]): string {
+  if (properties.length === 0) return '{}';
+  const line = `{ ${properties.join(', ')} }`;
+  return fitsOneLine(line) ? line : `{\n${formatOnePerLine(properties)}}`;
+}
+
+function fitsOneLine(code: string): boolean {
+  return code.length <= MAX_WIDTH && !code.includes('\n');
+}
+
+function formatOnePerLine(elements: readonly string[]): string {
+  const indented = elements.map((element) => element.replaceAll('\n', '\n  '));
+  return indented.map((element) => `  ${element},\n`).join('');
+}
+
+/** Formats a number, a boolean, or a string in single quotes. */
+function formatScalar(value: unknown): string {
   if (typeof value !== 'string') return String(value);
-  return `'${JSON.stringify(value).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'")}'`;
+  // JSON has the same escapes, except that it is for double quotes.
+  const jsonEscaped = JSON.stringify(value).slice(1, -1);
+  const escaped = jsonEscaped.replaceAll('\\"', '"').replaceAll("'", "\\'");
+  return `'${escaped}'`;
 }

@@ -1,6 +1,9 @@
+// Parses YAML from an untrusted file. Errors have a position, and never quote the file's text,
+// which may contain a password.
+
 import type { Document, LineCounter } from 'yaml';
 import * as yaml from 'yaml';
-import { plainContent, YamlFault } from './plain';
+import { toPlainContent, YamlFault } from './plain';
 import { findOffset } from './positions';
 
 /** A 1-based line and column. */
@@ -29,28 +32,9 @@ export interface YamlDocument {
   findPosition(path: string): Position;
 }
 
-/** Kubernetes stores no object above 1.5 MB, and the parser takes seconds for 10 MB. */
-const MOST_CHARACTERS = 1_000_000;
-
-/** Only plain data. `plainContent` merges maps and finds repeated keys. */
-const OPTIONS = {
-  prettyErrors: false,
-  schema: 'core',
-  resolveKnownTags: false,
-  merge: false,
-  uniqueKeys: false,
-};
-
-/** The parser's messages that quote nothing of the text, which may be a password. */
-const SAFE =
-  /^(TAB_AS_INDENT|BAD_INDENT|MISSING_CHAR|BLOCK_AS_IMPLICIT_KEY|MULTILINE_IMPLICIT_KEY)$/;
-const TOO_DEEP = 'the YAML is nested too deeply';
-const OTHERWISE =
-  'not valid YAML; quote a value that begins with a character such as ! | > @ % or has a backslash';
-
-/** How error messages describe a file. */
-export interface FileWords {
-  /** What the file is. */
+/** What kind of file is parsed. */
+export interface FileOptions {
+  /** What the file is, for error messages: `a values file`. */
   readonly kind: string;
   /** The error message for an empty file; undefined if the file may be empty. */
   readonly empty?: string;
@@ -58,74 +42,107 @@ export interface FileWords {
   readonly limit?: number;
 }
 
-const RELEASE_FILE: FileWords = {
+const RELEASE_FILE: FileOptions = {
   kind: 'a release file',
   empty: "the file has no release; the smallest one is 'name: redis'",
 };
 
-const template = ({ kind }: FileWords) =>
-  `${kind} has no templates: replace {{ }} with values, or render the file first`;
+/** Kubernetes stores no object above 1.5 MB, and the parser takes seconds for 10 MB. */
+const DEFAULT_LIMIT = 1_000_000;
+
+/** The parser reads only plain data. `toPlainContent` merges maps and finds repeated keys. */
+const PARSER_OPTIONS = {
+  prettyErrors: false,
+  schema: 'core',
+  resolveKnownTags: false,
+  merge: false,
+  uniqueKeys: false,
+};
+
+/** The parser's errors whose messages quote nothing of the text. */
+const SAFE_ERROR_CODES: readonly yaml.ErrorCode[] = [
+  'TAB_AS_INDENT',
+  'BAD_INDENT',
+  'MISSING_CHAR',
+  'BLOCK_AS_IMPLICIT_KEY',
+  'MULTILINE_IMPLICIT_KEY',
+];
+/** The message for any other error of the parser. */
+const INVALID_YAML =
+  'not valid YAML; quote a value that begins with a character such as ! | > @ % or has a backslash';
+const NO_TEMPLATES = 'has no templates: replace {{ }} with values, or render the file first';
+const TOO_DEEP = 'the YAML is nested too deeply';
+
+/** What the documents of a file share. */
+interface Source {
+  readonly lines: LineCounter;
+  /** Whether the file has `{{`, and so may be a template that was not rendered. */
+  readonly mayBeTemplate: boolean;
+  readonly templateMessage: string;
+}
 
 /** Parses a YAML file's documents. Empty ones are skipped. */
-export function parseDocuments(text: string, words: FileWords = RELEASE_FILE): YamlDocument[] {
-  const { limit = MOST_CHARACTERS } = words;
-  if (text.length > limit)
-    return [
-      withFault(`${words.kind} is limited to ${limit} characters, but this one has ${text.length}`),
-    ];
+export function parseDocuments(text: string, options: FileOptions = RELEASE_FILE): YamlDocument[] {
+  const { kind, empty, limit = DEFAULT_LIMIT } = options;
+  if (text.length > limit) {
+    const message = `${kind} is limited to ${limit} characters, but this one has ${text.length}`;
+    return [unreadableDocument(message)];
+  }
   const lines = new yaml.LineCounter();
-  let parsed: Document.Parsed[];
+  let parsedDocuments: Document.Parsed[];
   try {
-    parsed = [
-      ...yaml.parseAllDocuments(text, { ...OPTIONS, lineCounter: lines }),
-    ] as Document.Parsed[];
+    parsedDocuments = yaml.parseAllDocuments(text, { ...PARSER_OPTIONS, lineCounter: lines });
   } catch (error) {
-    if (error instanceof RangeError) return [withFault(TOO_DEEP)];
+    const isStackOverflow = error instanceof RangeError;
+    if (isStackOverflow) return [unreadableDocument(TOO_DEEP)];
     throw error;
   }
-  const hasBraces = text.includes('{{');
-  const documents = parsed
-    .map((each) => toDocument(each, lines, hasBraces, words))
-    .filter(({ content }) => content !== null);
-  return documents.length > 0 || words.empty === undefined ? documents : [withFault(words.empty)];
-}
-
-/** A file that can't be read at all. */
-function withFault(text: string): YamlDocument {
-  const begin = { line: 1, column: 1 };
-  return { fault: { ...begin, text }, findPosition: () => begin };
-}
-
-function toDocument(
-  parsed: Document.Parsed,
-  lines: LineCounter,
-  hasBraces: boolean,
-  words: FileWords,
-): YamlDocument {
-  const positionAt = (offset: number): Position => {
-    const { line, col } = lines.linePos(offset);
-    return { line, column: col };
+  const source: Source = {
+    lines,
+    mayBeTemplate: text.includes('{{'),
+    templateMessage: `${kind} ${NO_TEMPLATES}`,
   };
-  const begin = parsed.contents?.range[0] ?? parsed.range[0];
-  const findPosition = (path: string) => positionAt(findOffset(parsed, path) ?? begin);
-  const failed = (offset: number, message: string) => ({
-    fault: { ...positionAt(offset), text: message },
-    findPosition,
-  });
-  const [error] = [...parsed.errors, ...parsed.warnings];
-  if (error?.code === 'RESOURCE_EXHAUSTION') return withFault(TOO_DEEP);
-  if (error) {
-    const message = SAFE.test(error.code) ? error.message : OTHERWISE;
-    return failed(error.pos[0], hasBraces ? `${message}; ${template(words)}` : message);
+  const documents = parsedDocuments
+    .map((parsed) => toDocument(parsed, source))
+    .filter(({ content }) => content !== null);
+  if (documents.length === 0 && empty !== undefined) return [unreadableDocument(empty)];
+  return documents;
+}
+
+/** A document with an error that has no better position than the start of the file. */
+function unreadableDocument(message: string): YamlDocument {
+  const start = { line: 1, column: 1 };
+  return { fault: { ...start, text: message }, findPosition: () => start };
+}
+
+function toDocument(parsed: Document.Parsed, source: Source): YamlDocument {
+  const { lines, templateMessage } = source;
+  const contentStart = parsed.contents?.range[0] ?? parsed.range[0];
+  const findPosition = (path: string) =>
+    toPosition(lines, findOffset(parsed, path) ?? contentStart);
+
+  const [parserError] = [...parsed.errors, ...parsed.warnings];
+  if (parserError?.code === 'RESOURCE_EXHAUSTION') return unreadableDocument(TOO_DEEP);
+  if (parserError) {
+    const text = describeParserError(parserError, source);
+    return { fault: { ...toPosition(lines, parserError.pos[0]), text }, findPosition };
   }
   try {
-    return {
-      content: plainContent(parsed.contents, template(words)),
-      range: [parsed.range[0], parsed.range[2]],
-      findPosition,
-    };
-  } catch (cause) {
-    if (!(cause instanceof YamlFault)) throw cause;
-    return failed(cause.offset, cause.message);
+    const content = toPlainContent(parsed.contents, templateMessage);
+    const [start, , end] = parsed.range;
+    return { content, range: [start, end], findPosition };
+  } catch (error) {
+    if (!(error instanceof YamlFault)) throw error;
+    return { fault: { ...toPosition(lines, error.offset), text: error.message }, findPosition };
   }
+}
+
+function describeParserError(error: yaml.YAMLError, source: Source): string {
+  const message = SAFE_ERROR_CODES.includes(error.code) ? error.message : INVALID_YAML;
+  return source.mayBeTemplate ? `${message}; ${source.templateMessage}` : message;
+}
+
+function toPosition(lines: LineCounter, offset: number): Position {
+  const { line, col } = lines.linePos(offset);
+  return { line, column: col };
 }

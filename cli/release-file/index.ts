@@ -1,5 +1,6 @@
 export { parseDocuments } from './documents';
 export { inYaml } from './notation';
-export { splitPath } from './positions';
+export { hasParameterNames, toPositional, withoutRequiredMark } from './parameters';
+export { splitPath } from './paths';
+export { catchRefusal } from './refusals';
 export { type FileRelease, type Problem, readReleases, YamlFileError } from './releases';
-export { hasParameterNames, positional } from './values';

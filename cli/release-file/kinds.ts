@@ -1,16 +1,22 @@
 import { STRUCTS } from '../../data/props';
 import { Redis, RedisCluster } from '../../lib';
 import { refuse, refuseUnsupported } from '../../lib/internal';
+import type { Types } from './parameters';
 
 /** The constructs that a release file can describe, by the value of `kind`. */
 export const KINDS = { Redis, RedisCluster };
 
 export type Kind = keyof typeof KINDS;
 
+/** An instance of one of those constructs. */
+export type Release = InstanceType<(typeof KINDS)[Kind]>;
+
 const NAMES = Object.keys(KINDS) as Kind[];
 
 /** The types of a kind's props. */
-export const propTypes = (kind: Kind) => STRUCTS[`${kind}Props`];
+export function propTypes(kind: Kind): Types {
+  return STRUCTS[`${kind}Props`];
+}
 
 /** @throws if there is no such kind */
 export function checkKind(kind: unknown = 'Redis'): Kind {

@@ -1,4 +1,14 @@
+// The library's messages show examples in TypeScript. These functions translate them for those who
+// write YAML.
+
 import * as library from '../../lib';
+
+/** `k8s.Quantity.fromString('1Gi')` */
+const K8S_WRAPPER = /\bk8s\.\w+\.from\w+\(([^)]+)\)/g;
+/** A call whose argument contains no other call: `RedisStorage.emptyDir({ sizeLimit: '8Gi' })`. */
+const INNERMOST_CALL = /\b([A-Z]\w*)\.([a-z]\w*)\(([^()]*)\)/g;
+/** `PullPolicy.IF_NOT_PRESENT` */
+const ENUM_MEMBER = /\b([A-Z]\w*[a-z])\.([A-Z][A-Z\d_]+)\b/g;
 
 /**
  * Translates the TypeScript examples in a message to release file notation, and leaves its words.
@@ -6,21 +16,28 @@ import * as library from '../../lib';
  * `PullPolicy.NEVER` becomes `Never`.
  */
 export function inYaml(message: string): string {
-  const text = message.replaceAll(/\bk8s\.\w+\.from\w+\(([^)]+)\)/g, '$1');
-  return withoutCalls(text).replaceAll(
-    /\b([A-Z]\w*[a-z])\.([A-Z][A-Z\d_]+)\b/g,
-    (written, type: string, member: string) => spellings(type).get(member) ?? written,
-  );
+  const unwrapped = message.replaceAll(K8S_WRAPPER, '$1');
+  return replaceEnumMembers(replaceFactoryCalls(unwrapped));
 }
 
-/** Replaces factory calls, innermost first. */
-function withoutCalls(text: string): string {
+/** Replaces the innermost calls, and repeats that until no call is left. */
+function replaceFactoryCalls(text: string): string {
   const replaced = text.replaceAll(
-    /\b([A-Z]\w*)\.([a-z]\w*)\(([^()]*)\)/g,
-    (call, type: string, factory: string, value: string) =>
-      Object.hasOwn(library, type) ? `{ ${factory}: ${value || '{}'} }` : call,
+    INNERMOST_CALL,
+    (call, type: string, factory: string, argument: string) => {
+      if (!Object.hasOwn(library, type)) return call;
+      const value = argument === '' ? '{}' : argument;
+      return `{ ${factory}: ${value} }`;
+    },
   );
-  return replaced === text ? text : withoutCalls(replaced);
+  return replaced === text ? text : replaceFactoryCalls(replaced);
+}
+
+function replaceEnumMembers(text: string): string {
+  return text.replaceAll(
+    ENUM_MEMBER,
+    (mention, type: string, member: string) => spellings(type).get(member) ?? mention,
+  );
 }
 
 /**
@@ -30,7 +47,11 @@ function withoutCalls(text: string): string {
  */
 export function spellings(type: string): ReadonlyMap<string, string> {
   const members: [string, string][] = Object.entries(Object(library)[type] ?? {});
-  const letters = (word: string) => String(word).toLowerCase().replaceAll(/[-_]/g, '');
-  const isSameWord = members.every(([name, value]) => letters(name) === letters(value));
-  return new Map(members.map(([name, value]) => [name, isSameWord ? value : name]));
+  const valuesMatchNames = members.every(([name, value]) => normalize(name) === normalize(value));
+  return new Map(members.map(([name, value]) => [name, valuesMatchNames ? value : name]));
+}
+
+/** `ALLKEYS_LRU` and `allkeys-lru` both become `allkeyslru`. */
+function normalize(word: unknown): string {
+  return String(word).toLowerCase().replaceAll(/[-_]/g, '');
 }

@@ -1,6 +1,9 @@
+// The library names a prop by its path in TypeScript, such as `storage.size`. In a release file,
+// the path also has the factory, and messages must show it: `storage.persistentVolumeClaim.size`.
+
 import { CLASSES, STRUCTS } from '../../data/props';
-import { isMap } from './plain';
-import { splitPath } from './positions';
+import { namedArgumentTypes } from './parameters';
+import { isMap, type PlainMap } from './plain';
 
 /** A prop's location in a release file. */
 export interface FilePath {
@@ -10,51 +13,95 @@ export interface FilePath {
   readonly isSet: boolean;
 }
 
-/**
- * Maps a library prop path to the file: `storage.size` becomes
- * `storage.persistentVolumeClaim.size`, and `engine.version` may be just `engine.redis`.
- *
- * @param factories the factories of the file by their paths
- */
-export function filePath(
-  prop: string,
-  content: unknown,
-  factories: ReadonlyMap<string, string>,
-): FilePath {
-  let [path, value] = ['', content];
-  const has = (step?: string) =>
-    step !== undefined && typeof value === 'object' && value !== null && Object.hasOwn(value, step);
-  const spelled = (step: string) => {
-    if (Array.isArray(value)) return `${path}[${step}]`;
-    const isField = /^[\w-]+$/.test(step) && !prop.includes(`['${step}']`);
-    return isField ? `${path}${path && '.'}${step}` : `${path}['${step}']`;
-  };
-  const enter = (step: string) => {
-    [path, value] = [spelled(step), (value as { [key: string]: unknown })[step]];
-  };
-  const steps = splitPath(prop);
-  for (const [index, step] of steps.entries()) {
-    const factory = factories.get(path);
-    if (factory !== undefined && !has(step)) enter(factory);
-    if (has(step)) enter(step);
-    // A first parameter can stand alone, without its name.
-    else if (factory !== undefined && has(steps[index + 1])) continue;
-    else if (isMap(value)) return { path: spelled(step), isSet: false };
-    else break;
-  }
-  return { path, isSet: true };
+/** The name of the factory that a file uses at each path. */
+export type Factories = ReadonlyMap<string, string>;
+
+/** A value in a file, and its path. */
+interface Location {
+  readonly path: string;
+  readonly value: unknown;
 }
 
-/** Rewrites the prop paths in a message as file paths: `storage.emptyDir.sizeLimit`. */
-export function withFactories(text: string, factories: ReadonlyMap<string, string>): string {
-  return text.replaceAll(/(?<![\w./"-])([a-z]\w*)\.(\w+)/g, (mention, prop, field) => {
-    const type = Object.hasOwn(STRUCTS.RedisProps, prop) ? STRUCTS.RedisProps[prop] : '';
-    const owners = Object.entries(CLASSES[type] ?? {})
-      .filter(([, { props = '', ...leading }]) =>
-        Object.hasOwn({ ...leading, ...STRUCTS[props.replace('!', '')] }, field),
-      )
-      .map(([factory]) => factory);
-    const factory = owners.find((each) => each === factories.get(prop)) ?? owners[0];
-    return factory === undefined ? mention : `${prop}.${factory}.${field}`;
+/** One step of a path: a quoted key such as `['example.com/team']`, or a field or an index. */
+const STEP = /\['(.*?)'\](?=[.[]|$)|([^.[\]]+)/gs;
+
+/** A key that a path can have without quotes: `maxmemory-policy`, but not `example.com/team`. */
+const PLAIN_KEY = /^[\w-]+$/;
+
+/** A prop and its field in a message: `storage.size`, but not within a longer path or a URL. */
+const PROP_AND_FIELD = /(?<![\w./"-])([a-z]\w*)\.(\w+)/g;
+
+/** `networkPolicy.allowFrom[0].labels['app']` has five steps. */
+export function splitPath(path: string): string[] {
+  return [...path.matchAll(STEP)].map(([, quoted, plain]) => quoted ?? plain);
+}
+
+/** @param path empty for the root of the document */
+export function appendField(path: string, field: string): string {
+  return path === '' ? field : `${path}.${field}`;
+}
+
+/** Like `appendField`, for a key that may need quotes. */
+export function appendKey(path: string, key: string): string {
+  return PLAIN_KEY.test(key) ? appendField(path, key) : `${path}['${key}']`;
+}
+
+/**
+ * Finds a prop of the library in a file: `storage.size` is at `storage.persistentVolumeClaim.size`,
+ * and `engine.version` may be just `engine.redis`.
+ */
+export function findFilePath(prop: string, content: unknown, factories: Factories): FilePath {
+  const steps = splitPath(prop);
+  let location: Location = { path: '', value: content };
+  for (const [index, step] of steps.entries()) {
+    const factory = factories.get(location.path);
+    const isAtFactory = factory !== undefined;
+    if (isAtFactory && !hasChild(location, step)) location = enter(location, factory, prop);
+    if (hasChild(location, step)) {
+      location = enter(location, step, prop);
+      continue;
+    }
+    // A file may give a factory's first argument without its name, and then lacks this one step.
+    if (isAtFactory && hasChild(location, steps[index + 1])) continue;
+    if (isMap(location.value)) return { path: childPath(location, step, prop), isSet: false };
+    // This is a scalar or a list that stands for the whole rest of the path.
+    break;
+  }
+  return { path: location.path, isSet: true };
+}
+
+function hasChild({ value }: Location, step: string | undefined): boolean {
+  if (step === undefined || typeof value !== 'object' || value === null) return false;
+  return Object.hasOwn(value, step);
+}
+
+function enter(parent: Location, step: string, prop: string): Location {
+  return { path: childPath(parent, step, prop), value: (parent.value as PlainMap)[step] };
+}
+
+/** @param prop the library's path. A key that it has in quotes keeps them. */
+function childPath({ path, value }: Location, step: string, prop: string): string {
+  if (Array.isArray(value)) return `${path}[${step}]`;
+  const quoted = `['${step}']`;
+  return prop.includes(quoted) ? path + quoted : appendKey(path, step);
+}
+
+/** Rewrites the props in a message: `storage.sizeLimit` becomes `storage.emptyDir.sizeLimit`. */
+export function withFilePaths(message: string, factories: Factories): string {
+  return message.replaceAll(PROP_AND_FIELD, (mention, prop: string, field: string) => {
+    const candidates = listFactoriesWithField(prop, field);
+    if (candidates.length === 0) return mention;
+    const factoryInFile = candidates.find((candidate) => candidate === factories.get(prop));
+    const factory = factoryInFile ?? candidates[0];
+    return `${prop}.${factory}.${field}`;
   });
+}
+
+/** The factories of a top-level prop's class that take this field. */
+function listFactoriesWithField(prop: string, field: string): string[] {
+  if (!Object.hasOwn(STRUCTS.RedisProps, prop)) return [];
+  const factories = CLASSES[STRUCTS.RedisProps[prop]] ?? {};
+  return Object.keys(factories).filter((factory) =>
+    Object.hasOwn(namedArgumentTypes(factories[factory]), field),
+  );
 }

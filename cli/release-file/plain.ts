@@ -1,5 +1,17 @@
+// Converts the YAML parser's syntax tree to plain objects, lists and scalars. The parser's own
+// conversion takes quadratic time, allows cycles, and quotes the text in its errors.
+
 import type { Alias, ParsedNode, YAMLMap } from 'yaml';
 import * as yaml from 'yaml';
+
+/** A YAML map. */
+export interface PlainMap {
+  readonly [key: string]: unknown;
+}
+
+export function isMap(value: unknown): value is PlainMap {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
 
 /** An error at an offset in the text. It never quotes a value, which may be a password. */
 export class YamlFault extends Error {
@@ -11,79 +23,110 @@ export class YamlFault extends Error {
   }
 }
 
-const MOST_LEVELS = 64;
-/** How many characters aliases may add. */
-const MOST_COPIED = 2_000_000;
+const MAX_DEPTH = 64;
+/** How many characters aliases may add. A few nested aliases can otherwise fill the memory. */
+const MAX_COPIED_SIZE = 2_000_000;
+/** The characters that each copied node counts for, in addition to the text of a scalar. */
+const NODE_SIZE = 10;
 
 /**
- * The objects, lists and scalars of a document, with aliases and merge keys expanded. The parser's
- * own conversion takes quadratic time, allows cycles, and quotes the text in its errors.
+ * Returns the content of a document, with aliases and merge keys expanded.
  *
- * @param template the message for `{{ }}`, which YAML reads as a map whose key is a map
+ * @param templateMessage the message for `{{ }}`, which YAML reads as a map whose key is a map
  * @throws YamlFault
  */
-export function plainContent(root: ParsedNode | null, template: string): unknown {
-  const anchors = new Map<string, ParsedNode>();
-  const targets = new Map<Alias, ParsedNode>();
-  let size = 0;
-
-  function plain(node: ParsedNode | null, level: number, isCopy: boolean): unknown {
-    if (node === null) return null;
-    // The map of `[a: b]` has no range.
-    const [offset, end] = node.range ?? [0, 0];
-    if (isCopy) size += 10 + (yaml.isScalar(node) ? end - offset : 0);
-    if (size > MOST_COPIED) throw new YamlFault(offset, 'aliases expand to too much content');
-    if (level > MOST_LEVELS)
-      throw new YamlFault(offset, 'the YAML is nested too deeply, or an anchor contains itself');
-    if (yaml.isAlias(node)) {
-      const target = targets.get(node) ?? anchors.get(node.source);
-      if (target === undefined)
-        throw new YamlFault(offset, 'an alias without an anchor; quote a value that begins with *');
-      targets.set(node, target);
-      return plain(target, level, true);
-    }
-    if (node.anchor !== undefined && !isCopy) anchors.set(node.anchor, node);
-    const child = (each: ParsedNode | null) => plain(each, level + 1, isCopy);
-    if (yaml.isScalar(node)) return node.value;
-    return yaml.isSeq(node) ? node.items.map(child) : plainMap(node, child, template);
-  }
-
-  return plain(root, 0, false);
+export function toPlainContent(root: ParsedNode | null, templateMessage: string): unknown {
+  return new Converter(templateMessage).convert(root, { depth: 0, isCopy: false });
 }
 
-function plainMap(
-  { items }: YAMLMap.Parsed,
-  plain: (node: ParsedNode | null) => unknown,
-  template: string,
-): object {
-  const written = new Set<string>();
-  const entries = new Map<string, unknown>();
-  for (const pair of items) {
-    const [offset] = pair.key?.range ?? [0];
-    const [key, value] = [plain(pair.key), plain(pair.value)];
-    if (typeof key === 'object' && key !== null) throw new YamlFault(offset, template);
-    const name = String(key ?? '');
-    if (name === '<<') {
-      for (const map of Array.isArray(value) ? value : [value]) {
-        if (!isMap(map)) throw new YamlFault(offset, '<< merges a map, or a list of maps');
-        for (const [other, each] of Object.entries(map))
-          if (!entries.has(other)) entries.set(other, each);
+/** How a node was reached. */
+interface Context {
+  readonly depth: number;
+  /** Whether the way to the node led through an alias. */
+  readonly isCopy: boolean;
+}
+
+class Converter {
+  /** The latest node with each anchor. A document may define an anchor again. */
+  private readonly anchors = new Map<string, ParsedNode>();
+  /** What each alias meant at its own position. In a later copy, it must still mean that. */
+  private readonly aliasTargets = new Map<Alias, ParsedNode>();
+  private copiedSize = 0;
+
+  public constructor(private readonly templateMessage: string) {}
+
+  public convert(node: ParsedNode | null, context: Context): unknown {
+    if (node === null) return null;
+    this.checkLimits(node, context);
+    if (yaml.isAlias(node)) return this.convert(this.resolve(node), { ...context, isCopy: true });
+    if (node.anchor !== undefined && !context.isCopy) this.anchors.set(node.anchor, node);
+    if (yaml.isScalar(node)) return node.value;
+    const childContext = { ...context, depth: context.depth + 1 };
+    if (yaml.isSeq(node)) return node.items.map((item) => this.convert(item, childContext));
+    return this.convertMap(node, childContext);
+  }
+
+  private checkLimits(node: ParsedNode, { depth, isCopy }: Context): void {
+    const [start, end] = rangeOf(node);
+    const textSize = yaml.isScalar(node) ? end - start : 0;
+    if (isCopy) this.copiedSize += NODE_SIZE + textSize;
+    if (this.copiedSize > MAX_COPIED_SIZE)
+      throw new YamlFault(start, 'aliases expand to too much content');
+    if (depth > MAX_DEPTH)
+      throw new YamlFault(start, 'the YAML is nested too deeply, or an anchor contains itself');
+  }
+
+  private resolve(alias: Alias.Parsed): ParsedNode {
+    const target = this.aliasTargets.get(alias) ?? this.anchors.get(alias.source);
+    if (target === undefined) {
+      const [offset] = rangeOf(alias);
+      throw new YamlFault(offset, 'an alias without an anchor; quote a value that begins with *');
+    }
+    this.aliasTargets.set(alias, target);
+    return target;
+  }
+
+  private convertMap(map: YAMLMap.Parsed, childContext: Context): PlainMap {
+    const entries = new Map<string, unknown>();
+    // A key may override one that `<<` brought in, but not one that the map itself has.
+    const ownKeys = new Set<string>();
+    for (const pair of map.items) {
+      const [offset] = rangeOf(pair.key);
+      const key = this.convert(pair.key, childContext);
+      const value = this.convert(pair.value, childContext);
+      if (typeof key === 'object' && key !== null)
+        throw new YamlFault(offset, this.templateMessage);
+      const name = String(key ?? '');
+      if (name === '<<') {
+        mergeInto(entries, value, offset);
+        continue;
       }
-    } else if (written.has(name)) {
-      const [word] = name.slice(0, 100).split(/\s/);
-      throw new YamlFault(offset, `the key ${word} appears twice; keep one of them`);
-    } else {
-      written.add(name);
+      if (ownKeys.has(name)) throw repeatedKeyFault(name, offset);
+      ownKeys.add(name);
       entries.set(name, value);
     }
+    return Object.fromEntries(entries);
   }
-  return Object.fromEntries(entries);
 }
 
-/** A YAML map. */
-export interface PlainMap {
-  readonly [key: string]: unknown;
+/** Some nodes have no range, such as the map in `[a: b]`. */
+function rangeOf(node: ParsedNode | null): readonly number[] {
+  return node?.range ?? [0, 0];
 }
 
-export const isMap = (value: unknown): value is PlainMap =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
+/** Applies the value of a merge key, `<<`. It adds only the keys that the map does not have yet. */
+function mergeInto(entries: Map<string, unknown>, merged: unknown, offset: number): void {
+  const maps = Array.isArray(merged) ? merged : [merged];
+  for (const map of maps) {
+    if (!isMap(map)) throw new YamlFault(offset, '<< merges a map, or a list of maps');
+    for (const [key, value] of Object.entries(map)) {
+      if (!entries.has(key)) entries.set(key, value);
+    }
+  }
+}
+
+function repeatedKeyFault(key: string, offset: number): YamlFault {
+  // The rest of a key such as `requirepass hunter2` may be a password.
+  const [firstWord] = key.slice(0, 100).split(/\s/);
+  return new YamlFault(offset, `the key ${firstWord} appears twice; keep one of them`);
+}

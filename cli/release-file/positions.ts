@@ -1,7 +1,8 @@
 import type { Document, Node, ParsedNode } from 'yaml';
 import * as yaml from 'yaml';
+import { splitPath } from './paths';
 
-/** The key or list element that one path segment selects. */
+/** The key or list element that one step of a path selects. */
 interface Child {
   readonly offset?: number;
   readonly node: Node | null;
@@ -22,13 +23,6 @@ export function findOffset(document: Document.Parsed, path: string): number | un
   return found?.offset;
 }
 
-/** `networkPolicy.allowFrom[0].labels['app']` has five steps. */
-export function splitPath(path: string): string[] {
-  return [...path.matchAll(/\['(.*?)'\](?=[.[]|$)|([^.[\]]+)/gs)].map(
-    ([, quoted, plain]) => quoted ?? plain,
-  );
-}
-
 function findChild(
   document: Document.Parsed,
   parent: Node | null | undefined,
@@ -37,9 +31,11 @@ function findChild(
   const node = yaml.isAlias(parent) ? parent.resolve(document) : parent;
   if (yaml.isSeq<ParsedNode>(node)) {
     const element = node.items[Number(step)];
-    return element && { offset: element.range?.[0], node: element };
+    if (!element) return undefined;
+    return { offset: element.range?.[0], node: element };
   }
   if (!yaml.isMap<ParsedNode, ParsedNode | null>(node)) return undefined;
   const pair = node.items.find(({ key }) => key !== null && String(key) === step);
-  return pair && { offset: pair.key.range?.[0], node: pair.value };
+  if (!pair) return undefined;
+  return { offset: pair.key.range?.[0], node: pair.value };
 }

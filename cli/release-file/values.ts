@@ -1,216 +1,235 @@
+// Converts the plain values of a release file to the props that a TypeScript app would pass. The
+// tables in data/props.ts say which type each value must have.
+
 import { CLASSES, ENUMS, EXAMPLES, K8S_FIELDS, K8S_SPELLINGS, STRUCTS } from '../../data/props';
 import * as library from '../../lib';
-import {
-  checkType,
-  describeUnknownField,
-  findRefusal,
-  type Refusal,
-  refuse,
-} from '../../lib/internal';
+import { checkType, describeUnknownField, type Refusal, refuse } from '../../lib/internal';
 import { checkKind, propTypes, refuseOtherKind } from './kinds';
+import {
+  hasParameterNames,
+  isRequired,
+  namedArgumentTypes,
+  type Types,
+  toPositional,
+  withoutRequiredMark,
+} from './parameters';
+import { appendField, appendKey } from './paths';
 import { isMap, type PlainMap } from './plain';
+import { MAX_REFUSALS, toRefusal } from './refusals';
 
-/** The library's classes, by name. */
-const named = library as unknown as {
-  readonly [name: string]: { readonly [factory: string]: (...values: unknown[]) => unknown };
+/** The library's classes by name, each with its static factories. */
+const LIBRARY_CLASSES = library as unknown as {
+  readonly [name: string]: { readonly [factory: string]: (...args: unknown[]) => unknown };
 };
 
-/** The types of a struct's fields or a factory's parameters. */
-interface Types {
-  readonly [name: string]: string;
-}
+/** The YAML key of each Kubernetes field that cdk8s spells differently: `hostIp` is `hostIP`. */
+const YAML_KEYS = new Map(Object.entries(K8S_SPELLINGS).map(([yamlKey, name]) => [name, yamlKey]));
 
-/** The type of a field or a parameter. A required one has an exclamation mark in the table. */
-const fieldType = (types: Types, name: string) => types[name].replace('!', '');
+/** The name of an interface or a class, such as `ISecret`, as opposed to `string` or `any`. */
+const OBJECT_TYPE = /^[A-Z]\w*$/;
 
-/** cdk8s spells a few Kubernetes fields differently: `hostIP` is `hostIp`. */
-const WRITTEN = new Map(Object.entries(K8S_SPELLINGS).map(([written, name]) => [name, written]));
-
-/** A file can have thousands of errors, and nobody reads more than this. */
-export const MOST_REFUSALS = 50;
-
-/** Converts plain values into props, and continues after an error to find the rest. */
+/** Reads one release, and continues after an error to find the rest. */
 export class Reader {
   public readonly refusals: Refusal[] = [];
   /** The factory used at each path in the file. The library's own paths omit it. */
   public readonly factories = new Map<string, string>();
 
-  /** Runs some work, and records its refusal. */
+  /** Returns the result of some work, or records its refusal and returns undefined. */
   public attempt<T>(work: () => T): T | undefined {
-    if (this.refusals.length >= MOST_REFUSALS) return undefined;
+    if (this.refusals.length >= MAX_REFUSALS) return undefined;
     try {
       return work();
     } catch (error) {
-      const refusal = findRefusal(error);
-      if (refusal === undefined) throw error;
-      this.refusals.push(refusal);
+      this.refusals.push(toRefusal(error));
       return undefined;
     }
   }
 
-  /** The props of a release, and its kind. */
-  public release(given: PlainMap): PlainMap {
+  /** Returns the props of a release, and its kind. */
+  public readRelease(given: PlainMap): PlainMap {
     const kind = checkKind(given.kind);
     const types = { kind: 'string', ...propTypes(kind) };
-    return this.fields(types, given, '', (key) => refuseOtherKind(kind, key, given[key]));
+    return this.readFields(types, given, '', (key) => refuseOtherKind(kind, key, given[key]));
   }
 
-  public value(type: string, given: unknown, path: string): unknown {
+  private readValue(type: string, given: unknown, path: string): unknown {
     return this.attempt(() => {
-      if (Object.hasOwn(CLASSES, type)) return this.instance(type, given, path);
-      const earlier = this.refusals.length;
-      const value = this.converted(type, given, path);
-      if (this.refusals.length === earlier) checkType(type, path, value);
+      if (Object.hasOwn(CLASSES, type)) return this.readInstance(type, given, path);
+      const refusalsBefore = this.refusals.length;
+      const value = this.convert(type, given, path);
+      // A part that was refused is now missing, which `checkType` would report as another error.
+      const isComplete = this.refusals.length === refusalsBefore;
+      if (isComplete) checkType(type, path, value);
       return value;
     });
   }
 
-  /** A value of another form stays as it is, and `checkType` refuses it. */
-  private converted(type: string, given: unknown, path: string): unknown {
-    const element = type.slice(0, -2);
-    if (type.endsWith('[]') && Array.isArray(given))
-      return given.map((each, index) => this.value(element, each, `${path}[${index}]`));
-    if (type.endsWith('{}') && isMap(given))
-      return Object.fromEntries(
-        Object.entries(given).map(([key, each]) => [
-          key,
-          this.value(element, each, `${path}['${key}']`),
-        ]),
-      );
-    if (type === 'Quantity' || type === 'IntOrString') return { value: scalar(given, path) };
-    if (Object.hasOwn(ENUMS, type))
-      return typeof given === 'string' && Object.hasOwn(ENUMS[type], given)
-        ? ENUMS[type][given]
-        : given;
+  /** A value that does not have the form of its type stays as it is, for `checkType` to refuse. */
+  private convert(type: string, given: unknown, path: string): unknown {
+    if (type.endsWith('[]') && Array.isArray(given)) return this.readList(type, given, path);
+    if (type.endsWith('{}') && isMap(given)) return this.readMap(type, given, path);
+    if (type === 'Quantity' || type === 'IntOrString')
+      return { value: checkStringOrNumber(given, path) };
+    if (Object.hasOwn(ENUMS, type)) return toEnumValue(type, given);
+    if (!isMap(given)) return given;
     const fields = STRUCTS[type] ?? K8S_FIELDS[type];
-    if (fields !== undefined) return isMap(given) ? this.fields(fields, given, path) : given;
-    // Where TypeScript takes an object or a string, such as a Secret or a size, a file has the
-    // string.
-    if (/^[A-Z]\w*$/.test(type) && isMap(given)) checkType('string', path, given);
+    if (fields !== undefined) return this.readFields(fields, given, path);
+    // Where TypeScript takes an object or a string, such as a Secret or a size, a file must have
+    // the string.
+    if (OBJECT_TYPE.test(type)) checkType('string', path, given);
     return given;
   }
 
-  /** @param explain throws a better refusal for some unknown keys */
-  private fields(
-    types: Types,
-    given: PlainMap,
-    path: string,
-    explain?: (key: string) => void,
-  ): PlainMap {
-    const names = new Map(Object.keys(types).map((name) => [WRITTEN.get(name) ?? name, name]));
-    const entries = Object.entries(given).map(([written, value]) => {
-      const [name, at] = [names.get(written), path === '' ? written : `${path}.${written}`];
-      if (name !== undefined) return [name, this.value(fieldType(types, name), value, at)];
-      this.attempt(() => {
-        explain?.(written);
-        const writtenTypes = [...names].map(([key, field]) => [key, types[field]]);
-        refuseKey(path, written, Object.fromEntries(writtenTypes));
-      });
-      return [written, undefined];
-    });
+  private readList(type: string, given: readonly unknown[], path: string): unknown[] {
+    const elementType = type.replace(/\[\]$/, '');
+    return given.map((element, index) => this.readValue(elementType, element, `${path}[${index}]`));
+  }
+
+  private readMap(type: string, given: PlainMap, path: string): PlainMap {
+    const valueType = type.replace(/\{\}$/, '');
+    const entries = Object.entries(given).map(([key, value]) => [
+      key,
+      this.readValue(valueType, value, `${path}['${key}']`),
+    ]);
     return Object.fromEntries(entries);
   }
 
-  /** Calls the factory named by a map's only key. */
-  private instance(type: string, given: unknown, path: string): unknown {
-    const factories = Object.keys(CLASSES[type]);
-    const [factory, ...others] = isMap(given) ? Object.keys(given) : [];
-    const unknown = [factory, ...others].find((name) => !factories.includes(name));
-    if (unknown !== undefined)
-      refuseKey(path, unknown, Object.fromEntries(factories.map((name) => [name, type])));
-    if (!isMap(given) || factory === undefined || others.length > 0) {
-      return refuse({
-        prop: path,
-        reason: 'must be a map with exactly one key',
-        got: given,
-        allowed: `one of the keys ${factories.join(', ')}`,
-        fix: others.length > 0 ? 'keep one of them' : `write it like ${EXAMPLES[type]}`,
-      });
+  /** @param explainUnknownKey throws a more helpful refusal for some unknown keys */
+  private readFields(
+    types: Types,
+    given: PlainMap,
+    path: string,
+    explainUnknownKey?: (key: string) => void,
+  ): PlainMap {
+    const namesByKey = new Map(Object.keys(types).map((name) => [toYamlKey(name), name]));
+    const fields = new Map<string, unknown>();
+    for (const [key, value] of Object.entries(given)) {
+      const name = namesByKey.get(key);
+      if (name === undefined) {
+        this.attempt(() => {
+          explainUnknownKey?.(key);
+          refuseUnknownKey(path, key, withYamlKeys(types));
+        });
+      } else {
+        const type = withoutRequiredMark(types[name]);
+        fields.set(name, this.readValue(type, value, appendField(path, key)));
+      }
     }
-    if (type === 'Peer' && given[factory] === null)
-      refuse({
-        prop: `${path}.${factory}`,
-        reason: 'is empty, perhaps from a blank template value, and would select too much',
-        got: null,
-        allowed: 'the pods or addresses to select',
-        fix: 'add them, or write {} to select every pod explicitly',
-      });
+    return Object.fromEntries(fields);
+  }
+
+  /** Calls the factory that a map's only key names. Undefined if an argument was refused. */
+  private readInstance(type: string, given: unknown, path: string): unknown {
+    const { factory, value } = selectFactory(type, given, path);
     this.factories.set(path, factory);
-    const earlier = this.refusals.length;
-    const values = this.parameters(CLASSES[type][factory], given[factory], `${path}.${factory}`);
-    if (this.refusals.length > earlier || earlier >= MOST_REFUSALS) return undefined;
+    const refusalsBefore = this.refusals.length;
+    const args = this.readArguments(CLASSES[type][factory], value, `${path}.${factory}`);
+    // At the maximum, `attempt` has skipped the arguments.
+    if (this.refusals.length > refusalsBefore || refusalsBefore >= MAX_REFUSALS) return undefined;
     try {
-      return named[type][factory](...values);
+      return LIBRARY_CLASSES[type][factory](...args);
     } catch (error) {
-      // A factory does not know where its result goes: `peer.cidr` is `allowFrom[0].cidr`.
-      const refusal = findRefusal(error);
-      if (refusal === undefined) throw error;
-      const { prop } = refusal;
-      const at = prop.includes('.') ? prop.replace(/^\w+/, path) : `${path}.${factory}`;
-      return refuse({ ...refusal, prop: at });
+      const refusal = toRefusal(error);
+      return refuse({ ...refusal, prop: locateFactoryProp(refusal.prop, path, factory) });
     }
   }
 
-  /**
-   * The arguments of a factory: the fields of its only struct, a map from the names of its
-   * parameters, or the value of its first parameter alone.
-   */
-  private parameters(parameters: Types, given: unknown, path: string): unknown[] {
-    const [first] = Object.keys(parameters);
-    const required = Object.keys(parameters).filter((name) => parameters[name].endsWith('!'));
+  /** A factory's value is empty, its first argument alone, or a map of named arguments. */
+  private readArguments(parameters: Types, given: unknown, path: string): unknown[] {
+    const types = Object.values(parameters);
     const isEmpty = given === null || (isMap(given) && Object.keys(given).length === 0);
-    if (isEmpty && required.length === 0) return [];
-    if (first === undefined) {
-      const fix = `write ${path.replace(/.*\./, '')}: {}`;
+    if (isEmpty && !types.some(isRequired)) return [];
+    if (types.length === 0) {
+      const factory = path.split('.').at(-1);
+      const fix = `write ${factory}: {}`;
       refuse({ prop: path, reason: 'takes no value', got: given, allowed: '{}', fix });
     }
-    if (!isMap(given) || !hasParameterNames(parameters, given))
-      return [this.value(fieldType(parameters, first), given, path)];
-    const { props, ...leading } = parameters;
-    const types = { ...leading, ...(props && STRUCTS[fieldType(parameters, 'props')]) };
-    const earlier = this.refusals.length;
-    const fields = this.fields(types, given, path);
-    const missing = required.find((name) => !Object.hasOwn(given, name));
-    if (missing !== undefined && this.refusals.length === earlier) {
+    if (isMap(given) && hasParameterNames(parameters, given))
+      return this.readNamedArguments(parameters, given, path);
+    return [this.readValue(withoutRequiredMark(types[0]), given, path)];
+  }
+
+  private readNamedArguments(parameters: Types, given: PlainMap, path: string): unknown[] {
+    const types = namedArgumentTypes(parameters);
+    const refusalsBefore = this.refusals.length;
+    const fields = this.readFields(types, given, path);
+    const missing = Object.keys(parameters).find(
+      (name) => isRequired(parameters[name]) && !Object.hasOwn(given, name),
+    );
+    // A misspelled key has already been refused as unknown, and needs no second message.
+    if (missing !== undefined && this.refusals.length === refusalsBefore)
       refuse({
         prop: `${path}.${missing}`,
         reason: 'a required field is missing',
         allowed: `a map with the fields ${Object.keys(types).join(', ')}`,
         fix: `add ${missing}`,
       });
-    }
-    return positional(parameters, fields);
+    return toPositional(parameters, fields);
   }
 }
 
-function scalar(given: unknown, path: string): unknown {
+/** @throws unless the value is a map whose only key is one of the class's factories */
+function selectFactory(
+  type: string,
+  given: unknown,
+  path: string,
+): { factory: string; value: unknown } {
+  const factories = Object.keys(CLASSES[type]);
+  const entries = isMap(given) ? Object.entries(given) : [];
+  for (const [key] of entries) {
+    if (factories.includes(key)) continue;
+    refuseUnknownKey(path, key, Object.fromEntries(factories.map((name) => [name, type])));
+  }
+  if (entries.length !== 1)
+    refuse({
+      prop: path,
+      reason: 'must be a map with exactly one key',
+      got: given,
+      allowed: `one of the keys ${factories.join(', ')}`,
+      fix: entries.length > 1 ? 'keep one of them' : `write it like ${EXAMPLES[type]}`,
+    });
+  const [factory, value] = entries[0];
+  if (type === 'Peer' && value === null)
+    refuse({
+      prop: `${path}.${factory}`,
+      reason: 'is empty, perhaps from a blank template value, and would select too much',
+      got: null,
+      allowed: 'the pods or addresses to select',
+      fix: 'add them, or write {} to select every pod explicitly',
+    });
+  return { factory, value };
+}
+
+/**
+ * A factory does not know where its result goes, so its refusals begin with a word of its own. This
+ * replaces that word with the real path: `peer.cidr` becomes `networkPolicy.allowFrom[0].cidr`.
+ */
+function locateFactoryProp(prop: string, path: string, factory: string): string {
+  return prop.includes('.') ? prop.replace(/^\w+/, path) : `${path}.${factory}`;
+}
+
+/** A file may have an enum member's name in place of its value. */
+function toEnumValue(type: string, given: unknown): unknown {
+  const isMemberName = typeof given === 'string' && Object.hasOwn(ENUMS[type], given);
+  return isMemberName ? ENUMS[type][given] : given;
+}
+
+function checkStringOrNumber(given: unknown, path: string): unknown {
   if (typeof given === 'string' || Number.isFinite(given)) return given;
   const allowed = 'a string or a number';
   const fix = 'write it as in a Kubernetes manifest';
   return refuse({ prop: path, reason: `must be ${allowed}`, got: given, allowed, fix });
 }
 
+function toYamlKey(name: string): string {
+  return YAML_KEYS.get(name) ?? name;
+}
+
+function withYamlKeys(types: Types): Types {
+  return Object.fromEntries(Object.entries(types).map(([name, type]) => [toYamlKey(name), type]));
+}
+
 /** @param types the keys that are allowed at `path`, as a file spells them */
-function refuseKey(path: string, key: string, types: Types): never {
-  const isPlainWord = /^[\w-]+$/.test(key);
-  const separator = path === '' ? '' : '.';
-  const keyPath = isPlainWord ? `${path}${separator}${key}` : `${path}['${key}']`;
-  return refuse(describeUnknownField(keyPath, key, types));
-}
-
-/** A factory's positional arguments. In a file, the fields of `props` sit alongside the others. */
-export function positional(parameters: Types, given: PlainMap): unknown[] {
-  const others = Object.entries(given).filter(([name]) => !Object.hasOwn(parameters, name));
-  const props = others.length > 0 ? Object.fromEntries(others) : undefined;
-  return Object.keys(parameters).map((name) => (name === 'props' ? props : given[name]));
-}
-
-/** Whether the keys of a map are the names of parameters, and not of the first one's fields. */
-export function hasParameterNames(parameters: Types, given: PlainMap): boolean {
-  const [first, ...others] = Object.keys(parameters).map((name) => fieldType(parameters, name));
-  if (first.endsWith('{}'))
-    return Object.entries(given).every(
-      ([name, fieldValue]) => Object.hasOwn(parameters, name) && isMap(fieldValue),
-    );
-  return others.length > 0 || !(first in STRUCTS || first in K8S_FIELDS);
+function refuseUnknownKey(path: string, key: string, types: Types): never {
+  return refuse(describeUnknownField(appendKey(path, key), key, types));
 }

@@ -1,4 +1,7 @@
-import { BEFORE_14, POD, SINCE_14, STOCK } from './bitnami-keys';
+// Bitnami's Redis Cluster chart, the only chart with shards that import reads.
+
+import { isInSection } from '../tree';
+import { BEFORE_14, BOILERPLATE, POD, SINCE_14 } from './bitnami-keys';
 import type { Chart } from './chart';
 import * as common from './common';
 import { MONITOR_LABELS } from './metrics';
@@ -13,14 +16,16 @@ import {
   withoutSections,
 } from './rule';
 
-/** The rules of another table for some keys, and for the keys below them. */
+/** Takes the rules for some keys, separated by white space, and for the keys below them. */
 function pick(table: Keys, keys: string): Keys {
   const sections = keys.split(/\s+/);
-  const isPicked = (key: string) => sections.some((each) => `${key}.`.startsWith(`${each}.`));
+  const isPicked = (key: string) => sections.some((section) => isInSection(key, section));
   return Object.fromEntries(Object.entries(table).filter(([key]) => isPicked(key)));
 }
 
-const OUTSIDE = dangerous('only clients inside the Kubernetes cluster can reach the shards');
+const NO_EXTERNAL_ACCESS = dangerous(
+  'only clients inside the Kubernetes cluster can reach the shards',
+);
 
 /** The keys of the pod that this chart has at the top level, and not under `redis`. */
 const TOP_LEVEL = 'podSecurityContext containerSecurityContext persistence';
@@ -38,8 +43,8 @@ const KEYS: Keys = {
     `usePassword password existingSecret existingSecretPasswordKey podDisruptionBudget sysctlImage
      metrics.priorityClassName`,
   ),
-  ...sameRule('usePasswordFile usePasswordFiles', common.FILES),
-  ...sameRule('minAvailable maxUnavailable', common.BUDGET),
+  ...sameRule('usePasswordFile usePasswordFiles', common.PASSWORD_FILES),
+  ...sameRule('minAvailable maxUnavailable', common.DISRUPTION_BUDGET),
   ...sameRule(
     'networkPolicy.ingressNSMatchLabels networkPolicy.ingressNSPodMatchLabels',
     dangerous("the chart's versions combine these differently: set networkPolicy.allowFrom"),
@@ -55,23 +60,23 @@ const KEYS: Keys = {
     defaultConfigOverride: 'earlyConf',
     configmap: 'redisConf',
     useAOFPersistence: directive('appendonly'),
-    'containerPorts.bus': common.FIXED,
+    'containerPorts.bus': common.MANAGED,
     terminationGracePeriodSeconds: seconds('pod.terminationGracePeriod'),
-    hostNetwork: OUTSIDE,
+    hostNetwork: NO_EXTERNAL_ACCESS,
   }),
   ...underKey('cluster', {
     nodes: 'nodes',
     replicas: 'replicasPerShard',
     ...sameRule('init update', harmless("the release's manager creates and scales the cluster")),
-    externalAccess: OUTSIDE,
+    externalAccess: NO_EXTERNAL_ACCESS,
   }),
   updateJob: common.NO_HELPER,
   service: common.PATCH,
-  'service.type': OUTSIDE,
+  'service.type': NO_EXTERNAL_ACCESS,
   ...sameRule('service.port service.ports', 'port'),
   'metrics.serviceMonitor.labels': MONITOR_LABELS,
   'metrics.serviceMonitor.additionalLabels': harmless('the chart reads labels'),
-  ...sameRule('metrics.serviceMonitor.selector metrics.serviceMonitor.jobLabel', common.FIXED),
+  ...sameRule('metrics.serviceMonitor.selector metrics.serviceMonitor.jobLabel', common.MANAGED),
 };
 
 const DEFAULTS = {
@@ -100,13 +105,13 @@ export const BITNAMI_REDIS_CLUSTER: Chart = {
     { since: '10', keys: KEYS, defaults: { ...DEFAULTS_9_4, 'redis.resourcesPreset': 'nano' } },
     { since: '9.4', keys: KEYS, defaults: DEFAULTS_9_4 },
     { since: '7', keys: KEYS, defaults: DEFAULTS },
-    // Early versions have allowExternal only in a comment.
+    // In these versions, values.yaml has allowExternal only in a comment, so it is off.
     { since: '0', keys: KEYS, defaults: { ...DEFAULTS, 'networkPolicy.allowExternal': false } },
   ],
   selectMode: (range) => ({
     ...range,
     name: 'cluster',
-    stock: STOCK,
+    boilerplate: BOILERPLATE,
     renamed: { '-N': '-shardS-M' },
   }),
 };

@@ -1,9 +1,12 @@
+// The rule for each key of Bitnami's Redis chart. Its Valkey and Redis Cluster charts reuse them.
+
 import * as common from './common';
 import { METRICS, MONITOR_LABELS } from './metrics';
 import { dangerous, harmless, type Keys, list, sameRule, seconds, text, underKey } from './rule';
 
-export const STOCK = {
-  ...common.stockIds(1001),
+/** The defaults that count as unset: see `Mode.boilerplate`. */
+export const BOILERPLATE = {
+  ...common.imageIds(1001),
   terminationGracePeriodSeconds: 30,
   downAfterMilliseconds: 60000,
   failoverTimeout: 180000,
@@ -20,14 +23,14 @@ export const POD: Keys = {
     ...common.EMPTY_DIR,
     ...sameRule('path subPathExpr', common.DATA_PATH),
     ...sameRule('selector matchLabels matchExpressions volumes', common.PATCH),
-    dataSource: common.OWN_VOLUMES,
+    dataSource: common.EXISTING_VOLUME,
   }),
   disableCommands: 'disabledCommands',
   extraFlags: 'flags',
-  ...sameRule('command args preExecCmds lifecycleHooks', common.START),
+  ...sameRule('command args preExecCmds lifecycleHooks', common.CUSTOM_COMMAND),
   extraEnvVars: 'env',
   ...sameRule('extraEnvVarsCM extraEnvVarsSecret', common.ENV_FROM),
-  ...sameRule('externalMaster externalPrimary', common.NO_COPY),
+  ...sameRule('externalMaster externalPrimary', common.EXTERNAL_MASTER),
   ...sameRule('containerPorts port', 'port'),
   podAntiAffinityPreset: 'antiAffinity',
   ...sameRule('podAffinityPreset nodeAffinityPreset', dangerous('set placement.affinity')),
@@ -37,17 +40,17 @@ export const POD: Keys = {
   ...sameRule(
     `updateStrategy minReadySeconds podManagementPolicy revisionHistoryLimit shareProcessNamespace
      kind enableServiceLinks statefulset.updateStrategy statefulset.rollingUpdatePartition`,
-    common.FIXED,
+    common.MANAGED,
   ),
   statefulset: common.LABELS,
   ...sameRule('automountServiceAccountToken serviceAccount', common.NO_API),
   sidecars: list('pod.sidecars'),
   initContainers: list('pod.initContainers'),
   autoscaling: dangerous('a release has a fixed number of members'),
-  pdb: common.BUDGET,
+  pdb: common.DISRUPTION_BUDGET,
 };
 
-/** The keys that the chart reads under `sentinel` if that is enabled, and else for each role. */
+/** The StatefulSet's keys. They are under `sentinel` if that is enabled, and else under a role. */
 export const WORKLOAD: Keys = {
   ...common.RETENTION,
   terminationGracePeriodSeconds: seconds('pod.terminationGracePeriod'),
@@ -61,27 +64,27 @@ const SENTINEL: Keys = {
   ...sameRule(
     `getMasterTimeout automateClusterRecovery redisShutdownWaitFailover valkeyShutdownWaitFailover
      replicaSyncCheck staticID cleanDelaySeconds initialCheckTimeout`,
-    common.SCRIPTS,
+    common.DONE_BY_SCRIPTS,
   ),
   masterSet: text('masterName'),
-  ...sameRule('command args preExecCmds lifecycleHooks', common.START),
-  externalMaster: common.NO_COPY,
+  ...sameRule('command args preExecCmds lifecycleHooks', common.CUSTOM_COMMAND),
+  externalMaster: common.EXTERNAL_MASTER,
   containerPorts: 'port',
   persistence: harmless("Sentinel stores its state on the member's volume"),
-  ...sameRule('resourcesPreset enableServiceLinks', common.FIXED),
+  ...sameRule('resourcesPreset enableServiceLinks', common.MANAGED),
   ...sameRule('podSecurityContext containerSecurityContext', common.RESTRICTED),
   ...sameRule('extraEnvVars extraEnvVarsCM extraEnvVarsSecret', common.PATCH),
   extraVolumes: list('pod.volumes'),
   ...common.service('service', 'client'),
   ...sameRule('service.createMaster masterService.enabled', common.PROXY),
   ...common.service('masterService', 'master'),
-  externalAccess: common.EXTERNAL,
+  externalAccess: common.EXTERNAL_ACCESS,
 };
 
 /** The keys that all versions have. `selectMode` adds those of the roles. */
 const SHARED: Keys = {
   ...common.RELEASE,
-  ...sameRule('kubeVersion global.security image.debug common', common.FIXED),
+  ...sameRule('kubeVersion global.security image.debug common', common.MANAGED),
   'image.digest': 'imageDigest',
   'global.redis.password': 'password',
   ...common.TLS,
@@ -106,14 +109,14 @@ export const SINCE_14: Keys = {
   namespaceOverride: text('namespace'),
   ...sameRule('secretAnnotations serviceBindings', dangerous('the release creates no Secret')),
   extraDeploy: common.OTHER_OBJECTS,
-  ...sameRule('useHostnames nameResolutionThreshold nameResolutionTimeout', common.ADDRESSES),
+  ...sameRule('useHostnames nameResolutionThreshold nameResolutionTimeout', common.HOSTNAMES),
   ...sameRule(
     'configmapChecksumAnnotations secretChecksumAnnotations diagnosticMode',
-    common.FIXED,
+    common.MANAGED,
   ),
-  architecture: common.MODE,
+  architecture: common.SELECTS_MODE,
   ...common.AUTH,
-  'auth.usePasswordFiles': common.FILES,
+  'auth.usePasswordFiles': common.PASSWORD_FILES,
   'auth.usePasswordFileFromSecret': {
     dangerous:
       'the release reads its password only from a Secret, not from a file that Vault or a CSI ' +
@@ -125,12 +128,12 @@ export const SINCE_14: Keys = {
   'auth.acl.sentinel': harmless("the release's users can always log in to Sentinel"),
   commonConfiguration: 'redisConf',
   'sentinel.configuration': 'sentinelConf',
-  existingConfigmap: common.UNSEEN,
+  existingConfigmap: common.EXTERNAL_CONFIG,
   'global.defaultStorageClass': 'storageClass',
-  pdb: common.BUDGET,
+  pdb: common.DISRUPTION_BUDGET,
   ...sameRule('kubectl sysctl', common.NO_HELPER),
   'sysctl.enabled': common.SYSCTL,
-  useExternalDNS: common.EXTERNAL,
+  useExternalDNS: common.EXTERNAL_ACCESS,
 };
 
 export const BEFORE_14: Keys = {
@@ -140,21 +143,21 @@ export const BEFORE_14: Keys = {
   password: 'password',
   existingSecret: text('auth.fromSecret.secret'),
   existingSecretPasswordKey: text('auth.fromSecret.key'),
-  usePasswordFile: common.FILES,
+  usePasswordFile: common.PASSWORD_FILES,
   ...sameRule('redisPort sentinel.service.sentinelPort sentinel.service.redisPort', 'port'),
   configmap: 'redisConf',
   'sentinel.configmap': 'sentinelConf',
-  'cluster.enabled': common.MODE,
+  'cluster.enabled': common.SELECTS_MODE,
   ...common.CONTAINER_SECURITY,
   ...sameRule('securityContext.enabled containerSecurityContext.enabled', 'securityContext'),
   'securityContext.fsGroup': common.RUN_AS_GROUP,
   'securityContext.runAsUser': common.RUN_AS_USER,
   'securityContext.sysctls': common.PATCH,
   securityContext: common.RESTRICTED,
-  'persistence.existingClaim': common.OWN_VOLUMES,
-  podDisruptionBudget: common.BUDGET,
+  'persistence.existingClaim': common.EXISTING_VOLUME,
+  podDisruptionBudget: common.DISRUPTION_BUDGET,
   'sysctlImage.enabled': common.SYSCTL,
   sysctlImage: common.NO_HELPER,
-  'metrics.priorityClassName': common.FIXED,
+  'metrics.priorityClassName': common.MANAGED,
   'metrics.serviceMonitor.selector': MONITOR_LABELS,
 };

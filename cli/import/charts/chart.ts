@@ -7,7 +7,7 @@ export interface Chart {
   readonly name: string;
   /** The name in Chart.yaml, which `helm list` shows and the object names contain. */
   readonly helmName: string;
-  /** Matches the chart's repository, home page or source address. */
+  /** Finds the publisher's name in the chart's repository, home page or source address. */
   readonly origin: RegExp;
   /** From this version on, no other chart has the same `helmName`. */
   readonly uniqueSince?: string;
@@ -16,7 +16,7 @@ export interface Chart {
   readonly secretSuffix?: string;
   /** The password's key in that Secret. */
   readonly secretKey: string;
-  /** Whether the images depend on the chart's scripts. */
+  /** Whether the chart has its own images, which work only with its scripts. */
   readonly hasCustomImages?: boolean;
   /** Whether our Helm chart can take its place, and its data, with `adopt`. */
   readonly isAdoptable?: boolean;
@@ -44,20 +44,21 @@ export interface VersionRange {
   readonly keys: Keys;
   /** The chart's defaults that the clients, the data or the scheduling of pods depend on. */
   readonly defaults: Tree;
-  /** Whether the default engine can read the data of these versions' default image. */
+  /** Whether the chart's default image is old enough for our default engine to read its data. */
   readonly hasOlderServer?: boolean;
 }
 
 /** What a chart reads and creates in one of its modes. */
 export interface Mode extends VersionRange {
   readonly name: 'standalone' | 'replication' | 'Sentinel' | 'cluster';
-  /** The suffixes of the names that clients use, and what they are in a release. */
+  /** For each name that clients use and that changes: the chart's suffix, and the release's. */
   readonly renamed: { readonly [suffix: string]: string };
   /**
-   * The chart's defaults that are nobody's choice, by the end of their keys. Users copy them, and
-   * Helm stores a subchart's defaults mixed with its parent's.
+   * Defaults of the chart that count as unset where the values repeat them, by the end of their
+   * keys. They are rarely a choice: users copy the chart's values.yaml, and Helm stores a
+   * subchart's defaults together with its parent's values.
    */
-  readonly stock?: Tree;
+  readonly boilerplate?: Tree;
   /** The suffix of the single server's Service, unless it is `-master`. */
   readonly masterSuffix?: string;
   /** Whether the chart's StatefulSet has no name suffix, like a release's. */

@@ -1,3 +1,5 @@
+// The Redis and Valkey charts of CloudPirates, which have almost the same keys.
+
 import { isOn, type Tree, valueAt } from '../tree';
 import type { Chart, Mode, VersionRange } from './chart';
 import * as common from './common';
@@ -20,19 +22,19 @@ const SENTINEL: Keys = {
   ...common.SENTINEL,
   masterName: text('masterName'),
   'config.loglevel': text('sentinelConfig.loglevel'),
-  'config.announceHostnames': common.ADDRESSES,
-  monitorTarget: common.NO_COPY,
+  'config.announceHostnames': common.HOSTNAMES,
+  monitorTarget: common.EXTERNAL_MASTER,
   'service.port': 'port',
-  'service.type': common.EXTERNAL,
+  'service.type': common.EXTERNAL_ACCESS,
   service: common.PATCH,
-  ...sameRule('discoveryTimeout redisShutdownWaitFailover preStop', common.SCRIPTS),
+  ...sameRule('discoveryTimeout redisShutdownWaitFailover preStop', common.DONE_BY_SCRIPTS),
   ...sameRule('masterService.enabled masterProxy.enabled', common.PROXY),
   ...common.service('masterService', 'master'),
   ...common.service('masterProxy', 'master'),
   ...sameRule(
     `masterService.checkInterval masterService.image masterService.resources masterService.verbose
      masterService.affinity masterProxy.image masterProxy.resources`,
-    common.FIXED,
+    common.MANAGED,
   ),
 };
 
@@ -40,7 +42,7 @@ const KEYS: Keys = {
   ...common.RELEASE,
   namespaceOverride: text('namespace'),
   'image.imagePullPolicy': text('pod.imagePullPolicy'),
-  architecture: common.MODE,
+  architecture: common.SELECTS_MODE,
   replicaCount: 'members',
   ...sameRule(
     'clusterReplicaCount cluster clusterInitJob service.clusterPort',
@@ -49,7 +51,7 @@ const KEYS: Keys = {
   ...sameRule(
     `revisionHistoryLimit updateStrategy useDeployment auth.metrics tls.client config.mountPath
      metrics.tls common`,
-    common.FIXED,
+    common.MANAGED,
   ),
   ipFamily: dangerous('set services.ipFamilies'),
   ...common.service('service', 'client'),
@@ -64,9 +66,9 @@ const KEYS: Keys = {
   ...common.TLS,
   'config.content': 'redisConf',
   ...sameRule('extraConfig config.extraConfig', 'memberConf'),
-  ...sameRule('config.existingConfigmap config.existingConfigmapKey', common.UNSEEN),
+  ...sameRule('config.existingConfigmap config.existingConfigmapKey', common.EXTERNAL_CONFIG),
   extraFlags: 'flags',
-  pdb: common.BUDGET,
+  pdb: common.DISRUPTION_BUDGET,
   ...underKey('persistence', {
     ...common.VOLUME,
     accessMode: common.ACCESS_MODES,
@@ -79,7 +81,7 @@ const KEYS: Keys = {
   terminationGracePeriodSeconds: seconds('pod.terminationGracePeriod'),
   ...sameRule('extraEnvVars extraEnv', 'env'),
   extraPorts: common.PATCH,
-  ...sameRule('externalMaster externalReplica', common.NO_COPY),
+  ...sameRule('externalMaster externalReplica', common.EXTERNAL_MASTER),
   ...underKey('sentinel', SENTINEL),
   ...METRICS,
   'metrics.serviceMonitor.selector': MONITOR_LABELS,
@@ -88,11 +90,11 @@ const KEYS: Keys = {
   'networkPolicy.extraIngress': 'ingress',
   'networkPolicy.egressEnabled': common.NO_EGRESS,
   'networkPolicy.extraEgress': common.EGRESS,
-  // A synthetic key: the chart always admits Prometheus, as a release does.
+  // An `implied` key is not in the chart. Its default describes what the chart always does.
   'implied.openMetrics': 'openMetrics',
   extraObjects: common.OTHER_OBJECTS,
-  customScripts: common.START,
-  ingress: common.EXTERNAL,
+  customScripts: common.CUSTOM_COMMAND,
+  ingress: common.EXTERNAL_ACCESS,
 };
 
 const DEFAULTS = {
@@ -103,12 +105,13 @@ const DEFAULTS = {
   'tls.authClients': true,
   'networkPolicy.enabled': false,
   'networkPolicy.allowExternal': true,
+  // The chart always admits Prometheus, as a release does.
   'implied.openMetrics': true,
   'implied.proxy': true,
 };
 
-const STOCK = {
-  ...common.stockIds(999),
+const BOILERPLATE = {
+  ...common.imageIds(999),
   terminationGracePeriodSeconds: 30,
   downAfterMilliseconds: 1500,
   failoverTimeout: 15000,
@@ -116,20 +119,25 @@ const STOCK = {
 
 /** The chart runs a single server unless `architecture` asks for replicas. */
 function selectMode(range: VersionRange, values: Tree): Mode {
-  const isStandalone = values.architecture !== 'replication';
-  const shared = { ...range, stock: STOCK, hasSameStatefulSet: true };
-  if (!isStandalone && isOn(valueAt(values, 'sentinel.enabled')))
+  const shared = { ...range, boilerplate: BOILERPLATE, hasSameStatefulSet: true };
+  if (values.architecture !== 'replication') {
+    const keys = keysWithoutSentinel(range, 'sentinel auth.sentinel replicaCount');
+    return { ...shared, name: 'standalone', keys, renamed: {} };
+  }
+  if (isOn(valueAt(values, 'sentinel.enabled')))
     return { ...shared, name: 'Sentinel', renamed: { '-sentinel': '' } };
-  const unread = `sentinel auth.sentinel${isStandalone ? ' replicaCount' : ''}`;
+  // The chart's clients do not know Sentinel, so they need the proxy to find the master.
+  const keys = {
+    ...keysWithoutSentinel(range, 'sentinel auth.sentinel'),
+    'implied.proxy': common.PROXY,
+  };
+  return { ...shared, name: 'replication', keys, renamed: {} };
+}
+
+function keysWithoutSentinel(range: VersionRange, unreadSections: string): Keys {
   return {
-    ...shared,
-    name: isStandalone ? 'standalone' : 'replication',
-    keys: {
-      ...withoutSections(range.keys, unread, 'the chart does not run these pods'),
-      ...common.service('service', 'master'),
-      ...(!isStandalone && { 'implied.proxy': common.PROXY }),
-    },
-    renamed: {},
+    ...withoutSections(range.keys, unreadSections, 'the chart does not run these pods'),
+    ...common.service('service', 'master'),
   };
 }
 
@@ -167,9 +175,10 @@ export const CLOUDPIRATES_VALKEY: Chart = {
       },
     },
   ],
-  selectMode: (range, values) => {
-    const policy = harmless('the chart reads this key only together with config.maxMemory');
-    const unread = !valueAt(values, 'config.maxMemory') && { 'config.maxMemoryPolicy': policy };
-    return selectMode({ ...range, keys: { ...range.keys, ...unread } }, values);
+  selectMode(range, values) {
+    if (valueAt(values, 'config.maxMemory')) return selectMode(range, values);
+    const unread = harmless('the chart reads this key only together with config.maxMemory');
+    const keys = { ...range.keys, 'config.maxMemoryPolicy': unread };
+    return selectMode({ ...range, keys }, values);
   },
 };

@@ -1,5 +1,6 @@
 // The rules and sections that several charts have.
 
+import type { Tree } from '../tree';
 import {
   dangerous,
   enumValue,
@@ -17,23 +18,33 @@ import {
   underKey,
 } from './rule';
 
-export const MODE = harmless('this key selects what the chart reads');
-export const ADDRESSES = harmless('the members use IP addresses, which never change');
+// Reasons why leaving out a key loses nothing.
+export const SELECTS_MODE = harmless('this key selects what the chart reads');
+export const HOSTNAMES = harmless('the members use IP addresses, which never change');
 export const NO_API = harmless("none of the release's pods uses the Kubernetes API");
 export const RESTRICTED = harmless('every container meets the restricted Pod Security Standard');
 export const NO_HELPER = harmless('the release has no such container');
-export const FIXED = harmless('the release manages this setting');
-export const SCRIPTS = harmless("the release's scripts do this themselves");
-export const FILES = harmless('passwords are always mounted as files');
-export const BUDGET = harmless('the release has a PodDisruptionBudget: delete any of your own');
+export const MANAGED = harmless('the release manages this setting');
+export const DONE_BY_SCRIPTS = harmless("the release's scripts do this themselves");
+export const PASSWORD_FILES = harmless('passwords are always mounted as files');
+export const DISRUPTION_BUDGET = harmless(
+  'the release has a PodDisruptionBudget: delete any of your own',
+);
 export const DH_PARAMS = harmless('elliptic-curve key exchange needs no DH parameters');
 export const OPENSHIFT = harmless('on OpenShift, set pod.securityContext.assignedByPlatform');
 export const NO_EGRESS = harmless('the members connect only to each other and to DNS');
 
-export const START = dangerous('the release starts and stops its servers with its own scripts');
-export const NO_COPY = dangerous('the release replicates another server only with `migration`');
-export const OWN_VOLUMES = dangerous('each member gets a new volume, without this data');
-export const UNSEEN = dangerous('import cannot read these settings: set redisConfig and auth');
+// Reasons why leaving out a key needs the user's decision.
+export const CUSTOM_COMMAND = dangerous(
+  'the release starts and stops its servers with its own scripts',
+);
+export const EXTERNAL_MASTER = dangerous(
+  'the release replicates another server only with `migration`',
+);
+export const EXISTING_VOLUME = dangerous('each member gets a new volume, without this data');
+export const EXTERNAL_CONFIG = dangerous(
+  'import cannot read these settings: set redisConfig and auth',
+);
 export const ENV_FROM = dangerous('import cannot read these variables: set pod.env and auth');
 export const EGRESS = dangerous('set networkPolicy.allowTo');
 export const LABELS = dangerous('set labels and annotations, which apply to every object');
@@ -42,7 +53,7 @@ export const OTHER_OBJECTS = dangerous('keep these objects in a separate file');
 export const PATCH = dangerous('no prop has this: import --as typescript, and add a JSON patch');
 
 const USE_PROXY = 'for outside clients, set proxy and services.master.type';
-export const EXTERNAL = dangerous(USE_PROXY);
+export const EXTERNAL_ACCESS = dangerous(USE_PROXY);
 
 export const PROXY = switches('proxy');
 export const MOUNTS = list(
@@ -52,8 +63,10 @@ export const MOUNTS = list(
 export const RUN_AS_USER = number('pod.securityContext.runAsUser');
 export const RUN_AS_GROUP = number('pod.securityContext.runAsGroup');
 
-/** The user and group of a chart's image. */
-export const stockIds = (id: number) => ({ runAsUser: id, runAsGroup: id, fsGroup: id });
+/** The default security context of a chart whose image has this user and group ID. */
+export function imageIds(id: number): Tree {
+  return { runAsUser: id, runAsGroup: id, fsGroup: id };
+}
 
 export const PROBES = sameRule(
   `startupProbe livenessProbe readinessProbe
@@ -67,7 +80,7 @@ export const RELEASE: Keys = {
   ...sameRule('global.imagePullSecrets image.pullSecrets', 'pullSecrets'),
   nameOverride: 'nameOverride',
   fullnameOverride: 'name',
-  clusterDomain: ADDRESSES,
+  clusterDomain: HOSTNAMES,
   commonLabels: stringMap('labels'),
   commonAnnotations: stringMap('annotations'),
   'image.registry': 'imageRegistry',
@@ -117,7 +130,7 @@ export const VOLUME: Keys = {
   accessModes: ACCESS_MODES,
   subPath: DATA_PATH,
   ...sameRule('labels annotations', PATCH),
-  existingClaim: OWN_VOLUMES,
+  existingClaim: EXISTING_VOLUME,
 };
 
 export const EMPTY_DIR: Keys = {
@@ -126,7 +139,7 @@ export const EMPTY_DIR: Keys = {
 };
 
 export const RETENTION = underKey('persistentVolumeClaimRetentionPolicy', {
-  enabled: MODE,
+  enabled: SELECTS_MODE,
   whenDeleted: enumValue('storage.persistentVolumeClaim.retentionWhenDeleted'),
   whenScaled: enumValue('storage.persistentVolumeClaim.retentionWhenScaled'),
 });
@@ -137,7 +150,7 @@ export const AUTH = underKey('auth', {
   password: 'password',
   existingSecret: text('auth.fromSecret.secret'),
   existingSecretPasswordKey: text('auth.fromSecret.key'),
-  'acl.enabled': MODE,
+  'acl.enabled': SELECTS_MODE,
 });
 
 export const TLS = underKey('tls', {
@@ -161,7 +174,7 @@ export const POLICY = underKey('networkPolicy', {
 
 /** The keys of a section for Sentinel. */
 export const SENTINEL: Keys = {
-  enabled: MODE,
+  enabled: SELECTS_MODE,
   image: harmless('Sentinel uses the server image'),
   port: 'port',
   quorum: number('failover.quorum'),
@@ -174,26 +187,29 @@ export const SENTINEL: Keys = {
 };
 
 /**
- * The keys of one of the chart's Services. In a mode without Sentinel, use `master`, which has one
- * port: on the client Service, a load balancer would also expose Sentinel.
+ * The keys of one of the chart's Services.
+ *
+ * @param role the release's Service that takes its place. For a chart without Sentinel, that is
+ *   `master`, because a load balancer for `client` would also expose the release's Sentinels.
  */
 export function service(key: string, role: 'client' | 'master' | 'replicas'): Keys {
   const prop = `services.${role}`;
+  const hasSentinelPort = role === 'client';
   const caution = `this also exposes Sentinel, whose addresses are internal: ${USE_PROXY}`;
   return {
     ...underKey(key, {
-      type: enumValue(`${prop}.type`, role === 'client' ? caution : undefined),
+      type: enumValue(`${prop}.type`, hasSentinelPort ? caution : undefined),
       annotations: stringMap(`${prop}.annotations`),
       labels: stringMap(`${prop}.labels`),
       ...sameRule(
         'nodePort nodePorts.redis nodePorts.valkey',
-        role === 'client' ? PATCH : number(`${prop}.nodePort`),
+        hasSentinelPort ? PATCH : number(`${prop}.nodePort`),
       ),
       loadBalancerClass: text(`${prop}.loadBalancerClass`),
       loadBalancerSourceRanges: list(`${prop}.loadBalancerSourceRanges`),
       externalTrafficPolicy: enumValue(`${prop}.externalTrafficPolicy`),
       ...sameRule('port ports', 'port'),
-      portNames: FIXED,
+      portNames: MANAGED,
     }),
     [key]: PATCH,
   };
@@ -211,6 +227,6 @@ export const HAPROXY: Keys = {
   affinity: dangerous('set proxy.placement.affinity'),
   ...sameRule('image imagePullSecrets', harmless('the release has its own: see proxy.image')),
   ...sameRule('securityContext podSecurityContext containerSecurityContext', RESTRICTED),
-  podDisruptionBudget: BUDGET,
+  podDisruptionBudget: DISRUPTION_BUDGET,
   ...PROBES,
 };

@@ -5,8 +5,9 @@ import { CLOUDPIRATES_REDIS, CLOUDPIRATES_VALKEY } from './cloudpirates';
 import { REDIS_HA } from './redis-ha';
 import { VALKEY } from './valkey';
 
-export type { Chart, Mode, VersionRange } from './chart';
-export type { Copied, InputName, Rule } from './rule';
+export type { Chart, Mode, PolicyTraits, VersionRange } from './chart';
+export type { Copied, Dangerous, InputName, Keys, Rule } from './rule';
+export { isCopied, isDangerous, isDirective, isHarmless, isSwitch } from './rule';
 export { BITNAMI_REDIS_CLUSTER };
 
 /** The charts that the importer supports. */

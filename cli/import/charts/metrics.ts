@@ -1,4 +1,6 @@
-import { FIXED, PATCH, PROBES } from './common';
+// The rules for the exporter, the ServiceMonitor and the PrometheusRule, which most charts share.
+
+import { MANAGED, PATCH, PROBES } from './common';
 import {
   dangerous,
   flag,
@@ -19,7 +21,7 @@ export const ALERTS = underKey('prometheusRule', {
   enabled: switches('metrics.alerts'),
   namespace: text('metrics.alerts.namespace'),
   additionalLabels: stringMap('metrics.alerts.labels'),
-  interval: FIXED,
+  interval: MANAGED,
   rules: dangerous('the release has its own alerts: keep yours in a separate PrometheusRule'),
 });
 
@@ -53,7 +55,7 @@ export const EXPORTER: Keys = {
   'image.registry': 'exporterRegistry',
   'image.repository': 'exporterRepository',
   'image.tag': 'exporterTag',
-  image: FIXED,
+  image: MANAGED,
   ...sameRule('port containerPorts.http', number('metrics.port')),
   ...resources('resources.exporter'),
   extraVolumeMounts: list('metrics.volumeMounts'),
@@ -72,7 +74,7 @@ export const METRICS = underKey('metrics', {
   extraVolumes: list('pod.volumes'),
   ...sameRule(
     'service resourcesPreset redisTargetHost valkeyTargetHost containerSecurityContext',
-    FIXED,
+    MANAGED,
   ),
   ...PROBES,
   ...underKey('serviceMonitor', MONITOR),

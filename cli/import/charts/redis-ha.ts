@@ -1,3 +1,5 @@
+// The redis-ha chart of DandyDeveloper, formerly stable/redis-ha. It always runs Sentinel.
+
 import { valueAt } from '../tree';
 import type { Chart } from './chart';
 import * as common from './common';
@@ -29,7 +31,7 @@ const HAPROXY: Keys = {
   ...sameRule(
     `timeout checkInterval checkFall stickyBalancing lifecycle init tests emptyDir hardAntiAffinity
      deploymentStrategy IPv6 labels annotations podAnnotations metrics networkPolicy`,
-    common.FIXED,
+    common.MANAGED,
   ),
   ...sameRule('serviceAccount serviceAccountName', common.NO_API),
 };
@@ -38,7 +40,7 @@ const HAPROXY: Keys = {
 const CONTAINER: Keys = {
   port: 'port',
   tlsReplication: harmless('with TLS, all connections are encrypted'),
-  ...sameRule('customCommand customArgs lifecycle', common.START),
+  ...sameRule('customCommand customArgs lifecycle', common.CUSTOM_COMMAND),
   ...common.PROBES,
 };
 
@@ -55,7 +57,7 @@ const REDIS: Keys = {
   extraVolumeMounts: common.MOUNTS,
   envFrom: common.ENV_FROM,
   annotations: common.LABELS,
-  ...sameRule('updateStrategy minReadySeconds', common.FIXED),
+  ...sameRule('updateStrategy minReadySeconds', common.MANAGED),
 };
 
 const SENTINEL: Keys = {
@@ -81,12 +83,12 @@ const EXPORTER: Keys = {
     ...MONITOR,
     timeout: MONITOR.scrapeTimeout,
     labels: MONITOR_LABELS,
-    ...sameRule('telemetryPath disableAPICheck', common.FIXED),
+    ...sameRule('telemetryPath disableAPICheck', common.MANAGED),
     ...underKey('endpointAdditionalProperties', ENDPOINT),
   }),
   extraArgs: 'exporterArguments',
   script: dangerous('mount the script with metrics.volumeMounts, and name it in metrics.args'),
-  ...sameRule('pullPolicy portName scrapePath address sslEnabled', common.FIXED),
+  ...sameRule('pullPolicy portName scrapePath address sslEnabled', common.MANAGED),
   ...common.PROBES,
 };
 
@@ -110,7 +112,7 @@ const KEYS: Keys = {
   authKey: text('auth.fromSecret.key'),
   ...underKey('persistentVolume', common.VOLUME),
   ...underKey('emptyDir', common.EMPTY_DIR),
-  'hostPath.path': common.OWN_VOLUMES,
+  'hostPath.path': common.EXISTING_VOLUME,
   'tls.secretName': text('tls.fromSecret.secret'),
   'tls.certFile': text('tls.fromSecret.certificateKey'),
   'tls.keyFile': text('tls.fromSecret.privateKeyKey'),
@@ -129,8 +131,8 @@ const KEYS: Keys = {
   'networkPolicy.enabled': 'policy',
   'networkPolicy.ingressRules': 'ingress',
   'networkPolicy.egressRules': common.EGRESS,
-  podDisruptionBudget: common.BUDGET,
-  podManagementPolicy: common.FIXED,
+  podDisruptionBudget: common.DISRUPTION_BUDGET,
+  podManagementPolicy: common.MANAGED,
   ro_replicas: dangerous('every member can become master'),
   ...sameRule('serviceAccount rbac', common.NO_API),
   sysctlImage: common.SYSCTL,
@@ -157,7 +159,7 @@ const BEFORE_3: Keys = {
   ...resources('resources.sentinel', 'resources.sentinel'),
   'podAntiAffinity.server': 'antiAffinity',
   redis_image: 'imageRepository',
-  'servers.serviceType': common.EXTERNAL,
+  'servers.serviceType': common.EXTERNAL_ACCESS,
   'servers.annotations': stringMap('services.client.annotations'),
 };
 
@@ -178,8 +180,8 @@ const DEFAULTS = {
   'tls.keyFile': 'redis.key',
 };
 
-const STOCK = {
-  ...common.stockIds(1000),
+const BOILERPLATE = {
+  ...common.imageIds(1000),
   'maxmemory-policy': 'volatile-lru',
   'min-replicas-max-lag': 5,
   'min-replicas-to-write': 1,
@@ -200,13 +202,11 @@ export const REDIS_HA: Chart = {
     { since: '3', keys: KEYS, defaults: DEFAULTS },
     { since: '0', keys: BEFORE_3, defaults: DEFAULTS },
   ],
-  selectMode: (range, values) => ({
-    ...range,
-    name: 'Sentinel',
-    stock: STOCK,
-    keys: valueAt(values, 'redis.customConfig')
+  selectMode(range, values) {
+    const keys = valueAt(values, 'redis.customConfig')
       ? { ...range.keys, 'redis.config': harmless('redis.customConfig replaces it') }
-      : range.keys,
-    renamed: { '-announce-N': '-N', '-haproxy': '-master' },
-  }),
+      : range.keys;
+    const renamed = { '-announce-N': '-N', '-haproxy': '-master' };
+    return { ...range, name: 'Sentinel', boilerplate: BOILERPLATE, keys, renamed };
+  },
 };

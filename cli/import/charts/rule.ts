@@ -1,3 +1,6 @@
+// Each supported chart has a table that gives a rule for each of its keys. These are the kinds of
+// rules, and the functions with which the tables are written.
+
 /** How the importer handles a chart key. */
 export type Rule = Copied | Directive | Switch | InputName | Harmless | Dangerous;
 
@@ -42,11 +45,14 @@ export interface Harmless {
 /** The key is not converted, so the user must decide. The text says what to do instead. */
 export interface Dangerous {
   readonly dangerous: string;
-  /** Whether it is `false` that asks for something. */
+  /** Whether the key is dangerous when it is off, rather than when it is on. */
   readonly ifOff?: boolean;
 }
 
-/** A named input that `cli/import/props` combines with others to produce a prop. */
+/**
+ * A name for what a key means, whatever the chart calls it. The code in `cli/import/props` reads
+ * the key by this name, because its prop depends on other keys too.
+ */
 export type InputName =
   | 'name'
   | 'nameOverride'
@@ -64,7 +70,7 @@ export type InputName =
   | 'persistence'
   | 'storageClass'
   | 'preset'
-  // The server reads these in this order.
+  // The five sources of directives, in the order in which the server reads them.
   | 'earlyConf'
   | 'redisConf'
   | 'memberConf'
@@ -92,9 +98,30 @@ export interface Keys {
   readonly [key: string]: Rule;
 }
 
-const copied =
-  (type: Copied['type']) =>
-  (prop: string, caution?: string): Rule => ({ prop, type, caution });
+export function isCopied(rule: Rule): rule is Copied {
+  return typeof rule === 'object' && 'prop' in rule;
+}
+
+export function isDirective(rule: Rule): rule is Directive {
+  return typeof rule === 'object' && 'directive' in rule;
+}
+
+export function isSwitch(rule: Rule): rule is Switch {
+  return typeof rule === 'object' && 'switches' in rule;
+}
+
+export function isHarmless(rule: Rule): rule is Harmless {
+  return typeof rule === 'object' && 'harmless' in rule;
+}
+
+export function isDangerous(rule: Rule): rule is Dangerous {
+  return typeof rule === 'object' && 'dangerous' in rule;
+}
+
+/** Returns the function that makes the rules for props of one type, as in `text('masterName')`. */
+function copied(type: Copied['type']): (prop: string, caution?: string) => Rule {
+  return (prop, caution) => ({ prop, type, caution });
+}
 
 export const text = copied('text');
 export const number = copied('number');
@@ -119,29 +146,31 @@ export function sameRule(keys: string, rule: Rule): Keys {
 }
 
 /** Nests a table's keys under another key. */
-export function underKey(key: string, keys: Keys): Keys {
-  return Object.fromEntries(Object.entries(keys).map(([name, rule]) => [`${key}.${name}`, rule]));
+export function underKey(parent: string, keys: Keys): Keys {
+  return Object.fromEntries(Object.entries(keys).map(([key, rule]) => [`${parent}.${key}`, rule]));
 }
 
-/** Replaces the rules of some sections, which the chart does not read. */
+/** Marks whole sections as harmless, because the chart does not read them. Spaces separate them. */
 export function withoutSections(keys: Keys, sections: string, why: string): Keys {
   const names = sections.split(' ');
   const isKept = (key: string) => !names.some((name) => key.startsWith(`${name}.`));
-  return {
-    ...Object.fromEntries(Object.entries(keys).filter(([key]) => isKept(key))),
-    ...sameRule(sections, harmless(why)),
-  };
+  const keptKeys = Object.fromEntries(Object.entries(keys).filter(([key]) => isKept(key)));
+  return { ...keptKeys, ...sameRule(sections, harmless(why)) };
 }
 
-/** The requests and limits under a `resources` key. */
+/**
+ * The requests and limits under a `resources` key.
+ *
+ * @param container the prop with the container's resources, such as `resources.redis`
+ */
 export function resources(container: string, key = 'resources'): Keys {
-  const props = (suffix: string): Keys => ({
+  const quantities = (suffix: 'Request' | 'Limit'): Keys => ({
     cpu: text(`${container}.cpu${suffix}`),
     memory: text(`${container}.memory${suffix}`),
     'ephemeral-storage': text(`${container}.ephemeralStorage${suffix}`),
   });
   return {
-    ...underKey(`${key}.requests`, props('Request')),
-    ...underKey(`${key}.limits`, props('Limit')),
+    ...underKey(`${key}.requests`, quantities('Request')),
+    ...underKey(`${key}.limits`, quantities('Limit')),
   };
 }

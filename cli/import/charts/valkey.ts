@@ -24,8 +24,8 @@ const SENTINEL: Keys = {
   extraConfig: 'sentinelConf',
   ...sameRule('password existingSecret', 'sentinelPassword'),
   'service.port': 'port',
-  ...sameRule('passwordKey monitorUser service.enabled', common.FIXED),
-  service: common.EXTERNAL,
+  ...sameRule('passwordKey monitorUser service.enabled', common.MANAGED),
+  service: common.EXTERNAL_ACCESS,
   ...sameRule(
     `replicas quorum persistence persistentVolumeClaimRetentionPolicy podLabels podAnnotations
      nodeSelector tolerations affinity topologySpreadConstraints podDisruptionBudget
@@ -35,19 +35,20 @@ const SENTINEL: Keys = {
   ...sameRule(
     `preStopFailover preStopFailoverTimeoutSeconds startupTimeoutSeconds masterRecordRefreshSeconds
      initialTopologyWaitSeconds orphanCheckSeconds minReadySeconds restartFailoverWaitSeconds`,
-    common.SCRIPTS,
+    common.DONE_BY_SCRIPTS,
   ),
 };
 
 const MOUNT_FILES = dangerous('mount the files with pod.volumes');
 
-const OWN_METRICS: Keys = {
+/** The keys under `metrics` that Bitnami's chart does not have. */
+const EXTRA_METRICS: Keys = {
   ...underKey('exporter', {
     ...EXPORTER,
     args: 'exporterArguments',
     ...sameRule('extraEnv extraEnvs', 'exporterEnv'),
     extraExporterSecrets: MOUNT_FILES,
-    ...sameRule('securityContext tlsServerName', common.FIXED),
+    ...sameRule('securityContext tlsServerName', common.MANAGED),
   }),
   ...sameRule(
     'service.labels service.extraLabels prometheusRule.annotations prometheusRule.extraAnnotations',
@@ -81,8 +82,8 @@ const SHARED: Keys = {
     'terminationGracePeriodSeconds replica.terminationGracePeriodSeconds',
     seconds('pod.terminationGracePeriod'),
   ),
-  deploymentStrategy: common.FIXED,
-  podDisruptionBudget: common.BUDGET,
+  deploymentStrategy: common.MANAGED,
+  podDisruptionBudget: common.DISRUPTION_BUDGET,
   valkeyLogLevel: directive('loglevel'),
   'auth.enabled': 'auth',
   'auth.aclUsers': 'aclUserMap',
@@ -99,11 +100,11 @@ const SHARED: Keys = {
   }),
   ...sameRule('networkPolicy.labels networkPolicy.annotations', common.LABELS),
   ...METRICS,
-  ...underKey('metrics', OWN_METRICS),
+  ...underKey('metrics', EXTRA_METRICS),
   ...common.service('service', 'client'),
   ...underKey('replica', {
-    ...sameRule('enabled service.enabled', common.MODE),
-    ...sameRule('replicationUser disklessSync', common.FIXED),
+    ...sameRule('enabled service.enabled', common.SELECTS_MODE),
+    ...sameRule('replicationUser disklessSync', common.MANAGED),
     minReplicasToWrite: directive('min-replicas-to-write'),
     minReplicasMaxLag: directive('min-replicas-max-lag'),
     ...common.RETENTION,
@@ -111,13 +112,13 @@ const SHARED: Keys = {
   }),
   ...underKey('sentinel', SENTINEL),
   ...underKey('haproxy', common.HAPROXY),
-  // Synthetic keys for behavior that no value controls.
+  // These are not in the chart. Their defaults describe what it does, whatever the values say.
   'implied.antiAffinity': 'antiAffinity',
   'implied.policy': 'policy',
   'implied.openMetrics': 'openMetrics',
 };
 
-const KEPT = harmless('the PVCs are retained when the release is deleted');
+const ALWAYS_RETAINED = harmless('the PVCs are retained when the release is deleted');
 
 const SINCE_1: Keys = {
   ...SHARED,
@@ -126,8 +127,8 @@ const SINCE_1: Keys = {
   extraEnv: 'env',
   ...underKey('persistence', {
     ...common.VOLUME,
-    hostPath: common.OWN_VOLUMES,
-    keepOnUninstall: KEPT,
+    hostPath: common.EXISTING_VOLUME,
+    keepOnUninstall: ALWAYS_RETAINED,
   }),
   'tls.volume': dangerous('the release reads certificates from a Secret: set tls.fromSecret'),
   ...common.POLICY,
@@ -147,8 +148,8 @@ const BEFORE_1: Keys = {
     accessModes: common.ACCESS_MODES,
     ...sameRule('subPath volumeName', common.DATA_PATH),
     ...sameRule('labels annotations', common.PATCH),
-    ...sameRule('persistentVolumeClaimName hostPath', common.OWN_VOLUMES),
-    keepPvc: KEPT,
+    ...sameRule('persistentVolumeClaimName hostPath', common.EXISTING_VOLUME),
+    keepPvc: ALWAYS_RETAINED,
   }),
   ...underKey('replica.persistence', {
     size: common.SIZE,
@@ -156,7 +157,7 @@ const BEFORE_1: Keys = {
     accessModes: common.ACCESS_MODES,
   }),
   ...sameRule('extraValkeySecrets extraValkeyConfigs extraStorage', MOUNT_FILES),
-  extraSecretValkeyConfigs: common.UNSEEN,
+  extraSecretValkeyConfigs: common.EXTERNAL_CONFIG,
   'networkPolicy.ingress': 'ingress',
   'networkPolicy.egress': common.EGRESS,
 };
@@ -167,71 +168,104 @@ const DEFAULTS = {
   'tls.serverKey': 'server.key',
 };
 
-/** Before 1.0, any key creates a NetworkPolicy. One without rules rejects every client. */
-function restrictsIngress(policy: unknown): boolean {
-  return isTree(policy) && !isEmpty(policy) && (!isEmpty(policy.ingress) || isEmpty(policy.egress));
+function selectMode(range: VersionRange, values: Tree): Mode {
+  const base = withImpliedPolicy(range, values);
+  if (!isEnabled(values, 'replica')) return standaloneMode(base);
+  const replicated = withReplicas(base, values);
+  // Before 1.0, Sentinel's section can be in either of two places.
+  if (isBefore1(range) && isEnabled(values, 'replica.sentinel'))
+    return sentinelMode(withoutUnread(replicated, 'sentinel'), 'replica.sentinel', values);
+  if (!isEnabled(values, 'sentinel')) return replicationMode(replicated);
+  const current = isBefore1(range) ? withoutUnread(replicated, 'replica.sentinel') : replicated;
+  return sentinelMode(current, 'sentinel', values);
 }
 
-function selectMode(range: VersionRange, values: Tree): Mode {
-  const isEnabled = (section: string) => isOn(valueAt(values, `${section}.enabled`));
-  const omit = (keys: Keys, sections: string) =>
-    withoutSections(keys, sections, 'the chart does not read this key in this mode');
-  const isOld = range.since === '0';
-  const defaults = {
-    ...range.defaults,
-    ...(isOld && { 'implied.policy': restrictsIngress(values.networkPolicy) }),
-  };
-  if (!isEnabled('replica'))
-    return {
-      ...range,
-      name: 'standalone',
-      keys: {
-        ...omit(range.keys, 'replica sentinel haproxy'),
-        ...common.service('service', 'master'),
-      },
-      defaults: { ...defaults, 'dataStorage.enabled': false, 'persistence.enabled': false },
-      renamed: {},
-    };
-  let { keys } = range;
-  if (isOld) keys = omit(keys, 'dataStorage');
+function isBefore1({ since }: VersionRange): boolean {
+  return since === '0';
+}
+
+function isEnabled(values: Tree, section: string): boolean {
+  return isOn(valueAt(values, `${section}.enabled`));
+}
+
+/** @param sections the sections that the chart does not read, separated by spaces */
+function withoutUnread(range: VersionRange, sections: string): VersionRange {
+  const why = 'the chart does not read this key in this mode';
+  return { ...range, keys: withoutSections(range.keys, sections, why) };
+}
+
+/** Before 1.0, there is no `networkPolicy.enabled`: any key in that section creates the policy. */
+function withImpliedPolicy(range: VersionRange, values: Tree): VersionRange {
+  if (!isBefore1(range)) return range;
+  const defaults = { ...range.defaults, 'implied.policy': restrictsIngress(values.networkPolicy) };
+  return { ...range, defaults };
+}
+
+/** A policy without any rules rejects every client. One with only egress rules rejects none. */
+function restrictsIngress(policy: unknown): boolean {
+  if (!isTree(policy) || isEmpty(policy)) return false;
+  const hasOnlyEgress = isEmpty(policy.ingress) && !isEmpty(policy.egress);
+  return !hasOnlyEgress;
+}
+
+/** The keys and defaults that both modes with replicas share. */
+function withReplicas(range: VersionRange, values: Tree): VersionRange {
+  let result = range;
+  if (isBefore1(range)) result = withoutUnread(result, 'dataStorage');
   if (!isOn(valueAt(values, 'replica.minReplicasToWrite')))
-    keys = omit(keys, 'replica.minReplicasMaxLag');
-  const shared = { ...range, hasSameStatefulSet: true };
-  const spread = { ...defaults, 'implied.antiAffinity': 'soft' };
-  const [sentinel, other] =
-    isOld && isEnabled('replica.sentinel')
-      ? ['replica.sentinel', 'sentinel']
-      : ['sentinel', 'replica.sentinel'];
-  if (isEnabled(sentinel))
-    return {
-      ...shared,
-      name: 'Sentinel',
-      keys: isOld ? omit(keys, other) : keys,
-      defaults: {
-        ...spread,
-        [`${sentinel}.masterSet`]: 'mymaster',
-        [`${sentinel}.downAfterMilliseconds`]: 5000,
-        // Sentinel always has its own password, which may come from a Secret.
-        [`${sentinel}.password`]: true,
-      },
-      renamed: {
-        '-sentinel': '',
-        '-haproxy': '-master',
-        '-read': isEnabled('haproxy') ? '-replicas' : '',
-      },
-    };
+    result = withoutUnread(result, 'replica.minReplicasMaxLag');
+  return { ...result, defaults: { ...range.defaults, 'implied.antiAffinity': 'soft' } };
+}
+
+function standaloneMode(range: VersionRange): Mode {
   return {
-    ...shared,
-    name: 'replication',
+    ...range,
+    name: 'standalone',
     keys: {
-      ...omit(keys, 'replica.sentinel sentinel haproxy'),
+      ...withoutUnread(range, 'replica sentinel haproxy').keys,
+      ...common.service('service', 'master'),
+    },
+    defaults: { ...range.defaults, 'dataStorage.enabled': false, 'persistence.enabled': false },
+    renamed: {},
+  };
+}
+
+/** @param section the path of Sentinel's section */
+function sentinelMode(range: VersionRange, section: string, values: Tree): Mode {
+  return {
+    ...range,
+    name: 'Sentinel',
+    hasSameStatefulSet: true,
+    defaults: {
+      ...range.defaults,
+      [`${section}.masterSet`]: 'mymaster',
+      [`${section}.downAfterMilliseconds`]: 5000,
+      // Sentinel always has its own password, which may come from a Secret.
+      [`${section}.password`]: true,
+    },
+    renamed: {
+      '-sentinel': '',
+      '-haproxy': '-master',
+      '-read': isEnabled(values, 'haproxy') ? '-replicas' : '',
+    },
+  };
+}
+
+/** The chart's clients do not know Sentinel, so they need the proxy to find the master. */
+function replicationMode(range: VersionRange): Mode {
+  return {
+    ...range,
+    name: 'replication',
+    hasSameStatefulSet: true,
+    keys: {
+      ...withoutUnread(range, 'replica.sentinel sentinel haproxy').keys,
       ...common.service('service', 'master'),
       'implied.proxy': common.PROXY,
       'replica.enabled': dangerous(
         'the Service <name> now points to all members: send writes to <name>-master',
       ),
     },
-    defaults: { ...spread, 'implied.proxy': true },
+    defaults: { ...range.defaults, 'implied.proxy': true },
     renamed: { '': '-master', '-read': '-replicas' },
   };
 }

@@ -1,20 +1,38 @@
-import { globCovers } from '../../../lib/internal';
-import type { Tree } from '../tree';
+// Evaluates the ACL rules of one user, such as `on >password ~cache:* +@read`, as the server does.
 
-/**
- * The permissions that ACL rules give a user, as far as the props of a release can express them.
- */
+import { globCovers } from '../../../lib/internal';
+
+/** The permissions that ACL rules give a user, as far as a release can express them. */
 export interface Permissions {
   readonly isEnabled: boolean;
-  /** Whether any password is accepted. */
-  readonly isOpen: boolean;
+  readonly acceptsAnyPassword: boolean;
   readonly isUnrestricted: boolean;
-  /** `access`, `keys`, `readableKeys` and `channels`. They never allow more than the rules. */
-  readonly props: Tree;
+  /** The props never allow more than the rules. */
+  readonly props: PermissionProps;
   /** The kinds of permissions that the props lack. No rule is quoted: it may be a password. */
-  readonly lost: readonly string[];
+  readonly unsupported: readonly string[];
   /** Whether a rule is unknown. It may be a restriction, so the props can't be trusted. */
   readonly hasUnknownRule: boolean;
+}
+
+/** The fields of a user in a release file that grant permissions. */
+interface PermissionProps {
+  readonly access: { readonly unrestricted?: object; readonly commands?: readonly string[] };
+  readonly keys?: readonly string[];
+  readonly readableKeys?: readonly string[];
+  readonly channels?: readonly string[];
+}
+
+/** A user, while the rules are applied one by one. */
+interface UserState {
+  isEnabled: boolean;
+  acceptsAnyPassword: boolean;
+  hasSelectors: boolean;
+  hasUnknownRule: boolean;
+  commands: string[];
+  channels: string[];
+  readPatterns: string[];
+  writePatterns: string[];
 }
 
 const ALIASES = new Map([
@@ -25,67 +43,128 @@ const ALIASES = new Map([
   ['reset', ['off', 'resetpass', 'resetkeys', 'resetchannels', 'clearselectors', '-@all']],
 ]);
 
-/** Rules that change no permission. */
-const NEUTRAL = /^([<!].*|(skip-)?sanitize-payload|alldbs)$/;
-const COMMAND = /^[+-](@[a-z]+|[a-z][\w.-]*(\|[a-z][\w.-]*)?)$/;
+/** One rule: a selector in parentheses, such as `(+get ~a:*)`, or else a word. */
+const RULE = /\(.*?\)(?=\s|$)|\S+/gs;
+/** `~cache:*`, or with an access mode `%R~cache:*`. */
+const KEY_RULE = /^(?:%([rw]+))?~(.+)$/i;
+/** `&events:*` */
+const CHANNEL_RULE = /^&./;
+/** `>password`, or `#` and its hash. */
+const PASSWORD_RULE = /^[>#]/;
+/** `(+get ~a:*)` */
+const SELECTOR_RULE = /^\(.*\)$/s;
+/** `+get`, `-@admin`, `+config|get` */
+const COMMAND_RULE = /^[+-](@[a-z]+|[a-z][\w.-]*(\|[a-z][\w.-]*)?)$/;
+/** Rules that change no permission: `<password`, `!hash`, `sanitize-payload`, `alldbs`. */
+const NEUTRAL_RULE = /^([<!].*|(skip-)?sanitize-payload|alldbs)$/;
 
-/** Applies ACL rules from left to right, as the server does. A new user has no permissions. */
-export function parseAclRules(rules: string): Permissions {
-  let [isEnabled, isOpen, hasSelectors, hasUnknownRule] = [false, false, false, false];
-  let commands: string[] = [];
-  let channels: string[] = [];
-  const [read, write] = [new Set<string>(), new Set<string>()];
-  const words = rules.match(/\(.*?\)(?=\s|$)|\S+/gs) ?? [];
-  for (const word of words.flatMap((each) => ALIASES.get(each.toLowerCase()) ?? [each])) {
-    const rule = word.toLowerCase();
-    const [, mode = 'rw', pattern] = /^(?:%([rw]+))?~(.+)$/i.exec(word) ?? [];
-    if (pattern !== undefined) {
-      if (/r/i.test(mode)) read.add(pattern);
-      if (/w/i.test(mode)) write.add(pattern);
-    } else if (rule === 'on' || rule === 'off') isEnabled = rule === 'on';
-    else if (/^(nopass|resetpass|[>#].*)$/.test(rule)) isOpen = rule === 'nopass';
-    else if (rule === 'resetkeys') for (const each of [read, write]) each.clear();
-    else if (rule === 'resetchannels') channels = [];
-    else if (/^&./.test(rule)) channels.push(word.slice(1));
-    else if (/^(\(.*\)|clearselectors)$/s.test(rule)) hasSelectors = rule !== 'clearselectors';
-    else if (/^[+-]@all$/.test(rule)) commands = rule === '+@all' ? [rule] : [];
-    else if (COMMAND.test(rule)) commands.push(rule);
-    else if (!NEUTRAL.test(rule)) hasUnknownRule = true;
+/** Applies ACL rules from left to right. A new user has no permissions. */
+export function parseAclRules(text: string): Permissions {
+  const user: UserState = {
+    isEnabled: false,
+    acceptsAnyPassword: false,
+    hasSelectors: false,
+    hasUnknownRule: false,
+    commands: [],
+    channels: [],
+    readPatterns: [],
+    writePatterns: [],
+  };
+  const rules = text.match(RULE) ?? [];
+  for (const rule of rules.flatMap(expandAlias)) applyRule(user, rule);
+  return toPermissions(user);
+}
+
+function expandAlias(rule: string): string[] {
+  return ALIASES.get(rule.toLowerCase()) ?? [rule];
+}
+
+function applyRule(user: UserState, rule: string): void {
+  switch (rule.toLowerCase()) {
+    case 'on':
+      user.isEnabled = true;
+      break;
+    case 'off':
+      user.isEnabled = false;
+      break;
+    case 'nopass':
+      user.acceptsAnyPassword = true;
+      break;
+    case 'resetpass':
+      user.acceptsAnyPassword = false;
+      break;
+    case 'resetkeys':
+      user.readPatterns = [];
+      user.writePatterns = [];
+      break;
+    case 'resetchannels':
+      user.channels = [];
+      break;
+    case 'clearselectors':
+      user.hasSelectors = false;
+      break;
+    case '+@all':
+      user.commands = ['+@all'];
+      break;
+    case '-@all':
+      user.commands = [];
+      break;
+    default:
+      applyRuleWithArgument(user, rule);
   }
+}
+
+function applyRuleWithArgument(user: UserState, rule: string): void {
+  // The names of commands ignore case, but the patterns for keys and channels do not.
+  const lowercase = rule.toLowerCase();
+  const keyRule = KEY_RULE.exec(rule);
+  if (keyRule) addKeyPattern(user, keyRule[2], keyRule[1]);
+  else if (CHANNEL_RULE.test(rule)) user.channels.push(rule.slice(1));
+  else if (PASSWORD_RULE.test(rule)) user.acceptsAnyPassword = false;
+  else if (SELECTOR_RULE.test(rule)) user.hasSelectors = true;
+  else if (COMMAND_RULE.test(lowercase)) user.commands.push(lowercase);
+  else if (!NEUTRAL_RULE.test(lowercase)) user.hasUnknownRule = true;
+}
+
+function addKeyPattern(user: UserState, pattern: string, accessMode = 'RW'): void {
+  if (/r/i.test(accessMode)) user.readPatterns.push(pattern);
+  if (/w/i.test(accessMode)) user.writePatterns.push(pattern);
+}
+
+function toPermissions(user: UserState): Permissions {
+  const { isEnabled, acceptsAnyPassword, hasUnknownRule, commands, readPatterns } = user;
   // A command that reads and writes a key needs both permissions from the same pattern.
-  const isReadable = (pattern: string) => read.has(pattern);
-  const keys = dropCovered([...write].filter(isReadable));
-  const readableKeys = dropCovered(
-    [...read].filter((pattern) => !keys.some((each) => globCovers(each, pattern))),
-  );
-  const isUnrestricted =
-    commands[0] === '+@all' &&
-    commands.every((rule) => rule.startsWith('+')) &&
-    keys.includes('*') &&
-    channels.includes('*');
-  const lists = Object.entries({ keys, readableKeys, channels: dropCovered(channels) });
+  const keys = simplify(user.writePatterns.filter((pattern) => readPatterns.includes(pattern)));
+  const hasWriteOnlyKeys = user.writePatterns.some((pattern) => !readPatterns.includes(pattern));
+  const hasAllKeys = keys.includes('*');
+  const hasAllCommands = commands[0] === '+@all' && commands.every((rule) => rule.startsWith('+'));
+  const hasEverything = hasAllKeys && hasAllCommands && user.channels.includes('*');
+
+  const unsupported: string[] = [];
+  if (hasWriteOnlyKeys && !hasAllKeys) unsupported.push('write-only key patterns (%W~)');
+  if (user.hasSelectors && !hasEverything) unsupported.push('selectors');
   return {
     isEnabled,
-    isOpen,
-    isUnrestricted: isUnrestricted && !hasUnknownRule,
+    acceptsAnyPassword,
+    isUnrestricted: hasEverything && !hasUnknownRule,
     hasUnknownRule,
-    props: isUnrestricted
-      ? { access: { unrestricted: {} } }
-      : {
-          // Without `access`, the release would allow all data commands.
-          access: { commands: commands.length > 0 ? commands : ['+ping'] },
-          ...Object.fromEntries(lists.filter(([, patterns]) => patterns.length > 0)),
-        },
-    lost: [
-      ...(keys.includes('*') || [...write].every(isReadable)
-        ? []
-        : ['write-only key patterns (%W~)']),
-      ...(hasSelectors && !isUnrestricted ? ['selectors'] : []),
-    ],
+    props: hasEverything ? { access: { unrestricted: {} } } : toRestrictedProps(user, keys),
+    unsupported,
   };
 }
 
-/** The server rejects other patterns alongside `*`. */
-function dropCovered(patterns: readonly string[]): string[] {
+/** @param keys the patterns of the keys that the user may both read and write */
+function toRestrictedProps(user: UserState, keys: string[]): PermissionProps {
+  const isWritable = (pattern: string) => keys.some((writable) => globCovers(writable, pattern));
+  const readableKeys = simplify(user.readPatterns.filter((pattern) => !isWritable(pattern)));
+  const lists = Object.entries({ keys, readableKeys, channels: simplify(user.channels) });
+  const nonEmptyLists = lists.filter(([, patterns]) => patterns.length > 0);
+  // Without `access`, the release would allow all data commands.
+  const commands = user.commands.length > 0 ? user.commands : ['+ping'];
+  return { access: { commands }, ...Object.fromEntries(nonEmptyLists) };
+}
+
+/** Removes duplicates, and all other patterns if one is `*`, because the server rejects those. */
+function simplify(patterns: readonly string[]): string[] {
   return patterns.includes('*') ? ['*'] : [...new Set(patterns)];
 }

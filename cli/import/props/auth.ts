@@ -1,20 +1,27 @@
-import type { Conversion, Setting } from '../conversion';
-import { shellWord } from '../text';
-import { isOn, type Tree, trees } from '../tree';
+import type { Conversion } from '../conversion';
+import type { Setting } from '../settings';
+import { isOn, type Tree } from '../tree';
 import type { Directives } from './directives';
 import type { Line } from './lines';
-import { type ChartUser, convertUser, parseUsers, readUsers } from './users';
+import { addAclSecretStep, addPasswordSecretStep, type ChartSecret } from './secret-steps';
+import { type ChartUser, convertUsers, parseUserLines, readUsers } from './users';
 
-/** The Secret that the chart creates, and its password key. */
-export interface ChartSecret {
-  readonly name: string;
-  readonly key: string;
-  /** Whether our Helm chart takes it over. */
-  readonly isAdopted: boolean;
+/** Everything in a chart's keys and directives that makes clients log in. */
+interface ChartAuth {
+  /** The key that switches the chart's password on or off. */
+  readonly toggle?: Setting;
+  readonly isEnabled: boolean;
+  /** The server's `requirepass` directives. */
+  readonly passwordLines: readonly Line[];
+  /** The settings that give Sentinel a password of its own. */
+  readonly sentinelPasswords: readonly Setting[];
+  /** The key that decides whether Sentinel asks for a password. */
+  readonly sentinelToggle?: Setting;
+  readonly users: readonly ChartUser[];
 }
 
 /**
- * Converts passwords and users. The table has already set the Secret's name and key. The release
+ * Converts passwords and users. `applyTable` has already set the Secret's name and key. The release
  * has no password only if neither the chart's keys nor its directives set one.
  */
 export function convertAuth(
@@ -22,115 +29,113 @@ export function convertAuth(
   directives: Directives,
   chartSecret: ChartSecret,
 ): void {
-  const enabled = conversion.one('auth');
-  const isEnabled = isOn(enabled?.value ?? true);
-  const passwordLines = directives.redis.filter(isPassword);
-  const sentinelPasswords = [
-    ...readSentinelPasswords(conversion),
-    ...directives.sentinel.filter(isPassword),
-  ];
-  // With auth disabled, some charts still load their users. Those stay unread, and so dangerous.
-  const users = [...(isEnabled ? readUsers(conversion) : []), ...parseUsers(directives.redis)];
-  const sentinelAuth = conversion.one('sentinelAuth') ?? conversion.one('sentinelPasswordEnabled');
-  for (const setting of [...conversion.all('password'), ...passwordLines])
+  const auth = readAuth(conversion, directives);
+  const { toggle, isEnabled, passwordLines, sentinelPasswords, users } = auth;
+  for (const setting of [...conversion.readAll('password'), ...passwordLines])
     conversion.ignore(setting, 'the release reads its password from a Secret');
   for (const setting of sentinelPasswords)
     conversion.warn(setting, 'clients must now send one password to the server and to Sentinel');
-  if (!isEnabled) {
-    conversion.drop('auth', `${enabled?.key} is not true`);
-    if (passwordLines.length + sentinelPasswords.length + users.length === 0) {
-      conversion.set('auth.none', {}, enabled);
-      return;
-    }
+
+  if (!isEnabled) conversion.drop('auth', `${toggle?.key} is not true`);
+  if (!needsLogin(auth)) {
+    conversion.set('auth.none', {}, toggle);
+    return;
   }
   const hasChartPassword = isEnabled && conversion.hasInput('password');
   if (users.length > 0) convertAcl(conversion, users, hasChartPassword || passwordLines.length > 0);
-  if (sentinelAuth && !isOn(sentinelAuth.value) && sentinelPasswords.length === 0)
-    conversion.set('passwordlessDiscovery', true, sentinelAuth);
-  const isInChartSecret = hasChartPassword || users.some(({ from }) => from.rule === 'aclUserMap');
-  if (conversion.get('auth.acl') !== undefined) addAclSecretStep(conversion);
-  else addSecretStep(conversion, isInChartSecret ? chartSecret : undefined);
+  if (isSentinelOpen(auth)) conversion.set('passwordlessDiscovery', true, auth.sentinelToggle);
+
+  if (conversion.get('auth.acl') !== undefined) {
+    addAclSecretStep(conversion);
+    return;
+  }
+  // The Valkey chart has no key for a password, but it stores those of its users in a Secret.
+  const isInChartSecret =
+    hasChartPassword || users.some(({ source }) => source.rule === 'aclUserMap');
+  addPasswordSecretStep(conversion, isInChartSecret ? chartSecret : undefined);
 }
 
-function isPassword({ name, args }: Line): boolean {
-  return name === 'requirepass' && !/^(""|'')$/.test(args);
+function readAuth(conversion: Conversion, directives: Directives): ChartAuth {
+  const toggle = conversion.read('auth');
+  const isEnabled = isOn(toggle?.value ?? true);
+  const sentinelPasswords = [
+    ...readSentinelPasswords(conversion),
+    ...directives.sentinel.filter(setsPassword),
+  ];
+  // With auth disabled, some charts still load their users and others do not. Leaving the users
+  // unread reports them as dangerous, so that the user decides.
+  const usersFromKeys = isEnabled ? readUsers(conversion) : [];
+  return {
+    toggle,
+    isEnabled,
+    passwordLines: directives.redis.filter(setsPassword),
+    sentinelPasswords,
+    sentinelToggle: conversion.read('sentinelAuth') ?? conversion.read('sentinelPasswordEnabled'),
+    users: [...usersFromKeys, ...parseUserLines(directives.redis)],
+  };
 }
 
-/** The settings that give Sentinel a password of its own. */
+function setsPassword({ name, args }: Line): boolean {
+  return name === 'requirepass' && args !== '""' && args !== "''";
+}
+
+/** In a chart that has a toggle for Sentinel's password, only the toggle counts. */
 function readSentinelPasswords(conversion: Conversion): Setting[] {
-  const enabled = conversion.one('sentinelPasswordEnabled');
-  const passwords = conversion.all('sentinelPassword');
-  if (enabled === undefined) return passwords;
-  return isOn(enabled.value) ? [enabled] : [];
+  const toggle = conversion.read('sentinelPasswordEnabled');
+  const passwords = conversion.readAll('sentinelPassword');
+  if (toggle === undefined) return passwords;
+  return isOn(toggle.value) ? [toggle] : [];
+}
+
+function needsLogin({ isEnabled, passwordLines, sentinelPasswords, users }: ChartAuth): boolean {
+  return isEnabled || passwordLines.length > 0 || sentinelPasswords.length > 0 || users.length > 0;
+}
+
+/** Whether the chart's Sentinel answered clients that sent no password. */
+function isSentinelOpen({ sentinelToggle, sentinelPasswords }: ChartAuth): boolean {
+  if (sentinelToggle === undefined) return false;
+  return !isOn(sentinelToggle.value) && sentinelPasswords.length === 0;
 }
 
 /**
  * Sets `auth` for a chart with users. An unrestricted `default` user's password becomes the
  * release's internal password, so that clients without a username can still log in.
+ *
+ * @param hasPassword whether the chart sets a password outside of its users
  */
-function convertAcl(conversion: Conversion, users: ChartUser[], hasPassword: boolean): void {
-  const given = users.filter(({ name }) => name === 'default').pop();
-  // Without a line for `default`, it has all permissions, and the chart's password or none.
-  const isUnrestricted = given === undefined || (given.isEnabled && given.isUnrestricted);
-  const isOpen = given?.isOpen ?? !hasPassword;
-  if (isUnrestricted && isOpen)
-    conversion.warn(
-      { key: (given ?? users[0]).from.key, part: 'user default' },
-      'clients without a password had all permissions, and must now log in',
-    );
-  const others = users.filter((user) => user !== given || !isUnrestricted);
-  const props = others.flatMap((user) => convertUser(conversion, user));
-  const existing = (given ? given.password : conversion.get('auth.fromSecret')) as Tree | undefined;
-  const from = users.map((user) => user.from);
-  if (isUnrestricted && props.length === 0) {
-    conversion.set('auth', existing && { fromSecret: existing }, ...from);
+function convertAcl(
+  conversion: Conversion,
+  users: readonly ChartUser[],
+  hasPassword: boolean,
+): void {
+  // If the chart does not define the default user, it has all permissions and the chart's password.
+  const defaultUser = users.filter(({ name }) => name === 'default').at(-1);
+  const isDefaultUnrestricted =
+    defaultUser === undefined || (defaultUser.isEnabled && defaultUser.isUnrestricted);
+  const isDefaultOpen = defaultUser?.acceptsAnyPassword ?? !hasPassword;
+  if (isDefaultUnrestricted && isDefaultOpen) {
+    const { key } = (defaultUser ?? users[0]).source;
+    const why = 'clients without a password had all permissions, and must now log in';
+    conversion.warn({ key, part: 'user default' }, why);
+  }
+
+  const namedUsers = isDefaultUnrestricted ? users.filter((user) => user !== defaultUser) : users;
+  const userProps = convertUsers(conversion, namedUsers);
+  const password = findDefaultPassword(conversion, defaultUser);
+  const sources = users.map(({ source }) => source);
+  const needsAcl = !isDefaultUnrestricted || userProps.length > 0;
+  if (!needsAcl) {
+    conversion.set('auth', password && { fromSecret: password }, ...sources);
     return;
   }
-  const { secret, key: internalKey = 'redis-password' } = existing ?? {};
-  const internal = isUnrestricted && !isOpen && secret ? { secret, internalKey } : {};
-  conversion.set('auth', { acl: { ...internal, users: props } }, ...from);
+  const { secret, key: internalKey = 'redis-password' } = password ?? {};
+  const keepsPassword = isDefaultUnrestricted && !isDefaultOpen && secret;
+  const acl = keepsPassword ? { secret, internalKey, users: userProps } : { users: userProps };
+  conversion.set('auth', { acl }, ...sources);
 }
 
-/** The commands never have a password in an argument. */
-function addSecretStep(conversion: Conversion, old?: ChartSecret): void {
-  if (conversion.get('auth.fromSecret.secret') !== undefined) return;
-  if (old?.isAdopted) {
-    // Without existingSecret, the chart ignores a key in the values.
-    conversion.set('auth.fromSecret.key', old.key);
-    return;
-  }
-  const name = shellWord(conversion.get('name'));
-  const key = shellWord(conversion.get('auth.fromSecret.key') ?? 'redis-password');
-  if (old === undefined) {
-    conversion.steps.push(`Put the server's password in the Secret ${name}, under the key ${key}.`);
-    return;
-  }
-  const namespace = conversion.get('namespace');
-  const kubectl = namespace === undefined ? 'kubectl' : `kubectl -n ${shellWord(namespace)}`;
-  const path = `jsonpath='{.data.${old.key}}'`;
-  const read = `${kubectl} get secret ${shellWord(old.name)} -o ${path} | base64 -d`;
-  const write = `${kubectl} create secret generic ${name} --from-file=${key}=/dev/stdin`;
-  conversion.steps.push(
-    name === old.name
-      ? `helm uninstall deletes the Secret. Save the password before, and restore it after:\n` +
-          `password=$(${read})\nprintf %s "$password" | ${write}`
-      : `Copy the password from the chart's Secret:\n${read} |\n  ${write}`,
-  );
-}
-
-function addAclSecretStep(conversion: Conversion): void {
-  const secret = conversion.get('auth.acl.secret');
-  const keys = [
-    ...(secret === undefined ? ["internal-password (the default user's)"] : []),
-    ...trees(conversion.get('auth.acl.users'))
-      .filter((user) => user.secret === undefined)
-      .map(({ name }) => shellWord(`${name}-password`)),
-    ...(conversion.get('metrics.enabled') === false ? [] : ['exporter-password (new)']),
-    ...(conversion.get('proxy') === undefined ? [] : ['proxy-password (new)']),
-  ];
-  if (keys.length > 0)
-    conversion.steps.push(
-      `Put these passwords in the Secret ${shellWord(secret ?? conversion.get('name'))}: ` +
-        `${keys.join(', ')}. helm uninstall deletes the chart's own Secret.`,
-    );
+/** The existing `secret` and `key` with the default user's password, if the values name any. */
+function findDefaultPassword(conversion: Conversion, defaultUser?: ChartUser): Tree | undefined {
+  if (defaultUser !== undefined) return defaultUser.password;
+  return conversion.get('auth.fromSecret') as Tree | undefined;
 }

@@ -1,6 +1,12 @@
+// Converts the directives of redis.conf and sentinel.conf. Some have a prop of their own, some are
+// set by the release, and the rest go to `redisConfig` and `sentinelConfig`.
+
+import { isDirective } from '../charts';
 import type { Conversion } from '../conversion';
+import type { Setting } from '../settings';
+import { keepEviction, keepMaxLag, keepPersistence } from './directive-defaults';
 import { type Line, parseFlags, parseLine, parseLines } from './lines';
-import { toDuration, toNumber } from './table';
+import { toDuration, toNumber, toQuantity, toScalar, unquote } from './notation';
 
 /** The directives that a chart passes to its servers, in the order in which they read them. */
 export interface Directives {
@@ -9,55 +15,69 @@ export interface Directives {
 }
 
 export function readDirectives(conversion: Conversion): Directives {
-  const single = conversion.settings.flatMap((setting) =>
-    typeof setting.rule === 'object' && 'directive' in setting.rule
-      ? parseLine(setting, `${setting.rule.directive} ${setting.value}`)
-      : [],
-  );
-  // The commands are a list, or a string with commas.
-  const disabled = conversion.all('disabledCommands').flatMap((setting) => {
-    const commands = String(setting.value).match(/[^\s,]+/g) ?? [];
-    return commands.map((command) => parseLine(setting, `rename-command ${command} ""`));
-  });
   return {
     redis: [
-      ...conversion.all('earlyConf', 'redisConf').flatMap(parseLines),
-      ...single,
-      ...conversion.all('memberConf').flatMap(parseLines),
-      ...conversion.all('flags').flatMap(parseFlags),
-      ...disabled,
+      ...conversion.readAll('earlyConf', 'redisConf').flatMap(parseLines),
+      ...readDirectiveKeys(conversion),
+      ...conversion.readAll('memberConf').flatMap(parseLines),
+      ...conversion.readAll('flags').flatMap(parseFlags),
+      ...conversion.readAll('disabledCommands').flatMap(parseDisabledCommands),
     ],
-    sentinel: conversion.all('sentinelConf').flatMap(parseLines).map(normalizeSentinelLine),
+    sentinel: conversion.readAll('sentinelConf').flatMap(parseLines).map(toShortSentinelLine),
   };
 }
 
-/** Turns `sentinel parallel-syncs mymaster 1` into the short form that redis-ha uses. */
-function normalizeSentinelLine(line: Line): Line {
-  const [name, , ...args] = line.args.split(/\s+/);
-  return line.name === 'sentinel' ? { ...line, part: name, name, args: args.join(' ') } : line;
+/** Reads the keys that stand for a single directive, such as `config.maxMemory`. */
+function readDirectiveKeys(conversion: Conversion): Line[] {
+  const lines: Line[] = [];
+  for (const setting of conversion.settings) {
+    const { rule, value } = setting;
+    if (isDirective(rule)) lines.push(parseLine(setting, `${rule.directive} ${value}`));
+  }
+  return lines;
 }
 
-/** Sentinel's process-level settings. Its other directives are per master. */
-const SENTINEL_PROCESS =
+/** The commands are a list, or a string such as `FLUSHDB,FLUSHALL`. */
+function parseDisabledCommands(setting: Setting): Line[] {
+  const commands = String(setting.value).match(/[^\s,]+/g) ?? [];
+  return commands.map((command) => parseLine(setting, `rename-command ${command} ""`));
+}
+
+/** Turns `sentinel parallel-syncs mymaster 1` into `parallel-syncs 1`, as redis-ha writes it. */
+function toShortSentinelLine(line: Line): Line {
+  if (line.name !== 'sentinel') return line;
+  const [name, _masterName, ...args] = line.args.split(/\s+/);
+  return { ...line, part: name, name, args: args.join(' ') };
+}
+
+/**
+ * How the directives of Sentinel's process begin, such as `loglevel` and `tcp-keepalive`. The
+ * others apply to one master, and are written with `sentinel` before them.
+ */
+const SENTINEL_PROCESS_DIRECTIVE =
   /^(log|syslog|tls-|tcp-|port|bind|dir|daemon|pid|protected|acl|user|include|maxclients|timeout)/;
 
+/** The directives that `convertAuth` and `keepPersistence` convert. */
+const CONVERTED_ELSEWHERE = ['requirepass', 'user', 'appendonly', 'save'];
+
 /** The directives that have a prop of their own, and how to write their value. */
-const PROPS = new Map<string, [prop: string, convert: (args: string) => unknown]>([
-  ['maxmemory', ['maxmemory', toQuantity]],
-  ['maxmemory-policy', ['maxmemoryPolicy', String]],
-  ['min-replicas-to-write', ['failover.minReplicasToWrite', toNumber]],
-  ['min-replicas-max-lag', ['failover.minReplicasMaxLag', (seconds) => `${seconds}s`]],
-  ['down-after-milliseconds', ['failover.downAfter', toDuration]],
-  ['failover-timeout', ['failover.timeout', toDuration]],
-  ['cluster-node-timeout', ['failover.nodeTimeout', toDuration]],
-  ['cluster-require-full-coverage', ['requireFullCoverage', toScalar]],
+const DEDICATED_PROPS = new Map<string, { prop: string; convert: (args: string) => unknown }>([
+  ['maxmemory', { prop: 'maxmemory', convert: toQuantity }],
+  ['maxmemory-policy', { prop: 'maxmemoryPolicy', convert: String }],
+  ['min-replicas-to-write', { prop: 'failover.minReplicasToWrite', convert: toNumber }],
+  ['min-replicas-max-lag', { prop: 'failover.minReplicasMaxLag', convert: (lag) => `${lag}s` }],
+  ['down-after-milliseconds', { prop: 'failover.downAfter', convert: toDuration }],
+  ['failover-timeout', { prop: 'failover.timeout', convert: toDuration }],
+  ['cluster-node-timeout', { prop: 'failover.nodeTimeout', convert: toDuration }],
+  ['cluster-require-full-coverage', { prop: 'requireFullCoverage', convert: toScalar }],
 ]);
 
 /**
- * The lines that a release replaces without harm. Synth refuses its other reserved directives,
- * because leaving out `bind 127.0.0.1` or `aclfile` would widen access or break clients.
+ * The lines that a release replaces without harm, such as `dir /data` and `port 6379`. Its other
+ * reserved directives are copied for synth to refuse, because leaving out `bind 127.0.0.1` or
+ * `aclfile` would widen access or break clients.
  */
-const REPLACED = [
+const REPLACED_LINES = [
   /^(dir|dbfilename|appendfilename|appenddirname|daemonize|supervised|pidfile|logfile) /,
   /^(shutdown-timeout|shutdown-on-sig(term|int)|(announce|resolve)-hostnames) /,
   /^(repl-diskless-load|repl-rdb-channel|dual-channel-replication-enabled) /,
@@ -68,74 +88,63 @@ const REPLACED = [
   /^bind (0\.0\.0\.0|\*)( |$)/,
 ];
 
+/** The first argument without its quotes, and the rest: `"FLUSHDB" ""`, `pubsub 32mb 8mb 60`. */
+const FIRST_ARGUMENT_AND_REST = /^["']?(\S+?)["']?\s+(.*)$/;
+
 /** Converts directives, except passwords and users. The last one wins, as in the files. */
 export function convertDirectives(conversion: Conversion, { redis, sentinel }: Directives): void {
-  for (const line of sentinel.filter(({ name }) => name !== 'requirepass')) {
-    const name = SENTINEL_PROCESS.test(line.name) ? line.name : `sentinel ${line.name}`;
-    convertLine(conversion, line, 'sentinelConfig', name);
+  for (const line of sentinel) {
+    if (line.name === 'requirepass') continue;
+    const key = SENTINEL_PROCESS_DIRECTIVE.test(line.name) ? line.name : `sentinel ${line.name}`;
+    convertLine(conversion, line, 'sentinelConfig', key);
   }
-  for (const line of redis)
+  for (const line of redis) {
+    if (CONVERTED_ELSEWHERE.includes(line.name)) continue;
     if (line.name === 'loadmodule') convertModule(conversion, line);
-    else if (!/^(requirepass|user|appendonly|save)$/.test(line.name))
-      convertLine(conversion, line, 'redisConfig', line.name);
-  const findLast = (name: string) => redis.filter((line) => line.name === name).pop();
-  const saves = redis.filter(({ name }) => name === 'save');
-  convertPersistence(conversion, findLast('appendonly'), saves);
-  convertEviction(conversion, findLast('maxmemory-policy'));
-  convertLag(conversion, findLast('min-replicas-max-lag'));
+    else convertLine(conversion, line, 'redisConfig', line.name);
+  }
+  keepPersistence(conversion, redis);
+  keepEviction(conversion, redis);
+  keepMaxLag(conversion, redis);
 }
 
-function convertLine(conversion: Conversion, line: Line, prop: string, name: string): void {
-  const own = PROPS.get(line.name);
-  const [, first, rest] = /^["']?(\S+?)["']?\s+(.*)$/.exec(line.args) ?? [];
-  if (!conversion.mayCopy(line, line.part, line.args)) return;
-  if (REPLACED.some((pattern) => pattern.test(`${line.name} ${unquote(line.args)}`)))
+/** @param key the directive's key in `configProp`, where it goes unless it has a prop of its own */
+function convertLine(conversion: Conversion, line: Line, configProp: string, key: string): void {
+  const dedicated = DEDICATED_PROPS.get(line.name);
+  if (conversion.containsPassword(line.part, line.args)) {
+    conversion.warnOfPassword(line, line.part);
+  } else if (isReplaced(line)) {
     conversion.omit(line, 'left out, because the release sets this directive itself');
-  else if (own) conversion.set(own[0], own[1](unquote(line.args)), line);
-  else if (!/^[a-z]/.test(name) || name in {} || /[$`]/.test(line.args))
+  } else if (dedicated) {
+    conversion.set(dedicated.prop, dedicated.convert(unquote(line.args)), line);
+  } else if (!isValidKey(key) || hasShellExpansion(line.args)) {
     conversion.warn(line, 'import cannot read this directive: write it without variables');
-  else if (first && name === 'rename-command')
-    conversion.set([prop, `${name} ${first.toUpperCase()}`], rest, line);
-  else if (first && name === 'client-output-buffer-limit')
-    conversion.set([prop, `${name} ${first}`], rest, line);
-  else conversion.set([prop, name], toScalar(line.args), line);
+  } else {
+    const entry = toConfigEntry(key, line.args);
+    conversion.set([configProp, entry.key], entry.value, line);
+  }
 }
 
-/** A release has an append-only file by default, whereas a server by itself takes snapshots. */
-function convertPersistence(conversion: Conversion, append: Line | undefined, saves: Line[]): void {
-  const isAppending = unquote(append?.args ?? 'no') !== 'no';
-  if (append === undefined) conversion.setDefault('redisConfig.appendonly', false);
-  else if (!(append.isChartDefault && isAppending))
-    conversion.set('redisConfig.appendonly', toScalar(unquote(append.args)), append);
-  if (isAppending && saves.every(({ isChartDefault }) => isChartDefault)) return;
-  // `save` lines add up, and `save ""` clears the preceding ones.
-  const points = saves.map(({ args }) => unquote(args));
-  const save = points.slice(points.lastIndexOf('') + 1).join(' ') || '""';
-  if (saves.length > 0) conversion.set('redisConfig.save', save, ...saves);
-  else conversion.setDefault('redisConfig.save', '3600 1 300 100 60 10000');
+function isReplaced({ name, args }: Line): boolean {
+  return REPLACED_LINES.some((pattern) => pattern.test(`${name} ${unquote(args)}`));
 }
 
-/** Without maxmemory, a server ignores its eviction policy. A release always has a maxmemory. */
-function convertEviction(conversion: Conversion, policy?: Line): void {
-  if (conversion.get('maxmemory') !== undefined) return;
-  conversion.drop('maxmemory', 'the release derives maxmemory from the memory limit');
-  if (policy?.isChartDefault) conversion.drop('maxmemoryPolicy', 'the chart had no maxmemory');
-  else if (policy && unquote(policy.args) !== 'noeviction')
-    conversion.warn(policy, 'without maxmemory the server never evicted keys, but now it can');
+/** A key such as `constructor` would shadow a property of every JavaScript object. */
+function isValidKey(key: string): boolean {
+  return /^[a-z]/.test(key) && !(key in Object.prototype);
 }
 
-/** The release allows a lag of one second less than downAfter, unless the chart allowed less. */
-function convertLag(conversion: Conversion, lag?: Line): void {
-  const prop = 'failover.minReplicasMaxLag';
-  if (lag && !lag.isChartDefault) return;
-  const seconds = Number(lag?.args ?? 10);
-  const downAfter = String(conversion.get('failover.downAfter') ?? '4s');
-  const allowed = Number.parseInt(downAfter, 10) / (downAfter.endsWith('ms') ? 1000 : 1) - 1;
-  // redis-ha, the only chart with a default lag, also needs a replica by default.
-  const replicas = conversion.get('failover.minReplicasToWrite') ?? (lag ? 1 : 0);
-  if (replicas !== 0 && conversion.get('members') !== 1 && seconds < allowed)
-    conversion.setDefault(prop, `${seconds}s`);
-  else conversion.drop(prop, "the release's own limit is stricter");
+function hasShellExpansion(args: string): boolean {
+  return args.includes('$') || args.includes('`');
+}
+
+/** A directive that occurs once for each command or class of clients has that in its key. */
+function toConfigEntry(key: string, args: string): { key: string; value: unknown } {
+  const [, first, rest] = FIRST_ARGUMENT_AND_REST.exec(args) ?? [];
+  if (first && key === 'rename-command')
+    return { key: `${key} ${first.toUpperCase()}`, value: rest };
+  if (first && key === 'client-output-buffer-limit') return { key: `${key} ${first}`, value: rest };
+  return { key, value: toScalar(args) };
 }
 
 /** The official image's modules, by filename. */
@@ -146,33 +155,16 @@ const MODULES = new Map([
   ['redistimeseries', 'TIME_SERIES'],
 ]);
 
+/** A module that is loaded without arguments: `rejson` in `/opt/modules/rejson.so`. */
+const MODULE_FILENAME = /(\w+)\.so["']?$/;
+
 function convertModule(conversion: Conversion, line: Line): void {
-  const module = MODULES.get(/(\w+)\.so["']?$/.exec(line.args)?.[1] ?? '');
+  const [, filename = ''] = MODULE_FILENAME.exec(line.args) ?? [];
+  const module = MODULES.get(filename);
   if (module) conversion.append('modules', [module], line);
   else
     conversion.warn(
       line,
       'the release does not load this module as given: see modules and engine.fromImage',
     );
-}
-
-const UNITS = new Map(Object.entries({ kb: 'Ki', mb: 'Mi', gb: 'Gi', k: 'k', m: 'M', g: 'G' }));
-
-/** `400mb` is `400Mi`, and `400m` is `400M`. Undefined for 0, which means no limit. */
-export function toQuantity(size: string): string | undefined {
-  const [, digits, unit] = /^(\d+)([a-z]*)$/i.exec(size) ?? [];
-  if (digits === undefined) return size;
-  if (Number(digits) === 0) return undefined;
-  if (unit !== '') return `${digits}${UNITS.get(unit.toLowerCase()) ?? unit}`;
-  return digits.endsWith('000000')
-    ? `${digits.slice(0, -6)}M`
-    : `${Math.floor(Number(digits) / 2 ** 20)}Mi`;
-}
-
-function toScalar(args: string): unknown {
-  return /^(yes|no)$/.test(args) ? args === 'yes' : toNumber(args);
-}
-
-function unquote(args: string): string {
-  return args.replaceAll(/["']/g, '');
 }

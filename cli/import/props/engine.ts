@@ -1,47 +1,129 @@
 import { newestVersion } from '../../../lib/internal';
 import type { Chart } from '../charts';
 import type { Conversion } from '../conversion';
+import type { Setting } from '../settings';
 
-const OFFICIAL =
+/** The settings that select the server's image. The values may have any of them, or none. */
+interface ImageSettings {
+  readonly registry?: Setting;
+  readonly repository?: Setting;
+  readonly tag?: Setting;
+  readonly digest?: Setting;
+}
+
+/** The server's image, as far as the values describe it. */
+interface Image {
+  /** The repository without a tag, such as `bitnami/redis`; empty for the chart's default. */
+  readonly repository: string;
+  /** The tag, which may end in a digest: `8.2.1-alpine@sha256:...`. */
+  readonly tag?: string;
+  readonly family: string;
+  /** The version in the tag, such as `8`, `8.2` or `8.2.1`; empty if it has none. */
+  readonly tagVersion: string;
+  /** The newest full version that the tag could mean. */
+  readonly version: string;
+}
+
+/** `redis`, `docker.io/valkey/valkey`, `public.ecr.aws/docker/library/redis`, or nothing at all. */
+const OFFICIAL_IMAGE =
   /^(docker\.io\/?|public\.ecr\.aws\/docker\/)?(library\/redis|redis|valkey\/valkey)?$/;
-const BITNAMI = /^bitnami(legacy|secure)?\/(redis|redis-cluster|valkey)$/;
+/** `bitnami/redis`, `bitnamilegacy/valkey` */
+const BITNAMI_REPOSITORY = /^bitnami(legacy|secure)?\/(redis|redis-cluster|valkey)$/;
+/** `mirror/redis` or `team-valkey`, but not `redis/redis-stack`. */
+const SERVER_REPOSITORY = /(^|[/-])(redis|redis-cluster|valkey)$/;
+/** The engine in the last part of a repository: `valkey` in `mirror/valkey-bundle`. */
+const FAMILY_IN_REPOSITORY = /(redis|valkey)[^/]*$/;
+/** A repository, and optionally a tag: `registry:5000/redis:8.2`. */
+const REPOSITORY_AND_TAG = /^(.*?)(?::([^/:]+))?$/s;
+/** Up to three numbers at the start of a tag: `8.2.1` in `v8.2.1-debian-12`. */
+const VERSION_IN_TAG = /^v?(\d+(?:\.\d+){0,2})/;
+
+const DOCKER_HUB = ['docker.io', 'registry-1.docker.io'];
 
 /**
  * Converts the server's image. The engine must read the chart's data, so a tag without a full
  * version becomes the newest version that it could mean.
  */
 export function convertEngine(conversion: Conversion, chart: Chart): void {
-  const [registry, repository, tag, digest] = (
-    ['imageRegistry', 'imageRepository', 'imageTag', 'imageDigest'] as const
-  ).map((input) => conversion.one(input));
-  // redis-ha 2 has the whole image in one value.
-  const [, path, inlineTag] = /^(.*?)(?::([^/:]+))?$/s.exec(`${repository?.value ?? ''}`) ?? [];
-  // A Redis chart can also run the Valkey image.
-  const family = /(redis|valkey)[^/]*$/.exec(path)?.[1] ?? chart.family;
-  // YAML reads an unquoted 8.10 as 8.1, a version that Redis does not have.
-  const fullTag = tag?.value === 8.1 && family === 'redis' ? '8.10' : (tag?.value ?? inlineTag);
-  const [label, pinned] = String(fullTag ?? '').split('@');
-  // The tag of an image with another name need not be the server's version.
-  const isServer = /(^|[/-])(redis|redis-cluster|valkey)$|^$/.test(path);
-  const [, given = ''] = (isServer && /^v?(\d+(?:\.\d+){0,2})/.exec(label)) || [];
-  const version = given.split('.').length === 3 ? given : newestVersion(family, given);
-  const image = [registry?.value, path].filter(Boolean).join('/');
+  const settings: ImageSettings = {
+    registry: conversion.read('imageRegistry'),
+    repository: conversion.read('imageRepository'),
+    tag: conversion.read('imageTag'),
+    digest: conversion.read('imageDigest'),
+  };
+  const image = parseImage(settings, chart);
+  const fullName = [settings.registry?.value, image.repository].filter(Boolean).join('/');
+  if (chart.hasCustomImages) replaceWithOfficialImage(conversion, settings, image);
+  else if (OFFICIAL_IMAGE.test(fullName)) keepOfficialImage(conversion, settings, image);
+  else keepOtherImage(conversion, settings, image, fullName);
+}
 
-  if (chart.hasCustomImages) {
-    if (repository && !BITNAMI.test(path))
-      conversion.warn(repository, 'the release runs the official image: see engine.fromImage');
-    else if (registry && !/^(registry-1\.)?docker\.io$/.test(String(registry.value)))
-      conversion.set('imageRegistry', conversion.get('imageRegistry') ?? registry.value, registry);
-    conversion.ignore(digest, 'the release runs the official image');
-    if (conversion.mode.hasOlderServer && !repository && !tag && !digest) return;
-  } else if (!OFFICIAL.test(image)) {
-    const usual = family === 'redis' ? 'library/redis' : 'valkey/valkey';
-    const reference = `${path ? image : `${image}/${usual}`}:${fullTag ?? version}`;
-    const fromImage = { image: reference, family: family.toUpperCase(), version };
-    conversion.set('engine.fromImage', fromImage, registry, repository, tag);
-    return;
-  }
-  const isPinned = pinned !== undefined && version === given && !chart.hasCustomImages;
-  const engine = isPinned ? { version: label, digest: pinned } : version;
-  conversion.set(`engine.${family}`, engine, tag);
+function parseImage(settings: ImageSettings, chart: Chart): Image {
+  // redis-ha 2 has the repository and the tag in one value.
+  const reference = String(settings.repository?.value ?? '');
+  const [, repository, inlineTag] = REPOSITORY_AND_TAG.exec(reference) ?? [];
+  // A Redis chart can also run the Valkey image.
+  const family = FAMILY_IN_REPOSITORY.exec(repository)?.[1] ?? chart.family;
+  const tag = settings.tag ? toTag(settings.tag.value, family) : inlineTag;
+  const tagVersion = findServerVersion(repository, tag);
+  const isFullVersion = tagVersion.split('.').length === 3;
+  const version = isFullVersion ? tagVersion : newestVersion(family, tagVersion);
+  return { repository, tag, family, tagVersion, version };
+}
+
+function toTag(value: unknown, family: string): string {
+  // YAML reads an unquoted 8.10 as 8.1, a version that Redis does not have.
+  return value === 8.1 && family === 'redis' ? '8.10' : String(value);
+}
+
+function findServerVersion(repository: string, tag = ''): string {
+  // The tag of an image with another name need not be the server's version.
+  if (repository !== '' && !SERVER_REPOSITORY.test(repository)) return '';
+  return VERSION_IN_TAG.exec(tag)?.[1] ?? '';
+}
+
+/** Bitnami's images depend on the chart's scripts, so only their version and mirror are kept. */
+function replaceWithOfficialImage(
+  conversion: Conversion,
+  { registry, repository, tag, digest }: ImageSettings,
+  image: Image,
+): void {
+  if (repository && !BITNAMI_REPOSITORY.test(image.repository))
+    conversion.warn(repository, 'the release runs the official image: see engine.fromImage');
+  else if (registry && !DOCKER_HUB.includes(String(registry.value)))
+    conversion.set('imageRegistry', conversion.get('imageRegistry') ?? registry.value, registry);
+  conversion.ignore(digest, 'the release runs the official image');
+
+  const isChartDefault = !repository && !tag && !digest;
+  const suitsDefaultEngine = isChartDefault && conversion.mode.hasOlderServer;
+  if (!suitsDefaultEngine) conversion.set(`engine.${image.family}`, image.version, tag);
+}
+
+/** A digest is kept only with a full version, because otherwise the release picks the version. */
+function keepOfficialImage(conversion: Conversion, settings: ImageSettings, image: Image): void {
+  const { tag = '', family, tagVersion, version } = image;
+  const [tagName, digest] = tag.split('@');
+  const isPinned = digest !== undefined && version === tagVersion;
+  const engine = isPinned ? { version: tagName, digest } : version;
+  conversion.set(`engine.${family}`, engine, settings.tag);
+}
+
+/** @param fullName the registry and the repository, as far as the values have them */
+function keepOtherImage(
+  conversion: Conversion,
+  settings: ImageSettings,
+  { repository, family, version, tag = version }: Image,
+  fullName: string,
+): void {
+  // A registry without a repository is a mirror of the official image.
+  const officialRepository = family === 'redis' ? 'library/redis' : 'valkey/valkey';
+  const name = repository === '' ? `${fullName}/${officialRepository}` : fullName;
+  const fromImage = { image: `${name}:${tag}`, family: family.toUpperCase(), version };
+  conversion.set(
+    'engine.fromImage',
+    fromImage,
+    settings.registry,
+    settings.repository,
+    settings.tag,
+  );
 }

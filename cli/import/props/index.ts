@@ -3,6 +3,7 @@ import type { Conversion } from '../conversion';
 import { convertAuth } from './auth';
 import { convertDirectives, readDirectives } from './directives';
 import { convertEngine } from './engine';
+import { convertExporter } from './exporter';
 import { convertNames, type Names } from './names';
 import { convertNetwork } from './network';
 import { convertPlacement } from './placement';
@@ -13,7 +14,7 @@ import { adjustSizes } from './sizes';
 import { applyTable } from './table';
 import { convertTls } from './tls';
 
-export { readSize } from './sizes';
+export { parseDirectiveSize } from './sizes';
 
 /** Converts a chart's settings into props. A later step may read the props of an earlier one. */
 export function convertProps(conversion: Conversion, chart: Chart, names: Names): void {
@@ -21,6 +22,7 @@ export function convertProps(conversion: Conversion, chart: Chart, names: Names)
   const oldName = convertNames(conversion, chart, names);
   convertEngine(conversion, chart);
   convertPods(conversion);
+  convertExporter(conversion);
   convertPlacement(conversion);
   convertTls(conversion, oldName);
   convertNetwork(conversion, chart, oldName);
@@ -29,10 +31,7 @@ export function convertProps(conversion: Conversion, chart: Chart, names: Names)
   convertShards(conversion);
   adjustRanges(conversion);
   adjustSizes(conversion);
-  const secret = {
-    name: `${oldName}${chart.secretSuffix ?? ''}`,
-    key: chart.secretKey,
-    isAdopted: names.adopt,
-  };
-  convertAuth(conversion, directives, secret);
+  const { secretSuffix = '', secretKey } = chart;
+  const chartSecret = { name: oldName + secretSuffix, key: secretKey, isAdopted: names.adopt };
+  convertAuth(conversion, directives, chartSecret);
 }

@@ -1,7 +1,7 @@
 import { printable } from '../../text';
-import type { Chart } from '../charts';
+import type { Chart, Mode } from '../charts';
 import type { Conversion } from '../conversion';
-import { shellWord } from '../text';
+import { shellWord } from '../shell';
 
 /** What decides the names, besides the values. */
 export interface Names {
@@ -16,43 +16,84 @@ export interface Names {
   readonly adopt: boolean;
 }
 
+/** The charts cut their names to the length of a DNS label. */
+const MAX_NAME_LENGTH = 63;
+
 /**
- * Derives the release's name as the charts do: the Helm release name, followed by the chart name
- * unless it already contains that.
+ * Sets the release's name and namespace, and tells the user which names change for clients.
  *
  * @returns the prefix of the chart's object names
  */
 export function convertNames(conversion: Conversion, { helmName }: Chart, names: Names): string {
-  const { mode, steps } = conversion;
-  const [full, override] = [conversion.one('name'), conversion.one('nameOverride')];
-  const chart = String(override?.value ?? names.section ?? helmName);
-  const release = names.release ?? chart;
-  const whole = String(full?.value ?? (release.includes(chart) ? release : `${release}-${chart}`));
-  const oldName = whole.slice(0, 63).replace(/-$/, '');
-  const newName = oldName.endsWith('-ha') ? oldName.slice(0, -'-ha'.length) : `${oldName}-ha`;
-  const name = names.keepNames ? oldName : newName;
-  conversion.set('name', name, full, override);
+  const fullnameOverride = conversion.read('name');
+  const nameOverride = conversion.read('nameOverride');
+  const chartName = String(nameOverride?.value ?? names.section ?? helmName);
+  const fullname = String(fullnameOverride?.value ?? defaultFullname(chartName, names.release));
+  const oldName = fullname.slice(0, MAX_NAME_LENGTH).replace(/-$/, '');
+  const name = names.keepNames ? oldName : chooseNewName(oldName);
+  conversion.set('name', name, fullnameOverride, nameOverride);
   conversion.set('namespace', conversion.get('namespace') ?? names.namespace);
-  if (full === undefined && names.release === undefined)
-    steps.push(
+
+  const isGuess = fullnameOverride === undefined && names.release === undefined;
+  if (isGuess)
+    conversion.steps.push(
       `If the chart's objects are not named ${shellWord(oldName)}..., set fullnameOverride in ` +
         'the values and import again.',
     );
-  const hasProxy = conversion.get('proxy') !== undefined;
-  const proxySuffix = Object.keys(mode.renamed).find((old) => mode.renamed[old] === '-master');
-  const masterSuffix = names.adopt && hasProxy ? proxySuffix : mode.masterSuffix;
-  const renamed = Object.entries(mode.renamed)
-    .filter(([, suffix]) => suffix !== '-master' || (hasProxy && !names.adopt))
-    .map(([oldSuffix, suffix]) => `${oldName}${oldSuffix} -> ${name}${suffix}`);
-  if (!names.keepNames) {
-    const masterName = conversion.get('masterName');
-    renamed.unshift(`${oldName} -> ${name}`);
-    if (masterName !== undefined) renamed.push(`master name ${masterName} -> ${name}`);
-    conversion.drop('masterName', 'with new names, the master name is the release name');
-    if (conversion.get('auth.fromSecret.secret') === undefined)
-      conversion.drop('auth.fromSecret.key', 'the release uses a new Secret');
-  } else if (masterSuffix) conversion.set('services.master.name', oldName + masterSuffix);
-  if (renamed.length > 0)
-    steps.push(printable(`Update clients that use these names: ${renamed.join(', ')}.`));
+  const renames = listRenames(conversion, names, oldName, name);
+  if (renames.length > 0)
+    conversion.steps.push(printable(`Update clients that use these names: ${renames.join(', ')}.`));
+
+  if (names.keepNames) keepMasterServiceName(conversion, names, oldName);
+  else dropOldNames(conversion);
   return oldName;
+}
+
+/** As in the charts: the Helm release's name, and then the chart's unless it contains that. */
+function defaultFullname(chartName: string, releaseName?: string): string {
+  if (releaseName === undefined) return chartName;
+  return releaseName.includes(chartName) ? releaseName : `${releaseName}-${chartName}`;
+}
+
+/** A name under which the release can run beside the chart. */
+function chooseNewName(oldName: string): string {
+  return oldName.endsWith('-ha') ? oldName.replace(/-ha$/, '') : `${oldName}-ha`;
+}
+
+/** The names that clients use and that change, each as `old -> new`. */
+function listRenames(
+  conversion: Conversion,
+  { keepNames, adopt }: Names,
+  oldName: string,
+  name: string,
+): string[] {
+  const renames: string[] = [];
+  if (!keepNames) renames.push(`${oldName} -> ${name}`);
+  // The Service <name>-master comes with the proxy, and with --adopt it keeps its old name.
+  const isMasterServiceRenamed = conversion.get('proxy') !== undefined && !adopt;
+  for (const [oldSuffix, newSuffix] of Object.entries(conversion.mode.renamed)) {
+    if (newSuffix === '-master' && !isMasterServiceRenamed) continue;
+    renames.push(`${oldName}${oldSuffix} -> ${name}${newSuffix}`);
+  }
+  const masterName = conversion.get('masterName');
+  if (!keepNames && masterName !== undefined) renames.push(`master name ${masterName} -> ${name}`);
+  return renames;
+}
+
+/** Gives the master's Service the name that it has in the chart, if that is not <name>-master. */
+function keepMasterServiceName(conversion: Conversion, { adopt }: Names, oldName: string): void {
+  const { mode } = conversion;
+  const adoptsProxy = adopt && conversion.get('proxy') !== undefined;
+  const suffix = adoptsProxy ? findOldMasterSuffix(mode) : mode.masterSuffix;
+  if (suffix) conversion.set('services.master.name', oldName + suffix);
+}
+
+function findOldMasterSuffix({ renamed }: Mode): string | undefined {
+  return Object.keys(renamed).find((oldSuffix) => renamed[oldSuffix] === '-master');
+}
+
+function dropOldNames(conversion: Conversion): void {
+  conversion.drop('masterName', 'with new names, the master name is the release name');
+  if (conversion.get('auth.fromSecret.secret') === undefined)
+    conversion.drop('auth.fromSecret.key', 'the release uses a new Secret');
 }

@@ -1,126 +1,159 @@
 import { RELEASE_LABEL } from '../../../lib/internal';
-import type { Chart } from '../charts';
-import type { Conversion, Setting } from '../conversion';
-import { isEmpty, isOn, isTree, leaves, type Tree, trees, valueAt } from '../tree';
-import { toText } from './table';
+import type { Chart, PolicyTraits } from '../charts';
+import type { Conversion } from '../conversion';
+import type { Setting } from '../settings';
+import { isEmpty, isOn, type Tree, treesIn } from '../tree';
+import { listAdmittedPeers, opensPort, type Port, selectPeers } from './peers';
+import { listPortNumbers, METRICS_PORT, SENTINEL_PORT, SERVER_PORT } from './ports';
 
-/** A TCP port, which an ingress rule may give by its number or by a name. */
-interface Port {
-  readonly number: number;
-  readonly names: RegExp;
+const ALLOW_FROM = 'networkPolicy.allowFrom';
+
+/** A chart's NetworkPolicy: its settings, and what follows from them. */
+interface ChartPolicy {
+  readonly traits: PolicyTraits;
+  /** Whether any client may connect. In most charts, the key is `allowExternal`. */
+  readonly open?: Setting;
+  /** The same for scrapers of metrics. */
+  readonly openMetrics?: Setting;
+  readonly clientNamespaces?: Setting;
+  readonly clientPods?: Setting;
+  readonly metricsNamespaces?: Setting;
+  readonly metricsPods?: Setting;
+  /** The settings that are lists of ingress rules. */
+  readonly ingress: readonly Setting[];
+  readonly ports: { readonly server: Port; readonly sentinel: Port; readonly metrics: Port };
+  /** The peers that stand for "no restriction". */
+  readonly everybody: readonly Tree[];
 }
 
-const SENTINEL: Port = { number: 26379, names: /sentinel/ };
-
-/** Converts network access. If the chart has a NetworkPolicy, the release admits no other peers. */
+/**
+ * Converts network access. If the chart has a NetworkPolicy, the release admits no other peers.
+ *
+ * @param oldName the prefix of the chart's object names
+ */
 export function convertNetwork(conversion: Conversion, chart: Chart, oldName: string): void {
-  const { policy = {} } = chart;
-  const enabled = conversion.one('policy');
-  if (!isOn(enabled?.value ?? true)) {
+  const enabled = conversion.read('policy');
+  if (enabled !== undefined && !isOn(enabled.value)) {
     conversion.set('networkPolicy.enabled', false, enabled);
     conversion.steps.push(
       `If your own NetworkPolicies select the chart's pods, add those with ${RELEASE_LABEL}.`,
     );
     return;
   }
-  conversion.all('proxyPolicy');
-  const [open, openMetrics] = [conversion.one('openPolicy'), conversion.one('openMetrics')];
-  const clients = [conversion.one('clientNamespaces'), conversion.one('clientPods')];
-  const scrapers = [conversion.one('metricsNamespaces'), conversion.one('metricsPods')];
-  const ingress = conversion.all('ingress');
-  // The rules of redis-ha's proxy don't apply to the servers' pods.
-  const memberRules = ingress
-    .filter(({ key }) => !key.startsWith('haproxy.'))
-    .flatMap(({ value }) => trees(value));
+  // The release's policy always covers its proxy, so this toggle only needs to be marked as read.
+  conversion.readAll('proxyPolicy');
+  const policy = readPolicy(conversion, chart);
+  warnOfOtherPorts(conversion, policy);
+  if (isOn(policy.open?.value)) conversion.set(ALLOW_FROM, policy.everybody, policy.open);
+  else restrictClients(conversion, policy, oldName);
+  if (restrictsMetrics(conversion, policy)) restrictScrapers(conversion, policy);
+}
 
-  const server = { number: findServerPort(conversion), names: /^(tcp|(tcp-)?(redis|valkey))$/ };
-  const metrics = {
-    number: Number(conversion.get('metrics.port') ?? 9121),
-    names: /metrics|exporter/,
+function readPolicy(conversion: Conversion, chart: Chart): ChartPolicy {
+  const metricsPort = Number(conversion.get('metrics.port') ?? METRICS_PORT);
+  return {
+    traits: chart.policy ?? {},
+    open: conversion.read('openPolicy'),
+    openMetrics: conversion.read('openMetrics'),
+    clientNamespaces: conversion.read('clientNamespaces'),
+    clientPods: conversion.read('clientPods'),
+    metricsNamespaces: conversion.read('metricsNamespaces'),
+    metricsPods: conversion.read('metricsPods'),
+    ingress: conversion.readAll('ingress'),
+    ports: {
+      // The charts name this port `tcp`, `redis` or `tcp-redis`, and likewise for Valkey.
+      server: { number: findServerPort(conversion), names: /^(tcp|(tcp-)?(redis|valkey))$/ },
+      sentinel: { number: SENTINEL_PORT, names: /sentinel/ },
+      metrics: { number: metricsPort, names: /metrics|exporter/ },
+    },
+    everybody: listEverybody(conversion),
   };
-  for (const setting of ingress)
-    if (
-      trees(setting.value).some(
-        (rule) => ![server, SENTINEL, metrics].some((port) => opens(rule, port)),
-      )
-    )
-      conversion.warn(setting, 'the release opens no other ports: add a NetworkPolicy for those');
-
-  // The clients of an exposed Service are not pods.
-  const isExposed = /LOAD_BALANCER|NODE_PORT/.test(JSON.stringify(conversion.get('services')));
-  const anybody = [{ podsAnywhere: {} }, ...(isExposed ? [{ addresses: '0.0.0.0/0' }] : [])];
-  const admitted = (rules: readonly Tree[], port: Port) =>
-    rules.filter((rule) => opens(rule, port)).flatMap((rule) => listPeers(rule) ?? anybody);
-
-  const isOpen = isOn(open?.value);
-  if (isOpen) conversion.set('networkPolicy.allowFrom', anybody, open);
-  else {
-    const local = policy.admitsNamespace
-      ? { of: { podSelector: {} } }
-      : { pods: { [`${oldName}-client`]: 'true' } };
-    const selected = policy.needsNamespaceLabels && !clients[0] ? [] : selectPeers(clients);
-    const builtIn = [...(open ? [local] : []), ...selected];
-    conversion.set('networkPolicy.allowFrom', builtIn, open, ...clients);
-    const atSentinel = admitted(memberRules, SENTINEL).map((peer) => JSON.stringify(peer));
-    for (const setting of ingress) {
-      const peers = admitted(trees(setting.value), server);
-      conversion.append('networkPolicy.allowFrom', peers, setting);
-      const isWider = peers.some((peer) => !atSentinel.includes(JSON.stringify(peer)));
-      if (isWider && conversion.mode.name === 'Sentinel')
-        conversion.warn(setting, 'these clients could not reach Sentinel, and now they can');
-    }
-    if (isEmpty(conversion.get('networkPolicy.allowFrom')))
-      conversion.steps.push('The values allow no clients: list them in networkPolicy.allowFrom.');
-  }
-
-  // The proxy always serves metrics. Without an exporter, the chart opened no port for metrics.
-  const hasExporter = conversion.get('metrics.enabled') !== false;
-  const isScraped = openMetrics && hasExporter ? isOn(openMetrics.value) : isOpen;
-  if (isScraped || !(hasExporter || conversion.get('proxy'))) return;
-  const rules = memberRules.filter(({ ports }) => !(policy.hasDefaultPorts && isEmpty(ports)));
-  const peers = [...selectPeers(scrapers), ...admitted(rules, metrics)];
-  conversion.set('networkPolicy.allowMetricsFrom', peers, openMetrics, ...scrapers);
 }
 
-/** Builds a peer from namespace and pod labels. */
-function selectPeers(selectors: readonly (Setting | undefined)[]): Tree[] {
-  // Anything but a map is left for synth to refuse, because an empty map would select everything.
-  const [namespaceLabels, labels] = selectors.map((selector) =>
-    isTree(selector?.value)
-      ? Object.fromEntries(Object.entries(selector.value).map(([key, each]) => [key, toText(each)]))
-      : selector?.value,
-  );
-  if (namespaceLabels === undefined) return labels ? [{ pods: labels }] : [];
-  // Below its key, a text would pass for a label named namespaceLabels.
-  if (!isTree(namespaceLabels)) return [{ podsInNamespaces: namespaceLabels }];
-  return [{ podsInNamespaces: { namespaceLabels, ...(labels ? { labels } : {}) } }];
-}
-
+/** The port on which the chart's servers listen without TLS. */
 function findServerPort({ settings }: Conversion): number {
   const ports = settings
     .filter(({ key, rule }) => rule === 'port' && !/sentinel|tls|haproxy/.test(key))
-    .flatMap(({ value }) => leaves({ value }));
-  return ports.map(({ value }) => Number(value)).find((port) => port > 0) ?? 6379;
+    .flatMap(({ value }) => listPortNumbers(value));
+  return ports[0] ?? SERVER_PORT;
 }
 
-function opens({ ports }: Tree, { number, names }: Port): boolean {
-  if (isEmpty(ports)) return true;
-  return trees(ports).some(({ port, endPort, protocol }) => {
-    if ((protocol ?? 'TCP') !== 'TCP') return false;
-    if (port === undefined || names.test(String(port))) return true;
-    return Number(port) <= number && number <= Number(endPort ?? port);
-  });
+/** Every pod, and every address if a Service is exposed, because its clients are not pods. */
+function listEverybody(conversion: Conversion): Tree[] {
+  const services = JSON.stringify(conversion.get('services') ?? {});
+  const isExposed = services.includes('LOAD_BALANCER') || services.includes('NODE_PORT');
+  return isExposed ? [{ podsAnywhere: {} }, { addresses: '0.0.0.0/0' }] : [{ podsAnywhere: {} }];
 }
 
-/** The peers of an ingress rule, or of redis-ha's `selectors`; undefined if it admits everybody. */
-function listPeers({ from, selectors, ...others }: Tree): Tree[] | undefined {
-  const peers = from ?? selectors;
-  if (!isEmpty(peers)) return trees(peers).map(toPeer);
-  return Object.keys(others).every((key) => key === 'ports') ? undefined : [];
+function warnOfOtherPorts(conversion: Conversion, { ingress, ports }: ChartPolicy): void {
+  const opensKnownPort = (rule: Tree) => Object.values(ports).some((port) => opensPort(rule, port));
+  for (const setting of ingress) {
+    if (!treesIn(setting.value).every(opensKnownPort))
+      conversion.warn(setting, 'the release opens no other ports: add a NetworkPolicy for those');
+  }
 }
 
-/** Prefers `addresses` to an `ipBlock`, which our Helm chart does not have. */
-function toPeer(peer: Tree): Tree {
-  const cidr = valueAt(peer, 'ipBlock.cidr');
-  return cidr !== undefined && leaves(peer).length === 1 ? { addresses: cidr } : { of: peer };
+function restrictClients(conversion: Conversion, policy: ChartPolicy, oldName: string): void {
+  const { open, clientNamespaces, clientPods, ports, everybody } = policy;
+  const clients = [...listBuiltInClients(policy, oldName), ...listSelectedClients(policy)];
+  conversion.set(ALLOW_FROM, clients, open, clientNamespaces, clientPods);
+
+  // A release has one list of clients for both the server and Sentinel.
+  const hasSentinel = conversion.mode.name === 'Sentinel';
+  for (const setting of policy.ingress) {
+    const peers = listAdmittedPeers(treesIn(setting.value), ports.server, everybody);
+    conversion.append(ALLOW_FROM, peers, setting);
+    if (hasSentinel && !peers.every((peer) => couldReachSentinel(peer, policy)))
+      conversion.warn(setting, 'these clients could not reach Sentinel, and now they can');
+  }
+  if (isEmpty(conversion.get(ALLOW_FROM)))
+    conversion.steps.push('The values allow no clients: list them in networkPolicy.allowFrom.');
+}
+
+/** The clients that a chart admits by itself when `allowExternal` is false. */
+function listBuiltInClients({ open, traits }: ChartPolicy, oldName: string): Tree[] {
+  if (open === undefined) return [];
+  if (traits.admitsNamespace) return [{ of: { podSelector: {} } }];
+  return [{ pods: { [`${oldName}-client`]: 'true' } }];
+}
+
+function listSelectedClients({ traits, clientNamespaces, clientPods }: ChartPolicy): Tree[] {
+  if (traits.needsNamespaceLabels && clientNamespaces === undefined) return [];
+  return selectPeers(clientNamespaces?.value, clientPods?.value);
+}
+
+function couldReachSentinel(peer: Tree, policy: ChartPolicy): boolean {
+  const { ports, everybody } = policy;
+  const admittedPeers = listAdmittedPeers(listMemberRules(policy), ports.sentinel, everybody);
+  return admittedPeers.some((admitted) => JSON.stringify(admitted) === JSON.stringify(peer));
+}
+
+/** The ingress rules for the servers' pods, which do not include those of redis-ha's proxy. */
+function listMemberRules({ ingress }: ChartPolicy): Tree[] {
+  return ingress
+    .filter(({ key }) => !key.startsWith('haproxy.'))
+    .flatMap(({ value }) => treesIn(value));
+}
+
+/** Whether the release serves metrics, and the chart did not let just any pod scrape them. */
+function restrictsMetrics(conversion: Conversion, { open, openMetrics }: ChartPolicy): boolean {
+  const hasExporter = conversion.get('metrics.enabled') !== false;
+  if (hasExporter) return !isOn((openMetrics ?? open)?.value);
+  // The proxy always serves metrics. Without an exporter, the chart ignored `openMetrics`.
+  const hasProxy = conversion.get('proxy') !== undefined;
+  return hasProxy && !isOn(open?.value);
+}
+
+function restrictScrapers(conversion: Conversion, policy: ChartPolicy): void {
+  const { traits, openMetrics, metricsNamespaces, metricsPods, ports, everybody } = policy;
+  const memberRules = listMemberRules(policy);
+  const rules = traits.hasDefaultPorts
+    ? memberRules.filter((rule) => !isEmpty(rule.ports))
+    : memberRules;
+  const scrapers = [
+    ...selectPeers(metricsNamespaces?.value, metricsPods?.value),
+    ...listAdmittedPeers(rules, ports.metrics, everybody),
+  ];
+  const sources = [openMetrics, metricsNamespaces, metricsPods];
+  conversion.set('networkPolicy.allowMetricsFrom', scrapers, ...sources);
 }

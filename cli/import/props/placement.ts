@@ -1,54 +1,76 @@
-import type { Conversion, Setting } from '../conversion';
-import { isEmpty, isOn, isTree, merge, type Tree, trees, valueAt } from '../tree';
+import type { Conversion } from '../conversion';
+import type { Setting } from '../settings';
+import { isEmpty, isOn, isTree, type Tree, toTree, treesIn, valueAt } from '../tree';
 
-const HOST = 'kubernetes.io/hostname';
-/** The second form is the label before Kubernetes 1.17. */
-const ZONE = /^(topology|failure-domain\.beta)\.kubernetes\.io\/zone$/;
+const HOST_LABEL = 'kubernetes.io/hostname';
+/** The second one is the label before Kubernetes 1.17. */
+const ZONE_LABELS = ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone'];
 
-/** Converts affinity and spread. Their selectors go, because they match the chart's pods. */
+/**
+ * Converts affinity and topology spread constraints. Their label selectors are not copied, because
+ * they match the chart's pods. The release adds its own.
+ */
 export function convertPlacement(conversion: Conversion): void {
-  const [affinity, preset] = [conversion.one('affinity'), conversion.one('antiAffinity')];
+  const affinity = conversion.read('affinity');
+  const preset = conversion.read('antiAffinity');
   if (affinity) {
     convertAffinity(conversion, affinity);
     conversion.ignore(preset, `${affinity.key} takes precedence`);
   } else if (preset) {
+    // A preset is `hard` or `soft`, or in redis-ha true or false.
     const isHard = isOn(preset.value) && preset.value !== 'soft';
     conversion.set('placement.antiAffinity', isHard ? 'REQUIRED' : 'PREFERRED', preset);
   }
-  for (const setting of conversion.all('spread'))
-    for (const { labelSelector, ...constraint } of listConstraints(setting.value)) {
-      const strength = constraint.whenUnsatisfiable === 'DoNotSchedule' ? 'REQUIRED' : 'PREFERRED';
-      if (ZONE.test(String(constraint.topologyKey)) && constraint.maxSkew === 1)
-        conversion.set('placement.zoneSpread', strength, setting);
-      else conversion.append('placement.topologySpreadConstraints', [constraint], setting);
-    }
+  for (const setting of conversion.readAll('spread')) convertSpread(conversion, setting);
 }
 
+/** Turns pod anti-affinity into the release's own props, and copies the rest of the affinity. */
 function convertAffinity(conversion: Conversion, setting: Setting): void {
-  const { podAntiAffinity, ...others } = merge(setting.value);
-  const [required, preferred] = ['required', 'preferred'].map((strength) =>
-    trees(valueAt(podAntiAffinity, `${strength}DuringSchedulingIgnoredDuringExecution`)).map(
-      (term) => String(valueAt(term.podAffinityTerm ?? term, 'topologyKey')),
-    ),
-  );
-  const strength = required.includes(HOST) ? 'REQUIRED' : 'PREFERRED';
+  const { podAntiAffinity, ...otherAffinity } = toTree(setting.value);
+  const required = listTopologyKeys(podAntiAffinity, 'required');
+  const preferred = listTopologyKeys(podAntiAffinity, 'preferred');
+  const strength = required.includes(HOST_LABEL) ? 'REQUIRED' : 'PREFERRED';
   conversion.set('placement.antiAffinity', strength, setting);
-  if (required.some((key) => ZONE.test(key))) conversion.set('placement.zoneSpread', 'REQUIRED');
-  if (!isEmpty(others)) conversion.set('placement.affinity', others, setting);
-  if ([...required, ...preferred].some((key) => key !== HOST && !ZONE.test(key)))
+  if (required.some(isZoneLabel)) conversion.set('placement.zoneSpread', 'REQUIRED');
+  if (!isEmpty(otherAffinity)) conversion.set('placement.affinity', otherAffinity, setting);
+  if ([...required, ...preferred].some((key) => key !== HOST_LABEL && !isZoneLabel(key)))
     conversion.warn(
       setting,
       'members spread only over nodes and zones: set placement.topologySpreadConstraints',
     );
 }
 
+function listTopologyKeys(podAntiAffinity: unknown, strength: 'required' | 'preferred'): string[] {
+  const terms = valueAt(podAntiAffinity, `${strength}DuringSchedulingIgnoredDuringExecution`);
+  // A preferred term has a weight, and the term itself under `podAffinityTerm`.
+  return treesIn(terms).map((term) => String(valueAt(term.podAffinityTerm ?? term, 'topologyKey')));
+}
+
+function isZoneLabel(topologyKey: unknown): boolean {
+  return ZONE_LABELS.includes(String(topologyKey));
+}
+
+/** An even spread over zones has a prop of its own. Any other constraint is copied. */
+function convertSpread(conversion: Conversion, setting: Setting): void {
+  for (const { labelSelector, ...constraint } of listConstraints(setting.value)) {
+    if (isZoneLabel(constraint.topologyKey) && constraint.maxSkew === 1) {
+      const strength = constraint.whenUnsatisfiable === 'DoNotSchedule' ? 'REQUIRED' : 'PREFERRED';
+      conversion.set('placement.zoneSpread', strength, setting);
+    } else {
+      conversion.append('placement.topologySpreadConstraints', [constraint], setting);
+    }
+  }
+}
+
 /** Accepts a list, or redis-ha's single constraint with its `enabled` key and defaults. */
 function listConstraints(value: unknown): Tree[] {
-  if (!isTree(value)) return trees(value);
-  const constraint = {
-    maxSkew: Number(value.maxSkew || 1),
-    topologyKey: value.topologyKey || 'topology.kubernetes.io/zone',
-    whenUnsatisfiable: value.whenUnsatisfiable || 'ScheduleAnyway',
-  };
-  return isOn(value.enabled) ? [constraint] : [];
+  if (!isTree(value)) return treesIn(value);
+  if (!isOn(value.enabled)) return [];
+  return [
+    {
+      maxSkew: Number(value.maxSkew || 1),
+      topologyKey: value.topologyKey || 'topology.kubernetes.io/zone',
+      whenUnsatisfiable: value.whenUnsatisfiable || 'ScheduleAnyway',
+    },
+  ];
 }

@@ -1,58 +1,71 @@
-import { checkType, findRefusal, type Refusal, resolveFailover } from '../../../lib/internal';
+// Charts accept numbers that a release refuses. Where there is one safe replacement, import makes
+// it and tells the user. A malformed number is left for synth to refuse.
+
+import { checkType, resolveFailover } from '../../../lib/internal';
+import { catchRefusal } from '../../release-file';
 import type { Conversion } from '../conversion';
-import { merge, type Tree } from '../tree';
+import { type Tree, toTree } from '../tree';
 
-/** Throws the library's refusal, if there is one, for one prop of a section. */
-type Check = (prop: Tree, section: Tree, members: number) => void;
+/** A prop whose range is in its `@limit` tag. */
+interface FixedRange {
+  readonly section: string;
+  readonly name: string;
+  /** The struct that declares the prop. */
+  readonly struct: string;
+}
 
-const checkLimits =
-  (struct: string): Check =>
-  (prop) =>
-    checkType(struct, '', prop);
+/** A failover prop whose range depends on the number of members and on other failover props. */
+interface DependentRange {
+  readonly section: 'failover';
+  readonly name: string;
+  readonly dependsOn: readonly string[];
+}
 
-const checkFailoverWith =
-  (...others: string[]): Check =>
-  (prop, section, members) =>
-    resolveFailover(members, merge(...others.map((name) => ({ [name]: section[name] })), prop));
+type Range = FixedRange | DependentRange;
 
-/**
- * The props whose default is the one safe answer to a number that is out of range. A row's range
- * depends only on the rows above it.
- */
-const RANGES: readonly [section: string, name: string, check: Check][] = [
-  ['pod', 'terminationGracePeriod', checkLimits('RedisPodProps')],
-  ['failover', 'nodeTimeout', checkLimits('ClusterFailoverProps')],
-  ['failover', 'downAfter', checkLimits('FailoverProps')],
-  ['failover', 'quorum', checkFailoverWith()],
-  ['failover', 'minReplicasMaxLag', checkFailoverWith('downAfter')],
-  ['failover', 'timeout', checkFailoverWith('downAfter', 'minReplicasMaxLag')],
+/** The props that fall back to their default. A row depends only on the rows above it. */
+const RANGES: readonly Range[] = [
+  { section: 'pod', name: 'terminationGracePeriod', struct: 'RedisPodProps' },
+  { section: 'failover', name: 'nodeTimeout', struct: 'ClusterFailoverProps' },
+  { section: 'failover', name: 'downAfter', struct: 'FailoverProps' },
+  { section: 'failover', name: 'quorum', dependsOn: [] },
+  { section: 'failover', name: 'minReplicasMaxLag', dependsOn: ['downAfter'] },
+  { section: 'failover', name: 'timeout', dependsOn: ['downAfter', 'minReplicasMaxLag'] },
 ];
 
-/** Replaces the numbers that a release cannot have. Malformed ones are left for synth to refuse. */
-export function adjustRanges(conversion: Conversion): void {
-  const given = conversion.get('members') ?? 3;
-  if (typeof given !== 'number') return;
-  // Up, so that the data has no fewer copies.
-  const members = [2, 4, 6, 8].includes(given) ? given + 1 : given;
-  if (members !== given)
-    conversion.adjust('members', members, `${given} tolerate no more failures than ${given - 1}`);
+/** `2`, `30s` or `1500ms`. */
+const NUMBER_OR_DURATION = /^\d+(m?s)?$/;
 
-  for (const [section, name, check] of RANGES) {
-    const props = merge(conversion.get(section));
+export function adjustRanges(conversion: Conversion): void {
+  const givenMembers = conversion.get('members') ?? 3;
+  if (typeof givenMembers !== 'number') return;
+  const members = adjustMembers(conversion, givenMembers);
+  for (const range of RANGES) {
+    const { section, name } = range;
+    const props = toTree(conversion.get(section));
     if (props[name] === undefined) continue;
-    if (!/^\d+(m?s)?$/.test(String(props[name]))) return;
-    const refusal = catchRefusal(() => check({ [name]: props[name] }, props, members));
+    // The ranges of the remaining rows may depend on this value.
+    if (!NUMBER_OR_DURATION.test(String(props[name]))) return;
+    const refusal = catchRefusal(() => checkRange(range, props, members));
     if (refusal?.prop.endsWith(name))
       conversion.adjust(`${section}.${name}`, undefined, refusal.reason);
   }
 }
 
-function catchRefusal(check: () => void): Refusal | undefined {
-  try {
-    check();
-    return undefined;
-  } catch (error) {
-    if (findRefusal(error) === undefined) throw error;
-    return findRefusal(error);
-  }
+/** Makes the number of members odd, and returns it. Rounding up keeps all copies of the data. */
+function adjustMembers(conversion: Conversion, members: number): number {
+  if (![2, 4, 6, 8].includes(members)) return members;
+  const reason = `${members} tolerate no more failures than ${members - 1}`;
+  conversion.adjust('members', members + 1, reason);
+  return members + 1;
+}
+
+/** @throws the library's refusal of the prop, without regard to unrelated props of its section */
+function checkRange(range: Range, sectionProps: Tree, members: number): void {
+  if ('struct' in range) checkType(range.struct, '', pick(sectionProps, [range.name]));
+  else resolveFailover(members, pick(sectionProps, [...range.dependsOn, range.name]));
+}
+
+function pick(props: Tree, names: readonly string[]): Tree {
+  return Object.fromEntries(Object.entries(props).filter(([name]) => names.includes(name)));
 }

@@ -1,3 +1,6 @@
+// A chart lets the data fill the memory limit and the volume, whereas a release keeps room in both
+// for saving and replication. This file raises them until the chart's data fits.
+
 import {
   type Buffers,
   type DataFiles,
@@ -11,96 +14,166 @@ import {
   volumeNeeded,
 } from '../../../lib/internal';
 import type { Conversion } from '../conversion';
-import { merge, type Tree } from '../tree';
-import { toQuantity } from './directives';
+import { type Tree, toTree } from '../tree';
+import { toQuantity } from './notation';
 
 const LIMIT = 'resources.redis.memoryLimit';
 const REQUEST = 'resources.redis.memoryRequest';
-const CLAIM_SIZE = 'storage.persistentVolumeClaim.size';
+const CLAIM_SIZES = ['storage.persistentVolumeClaim.size'];
 const EMPTY_DIR_SIZES = ['storage.emptyDir.sizeLimit', 'resources.redis.ephemeralStorageLimit'];
 
-/**
- * Raises the memory limit and the volume until the chart's data fits. A chart lets data fill both,
- * whereas a release keeps room in them for saving and replication.
- */
+const GIBIBYTE = 1024 * MEBIBYTE;
+
+/** A size with a unit: `512Mi`, `1.5G`. */
+const QUANTITY = /^\d{1,6}(\.\d+)?(k|Ki|[MG]i?)$/;
+
+/** The chart's memory settings, in bytes. */
+interface ChartMemory {
+  readonly limit?: number;
+  readonly request?: number;
+  readonly maxmemory?: number;
+}
+
+/** What a release needs to hold as much data as the chart could, in bytes. */
+interface Needs {
+  /** How much data the chart could hold. */
+  readonly data: number;
+  readonly maxmemory: number;
+  readonly memoryLimit: number;
+  readonly volume: number;
+  /** Whether the release can do without a memory limit in its file, and choose one itself. */
+  readonly isDefaultLimitEnough: boolean;
+}
+
 export function adjustSizes(conversion: Conversion): void {
-  const sizes = [LIMIT, REQUEST, 'maxmemory'].map((prop) => toBytes(conversion.get(prop)));
-  // Synth refuses a malformed size.
-  if (sizes.some(Number.isNaN)) return;
-  const [limit, request, maxmemory] = sizes;
-  const config = merge(conversion.get('redisConfig'));
-  const buffers = readBuffers(config);
-  const files = readDataFiles(config, conversion.get('members') !== 1);
+  const memory: ChartMemory = {
+    limit: toBytes(conversion.get(LIMIT)),
+    request: toBytes(conversion.get(REQUEST)),
+    maxmemory: toBytes(conversion.get('maxmemory')),
+  };
+  // A malformed size is left for synth to refuse.
+  if (Object.values(memory).some(Number.isNaN)) return;
+  const config = toTree(conversion.get('redisConfig'));
+  const hasReplicas = conversion.get('members') !== 1;
+  const needs = computeNeeds(memory, readBuffers(config), readDataFiles(config, hasReplicas));
+
+  if (memory.maxmemory !== undefined && needs.maxmemory > memory.maxmemory) {
+    const reason = 'it includes a larger replication backlog';
+    conversion.adjust('maxmemory', formatBytes(needs.maxmemory), reason);
+  }
+  raiseVolume(conversion, needs);
+  if (!needs.isDefaultLimitEnough) raiseMemoryLimit(conversion, memory, needs);
+}
+
+function computeNeeds(memory: ChartMemory, buffers: Buffers, files: DataFiles): Needs {
   const deriveMaxmemory = (memoryLimit?: number) =>
     planSizes({ memoryLimit }, buffers, files).memory.maxmemory;
+  const defaultMaxmemory = deriveMaxmemory();
+  const data = estimateData(memory, defaultMaxmemory);
+  const maxmemory = data === undefined ? defaultMaxmemory : findMaxmemory(data, buffers);
+  const memoryLimit = roundUp(memoryNeeded(memoryPlan(buffers, maxmemory)), MEBIBYTE);
 
-  // Without a limit, the request is the only sign of how much data there is.
-  const usual = deriveMaxmemory();
-  const held = maxmemory ?? limit ?? (Number(request) > usual ? request : undefined);
-  const data = held === undefined ? usual : findMaxmemory(held, buffers);
-  if (maxmemory !== undefined && data > maxmemory)
-    conversion.adjust('maxmemory', formatBytes(data), 'it includes a larger replication backlog');
-  const needed = roundUp(memoryNeeded(memoryPlan(buffers, data)), 1);
-  const isDefaultEnough = limit === undefined && (maxmemory !== undefined || data <= usual);
-  const why = `${formatBytes(held ?? usual)} of data also need room for saving and replication`;
-
-  const planned = maxmemory !== undefined || isDefaultEnough ? data : deriveMaxmemory(needed);
-  const volume = volumeNeeded(planned, files);
-  for (const prop of conversion.get('storage.emptyDir') ? EMPTY_DIR_SIZES : [CLAIM_SIZE])
-    if (Number(toBytes(conversion.get(prop))) < volume)
-      conversion.adjust(prop, formatBytes(roundUp(volume, 1024)), why);
-
-  const { medium, sizeLimit } = merge(conversion.get('storage.emptyDir'));
-  const total = needed + ((medium === 'MEMORY' && toBytes(sizeLimit)) || 0);
-  if (isDefaultEnough || total <= (limit ?? 0)) return;
-  // The request would follow the limit, and the pods might no longer fit their nodes.
-  if (request === undefined) conversion.set(REQUEST, conversion.get(LIMIT));
-  const wasReserved = limit !== undefined && (request ?? limit) === limit;
-  const caveat = wasReserved ? '; the request stays, so the QoS class is Burstable' : '';
-  conversion.adjust(LIMIT, formatBytes(total), why + caveat);
-}
-
-/** The maxmemory that has room for this much data beside the release's backlog. */
-function findMaxmemory(held: number, buffers: Buffers): number {
-  // A backlog that the user has set took its share in the chart too.
-  const added = (size: number) => memoryPlan(buffers, size).backlog - (buffers.backlog ?? 0);
-  let size = Math.max(roundUp(held, 1), smallestMaxmemory(buffers));
-  while (size - added(size) < held) size += MEBIBYTE;
-  return size;
-}
-
-function readBuffers(config: Tree): Buffers {
-  const buffer = 'client-output-buffer-limit';
+  // A release derives a missing limit from maxmemory, and a missing maxmemory from the limit.
+  const hasMaxmemory = memory.maxmemory !== undefined;
+  const isDefaultLimitEnough =
+    memory.limit === undefined && (hasMaxmemory || maxmemory <= defaultMaxmemory);
+  const isDerivedFromLimit = !hasMaxmemory && !isDefaultLimitEnough;
+  const effectiveMaxmemory = isDerivedFromLimit ? deriveMaxmemory(memoryLimit) : maxmemory;
   return {
-    backlog: readSize(config['repl-backlog-size']),
-    replicaBuffer: readSize(config[`${buffer} replica`] ?? config[`${buffer} slave`]),
+    data: data ?? defaultMaxmemory,
+    maxmemory,
+    memoryLimit,
+    volume: volumeNeeded(effectiveMaxmemory, files),
+    isDefaultLimitEnough,
   };
 }
 
-function readDataFiles(config: Tree, copies: boolean): DataFiles {
+/** How much data the chart could hold; undefined if nothing says that the default is too small. */
+function estimateData(memory: ChartMemory, defaultMaxmemory: number): number | undefined {
+  const { maxmemory, limit, request } = memory;
+  if (maxmemory !== undefined) return maxmemory;
+  if (limit !== undefined) return limit;
+  // Without a limit, the request is the only sign of how much data there is.
+  return request !== undefined && request > defaultMaxmemory ? request : undefined;
+}
+
+/** The smallest maxmemory that has room for this much data beside the release's backlog. */
+function findMaxmemory(data: number, buffers: Buffers): number {
+  // A backlog that the user has set was part of maxmemory in the chart too.
+  const chartBacklog = buffers.backlog ?? 0;
+  const addedBacklog = (maxmemory: number) => memoryPlan(buffers, maxmemory).backlog - chartBacklog;
+  let maxmemory = Math.max(roundUp(data, MEBIBYTE), smallestMaxmemory(buffers));
+  while (maxmemory - addedBacklog(maxmemory) < data) maxmemory += MEBIBYTE;
+  return maxmemory;
+}
+
+function raiseVolume(conversion: Conversion, needs: Needs): void {
+  const props = conversion.get('storage.emptyDir') ? EMPTY_DIR_SIZES : CLAIM_SIZES;
+  for (const prop of props) {
+    const size = toBytes(conversion.get(prop));
+    if (size !== undefined && size < needs.volume)
+      conversion.adjust(prop, formatBytes(roundUp(needs.volume, GIBIBYTE)), describeNeeds(needs));
+  }
+}
+
+function raiseMemoryLimit(
+  conversion: Conversion,
+  { limit, request }: ChartMemory,
+  needs: Needs,
+): void {
+  const newLimit = needs.memoryLimit + memoryVolumeSize(conversion);
+  if (newLimit <= (limit ?? 0)) return;
+  // Without a request, Kubernetes requests the limit, and the pods might no longer fit their nodes.
+  if (request === undefined) conversion.set(REQUEST, conversion.get(LIMIT));
+  const wasGuaranteed = limit !== undefined && (request === undefined || request === limit);
+  const caveat = wasGuaranteed ? '; the request stays, so the QoS class is Burstable' : '';
+  conversion.adjust(LIMIT, formatBytes(newLimit), describeNeeds(needs) + caveat);
+}
+
+/** The size of a data volume that is in memory, and so counts toward the memory limit. */
+function memoryVolumeSize(conversion: Conversion): number {
+  const { medium, sizeLimit } = toTree(conversion.get('storage.emptyDir'));
+  if (medium !== 'MEMORY') return 0;
+  return toBytes(sizeLimit) || 0;
+}
+
+function describeNeeds({ data }: Needs): string {
+  return `${formatBytes(data)} of data also need room for saving and replication`;
+}
+
+function readBuffers(config: Tree): Buffers {
+  const replicaBuffer =
+    config['client-output-buffer-limit replica'] ?? config['client-output-buffer-limit slave'];
+  return {
+    backlog: parseDirectiveSize(config['repl-backlog-size']),
+    replicaBuffer: parseDirectiveSize(replicaBuffer),
+  };
+}
+
+function readDataFiles(config: Tree, hasReplicas: boolean): DataFiles {
   return {
     appendOnly: config.appendonly !== false,
     snapshots: config.save !== '""',
-    copies,
+    copies: hasReplicas,
     rewrites: {
       percentage: Number(config['auto-aof-rewrite-percentage']) || undefined,
-      minSize: readSize(config['auto-aof-rewrite-min-size']),
+      minSize: parseDirectiveSize(config['auto-aof-rewrite-min-size']),
     },
   };
 }
 
-/** The first argument of a directive, in bytes. */
-export function readSize(args: unknown): number | undefined {
-  return toBytes(toQuantity(String(args).split(' ')[0])) || undefined;
+/** The first argument of a directive, in bytes; undefined if it is missing, malformed or 0. */
+export function parseDirectiveSize(args: unknown): number | undefined {
+  const [size] = String(args).split(' ');
+  return toBytes(toQuantity(size)) || undefined;
 }
 
-/** NaN for anything but a size with a unit. */
+/** Undefined for a prop that is not set, and NaN for anything but a size with a unit. */
 function toBytes(size: unknown): number | undefined {
   if (size === undefined) return undefined;
-  const isSize = /^\d{1,6}(\.\d+)?(k|Ki|[MG]i?)$/.test(String(size));
-  return isSize ? parseBytes(String(size)) : Number.NaN;
+  return QUANTITY.test(String(size)) ? parseBytes(String(size)) : Number.NaN;
 }
 
-function roundUp(bytes: number, mebibytes: number): number {
-  return Math.ceil(bytes / mebibytes / MEBIBYTE) * mebibytes * MEBIBYTE;
+function roundUp(bytes: number, unit: number): number {
+  return Math.ceil(bytes / unit) * unit;
 }

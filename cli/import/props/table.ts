@@ -1,64 +1,123 @@
-import type { Copied, Rule } from '../charts';
-import type { Conversion, Setting } from '../conversion';
-import { isOn, isTree } from '../tree';
+// Applies the rules of a chart's table that need no other setting. The other files in this folder
+// convert the named inputs and the directives.
 
-/** Applies the rules that need no other setting: all but the named inputs and directives. */
-export function applyTable(conversion: Conversion): void {
-  const copied: Setting[] = [];
-  for (const setting of conversion.settings) {
-    const { rule, value } = setting;
-    checkLiteral(conversion, setting);
-    if (typeof rule === 'string') continue;
-    if ('harmless' in rule) conversion.ignore(setting, rule.harmless);
-    else if ('dangerous' in rule) {
-      if (rule.ifOff ? isOn(value) : asksForNothing(value)) conversion.ignore(setting, UNUSED);
-      else conversion.warn({ ...setting, part: listUsedKeys(value) }, rule.dangerous);
-    } else if ('switches' in rule) applySwitch(conversion, setting, rule.switches);
-    else if ('prop' in rule) {
-      if (isNeutral(rule, value)) conversion.ignore(setting, UNUSED);
-      else copied.push(setting);
-    }
-  }
-  const target = ({ rule }: Setting) => (rule as Copied).prop;
-  for (const prop of new Set(copied.map(target)))
-    copy(
-      conversion,
-      copied.filter((setting) => target(setting) === prop),
-    );
+import {
+  type Copied,
+  type Dangerous,
+  isCopied,
+  isDangerous,
+  isHarmless,
+  isSwitch,
+  type Rule,
+} from '../charts';
+import type { Conversion } from '../conversion';
+import type { Setting } from '../settings';
+import { isOn, isTree, type Tree, toList, toPath, valueAt } from '../tree';
+import { toDuration, toEnumName, toNumber, toText } from './notation';
+
+/** A setting whose value is copied to a prop. */
+interface CopiedSetting extends Setting {
+  readonly rule: Copied;
 }
 
 const UNUSED = 'the value is a default, or switches the feature off';
 
 /** The inputs that are booleans, although their keys need not end in `enabled`. */
-const TOGGLES: readonly Rule[] = ['auth', 'sentinelAuth', 'sentinelPasswordEnabled', 'tlsClients'];
+const BOOLEAN_INPUTS: readonly Rule[] = [
+  'auth',
+  'sentinelAuth',
+  'sentinelPasswordEnabled',
+  'tlsClients',
+];
 
-/** The inputs and types that need a list or a map, where a chart may also take a text. */
-const STRUCTURED = /^(list|stringMap|env|exporterEnv|affinity|spread|ingress|aclUsers)$/;
+/** The inputs that need a list or a map, where a chart may also take YAML in a string. */
+const STRUCTURED_INPUTS: readonly Rule[] = [
+  'env',
+  'exporterEnv',
+  'affinity',
+  'spread',
+  'ingress',
+  'aclUsers',
+];
 
-/** Reports values that Helm, or a tool before it, reads differently than import does. */
-function checkLiteral(conversion: Conversion, setting: Setting): void {
-  const { key, rule, value } = setting;
-  const isToggle = /\.(enabled|allowExternal)$/.test(key) || TOGGLES.includes(rule);
-  const isOmitted = typeof rule === 'object' && ('harmless' in rule || 'dangerous' in rule);
-  if (isToggle && typeof value === 'string' && !/^(true|yes|on)$/i.test(value))
+/** What Kubernetes uses if a field is not set, such as a Service's type or session affinity. */
+const KUBERNETES_DEFAULTS = ['None', 'auto', 'ClusterIP', 'Cluster'];
+
+export function applyTable(conversion: Conversion): void {
+  const toCopy: CopiedSetting[] = [];
+  for (const setting of conversion.settings) {
+    const { rule, value } = setting;
+    warnIfNotLiteral(conversion, setting);
+    if (isHarmless(rule)) conversion.ignore(setting, rule.harmless);
+    if (isDangerous(rule)) reportDangerous(conversion, setting, rule);
+    if (isSwitch(rule)) applySwitch(conversion, setting, rule.switches);
+    if (!isCopied(rule)) continue;
+    if (needsNoCopy(rule, value)) conversion.ignore(setting, UNUSED);
+    else toCopy.push({ ...setting, rule });
+  }
+  const props = new Set(toCopy.map(({ rule }) => rule.prop));
+  for (const prop of props) {
+    const settings = toCopy.filter(({ rule }) => rule.prop === prop);
+    copyToProp(conversion, settings);
+  }
+}
+
+/** Reports a value that Helm, or a tool before it, reads differently than import does. */
+function warnIfNotLiteral(conversion: Conversion, setting: Setting): void {
+  const { rule, value } = setting;
+  const isMisleadingString = typeof value === 'string' && !/^(true|yes|on)$/i.test(value);
+  if (isBoolean(setting) && isMisleadingString)
     conversion.warn(setting, 'Helm treats any string as true: write true or false');
-  else if (typeof value !== 'object' && STRUCTURED.test((rule as Copied).type ?? rule))
+  else if (needsStructure(rule) && typeof value !== 'object')
     conversion.warn(setting, 'import does not parse this text: write it as YAML');
-  else if (!isOmitted && rule !== 'password' && /[{$]\{/.test(JSON.stringify(value)))
+  else if (usesValue(rule) && hasPlaceholder(value))
     conversion.warn(setting, 'import does not render templates or variables: write the result');
 }
 
-/** Whether a value is empty, switched off, or a default of Kubernetes. */
-function asksForNothing(value: unknown): boolean {
-  if (!isTree(value)) return !isOn(value) || /^(None|auto|ClusterIP|Cluster)$/.test(String(value));
-  return !isOn(value.enabled ?? value.create ?? true) || Object.values(value).every(asksForNothing);
+function isBoolean({ key, rule }: Setting): boolean {
+  return (
+    key.endsWith('.enabled') || key.endsWith('.allowExternal') || BOOLEAN_INPUTS.includes(rule)
+  );
 }
 
-function listUsedKeys(value: unknown): string | undefined {
+function needsStructure(rule: Rule): boolean {
+  return isCopied(rule) ? isCollection(rule) : STRUCTURED_INPUTS.includes(rule);
+}
+
+function isCollection({ type }: Copied): boolean {
+  return type === 'list' || type === 'stringMap';
+}
+
+/** Whether a key's value goes into the release. A password never does. */
+function usesValue(rule: Rule): boolean {
+  return !isHarmless(rule) && !isDangerous(rule) && rule !== 'password';
+}
+
+/** Whether a value contains a template or a variable, which begin with `{{` and `${`. */
+function hasPlaceholder(value: unknown): boolean {
+  return /[{$]\{/.test(JSON.stringify(value));
+}
+
+/** Reports a key that import does not convert, unless its value has no effect. */
+function reportDangerous(conversion: Conversion, setting: Setting, rule: Dangerous): void {
+  const { value } = setting;
+  const hasEffect = rule.ifOff ? !isOn(value) : !isOffOrDefault(value);
+  if (hasEffect) conversion.warn({ ...setting, part: describeUsedKeys(value) }, rule.dangerous);
+  else conversion.ignore(setting, UNUSED);
+}
+
+/** Whether a value is empty, switched off, or a default of Kubernetes. */
+function isOffOrDefault(value: unknown): boolean {
+  if (!isTree(value)) return !isOn(value) || KUBERNETES_DEFAULTS.includes(String(value));
+  const isEnabled = isOn(value.enabled ?? value.create ?? true);
+  return !isEnabled || Object.values(value).every(isOffOrDefault);
+}
+
+/** Names the keys of a map that have an effect. A section with `enabled` is reported as a whole. */
+function describeUsedKeys(value: unknown): string | undefined {
   if (!isTree(value) || 'enabled' in value) return undefined;
-  return Object.keys(value)
-    .filter((key) => !asksForNothing(value[key]))
-    .join(', ');
+  const usedKeys = Object.keys(value).filter((key) => !isOffOrDefault(value[key]));
+  return usedKeys.join(', ');
 }
 
 /** Of the props with a switch, only `metrics` is on by default. */
@@ -69,23 +128,27 @@ function applySwitch(conversion: Conversion, setting: Setting, prop: string): vo
 }
 
 /** Whether a value is a flag that is off, or the default for a field of a Service. */
-function isNeutral({ type, prop }: Copied, value: unknown): boolean {
-  return (type === 'flag' || prop.startsWith('services.')) && asksForNothing(value);
+function needsNoCopy({ type, prop }: Copied, value: unknown): boolean {
+  return (type === 'flag' || prop.startsWith('services.')) && isOffOrDefault(value);
 }
 
 /** Copies the settings of one prop. Maps and lists are merged; otherwise, the first one wins. */
-function copy(conversion: Conversion, settings: readonly Setting[]): void {
-  const { prop, type } = settings[0].rule as Copied;
-  const isMerged = type === 'stringMap' || type === 'list';
-  for (const setting of isMerged ? settings : [conversion.first(settings) as Setting]) {
-    const { value, rule } = setting;
-    const { caution } = rule as Copied;
-    if (caution !== undefined) conversion.warn(setting, caution);
-    if (type === 'list' && Array.isArray(value)) copyList(conversion, setting, prop, value);
-    else if (type === 'stringMap' && isTree(value))
-      for (const [name, each] of Object.entries(value)) copyEntry(conversion, setting, name, each);
-    else if (!isMerged) conversion.set(prop, coerce(type, value), setting);
+function copyToProp(conversion: Conversion, settings: readonly CopiedSetting[]): void {
+  const [first, ...others] = settings;
+  if (isCollection(first.rule)) {
+    for (const setting of settings) copySetting(conversion, setting);
+    return;
   }
+  for (const setting of others) conversion.reportOverridden(setting, first);
+  copySetting(conversion, first);
+}
+
+function copySetting(conversion: Conversion, setting: CopiedSetting): void {
+  const { value, rule } = setting;
+  if (rule.caution !== undefined) conversion.warn(setting, rule.caution);
+  if (!isCollection(rule)) conversion.set(rule.prop, convertValue(rule.type, value), setting);
+  if (rule.type === 'list' && Array.isArray(value)) copyList(conversion, setting, rule.prop, value);
+  if (rule.type === 'stringMap' && isTree(value)) copyMap(conversion, setting, rule.prop, value);
 }
 
 /** Adds a setting's elements to a prop, except those that contain a password. */
@@ -95,49 +158,47 @@ export function copyList(
   prop: string,
   elements: readonly unknown[],
 ): void {
-  const kept = elements.filter((element, index) =>
-    conversion.mayCopy(setting, String(Object(element).name ?? index + 1), element),
-  );
-  conversion.append(prop, kept, setting);
+  const safeElements: unknown[] = [];
+  for (const [index, element] of elements.entries()) {
+    const nameOrNumber = String(valueAt(element, 'name') ?? index + 1);
+    if (conversion.containsPassword(nameOrNumber, element))
+      conversion.warnOfPassword(setting, nameOrNumber);
+    else safeElements.push(element);
+  }
+  conversion.append(prop, safeElements, setting);
 }
 
-function copyEntry(conversion: Conversion, setting: Setting, name: string, value: unknown): void {
-  if (value === null || !conversion.mayCopy(setting, name, value)) return;
-  conversion.set([...(setting.rule as Copied).prop.split('.'), name], toText(value), {
-    ...setting,
-    part: name,
-  });
-  if (name === 'backup.velero.io/backup-volumes' && !String(value).split(',').includes('data'))
-    conversion.warn(setting, "Velero would skip the release's volume, which is named data");
+/** Adds a setting's labels or annotations to a prop, except those that contain a password. */
+function copyMap(conversion: Conversion, setting: Setting, prop: string, map: Tree): void {
+  for (const [name, value] of Object.entries(map)) {
+    // In Helm, null removes a key from a map.
+    if (value === null) continue;
+    if (conversion.containsPassword(name, value)) {
+      conversion.warnOfPassword(setting, name);
+      continue;
+    }
+    conversion.set([...toPath(prop), name], toText(value), { ...setting, part: name });
+    if (name === 'backup.velero.io/backup-volumes' && !String(value).split(',').includes('data'))
+      conversion.warn(setting, "Velero would skip the release's volume, which is named data");
+  }
 }
 
-/** Converts a value to the prop's notation. Anything else is left for synth to refuse. */
-function coerce(type: Copied['type'], value: unknown): unknown {
-  if (type === 'number') return toNumber(value);
-  if (type === 'milliseconds') return toDuration(value);
-  if (type === 'seconds') return `${value}s`;
-  if (type === 'flag') return true;
-  if (type === 'enumValue') return toEnumName(value);
-  return type === 'enumValues' ? [value].flat().map(toEnumName) : toText(value);
-}
-
-export function toNumber(value: unknown): unknown {
-  return /^\d{1,15}$/.test(String(value)) ? Number(value) : value;
-}
-
-/** `5000` milliseconds are `5s`. */
-export function toDuration(milliseconds: unknown): string {
-  return `${milliseconds}ms`.replace(/000ms$/, 's');
-}
-
-/** Converts unquoted numbers and booleans to the strings that Kubernetes expects. */
-export function toText(value: unknown): unknown {
-  return ['number', 'boolean'].includes(typeof value) ? String(value) : value;
-}
-
-/** `LoadBalancer` is `LOAD_BALANCER`. */
-function toEnumName(value: unknown): string {
-  return String(value)
-    .replaceAll(/([a-z0-9])([A-Z])/g, '$1_$2')
-    .toUpperCase();
+function convertValue(type: Copied['type'], value: unknown): unknown {
+  switch (type) {
+    case 'number':
+      return toNumber(value);
+    case 'milliseconds':
+      return toDuration(value);
+    case 'seconds':
+      return `${value}s`;
+    case 'flag':
+      // A flag that is off is not copied at all.
+      return true;
+    case 'enumValue':
+      return toEnumName(value);
+    case 'enumValues':
+      return toList(value).map(toEnumName);
+    default:
+      return toText(value);
+  }
 }

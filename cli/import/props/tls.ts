@@ -1,36 +1,61 @@
-import type { Conversion, Setting } from '../conversion';
-import { isOn, leaves } from '../tree';
+import type { Conversion } from '../conversion';
+import type { Setting } from '../settings';
+import { isOn } from '../tree';
+import { listPortNumbers, SENTINEL_PORT, SERVER_PORT } from './ports';
 
-/** Converts TLS and ports. The table has already set the Secret's name and keys. */
+/**
+ * Converts TLS and ports. `applyTable` has already set the Secret's name and keys.
+ *
+ * Most charts switch TLS on with `tls.enabled`. redis-ha instead has a TLS port for the server and
+ * one for Sentinel, each of which is off if it is 0.
+ *
+ * @param oldName the prefix of the chart's object names
+ */
 export function convertTls(conversion: Conversion, oldName: string): void {
-  const [port, sentinelPort] = [conversion.one('tlsPort'), conversion.one('sentinelTlsPort')];
-  const generated = conversion.one('tlsGenerated');
-  const clients = conversion.all('tlsClients', 'tlsAuthClients');
-  const sentinelClients = conversion.all('sentinelTlsAuthClients');
-  const hasSentinelTls = isOn(sentinelPort?.value);
-  if (port && !isOn(port.value)) conversion.drop('tls', `${port.key} is not set`);
-  for (const setting of [...conversion.all('port'), port, sentinelPort])
-    checkPorts(conversion, setting);
+  const tlsPort = conversion.read('tlsPort');
+  const sentinelTlsPort = conversion.read('sentinelTlsPort');
+  const generated = conversion.read('tlsGenerated');
+  const serverClientAuth = conversion.readAll('tlsClients', 'tlsAuthClients');
+  const sentinelClientAuth = conversion.readAll('sentinelTlsAuthClients');
+  const hasSentinelTls = isOn(sentinelTlsPort?.value);
+
+  if (tlsPort && !isOn(tlsPort.value)) conversion.drop('tls', `${tlsPort.key} is not set`);
+  for (const setting of [...conversion.readAll('port'), tlsPort, sentinelTlsPort])
+    warnOfCustomPorts(conversion, setting);
   if (conversion.get('tls') === undefined) {
-    if (hasSentinelTls)
-      conversion.warn(sentinelPort, 'only Sentinel used TLS: set tls, which covers the server too');
+    const why = 'only Sentinel used TLS: set tls, which covers the server too';
+    if (hasSentinelTls) conversion.warn(sentinelTlsPort, why);
     return;
   }
-  if (port && isOn(conversion.settings.find(({ key }) => key === 'redis.port')?.value ?? true))
-    conversion.warn(port, 'the chart also accepted clients without TLS, and the release does not');
-  // One prop covers both the server and Sentinel, so the stricter value wins.
-  const all = hasSentinelTls ? [...clients, ...sentinelClients] : clients;
-  if (all.length > 0) {
-    const level = all.some(requiresCertificate) ? 'REQUIRED' : 'NONE';
-    conversion.set('tls.fromSecret.clientAuthentication', level, ...all);
+  if (tlsPort && hasPlaintextPort(conversion)) {
+    const why = 'the chart also accepted clients without TLS, and the release does not';
+    conversion.warn(tlsPort, why);
   }
-  if (conversion.get('tls.fromSecret.secret') !== undefined) return;
-  conversion.set('tls.fromSecret.secret', `${oldName}-crt`);
-  conversion.warn(
-    { key: generated?.key ?? 'tls' },
-    "the release uses the chart's certificate, which helm uninstall deletes and nothing renews: " +
-      'set tls.certManager',
+  convertClientAuthentication(
+    conversion,
+    hasSentinelTls ? [...serverClientAuth, ...sentinelClientAuth] : serverClientAuth,
   );
+  if (conversion.get('tls.fromSecret.secret') === undefined)
+    useGeneratedCertificate(conversion, oldName, generated);
+}
+
+function warnOfCustomPorts(conversion: Conversion, setting?: Setting): void {
+  const ports = listPortNumbers(setting?.value);
+  if (ports.some((port) => port !== SERVER_PORT && port !== SENTINEL_PORT))
+    conversion.warn(setting, 'Redis listens on 6379 and Sentinel on 26379: update the clients');
+}
+
+/** redis-ha keeps its port without TLS open, unless `redis.port` is 0. */
+function hasPlaintextPort({ settings }: Conversion): boolean {
+  const port = settings.find(({ key }) => key === 'redis.port');
+  return port === undefined || isOn(port.value);
+}
+
+/** One prop covers both the server and Sentinel, so the stricter value wins. */
+function convertClientAuthentication(conversion: Conversion, settings: readonly Setting[]): void {
+  if (settings.length === 0) return;
+  const level = settings.some(requiresCertificate) ? 'REQUIRED' : 'NONE';
+  conversion.set('tls.fromSecret.clientAuthentication', level, ...settings);
 }
 
 /** No chart has optional certificates. redis-ha requires them for anything but the string "no". */
@@ -38,8 +63,16 @@ function requiresCertificate({ rule, value }: Setting): boolean {
   return rule === 'tlsClients' ? isOn(value) : value !== 'no';
 }
 
-function checkPorts(conversion: Conversion, setting?: Setting): void {
-  const ports = leaves({ ports: setting?.value }).map(({ value }) => Number(value));
-  if (ports.some((port) => port > 0 && port !== 6379 && port !== 26379))
-    conversion.warn(setting, 'Redis listens on 6379 and Sentinel on 26379: update the clients');
+/** If the values name no Secret, the chart generated a certificate in one of its own. */
+function useGeneratedCertificate(
+  conversion: Conversion,
+  oldName: string,
+  generated?: Setting,
+): void {
+  conversion.set('tls.fromSecret.secret', `${oldName}-crt`);
+  conversion.warn(
+    { key: generated?.key ?? 'tls' },
+    "the release uses the chart's certificate, which helm uninstall deletes and nothing renews: " +
+      'set tls.certManager',
+  );
 }

@@ -1,5 +1,8 @@
-import type { Conversion, Setting } from '../conversion';
-import { isEmpty, isTree, type Tree, trees } from '../tree';
+// Reads ACL users in the formats of the different charts, and converts them to `auth.acl.users`.
+
+import type { Conversion } from '../conversion';
+import type { Setting } from '../settings';
+import { isEmpty, type Tree, toList, toTree, treesIn } from '../tree';
 import { type Permissions, parseAclRules } from './acl-rules';
 import { type Line, parseLines } from './lines';
 
@@ -7,87 +10,111 @@ import { type Line, parseLines } from './lines';
 export interface ChartUser extends Permissions {
   readonly name: string;
   /** The setting that defines the user. */
-  readonly from: Setting & { readonly part: string };
+  readonly source: Setting & { readonly part: string };
   /** The existing Secret with the password, and its key. */
   readonly password?: { readonly secret: unknown; readonly key: unknown };
 }
 
+/**
+ * A rule that denies a command that clients need to connect, and that every user of a release may
+ * therefore send: `-info`, `-client|setname`.
+ */
+const DENIES_CONNECTING = /^-(ping|echo|select|info|role|command|client|@connection)(\||$)/;
+
 /** Reads the users in a chart's ACL settings. */
 export function readUsers(conversion: Conversion): ChartUser[] {
-  const secret = conversion.one('aclSecret');
-  const password = (key: unknown) => secret && { secret: secret.value, key };
+  const secret = conversion.read('aclSecret');
   const users = [
-    // Bitnami's list, where an empty field means all permissions.
-    ...conversion.all('aclUsers').flatMap((setting) =>
-      trees(setting.value).map((user) => {
-        const field = (key: string, preset: string) =>
-          isEmpty(user[key]) ? preset : [user[key]].flat().join(' ');
-        const rules = [
-          field('enabled', 'on').replace('true', 'on').replace('false', 'off'),
-          secret === undefined && isEmpty(user.password) ? 'nopass' : '',
-          field('keys', '~*'),
-          field('channels', '&*'),
-          field('commands', '+@all'),
-        ];
-        return makeUser(setting, `${user.username}`, rules.join(' '), password(user.username));
-      }),
-    ),
-    // The Valkey chart's map.
-    ...conversion.all('aclUserMap').flatMap((setting) =>
-      Object.entries(isTree(setting.value) ? setting.value : {}).map(([name, user]) => {
-        const { permissions, passwordKey } = Object(user) as Tree;
-        return makeUser(setting, name, `on ${permissions ?? ''}`, password(passwordKey || name));
-      }),
-    ),
-    ...parseUsers(conversion.all('aclFile').flatMap(parseLines)),
+    ...conversion.readAll('aclUsers').flatMap((setting) => readBitnamiUsers(setting, secret)),
+    ...conversion.readAll('aclUserMap').flatMap((setting) => readValkeyUsers(setting, secret)),
+    ...parseUserLines(conversion.readAll('aclFile').flatMap(parseLines)),
   ];
-  if (users.length === 0)
-    for (const setting of conversion.all(...USER_INPUTS))
+  if (users.length === 0) {
+    for (const setting of conversion.readAll('aclUsers', 'aclUserMap', 'aclFile', 'aclSecret'))
       conversion.warn(setting, 'import cannot read these users: list them in auth.acl.users');
+  }
   return users;
 }
 
-const USER_INPUTS = ['aclUsers', 'aclUserMap', 'aclFile', 'aclSecret'] as const;
+/**
+ * Reads Bitnami's list of users, in which an empty field grants all permissions of its kind.
+ *
+ * @param secret the setting that names the Secret with the users' passwords
+ */
+function readBitnamiUsers(setting: Setting, secret?: Setting): ChartUser[] {
+  return treesIn(setting.value).map((user) => {
+    const hasPassword = secret !== undefined || !isEmpty(user.password);
+    const rules = [
+      joinRules(user.enabled, 'on').replace('true', 'on').replace('false', 'off'),
+      hasPassword ? '' : 'nopass',
+      joinRules(user.keys, '~*'),
+      joinRules(user.channels, '&*'),
+      joinRules(user.commands, '+@all'),
+    ];
+    const password = secret && { secret: secret.value, key: user.username };
+    return { ...parseUser(setting, String(user.username), rules.join(' ')), password };
+  });
+}
 
-/** Parses the `user` lines of redis.conf or of an ACL file. */
-export function parseUsers(lines: readonly Line[]): ChartUser[] {
+function joinRules(rules: unknown, defaultRule: string): string {
+  return isEmpty(rules) ? defaultRule : toList(rules).join(' ');
+}
+
+/** Reads the official Valkey chart's map from names to users. */
+function readValkeyUsers(setting: Setting, secret?: Setting): ChartUser[] {
+  return Object.entries(toTree(setting.value)).map(([name, user]) => {
+    const { permissions, passwordKey } = toTree(user);
+    const rules = permissions ?? '';
+    const password = secret && { secret: secret.value, key: passwordKey || name };
+    return { ...parseUser(setting, name, `on ${rules}`), password };
+  });
+}
+
+/** Parses the `user` lines of redis.conf or of an ACL file: `user app on ~cache:* +@read`. */
+export function parseUserLines(lines: readonly Line[]): ChartUser[] {
   return lines
     .filter(({ name }) => name === 'user')
     .map((line) => {
       const [name, ...rules] = line.args.split(/\s+/);
-      return makeUser(line, name, rules.join(' '));
+      return parseUser(line, name, rules.join(' '));
     });
 }
 
-function makeUser(
-  setting: Setting,
-  name: string,
-  rules: string,
-  password?: ChartUser['password'],
-): ChartUser {
-  return { name, from: { ...setting, part: `user ${name}` }, password, ...parseAclRules(rules) };
+function parseUser(setting: Setting, name: string, rules: string): ChartUser {
+  return { name, source: { ...setting, part: `user ${name}` }, ...parseAclRules(rules) };
 }
 
-/** The commands that every user of a release may send, because clients need them to connect. */
-const CONNECT = /^-(ping|echo|select|info|role|command|client|@connection)(\||$)/;
+/** Returns the props of the users that a release can have, and reports the others. */
+export function convertUsers(conversion: Conversion, users: readonly ChartUser[]): Tree[] {
+  const converted: Tree[] = [];
+  for (const user of users) {
+    if (!user.isEnabled) {
+      conversion.ignore(user.source, 'the user is disabled');
+    } else if (user.hasUnknownRule) {
+      const why = 'the user has an unknown ACL rule, and is omitted: add it to auth.acl.users';
+      conversion.warn(user.source, why);
+    } else {
+      for (const difference of listDifferences(user)) conversion.warn(user.source, difference);
+      const name = user.name === 'default' ? 'app' : user.name;
+      converted.push({ name, ...user.password, ...user.props });
+    }
+  }
+  return converted;
+}
 
-/** The props of a user; none if the release cannot have it. */
-export function convertUser(conversion: Conversion, user: ChartUser): Tree[] {
-  const warn = (why: string) => conversion.warn(user.from, why);
-  if (!user.isEnabled) {
-    conversion.ignore(user.from, 'the user is disabled');
-    return [];
-  }
-  if (user.hasUnknownRule) {
-    warn('the user has an unknown ACL rule, and is omitted: add it to auth.acl.users');
-    return [];
-  }
-  if (user.name === 'default')
-    warn('the default user cannot be restricted, so clients must log in as the user app');
-  if (user.isOpen) warn('the user had no password, and now needs one');
-  if (user.lost.length > 0) warn(`a release does not support ${user.lost.join(' or ')}`);
-  const { commands = [] } = user.props.access as { commands?: string[] };
-  if (commands.some((rule) => CONNECT.test(rule)))
-    warn('every user of a release may run the commands needed to connect, such as INFO');
-  return [{ name: user.name === 'default' ? 'app' : user.name, ...user.password, ...user.props }];
+/** The ways in which a user of a release differs from the same user in the chart. */
+function listDifferences({ name, acceptsAnyPassword, unsupported, props }: ChartUser): string[] {
+  const differences: string[] = [];
+  if (name === 'default')
+    differences.push(
+      'the default user cannot be restricted, so clients must log in as the user app',
+    );
+  if (acceptsAnyPassword) differences.push('the user had no password, and now needs one');
+  if (unsupported.length > 0)
+    differences.push(`a release does not support ${unsupported.join(' or ')}`);
+  if (props.access.commands?.some((rule) => DENIES_CONNECTING.test(rule)))
+    differences.push(
+      'every user of a release may run the commands needed to connect, such as INFO',
+    );
+  return differences;
 }

@@ -1,0 +1,36 @@
+import type { Conversion } from '../conversion';
+import type { Setting } from '../settings';
+import { isTree, type Tree, treesIn } from '../tree';
+import { toText } from './notation';
+import { copyList } from './table';
+
+/**
+ * A variable for the scripts of a chart's own image: `REDIS_AOF_ENABLED`, `ALLOW_EMPTY_PASSWORD`.
+ * The exporter's variables, such as `REDIS_EXPORTER_DEBUG`, also work in a release.
+ */
+const IMAGE_VARIABLE = /^(REDIS(?!_EXPORTER)|VALKEY|BITNAMI|ALLOW_EMPTY)_/;
+
+/** Adds a setting's environment variables to a prop, and reports those that have no effect. */
+export function convertEnv(conversion: Conversion, setting: Setting, prop: string): void {
+  for (const variable of listVariables(setting.value)) {
+    const name = String(variable.name);
+    if (IMAGE_VARIABLE.test(name)) {
+      const why = "only the chart's image reads this: set auth or redisConfig";
+      conversion.warn({ key: setting.key, part: name }, why);
+    } else {
+      copyList(conversion, setting, prop, [withTextValue(variable)]);
+    }
+  }
+}
+
+/** Accepts a list of variables, or a map from their names to a value or to their other fields. */
+function listVariables(variables: unknown): Tree[] {
+  if (!isTree(variables)) return treesIn(variables);
+  return Object.entries(variables).map(([name, definition]) =>
+    isTree(definition) ? { name, ...definition } : { name, value: definition ?? '' },
+  );
+}
+
+function withTextValue(variable: Tree): Tree {
+  return 'value' in variable ? { ...variable, value: toText(variable.value) } : { ...variable };
+}

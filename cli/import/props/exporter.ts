@@ -1,0 +1,67 @@
+import type { Conversion } from '../conversion';
+import type { Setting } from '../settings';
+import { isTree } from '../tree';
+import { convertEnv } from './env';
+import { parseFlags, parseLines } from './lines';
+
+/** The minor version in a reference such as `oliver006/redis_exporter:v1.83.0`. */
+const MINOR_VERSION = /(?:^|\/)redis_exporter:v1\.(\d+)/;
+
+/** Before 1.83, the exporter serves the values of keys to any scraper. */
+const OLDEST_SAFE_MINOR = 83;
+
+/** Converts the settings of the metrics exporter that `applyTable` cannot simply copy. */
+export function convertExporter(conversion: Conversion): void {
+  convertImage(conversion);
+  lowercaseActions(conversion, 'metrics.serviceMonitor.relabelings');
+  lowercaseActions(conversion, 'metrics.serviceMonitor.metricRelabelings');
+  for (const setting of conversion.readAll('exporterEnv'))
+    convertEnv(conversion, setting, 'metrics.env');
+  for (const setting of conversion.readAll('exporterArguments'))
+    convertArguments(conversion, setting);
+}
+
+/** Keeps the chart's image only if it is known to be safe. */
+function convertImage(conversion: Conversion): void {
+  const parts = conversion.readAll('exporterRegistry', 'exporterRepository', 'exporterTag');
+  const reference = joinReference(parts);
+  const minor = MINOR_VERSION.exec(reference)?.[1];
+  if (minor !== undefined && Number(minor) >= OLDEST_SAFE_MINOR) {
+    conversion.set('metrics.image', reference, ...parts);
+    return;
+  }
+  for (const setting of parts)
+    conversion.ignore(setting, 'the release has its own exporter: see metrics.image');
+}
+
+/** Joins those parts of `registry/repository:tag` that the values have. */
+function joinReference(parts: readonly Setting[]): string {
+  let reference = '';
+  for (const [index, { rule, value }] of parts.entries()) {
+    if (index > 0) reference += rule === 'exporterTag' ? ':' : '/';
+    reference += String(value);
+  }
+  return reference;
+}
+
+/** The Prometheus Operator accepts both `Replace` and `replace`, and a release only the latter. */
+function lowercaseActions(conversion: Conversion, prop: string): void {
+  const rules = conversion.get(prop);
+  if (Array.isArray(rules)) conversion.set(prop, rules.map(withLowercaseAction));
+}
+
+function withLowercaseAction(rule: unknown): unknown {
+  if (!isTree(rule) || typeof rule.action !== 'string') return rule;
+  return { ...rule, action: rule.action.toLowerCase() };
+}
+
+/** Accepts a map from the names of flags to their values, or a list of flags. */
+function convertArguments(conversion: Conversion, setting: Setting): void {
+  const flags = isTree(setting.value) ? parseLines(setting) : parseFlags(setting);
+  for (const flag of flags) {
+    const { name, args } = flag;
+    const argument = args === '' ? `--${name}` : `--${name}=${args}`;
+    if (conversion.containsPassword(name, args)) conversion.warnOfPassword(setting, name);
+    else conversion.append('metrics.args', [argument], flag);
+  }
+}

@@ -1,0 +1,55 @@
+// Converts single values from the notation of a chart or of redis.conf to that of a release file.
+// A value that does not have the expected form is passed on, so that synth refuses it.
+
+import { MEBIBYTE } from '../../../lib/internal';
+
+/** Converts a quoted whole number. One with more than 15 digits could lose precision. */
+export function toNumber(value: unknown): unknown {
+  return /^\d{1,15}$/.test(String(value)) ? Number(value) : value;
+}
+
+/** Converts unquoted numbers and booleans to the strings that Kubernetes expects. */
+export function toText(value: unknown): unknown {
+  return typeof value === 'number' || typeof value === 'boolean' ? String(value) : value;
+}
+
+/** `5000` milliseconds are `5s`, and `1500` are `1500ms`. */
+export function toDuration(milliseconds: unknown): string {
+  return `${milliseconds}ms`.replace(/000ms$/, 's');
+}
+
+/** `LoadBalancer` becomes `LOAD_BALANCER`. */
+export function toEnumName(value: unknown): string {
+  return String(value)
+    .replaceAll(/([a-z0-9])([A-Z])/g, '$1_$2')
+    .toUpperCase();
+}
+
+/** Converts a directive's `yes`, `no` or number. */
+export function toScalar(args: string): unknown {
+  if (args === 'yes') return true;
+  if (args === 'no') return false;
+  return toNumber(args);
+}
+
+/** A size in redis.conf: `400mb`, or `419430400` in bytes. */
+const REDIS_SIZE = /^(\d+)([a-z]*)$/i;
+
+/** The Kubernetes suffix for each unit of redis.conf. */
+const UNITS = new Map(Object.entries({ kb: 'Ki', mb: 'Mi', gb: 'Gi', k: 'k', m: 'M', g: 'G' }));
+
+/** `400mb` becomes `400Mi`, and `400m` becomes `400M`. Undefined for 0, which means no limit. */
+export function toQuantity(size: string): string | undefined {
+  const match = REDIS_SIZE.exec(size);
+  if (match === null) return size;
+  const [, digits, unit] = match;
+  if (Number(digits) === 0) return undefined;
+  if (unit !== '') return digits + (UNITS.get(unit.toLowerCase()) ?? unit);
+  if (digits.endsWith('000000')) return digits.replace(/000000$/, 'M');
+  const mebibytes = Math.floor(Number(digits) / MEBIBYTE);
+  return `${mebibytes}Mi`;
+}
+
+export function unquote(args: string): string {
+  return args.replaceAll(/["']/g, '');
+}

@@ -1,0 +1,68 @@
+// A release reads its passwords from a Secret, and never creates one. These steps of the import
+// report tell the user what to put in that Secret.
+
+import type { Conversion } from '../conversion';
+import { shellWord } from '../shell';
+import { treesIn } from '../tree';
+
+/** The Secret that the chart creates, and its password key. */
+export interface ChartSecret {
+  readonly name: string;
+  readonly key: string;
+  /** Whether our Helm chart takes it over. */
+  readonly isAdopted: boolean;
+}
+
+/**
+ * Adds the step for a release with a single password, unless it uses a Secret that already exists.
+ *
+ * @param chartSecret the chart's own Secret, if the password is in it
+ */
+export function addPasswordSecretStep(conversion: Conversion, chartSecret?: ChartSecret): void {
+  if (conversion.get('auth.fromSecret.secret') !== undefined) return;
+  if (chartSecret?.isAdopted) {
+    // The old chart reads a key from the values only together with existingSecret, so its own
+    // Secret always has the chart's fixed key.
+    conversion.set('auth.fromSecret.key', chartSecret.key);
+    return;
+  }
+  const name = shellWord(conversion.get('name'));
+  const key = shellWord(conversion.get('auth.fromSecret.key') ?? 'redis-password');
+  if (chartSecret === undefined) {
+    conversion.steps.push(`Put the server's password in the Secret ${name}, under the key ${key}.`);
+    return;
+  }
+
+  // The password goes through a pipe, because other processes can read a command's arguments.
+  const namespace = conversion.get('namespace');
+  const kubectl = namespace === undefined ? 'kubectl' : `kubectl -n ${shellWord(namespace)}`;
+  const output = `jsonpath='{.data.${chartSecret.key}}'`;
+  const read = `${kubectl} get secret ${shellWord(chartSecret.name)} -o ${output} | base64 -d`;
+  const write = `${kubectl} create secret generic ${name} --from-file=${key}=/dev/stdin`;
+  if (name === chartSecret.name)
+    conversion.steps.push(
+      'helm uninstall deletes the Secret. Save the password before, and restore it after:\n' +
+        `password=$(${read})\n` +
+        `printf %s "$password" | ${write}`,
+    );
+  else conversion.steps.push(`Copy the password from the chart's Secret:\n${read} |\n  ${write}`);
+}
+
+/** Adds the step for a release with ACL users, unless all their passwords are in Secrets. */
+export function addAclSecretStep(conversion: Conversion): void {
+  const existingSecret = conversion.get('auth.acl.secret');
+  const keys: string[] = [];
+  if (existingSecret === undefined) keys.push("internal-password (the default user's)");
+  for (const user of treesIn(conversion.get('auth.acl.users'))) {
+    if (user.secret === undefined) keys.push(shellWord(`${user.name}-password`));
+  }
+  if (conversion.get('metrics.enabled') !== false) keys.push('exporter-password (new)');
+  if (conversion.get('proxy') !== undefined) keys.push('proxy-password (new)');
+  if (keys.length === 0) return;
+
+  const secret = shellWord(existingSecret ?? conversion.get('name'));
+  conversion.steps.push(
+    `Put these passwords in the Secret ${secret}: ${keys.join(', ')}. ` +
+      "helm uninstall deletes the chart's own Secret.",
+  );
+}
