@@ -77,7 +77,9 @@ function renderReleaseEnv(
   runtime: RuntimeSettings,
   helpers: string[],
 ): string {
-  const appendFsync = runtime.settings.redis.find(({ name }) => name === 'appendfsync')?.text;
+  const appendFsync = runtime.settings.addedDirectives.find(
+    ({ name }) => name === 'appendfsync',
+  )?.text;
   const sharedEnv = renderSharedEnv(release, runtime, cliOptions(runtime.security.encryption));
   const clusterEnv = fillTemplate(read('release.env'), {
     name: release.name,

@@ -29,7 +29,7 @@ export interface ServerSettings extends Sizes {
   /** Whether periodic snapshots (`save`) are enabled. */
   readonly snapshots: boolean;
   /** What is appended to redis.conf: the `modules` in their order, then `redisConfig` by key. */
-  readonly redis: Directive[];
+  readonly addedDirectives: Directive[];
   /** All module files that Redis loads, including those from `loadmodule`. */
   readonly modules: string[];
   readonly warnings: string[];
@@ -67,7 +67,7 @@ export function resolveSettings(inputs: ServerProps): ServerSettings {
     maxmemoryPolicy: inputs.maxmemoryPolicy,
     appendOnly,
     snapshots,
-    redis: [...moduleDirectives, ...directives],
+    addedDirectives: [...moduleDirectives, ...directives],
     modules,
     warnings,
   };

@@ -2,14 +2,13 @@ import type { Size } from 'cdk8s';
 import { exactBytes, formatBytes, MEBIBYTE, refuse } from '../../core';
 import {
   type Buffers,
-  findLargestSize,
   type MemorySettings,
   memoryNeeded,
   memoryPlan,
-  planMemory,
   roundUp,
   smallestMaxmemory,
 } from './memory';
+import { findLargestSize, planForLimit } from './memory-limit';
 import { type DataFiles, volumeContent, volumeNeeded } from './volume';
 
 const GIBIBYTE = 1024 * MEBIBYTE;
@@ -72,10 +71,10 @@ function chooseMemoryPlan(
   const { memoryLimit, memoryRequest = 0, maxmemory, volume } = given;
   if (memoryLimit !== undefined) {
     const volumeInMemory = memoryUsedBy(volume);
-    return planMemory({ ...buffers, limit: memoryLimit, volumeInMemory, maxmemory });
+    return planForLimit({ ...buffers, limit: memoryLimit, volumeInMemory, maxmemory });
   }
   if (maxmemory !== undefined) {
-    return planMemory({ ...buffers, limit: Number.POSITIVE_INFINITY, maxmemory });
+    return planForLimit({ ...buffers, limit: Number.POSITIVE_INFINITY, maxmemory });
   }
   // Like a limit, a request above the default is an explicit ask for memory, so don't silently
   // shrink maxmemory to fit the volume.
@@ -93,12 +92,12 @@ function chooseMemoryPlan(
  * ones, the plan exceeds the limit rather than leave less room for data.
  */
 function planForSoftLimit(limit: number, buffers: Buffers): MemorySettings {
-  const withDefaultBuffers = planMemory({ limit });
+  const withDefaultBuffers = planForLimit({ limit });
   const roomForData = withDefaultBuffers.maxmemory - withDefaultBuffers.backlog;
   const backlog = roundUp(buffers.backlog ?? withDefaultBuffers.backlog, MEBIBYTE);
   const withSameRoom = memoryPlan(buffers, roomForData + backlog);
   if (memoryNeeded(withSameRoom) > limit) return withSameRoom;
-  return planMemory({ ...buffers, limit });
+  return planForLimit({ ...buffers, limit });
 }
 
 /** The default limit or the request, whichever is larger, unless the plan needs even more. */

@@ -19,10 +19,11 @@ export interface ReplicationSettings {
  */
 export function renderRedisConf(
   release: Release,
-  { appendOnly, memory, snapshots, rewrites, maxmemoryPolicy, redis }: ServerSettings,
+  { appendOnly, memory, snapshots, rewrites, maxmemoryPolicy, addedDirectives }: ServerSettings,
   encryption: EncryptionSettings,
   replication: ReplicationSettings | undefined,
 ): string {
+  // The server would raise a buffer limit below the backlog to the backlog's size anyway.
   const replicaBuffer = Math.max(memory.replicaBuffer, memory.backlog);
   const hasReplicas = replication !== undefined;
   const savesData = appendOnly || snapshots;
@@ -43,7 +44,7 @@ export function renderRedisConf(
   };
   return fillConf(textFile('server/scripts', 'redis.conf'), values, {
     knows: (name) => release.engine._knows(name),
-    added: redis,
+    added: addedDirectives,
   });
 }
 

@@ -4,17 +4,17 @@ import {
   type MemorySettings,
   memoryNeeded,
   memoryPlan,
-  planMemory,
 } from '../../../../../lib/server/configuration/memory';
+import { planForLimit } from '../../../../../lib/server/configuration/memory-limit';
 import { refusal, refusalForm } from '../../../../support';
 
 const Mi = (bytes: number) => bytes / MEBIBYTE;
-const plan = (mebibytes: number) => planMemory({ limit: mebibytes * MEBIBYTE });
+const plan = (mebibytes: number) => planForLimit({ limit: mebibytes * MEBIBYTE });
 const least = 61;
 /** The memory for keys and values: an empty server uses 2 MiB. */
 const dataStored = ({ maxmemory, backlog }: MemorySettings) => maxmemory - backlog - 2 * MEBIBYTE;
 
-describe('planMemory', () => {
+describe('planForLimit', () => {
   // worked by hand: limit = server + buffer beyond the backlog + 1.1 x maxmemory + copies
   it.each([
     [61, 14, 2, 14, 10],
@@ -49,9 +49,9 @@ describe('planMemory', () => {
     let accepted = 0;
     fc.assert(
       fc.property(inputs, (given) => {
-        let memory: ReturnType<typeof planMemory>;
+        let memory: ReturnType<typeof planForLimit>;
         try {
-          memory = planMemory(given);
+          memory = planForLimit(given);
         } catch {
           return;
         }
@@ -90,7 +90,7 @@ describe('planMemory', () => {
   it('uses the limit as far as whole mebibytes allow', () => {
     fc.assert(
       fc.property(fc.integer({ min: least * MEBIBYTE, max: 2 ** 42 }), (limit) => {
-        const memory = planMemory({ limit });
+        const memory = planForLimit({ limit });
         expect(limit - memoryNeeded(memory)).toBeLessThan(4 * MEBIBYTE);
         expect(memory.maxmemory % MEBIBYTE).toBe(0);
       }),
@@ -125,8 +125,8 @@ describe('planMemory', () => {
   });
 
   it('takes the maxmemory given, as long as it fits', () => {
-    expect(Mi(planMemory({ limit: 1024 * MEBIBYTE, maxmemory: '100Mi' }).maxmemory)).toBe(100);
-    expect(planMemory({ limit: 1024 * MEBIBYTE, maxmemory: '535Mi' })).toEqual(plan(1024));
+    expect(Mi(planForLimit({ limit: 1024 * MEBIBYTE, maxmemory: '100Mi' }).maxmemory)).toBe(100);
+    expect(planForLimit({ limit: 1024 * MEBIBYTE, maxmemory: '535Mi' })).toEqual(plan(1024));
   });
 
   it('counts a backlog and a buffer of the user', () => {
@@ -135,7 +135,7 @@ describe('planMemory', () => {
       backlog: 100 * MEBIBYTE,
       replicaBuffer: 50 * MEBIBYTE,
     };
-    const memory = planMemory(inputs);
+    const memory = planForLimit(inputs);
     expect(memory).toMatchObject({ backlog: inputs.backlog, replicaBuffer: inputs.replicaBuffer });
     // the server raises the buffer to the backlog, which counts as data: 1024 - 64 = 960 = 1.375 x
     // 698.2
@@ -144,7 +144,7 @@ describe('planMemory', () => {
   });
 
   it('subtracts a volume in memory from the limit', () => {
-    expect(planMemory({ limit: 3072 * MEBIBYTE, volumeInMemory: 2048 * MEBIBYTE })).toEqual(
+    expect(planForLimit({ limit: 3072 * MEBIBYTE, volumeInMemory: 2048 * MEBIBYTE })).toEqual(
       plan(1024),
     );
   });
@@ -161,34 +161,36 @@ describe('planMemory', () => {
 
   it('fails for a limit that a volume in memory uses up', () => {
     const text = refusal(() =>
-      planMemory({ limit: 1024 * MEBIBYTE, volumeInMemory: 1024 * MEBIBYTE }),
+      planForLimit({ limit: 1024 * MEBIBYTE, volumeInMemory: 1024 * MEBIBYTE }),
     );
     expect(text).toMatch(/1Gi for the memory-backed volume .*at least 1085Mi/);
   });
 
   it('fails for a maxmemory that does not fit, and says the limit it needs', () => {
-    const text = refusal(() => planMemory({ limit: 128 * MEBIBYTE, maxmemory: '36Mi' }));
+    const text = refusal(() => planForLimit({ limit: 128 * MEBIBYTE, maxmemory: '36Mi' }));
     expect(text).toMatch(/^maxmemory:/);
     expect(text).toMatch(
       /\(got "36Mi", allowed: a memory limit of at least 129Mi \(it is 128Mi\)\)/,
     );
     expect(text).toMatch(/\); raise resources.redis.memoryLimit/);
-    expect(() => planMemory({ limit: 129 * MEBIBYTE, maxmemory: '36Mi' })).not.toThrow();
+    expect(() => planForLimit({ limit: 129 * MEBIBYTE, maxmemory: '36Mi' })).not.toThrow();
   });
 
   it('blames the limit, and not maxmemory, if it is too small for any maxmemory', () => {
-    const text = refusal(() => planMemory({ limit: 32 * MEBIBYTE, maxmemory: '36Mi' }));
+    const text = refusal(() => planForLimit({ limit: 32 * MEBIBYTE, maxmemory: '36Mi' }));
     expect(text).toMatch(
       /^resources.redis.memoryLimit: .*\(got "32Mi", allowed: a memory limit of at least 129Mi/,
     );
   });
 
   it('fails for a maxmemory that leaves almost no room for data', () => {
-    expect(refusal(() => planMemory({ limit: 1024 * MEBIBYTE, maxmemory: '13Mi' }))).toMatch(
+    expect(refusal(() => planForLimit({ limit: 1024 * MEBIBYTE, maxmemory: '13Mi' }))).toMatch(
       /^maxmemory: .*at least 14Mi/,
     );
     const backlog = 100 * MEBIBYTE;
-    const text = refusal(() => planMemory({ limit: 1024 * MEBIBYTE, maxmemory: '111Mi', backlog }));
+    const text = refusal(() =>
+      planForLimit({ limit: 1024 * MEBIBYTE, maxmemory: '111Mi', backlog }),
+    );
     expect(text).toMatch(/^redisConfig\['repl-backlog-size'\]: leaves too little memory for data/);
     expect(text).toContain('100Mi of backlog');
     expect(text).toMatch(
@@ -199,7 +201,7 @@ describe('planMemory', () => {
   it('fails for the limit, where it is too small also without the directives of the user', () => {
     const limit = 61 * MEBIBYTE - 1;
     const text = refusal(() =>
-      planMemory({ limit, backlog: 3 * MEBIBYTE, replicaBuffer: 30 * MEBIBYTE }),
+      planForLimit({ limit, backlog: 3 * MEBIBYTE, replicaBuffer: 30 * MEBIBYTE }),
     );
     expect(text).toMatch(/^resources.redis.memoryLimit:/);
     expect(text).toMatch(/\(got "63963135 bytes", allowed: .* \(it is 63963135 bytes\)\)/);
