@@ -13,6 +13,7 @@ const slugify = (heading) =>
     .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
     .replaceAll(' ', '-');
 
+/** The HTML that pages use, such as `<kbd>`. Anything else, such as `<name>`, is text. */
 const HTML = /^<(!--|\/?(a|b|br|code|details|em|i|img|kbd|strong|sub|summary|sup)\b)/;
 
 /** Leaves only the text of a link. */
@@ -21,21 +22,26 @@ function unlink(open, following) {
     Object.assign(token, { type: 'text', content: '' });
 }
 
+/** Points a link at a page of the site, a tab of the repository, or a source file. */
+function rewriteLink(open, following, currentPage) {
+  const { page, source, hash, tab } = resolve(currentPage, open.attrGet('href'));
+  if (page) open.attrSet('href', page);
+  if (tab && repository) open.attrSet('href', `${repository}/${tab}`);
+  else if (tab) unlink(open, following);
+  if (!source) return;
+  // With a target, VitePress leaves the link alone.
+  open.attrSet('href', sourceUrl(source, hash));
+  open.attrSet('target', '_blank');
+}
+
 /** The pages are written for GitHub: no Vue templates, and links relative to the repository. */
 function asOnGitHub(markdown) {
   markdown.core.ruler.push('github', ({ tokens, env }) => {
     const inline = tokens.flatMap(({ children }) => children ?? []);
     for (const [index, token] of inline.entries()) {
       if (token.type === 'html_inline' && !HTML.test(token.content)) token.type = 'text';
-      if (token.type !== 'link_open') continue;
-      const { page, source, hash, tab } = resolve(env.relativePath ?? '', token.attrGet('href'));
-      if (page) token.attrSet('href', page);
-      if (tab && repository) token.attrSet('href', `${repository}/${tab}`);
-      else if (tab) unlink(token, inline.slice(index));
-      if (!source) continue;
-      // With a target, VitePress leaves the link alone.
-      token.attrSet('href', sourceUrl(source, hash));
-      token.attrSet('target', '_blank');
+      if (token.type === 'link_open')
+        rewriteLink(token, inline.slice(index), env.relativePath ?? '');
     }
   });
   for (const type of ['text', 'code_inline']) {
@@ -44,10 +50,13 @@ function asOnGitHub(markdown) {
   }
 }
 
+/** A type in API.md: `### Redis`, an optional `- *Implements:* ...`, and the summary. */
+const API_TYPE = /^### .*\n\n(?:- .*\n\n)?[^#\n]*/gm;
+
 /** Of the API reference, only the types are indexed: their members would bury the guides. */
 function searchable(text, env, markdown) {
-  const types = () => text.match(/^### .*\n\n(?:- .*\n\n)?[^#\n]*/gm).join('\n\n');
-  return markdown.render(env.relativePath === 'API.md' ? types() : text, env);
+  const indexed = env.relativePath === 'API.md' ? text.match(API_TYPE).join('\n\n') : text;
+  return markdown.render(indexed, env);
 }
 
 /** Someone who searches for an error message most likely needs a runbook. */

@@ -143,12 +143,16 @@ async function measure(
       return [await measureFault(release, FAULTS[fault as keyof typeof FAULTS], clients)];
     };
     for (const fault of faults) {
-      if (fault.startsWith('all') || fault === 'proxy') await fill(release);
-      if (fault === 'proxy') await release.apply({ proxy: {} });
+      await prepare(release, fault);
       while (missing(fault) > 0)
         for (const figures of await runOnce(fault)) add({ engine, server, fault, ...figures });
     }
   });
+}
+
+async function prepare(release: ClusterRelease, fault: string): Promise<void> {
+  if (fault.startsWith('all') || fault === 'proxy') await fill(release);
+  if (fault === 'proxy') await release.apply({ proxy: {} });
 }
 
 /** Data besides that of the clients, to load and to copy. */

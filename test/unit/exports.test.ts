@@ -20,7 +20,9 @@ test('the package exports only types, as jsii requires', () => {
 test('no name collides with one of cdk8s-plus', () => {
   const { types } = JSON.parse(read(packageFolder('cdk8s-plus-27'), '.jsii'));
   const has = (name: string) => `cdk8s-plus-27.${name}` in types;
-  expect(['ServiceType', 'PodProps', 'ISecret'].every(has)).toBe(true);
+  expect(has('ServiceType')).toBe(true);
+  expect(has('PodProps')).toBe(true);
+  expect(has('ISecret')).toBe(true);
   expect(exported.filter(has)).toEqual([]);
 });
 

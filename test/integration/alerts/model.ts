@@ -31,92 +31,134 @@ export interface Named {
   readonly members: number;
 }
 
+type Labels = Readonly<Record<string, string>>;
+type SetSample = (metric: string, value: number, labels: Labels) => void;
+
+/** What the members know of their release at one scrape. The lists hold ordinals. */
+interface View extends Named {
+  readonly masters: readonly number[];
+  readonly running: readonly number[];
+  readonly answering: readonly number[];
+  readonly unseen: readonly number[];
+  readonly epoch: number;
+  readonly masterAddress: string;
+  readonly replicationOffset: number;
+}
+
 /**
  * The samples of a scrape. Counters do not move but for `differ`, whose value is what a counter
  * gains at each scrape.
  */
-function scrape({ name, namespace, members }: Named, state: State, number: number): Samples {
+function scrape(release: Named, state: State, number: number): Samples {
   const { masters = [0], gone = [], silent = [], unseen = [], epoch = 1 } = state;
-  const ordinals = Array.from({ length: members }, (_, ordinal) => ordinal);
-  const runs = ordinals.filter((ordinal) => !gone.includes(ordinal));
-  const answers = runs.filter((ordinal) => !silent.includes(ordinal));
+  const ordinals = Array.from({ length: release.members }, (_, ordinal) => ordinal);
+  const running = ordinals.filter((ordinal) => !gone.includes(ordinal));
+  const view: View = {
+    ...release,
+    masters,
+    running,
+    answering: running.filter((ordinal) => !silent.includes(ordinal)),
+    unseen,
+    epoch,
+    masterAddress: `10.0.0.${masters[0]}`,
+    replicationOffset: 1000 * number,
+  };
   const samples: Samples = {};
-  const set = (metric: string, value: number, labels: Readonly<Record<string, string>>) => {
-    const text = Object.entries({ namespace, ...labels }).map(
+  const set: SetSample = (metric, value, labels) => {
+    const pairs = Object.entries({ namespace: release.namespace, ...labels }).map(
       ([label, text]) => `${label}="${text}"`,
     );
-    samples[`${metric}{${text.join(',')}}`] = value;
+    samples[`${metric}{${pairs.join(',')}}`] = value;
   };
-  for (const ordinal of runs) {
-    const pod = `${name}-${ordinal}`;
-    const of = (endpoint: string, port: number) => ({
-      job: `${name}-metrics`,
-      endpoint,
-      pod,
-      instance: `10.1.0.${ordinal}:${port}`,
-    });
-    const redis = of('http-metrics', 9121);
-    const sentinel = of('http-sentinel', 9122);
-    const seen = !unseen.includes(ordinal);
-    for (const target of [redis, sentinel]) set('up', seen ? 1 : 0, target);
-    if (!seen) continue;
-    set('redis_up', answers.includes(ordinal) ? 1 : 0, redis);
-    set('redis_up', 1, sentinel);
-    const master = `10.0.0.${masters[0]}`;
-    if (answers.includes(ordinal)) {
-      const role = masters.includes(ordinal) ? 'master' : 'slave';
-      set('redis_instance_info', 1, { ...redis, role, run_id: `${ordinal}` });
-      const replicas = answers.filter((other) => !masters.includes(other));
-      if (role === 'slave') set('redis_master_link_up', 1, { ...redis, master_host: master });
-      else
-        for (const other of replicas)
-          set('redis_connected_slave_lag_seconds', 1, {
-            ...redis,
-            slave_ip: `10.0.0.${other}`,
-            slave_state: 'online',
-          });
-      for (const status of [
-        'redis_aof_last_write_status',
-        'redis_aof_last_bgrewrite_status',
-        'redis_rdb_last_bgsave_status',
-      ])
-        set(status, 1, redis);
-      set('redis_master_repl_offset', 1000 * number, redis);
-      if (role === 'slave')
-        set('redis_connected_slave_offset_bytes', 1000 * number - 100, {
-          ...redis,
-          slave_ip: 'redis-0.standby.invalid',
-        });
-      set('redis_memory_used_bytes', 4e8, redis);
-      set('redis_memory_max_bytes', 5e8, redis);
-      set('redis_db_keys', 1000, { ...redis, db: 'db0' });
-      for (const counter of [
-        'redis_rejected_connections_total',
-        'redis_evicted_keys_total',
-        'redis_replica_resyncs_full',
-      ])
-        set(counter, 0, redis);
-      set('redis_acl_access_denied_auth_total', 0, redis);
-      set('redis_connected_clients', 40, redis);
-      set('redis_max_clients', 10_000, redis);
-      for (const err of ['ERR', 'OOM', 'NOREPLICAS'])
-        set('redis_errors_total', 0, { ...redis, err });
-    }
-    const named = { ...sentinel, master_name: name, master_address: `${master}:6379` };
-    if (masters.length > 0)
-      set('redis_sentinel_master_status', 1, { ...named, master_status: 'ok' });
-    set('redis_sentinel_master_config_epoch', epoch, named);
-    set('redis_sentinel_master_sentinels', members, named);
-    set('redis_sentinel_master_ok_sentinels', runs.length, named);
-    set('redis_sentinel_master_slaves', members - 1, named);
-    set('redis_sentinel_master_ok_slaves', Math.max(0, answers.length - 1), named);
-    set('redis_sentinel_master_ckquorum_status', runs.length > members / 2 ? 1 : 0, {
-      ...sentinel,
-      message: `${runs.length} usable`,
-    });
-    set('redis_sentinel_tilt', 0, sentinel);
-    set('redis_acl_access_denied_auth_total', 0, sentinel);
+  for (const ordinal of running) scrapeMember(set, view, ordinal);
+  scrapeOtherTargets(set, view, ordinals);
+  for (const [beginning, value] of Object.entries(state.differ ?? {})) {
+    const series = Object.keys(samples).filter((each) => each.startsWith(beginning));
+    if (series.length === 0) throw new Error(`no series begins with ${beginning}`);
+    for (const each of series)
+      samples[each] = /_total\b|resyncs_full/.test(each) ? value * number : value;
   }
+  return samples;
+}
+
+function scrapeMember(set: SetSample, view: View, ordinal: number): void {
+  const targetLabels = (endpoint: string, port: number) => ({
+    job: `${view.name}-metrics`,
+    endpoint,
+    pod: `${view.name}-${ordinal}`,
+    instance: `10.1.0.${ordinal}:${port}`,
+  });
+  const redis = targetLabels('http-metrics', 9121);
+  const sentinel = targetLabels('http-sentinel', 9122);
+  const isSeen = !view.unseen.includes(ordinal);
+  for (const target of [redis, sentinel]) set('up', isSeen ? 1 : 0, target);
+  if (!isSeen) return;
+  const isAnswering = view.answering.includes(ordinal);
+  set('redis_up', isAnswering ? 1 : 0, redis);
+  set('redis_up', 1, sentinel);
+  if (isAnswering) scrapeRedis(set, view, ordinal, redis);
+  scrapeSentinel(set, view, sentinel);
+}
+
+function scrapeRedis(set: SetSample, view: View, ordinal: number, redis: Labels): void {
+  const { masters, answering, masterAddress, replicationOffset } = view;
+  const role = masters.includes(ordinal) ? 'master' : 'slave';
+  set('redis_instance_info', 1, { ...redis, role, run_id: `${ordinal}` });
+  const replicas = answering.filter((other) => !masters.includes(other));
+  if (role === 'slave') set('redis_master_link_up', 1, { ...redis, master_host: masterAddress });
+  else
+    for (const other of replicas)
+      set('redis_connected_slave_lag_seconds', 1, {
+        ...redis,
+        slave_ip: `10.0.0.${other}`,
+        slave_state: 'online',
+      });
+  for (const status of [
+    'redis_aof_last_write_status',
+    'redis_aof_last_bgrewrite_status',
+    'redis_rdb_last_bgsave_status',
+  ])
+    set(status, 1, redis);
+  set('redis_master_repl_offset', replicationOffset, redis);
+  if (role === 'slave')
+    set('redis_connected_slave_offset_bytes', replicationOffset - 100, {
+      ...redis,
+      slave_ip: 'redis-0.standby.invalid',
+    });
+  set('redis_memory_used_bytes', 4e8, redis);
+  set('redis_memory_max_bytes', 5e8, redis);
+  set('redis_db_keys', 1000, { ...redis, db: 'db0' });
+  for (const counter of [
+    'redis_rejected_connections_total',
+    'redis_evicted_keys_total',
+    'redis_replica_resyncs_full',
+  ])
+    set(counter, 0, redis);
+  set('redis_acl_access_denied_auth_total', 0, redis);
+  set('redis_connected_clients', 40, redis);
+  set('redis_max_clients', 10_000, redis);
+  for (const err of ['ERR', 'OOM', 'NOREPLICAS']) set('redis_errors_total', 0, { ...redis, err });
+}
+
+function scrapeSentinel(set: SetSample, view: View, sentinel: Labels): void {
+  const { name, members, masters, running, answering, epoch, masterAddress } = view;
+  const named = { ...sentinel, master_name: name, master_address: `${masterAddress}:6379` };
+  if (masters.length > 0) set('redis_sentinel_master_status', 1, { ...named, master_status: 'ok' });
+  set('redis_sentinel_master_config_epoch', epoch, named);
+  set('redis_sentinel_master_sentinels', members, named);
+  set('redis_sentinel_master_ok_sentinels', running.length, named);
+  set('redis_sentinel_master_slaves', members - 1, named);
+  set('redis_sentinel_master_ok_slaves', Math.max(0, answering.length - 1), named);
+  set('redis_sentinel_master_ckquorum_status', running.length > members / 2 ? 1 : 0, {
+    ...sentinel,
+    message: `${running.length} usable`,
+  });
+  set('redis_sentinel_tilt', 0, sentinel);
+  set('redis_acl_access_denied_auth_total', 0, sentinel);
+}
+
+/** The kubelets, the proxies, cert-manager and kube-state-metrics. */
+function scrapeOtherTargets(set: SetSample, { name, masters }: View, ordinals: number[]): void {
   for (const ordinal of ordinals) {
     const claim = { persistentvolumeclaim: `data-${name}-${ordinal}`, job: 'kubelet' };
     set('kubelet_volume_stats_available_bytes', 6e9, claim);
@@ -145,13 +187,6 @@ function scrape({ name, namespace, members }: Named, state: State, number: numbe
   // A backup that failed before the last one that succeeded
   set('kube_job_status_start_time', 1, { job_name: `${name}-backup-1` });
   set('kube_job_failed', 1, { job_name: `${name}-backup-1`, condition: 'true' });
-  for (const [beginning, value] of Object.entries(state.differ ?? {})) {
-    const series = Object.keys(samples).filter((each) => each.startsWith(beginning));
-    if (series.length === 0) throw new Error(`no series begins with ${beginning}`);
-    for (const each of series)
-      samples[each] = /_total\b|resyncs_full/.test(each) ? value * number : value;
-  }
-  return samples;
 }
 
 /** Some scrapes in one state. */

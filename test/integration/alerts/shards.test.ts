@@ -42,43 +42,48 @@ interface State {
 function scrape({ members = {}, all, isManagerReady = true }: State, number: number): Samples {
   const samples: Samples = {
     'kube_deployment_status_replicas_available{namespace="shop",deployment="cache-manager"}':
-      Number(isManagerReady),
+      isManagerReady ? 1 : 0,
   };
-  for (const id of new Set(['0-0', '0-1', '1-0', '1-1', '2-0', '2-1', ...Object.keys(members)])) {
-    const [shard, ordinal] = id.split('-').map(Number);
-    const { isGone, differ, ...given } = members[id] ?? {};
-    const { node = `n${(shard + ordinal) % 3}`, role = ordinal === 0 ? 'master' : 'slave' } = given;
-    if (isGone) continue;
-    const pod = `namespace="shop",pod="cache-shard${id}"`;
-    const target = `${pod},job="cache-metrics",endpoint="http-metrics"`;
-    const values: Samples = {
-      up: 1,
-      instance_info: 1,
-      cluster_state: 1,
-      cluster_known_nodes: 6,
-      cluster_size: 3,
-      cluster_slots_ok: 16384,
-      memory_used_bytes: 2e8,
-      memory_max_bytes: 5e8,
-      db_keys: 1000,
-      evicted_keys_total: 0,
-      replica_resyncs_full: 0,
-      ...(role === 'slave' && { master_link_up: 1, slave_priority: 100 }),
-      ...all,
-      ...differ,
-    };
-    const labels: Record<string, string> = {
-      instance_info: `,role="${role}"`,
-      master_link_up: `,master_host="10.0.0.${shard}"`,
-      db_keys: ',db="db0"',
-    };
-    samples[`kube_pod_info{${pod},node="${node}"}`] = 1;
-    samples[`up{${target}}`] = 1;
-    for (const [metric, value] of Object.entries(values.up ? values : { up: 0 }))
-      samples[`redis_${metric}{${target}${labels[metric] ?? ''}}`] = /_total|resyncs/.test(metric)
-        ? value * number
-        : value;
-  }
+  for (const id of new Set(['0-0', '0-1', '1-0', '1-1', '2-0', '2-1', ...Object.keys(members)]))
+    Object.assign(samples, scrapeMember(id, members[id] ?? {}, all, number));
+  return samples;
+}
+
+function scrapeMember(id: string, member: Member, all: State['all'], number: number): Samples {
+  const [shard, ordinal] = id.split('-').map(Number);
+  const { isGone, differ, ...given } = member;
+  const { node = `n${(shard + ordinal) % 3}`, role = ordinal === 0 ? 'master' : 'slave' } = given;
+  if (isGone) return {};
+  const pod = `namespace="shop",pod="cache-shard${id}"`;
+  const target = `${pod},job="cache-metrics",endpoint="http-metrics"`;
+  const values: Samples = {
+    up: 1,
+    instance_info: 1,
+    cluster_state: 1,
+    cluster_known_nodes: 6,
+    cluster_size: 3,
+    cluster_slots_ok: 16384,
+    memory_used_bytes: 2e8,
+    memory_max_bytes: 5e8,
+    db_keys: 1000,
+    evicted_keys_total: 0,
+    replica_resyncs_full: 0,
+    ...(role === 'slave' && { master_link_up: 1, slave_priority: 100 }),
+    ...all,
+    ...differ,
+  };
+  const labels: Record<string, string> = {
+    instance_info: `,role="${role}"`,
+    master_link_up: `,master_host="10.0.0.${shard}"`,
+    db_keys: ',db="db0"',
+  };
+  const samples: Samples = {};
+  samples[`kube_pod_info{${pod},node="${node}"}`] = 1;
+  samples[`up{${target}}`] = 1;
+  for (const [metric, value] of Object.entries(values.up ? values : { up: 0 }))
+    samples[`redis_${metric}{${target}${labels[metric] ?? ''}}`] = /_total|resyncs/.test(metric)
+      ? value * number
+      : value;
   return samples;
 }
 

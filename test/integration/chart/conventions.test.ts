@@ -36,7 +36,10 @@ env: {{- include "redisha.env" (set . "chart" $.Subcharts.queue) | nindent 2 }}
 describe.each(HELMS)('%s', (program) => {
   const inParent = (values: Json) => template(values, { chart: parent, program });
 
-  test.each([CHART, parent])('lint --strict passes: %#', async (chart) => {
+  test.each([
+    { name: 'the chart', chart: CHART },
+    { name: 'a parent chart', chart: parent },
+  ])('lint --strict passes for $name', async ({ chart }) => {
     const { stdout, error } = await helm(['lint', '--strict', chart], '', program);
     expect(error ?? stdout).toMatch(/^(?!.*(WARNING|ERROR|Fail:)).* 0 chart\(s\) failed/s);
   });
@@ -118,7 +121,8 @@ test("the objects of `helm test` are valid, and run the library's verification",
   const [configMap, policy, pod] = ['ConfigMap', 'NetworkPolicy', 'Pod'].map((kind) =>
     hooks.find((each) => each.kind === kind),
   );
-  expect([configMap, policy].flatMap(faults)).toEqual([]);
+  expect(faults(configMap)).toEqual([]);
+  expect(faults(policy)).toEqual([]);
 
   const library: Json = comparable(synth({ ...values, verification: {} }).objects);
   const spec = JSON.stringify(library['Job redis-verification'].spec.template.spec);

@@ -12,8 +12,15 @@ import { imported, importFixtures } from '../../unit/cli/import/support';
 
 const sample = sampleValues(120);
 
-test.concurrent.each(sample)('generated values %#', async (values) => {
-  await expectSame(values, HELMS[sample.indexOf(values) % HELMS.length]);
+const cases = sample.map((values, index) => ({
+  index,
+  keys: Object.keys(values).join(', ') || 'no keys',
+  values,
+  program: HELMS[index % HELMS.length],
+}));
+
+test.concurrent.each(cases)('generated values $index, with $keys', async ({ values, program }) => {
+  await expectSame(values, program);
 });
 
 test('most of the generated values are valid', () => {

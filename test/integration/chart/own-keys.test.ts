@@ -103,19 +103,74 @@ describe.each(HELMS)('%s', (program) => {
     expect((await render(objects, values)).refusal).toBeUndefined();
   });
 
-  test.each<[string, Json, Json[]]>([
-    ['auth.password', { ...GIVEN, confirmRevision: 1 }, store(OTHER)],
-    ['auth.password', { auth: { password: `${CHOSEN}\n` } }, []],
-    ['auth.password', { auth: { ...GIVEN.auth, ...NAMED.auth } }, []],
-    ['auth.password', { auth: { ...GIVEN.auth, acl: {} } }, []],
-    ['auth.password', { auth: { ...GIVEN.auth, none: {} } }, []],
-    ['global.redis.password', GLOBAL, []],
-    ['global.redis.password', GLOBAL, store(OTHER)],
-    ['global.redis.password', { ...GLOBAL, ...NAMED }, store(OTHER)],
-    ['global.redis.password', { ...GLOBAL, auth: { password: OTHER } }, []],
-    ['global.redis.password', { ...GLOBAL, auth: { none: {} } }, []],
-    ['global.valkey.password', { global: { valkey: GLOBAL.global.redis } }, []],
-  ])('refuses %s in %j, and shows no password (%#)', async (path, values, objects) => {
+  test.each<{ name: string; path: string; values: Json; objects: Json[] }>([
+    {
+      name: 'that differs from the stored one',
+      path: 'auth.password',
+      values: { ...GIVEN, confirmRevision: 1 },
+      objects: store(OTHER),
+    },
+    {
+      name: 'that ends with a newline',
+      path: 'auth.password',
+      values: { auth: { password: `${CHOSEN}\n` } },
+      objects: [],
+    },
+    {
+      name: 'together with a named Secret',
+      path: 'auth.password',
+      values: { auth: { ...GIVEN.auth, ...NAMED.auth } },
+      objects: [],
+    },
+    {
+      name: 'together with ACL users',
+      path: 'auth.password',
+      values: { auth: { ...GIVEN.auth, acl: {} } },
+      objects: [],
+    },
+    {
+      name: 'together with auth.none',
+      path: 'auth.password',
+      values: { auth: { ...GIVEN.auth, none: {} } },
+      objects: [],
+    },
+    {
+      name: 'without a stored password',
+      path: 'global.redis.password',
+      values: GLOBAL,
+      objects: [],
+    },
+    {
+      name: 'that differs from the stored one',
+      path: 'global.redis.password',
+      values: GLOBAL,
+      objects: store(OTHER),
+    },
+    {
+      name: 'that differs from the one in a named Secret',
+      path: 'global.redis.password',
+      values: { ...GLOBAL, ...NAMED },
+      objects: store(OTHER),
+    },
+    {
+      name: 'that differs from auth.password',
+      path: 'global.redis.password',
+      values: { ...GLOBAL, auth: { password: OTHER } },
+      objects: [],
+    },
+    {
+      name: 'together with auth.none',
+      path: 'global.redis.password',
+      values: { ...GLOBAL, auth: { none: {} } },
+      objects: [],
+    },
+    {
+      name: 'without a stored password',
+      path: 'global.valkey.password',
+      values: { global: { valkey: GLOBAL.global.redis } },
+      objects: [],
+    },
+  ])('refuses $path $name, and shows no password', async ({ path, values, objects }) => {
     const { refusal } = await render(objects, values);
     expect(refusal).toContain(`\n${path}: `);
     for (const shown of ['chosen', OTHER, btoa(CHOSEN), btoa(OTHER)])

@@ -21,6 +21,6 @@ test.each<[string, object, object]>([
     sabotage.lastWrite = Number.POSITIVE_INFINITY;
     for (let tick = 0; tick < 3; tick++) cluster.tick();
     await succeed(to);
-    expect([count, state()]).toEqual([count, expected]);
+    expect({ count, state: state() }).toEqual({ count, state: expected });
   }
 });

@@ -81,7 +81,11 @@ test.each(Object.keys(CHANGES))(
         for (let tick = 0; tick < ticks; tick++) cluster.tick();
         expect(await again()).not.toHaveProperty('code');
         cluster.tick();
-        expect([count, ticks, inventory()]).toEqual([count, ticks, expected]);
+        expect({ count, ticks, inventory: inventory() }).toEqual({
+          count,
+          ticks,
+          inventory: expected,
+        });
       }
     expect(cluster.violations).toEqual([]);
   },

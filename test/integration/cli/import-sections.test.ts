@@ -1,4 +1,4 @@
-import { CHARTS, type Rule } from '../../../cli/import/charts';
+import { CHARTS, type Chart, type Rule, type VersionRange } from '../../../cli/import/charts';
 import { Conversion } from '../../../cli/import/conversion';
 import { convertProps } from '../../../cli/import/props';
 import { put } from '../../../cli/import/tree';
@@ -19,32 +19,42 @@ function sample(rule: Rule): unknown {
   return 'type' in rule && rule.type === 'stringMap' ? { a: 'b' } : '7';
 }
 
+function translate(chart: Chart, range: VersionRange, settings: object) {
+  const values = {};
+  for (const [key, value] of Object.entries(settings)) put(values, key.split('.'), value);
+  const selected = chart.selectMode(range, values);
+  const conversion = new Conversion(selected, values);
+  convertProps(conversion, chart, { keepNames: true, adopt: false });
+  return { keys: selected.keys, release: JSON.stringify(conversion.release) };
+}
+
+/** Whether a toggle such as `metrics.enabled` must switch off this key. */
+function isSwitchedBy(toggle: string, key: string, rule: Rule): boolean {
+  if (key === toggle || !key.startsWith(toggle.replace(/enabled$/, ''))) return false;
+  const isOmitted = typeof rule === 'object' && ('harmless' in rule || 'dangerous' in rule);
+  return !isOmitted && !EXEMPT.test(`${toggle} ${key}`);
+}
+
+/** The keys that change the release although their section is disabled. */
+function findLeaks(chart: Chart, range: VersionRange, mode: object): string[] {
+  const { keys } = translate(chart, range, mode);
+  const toggles = Object.keys(keys).filter((key) => key.endsWith('.enabled'));
+  const others = toggles.filter((key) => /^(haproxy|metrics|networkPolicy)\./.test(key));
+  const othersOn = Object.fromEntries(others.map((key) => [key, true]));
+  return toggles.flatMap((toggle) => {
+    const off = { ...mode, ...othersOn, [toggle]: false };
+    const { release } = translate(chart, range, off);
+    const hasEffect = (key: string) =>
+      translate(chart, range, { ...off, [key]: sample(keys[key]) }).release !== release;
+    return Object.keys(keys).filter(
+      (key) => isSwitchedBy(toggle, key, keys[key]) && hasEffect(key),
+    );
+  });
+}
+
 test.each(CHARTS)('no setting below a disabled section of $name has an effect', (chart) => {
-  const leaks = new Set<string>();
-  for (const base of chart.ranges)
-    for (const mode of MODES) {
-      const translate = (settings: object) => {
-        const values = {};
-        for (const [key, value] of Object.entries({ ...mode, ...settings }))
-          put(values, key.split('.'), value);
-        const selected = chart.selectMode(base, values);
-        const conversion = new Conversion(selected, values);
-        convertProps(conversion, chart, { keepNames: true, adopt: false });
-        return { keys: selected.keys, release: JSON.stringify(conversion.release) };
-      };
-      const { keys } = translate({});
-      const toggles = Object.keys(keys).filter((key) => key.endsWith('.enabled'));
-      for (const toggle of toggles) {
-        const others = toggles.filter((key) => /^(haproxy|metrics|networkPolicy)\./.test(key));
-        const off = { ...Object.fromEntries(others.map((key) => [key, true])), [toggle]: false };
-        const { release } = translate(off);
-        for (const [key, rule] of Object.entries(keys)) {
-          if (key === toggle || !key.startsWith(toggle.replace(/enabled$/, ''))) continue;
-          const isOmitted = typeof rule === 'object' && ('harmless' in rule || 'dangerous' in rule);
-          if (isOmitted || EXEMPT.test(`${toggle} ${key}`)) continue;
-          if (translate({ ...off, [key]: sample(rule) }).release !== release) leaks.add(key);
-        }
-      }
-    }
-  expect([...leaks]).toEqual([]);
+  const leaks = chart.ranges.flatMap((range) =>
+    MODES.flatMap((mode) => findLeaks(chart, range, mode)),
+  );
+  expect(leaks).toEqual([]);
 });

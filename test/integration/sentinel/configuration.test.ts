@@ -207,10 +207,8 @@ describe.each(ENGINES)('%s', (name) => {
       const known = await redis
         .config('SET', 'maxmemory-policy', policy)
         .then(Boolean, () => false);
-      expect([policy, isAccepted(() => checkPolicy(server.engine, policy))]).toEqual([
-        policy,
-        known,
-      ]);
+      const accepted = isAccepted(() => checkPolicy(server.engine, policy));
+      expect({ policy, accepted }).toEqual({ policy, accepted: known });
     }
   });
 
@@ -275,7 +273,7 @@ test.each(['redis-7.0', 'redis-8.2', 'valkey-9.1'])(
       expect(await release.ask(0, (redis) => redis.call('CONFIG', 'REWRITE'))).toBe('OK');
       expect(await may('all', 'FLUSHDB')).toMatch(/unknown command/);
       for (const key of ['App\\notes:1', '$(id)`id`;#', '(a', 'b)', '@SELF@', '/any', '*'])
-        expect([key, await may('odd', 'SET', key, '1')]).toEqual([key, true]);
+        expect({ key, allowed: await may('odd', 'SET', key, '1') }).toEqual({ key, allowed: true });
       expect(await may('odd', 'SET', 'other', '1')).toBe(false);
       expect(await may('odd', 'PUBLISH', 'news', 'x')).toBe(false);
       expect(await may('one-db', 'SELECT', '1')).toBe(false);
@@ -312,7 +310,7 @@ test.each(['redis-7.0', 'redis-8.6', 'valkey-9.1'])(
       const get = async (directive: string) =>
         ((await release.ask(1, (client) => client.config('GET', directive))) as string[])[1];
       for (const [directive, value] of Object.entries(overrides))
-        expect([directive, await get(directive)]).toEqual([directive, value]);
+        expect({ directive, value: await get(directive) }).toEqual({ directive, value });
       expect(await get('client-output-buffer-limit')).toBe(
         'normal 9000000 0 0 slave 8000000 7000000 6 pubsub 33554432 8388608 60',
       );

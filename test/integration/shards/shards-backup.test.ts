@@ -184,9 +184,10 @@ test('a Redis 8.2 file replaces the data of Valkey shards, whose users are block
   });
   await release.settled();
   expect(await readSettings()).toEqual(settings);
-  await askingCluster(release.connection, async (cluster) =>
-    expect([await cluster.llen('huge'), await cluster.del('huge')]).toEqual([15, 1]),
-  );
+  await askingCluster(release.connection, async (cluster) => {
+    expect(await cluster.llen('huge')).toBe(15);
+    expect(await cluster.del('huge')).toBe(1);
+  });
   await expectKeys(masters, wanted);
   for (const master of masters)
     expect(await release.ask(master, (redis) => redis.fcall('answer', 0))).toBe(42);

@@ -46,15 +46,20 @@ else {
   let electionsInStop: number;
   const longest = new Map<string, Record<Fault, number>>();
 
+  function envStyle({ proxy, spring }: ClientProgram): EnvStyle {
+    if (proxy) return EnvStyle.PROXY;
+    return spring ? EnvStyle.SPRING : EnvStyle.SENTINEL;
+  }
+
   /** The variables of `connection.env()`, with addresses of this machine. */
   function environment(
-    { name, proxy, spring }: ClientProgram,
+    program: ClientProgram,
     of = release,
     redis = settings,
   ): Record<string, string> {
-    const style = proxy ? EnvStyle.PROXY : spring ? EnvStyle.SPRING : EnvStyle.SENTINEL;
+    const style = envStyle(program);
     const chart = createChart('shop');
-    const env = new Redis(chart, 'redis', redis).connection.env({ user: name, style });
+    const env = new Redis(chart, 'redis', redis).connection.env({ user: program.name, style });
     const address = (text: string) =>
       text
         .replaceAll('redis-master.shop.svc', of.proxyAddress)

@@ -108,10 +108,7 @@ test.each(['valkey-9.1', 'redis-8.2'])(
         const away = plan.filter(
           ({ ordinal, name }) => ordinal !== before && AWAY.includes(name),
         ).length;
-        // A replica that missed the failover follows the old master until Sentinel corrects it: a
-        // second to see that it is back, five of failover.timeout, and a second until the next
-        // look.
-        const seconds = comesBack && away > 0 ? 7 : comesBack || away === 2 ? 5 : 0;
+        const seconds = secondsOfLostWrites(comesBack, away);
         if (plan.every(({ name }) => name === LAG || name === 'is stopped'))
           expect(report.lost).toBe(0);
         for (const [writer, lost] of report.lostPerWriter.entries())
@@ -168,4 +165,12 @@ function fill(file: string): void {
   } finally {
     closeSync(opened);
   }
+}
+
+/** For how long a replaced master may take writes that are lost. */
+function secondsOfLostWrites(masterComesBack: boolean, replicasAway: number): number {
+  // A replica that missed the failover follows the old master until Sentinel corrects it: a second
+  // to see that it is back, five of failover.timeout, and a second until the next look.
+  if (masterComesBack && replicasAway > 0) return 7;
+  return masterComesBack || replicasAway === 2 ? 5 : 0;
 }

@@ -69,29 +69,33 @@ export function cluster({
     },
   });
   const conditions = [{ type: 'Ready', status: isNodeDown ? 'Unknown' : 'True' }];
-  return async (call) => {
-    const { args, line, input } = call;
-    const [verb, what] = args;
-    const given = await instead?.(call);
-    if (given !== undefined) return given;
+  const answerFromApi = ({ args: [verb, what], line, input }: Call): Answer => {
     const helper = /helper=(\S+)/.exec(line)?.[1];
-    if (verb === 'get' && helper) return [pod(`${helper}-x7k2p`, 'n0')];
+    if (verb !== 'get') return input;
+    if (helper) return [pod(`${helper}-x7k2p`, 'n0')];
     if (line.startsWith('get cronjobs.batch redis-backup')) return findObject('CronJob');
     if (what.startsWith('networkpolicies')) return policies ?? [findObject('NetworkPolicy')];
     if (what === 'statefulsets.apps') return [findObject('StatefulSet')];
     if (what === 'pods') return [0, 1, 2].map((each) => pod(`redis-${each}`, `n${each}`));
     if (what === 'nodes') return [{ metadata: { name: 'n2', labels: {} }, status: { conditions } }];
-    if (verb === 'get') return [];
-    if (verb !== 'exec') return input;
+    return [];
+  };
+  const answerFromPod = ({ args, line }: Call): Answer => {
+    const podName = args[1];
     if (args.includes('load.sh')) return 'keys=4001\nused_memory=500\n';
     if (args.includes('dump.sh')) return STREAMED;
     if (line.includes('rclone lsf')) return LISTING;
     if (line.includes('rclone cat')) return RDB;
     if (line.includes('/status.sh')) return COPIES;
-    if (line.endsWith('/choose-copy.sh')) master = Number(what.at(-1));
-    const text = `=== members\n${ADDRESSES.join(' ')}\n=== info\n${info(Number(what.at(-1)))}
+    if (line.endsWith('/choose-copy.sh')) master = Number(podName.at(-1));
+    const text = `=== members\n${ADDRESSES.join(' ')}\n=== info\n${info(Number(podName.at(-1)))}
 === sentinel\nip\n${ADDRESSES[master]}\n=== quorum\nOK 3\n`;
-    return probe?.(text, what) ?? text;
+    return probe?.(text, podName) ?? text;
+  };
+  return async (call) => {
+    const given = await instead?.(call);
+    if (given !== undefined) return given;
+    return call.args[0] === 'exec' ? answerFromPod(call) : answerFromApi(call);
   };
 }
 

@@ -96,7 +96,7 @@ export class FakeCluster {
     const members = Array.from({ length: this.set.spec.replicas }, (_, ordinal) => {
       const name = `redis-${ordinal}`;
       const ready = isReady(this.find('Pod', name));
-      const role = !ready ? undefined : name === this.master ? 'master' : 'replica';
+      const role = ready ? this.roleOf(name) : undefined;
       const pod = name === this.lostPod ? 'its node b is not responding' : 'Running';
       const probed = (ready || name === this.haltedPod) && name !== this.silentPod;
       const persistenceFails = name === this.fullPod;
@@ -293,85 +293,152 @@ export class FakeCluster {
     if (time) spec.template.metadata.annotations[RESTARTED] = time;
   }
 
+  private roleOf(pod: string): 'master' | 'replica' {
+    return pod === this.master ? 'master' : 'replica';
+  }
+
+  /** @param kinds separated by commas, as for kubectl */
+  private ofKinds(kinds: string): Json[] {
+    return this.objects.filter((object) => kinds.split(',').some((kind) => isKind(kind, object)));
+  }
+
+  private named(kind: string, name: string): Json {
+    const objects = this.ofKinds(kind.replace(/^pvc$/, 'persistentvolumeclaim'));
+    return objects.find(({ metadata }) => metadata.name === name);
+  }
+
+  /** @param reference such as `pod/redis-0` */
+  private referenced(reference: string): Json {
+    const [kind, name] = reference.split('/');
+    return this.named(kind, name);
+  }
+
   /** Answers a call of kubectl. */
   readonly kubectl = (call: Call): Answer => {
-    const { args, line, input } = call;
     for (const [pattern, reply] of Object.entries(this.first ?? {}))
-      if (new RegExp(pattern).test(line)) return typeof reply === 'function' ? reply(call) : reply;
-    const [verb, ...words] = args.filter((each) => !each.startsWith('--'));
-    const isDry = args.includes('--dry-run=server');
-    const given = input === '' ? undefined : JSON.parse(input);
-    if (verb === 'apply') for (const item of given.items) this.keepRestart(item);
-    const flag = (name: string) => args.find((each) => each.startsWith(name))?.slice(name.length);
-    const ofKinds = (kinds: string) =>
-      this.objects.filter((each) => kinds.split(',').some((kind) => isKind(kind, each)));
-    const named = (kind: string, name: string) =>
-      ofKinds(kind.replace(/^pvc$/, 'persistentvolumeclaim')).find((o) => o.metadata.name === name);
+      if (new RegExp(pattern).test(call.line))
+        return typeof reply === 'function' ? reply(call) : reply;
+    return this.handle(parseRequest(call));
+  };
 
+  private handle(request: KubectlRequest): Answer {
+    const { verb, args, line, given } = request;
+    if (verb === 'apply') for (const item of given.items) this.keepRestart(item);
     if (verb === 'api-resources') return KNOWN.join('\n');
     if (verb === 'auth') return this.denied.test(line) ? Object.assign(failed(''), NO) : 'yes';
-    if (verb === 'get' && given)
+    if (verb === 'get') return this.handleGet(request);
+    if (verb === 'logs') return '';
+    if (verb === 'exec') return this.handleExec(request);
+    if (line.startsWith('patch pvc') && !this.canExpand)
+      return failed('Error from server (Forbidden): the storageclass must support resize');
+    if (args.includes('--dry-run=server')) return given?.items ?? '';
+    this.writes.push(line);
+    return this.handleWrite(request);
+  }
+
+  private handleGet(request: KubectlRequest): Answer {
+    const { words, given } = request;
+    if (given)
       return given.items.flatMap(
         ({ kind, metadata }: Json) => this.find(kind, metadata.name) ?? [],
       );
-    if (verb === 'get' && words[1]) return named(words[0], words[1]);
-    if (flag('--selector=job-name=')) return [this.backupPod()];
-    if (verb === 'get') return ofKinds(words[0]).filter((each) => isSelected(call, each));
+    if (words[1]) return this.named(words[0], words[1]);
+    if (flagValue(request, '--selector=job-name=')) return [this.backupPod()];
+    return this.ofKinds(words[0]).filter((object) => isSelected(request, object));
+  }
+
+  private handleExec({ args, line, words: [podName] }: KubectlRequest): Answer {
+    const pod = this.named('pod', podName);
     if (line.includes('sha256sum'))
-      return named('pod', words[0])
-        .passwords[String(args.at(-1))].map((each?: string) => hash(atob(each ?? '')))
+      return pod.passwords[String(args.at(-1))]
+        .map((password?: string) => hash(atob(password ?? '')))
         .join('\n');
-    if (verb === 'logs') return '';
-    if (line.includes('has_master')) return `${parseOrdinal(named('pod', this.master)) + 1}\n`;
-    if (verb === 'exec' && args.includes('-c') && !args.includes('redis')) {
-      const ordinal = parseOrdinal(named('pod', words[0]));
+    if (line.includes('has_master')) return `${parseOrdinal(this.named('pod', this.master)) + 1}\n`;
+    if (args.includes('-c') && !args.includes('redis')) {
+      const ordinal = parseOrdinal(pod);
       return this.answers?.[ordinal] ?? answer(ordinal);
     }
-    const setting = (name: string) => `${named('pod', words[0])?.metadata.uid} ${name}`;
-    if (line.endsWith('INFO')) return `role:${words[0] === this.master ? 'master' : 'slave'}`;
+    if (line.endsWith('INFO')) return podName === this.master ? 'role:master' : 'role:slave';
     const [, access, directive, value] = /CONFIG (GET|SET) (\S+) ?(.*)/.exec(line) ?? [];
-    if (access === 'GET') return this.settings.get(setting(directive)) ?? '';
-    if (access === 'SET') this.settings.set(setting(directive), value);
-    if (line.startsWith('patch pvc') && !this.canExpand)
-      return failed('Error from server (Forbidden): the storageclass must support resize');
-    if (isDry) return given?.items ?? '';
-
+    const setting = `${pod?.metadata.uid} ${directive}`;
+    if (access === 'GET') return this.settings.get(setting) ?? '';
+    if (access === 'SET') this.settings.set(setting, value);
     this.writes.push(line);
-    if (verb === 'apply') {
-      const manager = flag('--field-manager=') ?? 'kubectl';
-      const items = given.items.map((item: Json) =>
-        args.includes('--server-side') ? managed(item, manager) : recorded(item),
-      );
-      return items.map((item: Json) => this.apply(item));
-    }
-    if (verb === 'exec') return 'OK';
+    return 'OK';
+  }
+
+  private handleWrite(request: KubectlRequest): Answer {
+    const { verb, words, line, given } = request;
+    if (verb === 'apply') return this.handleApply(request);
     if (verb === 'replace' && given.items) return given.items.map((item: Json) => this.apply(item));
-    if (verb === 'scale') named(words[0], words[1]).spec.replicas = Number(flag('--replicas='));
-    else if (verb === 'set') {
-      const { metadata, spec } = named(...(words[1].split('/') as [string, string]));
-      const [name, value] = words[2].split('=');
-      spec.template.spec.containers[0].env.find((each: Json) => each.name === name).value = value;
-      metadata.generation++;
-    } else if (line.startsWith('create job')) this.runBackup(words[1]);
-    else if (verb === 'annotate') {
-      const [, key, value] = /^(.*?)(?:=(.*)|-)$/.exec(String(words.at(-1))) ?? [];
-      for (const each of words.slice(0, -1))
-        named('pvc', each.split('/')[1]).metadata.annotations = { [key]: value };
-    } else if (verb === 'patch') {
-      const object = named(words[0], words[1]);
-      for (const [field, value] of Object.entries<object>(JSON.parse(flag('--patch=') as string)))
-        object[field] = { ...object[field], ...value };
-    } else if (verb === 'delete') {
-      const references = words[0].includes('/') ? words : [words.join('/')];
-      const targets = flag('--selector=')
-        ? ofKinds(words[0])
-        : references.flatMap((each) => named(...(each.split('/') as [string, string])) ?? []);
-      for (const each of targets) this.delete(each, args.includes('--cascade=orphan'));
-      if (!args.includes('--wait=false')) this.tick();
-    } else if (given) this.apply(given);
+    if (verb === 'scale')
+      this.named(words[0], words[1]).spec.replicas = Number(flagValue(request, '--replicas='));
+    else if (verb === 'set') this.handleSetEnv(request);
+    else if (line.startsWith('create job')) this.runBackup(words[1]);
+    else if (verb === 'annotate') this.handleAnnotate(request);
+    else if (verb === 'patch') this.handlePatch(request);
+    else if (verb === 'delete') this.handleDelete(request);
+    else if (given) this.apply(given);
     else this.add('Namespace', words[1]);
     return '';
-  };
+  }
+
+  private handleApply(request: KubectlRequest): Json[] {
+    const manager = flagValue(request, '--field-manager=') ?? 'kubectl';
+    const items = request.given.items.map((item: Json) =>
+      request.args.includes('--server-side') ? managed(item, manager) : recorded(item),
+    );
+    return items.map((item: Json) => this.apply(item));
+  }
+
+  private handleSetEnv({ words }: KubectlRequest): void {
+    const { metadata, spec } = this.referenced(words[1]);
+    const [name, value] = words[2].split('=');
+    spec.template.spec.containers[0].env.find((variable: Json) => variable.name === name).value =
+      value;
+    metadata.generation++;
+  }
+
+  private handleAnnotate({ words }: KubectlRequest): void {
+    // The last word is `key=value` to set an annotation, or `key-` to remove it.
+    const [, key, value] = /^(.*?)(?:=(.*)|-)$/.exec(String(words.at(-1))) ?? [];
+    for (const reference of words.slice(0, -1))
+      this.named('pvc', reference.split('/')[1]).metadata.annotations = { [key]: value };
+  }
+
+  private handlePatch(request: KubectlRequest): void {
+    const object = this.named(request.words[0], request.words[1]);
+    const patch = JSON.parse(flagValue(request, '--patch=') as string);
+    for (const [field, value] of Object.entries<object>(patch))
+      object[field] = { ...object[field], ...value };
+  }
+
+  private handleDelete(request: KubectlRequest): void {
+    const { args, words } = request;
+    const references = words[0].includes('/') ? words : [words.join('/')];
+    const targets = flagValue(request, '--selector=')
+      ? this.ofKinds(words[0])
+      : references.flatMap((reference) => this.referenced(reference) ?? []);
+    for (const target of targets) this.delete(target, args.includes('--cascade=orphan'));
+    if (!args.includes('--wait=false')) this.tick();
+  }
+}
+
+interface KubectlRequest extends Call {
+  readonly verb: string;
+  /** The arguments after the verb, without long flags. */
+  readonly words: string[];
+  /** The JSON on standard input, if any. */
+  readonly given: Json;
+}
+
+function parseRequest(call: Call): KubectlRequest {
+  const [verb, ...words] = call.args.filter((arg) => !arg.startsWith('--'));
+  return { ...call, verb, words, given: call.input === '' ? undefined : JSON.parse(call.input) };
+}
+
+function flagValue({ args }: Call, prefix: string): string | undefined {
+  return args.find((arg) => arg.startsWith(prefix))?.slice(prefix.length);
 }
 
 /** `kubectl auth can-i` answers on standard output, and fails. */

@@ -63,12 +63,11 @@ export async function picture(client: Redis, databases = [0, 3]): Promise<Record
   return result;
 }
 
-const text = (values: unknown): unknown =>
-  Buffer.isBuffer(values)
-    ? values.toString('latin1')
-    : Array.isArray(values)
-      ? values.map(text)
-      : values;
+function text(values: unknown): unknown {
+  if (Buffer.isBuffer(values)) return values.toString('latin1');
+  return Array.isArray(values) ? values.map(text) : values;
+}
+
 const pairs = (values: Buffer[]) =>
   values.flatMap((value, index) =>
     index % 2 ? [] : [`${text(value)} ${text(values[index + 1])}`],

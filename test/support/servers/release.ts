@@ -95,22 +95,7 @@ export class LocalRelease extends LocalWorkloads<RedisProps> {
       const infos = await Promise.all(
         up.map((ordinal) => this.ask(ordinal, (redis) => redis.info())),
       );
-      for (const [index, info] of infos.entries()) {
-        const follows =
-          info.includes(`master_host:${this.network.address(master)}\r`) &&
-          info.includes('master_link_status:up');
-        // A server that the release has replaced is one more.
-        const replicas = Number(/connected_slaves:(\d+)/.exec(info)?.[1]);
-        // After a short cut, TCP sends the replicas' reports again only seconds later. Until they
-        // come, the master may still begin to refuse writes.
-        const reporting = !/,lag=([2-9]|\d\d)/.test(info);
-        const fine =
-          up[index] === master
-            ? info.includes('role:master') && replicas >= up.length - 1 && reporting
-            : follows;
-        if (!fine || !info.includes('slave_priority:100') === (up[index] !== master))
-          seen.push(`redis-${up[index]}: ${/role:[\s\S]*?slave_priority.*/.exec(info)?.[0]}`);
-      }
+      seen.push(...this.describeUnsettled(up, infos, master));
       if (seen.length > 1) return undefined;
       // All sentinels, because any of them may lead the next failover.
       const replicas = await Promise.all(
@@ -144,6 +129,25 @@ export class LocalRelease extends LocalWorkloads<RedisProps> {
     return (await until(what, seconds, inspect, describe, 250)).master;
   }
 
+  /** A line for each of these members whose INFO does not fit its role. */
+  private describeUnsettled(
+    ordinals: readonly number[],
+    infos: string[],
+    master: number,
+  ): string[] {
+    const lines: string[] = [];
+    for (const [index, ordinal] of ordinals.entries()) {
+      const info = infos[index];
+      const isSettled =
+        ordinal === master
+          ? isServingMaster(info, ordinals.length - 1)
+          : isElectableReplica(info, this.network.address(master));
+      if (!isSettled)
+        lines.push(`redis-${ordinal}: ${/role:[\s\S]*?slave_priority.*/.exec(info)?.[0]}`);
+    }
+    return lines;
+  }
+
   get connection(): ConnectionOptions {
     const { username, password, tls } = this.client;
     return {
@@ -170,4 +174,26 @@ export class LocalRelease extends LocalWorkloads<RedisProps> {
 /** The value of a field in an answer of Sentinel: names and values take turns. */
 function fieldValue(fields: string[], name: string): string {
   return fields[fields.indexOf(name) + 1];
+}
+
+function isServingMaster(info: string, expectedReplicas: number): boolean {
+  // A server that the release has replaced is one more.
+  const replicas = Number(/connected_slaves:(\d+)/.exec(info)?.[1]);
+  // After a short cut, TCP sends the replicas' reports again only seconds later. Until they come,
+  // the master may still begin to refuse writes.
+  const hasRecentReports = !/,lag=([2-9]|\d\d)/.test(info);
+  return (
+    info.includes('role:master') &&
+    !info.includes('slave_priority:100') &&
+    replicas >= expectedReplicas &&
+    hasRecentReports
+  );
+}
+
+function isElectableReplica(info: string, masterAddress: string): boolean {
+  return (
+    info.includes(`master_host:${masterAddress}\r`) &&
+    info.includes('master_link_status:up') &&
+    info.includes('slave_priority:100')
+  );
 }

@@ -57,7 +57,7 @@ class ScenarioRun implements ScenarioContext {
   }
 
   async makeChange(change: ScenarioChange): Promise<void> {
-    const { release, controller } = this;
+    const { release } = this;
     await this.write();
     await change.prepare?.(this);
     const props = this.propsAfter(change.to);
@@ -79,14 +79,7 @@ class ScenarioRun implements ScenarioContext {
     const load = this.loads[this.loads.length - 1];
     const begin = now();
     const { elections, members } = release;
-    for (const { id, actions } of plan.steps) {
-      if (id === 'restart-all') await (change.atFirstPod ?? stopsAtFirstPod)(this);
-      if (id === 'update-clients') this.updateClients();
-      await change.manualSteps?.[id]?.(this);
-      for (const action of actions)
-        if (action.kind === 'apply') release.apply(props, engine);
-        else await controller.perform(action);
-    }
+    await this.performSteps(change, plan, () => release.apply(props, engine));
     if (plan.verdict !== 'impossible') Object.assign(this, { props, engine });
 
     const reconnects = plan.steps.some(({ id }) => id === 'restart-all' || id === 'promote');
@@ -105,6 +98,17 @@ class ScenarioRun implements ScenarioContext {
     if (!reconnects && Math.min(members, release.members) > 1 && release.elections > elections) {
       this.neededElection.push(String(change.rows));
       process.stderr.write(`${release.logs()}\n`); // the next change replaces these pods
+    }
+  }
+
+  private async performSteps(change: ScenarioChange, plan: Plan, apply: () => void): Promise<void> {
+    for (const { id, actions } of plan.steps) {
+      if (id === 'restart-all') await (change.atFirstPod ?? stopsAtFirstPod)(this);
+      if (id === 'update-clients') this.updateClients();
+      await change.manualSteps?.[id]?.(this);
+      for (const action of actions)
+        if (action.kind === 'apply') apply();
+        else await this.controller.perform(action);
     }
   }
 

@@ -853,7 +853,7 @@ describe('the history', () => {
       expect((await run(['rollback', '--yes'])).code).toBe(1);
       sabotage.lastWrite = Number.POSITIVE_INFINITY;
       await run(['rollback', '--yes']);
-      expect([count, await isAt(hz(11))]).toEqual([count, true]);
+      expect({ count, isRolledBack: await isAt(hz(11)) }).toEqual({ count, isRolledBack: true });
     }
   });
 

@@ -133,147 +133,483 @@ const originating = { ...mutual, proxy: { tls: ProxyTls.ORIGINATE } };
 const anywhere = clients(Peer.podsAnywhere({ app: 'shop' }));
 const redis7 = { engine: Engine.redis('7.2') };
 
+interface ChangeCase {
+  readonly name: string;
+  /** The IDs of the rows that match, separated by spaces. */
+  readonly rows: string;
+  readonly before: RedisProps;
+  readonly after: RedisProps;
+}
+
 /** Rows that the API server, the scheduler, the kernel or a client decides, and no server. */
-const ON_MANIFESTS: [row: string, before: RedisProps, after: RedisProps][] = [
-  ['larger-volumes', {}, claim({ size: '20Gi' })],
-  ['larger-volumes', claim({ size: '9G' }), claim({ size: '9Gi' })],
-  ['other-volumes', claim({ size: '20Gi' }), claim({ size: '10Gi' })],
-  ['other-volumes', {}, claim({ storageClassName: 'fast' })],
-  ['other-volumes', {}, claim({ accessModes: [AccessMode.READ_WRITE_ONCE_POD] })],
-  ['other-volumes', {}, { storage: RedisStorage.emptyDir() }],
-  ['other-volumes', { storage: RedisStorage.emptyDir() }, {}],
-  ['file-owner', {}, { pod: { securityContext: { runAsUser: 1001 } } }],
-  ['file-owner', {}, { pod: { securityContext: { assignedByPlatform: true } } }],
-  ['exposure password new-secret', open, external],
-  ['engine-hincrbyfloat engine-upgrade', { ...redis7, ...snapshots }, snapshots],
-  ['more-databases', snapshots, { redisConfig: { ...snapshots.redisConfig, databases: 32 } }],
-  ['name', {}, { name: 'cache' }],
-  ['job', { verification: {} }, { verification: {}, engine: Engine.redis('8.2.11-alpine') }],
-  ['job', restore({}), restore({ backup: 'dump.rdb' })],
-  ['load-balancer-class', balanced('example.com/one'), balanced('example.com/other')],
-  ['ip-family', {}, { services: { ipFamilies: [IpFamily.IPV6] } }],
-  ['proxy-tls', proxied(ProxyTls.PASSTHROUGH), proxied(ProxyTls.ORIGINATE)],
+const ON_MANIFESTS: ChangeCase[] = [
+  { name: 'a larger volume', rows: 'larger-volumes', before: {}, after: claim({ size: '20Gi' }) },
+  {
+    name: '9G to 9Gi',
+    rows: 'larger-volumes',
+    before: claim({ size: '9G' }),
+    after: claim({ size: '9Gi' }),
+  },
+  {
+    name: 'a smaller volume',
+    rows: 'other-volumes',
+    before: claim({ size: '20Gi' }),
+    after: claim({ size: '10Gi' }),
+  },
+  {
+    name: 'another storage class',
+    rows: 'other-volumes',
+    before: {},
+    after: claim({ storageClassName: 'fast' }),
+  },
+  {
+    name: 'another access mode',
+    rows: 'other-volumes',
+    before: {},
+    after: claim({ accessModes: [AccessMode.READ_WRITE_ONCE_POD] }),
+  },
+  {
+    name: 'a PVC to an emptyDir',
+    rows: 'other-volumes',
+    before: {},
+    after: { storage: RedisStorage.emptyDir() },
+  },
+  {
+    name: 'an emptyDir to a PVC',
+    rows: 'other-volumes',
+    before: { storage: RedisStorage.emptyDir() },
+    after: {},
+  },
+  {
+    name: 'another user ID',
+    rows: 'file-owner',
+    before: {},
+    after: { pod: { securityContext: { runAsUser: 1001 } } },
+  },
+  {
+    name: 'IDs that the platform assigns',
+    rows: 'file-owner',
+    before: {},
+    after: { pod: { securityContext: { assignedByPlatform: true } } },
+  },
+  {
+    name: 'a password and a NodePort at once',
+    rows: 'exposure password new-secret',
+    before: open,
+    after: external,
+  },
+  {
+    name: 'an upgrade from Redis 7.2 with snapshots',
+    rows: 'engine-hincrbyfloat engine-upgrade',
+    before: { ...redis7, ...snapshots },
+    after: snapshots,
+  },
+  {
+    name: 'more databases with snapshots',
+    rows: 'more-databases',
+    before: snapshots,
+    after: { redisConfig: { ...snapshots.redisConfig, databases: 32 } },
+  },
+  { name: 'another name', rows: 'name', before: {}, after: { name: 'cache' } },
+  {
+    name: 'another image for the verification Job',
+    rows: 'job',
+    before: { verification: {} },
+    after: { verification: {}, engine: Engine.redis('8.2.11-alpine') },
+  },
+  {
+    name: 'another backup to restore',
+    rows: 'job',
+    before: restore({}),
+    after: restore({ backup: 'dump.rdb' }),
+  },
+  {
+    name: 'another load balancer class',
+    rows: 'load-balancer-class',
+    before: balanced('example.com/one'),
+    after: balanced('example.com/other'),
+  },
+  {
+    name: 'IPv6',
+    rows: 'ip-family',
+    before: {},
+    after: { services: { ipFamilies: [IpFamily.IPV6] } },
+  },
+  {
+    name: 'a proxy that starts to originate TLS',
+    rows: 'proxy-tls',
+    before: proxied(ProxyTls.PASSTHROUGH),
+    after: proxied(ProxyTls.ORIGINATE),
+  },
 ];
 
 /** Further ways into rows, beside those of the scenarios. */
-const SIBLINGS: [rows: string, before: RedisProps, after: RedisProps][] = [
-  ['combined more-members', {}, { members: 5, placement: { antiAffinity: AntiAffinity.NONE } }],
-  ['combined master-name persistence', {}, { masterName: 'other', ...snapshots }],
-  [
-    'combined fewer-databases persistence',
-    {},
-    { redisConfig: { ...snapshots.redisConfig, databases: 4 } },
-  ],
-  [
-    'combined disable-command persistence-off',
-    {},
-    { redisConfig: { appendonly: 'no', 'rename-command FLUSHDB': '' } },
-  ],
-  [
-    'combined engine-downgrade persistence',
-    { engine: Engine.valkey('8.1') },
-    { ...snapshots, engine: Engine.redis('7.2') },
-  ],
-  ['fewer-databases persistence', snapshots, { redisConfig: { databases: 4 } }],
-  ['combined password fewer-members', {}, { members: 1, auth: Auth.none() }],
-  ['volatile', ephemeral, { ...ephemeral, redisConfig: { hz: 20 } }],
-  ['volatile persistence-off', { members: 1 }, { members: 1, redisConfig: { appendonly: 'no' } }],
-  ['remove-module', { modules: [RedisModule.JSON] }, {}],
-  ['exposure password new-secret', open, { networkPolicy: { enabled: false } }],
-  ['exposure password new-secret', open, clients(Peer.podsAnywhere({ app: 'shop' }))],
-  ['exposure password new-secret', { ...open, ...clients(Peer.pods({ app: 'shop' })) }, {}],
-  ['exposure tls', {}, { ...issued('one'), ...exposedProxy }],
-  ['exposure password', exposedProxy, open],
-  ['exposure client-auth-required', optional, { ...mutual, ...anywhere }],
-  ['exposure discovery', { passwordlessDiscovery: true }, anywhere],
-  [
-    'exposure new-secret tls',
-    reachable({ loadBalancerSourceRanges: ['10.0.0.0/8'] }),
-    { ...oneWay, ...reachable({}) },
-  ],
-  [
-    'exposure new-secret tls',
-    reachable({ annotations: { 'a.io/load-balancer': 'internal' } }),
-    { ...oneWay, ...reachable({}) },
-  ],
-  ['client-auth-switch', oneWay, mutual],
-  ['client-auth-switch', mutual, oneWay],
-  ['', mutual, optional],
-  ['volatile master-name', cache, { ...cache, masterName: 'other' }],
-  ['combined end-standby more-members', standby, { members: 5 }],
-  ['add-restore', {}, restore({})],
-  ['proxy-exposure password new-secret', { ...mutual, ...open }, originating],
-  ['proxy-exposure password', originating, { ...mutual, ...open }],
-  ['proxy-exposure password proxy-tls', originating, { ...mutual, ...open, proxy: {} }],
-  ['password new-secret', { ...mutual, ...open }, { ...mutual, proxy: {} }],
-  ['exposure password', { ...anywhere, proxy: {} }, open],
-  ['password', { proxy: {} }, open],
-  [
-    'exposure proxy-tls',
-    proxied(ProxyTls.ORIGINATE),
-    { ...exposedProxy, ...proxied(ProxyTls.PASSTHROUGH) },
-  ],
-  ['password new-secret', open, { ...clients(Peer.pods({ app: 'shop' })), proxy: {} }],
-  ['password new-secret', { ...open, ...external }, external],
-  ['', {}, external],
-  ['engine-upgrade', redis7, {}],
-  ['memory-unknown more-members', { members: 1 }, {}],
-  ['engine-downgrade engine-hincrbyfloat', {}, { engine: Engine.redis('7.4') }],
-  ['engine-downgrade', { engine: Engine.valkey('8.1') }, { engine: Engine.redis('7.2') }],
-  ['engine-downgrade engine-upgrade', { engine: Engine.valkey('8.1') }, {}],
-  ['', { engine: Engine.redis('8.2.11') }, { engine: Engine.redis('8.2.10') }],
-  ['', { engine: Engine.redis('7.2') }, { engine: Engine.valkey('7.2') }],
-  ['fewer-databases', {}, { redisConfig: { databases: '"4"' } }],
-  [
-    'persistence-single',
-    { members: 1, ...snapshots },
-    { members: 1, redisConfig: { ...snapshots.redisConfig, appendonly: '"yes"' } },
-  ],
-  ['fewer-members-with-source fewer-members', { ...standby, members: 5 }, standby],
-  ['add-source', {}, { migration: { from } }],
-  ['add-source', {}, { standby: { from } }],
-  ['other-source', { migration: { from } }, { standby: { from } }],
-  ['other-source', standby, { standby: { from: ExternalRedis.server({ host: 'new.shop.svc' }) } }],
-  ['certificate-source', issued('one'), issued('other')],
-  ['tls', {}, issued('one')],
-  ['new-secret', { auth: Auth.acl() }, { auth: Auth.acl(), proxy: {} }],
-  ['password-source', { auth: Auth.acl() }, { auth: Auth.acl({ internalKey: 'other' }) }],
-  ['discovery', { auth: Auth.acl() }, { auth: Auth.acl(), passwordlessDiscovery: true }],
-  ['memory-unknown', {}, { maxmemory: '100Mi' }],
-  ['encodings', { redisConfig: { 'zset-max-ziplist-value': '1kb' } }, {}],
-  ['encodings', { redisConfig: { 'list-compress-depth': 1 } }, {}],
-  ['encodings', {}, { redisConfig: { 'set-max-intset-entries': 0 } }],
-  ['', {}, { redisConfig: { 'hash-max-listpack-entries': 1024, 'list-compress-depth': 1 } }],
-  ['', { redisConfig: { 'hash-max-ziplist-entries': 512 } }, {}],
-  ['', { redisConfig: { 'rename-command FLUSHALL': '' } }, {}],
-  [
-    'disable-command',
-    { redisConfig: { ...snapshots.redisConfig, 'rename-command FLUSHDB': '' } },
-    snapshots,
-  ],
-  ['', {}, { redisConfig: { databases: 32 } }],
-  [
-    'exposure proxy-tls',
-    proxied(ProxyTls.ORIGINATE),
-    { ...exposedProxy, ...proxied(ProxyTls.PASSTHROUGH) },
-  ],
-  ['', claim({ size: '8192Mi' }), {}],
-  ['', {}, { proxy: {} }],
-  ['', {}, { services: { ipFamilies: [IpFamily.IPV4] } }],
+const SIBLINGS: ChangeCase[] = [
+  {
+    name: 'more members without anti-affinity',
+    rows: 'combined more-members',
+    before: {},
+    after: { members: 5, placement: { antiAffinity: AntiAffinity.NONE } },
+  },
+  {
+    name: 'another master name and snapshots',
+    rows: 'combined master-name persistence',
+    before: {},
+    after: { masterName: 'other', ...snapshots },
+  },
+  {
+    name: 'fewer databases and snapshots',
+    rows: 'combined fewer-databases persistence',
+    before: {},
+    after: { redisConfig: { ...snapshots.redisConfig, databases: 4 } },
+  },
+  {
+    name: 'a disabled command and no persistence',
+    rows: 'combined disable-command persistence-off',
+    before: {},
+    after: { redisConfig: { appendonly: 'no', 'rename-command FLUSHDB': '' } },
+  },
+  {
+    name: 'a downgrade and snapshots',
+    rows: 'combined engine-downgrade persistence',
+    before: { engine: Engine.valkey('8.1') },
+    after: { ...snapshots, engine: Engine.redis('7.2') },
+  },
+  {
+    name: 'fewer databases and the AOF',
+    rows: 'fewer-databases persistence',
+    before: snapshots,
+    after: { redisConfig: { databases: 4 } },
+  },
+  {
+    name: 'one member and no password',
+    rows: 'combined password fewer-members',
+    before: {},
+    after: { members: 1, auth: Auth.none() },
+  },
+  {
+    name: 'a directive of a single member without a PVC',
+    rows: 'volatile',
+    before: ephemeral,
+    after: { ...ephemeral, redisConfig: { hz: 20 } },
+  },
+  {
+    name: 'no persistence for a single member',
+    rows: 'volatile persistence-off',
+    before: { members: 1 },
+    after: { members: 1, redisConfig: { appendonly: 'no' } },
+  },
+  {
+    name: 'a removed module',
+    rows: 'remove-module',
+    before: { modules: [RedisModule.JSON] },
+    after: {},
+  },
+  {
+    name: 'a password and no NetworkPolicy',
+    rows: 'exposure password new-secret',
+    before: open,
+    after: { networkPolicy: { enabled: false } },
+  },
+  {
+    name: 'a password and clients from any namespace',
+    rows: 'exposure password new-secret',
+    before: open,
+    after: clients(Peer.podsAnywhere({ app: 'shop' })),
+  },
+  {
+    name: 'a password and the default clients',
+    rows: 'exposure password new-secret',
+    before: { ...open, ...clients(Peer.pods({ app: 'shop' })) },
+    after: {},
+  },
+  {
+    name: 'TLS and a proxy on a NodePort',
+    rows: 'exposure tls',
+    before: {},
+    after: { ...issued('one'), ...exposedProxy },
+  },
+  {
+    name: 'no password and no more NodePort',
+    rows: 'exposure password',
+    before: exposedProxy,
+    after: open,
+  },
+  {
+    name: 'required client certificates and clients from any namespace',
+    rows: 'exposure client-auth-required',
+    before: optional,
+    after: { ...mutual, ...anywhere },
+  },
+  {
+    name: 'a password for discovery and clients from any namespace',
+    rows: 'exposure discovery',
+    before: { passwordlessDiscovery: true },
+    after: anywhere,
+  },
+  {
+    name: 'TLS and no more source ranges',
+    rows: 'exposure new-secret tls',
+    before: reachable({ loadBalancerSourceRanges: ['10.0.0.0/8'] }),
+    after: { ...oneWay, ...reachable({}) },
+  },
+  {
+    name: 'TLS and no more internal load balancer',
+    rows: 'exposure new-secret tls',
+    before: reachable({ annotations: { 'a.io/load-balancer': 'internal' } }),
+    after: { ...oneWay, ...reachable({}) },
+  },
+  { name: 'one-way to mutual TLS', rows: 'client-auth-switch', before: oneWay, after: mutual },
+  { name: 'mutual to one-way TLS', rows: 'client-auth-switch', before: mutual, after: oneWay },
+  { name: 'required to optional client certificates', rows: '', before: mutual, after: optional },
+  {
+    name: 'another master name for a cache',
+    rows: 'volatile master-name',
+    before: cache,
+    after: { ...cache, masterName: 'other' },
+  },
+  {
+    name: 'the end of a standby and more members',
+    rows: 'combined end-standby more-members',
+    before: standby,
+    after: { members: 5 },
+  },
+  { name: 'an added restore', rows: 'add-restore', before: {}, after: restore({}) },
+  {
+    name: 'a password and a proxy that originates mutual TLS',
+    rows: 'proxy-exposure password new-secret',
+    before: { ...mutual, ...open },
+    after: originating,
+  },
+  {
+    name: 'no password and no more proxy that originates mutual TLS',
+    rows: 'proxy-exposure password',
+    before: originating,
+    after: { ...mutual, ...open },
+  },
+  {
+    name: 'no password and a proxy that stops originating mutual TLS',
+    rows: 'proxy-exposure password proxy-tls',
+    before: originating,
+    after: { ...mutual, ...open, proxy: {} },
+  },
+  {
+    name: 'a password and a proxy that passes mutual TLS through',
+    rows: 'password new-secret',
+    before: { ...mutual, ...open },
+    after: { ...mutual, proxy: {} },
+  },
+  {
+    name: 'no password and no more clients from any namespace',
+    rows: 'exposure password',
+    before: { ...anywhere, proxy: {} },
+    after: open,
+  },
+  { name: 'no password and no more proxy', rows: 'password', before: { proxy: {} }, after: open },
+  {
+    name: 'TLS passthrough and a proxy on a NodePort',
+    rows: 'exposure proxy-tls',
+    before: proxied(ProxyTls.ORIGINATE),
+    after: { ...exposedProxy, ...proxied(ProxyTls.PASSTHROUGH) },
+  },
+  {
+    name: 'a password, a proxy and selected clients',
+    rows: 'password new-secret',
+    before: open,
+    after: { ...clients(Peer.pods({ app: 'shop' })), proxy: {} },
+  },
+  {
+    name: 'a password for an existing NodePort',
+    rows: 'password new-secret',
+    before: { ...open, ...external },
+    after: external,
+  },
+  { name: 'a NodePort with an existing password', rows: '', before: {}, after: external },
+  { name: 'an upgrade from Redis 7.2', rows: 'engine-upgrade', before: redis7, after: {} },
+  {
+    name: 'one member to three',
+    rows: 'memory-unknown more-members',
+    before: { members: 1 },
+    after: {},
+  },
+  {
+    name: 'a downgrade to Redis 7.4',
+    rows: 'engine-downgrade engine-hincrbyfloat',
+    before: {},
+    after: { engine: Engine.redis('7.4') },
+  },
+  {
+    name: 'Valkey 8.1 to Redis 7.2',
+    rows: 'engine-downgrade',
+    before: { engine: Engine.valkey('8.1') },
+    after: { engine: Engine.redis('7.2') },
+  },
+  {
+    name: 'Valkey 8.1 to the default engine',
+    rows: 'engine-downgrade engine-upgrade',
+    before: { engine: Engine.valkey('8.1') },
+    after: {},
+  },
+  {
+    name: 'an older patch release',
+    rows: '',
+    before: { engine: Engine.redis('8.2.11') },
+    after: { engine: Engine.redis('8.2.10') },
+  },
+  {
+    name: 'Redis 7.2 to Valkey 7.2',
+    rows: '',
+    before: { engine: Engine.redis('7.2') },
+    after: { engine: Engine.valkey('7.2') },
+  },
+  {
+    name: 'fewer databases in quotes',
+    rows: 'fewer-databases',
+    before: {},
+    after: { redisConfig: { databases: '"4"' } },
+  },
+  {
+    name: 'the AOF in quotes for a single member',
+    rows: 'persistence-single',
+    before: { members: 1, ...snapshots },
+    after: { members: 1, redisConfig: { ...snapshots.redisConfig, appendonly: '"yes"' } },
+  },
+  {
+    name: 'fewer members of a standby',
+    rows: 'fewer-members-with-source fewer-members',
+    before: { ...standby, members: 5 },
+    after: standby,
+  },
+  { name: 'an added migration', rows: 'add-source', before: {}, after: { migration: { from } } },
+  { name: 'an added standby', rows: 'add-source', before: {}, after: { standby: { from } } },
+  {
+    name: 'a migration to a standby',
+    rows: 'other-source',
+    before: { migration: { from } },
+    after: { standby: { from } },
+  },
+  {
+    name: 'another source of a standby',
+    rows: 'other-source',
+    before: standby,
+    after: { standby: { from: ExternalRedis.server({ host: 'new.shop.svc' }) } },
+  },
+  {
+    name: 'another issuer',
+    rows: 'certificate-source',
+    before: issued('one'),
+    after: issued('other'),
+  },
+  { name: 'TLS from cert-manager', rows: 'tls', before: {}, after: issued('one') },
+  {
+    name: 'a proxy for a release with ACL users',
+    rows: 'new-secret',
+    before: { auth: Auth.acl() },
+    after: { auth: Auth.acl(), proxy: {} },
+  },
+  {
+    name: 'another key of the internal password',
+    rows: 'password-source',
+    before: { auth: Auth.acl() },
+    after: { auth: Auth.acl({ internalKey: 'other' }) },
+  },
+  {
+    name: 'passwordless discovery with ACL users',
+    rows: 'discovery',
+    before: { auth: Auth.acl() },
+    after: { auth: Auth.acl(), passwordlessDiscovery: true },
+  },
+  { name: 'a lower maxmemory', rows: 'memory-unknown', before: {}, after: { maxmemory: '100Mi' } },
+  {
+    name: 'a removed ziplist limit',
+    rows: 'encodings',
+    before: { redisConfig: { 'zset-max-ziplist-value': '1kb' } },
+    after: {},
+  },
+  {
+    name: 'no more list compression',
+    rows: 'encodings',
+    before: { redisConfig: { 'list-compress-depth': 1 } },
+    after: {},
+  },
+  {
+    name: 'no more intsets',
+    rows: 'encodings',
+    before: {},
+    after: { redisConfig: { 'set-max-intset-entries': 0 } },
+  },
+  {
+    name: 'more compact encodings',
+    rows: '',
+    before: {},
+    after: { redisConfig: { 'hash-max-listpack-entries': 1024, 'list-compress-depth': 1 } },
+  },
+  {
+    name: 'a removed ziplist limit that equals the default',
+    rows: '',
+    before: { redisConfig: { 'hash-max-ziplist-entries': 512 } },
+    after: {},
+  },
+  {
+    name: 'a command that is enabled again',
+    rows: '',
+    before: { redisConfig: { 'rename-command FLUSHALL': '' } },
+    after: {},
+  },
+  {
+    name: 'the AOF and a command that is enabled again',
+    rows: 'disable-command',
+    before: { redisConfig: { ...snapshots.redisConfig, 'rename-command FLUSHDB': '' } },
+    after: snapshots,
+  },
+  { name: 'more databases', rows: '', before: {}, after: { redisConfig: { databases: 32 } } },
+  {
+    name: 'a NodePort for a proxy that stops originating TLS',
+    rows: 'exposure proxy-tls',
+    before: proxied(ProxyTls.ORIGINATE),
+    after: { ...exposedProxy, ...proxied(ProxyTls.PASSTHROUGH) },
+  },
+  {
+    name: 'the same volume size in another unit',
+    rows: '',
+    before: claim({ size: '8192Mi' }),
+    after: {},
+  },
+  { name: 'an added proxy', rows: '', before: {}, after: { proxy: {} } },
+  { name: 'IPv4', rows: '', before: {}, after: { services: { ipFamilies: [IpFamily.IPV4] } } },
 ];
 
-test.each([...ON_MANIFESTS, ...SIBLINGS])('%s is found in manifests (%#)', (ids, before, after) => {
-  expect(matchingRows(before, after).join(' ')).toBe(ids);
-});
+test.each([...ON_MANIFESTS, ...SIBLINGS])(
+  'finds the rows [$rows] in the manifests for $name',
+  ({ rows, before, after }) => {
+    expect(matchingRows(before, after).join(' ')).toBe(rows);
+  },
+);
 
-test.each<[RedisProps, RedisProps]>([
-  [{}, { networkPolicy: { allowFrom: [Peer.pods({ app: 'shop' })] } }],
-  [{}, { proxy: {} }],
-  [{}, { services: { client: { annotations: { team: 'shop' } } } }],
-  [{}, claim({ retentionWhenDeleted: ClaimRetention.DELETE })],
-  [{}, { metrics: { sentinel: false, serviceMonitor: {} } }],
-  [backup('0 2 * * *'), backup('0 3 * * *')],
-])('objects: a change to other objects rolls, and replaces no member (%#)', (before, after) => {
+test.each<{ name: string; before: RedisProps; after: RedisProps }>([
+  {
+    name: 'a change of clients',
+    before: {},
+    after: { networkPolicy: { allowFrom: [Peer.pods({ app: 'shop' })] } },
+  },
+  { name: 'an added proxy', before: {}, after: { proxy: {} } },
+  {
+    name: 'a Service annotation',
+    before: {},
+    after: { services: { client: { annotations: { team: 'shop' } } } },
+  },
+  {
+    name: 'another PVC retention',
+    before: {},
+    after: claim({ retentionWhenDeleted: ClaimRetention.DELETE }),
+  },
+  {
+    name: 'an added ServiceMonitor',
+    before: {},
+    after: { metrics: { sentinel: false, serviceMonitor: {} } },
+  },
+  { name: 'another backup schedule', before: backup('0 2 * * *'), after: backup('0 3 * * *') },
+])('objects: $name rolls, and replaces no member', ({ before, after }) => {
   const { plans, pods, objects, added } = compare(renderObjects(before), renderObjects(after));
   expect(plans[0].verdict).toBe('rolls');
   expect(pods).toEqual([]);
@@ -415,11 +751,14 @@ test('every row runs on servers, or checked here', () => {
     'stop-deletes-volumes',
     'fewer-members-with-source',
   ];
-  const checked = [...own, ...ON_MANIFESTS.flatMap(([ids]) => ids.split(' '))];
+  const checked = [...own, ...ON_MANIFESTS.flatMap(({ rows }) => rows.split(' '))];
   expect(TABLE.map(({ id }) => id).sort()).toEqual([...new Set([...run, ...checked])].sort());
 });
 
-test.each([sentinel, cluster])('every step that a row names exists (%#)', (topology) => {
+test.each([
+  { kind: 'Redis', topology: sentinel },
+  { kind: 'RedisCluster', topology: cluster },
+])('every step that a row of $kind names exists', ({ topology }) => {
   const known = listSteps(topology).map(([id]) => id);
   const named = listRows(topology).flatMap(({ steps = [] }) => steps);
   expect(named.filter((id) => !known.includes(id))).toEqual([]);
@@ -446,19 +785,45 @@ test('the steps of several rows run in one order, with one apply', () => {
   });
 });
 
-test.each<[RedisProps, RedisProps, string]>([
-  [{}, { redisConfig: { databases: 4 } }, 'empty-databases drop-history'],
-  [
-    snapshots,
-    { redisConfig: { ...snapshots.redisConfig, databases: 4 } },
-    'empty-databases drop-history',
-  ],
+test.each<{ name: string; before: RedisProps; after: RedisProps; manual: string }>([
+  {
+    name: 'fewer databases',
+    before: {},
+    after: { redisConfig: { databases: 4 } },
+    manual: 'empty-databases drop-history',
+  },
+  {
+    name: 'fewer databases with snapshots',
+    before: snapshots,
+    after: { redisConfig: { ...snapshots.redisConfig, databases: 4 } },
+    manual: 'empty-databases drop-history',
+  },
   // A snapshot would bring back outdated data.
-  [cache, { redisConfig: { ...cache.redisConfig, databases: 4 } }, 'empty-databases'],
-  [{}, { redisConfig: { 'rename-command FLUSHALL': '' } }, 'stop-commands drop-history'],
-  [{}, { redisConfig: { 'set-max-intset-entries': 0 } }, 'check-growth'],
-  [{ members: 1 }, { members: 1, ...snapshots }, 'write-new-file'],
-])('a rare change has only manual steps (%#)', (before, after, manual) => {
+  {
+    name: 'fewer databases in a cache',
+    before: cache,
+    after: { redisConfig: { ...cache.redisConfig, databases: 4 } },
+    manual: 'empty-databases',
+  },
+  {
+    name: 'a disabled command',
+    before: {},
+    after: { redisConfig: { 'rename-command FLUSHALL': '' } },
+    manual: 'stop-commands drop-history',
+  },
+  {
+    name: 'no more intsets',
+    before: {},
+    after: { redisConfig: { 'set-max-intset-entries': 0 } },
+    manual: 'check-growth',
+  },
+  {
+    name: 'snapshots for a single member',
+    before: { members: 1 },
+    after: { members: 1, ...snapshots },
+    manual: 'write-new-file',
+  },
+])('a rare change has only manual steps: $name', ({ before, after, manual }) => {
   const { verdict, steps } = plan(before, after);
   expect(verdict).toBe('steps');
   expect(steps.map(({ id }) => id).join(' ')).toBe(`${manual} apply wait`);

@@ -227,18 +227,31 @@ describe('with the cluster', () => {
     `used_memory:${mebibytes * 2 ** 20}\r\nmem_not_counted_for_evict:0\r\n`;
 
   test.each([
-    [info(50), 'sync is enough', 0],
-    [info(95), 'is not possible', 2],
-    [info(50, 1), 'is not enough', 2],
-    [failed('Forbidden'), 'is not enough', 2],
-  ])('a lower maxmemory is compared with the memory in use (%#)', async (answer, verdict, code) => {
-    const smaller = manifests('smaller', 'namespace: shop\nmaxmemory: 100Mi');
-    cluster(readObjects(plain), { '^exec redis-1 ': answer });
-    expect(await run(['diff', smaller])).toEqual({
-      output: expect.stringContaining(verdict),
-      code,
-    });
-  });
+    { name: 'the data fits', answer: info(50), verdict: 'sync is enough', code: 0 },
+    {
+      name: 'the data leaves too little room',
+      answer: info(95),
+      verdict: 'is not possible',
+      code: 2,
+    },
+    { name: 'the member is loading', answer: info(50, 1), verdict: 'is not enough', code: 2 },
+    {
+      name: 'the member cannot be asked',
+      answer: failed('Forbidden'),
+      verdict: 'is not enough',
+      code: 2,
+    },
+  ])(
+    'a lower maxmemory is compared with the memory in use: $name',
+    async ({ answer, verdict, code }) => {
+      const smaller = manifests('smaller', 'namespace: shop\nmaxmemory: 100Mi');
+      cluster(readObjects(plain), { '^exec redis-1 ': answer });
+      expect(await run(['diff', smaller])).toEqual({
+        output: expect.stringContaining(verdict),
+        code,
+      });
+    },
+  );
 
   test.each([
     ['keys: internal-password proxy-password', 0],

@@ -83,17 +83,27 @@ describe.each([['status'], ['switchover'], ['cli'], ['report'], ['uninstall']])(
   '%s fails in one sentence',
   (...words) => {
     test.each([
-      [
-        forbidden('list', 'statefulsets'),
-        'jo is not allowed to list statefulsets in the namespace shop',
-      ],
-      [
-        failed(`${RETRY}${RETRY}Unable to connect to the server: i/o timeout\n`),
-        'cannot reach the cluster',
-      ],
-      [failed('error: You must be logged in to the server (Unauthorized)'), 'log in again'],
-      [[], 'no release in the namespace shop of prod'],
-    ])('%#', async (answer, message) => {
+      {
+        name: 'without the permission to list',
+        answer: forbidden('list', 'statefulsets'),
+        message: 'jo is not allowed to list statefulsets in the namespace shop',
+      },
+      {
+        name: 'if the cluster is unreachable',
+        answer: failed(`${RETRY}${RETRY}Unable to connect to the server: i/o timeout\n`),
+        message: 'cannot reach the cluster',
+      },
+      {
+        name: 'if the login has expired',
+        answer: failed('error: You must be logged in to the server (Unauthorized)'),
+        message: 'log in again',
+      },
+      {
+        name: 'if there is no release',
+        answer: [],
+        message: 'no release in the namespace shop of prod',
+      },
+    ])('$name', async ({ answer, message }) => {
       fakeKubectl(({ args }) => (args[0] === 'api-resources' ? '' : answer));
       const { stderr, code } = await run(words);
       expect(stderr).toContain(message);

@@ -209,7 +209,8 @@ describe('a worker with two releases of one name from another repository', () =>
     const passwords = ({ env = [] }: Json) =>
       names(env).filter((name) => /REDIS_PASSWORD/.test(name));
     const both = ['CACHE_REDIS_PASSWORD', 'QUEUE_REDIS_PASSWORD'];
-    expect([initContainers[2], ...containers].map(passwords)).toEqual([both, both, []]);
+    expect(passwords(initContainers[2])).toEqual(both);
+    expect(containers.map(passwords)).toEqual([both, []]);
   });
 
   test('reaches both, although it is isolated', () => {

@@ -67,7 +67,8 @@ describe.each(Object.entries(RELEASES))('a release with %s', (_, props) => {
     const patch = jest.spyOn(ApiObject.prototype, 'addJsonPatch');
     const remove = jest.spyOn(Object.getPrototypeOf(new App().node), 'tryRemoveChild');
     const objects = objectsIn(made());
-    expect([...patch.mock.calls, ...remove.mock.calls]).toEqual([]);
+    expect(patch).not.toHaveBeenCalled();
+    expect(remove).not.toHaveBeenCalled();
     expect(objects.filter(({ toJson }) => toJson !== ApiObject.prototype.toJson)).toEqual([]);
   });
 

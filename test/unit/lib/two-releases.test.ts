@@ -74,7 +74,8 @@ test.each([...names, 'redis-3', 'redis-config', 'redis-alerts', 'cache'])(
       return;
     }
     expect(both()).toEqual([first, second]);
-    expect([...overlap(first, second), ...overlap(second, first)]).toEqual([]);
+    expect(overlap(first, second)).toEqual([]);
+    expect(overlap(second, first)).toEqual([]);
   },
 );
 

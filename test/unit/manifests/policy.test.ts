@@ -55,7 +55,7 @@ describe('the required settings of a container', () => {
     (_, { image, imagePullPolicy }) => {
       expect(image).toMatch(/(:[\w.-]+|@sha256:[0-9a-f]{64})$/);
       expect(image).not.toMatch(/:latest$/);
-      expect([undefined, 'IfNotPresent']).toContain(imagePullPolicy);
+      if (imagePullPolicy !== undefined) expect(imagePullPolicy).toBe('IfNotPresent');
     },
   );
 

@@ -246,8 +246,10 @@ describe('restore', () => {
     'suspends backups meanwhile, and leaves them as a user had them: %j %j',
     async (suspend, annotations, expected) => {
       const cronJob = { metadata: { name: 'redis-backup', annotations }, spec: { suspend } };
-      const instead = ({ args }: Call) =>
-        args[1] !== 'cronjobs.batch' ? undefined : args[2] === 'redis-backup' ? cronJob : [cronJob];
+      const instead = ({ args }: Call) => {
+        if (args[1] !== 'cronjobs.batch') return undefined;
+        return args[2] === 'redis-backup' ? cronJob : [cronJob];
+      };
       const calls = fakeKubectl(cluster({ instead }));
       replaceScript();
       await run([...restore(), '--yes']);
@@ -318,13 +320,21 @@ describe('backup', () => {
     probe: (text) =>
       text.replace('db0', 'slave0:ip=10.0.0.2,port=6379,offset=0\ndb0').replace(from, to),
   });
-  it.each<[Cluster, string[]]>([
-    [listed('', ''), ['redis-1']],
-    [listed('status:up', 'status:down'), ['redis-0']],
-    [listed('role:master', 'role:slave'), []],
-    [{ isMasterLost: true }, []],
-    [standby, []],
-  ])('downloads from no replica that may be outdated, case %#', async (state, sources) => {
+  it.each<{ name: string; state: Cluster; sources: string[] }>([
+    { name: 'the replica is in sync', state: listed('', ''), sources: ['redis-1'] },
+    {
+      name: "the replica's link is down",
+      state: listed('status:up', 'status:down'),
+      sources: ['redis-0'],
+    },
+    {
+      name: 'the master has become a replica',
+      state: listed('role:master', 'role:slave'),
+      sources: [],
+    },
+    { name: 'the master is lost', state: { isMasterLost: true }, sources: [] },
+    { name: 'the release is a standby', state: standby, sources: [] },
+  ])('downloads from no replica that may be outdated: $name', async ({ state, sources }) => {
     const calls = fakeKubectl(cluster(state));
     await run(['backup', 'download', '--to', at('now.rdb')]);
     expect(calls.flatMap(({ args }) => (args.includes('dump.sh') ? args[1] : []))).toEqual(sources);

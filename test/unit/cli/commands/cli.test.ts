@@ -26,15 +26,26 @@ test.each([
   expect(await run(['cli'])).toEqual({ output, code });
 });
 
-test.each<[string[], Faults, string]>([
-  [['GET', 'a'], {}, 'put -- before the command'],
-  [[], { first: { has_master: '' } }, 'redis has no ready master'],
-  [
-    [],
-    { first: { '^exec': forbidden('create', 'pods/exec') } },
-    'jo is not allowed to create pods/exec',
-  ],
-])('fails for %j, case %#', async (words, broken, message) => {
+test.each<{ name: string; words: string[]; broken: Faults; message: string }>([
+  {
+    name: 'for a command without --',
+    words: ['GET', 'a'],
+    broken: {},
+    message: 'put -- before the command',
+  },
+  {
+    name: 'without a ready master',
+    words: [],
+    broken: { first: { has_master: '' } },
+    message: 'redis has no ready master',
+  },
+  {
+    name: 'without the permission to exec',
+    words: [],
+    broken: { first: { '^exec': forbidden('create', 'pods/exec') } },
+    message: 'jo is not allowed to create pods/exec',
+  },
+])('fails $name', async ({ words, broken, message }) => {
   fakeKubectl(cluster(broken));
   expect(await run(['cli', ...words])).toEqual({
     stderr: expect.stringContaining(message),

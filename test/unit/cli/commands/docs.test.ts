@@ -21,7 +21,7 @@ test('every topic that a message names exists', async () => {
   );
   expect(topics.length).toBeGreaterThan(40);
   for (const topic of new Set(topics))
-    expect([topic, (await run(['docs', topic])).code]).toEqual([topic, undefined]);
+    expect({ topic, code: (await run(['docs', topic])).code }).toEqual({ topic, code: undefined });
 });
 
 test('a section ends at the next one, and its links are commands', async () => {

@@ -47,26 +47,32 @@ const HELPER = {
 const variable = ({ args }: Call, name: string) =>
   args.find((word) => word.startsWith(`${name}=`))?.slice(name.length + 1);
 
+/** The answers that do not depend on the state of the shards. */
+function fixedAnswer({ args, line, input }: Call): Answer {
+  if (args[0] === 'create') return input;
+  if (args[0] === 'get' && line.includes('helper=')) return [HELPER];
+  if (args[1] === 'statefulsets.apps') return filter('StatefulSet');
+  if (args[1].startsWith('networkpolicies')) return filter('NetworkPolicy');
+  if (args.includes('dump.sh')) return rdb(args[1]);
+  return undefined;
+}
+
 /** Three shards. Records the closed gates and the saved file at the time of each replacement. */
 function shards(instead?: (call: Call) => Answer, stoppingPod?: string) {
   const fake = new ShardedCluster();
   const closed = new Set<string>();
   const replaced: object[] = [];
-  fake.instead = (call) => {
-    const { args, line, input } = call;
-    const given = instead?.(call);
-    if (given !== undefined) return given;
-    if (args[0] === 'create') return input;
-    if (args[0] === 'get' && line.includes('helper=')) return [HELPER];
-    if (args[1] === 'statefulsets.apps') return filter('StatefulSet');
-    if (args[1].startsWith('networkpolicies')) return filter('NetworkPolicy');
-    if (args.includes('dump.sh')) return rdb(args[1]);
-    if (!args.includes('distribute.sh')) return undefined;
-    if (args.at(-1) === 'check') return 'keys=7\nused_memory=50\n';
+  const distribute = (call: Call): Answer => {
+    if (call.args.at(-1) === 'check') return 'keys=7\nused_memory=50\n';
     const [files, targets, claim] = ['FILES', 'TARGETS', 'CLAIM'].map((n) => variable(call, n));
     replaced.push({ files, targets, claim, closed: [...closed], saved: existsSync(at('old.tar')) });
     if (claim === 'yes') Object.assign(fake, { ghosts: [] }).member(1, 0).slots = '5461-10921';
     return '';
+  };
+  fake.instead = (call) => {
+    const given = instead?.(call);
+    if (given !== undefined) return given;
+    return call.args.includes('distribute.sh') ? distribute(call) : fixedAnswer(call);
   };
   const { exec } = Kubectl.prototype;
   jest.spyOn(Kubectl.prototype, 'exec').mockImplementation(async function (this: Kubectl, ...args) {

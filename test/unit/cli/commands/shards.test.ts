@@ -40,9 +40,8 @@ describe('status', () => {
   it('has a row for each shard', async () => {
     new ShardedCluster();
     const { output, code } = await run(['status']);
-    expect([output, code]).toMatchInlineSnapshot(`
-[
-  "cluster      prod
+    expect(output).toMatchInlineSnapshot(`
+"cluster      prod
 release      redis in shop
 shards       3, with 300 keys
 failover     ready in every shard
@@ -54,10 +53,9 @@ SHARD  SLOTS  KEYS  MEMORY         MASTER          NODE  REPLICAS        LAG
 2      5462   100   10 B of 100 B  redis-shard2-0  n2    redis-shard2-1  10 B
 
 All is well.
-",
-  0,
-]
+"
 `);
+    expect(code).toBe(0);
     expect((await run(['status', '-A'])).output).toMatch(/redis +well +6\/6 +3 of 3 shards/);
   });
 
@@ -92,7 +90,7 @@ All is well.
     fake.problem = 'lost-shard: shard 1 has lost its volumes';
     const { problems, straySlots, unhealthy, code } = await readStatus();
     expect(straySlots).toBe(5461);
-    expect(typeof unhealthy).toBe('string');
+    expect(unhealthy).toEqual(expect.any(String));
     expect(code).toBe(2);
     expect(problems).toMatchObject([{ next: expect.stringMatching(/restore .* --shard 1 /) }]);
   });
@@ -149,14 +147,44 @@ describe('switchover', () => {
     expect(steps).toEqual(['CLIENT LIST', 'CLIENT LIST', 'FAILOVER']);
   });
 
-  it.each<[string, () => ShardedCluster, string]>([
-    ['', () => new ShardedCluster(), 'with --shard'],
-    ['--shard 3', () => new ShardedCluster(), 'its shards are 0, 1, 2'],
-    ['--shard 0 --to redis-shard1-1', () => new ShardedCluster(), 'choose redis-shard0-1'],
-    ['--shard 1 --force', growing, 'slots are moving'],
-    ['--shard 1 --force', headless, 'no master'],
-    ['--shard 0', headless, 'nothing was changed'],
-  ])('refuses "%s", case %#', async (words, create, message) => {
+  it.each<{ name: string; words: string; create: () => ShardedCluster; message: string }>([
+    {
+      name: 'to choose a shard itself',
+      words: '',
+      create: () => new ShardedCluster(),
+      message: 'with --shard',
+    },
+    {
+      name: 'a shard that does not exist',
+      words: '--shard 3',
+      create: () => new ShardedCluster(),
+      message: 'its shards are 0, 1, 2',
+    },
+    {
+      name: 'a member of another shard',
+      words: '--shard 0 --to redis-shard1-1',
+      create: () => new ShardedCluster(),
+      message: 'choose redis-shard0-1',
+    },
+    {
+      name: '--force while slots move',
+      words: '--shard 1 --force',
+      create: growing,
+      message: 'slots are moving',
+    },
+    {
+      name: '--force for a shard without a master',
+      words: '--shard 1 --force',
+      create: headless,
+      message: 'no master',
+    },
+    {
+      name: 'a healthy shard while another has no master',
+      words: '--shard 0',
+      create: headless,
+      message: 'nothing was changed',
+    },
+  ])('refuses $name', async ({ words, create, message }) => {
     const fake = create();
     const { stderr } = await run(['switchover', '-y', ...(words.match(/\S+/g) ?? [])]);
     expect(stderr).toContain(message);

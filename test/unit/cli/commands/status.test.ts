@@ -331,10 +331,22 @@ test('fails for a release of a chart, and says where it can go', async () => {
 });
 
 test.each([
-  [statefulSet('shop', {}, { version: 2 }), /descriptor of version 2.*upgrade cdk8s-redis-ha/],
-  [statefulSet('shop', {}, { topology: 'ring' }), /topology ring.*upgrade cdk8s-redis-ha/],
-  [statefulSet('shop', { template: { metadata: {} } }), /no valid annotation .*descriptor/],
-])('does not guess at a release whose descriptor it cannot read, case %#', async (set, message) => {
+  {
+    name: 'has a newer version',
+    set: statefulSet('shop', {}, { version: 2 }),
+    message: /descriptor of version 2.*upgrade cdk8s-redis-ha/,
+  },
+  {
+    name: 'has an unknown topology',
+    set: statefulSet('shop', {}, { topology: 'ring' }),
+    message: /topology ring.*upgrade cdk8s-redis-ha/,
+  },
+  {
+    name: 'is missing',
+    set: statefulSet('shop', { template: { metadata: {} } }),
+    message: /no valid annotation .*descriptor/,
+  },
+])('does not guess at a release whose descriptor $name', async ({ set, message }) => {
   const calls = kubectl({ statefulSets: [set] });
   expect(await run(['status'])).toEqual({ stderr: expect.stringMatching(message), code: 1 });
   expect(calls.filter(({ args }) => args[0] === 'exec')).toEqual([]);

@@ -90,16 +90,31 @@ const app = object('Deployment', 'app', {
 });
 
 test.each([
-  [[], ['secret/tls']],
-  [[app], ['secret/redis', 'secret/tls', 'deployment/app']],
-  [[object('PersistentVolumeClaim', 'data-redis-shard10-1')], ['secret/tls']],
-  [[object('PersistentVolumeClaim', 'backups')], ['secret/tls', 'persistentvolumeclaim/backups']],
-])('--delete-data spares backups and what others may use, case %#', async (others, expected) => {
-  const { script, left } = namespace(FULL, others);
-  fakeKubectl(script);
-  await run(['uninstall', '--yes', '--delete-data']);
-  expect(left()).toEqual(expected);
-});
+  { name: 'no other objects', others: [], expected: ['secret/tls'] },
+  {
+    name: 'an application that uses the Secret',
+    others: [app],
+    expected: ['secret/redis', 'secret/tls', 'deployment/app'],
+  },
+  {
+    name: 'the PVC of a shard',
+    others: [object('PersistentVolumeClaim', 'data-redis-shard10-1')],
+    expected: ['secret/tls'],
+  },
+  {
+    name: 'a PVC of backups',
+    others: [object('PersistentVolumeClaim', 'backups')],
+    expected: ['secret/tls', 'persistentvolumeclaim/backups'],
+  },
+])(
+  '--delete-data spares backups and what others may use, with $name',
+  async ({ others, expected }) => {
+    const { script, left } = namespace(FULL, others);
+    fakeKubectl(script);
+    await run(['uninstall', '--yes', '--delete-data']);
+    expect(left()).toEqual(expected);
+  },
+);
 
 test("--delete-data never deletes the user's own Secret, in one run or in two", async () => {
   for (const runs of [[['--delete-data']], [[], ['--delete-data']]]) {
@@ -165,19 +180,85 @@ const doomed = object('PersistentVolumeClaim', 'data-redis-1', {
   metadata: { deletionTimestamp: 'now' },
 });
 
-test.each<[string[], RedisProps, Json[], string]>([
-  [['-y'], {}, [oldPod, cache.configMap], 'persistence is off'],
-  [['-y'], {}, [doomed], 'data-redis-1 is being deleted'],
-  [['-y'], { storage: RedisStorage.emptyDir() }, [], 'would be lost'],
-  [['-y'], { storage: deleting }, [], 'would be lost'],
-  [['-y'], { redisConfig: { appendonly: 'no' } }, [], 'would be lost'],
-  [['-y'], { labels: { 'kustomize.toolkit.fluxcd.io/name': 'a' } }, [], 'Flux manages redis'],
-  [['-y'], { labels: { 'meta.helm.sh/release-name': 'a' } }, [], 'Helm manages redis'],
-  [['-y', '--delete-data'], {}, [newer], 'ring'],
-  [['-y'], {}, [ofCache], 'specify one of redis, cache'],
-  [['-y', '--delete-data', '--dry-run'], {}, [], 'dry run'],
-  [[], {}, [], 'without a terminal'],
-])('deletes nothing for %j, case %#', async (words, props, others, message) => {
+test.each<{ name: string; words: string[]; props: RedisProps; others: Json[]; message: string }>([
+  {
+    name: 'while an old pod runs without persistence',
+    words: ['-y'],
+    props: {},
+    others: [oldPod, cache.configMap],
+    message: 'persistence is off',
+  },
+  {
+    name: 'while a PVC is being deleted',
+    words: ['-y'],
+    props: {},
+    others: [doomed],
+    message: 'data-redis-1 is being deleted',
+  },
+  {
+    name: 'if the data is in an emptyDir',
+    words: ['-y'],
+    props: { storage: RedisStorage.emptyDir() },
+    others: [],
+    message: 'would be lost',
+  },
+  {
+    name: 'if the PVCs would be deleted with the StatefulSet',
+    words: ['-y'],
+    props: { storage: deleting },
+    others: [],
+    message: 'would be lost',
+  },
+  {
+    name: 'if persistence is off',
+    words: ['-y'],
+    props: { redisConfig: { appendonly: 'no' } },
+    others: [],
+    message: 'would be lost',
+  },
+  {
+    name: 'if Flux manages the release',
+    words: ['-y'],
+    props: { labels: { 'kustomize.toolkit.fluxcd.io/name': 'a' } },
+    others: [],
+    message: 'Flux manages redis',
+  },
+  {
+    name: 'if Helm manages the release',
+    words: ['-y'],
+    props: { labels: { 'meta.helm.sh/release-name': 'a' } },
+    others: [],
+    message: 'Helm manages redis',
+  },
+  {
+    name: 'for an unknown topology',
+    words: ['-y', '--delete-data'],
+    props: {},
+    others: [newer],
+    message: 'ring',
+  },
+  {
+    name: 'if there are several releases',
+    words: ['-y'],
+    props: {},
+    others: [ofCache],
+    message: 'specify one of redis, cache',
+  },
+  {
+    name: 'in a dry run',
+    words: ['-y', '--delete-data', '--dry-run'],
+    props: {},
+    others: [],
+    message: 'dry run',
+  },
+  {
+    name: 'without a terminal to confirm',
+    words: [],
+    props: {},
+    others: [],
+    message: 'without a terminal',
+  },
+])('deletes nothing $name', async ({ words, props, others, message }) => {
   const { script, left } = namespace(props, others);
   const before = left();
   fakeKubectl(script);

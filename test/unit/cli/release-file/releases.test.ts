@@ -261,11 +261,9 @@ describe('kind', () => {
   const build = (text: string) => readReleases(text, 'release.yaml')[0].redis.constructor.name;
 
   test('chooses the construct', () => {
-    expect(['{}', 'kind: Redis', 'kind: RedisCluster'].map(build)).toEqual([
-      'Redis',
-      'Redis',
-      'RedisCluster',
-    ]);
+    expect(build('{}')).toBe('Redis');
+    expect(build('kind: Redis')).toBe('Redis');
+    expect(build('kind: RedisCluster')).toBe('RedisCluster');
   });
 
   test.each([

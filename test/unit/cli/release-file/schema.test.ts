@@ -44,7 +44,8 @@ test.each(COMBINATIONS)('the schema underlines exactly what synth refuses in %s'
   const files = expanded(`{ ${text} }`);
   const refused = files.filter((file) => findProblems(file).length > 0);
   expect(files.filter((file) => !inSchema(parse(file)))).toEqual(refused);
-  expect([0, files.length]).not.toContain(refused.length);
+  expect(refused.length).toBeGreaterThan(0);
+  expect(refused.length).toBeLessThan(files.length);
 });
 
 test('the schema has what a prop is, and its default', () => {

@@ -29,10 +29,8 @@ test('a backup is test-restored with the memory of a member, and then uploaded',
   expect(schedule).toBe('0 2 * * *');
   expect(concurrencyPolicy).toBe('Forbid');
   const { initContainers, containers } = jobTemplate.spec.template.spec;
-  expect([initContainers, containers].map((list) => list.map(({ name }: Json) => name))).toEqual([
-    ['backup'],
-    ['upload'],
-  ]);
+  expect(initContainers.map(({ name }: Json) => name)).toEqual(['backup']);
+  expect(containers.map(({ name }: Json) => name)).toEqual(['upload']);
   expect(initContainers[0].resources.limits.memory).toBe('2048Mi');
   expect(containers[0].resources.limits).toEqual({ memory: '256Mi' });
 });
@@ -88,7 +86,7 @@ test('the container that knows the store has no password of redis, and the other
     for (const container of [...initContainers, ...containers]) {
       const knowsStore = JSON.stringify(container.env).includes('"store"');
       const knowsRedis = JSON.stringify(container.volumeMounts).includes('/run/secrets/redis');
-      expect([knowsStore, knowsRedis].filter(Boolean)).toHaveLength(1);
+      expect(knowsStore).not.toBe(knowsRedis);
     }
   }
 });

@@ -20,11 +20,10 @@ it('scrapes the exporters of redis and Sentinel, and keeps what Sentinel alone c
   expect(rendered.object('ServiceMonitor').metadata.namespace).toBeUndefined();
   const [{ regex }] = rendered.object('ServiceMonitor').spec.endpoints[1].metricRelabelings;
   const keeps = (name: string) => new RegExp(`^(?:${regex})$`).test(name);
-  expect(
-    ['redis_up', 'redis_sentinel_master_status', 'redis_connected_clients', 'redis_db_keys'].map(
-      keeps,
-    ),
-  ).toEqual([true, true, false, false]);
+  expect(keeps('redis_up')).toBe(true);
+  expect(keeps('redis_sentinel_master_status')).toBe(true);
+  expect(keeps('redis_connected_clients')).toBe(false);
+  expect(keeps('redis_db_keys')).toBe(false);
 });
 
 it('selects only the metrics Service, even after Argo CD overwrites the instance label', () => {

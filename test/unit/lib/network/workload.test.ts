@@ -205,25 +205,23 @@ test('allowFrom takes the peers of cdk8s-plus', () => {
   const network = new Network(app);
   const allowed = (place: object) =>
     network.ports({ name: 'client', ...place }, network.pod('redis')).length > 0;
-  expect(
-    [
-      { namespace: 'shop', labels: { app: 'b' } },
-      { namespace: 'one', labels },
-      { namespace: 'any', namespaceLabels: { team: 'x' }, labels },
-      { namespace: 'two', namespaceLabels: { team: 'y' }, labels },
-      { namespace: 'three' },
-      { address: '192.0.2.1' },
-    ].filter((place) => !allowed(place)),
-  ).toEqual([]);
-  expect(
-    [
-      { namespace: 'shop', labels },
-      { namespace: 'one', labels: { app: 'b' } },
-      { namespace: 'two', labels },
-      { namespace: 'any', namespaceLabels: { team: 'y' }, labels },
-      { address: '198.51.100.1' },
-    ].filter(allowed),
-  ).toEqual([]);
+  const inside = [
+    { namespace: 'shop', labels: { app: 'b' } },
+    { namespace: 'one', labels },
+    { namespace: 'any', namespaceLabels: { team: 'x' }, labels },
+    { namespace: 'two', namespaceLabels: { team: 'y' }, labels },
+    { namespace: 'three' },
+    { address: '192.0.2.1' },
+  ];
+  expect(inside.filter((place) => !allowed(place))).toEqual([]);
+  const outside = [
+    { namespace: 'shop', labels },
+    { namespace: 'one', labels: { app: 'b' } },
+    { namespace: 'two', labels },
+    { namespace: 'any', namespaceLabels: { team: 'y' }, labels },
+    { address: '198.51.100.1' },
+  ];
+  expect(outside.filter(allowed)).toEqual([]);
 });
 
 test('egress policies have different names without name hashes', () => {
@@ -257,18 +255,16 @@ test('the init container mounts the certificate from a volume of the pod', () =>
   expect(rendered(app).initContainers[0].volumeMounts).toEqual([certificate]);
 });
 
-test.each([kplus, newest as unknown as typeof kplus])(
-  'allowFrom takes Namespaces.all() %#',
-  ({ Namespaces, Pods }) => {
-    const { app, redis, chart } = setUp();
-    const namespaces = Namespaces.all(chart, 'all');
-    redis.allowFrom(namespaces, Pods.all(chart, 'pods', { namespaces }));
-    const network = new Network(app);
-    expect(network.ports({ name: 'client', namespace: 'any' }, network.pod('redis'))).not.toEqual(
-      [],
-    );
-  },
-);
+test.each([
+  { name: 'cdk8s-plus-27', library: kplus },
+  { name: 'cdk8s-plus-34', library: newest as unknown as typeof kplus },
+])('allowFrom takes Namespaces.all() of $name', ({ library: { Namespaces, Pods } }) => {
+  const { app, redis, chart } = setUp();
+  const namespaces = Namespaces.all(chart, 'all');
+  redis.allowFrom(namespaces, Pods.all(chart, 'pods', { namespaces }));
+  const network = new Network(app);
+  expect(network.ports({ name: 'client', namespace: 'any' }, network.pod('redis'))).not.toEqual([]);
+});
 
 describe('refuses', () => {
   const job = plain('Job', { template });

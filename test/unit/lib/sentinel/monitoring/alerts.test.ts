@@ -30,7 +30,7 @@ it('are there only when asked for', () => {
 
 it('have a severity, a sentence about the release, and a runbook', () => {
   for (const { labels, annotations, alert } of rules({ proxy: {} })) {
-    expect(['critical', 'warning']).toContain(labels.severity);
+    expect(labels.severity).toMatch(/^(critical|warning)$/);
     expect(labels).toMatchObject({ namespace: 'shop', release: 'redis' });
     expect(annotations.summary).toMatch(/^shop\/redis: \S.*[^.]$/);
     expect(annotations.description).toMatch(/^[A-Z].*\.$/);

@@ -10,30 +10,51 @@ import { render } from '../../../../support';
 
 const card = (props: RedisProps = {}) => render(props).files.README;
 
-const RELEASES: RedisProps[] = [
-  {},
-  { members: 1 },
+interface Release {
+  readonly name: string;
+  readonly props: RedisProps;
+}
+
+const SECURED: RedisProps = {
+  members: 5,
+  tls: Tls.fromSecret('redis-tls'),
+  auth: Auth.acl({ users: [{ name: 'shop', keys: ['*'] }] }),
+};
+
+const RELEASES: Release[] = [
+  { name: 'the defaults', props: {} },
+  { name: 'one member', props: { members: 1 } },
+  { name: 'five members with TLS and ACL users', props: SECURED },
   {
-    members: 5,
-    tls: Tls.fromSecret('redis-tls'),
-    auth: Auth.acl({ users: [{ name: 'shop', keys: ['*'] }] }),
+    name: 'no password and no PVC',
+    props: { auth: Auth.none(), storage: RedisStorage.emptyDir({ sizeLimit: '8Gi' }) },
   },
-  { auth: Auth.none(), storage: RedisStorage.emptyDir({ sizeLimit: '8Gi' }) },
-  { redisConfig: { appendonly: false, save: '300 1' } },
-  { failover: { allowMinorityWrites: true, minReplicasToWrite: 0, downAfter: '30s' } },
+  { name: 'snapshots', props: { redisConfig: { appendonly: false, save: '300 1' } } },
+  {
+    name: 'minority writes',
+    props: { failover: { allowMinorityWrites: true, minReplicasToWrite: 0, downAfter: '30s' } },
+  },
 ];
 
-const WITH_OTHER_CARDS: RedisProps[] = [
-  { ...RELEASES[2], restore: { from: BackupStore.volume('backups') } },
-  { standby: { from: ExternalRedis.server({ host: 'redis-replicas.east.example.com' }) } },
+const WITH_OTHER_CARDS: Release[] = [
+  { name: 'a restore', props: { ...SECURED, restore: { from: BackupStore.volume('backups') } } },
   {
-    migration: { from: ExternalRedis.sentinel({ hosts: ['redis.shop.svc'], masterName: 'redis' }) },
+    name: 'a standby',
+    props: { standby: { from: ExternalRedis.server({ host: 'redis-replicas.east.example.com' }) } },
+  },
+  {
+    name: 'a migration',
+    props: {
+      migration: {
+        from: ExternalRedis.sentinel({ hosts: ['redis.shop.svc'], masterName: 'redis' }),
+      },
+    },
   },
 ];
 
 it.each([...RELEASES, ...WITH_OTHER_CARDS])(
-  'names only scripts that the release has: %#',
-  (props) => {
+  'names only scripts that the release has: $name',
+  ({ props }) => {
     const { files } = render(props);
     expect(Object.keys(files)).toEqual(
       expect.arrayContaining([...(files.README.match(/[\w-]+\.sh\b/g) ?? ['a script'])]),
@@ -42,8 +63,8 @@ it.each([...RELEASES, ...WITH_OTHER_CARDS])(
 );
 
 it.each([...RELEASES, ...WITH_OTHER_CARDS])(
-  'is the first file, with at most 30 lines of 100 columns: %#',
-  (props) => {
+  'is the first file, with at most 30 lines of 100 columns: $name',
+  ({ props }) => {
     expect(Object.keys(render(props).files)[0]).toBe('README');
     const lines = card(props).trimEnd().split('\n');
     expect(lines.length).toBeLessThanOrEqual(30);
@@ -51,7 +72,7 @@ it.each([...RELEASES, ...WITH_OTHER_CARDS])(
   },
 );
 
-it.each(RELEASES)('names only variables that release.env has: %#', (props) => {
+it.each(RELEASES)('names only variables that release.env has: $name', ({ props }) => {
   const { files } = render(props);
   for (const name of ['DURABLE', 'MASTER_NAME']) {
     expect(files.README).toContain(name);

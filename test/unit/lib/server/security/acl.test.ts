@@ -169,31 +169,142 @@ test.each<[Omit<AclUserProps, 'name' | 'access'>, string[] | undefined, RegExp |
   expect(warnings).toEqual(expected ? [expect.stringMatching(expected)] : []);
 });
 
-test.each<[RedisModule, string, AclAccess, boolean]>([
-  [RedisModule.SEARCH, 'shop:*', AclAccess.readWrite(), true],
-  [RedisModule.SEARCH, 'shop:*', AclAccess.commands(['+@search', '-@write']), true],
-  [RedisModule.SEARCH, 'shop:*', AclAccess.commands(['+@write', '-@search', '+ft.search']), false],
-  [RedisModule.SEARCH, 'shop:*', AclAccess.readOnly(), false],
-  [RedisModule.SEARCH, '*', AclAccess.readWrite(), false],
-  [RedisModule.JSON, 'shop:*', AclAccess.readWrite(), false],
-])('warns of search commands that ignore key patterns (%#)', (module, keys, access, expected) => {
-  const users = [{ name: 'shop', keys: [keys], access }];
-  const { redis } = render({ modules: [module], auth: Auth.acl({ users }) });
-  expect(redis.warnings.some((text) => text.includes('FT.DEL'))).toBe(expected);
-});
+test.each<{
+  name: string;
+  module: RedisModule;
+  keys: string;
+  access: AclAccess;
+  expected: boolean;
+}>([
+  {
+    name: 'read-write access',
+    module: RedisModule.SEARCH,
+    keys: 'shop:*',
+    access: AclAccess.readWrite(),
+    expected: true,
+  },
+  {
+    name: '+@search without @write',
+    module: RedisModule.SEARCH,
+    keys: 'shop:*',
+    access: AclAccess.commands(['+@search', '-@write']),
+    expected: true,
+  },
+  {
+    name: 'only FT.SEARCH',
+    module: RedisModule.SEARCH,
+    keys: 'shop:*',
+    access: AclAccess.commands(['+@write', '-@search', '+ft.search']),
+    expected: false,
+  },
+  {
+    name: 'read-only access',
+    module: RedisModule.SEARCH,
+    keys: 'shop:*',
+    access: AclAccess.readOnly(),
+    expected: false,
+  },
+  {
+    name: 'access to all keys',
+    module: RedisModule.SEARCH,
+    keys: '*',
+    access: AclAccess.readWrite(),
+    expected: false,
+  },
+  {
+    name: 'another module',
+    module: RedisModule.JSON,
+    keys: 'shop:*',
+    access: AclAccess.readWrite(),
+    expected: false,
+  },
+])(
+  'warns of search commands that ignore key patterns: $expected for $name',
+  ({ module, keys, access, expected }) => {
+    const users = [{ name: 'shop', keys: [keys], access }];
+    const { redis } = render({ modules: [module], auth: Auth.acl({ users }) });
+    expect(redis.warnings.some((text) => text.includes('FT.DEL'))).toBe(expected);
+  },
+);
 
-test.each<[RedisModule, string[], AclAccess, string | undefined]>([
-  [RedisModule.JSON, ['shop:*'], AclAccess.readWrite(), "'-json.mget'"],
-  [RedisModule.JSON, ['shop:*'], AclAccess.readOnly(), "'-json.mget'"],
-  [RedisModule.JSON, ['shop:*'], AclAccess.commands(['+@json']), "'-json.mget'"],
-  [RedisModule.JSON, ['shop:*'], AclAccess.commands(['+@json', '-json.mget']), undefined],
-  [RedisModule.JSON, ['shop:*'], AclAccess.commands(['+@json', '+json.mget']), undefined],
-  [RedisModule.JSON, ['*'], AclAccess.readOnly(), undefined],
-  [RedisModule.JSON, [], AclAccess.readWrite(), undefined],
-  [RedisModule.BLOOM, ['shop:*'], AclAccess.readWrite(), "'-cms.merge', '-tdigest.merge'"],
-  [RedisModule.BLOOM, ['shop:*'], AclAccess.readOnly(), undefined],
-  [RedisModule.TIME_SERIES, ['shop:*'], AclAccess.readWrite(), undefined],
-])('warns of module commands that read any key (%#)', (module, keys, access, rules) => {
+test.each<{
+  name: string;
+  module: RedisModule;
+  keys: string[];
+  access: AclAccess;
+  rules: string | undefined;
+}>([
+  {
+    name: 'JSON with read-write access',
+    module: RedisModule.JSON,
+    keys: ['shop:*'],
+    access: AclAccess.readWrite(),
+    rules: "'-json.mget'",
+  },
+  {
+    name: 'JSON with read-only access',
+    module: RedisModule.JSON,
+    keys: ['shop:*'],
+    access: AclAccess.readOnly(),
+    rules: "'-json.mget'",
+  },
+  {
+    name: 'JSON with +@json',
+    module: RedisModule.JSON,
+    keys: ['shop:*'],
+    access: AclAccess.commands(['+@json']),
+    rules: "'-json.mget'",
+  },
+  {
+    name: 'not if JSON.MGET is denied',
+    module: RedisModule.JSON,
+    keys: ['shop:*'],
+    access: AclAccess.commands(['+@json', '-json.mget']),
+    rules: undefined,
+  },
+  {
+    name: 'not if JSON.MGET is allowed by name',
+    module: RedisModule.JSON,
+    keys: ['shop:*'],
+    access: AclAccess.commands(['+@json', '+json.mget']),
+    rules: undefined,
+  },
+  {
+    name: 'not with access to all keys',
+    module: RedisModule.JSON,
+    keys: ['*'],
+    access: AclAccess.readOnly(),
+    rules: undefined,
+  },
+  {
+    name: 'not without access to keys',
+    module: RedisModule.JSON,
+    keys: [],
+    access: AclAccess.readWrite(),
+    rules: undefined,
+  },
+  {
+    name: 'Bloom with read-write access',
+    module: RedisModule.BLOOM,
+    keys: ['shop:*'],
+    access: AclAccess.readWrite(),
+    rules: "'-cms.merge', '-tdigest.merge'",
+  },
+  {
+    name: 'not Bloom with read-only access',
+    module: RedisModule.BLOOM,
+    keys: ['shop:*'],
+    access: AclAccess.readOnly(),
+    rules: undefined,
+  },
+  {
+    name: 'not time series',
+    module: RedisModule.TIME_SERIES,
+    keys: ['shop:*'],
+    access: AclAccess.readWrite(),
+    rules: undefined,
+  },
+])('warns of module commands that read any key: $name', ({ module, keys, access, rules }) => {
   const users = [{ name: 'shop', keys, channels: ['shop:*'], access }];
   const { redis } = render({ modules: [module], auth: Auth.acl({ users }) });
   expect(redis.warnings).toEqual(rules ? [expect.stringContaining(rules)] : []);
@@ -248,22 +359,27 @@ function stringMatch(pattern: string, text: string): boolean {
   if (first === '\\' && pattern.length > 1)
     return pattern[1] === text[0] && stringMatch(pattern.slice(2), text.slice(1));
   if (first !== '[') return first === text[0] && stringMatch(pattern.slice(1), text.slice(1));
-  let rest = pattern.slice(1);
-  const not = rest.startsWith('^');
-  if (not) rest = rest.slice(1);
-  let match = false;
+  const { isMatch, rest } = matchClass(pattern.slice(1), text[0]);
+  return isMatch && stringMatch(rest, text.slice(1));
+}
+
+/** Matches a character class, given the pattern after its `[`. Returns what follows its `]`. */
+function matchClass(pattern: string, character: string): { isMatch: boolean; rest: string } {
+  const isNegated = pattern.startsWith('^');
+  let rest = isNegated ? pattern.slice(1) : pattern;
+  let isListed = false;
   while (rest !== '' && rest[0] !== ']') {
     if (rest[0] === '\\' && rest.length >= 2) {
-      match ||= rest[1] === text[0];
+      isListed ||= rest[1] === character;
       rest = rest.slice(2);
     } else if (rest.length >= 3 && rest[1] === '-') {
       const [low, high] = [rest[0], rest[2]].sort();
-      match ||= text[0] >= low && text[0] <= high;
+      isListed ||= character >= low && character <= high;
       rest = rest.slice(3);
     } else {
-      match ||= rest[0] === text[0];
+      isListed ||= rest[0] === character;
       rest = rest.slice(1);
     }
   }
-  return match !== not && stringMatch(rest.slice(1), text.slice(1));
+  return { isMatch: isNegated ? !isListed : isListed, rest: rest.slice(1) };
 }
