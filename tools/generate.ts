@@ -14,9 +14,9 @@ const STAGES: Record<string, () => unknown> = {
     write('release.schema.json', (await import('./props/release-schema')).renderReleaseSchema());
   },
   async dashboards() {
-    const { sentinel, cluster } = await import('./monitoring/dashboard');
-    write('lib/sentinel/monitoring/dashboard.json', sentinel());
-    write('lib/cluster/monitoring/dashboard.json', cluster());
+    const dashboards = await import('./monitoring/dashboard');
+    write('lib/sentinel/monitoring/dashboard.json', dashboards.renderSentinelDashboard());
+    write('lib/cluster/monitoring/dashboard.json', dashboards.renderClusterDashboard());
   },
   async engines() {
     write('docs/reference/engines.md', (await import('./docs/engines')).renderEngines());
@@ -34,7 +34,8 @@ async function generate(wanted: string[]) {
   const names = Object.keys(STAGES);
   const unknown = wanted.find((name) => !names.includes(name));
   if (unknown) fail(`There is no stage ${unknown}. Stages: ${names.join(', ')}`);
-  for (const name of names.filter((each) => wanted.length === 0 || wanted.includes(each))) {
+  const selected = wanted.length === 0 ? names : names.filter((name) => wanted.includes(name));
+  for (const name of selected) {
     console.error(`Generating: ${name}`);
     await STAGES[name]();
     // The source imports generated files, so the next stage must load it anew.

@@ -4,11 +4,14 @@ export function toJson(tables: object) {
   return `{\n${entries.join(',\n')}\n}\n`;
 }
 
-function format(table: unknown) {
+function format(table: unknown): string {
   if (typeof table !== 'object' || table === null) return JSON.stringify(table);
-  const [open, close] = Array.isArray(table) ? '[]' : '{}';
+  if (Array.isArray(table)) {
+    const lines = table.map((item) => `    ${JSON.stringify(item)}`);
+    return `[\n${lines.join(',\n')}\n  ]`;
+  }
   const lines = Object.entries(table).map(
-    ([name, each]) => `    ${open === '{' ? `"${name}": ` : ''}${JSON.stringify(each)}`,
+    ([name, value]) => `    "${name}": ${JSON.stringify(value)}`,
   );
-  return `${open}\n${lines.join(',\n')}\n  ${close}`;
+  return `{\n${lines.join(',\n')}\n  }`;
 }

@@ -31,9 +31,12 @@ const TEXTS: ByStep = {
 };
 
 export function describeChanges() {
-  const rows = listRows(sentinel).filter(({ steps, instead }) => steps ?? instead);
+  const rows = listRows(sentinel).filter(
+    ({ steps, instead }) => steps !== undefined || instead !== undefined,
+  );
   const steps = listSteps(sentinel).map(([id, { text }]) => {
     const command = COMMANDS[id] ?? '';
+    // A sentence continues the text. A command starts with its own line break.
     const space = /^\w/.test(command) ? ' ' : '';
     return { id, text: withPaths(`${TEXTS[id] ?? text}${space}${command}`) };
   });

@@ -14,7 +14,7 @@ import {
   words,
 } from '../../data/chart';
 import { ENUMS } from '../../data/props';
-import { linked } from '../docs/links';
+import { linkPaths } from '../docs/links';
 
 /** A part of release.schema.json, which has the docstrings in the notation of YAML. */
 interface Schema {
@@ -36,14 +36,20 @@ interface Key {
 
 const NAME_DEFAULT = "the Helm release's name; in a subchart, followed by a dash and the alias";
 
+/** The space in `One sentence. The next`. */
+const SENTENCE_BREAK = /(?<=\.) (?=[A-Z])/;
+
 const read = (file: string) => fs.readFileSync(path.join(__dirname, file), 'utf8');
-const prefixBelow = ({ name, type }: Key) => `${name}${type.includes('[]') ? '[]' : ''}.`;
+
+/** The start of the names of a key's fields: `auth.`, or `users[].` for a list. */
+const prefixBelow = ({ name, type }: Key) => (type.includes('[]') ? `${name}[].` : `${name}.`);
 
 function listKeys(): Key[] {
   const release = JSON.parse(read('../../release.schema.json'));
   function findFields({ $ref, items, anyOf, properties }: Schema): Schema['properties'] {
     if ($ref) return findFields(release.definitions[path.basename($ref)]);
-    return items ? findFields(items) : (properties ?? anyOf?.map(findFields).find(Boolean));
+    if (items) return findFields(items);
+    return properties ?? anyOf?.map(findFields).find(Boolean);
   }
   const visit = (parent: string, schema: Schema, prefix: string): Key[] =>
     Object.entries(TYPES[parent] ?? {}).flatMap(([field, type]) => {
@@ -60,24 +66,31 @@ function describeType(type: string): string {
   if (name in SHORTHANDS) return `map, or just its ${SHORTHANDS[name]}`;
   if (CHOICES.includes(name)) return 'one of the keys below';
   if (/^(Size|Duration|Cpu|Secret|Claim|Cron)$/.test(name)) return 'string';
-  return type.includes('{}') || /^[A-Z]|^any/.test(name) ? 'map' : name;
+  const isStruct = /^[A-Z]/.test(name);
+  const isMap = isStruct || type.includes('{}') || name.startsWith('any');
+  return isMap ? 'map' : name;
 }
 
 function renderRow({ name, type, schema }: Key): string {
   const [about, ...paragraphs] = (schema.description ?? '').split('\n\n');
-  const otherwise = paragraphs.find((each) => each.startsWith('Default: ')) ?? '';
+  const defaultText = paragraphs.find((paragraph) => paragraph.startsWith('Default: ')) ?? '';
   // Further lines are the rows of a table.
-  const sentences = about.split('\n')[0].split(/(?<=\.) (?=[A-Z])/);
-  const allowed = paragraphs.filter((each) => each.startsWith('Allowed: '));
+  const [firstLine] = about.split('\n');
+  const sentences = firstLine.split(SENTENCE_BREAK);
+  const allowed = paragraphs.filter((paragraph) => paragraph.startsWith('Allowed: '));
   const hasRange = /^(number|Duration)/.test(type);
+  const summary = sentences.slice(0, 2);
+  const description = hasRange ? [...summary, ...allowed] : summary;
   const cells = [
     `\`${name}\``,
     schema.enum?.join(' | ') ?? describeType(type),
-    name === 'name' ? NAME_DEFAULT : otherwise.replace('Default: ', ''),
-    [...sentences.slice(0, 2), ...(hasRange ? allowed : [])].join(' '),
+    name === 'name' ? NAME_DEFAULT : defaultText.replace('Default: ', ''),
+    description.join(' '),
   ];
   const row = cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ');
-  return `| ${linked(row).replaceAll('](../', '](../docs/')} |`;
+  // The links are written for docs/reference/, and this page is in chart/.
+  const linkedRow = linkPaths(row).replaceAll('](../', '](../docs/');
+  return `| ${linkedRow} |`;
 }
 
 function listLeftOut(type: string, heading: string): string[] {
@@ -87,7 +100,7 @@ function listLeftOut(type: string, heading: string): string[] {
 
 export function renderReadme(): string {
   const keys = listKeys();
-  const own = Object.entries({ 'auth.password': PASSWORD, ...CHART_KEYS }).map(
+  const chartKeys = Object.entries({ 'auth.password': PASSWORD, ...CHART_KEYS }).map(
     ([name, schema]) => ({
       name,
       type: schema.type,
@@ -98,6 +111,7 @@ export function renderReadme(): string {
     ...listLeftOut('RedisProps', ''),
     ...keys.flatMap(({ name, type }) => listLeftOut(type, `In \`${name}\`: `)),
   ];
+  const rows = [...keys, ...chartKeys].map(renderRow);
   return `${read('introduction.md')}
 ## Values
 
@@ -108,7 +122,7 @@ template, such as \`'{{ .Release.Name }}-login'\`.
 
 | Key | Type | Default | Description |
 |---|---|---|---|
-${[...keys, ...own].map(renderRow).join('\n')}
+${rows.join('\n')}
 
 ## Settings that the chart does not have
 

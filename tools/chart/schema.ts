@@ -20,64 +20,82 @@ const orNull = ({ description, examples, ...schema }: Schema) => ({
   else: schema,
 });
 
-const mapValues = <T>(table: Record<string, T>, convert: (each: T, name: string) => Schema) =>
-  Object.fromEntries(Object.entries(table).map(([name, each]) => [name, convert(each, name)]));
+const mapValues = <T>(table: Record<string, T>, convert: (value: T, name: string) => Schema) =>
+  Object.fromEntries(Object.entries(table).map(([name, value]) => [name, convert(value, name)]));
 
-export function renderSchema() {
-  const release: Schema = JSON.parse(read('release.schema.json'));
-  const definitions: Record<string, Schema> = {};
+const release: Schema = JSON.parse(read('release.schema.json'));
 
-  /** Editors complete a value from `examples`. */
-  function convertScalar({ $ref, type: kind, ...schema }: Schema, type: string): Schema {
-    const { reason, allowed, fix } = SCALARS[type];
-    return {
-      ...convert(schema),
-      examples: $ref
-        ? [...spellings(type).values()]
-        : kind === 'boolean'
-          ? [true, false]
-          : undefined,
-      if: convert({ $ref, type: kind }),
-      else: { deprecationMessage: `${reason} (allowed: ${allowed}); ${fix}` },
-    };
-  }
+/** The converted definitions, in the order of their first use. */
+const definitions: Record<string, Schema> = {};
 
-  /** One form of a choice's arguments. A shorthand comes first. */
-  function convertForm(form: Schema, index: number, type: string): Schema {
-    if (index > 0 || !(type in SHORTHANDS)) return convert(form, type);
-    const shorthand = convert(form, TYPES[type][SHORTHANDS[type]]);
-    return shorthand.type ? shorthand : { ...shorthand, not: { type: 'object' } };
-  }
+/** The values that editors offer as completions. */
+function listExamples({ $ref, type: jsonType }: Schema, type: string): unknown[] | undefined {
+  const isEnum = $ref !== undefined;
+  if (isEnum) return [...spellings(type).values()];
+  return jsonType === 'boolean' ? [true, false] : undefined;
+}
 
-  /** @param written its type, if the templates check it */
-  function convert({ errorMessage, default: _, ...schema }: Schema, written = ''): Schema {
-    const type = written.replace('!', '');
-    if (type in SCALARS) return convertScalar(schema, type);
-    if (errorMessage) return { if: schema, else: { deprecationMessage: errorMessage } };
-    const name = schema.$ref?.split('/').pop();
-    if (name && type in TYPES && type !== name) return convert(release.definitions[name], type);
-    if (name && !(name in definitions)) {
-      definitions[name] = {};
-      definitions[name] = convert(release.definitions[name], name);
-    }
-    const { properties, additionalProperties: others, anyOf, allOf, items, propertyNames } = schema;
-    if (properties && type in TYPES) {
-      const fields = mapValues(TYPES[type], (field, key) =>
-        orNull(convert(properties[key], field)),
-      );
-      return { description: schema.description, type: 'object', properties: fields };
-    }
-    return {
-      ...schema,
-      anyOf: anyOf?.map((form: Schema, index: number) => convertForm(form, index, type)),
-      allOf: allOf?.map((each: Schema) => convert(each)),
-      items: items && convert(items, elementType(type)),
-      propertyNames: propertyNames && convert(propertyNames),
-      additionalProperties: others?.type ? orNull(convert(others, elementType(type))) : others,
-      properties: properties && mapValues<Schema>(properties, (each) => orNull(convert(each))),
-    };
-  }
+function convertScalar(schema: Schema, type: string): Schema {
+  const { $ref, type: jsonType, ...rest } = schema;
+  const { reason, allowed, fix } = SCALARS[type];
+  return {
+    ...convert(rest),
+    examples: listExamples(schema, type),
+    if: convert({ $ref, type: jsonType }),
+    else: { deprecationMessage: `${reason} (allowed: ${allowed}); ${fix}` },
+  };
+}
 
+/** One of the forms in which a factory's arguments can be written. A shorthand comes first. */
+function convertForm(form: Schema, index: number, type: string): Schema {
+  const isShorthand = index === 0 && type in SHORTHANDS;
+  if (!isShorthand) return convert(form, type);
+  const shorthand = convert(form, TYPES[type][SHORTHANDS[type]]);
+  return shorthand.type ? shorthand : { ...shorthand, not: { type: 'object' } };
+}
+
+/** A struct with only the fields that the chart supports. */
+function convertStruct({ description, properties }: Schema, type: string): Schema {
+  const fields = mapValues(TYPES[type], (fieldType, name) =>
+    orNull(convert(properties[name], fieldType)),
+  );
+  return { description, type: 'object', properties: fields };
+}
+
+function convertSubschemas(schema: Schema, type: string): Schema {
+  const { properties, additionalProperties: others, anyOf, allOf, items, propertyNames } = schema;
+  return {
+    ...schema,
+    anyOf: anyOf?.map((form: Schema, index: number) => convertForm(form, index, type)),
+    allOf: allOf?.map((part: Schema) => convert(part)),
+    items: items && convert(items, elementType(type)),
+    propertyNames: propertyNames && convert(propertyNames),
+    additionalProperties: others?.type ? orNull(convert(others, elementType(type))) : others,
+    properties:
+      properties && mapValues<Schema>(properties, (property) => orNull(convert(property))),
+  };
+}
+
+function addDefinition(name: string): void {
+  if (name in definitions) return;
+  definitions[name] = {}; // ends the recursion of a definition that refers to itself
+  definitions[name] = convert(release.definitions[name], name);
+}
+
+/** @param chartType the value's type as in `TYPES`, if the templates check it */
+function convert({ errorMessage, default: _, ...schema }: Schema, chartType = ''): Schema {
+  const type = chartType.replace('!', '');
+  if (type in SCALARS) return convertScalar(schema, type);
+  if (errorMessage) return { if: schema, else: { deprecationMessage: errorMessage } };
+  const name = schema.$ref?.split('/').pop();
+  if (name && type in TYPES && type !== name) return convert(release.definitions[name], type);
+  if (name) addDefinition(name);
+  if (schema.properties && type in TYPES) return convertStruct(schema, type);
+  return convertSubschemas(schema, type);
+}
+
+export function renderSchema(): string {
+  // The schema's `then` is for RedisCluster, and its `else` for Redis.
   const { properties } = convert(release.else, 'RedisProps');
   const { description } = CHART_KEYS.fullnameOverride;
   const { Auth, SecretFormat } = definitions;

@@ -48,7 +48,10 @@ import {
 const byName = <T>(names: string[], value: (name: string) => T) =>
   Object.fromEntries(names.map((name) => [name, value(name)]));
 
-/** The names of each key's formats. A key's own limits are a format that is named after it. */
+/**
+ * Returns `formats`, which are named lists of limits, and `limits`, the names of the formats that
+ * apply to each key. Limits that only one key has become a format with the name of that key.
+ */
 function describeLimits() {
   const limits: Record<string, string[]> = { 'RedisProps.fullnameOverride': ['releaseName'] };
   const formats: Record<string, Limit[]> = byName(['labelSelector'], readFormat);
@@ -57,13 +60,10 @@ function describeLimits() {
     const struct = elementType(CLASSES[choice]?.[factory]?.props ?? owner);
     for (const [field, type] of Object.entries(fields)) {
       const key = `${owner}.${field}`;
-      const {
-        formats: shared,
-        own,
-        all,
-      } = resolveLimits(type, LIMITS[key] ?? LIMITS[`${struct}.${field}`]);
-      const used = { ...byName(shared, readFormat), ...(own.length > 0 && { [key]: own }) };
-      if (all.length > 0) limits[key] = Object.keys(used);
+      const resolved = resolveLimits(type, LIMITS[key] ?? LIMITS[`${struct}.${field}`]);
+      const used = byName(resolved.formats, readFormat);
+      if (resolved.own.length > 0) used[key] = resolved.own;
+      if (resolved.all.length > 0) limits[key] = Object.keys(used);
       Object.assign(formats, used);
     }
   }
@@ -100,20 +100,22 @@ function describeHints() {
   return hints;
 }
 
+/** The keys that the chart does not support, each with its alternative, if it has one. */
+function describeLeftOut() {
+  const alternatives: Partial<Record<string, string>> = ALTERNATIVES;
+  const keys = Object.entries(LEFT_OUT).flatMap(([type, names]) =>
+    words(names).map((name) => `${type}.${name}`),
+  );
+  return byName(keys, (key) => alternatives[key] ?? '');
+}
+
 export function describeTypes() {
   const chartKeys = { ...byName(Object.keys(CHART_KEYS), () => 'any'), fullnameOverride: 'string' };
   return {
     structs: { ...TYPES, RedisProps: { ...TYPES.RedisProps, ...chartKeys } },
     choices: CHOICES,
     shorthands: SHORTHANDS,
-    leftOut: Object.fromEntries(
-      Object.entries(LEFT_OUT).flatMap(([type, names]) =>
-        words(names).map((name) => [
-          `${type}.${name}`,
-          Object(ALTERNATIVES)[`${type}.${name}`] ?? '',
-        ]),
-      ),
-    ),
+    leftOut: describeLeftOut(),
     hints: describeHints(),
     scalars: SCALARS,
     enums: ENUMS,
@@ -125,14 +127,18 @@ export function describeTypes() {
 /** Stands for the versions that are newer than all that the library knows. */
 const NEWER = '99.0';
 
+/** @param name such as `redis-8.2` */
+function createEngine(name: string): Engine {
+  const [family, version] = name.split('-');
+  return family === 'redis' ? Engine.redis(version) : Engine.valkey(version);
+}
+
 function describeEngines() {
   const names = LINES.map(({ family, major, minor }) => `${family}-${major}.${minor}`);
   const all = [...names, `redis-${NEWER}`, `valkey-${NEWER}`];
-  const create = (name: string) =>
-    Engine[name.startsWith('redis') ? 'redis' : 'valkey'](name.split('-')[1]);
   const probed = names.filter((name) => SERVERS.some(({ lines }) => words(lines).includes(name)));
   return byName(all, (name) => {
-    const engine = create(name);
+    const engine = createEngine(name);
     const { fixedIn, securePatch, support } = engine._line ?? { fixedIn: 0 };
     const { lines } = closestLines(engine);
     return {
@@ -140,12 +146,12 @@ function describeEngines() {
       fixedIn,
       securePatch: securePatch ?? fixedIn,
       support,
-      probed: probed.filter((each) => lines.includes(closestLines(create(each)).lines[0])),
+      probed: probed.filter((line) => lines.includes(closestLines(createEngine(line)).lines[0])),
       lacks: Object.keys(DIRECTIVES).filter((directive) => !engine._knows(directive)),
       hasSetInfo: clientInfoCommands(engine).length > 0,
       hasModules: lines.some(({ moduleCommands }) => moduleCommands.size > 0),
       bundlesModules: engine._hasModules,
-      reads: all.filter((other) => engine.canRead(create(other))),
+      reads: all.filter((other) => engine.canRead(createEngine(other))),
     };
   });
 }
@@ -155,39 +161,85 @@ const WHOLE = '(0|[1-9]\\d{0,8})';
 const SCORE = '(0|-?([1-9]\\d{0,2}|1\\d{3}|2000))';
 const PERCENTILE = '(100|\\d\\d?(\\.\\d+)?)';
 
+interface Syntax {
+  readonly pattern: string;
+  /** The same in words. */
+  readonly allowed: string;
+  /** Whether the directive takes several arguments. */
+  readonly isList?: true;
+}
+
 /** The directives that take several arguments, or text of a special form. */
-const SPECIAL = {
-  save: [`([1-9]\\d{0,8} ${WHOLE}( |$))*`, "pairs of seconds and changes, like '3600 1 300 100'"],
-  'client-output-buffer-limit': [
-    `(normal|replica|slave|pubsub) ${SIZE} ${SIZE} ${WHOLE}`,
-    "a client class, two limits and the seconds, like 'pubsub 64mb 16mb 60'",
-  ],
-  'oom-score-adj-values': [`${SCORE} ${SCORE} ${SCORE}`, 'three numbers from -2000 to 2000'],
-  'latency-tracking-info-percentiles': [`(${PERCENTILE}( |$))*`, 'numbers from 0 to 100'],
-  'proc-title-template': [
-    '"?([^{]|\\{(title|listen-addr|server-mode|port|tls-port|unixsocket|config-file)\\})+',
-    "text with the server's variables",
-  ],
-  'locale-collate': ['(?-i)(C|C\\.utf-?8|C\\.UTF-?8|POSIX|)', 'C, C.UTF-8, POSIX or ""'],
+const SPECIAL: Partial<Record<string, Syntax>> = {
+  save: {
+    pattern: `([1-9]\\d{0,8} ${WHOLE}( |$))*`,
+    allowed: "pairs of seconds and changes, like '3600 1 300 100'",
+    isList: true,
+  },
+  'client-output-buffer-limit': {
+    pattern: `(normal|replica|slave|pubsub) ${SIZE} ${SIZE} ${WHOLE}`,
+    allowed: "a client class, two limits and the seconds, like 'pubsub 64mb 16mb 60'",
+    isList: true,
+  },
+  'oom-score-adj-values': {
+    pattern: `${SCORE} ${SCORE} ${SCORE}`,
+    allowed: 'three numbers from -2000 to 2000',
+    isList: true,
+  },
+  'latency-tracking-info-percentiles': {
+    pattern: `(${PERCENTILE}( |$))*`,
+    allowed: 'numbers from 0 to 100',
+    isList: true,
+  },
+  'proc-title-template': {
+    pattern: '"?([^{]|\\{(title|listen-addr|server-mode|port|tls-port|unixsocket|config-file)\\})+',
+    allowed: "text with the server's variables",
+  },
+  'locale-collate': {
+    pattern: '(?-i)(C|C\\.utf-?8|C\\.UTF-?8|POSIX|)',
+    allowed: 'C, C.UTF-8, POSIX or ""',
+  },
 };
 
-/** What a directive's arguments must be. */
+function syntaxOfKind(kind: string, values: string[]): Syntax {
+  switch (kind) {
+    case 'enum':
+      return { pattern: values.join('|'), allowed: values.join(', ') };
+    case 'flags':
+      return { pattern: `(?-i)[${values[0]}]*`, allowed: `any of the characters ${values[0]}` };
+    case 'integer':
+      return { pattern: '0|-?[1-9]\\d*', allowed: `a whole number from ${values.join(' to ')}` };
+    case 'size':
+      return { pattern: SIZE, allowed: `a size from ${values.join(' to ')} bytes` };
+    case 'size-or-percent':
+      return { pattern: `${SIZE}|(100|[1-9]?\\d)%`, allowed: 'a size or a percentage' };
+    default:
+      return { pattern: '.*', allowed: 'one argument' };
+  }
+}
+
+/**
+ * What a directive's arguments must be.
+ *
+ * @param entry as in `SERVERS`, such as `enum yes no` or `integer 1 500`
+ */
 function describeValues(name: string, entry: string) {
   const [kind, ...values] = entry.split(' ');
-  const [pattern, allowed] = Object(SPECIAL)[name] ??
-    {
-      enum: [values.join('|'), values.join(', ')],
-      flags: [`(?-i)[${values[0]}]*`, `any of the characters ${values[0]}`],
-      integer: ['0|-?[1-9]\\d*', `a whole number from ${values.join(' to ')}`],
-      size: [SIZE, `a size from ${values.join(' to ')} bytes`],
-      'size-or-percent': [`${SIZE}|(100|[1-9]?\\d)%`, 'a size or a percentage'],
-    }[kind] ?? ['.*', 'one argument'];
-  return {
-    pattern: `(?i)^(${pattern})$`,
-    allowed,
-    range: /^(integer|size)$/.test(kind) ? values : undefined,
-    isList: (name in SPECIAL && !/^(proc|locale)/.test(name)) || undefined,
-  };
+  const { pattern, allowed, isList } = SPECIAL[name] ?? syntaxOfKind(kind, values);
+  const hasRange = kind === 'integer' || kind === 'size';
+  return { pattern: `(?i)^(${pattern})$`, allowed, range: hasRange ? values : undefined, isList };
+}
+
+/** The library's refusal or warning for a value of a directive, if it has one. */
+function findObjection(name: string, value: string): object | undefined {
+  try {
+    const [warning] = checkSafe(Object({ prop: '', name, args: [value] }));
+    // A warning starts with the prop, which is empty here, and a colon.
+    return warning ? { warning: warning.replace(': ', '') } : undefined;
+  } catch (error) {
+    const { reason, fix } = core.findRefusal(error) ?? {};
+    return { reason, fix };
+  }
 }
 
 /** The values of each directive that the library refuses or warns of, found by trying them. */
@@ -197,51 +249,48 @@ function findUnsafeValues() {
   const found: { [name: string]: object } = {};
   for (const [name, entry] of entries) {
     const candidates = entry.startsWith('enum') ? words(entry).slice(1) : numbers;
-    let verdict: { reason?: string; fix?: string; warning?: string } = {};
-    const values = candidates.filter((value) => {
-      const earlier = verdict;
-      try {
-        const [warning] = checkSafe(Object({ prop: '', name, args: [value] }));
-        if (warning) verdict = { warning: warning.replace(': ', '') };
-      } catch (error) {
-        const { reason, fix } = core.findRefusal(error) ?? {};
-        verdict = { reason, fix };
-      }
-      return verdict !== earlier;
-    });
-    const isOpenEnded = values.includes('99');
-    const listed = isOpenEnded ? numbers.filter((each) => !values.includes(each)) : values;
-    if (values.length > 0)
-      found[name] = {
-        ...verdict,
-        pattern: `^(${listed.join('|')})[a-z]*$`,
-        matchIsSafe: isOpenEnded,
-      };
+    const unsafe = candidates.filter((value) => findObjection(name, value) !== undefined);
+    if (unsafe.length === 0) continue;
+    // If the largest number is unsafe, so are all above it, and only the safe ones can be listed.
+    const matchIsSafe = unsafe.includes('99');
+    const listed = matchIsSafe ? numbers.filter((number) => !unsafe.includes(number)) : unsafe;
+    found[name] = {
+      ...findObjection(name, unsafe[unsafe.length - 1]),
+      pattern: `^(${listed.join('|')})[a-z]*$`,
+      matchIsSafe,
+    };
   }
   return found;
 }
 
-const describeReserved = (reservations: readonly Reservation[]) =>
-  reservations.map(({ names, reason, fix = 'leave it out' }) => ({
-    pattern: `^(${names.join('|').replaceAll('*', '.*')})$`,
-    reason,
-    fix,
-  }));
+function describeReserved(reservations: readonly Reservation[]) {
+  return reservations.map(({ names, reason, fix = 'leave it out' }) => {
+    const alternatives = names.join('|').replaceAll('*', '.*');
+    return { pattern: `^(${alternatives})$`, reason, fix };
+  });
+}
+
+/** The directives of Redis, grouped by the engine versions that have them. */
+function describeGroups() {
+  return SERVERS.filter(({ directives }) => directives !== undefined).map(
+    ({ lines, directives = {} }) => ({
+      lines: words(lines),
+      values: byName(Object.keys(directives), (name) => describeValues(name, directives[name])),
+    }),
+  );
+}
+
+/** What a per-master directive of Sentinel accepts, found by trying values. */
+function describePerMasterValues(name: string) {
+  const accepts = (value: string) => sentinel.PER_MASTER_DIRECTIVES.get(name)?.accepts([value]);
+  if (accepts('text')) return describeValues(name, 'string');
+  const minimum = accepts('0') ? 0 : 1;
+  return describeValues(name, `integer ${minimum} ${2 ** 31 - 1}`);
+}
 
 export const describeDirectives = () => ({
-  groups: SERVERS.flatMap(({ lines, directives }) =>
-    directives
-      ? {
-          lines: words(lines),
-          values: byName(Object.keys(directives), (name) => describeValues(name, directives[name])),
-        }
-      : [],
-  ),
-  perMaster: byName([...sentinel.PER_MASTER_DIRECTIVES.keys()], (name) => {
-    const accepts = (value: string) => sentinel.PER_MASTER_DIRECTIVES.get(name)?.accepts([value]);
-    const range = `integer ${accepts('0') ? 0 : 1} ${2 ** 31 - 1}`;
-    return describeValues(name, accepts('text') ? 'string' : range);
-  }),
+  groups: describeGroups(),
+  perMaster: byName([...sentinel.PER_MASTER_DIRECTIVES.keys()], describePerMasterValues),
   reservedInRedis: describeReserved(sentinel.RESERVED_IN_REDIS),
   reservedInSentinel: describeReserved(sentinel.RESERVED_IN_SENTINEL),
   unsafe: findUnsafeValues(),
@@ -249,7 +298,7 @@ export const describeDirectives = () => ({
 });
 
 /** A regular expression in the syntax of Go. */
-const toPattern = ({ ignoreCase, source }: RegExp) => `${ignoreCase ? '(?i)' : ''}${source}`;
+const toPattern = ({ ignoreCase, source }: RegExp) => (ignoreCase ? `(?i)${source}` : source);
 
 function describeModules() {
   const entries = Object.values(RedisModule).map((name) => {

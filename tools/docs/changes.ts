@@ -4,7 +4,7 @@ import { listRows, listSteps, ROLLOUT, rowVerdict } from '../../cli/operations/d
 import type { Row } from '../../cli/topology';
 import { cluster } from '../../cli/topology/cluster';
 import { sentinel } from '../../cli/topology/sentinel';
-import { anchor, linked, withPaths } from './links';
+import { anchor, linkPaths, withPaths } from './links';
 
 const INTRODUCTION = `# Changes to an installed release
 
@@ -35,6 +35,7 @@ const VERDICTS = { rolls: 'Rolling update', steps: 'Extra steps', impossible: 'N
 
 const verdictText = (row: Row) => (row.keepsMembers ? 'No restart' : VERDICTS[rowVerdict(row)]);
 
+/** Matches the braces in `resources.{cpuRequest,cpuLimit}`, which the page shortens to `*`. */
 const ALL_RESOURCES = /\{cpuRequest,.*\}/;
 
 const TABLE = listRows(sentinel);
@@ -55,47 +56,63 @@ ${cluster.dataTransfer} To turn a \`Redis\` into a \`RedisCluster\`, ${cluster.c
 
 const RESTART = 'Steps for a full restart';
 
-/** Breaks lines at 100 columns, but not inside code or a link. */
-function wrapped(text: string) {
-  return text.replaceAll(/^.{101,}$/gm, (line) => {
-    const indent = ' '.repeat(/^(\d+\.|-) /.exec(line)?.[0].length ?? 0);
-    const lines: string[] = [];
-    for (const [word] of line.matchAll(/(`[^`]*`|\[[^\]]*\]|\S)+/g)) {
-      const last = lines.length - 1;
-      if (last >= 0 && lines[last].length + word.length < 100) lines[last] += ` ${word}`;
-      else lines.push(last < 0 ? word : indent + word);
-    }
-    return lines.join('\n');
-  });
+/** A word. Code in backticks and the text of a link count as one, even with spaces. */
+const WORD = /(`[^`]*`|\[[^\]]*\]|\S)+/g;
+
+/** The `1. ` or `- ` that starts an item of a list. */
+const LIST_MARKER = /^(\d+\.|-) /;
+
+function wrapLine(line: string): string {
+  if (line.length <= 100) return line;
+  const indent = ' '.repeat(LIST_MARKER.exec(line)?.[0].length ?? 0);
+  const [first = '', ...words] = line.match(WORD) ?? [];
+  const lines = [first];
+  for (const word of words) {
+    const last = lines.length - 1;
+    if (lines[last].length + word.length < 100) lines[last] += ` ${word}`;
+    else lines.push(indent + word);
+  }
+  return lines.join('\n');
 }
 
-const stepList = (row: Row) =>
-  listSteps(TABLE.includes(row) ? sentinel : cluster)
-    .filter(([id]) => row.steps && [...row.steps, 'apply', 'wait'].includes(id))
+/** Breaks lines at 100 columns, but not inside code or a link. */
+const wrap = (text: string) => text.split('\n').map(wrapLine).join('\n');
+
+/** Joins the lines of each paragraph. */
+const unwrap = (text: string) => text.replaceAll(/(?<=\S)\n(?=\S)/g, ' ');
+
+function renderSteps(row: Row): string {
+  if (!row.steps) return '';
+  const ids = [...row.steps, 'apply', 'wait'];
+  return listSteps(TABLE.includes(row) ? sentinel : cluster)
+    .filter(([id]) => ids.includes(id))
     .map(([, { text }], index) => `${index + 1}. ${text}`)
     .join('\n');
+}
 
 /** Several changes have these steps, so the page lists them once. */
-const [restartSteps] = TABLE.map(stepList).filter((list) =>
+const [restartSteps] = TABLE.map(renderSteps).filter((list) =>
   list.includes(ROLLOUT['restart-all'].text),
 );
 
-function section(row: Row) {
-  const list = stepList(row);
+/** The paragraphs about one change. */
+function renderSection(row: Row): string[] {
+  const heading = TABLE.includes(row) ? '##' : '###';
+  const explanation = [row.why, row.background].join(' ').trim();
+  const list = renderSteps(row);
   const steps =
     list === restartSteps
       ? `Follow [the steps for a full restart](#${anchor(RESTART)}), which causes downtime.`
       : list;
-  const props = row.props.map((each) => `\`${each.replace(ALL_RESOURCES, '*')}\``);
-  return [
-    `${TABLE.includes(row) ? '##' : '###'} ${row.title}`,
-    `**${verdictText(row)}.** ${[row.why, row.background].join(' ').trim()}`,
-    row.instead ?? steps,
-    props.length > 0 ? `Settings: ${props.join(', ')}` : '',
-  ].filter((paragraph) => paragraph !== '');
+  const props = row.props.map((prop) => `\`${prop.replace(ALL_RESOURCES, '*')}\``);
+  const paragraphs = [`${heading} ${row.title}`, `**${verdictText(row)}.** ${explanation}`];
+  const instructions = row.instead ?? steps;
+  if (instructions !== '') paragraphs.push(instructions);
+  if (props.length > 0) paragraphs.push(`Settings: ${props.join(', ')}`);
+  return paragraphs;
 }
 
-const overview = (rows: Row[]) =>
+const renderOverview = (rows: Row[]) =>
   [
     '| Change | Verdict |',
     '|---|---|',
@@ -103,13 +120,18 @@ const overview = (rows: Row[]) =>
   ].join('\n');
 
 export function renderChanges() {
-  const format = (texts: string[]) => texts.map(withPaths).map(linked).map(wrapped);
+  const format = (texts: string[]) => texts.map(withPaths).map(linkPaths).map(wrap);
   const parts = [
-    wrapped(INTRODUCTION.replaceAll(/(?<=\S)\n(?=\S)/g, ' ')),
-    overview(TABLE),
-    ...format([...TABLE.flatMap(section), `## ${RESTART}`, restartSteps, CLUSTER_INTRODUCTION]),
-    overview(CLUSTER_TABLE),
-    ...format(CLUSTER_TABLE.flatMap(section)),
+    wrap(unwrap(INTRODUCTION)),
+    renderOverview(TABLE),
+    ...format([
+      ...TABLE.flatMap(renderSection),
+      `## ${RESTART}`,
+      restartSteps,
+      CLUSTER_INTRODUCTION,
+    ]),
+    renderOverview(CLUSTER_TABLE),
+    ...format(CLUSTER_TABLE.flatMap(renderSection)),
   ];
   return `${parts.join('\n\n')}\n`;
 }

@@ -45,30 +45,37 @@ interface Help {
   readonly isGroup: boolean;
 }
 
+/** A line such as `  status   Show ...` in a list of commands, except for `help` and `shell`. */
+const SUBCOMMAND = /^ {2}(?!help |shell )([a-z]+) {2,}[A-Z]/gm;
+
 /** The help of a command and of its subcommands. */
 async function collectHelp(words: string[]): Promise<Help[]> {
   const { output: help = '' } = await run([...words, '--help']);
-  const names = [...help.matchAll(/^ {2}(?!help |shell )([a-z]+) {2,}[A-Z]/gm)].map(
-    ([, name]) => name,
-  );
+  const names = [...help.matchAll(SUBCOMMAND)].map(([, name]) => name);
   const below = await Promise.all(names.map((name) => collectHelp([...words, name])));
   return [{ words, help, isGroup: names.length > 0 }, ...below.flat()];
 }
 
 const block = (text: string) => `\`\`\`text\n${text}\`\`\``;
 
-const withoutShared = (help: string) =>
-  SHARED.reduce((text, { line }) => text.replace(line, ''), help)
+/** Removes the common options, and the headings that have nothing left below them. */
+function withoutShared(help: string): string {
+  let text = help;
+  for (const { line } of SHARED) text = text.replace(line, '');
+  return text
     .replace(/\nGlobal Options:\n( .*\n)*/, '')
     .replace(/^ {2}-h, --help .*\n/m, '')
     .replaceAll(/^(Arguments|Options):\n\n/gm, '');
+}
 
 export async function renderCli() {
   const [main, ...rest] = await collectHelp([]);
   const leaves = rest.filter(({ isGroup }) => !isGroup);
   const rows = SHARED.map(({ line, row }) => {
-    const having = leaves.filter(({ help }) => line.test(help));
-    return `| ${row} | ${having.map(({ words }) => `\`${words.join(' ')}\``).join(', ')} |`;
+    const commands = leaves
+      .filter(({ help }) => line.test(help))
+      .map(({ words }) => `\`${words.join(' ')}\``);
+    return `| ${row} | ${commands.join(', ')} |`;
   });
   const parts = [
     INTRODUCTION,

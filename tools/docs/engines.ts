@@ -13,11 +13,17 @@ const INTRODUCTION = `# Engine versions
 Data compatibility, security fixes and support dates for each minor version of Redis and Valkey.
 [\`lib/server/engine/versions.ts\`](../../lib/server/engine/versions.ts) lists the sources.`;
 
+const IMAGE_ITEMS = Object.values(IMAGES).map(
+  ({ repository, tag }) => `- \`${repository}:${tag}\``,
+);
+
+const VULNERABILITY_ITEMS = Object.entries(VULNERABILITIES).map(
+  ([family, { name, problem }]) => `- ${TITLES[family]}, ${name}: ${problem}.`,
+);
+
 const NOTES = `## Default images
 
-${Object.values(IMAGES)
-  .map(({ repository, tag }) => `- \`${repository}:${tag}\``)
-  .join('\n')}
+${IMAGE_ITEMS.join('\n')}
 
 ## Data compatibility
 
@@ -34,9 +40,7 @@ reached its end of support. If TLS is enabled, the library
 [rejects](../how-to/operate.md#security-patches) versions that have one of these remote code
 execution vulnerabilities, unless you set \`acceptRemoteCodeExecution\`:
 
-${Object.entries(VULNERABILITIES)
-  .map(([family, { name, problem }]) => `- ${TITLES[family]}, ${name}: ${problem}.`)
-  .join('\n')}
+${VULNERABILITY_ITEMS.join('\n')}
 
 ## Support
 
@@ -47,25 +51,27 @@ the vendor announces a later date. For licenses, see
 const createEngine = (family: string, line: string) =>
   family === 'redis' ? Engine.redis(line) : Engine.valkey(line);
 
-/** The newest lines whose data an engine reads, of each family. */
-function readBy(engine: Engine) {
-  return ['redis', 'valkey']
-    .flatMap((family) => {
-      const lines = LINES.filter((line) => line.family === family).map(
-        ({ major, minor }) => `${major}.${minor}`,
-      );
-      const newest = lines.reverse().find((line) => engine.canRead(createEngine(family, line)));
-      return newest === undefined ? [] : [`${TITLES[family]} up to ${newest}`];
-    })
-    .join(', ');
+/** The newest minor version of each family whose data an engine reads. */
+function describeReadable(engine: Engine): string {
+  const texts: string[] = [];
+  for (const family of ['redis', 'valkey']) {
+    const versions = LINES.filter((line) => line.family === family).map(
+      ({ major, minor }) => `${major}.${minor}`,
+    );
+    const newest = versions
+      .reverse()
+      .find((version) => engine.canRead(createEngine(family, version)));
+    if (newest !== undefined) texts.push(`${TITLES[family]} up to ${newest}`);
+  }
+  return texts.join(', ');
 }
 
-function row({ family, major, minor, fixedIn, securePatch = fixedIn, support }: EngineLine) {
+function renderRow({ family, major, minor, fixedIn, securePatch = fixedIn, support }: EngineLine) {
   const line = `${major}.${minor}`;
   const fixed = fixedIn === undefined ? 'Not fixed' : `${line}.${fixedIn}`;
   const until = support === 'ended' ? 'Ended' : (support ?? 'No date published');
   const patch = securePatch === undefined ? 'No longer patched' : `${line}.${securePatch}`;
-  const reads = readBy(createEngine(family, line));
+  const reads = describeReadable(createEngine(family, line));
   return `| ${TITLES[family]} ${line} | ${reads} | ${fixed} | ${patch} | ${until} |`;
 }
 
@@ -75,5 +81,6 @@ export function renderEngines() {
       'patch | End of support |',
     '|---|---|---|---|---|',
   ];
-  return `${[INTRODUCTION, [...head, ...LINES.map(row)].join('\n'), NOTES].join('\n\n')}\n`;
+  const table = [...head, ...LINES.map(renderRow)].join('\n');
+  return `${INTRODUCTION}\n\n${table}\n\n${NOTES}\n`;
 }

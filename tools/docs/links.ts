@@ -16,15 +16,24 @@ function findHeading(page: string, id?: string) {
   return headings.find((heading) => anchor(heading) === id) ?? headings[0];
 }
 
-export const linked = (text: string) =>
-  text.replaceAll(
-    /docs\/(([\w/-]+\.md)(?:#([\w-]+))?)/g,
+/** Matches `docs/how-to/operate.md#roll-back`, with or without the anchor. */
+const PAGE_PATH = /docs\/(([\w/-]+\.md)(?:#([\w-]+))?)/g;
+
+/** Matches "`npx cdk8s-redis-ha docs operate/roll-back`", with or without the section. */
+const DOCS_COMMAND = /`npx \S+ docs ([\w-]+)\/?([\w-]*)`/g;
+
+/** Replaces each path of a page with a link. */
+export function linkPaths(text: string): string {
+  return text.replaceAll(
+    PAGE_PATH,
     (_, target, page, id) => `[${findHeading(page, id)}](../${target})`,
   );
+}
 
 /** Replaces each command that prints a page with the page's path. */
-export const withPaths = (text: string) =>
-  text.replaceAll(
-    /`npx \S+ docs ([\w-]+)\/?([\w-]*)`/g,
-    (_, name, id) => `docs/${PAGES[name].path}${id && `#${id}`}`,
-  );
+export function withPaths(text: string): string {
+  return text.replaceAll(DOCS_COMMAND, (_, name, id) => {
+    const path = `docs/${PAGES[name].path}`;
+    return id ? `${path}#${id}` : path;
+  });
+}

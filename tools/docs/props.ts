@@ -9,13 +9,13 @@
 import type * as spec from '@jsii/spec';
 import { allProps, inSourceOrder, library, types } from '../props/assembly';
 import { describeConstraints } from '../props/limits';
-import { linked } from './links';
+import { linkPaths } from './links';
 
 const MAIN = `${library}.RedisProps`;
 const CLUSTER = `${library}.RedisClusterProps`;
 
 /** The types that get a section, in the order of their first use. */
-const sections = new Set([MAIN]);
+const sections = new Set<string>();
 
 /**
  * Enums that need no explanation, mostly those of Kubernetes. The row of the prop lists their
@@ -40,7 +40,7 @@ const SELF_EXPLANATORY = new Set(
  */
 const TABLE = /^\|.*/ms;
 
-/** A type as in TypeScript. A type of this library gets a section. */
+/** A type as in TypeScript. Adds each type of this library that it names to `sections`. */
 function typeText(type: spec.TypeReference): string {
   if ('primitive' in type) return type.primitive;
   if ('union' in type) return type.union.types.map(typeText).join(' | ');
@@ -54,8 +54,9 @@ function typeText(type: spec.TypeReference): string {
   const { fqn } = type;
   // The structs of Kubernetes are in a submodule.
   const name = fqn.slice(fqn.indexOf('.') + 1);
-  const isOwn = fqn in types && !name.includes('.') && !/^I[A-Z]/.test(name);
-  if (isOwn && !SELF_EXPLANATORY.has(fqn)) sections.add(fqn);
+  const isLibraryType = fqn in types && !name.includes('.');
+  const isInterface = /^I[A-Z]/.test(name); // such as INamedSecret, which is not a struct
+  if (isLibraryType && !isInterface && !SELF_EXPLANATORY.has(fqn)) sections.add(fqn);
   return name;
 }
 
@@ -67,7 +68,7 @@ function elementFqn(type: spec.TypeReference): string {
 
 const structOf = (fqn: string) => types[fqn] as spec.InterfaceType;
 
-/** The text of a cell of a table, in one line. */
+/** The text of a table cell: one line, in which every `|` is escaped. */
 const cell = (text: string) =>
   text
     .replace(/\s+/g, ' ')
@@ -75,7 +76,7 @@ const cell = (text: string) =>
     .trim();
 
 const description = ({ docs: { summary = '', remarks = '' } = {} }: spec.Documentable) =>
-  linked(cell(`${summary} ${remarks.replace(TABLE, '')}`));
+  linkPaths(cell(`${summary} ${remarks.replace(TABLE, '')}`));
 
 const names = (items: { name: string }[]) => items.map(({ name }) => `\`${name}\``).join(', ');
 
@@ -100,24 +101,25 @@ function propRow(prop: spec.Property, index: number, props: spec.Property[]) {
     : '';
   const constraint = cell(describeConstraints(prop));
   const about = description(prop) + values + link;
-  return `| \`${prop.name}\` | ${type} | ${linked(defaultText(prop))} | ${constraint} | ${about} |`;
+  return `| \`${prop.name}\` | ${type} | ${linkPaths(defaultText(prop))} | ${constraint} | ${about} |`;
 }
 
 function signature({ name, parameters = [] }: spec.Method) {
-  const list = parameters.map(
-    (each) => `${each.name}${each.optional ? '?' : ''}: ${cell(typeText(each.type))}`,
-  );
+  const list = parameters.map((parameter) => {
+    const label = parameter.optional ? `${parameter.name}?` : parameter.name;
+    return `${label}: ${cell(typeText(parameter.type))}`;
+  });
   return `${name}(${list.join(', ')})`;
 }
 
 /** The props from each struct that this one extends. */
-function inherited({ interfaces = [] }: spec.InterfaceType): string[] {
+function describeInherited({ interfaces = [] }: spec.InterfaceType): string[] {
   return interfaces.flatMap((fqn) => {
     sections.add(fqn);
     const base = structOf(fqn);
     return [
       `${names(inSourceOrder(base.properties))} (see ${linkTo(base.name, fqn)})`,
-      ...inherited(base),
+      ...describeInherited(base),
     ];
   });
 }
@@ -131,14 +133,15 @@ const propTable = (props: spec.Property[]) =>
 
 /** Only the props whose type or constraint is not already in the main table get a row. */
 function clusterParts() {
-  const [main, all] = [MAIN, CLUSTER].map((fqn) => allProps(structOf(fqn)));
+  const mainProps = allProps(structOf(MAIN));
+  const clusterProps = allProps(structOf(CLUSTER));
   const key = (prop: spec.Property) =>
     JSON.stringify([prop.name, prop.type, describeConstraints(prop)]);
-  const shared = all.filter((prop) => main.map(key).includes(key(prop)));
-  const missing = main.filter(({ name }) => !all.some((prop) => prop.name === name));
+  const shared = clusterProps.filter((prop) => mainProps.map(key).includes(key(prop)));
+  const missing = mainProps.filter(({ name }) => !clusterProps.some((prop) => prop.name === name));
   return [
     'In a release file, write `kind: RedisCluster`.',
-    propTable(all.filter((prop) => !shared.includes(prop))),
+    propTable(clusterProps.filter((prop) => !shared.includes(prop))),
     `As in ${linkTo('RedisProps', MAIN)}: ${names(shared)}.`,
     `Not supported: ${names(missing)}.`,
   ];
@@ -149,11 +152,9 @@ function structParts(struct: spec.InterfaceType) {
   const isMain = struct.fqn === MAIN;
   const props = isMain ? allProps(struct) : inSourceOrder(struct.properties);
   const table = propTable(props);
-  return [
-    isMain || !struct.interfaces ? '' : `Inherited props: ${inherited(struct).join('; ')}.`,
-    table,
-    ...props.map(({ docs }) => TABLE.exec(docs?.remarks ?? '')?.[0] ?? ''),
-  ];
+  const docstringTables = props.flatMap(({ docs }) => TABLE.exec(docs?.remarks ?? '') ?? []);
+  if (isMain || !struct.interfaces) return [table, ...docstringTables];
+  return [`Inherited props: ${describeInherited(struct).join('; ')}.`, table, ...docstringTables];
 }
 
 function listChoices(type: spec.ClassType | spec.EnumType): (spec.EnumMember | spec.Method)[] {
@@ -163,17 +164,17 @@ function listChoices(type: spec.ClassType | spec.EnumType): (spec.EnumMember | s
 }
 
 function choiceTable(owner: spec.ClassType | spec.EnumType) {
-  const rows = listChoices(owner).map((each: spec.Method) => {
-    const choice = `${owner.name}.${each.returns ? signature(each) : each.name}`;
-    const links = (each.parameters ?? [])
+  const rows = listChoices(owner).map((choice: spec.Method) => {
+    const usage = choice.returns ? signature(choice) : choice.name;
+    const links = (choice.parameters ?? [])
       .filter(({ type }) => sections.has(elementFqn(type)))
       .map(({ type }) => ` See ${linkTo(typeText(type), elementFqn(type))}.`);
-    return `| \`${choice}\` | ${description(each)}${links.join('')} |`;
+    return `| \`${owner.name}.${usage}\` | ${description(choice)}${links.join('')} |`;
   });
   return ['| Choice | Description |', '|---|---|', ...rows].join('\n');
 }
 
-function section(fqn: string) {
+function renderSection(fqn: string) {
   const type = types[fqn];
   const parts = type.kind === 'interface' ? structParts(type) : [choiceTable(type)];
   return [`## ${type.name}`, description(type), ...parts]
@@ -192,11 +193,12 @@ export function renderProps() {
     'A *release* is one Redis installation, and a *member* is one of its pods. `<name>` ' +
       'stands for the release name.',
   ];
-  const introduction = parts.length;
-  // A section may add more types to the set during the iteration. The cluster's come last.
-  for (const fqn of sections) {
-    parts.push(section(fqn));
-    if (parts.length === introduction + sections.size) sections.add(CLUSTER);
+  // Rendering a section adds the types that it names, and a loop over a Set reaches them too.
+  const rendered = new Map<string, string>();
+  for (const root of [MAIN, CLUSTER]) {
+    sections.add(root);
+    for (const fqn of sections) if (!rendered.has(fqn)) rendered.set(fqn, renderSection(fqn));
   }
+  parts.push(...rendered.values());
   return `${parts.join('\n\n')}\n`;
 }

@@ -32,7 +32,7 @@ const KINDS = [
 /**
  * Values that are strings or numbers, although the specification of Kubernetes declares strings.
  */
-const EITHER = {
+const STRING_OR_NUMBER = {
   'io.k8s.apimachinery.pkg.api.resource.Quantity': 'number',
   'io.k8s.apimachinery.pkg.util.intstr.IntOrString': 'integer',
 };
@@ -41,10 +41,10 @@ function readOpenApi() {
   const text = execFileSync('kubectl', ['get', '--raw', '/openapi/v2'], { maxBuffer: 2 ** 26 });
   const source = JSON.parse(text.toString());
   const definitions: Record<string, Schema> = source.definitions;
-  for (const [name, other] of Object.entries(EITHER))
+  for (const [name, numberType] of Object.entries(STRING_OR_NUMBER))
     definitions[name] = {
       description: definitions[name].description,
-      oneOf: [{ type: 'string' }, { type: other }],
+      oneOf: [{ type: 'string' }, { type: numberType }],
     };
   return { kubernetes: source.info.version, definitions };
 }
@@ -92,7 +92,8 @@ ${renderTypes(definitions)}`,
   const kinds = Object.fromEntries(
     KINDS.map((kind) => {
       const { group, version, fqn } = findKind(definitions, kind);
-      return [`${group && `${group}/`}${version} ${kind}`, fqn];
+      const apiVersion = group ? `${group}/${version}` : version;
+      return [`${apiVersion} ${kind}`, fqn];
     }),
   );
   const schemas = collectSchemas(definitions, Object.values(kinds));

@@ -29,30 +29,31 @@ const SERVER_SIDE = [
 export function collectSchemas(definitions: Record<string, Schema>, roots: string[]) {
   const names = new Set(roots);
 
-  function close(schema: Schema, unwanted: string[] = []): Schema {
+  function toClosedSchema(schema: Schema, unwanted: string[] = []): Schema {
     const { $ref, type, oneOf, items, additionalProperties, properties, required } = schema;
     if ($ref) {
       names.add($ref.replace('#/definitions/', ''));
       return { $ref };
     }
-    if (oneOf) return { type: oneOf.map((one) => one.type) };
-    if (items) return { type, items: close(items) };
-    if (additionalProperties) return { type, additionalProperties: close(additionalProperties) };
+    if (oneOf) return { type: oneOf.map((alternative) => alternative.type) };
+    if (items) return { type, items: toClosedSchema(items) };
+    if (additionalProperties)
+      return { type, additionalProperties: toClosedSchema(additionalProperties) };
     if (!properties) return { type, enum: schema.enum };
     const fields = Object.entries(properties)
       .filter(([name]) => !unwanted.includes(name))
-      .map(([name, field]) => [name, close(field)]);
+      .map(([name, field]) => [name, toClosedSchema(field)]);
     return { type, properties: Object.fromEntries(fields), required, additionalProperties: false };
   }
 
   const schemas = new Map<string, Schema>();
-  // The iteration reaches the names that it adds.
+  // A loop over a Set also visits the names that are added meanwhile.
   for (const name of names) {
-    // An object's own status. A pod failure policy has a field of that name, too.
+    // Only a top-level object loses its `status`. A pod failure policy needs its field of that name.
     const status = definitions[name].properties?.metadata ? ['status'] : [];
     schemas.set(
       name,
-      close(definitions[name], name.endsWith('.ObjectMeta') ? SERVER_SIDE : status),
+      toClosedSchema(definitions[name], name.endsWith('.ObjectMeta') ? SERVER_SIDE : status),
     );
   }
   return Object.fromEntries([...names].sort().map((name) => [name, schemas.get(name)]));

@@ -12,11 +12,11 @@ import { SENTINEL_ENDPOINT } from '../../lib/sentinel/monitoring/metrics';
 
 // biome-ignore lint/suspicious/noTemplateCurlyInString: a variable of Grafana
 const SOURCE = { type: 'prometheus', uid: '${datasource}' };
-const of = (job: string, endpoint: string) =>
+const labelMatchers = (job: string, endpoint: string) =>
   `namespace="$namespace",job="\${release}-${job}",endpoint="${endpoint}"`;
-const REDIS = of('metrics', REDIS_ENDPOINT);
-const SENTINEL = of('metrics', SENTINEL_ENDPOINT);
-const PROXY = of('proxy-metrics', REDIS_ENDPOINT);
+const REDIS = labelMatchers('metrics', REDIS_ENDPOINT);
+const SENTINEL = labelMatchers('metrics', SENTINEL_ENDPOINT);
+const PROXY = labelMatchers('proxy-metrics', REDIS_ENDPOINT);
 
 const SHARD = `${REDIS},pod=~"\${release}-shard\${shard}-[0-9]+"`;
 
@@ -30,7 +30,7 @@ const query = (expression: string, legend = '') =>
   new prometheus.DataqueryBuilder().expr(expression).legendFormat(legend).datasource(SOURCE);
 
 /** A panel with lines over time. */
-function lines(
+function linePanel(
   title: string,
   description: string,
   unit: string,
@@ -50,14 +50,14 @@ function lines(
   return panel;
 }
 
-/** The same, as steps: for numbers that change at once. */
-const steps = (...parameters: Parameters<typeof lines>) =>
-  lines(...parameters)
+/** A panel with stepped lines, for whole numbers. */
+const stepPanel = (...parameters: Parameters<typeof linePanel>) =>
+  linePanel(...parameters)
     .lineInterpolation(common.LineInterpolation.StepAfter)
     .decimals(0);
 
 /** One number, with the colors of its ranges. */
-function figure(
+function statPanel(
   title: string,
   description: string,
   expression: string,
@@ -80,16 +80,16 @@ function figure(
     .withTarget(query(expression).instant());
 }
 
-const fromOne = [
+const GREEN_AT_ONE = [
   { value: null, color: RED },
   { value: 1, color: GREEN },
   { value: 2, color: RED },
 ];
-const atMostZero = [
+const GREEN_AT_ZERO = [
   { value: null, color: GREEN },
   { value: 1, color: RED },
 ];
-const neutral = [{ value: null, color: BLUE }];
+const NEUTRAL = [{ value: null, color: BLUE }];
 
 /**
  * The role of each member over time: 2 for a master, 1 for a replica, 0 if it does not answer.
@@ -158,25 +158,25 @@ function emptyDashboard(description: string, tag: string, metric: string) {
 }
 
 const membersUp = () =>
-  figure(
+  statPanel(
     'Members up',
     'The number of Redis servers that respond.',
     `count(redis_up{${REDIS}} == 1) or vector(0)`,
-    neutral,
+    NEUTRAL,
   );
 
 const timeBehind = (members: string) =>
-  lines('Time behind', "Time since each replica's last acknowledgement.", 's', [
+  linePanel('Time behind', "Time since each replica's last acknowledgement.", 's', [
     [`max by (slave_ip) (redis_connected_slave_lag_seconds{${members}})`, '{{slave_ip}}'],
   ]);
 
 const commands = (members: string) =>
-  lines('Commands', 'Commands from clients, replicas and the release itself.', 'ops', [
+  linePanel('Commands', 'Commands from clients, replicas and the release itself.', 'ops', [
     [`sum by (pod) (${rate('redis_commands_processed_total', members)})`, '{{pod}}'],
   ]);
 
 const timePerCommand = (members: string) =>
-  lines('Time per command', 'Mean server time per command, excluding the network.', 's', [
+  linePanel('Time per command', 'Mean server time per command, excluding the network.', 's', [
     [
       `sum by (pod) (${rate('redis_commands_duration_seconds_total', members)})` +
         ` / sum by (pod) (${rate('redis_commands_total', members)})`,
@@ -185,22 +185,22 @@ const timePerCommand = (members: string) =>
   ]);
 
 const clients = (members: string) =>
-  lines('Clients', 'Client connections.', 'none', [
+  linePanel('Clients', 'Client connections.', 'none', [
     [`max by (pod) (redis_connected_clients{${members}})`, '{{pod}}'],
   ]);
 
 const memory = (members: string) =>
-  lines('Memory', 'The memory that counts against maxmemory, and maxmemory.', 'bytes', [
+  linePanel('Memory', 'The memory that counts against maxmemory, and maxmemory.', 'bytes', [
     [`max by (pod) (redis_memory_used_bytes{${members}})`, '{{pod}}'],
     [`max(redis_memory_max_bytes{${members}})`, 'maxmemory'],
   ]);
 
 const hits = () =>
-  lines('Hits', 'The share of reads that found a key.', 'percentunit', [
+  linePanel('Hits', 'The share of reads that found a key.', 'percentunit', [
     [`${HITS} / (${HITS} + sum(${rate('redis_keyspace_misses_total')}) > 0)`, 'hits'],
   ]);
 
-export function sentinel() {
+export function renderSentinelDashboard() {
   const description =
     'A cdk8s-redis-ha release: the current master, client impact and replication lag.';
   const json = emptyDashboard(description, 'sentinel', 'redis_sentinel_masters')
@@ -214,15 +214,15 @@ export function sentinel() {
     )
     .withRow(new dashboard.RowBuilder('Can clients write?'))
     .withPanel(
-      figure(
+      statPanel(
         'Masters',
         'There should be exactly one.',
         `count(redis_instance_info{${REDIS},role="master"}) or vector(0)`,
-        fromOne,
+        GREEN_AT_ONE,
       ),
     )
     .withPanel(
-      figure(
+      statPanel(
         'In-sync replicas',
         'Replicas that acknowledged within four seconds. With too few of them, the master ' +
           'rejects writes.',
@@ -234,33 +234,33 @@ export function sentinel() {
       ),
     )
     .withPanel(
-      figure(
+      statPanel(
         'Masters reported by Sentinels',
         'More than one: some clients are sent to a member that rejects writes.',
         `count(count by (master_address) (redis_sentinel_master_status{${SENTINEL}})) or vector(0)`,
-        fromOne,
+        GREEN_AT_ONE,
       ),
     )
     .withPanel(
-      figure(
+      statPanel(
         'Sentinels without a majority',
         'If no Sentinel can reach a majority, there is no failover.',
         `count(redis_sentinel_master_ckquorum_status{${SENTINEL}} == 0) or vector(0)`,
-        atMostZero,
+        GREEN_AT_ZERO,
       ),
     )
     .withPanel(
-      figure(
+      statPanel(
         'Master changes in a day',
         'Switchovers count too: a rolling update causes one or two.',
         `changes(max(redis_sentinel_master_config_epoch{${SENTINEL}})[1d:1m])`,
-        neutral,
+        NEUTRAL,
       ),
     )
     .withPanel(membersUp())
     .withPanel(roles(REDIS))
     .withPanel(
-      lines(
+      linePanel(
         'Writes',
         "The master's replication stream, which is continuous while clients write. A gap means " +
           'that all writes stalled.',
@@ -269,7 +269,7 @@ export function sentinel() {
       ).span(12),
     )
     .withPanel(
-      lines(
+      linePanel(
         'Refused commands',
         'Error replies to clients. NOREPLICAS, MISCONF and OOM: the master rejects writes.',
         'ops',
@@ -278,7 +278,7 @@ export function sentinel() {
     )
     .withRow(new dashboard.RowBuilder('Failover'))
     .withPanel(
-      steps(
+      stepPanel(
         'Failovers',
         'Switchovers and failovers in the last five minutes, as each Sentinel saw them.',
         'none',
@@ -291,7 +291,7 @@ export function sentinel() {
       ),
     )
     .withPanel(
-      steps(
+      stepPanel(
         'Sentinel agreement',
         'How many Sentinels report each address as master. All should agree.',
         'none',
@@ -304,7 +304,7 @@ export function sentinel() {
       ),
     )
     .withPanel(
-      steps(
+      stepPanel(
         'Sentinels and replicas',
         'How many are reachable from the Sentinel with the worst view.',
         'none',
@@ -317,7 +317,7 @@ export function sentinel() {
     .withRow(new dashboard.RowBuilder('Replication'))
     .withPanel(timeBehind(REDIS))
     .withPanel(
-      lines(
+      linePanel(
         'Data behind',
         'Data that the master has written and a replica has not yet received.',
         'bytes',
@@ -331,7 +331,7 @@ export function sentinel() {
       ),
     )
     .withPanel(
-      lines(
+      linePanel(
         'Full syncs',
         'Replicas that could not resume with a partial sync. Repeated full syncs indicate a loop.',
         'none',
@@ -344,7 +344,7 @@ export function sentinel() {
     .withPanel(clients(REDIS))
     .withPanel(memory(REDIS))
     .withPanel(
-      lines(
+      linePanel(
         'Evicted and expired keys',
         'Evicted: the memory was full. Expired: their TTL ran out.',
         'ops',
@@ -357,12 +357,15 @@ export function sentinel() {
     .withPanel(hits())
     .withRow(new dashboard.RowBuilder('Proxy, if the release has one'))
     .withPanel(
-      steps('Writable members', 'As each proxy sees it: one, or none without a master.', 'none', [
-        [`max by (pod) (haproxy_backend_active_servers{${PROXY},proxy="master"})`, '{{pod}}'],
-      ]),
+      stepPanel(
+        'Writable members',
+        'As each proxy sees it: one, or none without a master.',
+        'none',
+        [[`max by (pod) (haproxy_backend_active_servers{${PROXY},proxy="master"})`, '{{pod}}']],
+      ),
     )
     .withPanel(
-      lines('Sessions', 'Client connections, by port.', 'none', [
+      linePanel('Sessions', 'Client connections, by port.', 'none', [
         [
           `sum by (proxy) (haproxy_frontend_current_sessions{${PROXY},` +
             'proxy=~"master|replicas|sentinel"})',
@@ -375,7 +378,7 @@ export function sentinel() {
 }
 
 /** Grafana repeats the last row for each shard, so the JSON is the same for any number of them. */
-export function cluster() {
+export function renderClusterDashboard() {
   const description = 'A sharded cdk8s-redis-ha release: its slots, and a row for each shard.';
   const masters = `redis_instance_info{${REDIS},role="master"}`;
   const ofMasters = (samples: string) =>
@@ -395,37 +398,37 @@ export function cluster() {
     )
     .withRow(new dashboard.RowBuilder('Can clients write?'))
     .withPanel(
-      figure(
+      statPanel(
         'Unavailable slots',
         'Slots without a working master. Commands on their keys fail.',
         `16384 - (max(redis_cluster_slots_ok{${REDIS}}) or vector(0))`,
-        atMostZero,
+        GREEN_AT_ZERO,
       ).span(6),
     )
     .withPanel(
-      figure(
+      statPanel(
         'Shards with slots',
         'A new shard counts from its first slot, and a draining shard until its last.',
         `max(redis_cluster_size{${REDIS}})`,
-        neutral,
+        NEUTRAL,
       ).span(6),
     )
     .withPanel(
-      figure(
+      statPanel(
         'Replicas held back',
         'They cannot be elected, because they are starting or their shard is receiving slots.',
         `count(redis_slave_priority{${REDIS}} == 0) or vector(0)`,
-        neutral,
+        NEUTRAL,
       ).span(6),
     )
     .withPanel(membersUp().span(6))
     .withPanel(
-      lines('Keys', 'The keys of each shard. Keys move with their slots.', 'short', [
+      linePanel('Keys', 'The keys of each shard. Keys move with their slots.', 'short', [
         [ofMasters(`redis_db_keys{${REDIS}}`), 'shard {{shard}}'],
       ]),
     )
     .withPanel(
-      lines(
+      linePanel(
         'Refused commands',
         'Error replies to clients. MOVED is a redirect, which is normal after a failover and ' +
           'while slots move. CROSSSLOT: a command has keys in several slots.',

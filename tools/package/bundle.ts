@@ -6,6 +6,9 @@ import { build } from 'esbuild';
 import { root } from '../repository';
 import { embedFiles } from './embed';
 
+/** Matches `node_modules/@scope/name` in `node_modules/@scope/name/lib/index.js`. */
+const PACKAGE_FOLDER = /^.*node_modules\/(?:@[^/]+\/)?[^/]+/;
+
 export async function bundle(outfile: string) {
   const { outputFiles, metafile } = await build({
     absWorkingDir: root,
@@ -29,19 +32,19 @@ export async function bundle(outfile: string) {
  *
  * @public for the playground, which loads it in a way that Knip cannot follow
  */
-export function notices(inputs: string[]) {
-  const folders = inputs.flatMap((file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file) ?? []);
-  return [...new Set(folders)]
-    .sort()
-    .flatMap((folder) =>
-      fs
-        .readdirSync(path.join(root, folder))
-        .filter((name) => /^(licen[cs]e|notice)/i.test(name))
-        .map((name) => {
-          const text = fs.readFileSync(path.join(root, folder, name), 'utf8');
-          const title = folder.replace(/^.*node_modules\//, '');
-          return `\n/* ${title}: ${name}\n\n${text.replaceAll('*/', '* /')}*/\n`;
-        }),
-    )
-    .join('');
+export function notices(inputs: string[]): string {
+  const folders = inputs.flatMap((file) => PACKAGE_FOLDER.exec(file) ?? []);
+  return [...new Set(folders)].sort().flatMap(readNotices).join('');
+}
+
+function readNotices(folder: string): string[] {
+  const packageName = folder.replace(/^.*node_modules\//, '');
+  const files = fs
+    .readdirSync(path.join(root, folder))
+    .filter((name) => /^(licen[cs]e|notice)/i.test(name));
+  return files.map((name) => {
+    const text = fs.readFileSync(path.join(root, folder, name), 'utf8');
+    const escaped = text.replaceAll('*/', '* /');
+    return `\n/* ${packageName}: ${name}\n\n${escaped}*/\n`;
+  });
 }

@@ -19,7 +19,7 @@ if (process.argv.includes('--accept')) {
   fs.writeFileSync(path.join(folder, '.jsii'), zlib.gunzipSync(fs.readFileSync(baseline)));
   fs.copyFileSync(path.join(root, 'package.json'), path.join(folder, 'package.json'));
   fs.symlinkSync(path.join(root, 'node_modules'), path.join(folder, 'node_modules'), 'junction');
-  const words = [require.resolve('jsii-diff/bin/jsii-diff'), folder, root, '--error-on=all'];
-  process.exitCode = spawnSync(process.execPath, words, { stdio: 'inherit' }).status ?? 1;
+  const args = [require.resolve('jsii-diff/bin/jsii-diff'), folder, root, '--error-on=all'];
+  process.exitCode = spawnSync(process.execPath, args, { stdio: 'inherit' }).status ?? 1;
   fs.rmSync(folder, { recursive: true });
 }

@@ -9,11 +9,9 @@ const { name: library, types = {} }: spec.Assembly = JSON.parse(
   zlib.gunzipSync(fs.readFileSync(path.join(__dirname, '../..', '.jsii.gz'))).toString(),
 );
 
-/** The assembly sorts by name. */
+/** Restores the order of the source code, because the assembly sorts by name. */
 export const inSourceOrder = <T extends spec.SourceLocatable>(items: readonly T[] = []) =>
-  [...items].sort(
-    (one, other) => Number(one.locationInModule?.line) - Number(other.locationInModule?.line),
-  );
+  [...items].sort((a, b) => Number(a.locationInModule?.line) - Number(b.locationInModule?.line));
 
 /** The props of a struct. Inherited props come first, because the base struct is more general. */
 export function allProps(struct: spec.Type): spec.Property[] {
@@ -48,7 +46,8 @@ export function compactType(type: spec.TypeReference): string {
   if ('primitive' in type) return type.primitive;
   if ('collection' in type) {
     const { kind, elementtype } = type.collection;
-    return `${compactType(elementtype)}${kind === 'array' ? '[]' : '{}'}`;
+    const suffix = kind === 'array' ? '[]' : '{}';
+    return compactType(elementtype) + suffix;
   }
   if ('union' in type) {
     const choices = type.union.types.map(compactType);
@@ -64,7 +63,7 @@ export function compactType(type: spec.TypeReference): string {
   return name;
 }
 
-/** The name of a Kubernetes field in YAML. */
+/** The name of a Kubernetes field in YAML, from a tag like `@schema io.k8s...PodSpec#hostIPC`. */
 export const yamlName = ({ name, docs }: spec.Property) =>
   docs?.custom?.schema.split('#')[1] ?? name;
 

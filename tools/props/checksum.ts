@@ -17,7 +17,7 @@ export function computePropsChecksum(): string {
   const declarations = readDeclarations();
   const hash = createHash('sha256').update(generated).update(read('imports/k8s.schema.json'));
   const names = new Set(Object.keys({ ...STRUCTS, ...CLASSES, ...ENUMS }));
-  // The iteration reaches the base structs that it adds.
+  // A loop over a Set also visits the base structs that are added meanwhile.
   for (const name of names) {
     for (const declaration of declarations.filter((found) => found.name?.text === name)) {
       const bases = listBases(declaration);

@@ -1,5 +1,6 @@
 // The fields of the Kubernetes structs in the props, from the types and the schema in imports/.
 
+import type * as spec from '@jsii/spec';
 import type { Schema } from '../import/schema';
 import { read } from '../repository';
 import { allProps, compactType, typeNamed } from './assembly';
@@ -11,26 +12,38 @@ function narrowType(schema: Schema): string | undefined {
   const { type, enum: choices } = schema.items ?? schema;
   const list = schema.items ? '[]' : '';
   if (type === 'integer') return `integer${list}`;
-  return choices && choices.map((choice) => `'${choice}'`).join(' | ') + list;
+  if (!choices) return undefined;
+  return choices.map((choice) => `'${choice}'`).join(' | ') + list;
+}
+
+/** The type of each field that a manifest may set. A `!` marks a required one. */
+function describeFields(struct: spec.InterfaceType): Record<string, string> {
+  const fields: Record<string, string> = {};
+  for (const field of allProps(struct)) {
+    const [definition, key] = field.docs?.custom?.schema.split('#') ?? [];
+    const schema = definitions[definition].properties?.[key];
+    if (schema === undefined) continue; // only the API server writes it
+    const type = narrowType(schema) ?? compactType(field.type);
+    fields[field.name] = field.optional ? type : `${type}!`;
+  }
+  return fields;
+}
+
+/** The named types among these fields: `Container` for `Container[]!`, none for `string`. */
+export function listNamedTypes(fields: Record<string, string>): string[] {
+  return Object.values(fields).flatMap((type) => type.match(/^[A-Z]\w+/) ?? []);
 }
 
 /** By struct, the type of each field: for these structs, and for all that they contain. */
 export function describeKubernetesFields(roots: Iterable<string>) {
   const structs: Record<string, Record<string, string>> = {};
   const names = new Set(roots);
-  // The iteration reaches the names that it adds.
+  // A loop over a Set also visits the names that are added meanwhile.
   for (const name of names) {
     const struct = typeNamed(name);
     if (struct.kind !== 'interface') continue;
-    structs[name] = {};
-    for (const field of allProps(struct)) {
-      const [definition, key] = field.docs?.custom?.schema.split('#') ?? [];
-      const schema = definitions[definition].properties?.[key];
-      if (schema === undefined) continue; // only the API server writes it
-      const type = narrowType(schema) ?? compactType(field.type);
-      structs[name][field.name] = field.optional ? type : `${type}!`;
-      for (const inner of type.match(/^[A-Z]\w+/) ?? []) names.add(inner);
-    }
+    structs[name] = describeFields(struct);
+    for (const inner of listNamedTypes(structs[name])) names.add(inner);
   }
   return structs;
 }

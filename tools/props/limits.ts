@@ -14,7 +14,7 @@ const isLimit = new Ajv({ allowUnionTypes: true }).compile({
   type: 'object',
   patternProperties: {
     '^(field|reason|allowed|fix)$': { type: 'string' },
-    // Go has no lookaround and no backreferences.
+    // Go has no lookaround, such as `(?!a)`, and no backreferences, such as `\1`.
     '^(pattern|except)$': { type: 'string', not: { pattern: /\(\?<?[=!]|\\[1-9k]/.source } },
     '^(keys|whole|nonEmpty|literal|sensitive)$': { type: 'boolean' },
     '^(minimum|maximum)$': { type: ['number', 'string'] },
@@ -25,17 +25,27 @@ const isLimit = new Ajv({ allowUnionTypes: true }).compile({
 });
 
 /**
- * A prop's tag is a YAML list without its brackets, in which `Struct.prop` stands for that prop's
- * limits. A factory's tag is a map from its parameters to such lists.
+ * A prop's tag is a YAML list without its brackets. A factory's tag is a map from its parameters to
+ * such lists, without its braces.
  */
-export function readLimits(item: spec.Parameter, factory?: spec.Method): Declaration[] {
+function parseLimitTag(item: spec.Parameter, factory?: spec.Method): Declaration[] {
   const tag = (factory ?? item).docs?.custom?.limit?.replace(/\s+/g, ' ') ?? '';
-  const written = factory ? [parse(`{${tag}}`)[item.name] ?? []].flat() : parse(`[${tag}]`);
-  const declared = written.flatMap((each: Declaration) => {
-    const [struct, name] = typeof each === 'string' ? each.split('.') : [];
-    const other = name && allProps(typeNamed(struct)).find((prop) => prop.name === name);
-    return other ? readLimits(other) : [each];
-  });
+  if (!factory) return parse(`[${tag}]`);
+  const entries = parse(`{${tag}}`)[item.name] ?? [];
+  return Array.isArray(entries) ? entries : [entries];
+}
+
+/** In a tag, `Struct.prop` stands for the limits of that prop. */
+function resolveReference(declaration: Declaration): Declaration[] {
+  if (typeof declaration !== 'string' || !declaration.includes('.')) return [declaration];
+  const [struct, name] = declaration.split('.');
+  const referenced = allProps(typeNamed(struct)).find((prop) => prop.name === name);
+  return referenced ? readLimits(referenced) : [declaration];
+}
+
+/** The limits of a prop, or of a parameter of a factory. */
+export function readLimits(item: spec.Parameter, factory?: spec.Method): Declaration[] {
+  const declared = parseLimitTag(item, factory).flatMap(resolveReference);
   for (const limit of resolveLimits(compactType(item.type), declared).all)
     if (!isLimit(JSON.parse(JSON.stringify(limit))))
       throw new Error(
@@ -45,12 +55,14 @@ export function readLimits(item: spec.Parameter, factory?: spec.Method): Declara
   return declared;
 }
 
+const escapeMarkdown = (text: string) => text.replace(/[\\*_~[\]]/g, '\\$&');
+
 /** What a prop's limits allow, and its `@constraint` tag, as Markdown. */
 export function describeConstraints(prop: spec.Property): string {
   const { all } = resolveLimits('', readLimits(prop));
   const texts = all
     .filter(({ maximum }) => maximum !== LARGEST)
-    .map(({ allowed }) => allowed.replace(/[\\*_~[\]]/g, '\\$&'));
+    .map(({ allowed }) => escapeMarkdown(allowed));
   return [...new Set(texts), prop.docs?.custom?.constraint].filter(Boolean).join('; ');
 }
 
@@ -58,9 +70,9 @@ export function describeConstraints(prop: spec.Property): string {
 export const limitSchemas = (limits: readonly Limit[], type: string) =>
   limits.map((limit) => limitSchema(limit, type));
 
-function limitSchema(limit: Limit, written: string): Schema {
-  const type = written.replace('!', '');
-  const { field, keys, nonEmpty, pattern, except, maxLength, minimum, maximum, noneOf } = limit;
+function limitSchema(limit: Limit, declaredType: string): Schema {
+  const type = declaredType.replace('!', '');
+  const { field, keys, nonEmpty, pattern, maxLength, minimum, maximum } = limit;
   // The YAML language server shows this in place of its own message.
   const errorMessage = inYaml(`${limit.reason} (allowed: ${limit.allowed}); ${limit.fix}`);
   if (nonEmpty && !field) return { not: { enum: [[], {}] }, errorMessage };
@@ -74,9 +86,16 @@ function limitSchema(limit: Limit, written: string): Schema {
     const inner = limitSchema({ ...limit, field: rest.join('.') }, K8S_FIELDS[type][name]);
     return { type: 'object', properties: { [name]: inner } };
   }
-  const anyOf = [except && { pattern: except }, noneOf && { enum: noneOf }].filter(Boolean);
-  const not = anyOf.length > 0 ? { anyOf } : undefined;
-  return ['number', 'integer'].includes(type)
-    ? { type: limit.whole ? 'integer' : 'number', minimum, maximum, not, errorMessage }
-    : { type: 'string', pattern, maxLength, not, errorMessage };
+  const not = exclusionSchema(limit);
+  if (type !== 'number' && type !== 'integer')
+    return { type: 'string', pattern, maxLength, not, errorMessage };
+  return { type: limit.whole ? 'integer' : 'number', minimum, maximum, not, errorMessage };
+}
+
+/** Matches the values that a limit excludes by name or by pattern. */
+function exclusionSchema({ except, noneOf }: Limit): Schema | undefined {
+  const anyOf: Schema[] = [];
+  if (except) anyOf.push({ pattern: except });
+  if (noneOf) anyOf.push({ enum: noneOf });
+  return anyOf.length > 0 ? { anyOf } : undefined;
 }

@@ -6,19 +6,29 @@ import type * as spec from '@jsii/spec';
 import * as library from '../../lib';
 import { toJson } from '../json';
 import { allProps, compactType, factoryMethods, isText, typeNamed, yamlName } from './assembly';
-import { describeKubernetesFields } from './kubernetes-fields';
+import { describeKubernetesFields, listNamedTypes } from './kubernetes-fields';
 import { readLimits } from './limits';
 
 /** The structs that users pass to the library. The others are in them. */
 const STRUCTS = [
-  ...['RedisProps', 'RedisAttributes', 'EnvProps', 'ConnectProps', 'WaitForMasterProps'],
-  ...['RedisClusterProps', 'CommonEnvProps', 'CommonConnectProps'],
+  'RedisProps',
+  'RedisAttributes',
+  'EnvProps',
+  'ConnectProps',
+  'WaitForMasterProps',
+  'RedisClusterProps',
+  'CommonEnvProps',
+  'CommonConnectProps',
 ];
 
-const typesByName = (items: spec.Parameter[] = []) =>
-  Object.fromEntries(
-    items.map((item) => [item.name, `${compactType(item.type)}${item.optional ? '' : '!'}`]),
-  );
+/** The types of props or parameters. A `!` marks a required one. */
+function typesByName(items: spec.Parameter[] = []): Record<string, string> {
+  const entries = items.map(({ name, type, optional }) => {
+    const text = compactType(type);
+    return [name, optional ? text : `${text}!`];
+  });
+  return Object.fromEntries(entries);
+}
 
 const factoryTypes = (type: spec.Type) =>
   Object.fromEntries(
@@ -29,10 +39,12 @@ const factoryTypes = (type: spec.Type) =>
 function exampleCall(type: spec.Type) {
   const [{ name, docs: { example = '' } = {} }] = factoryMethods(type);
   const text = example.slice(example.indexOf(`${type.name}.${name}(`)).replace(/\s+/g, ' ');
-  for (let end = 1, open = 0; end <= text.length; end += 1) {
-    if (text[end - 1] === '(') open += 1;
-    if (text[end - 1] === ')') open -= 1;
-    if (text[end - 1] === ')' && open === 0) return text.slice(0, end);
+  let depth = 0;
+  for (let index = 0; index < text.length; index += 1) {
+    if (text[index] === '(') depth += 1;
+    if (text[index] !== ')') continue;
+    depth -= 1;
+    if (depth === 0) return text.slice(0, index + 1);
   }
   throw new Error(`${type.name}.${name} has no example`);
 }
@@ -41,55 +53,61 @@ function listLimits(type: spec.Type) {
   const ofProps = allProps(type).map((prop) => [prop.name, readLimits(prop)] as const);
   const ofParameters = factoryMethods(type).flatMap((factory) =>
     (factory.parameters ?? []).map(
-      (each) => [`${factory.name}.${each.name}`, readLimits(each, factory)] as const,
+      (parameter) => [`${factory.name}.${parameter.name}`, readLimits(parameter, factory)] as const,
     ),
   );
   const declared = [...ofProps, ...ofParameters].filter(([, limits]) => limits.length > 0);
   return Object.fromEntries(declared.map(([name, limits]) => [`${type.name}.${name}`, limits]));
 }
 
-export function renderPropsTypes() {
-  const [structs, classes, enums, examples, limits]: Record<string, unknown>[] = [
-    {},
-    {},
-    {},
-    {},
-    {},
-  ];
+/** The example of a class, or those of the required props of a struct. */
+function listExamples(type: spec.Type): Record<string, string> {
+  if (type.kind === 'class') return { [type.name]: exampleCall(type) };
+  const examples: Record<string, string> = {};
+  for (const { name, optional, docs } of allProps(type))
+    if (!optional && docs?.example) examples[`${type.name}.${name}`] = docs.example;
+  return examples;
+}
 
+/** The types that a struct's props or a class's factories take. */
+function listUsedTypes(type: spec.Type): string[] {
+  const parameters = factoryMethods(type).map((factory) => factory.parameters);
+  return [allProps(type), ...parameters]
+    .flatMap((items) => listNamedTypes(typesByName(items)))
+    .filter((name) => !isText(name));
+}
+
+/** The library's types that `STRUCTS` contain, and the Kubernetes types that those refer to. */
+function collectTypes(): { types: spec.Type[]; kubernetesNames: Set<string> } {
   const names = new Set(STRUCTS);
   const kubernetesNames = new Set<string>();
-  // The iteration reaches the names that it adds.
+  // A loop over a Set also visits the names that are added meanwhile.
   for (const name of names) {
-    const type = typeNamed(name);
-    if (type.kind === 'enum') enums[name] = Object(library)[name];
-    if (type.kind === 'interface') {
-      structs[name] = typesByName(allProps(type));
-      const needed = allProps(type).filter(({ optional }) => !optional);
-      for (const { name: field, docs } of needed)
-        if (docs?.example) examples[`${name}.${field}`] = docs.example;
+    for (const used of listUsedTypes(typeNamed(name))) {
+      if (typeNamed(used).fqn.includes('.k8s.')) kubernetesNames.add(used);
+      else names.add(used);
     }
-    if (type.kind === 'class') {
-      classes[name] = factoryTypes(type);
-      examples[name] = exampleCall(type);
-    }
-    Object.assign(limits, listLimits(type));
-    const used =
-      JSON.stringify(structs[name] ?? classes[name] ?? {}).match(/(?<=:")[A-Z]\w+/g) ?? [];
-    for (const each of used.filter((other) => !isText(other)))
-      (typeNamed(each).fqn.includes('.k8s.') ? kubernetesNames : names).add(each);
   }
+  return { types: [...names].map(typeNamed), kubernetesNames };
+}
+
+export function renderPropsTypes(): string {
+  const { types, kubernetesNames } = collectTypes();
+  const tabulate = (kind: string, describe: (type: spec.Type) => unknown) =>
+    Object.fromEntries(
+      types.filter((type) => type.kind === kind).map((type) => [type.name, describe(type)]),
+    );
   const kubernetes = describeKubernetesFields(kubernetesNames);
   const fields = Object.keys(kubernetes).flatMap((name) => allProps(typeNamed(name)));
   const spellings = fields
     .filter((field) => yamlName(field) !== field.name)
     .map((field) => [yamlName(field), field.name]);
   return toJson({
-    STRUCTS: structs,
-    CLASSES: classes,
-    LIMITS: limits,
-    ENUMS: enums,
-    EXAMPLES: examples,
+    STRUCTS: tabulate('interface', (type) => typesByName(allProps(type))),
+    CLASSES: tabulate('class', factoryTypes),
+    LIMITS: Object.assign({}, ...types.map(listLimits)),
+    ENUMS: tabulate('enum', ({ name }) => Object(library)[name]),
+    EXAMPLES: Object.assign({}, ...types.map(listExamples)),
     K8S_FIELDS: kubernetes,
     K8S_SPELLINGS: Object.fromEntries(spellings),
   });

@@ -26,7 +26,7 @@ const definitions: Record<string, Schema> = {};
 function limitedSchema(type: string, declared: Declaration[]): Schema {
   const { formats, own } = resolveLimits(type, declared);
   const references = formats.map((format) => {
-    const name = `${format}${type.endsWith('[]') ? 'List' : ''}Format`;
+    const name = type.endsWith('[]') ? `${format}ListFormat` : `${format}Format`;
     definitions[name] = { allOf: limitSchemas(readFormat(format), type) };
     return { $ref: `#/definitions/${name}` };
   });
@@ -41,11 +41,11 @@ function valueSchema(type: string): Schema {
     return { type: 'object', additionalProperties: valueSchema(type.slice(0, -2)) };
   if (type === 'any') return {};
   if (isText(type)) return { type: 'string' };
-  if (type.startsWith("'")) return { enum: type.split(' | ').map((each) => each.slice(1, -1)) };
+  if (type.startsWith("'")) return { enum: type.split(' | ').map((quoted) => quoted.slice(1, -1)) };
   if (type.includes(' | ')) return { type: type.split(' | ') };
   if (/^[a-z]/.test(type)) return { type };
   if (!(type in definitions)) {
-    definitions[type] = {};
+    definitions[type] = {}; // ends the recursion of a type that refers to itself
     Object.assign(definitions[type], typeSchema(typeNamed(type)));
   }
   return { $ref: `#/definitions/${type}` };
@@ -54,13 +54,7 @@ function valueSchema(type: string): Schema {
 function typeSchema(type: spec.Type): Schema {
   if (type.name in K8S_FIELDS) return k8sSchema(type);
   if (type.kind === 'interface') return structSchema(type);
-  if (type.kind === 'enum')
-    return {
-      description: enumDescription(type),
-      enum: [
-        ...new Set([...spellings(type.name).values(), ...Object.entries(ENUMS[type.name]).flat()]),
-      ],
-    };
+  if (type.kind === 'enum') return enumSchema(type);
   // Quantity and IntOrString of Kubernetes.
   return type.fqn.includes('.k8s.') ? { type: ['string', 'number'] } : instanceSchema(type);
 }
@@ -68,12 +62,12 @@ function typeSchema(type: spec.Type): Schema {
 function structSchema(struct: spec.Type): Schema {
   const props = allProps(struct);
   return objectSchema(
-    sentences(struct),
+    docstring(struct),
     props.map((prop) => [
       prop.name,
       {
         ...limitedSchema(compactType(prop.type), readLimits(prop)),
-        ...aboutProp(prop),
+        ...describeProp(prop),
       },
     ]),
     props.filter(({ optional }) => !optional).map(({ name }) => name),
@@ -102,7 +96,7 @@ function objectSchema(
   return {
     description,
     type: 'object',
-    ...(required.length > 0 ? { required } : {}),
+    required: required.length > 0 ? required : undefined,
     properties: Object.fromEntries(properties),
     additionalProperties: false,
   };
@@ -115,27 +109,30 @@ function objectSchema(
 function instanceSchema(type: spec.Type): Schema {
   const factories: [string, Schema][] = factoryMethods(type).map((factory) => [
     factory.name,
-    { description: sentences(factory), ...argumentsSchema(factory, type.name !== 'Peer') },
+    { description: docstring(factory), ...argumentsSchema(factory, type.name !== 'Peer') },
   ]);
   return {
-    ...objectSchema(sentences(type), factories, []),
+    ...objectSchema(docstring(type), factories, []),
     oneOf: factories.map(([name]) => ({ required: [name] })),
   };
 }
 
-/** Every form of arguments that a release file may have: see cli/release-file/values.ts. */
+/**
+ * Every form of arguments that a release file may have: the first parameter alone, a map of the
+ * parameters by name, or no value. See cli/release-file/values.ts.
+ */
 function argumentsSchema(factory: spec.Method, mayBeBlank: boolean): Schema {
   const { parameters = [] } = factory;
-  const parameterSchema = (each: spec.Parameter) =>
-    limitedSchema(compactType(each.type), readLimits(each, factory));
+  const parameterSchema = (parameter: spec.Parameter) =>
+    limitedSchema(compactType(parameter.type), readLimits(parameter, factory));
   const [first, ...others] = parameters;
   if (first === undefined) return { type: ['object', 'null'], maxProperties: 0 };
   const type = compactType(first.type);
   const required = parameters.filter(({ optional }) => !optional).map(({ name }) => name);
-  const byName = parameters.flatMap((each): [string, Schema][] =>
-    each.name === 'props'
-      ? Object.entries(structSchema(typeNamed(compactType(each.type))).properties)
-      : [[each.name, { ...parameterSchema(each), description: sentences(each) }]],
+  const byName = parameters.flatMap((parameter): [string, Schema][] =>
+    parameter.name === 'props'
+      ? Object.entries(structSchema(typeNamed(compactType(parameter.type))).properties)
+      : [[parameter.name, { ...parameterSchema(parameter), description: docstring(parameter) }]],
   );
   const isStruct = others.length === 0 && typeNamed(type)?.kind === 'interface';
   // An empty map is read as the names of parameters, and so lacks a required one.
@@ -147,34 +144,60 @@ function argumentsSchema(factory: spec.Method, mayBeBlank: boolean): Schema {
 }
 
 /** The docstring of an item, with the examples as a release file has them. */
-const sentences = ({ docs: { summary = '', remarks = '' } = {} }: spec.Documentable) =>
+const docstring = ({ docs: { summary = '', remarks = '' } = {} }: spec.Documentable) =>
   inYaml(`${summary} ${remarks}`.replace(/\s+/g, ' ').trim());
 
-const enumDescription = (type: spec.EnumType) =>
-  [
-    sentences(type),
-    ...type.members.map(
-      (member) => `- \`${spellings(type.name).get(member.name)}\`: ${sentences(member)}`,
-    ),
-  ].join('\n');
+/** An enum accepts the YAML spelling, the name and the value of each member. */
+function enumSchema(type: spec.EnumType): Schema {
+  const yamlSpellings = spellings(type.name);
+  const items = type.members.map(
+    (member) => `- \`${yamlSpellings.get(member.name)}\`: ${docstring(member)}`,
+  );
+  const namesAndValues = Object.entries(ENUMS[type.name]).flat();
+  return {
+    description: [docstring(type), ...items].join('\n'),
+    enum: [...new Set([...yamlSpellings.values(), ...namesAndValues])],
+  };
+}
+
+/** The space before each row of a table that was joined into one line: `Text. | a | |---|`. */
+const TABLE_ROW_START = /(?<=[.|]) \|(?=[ -])/g;
 
 /** What an editor shows of a prop, and the value that it fills in. */
-function aboutProp(prop: spec.Property): Schema {
-  const { default: otherwise, see } = prop.docs ?? {};
+function describeProp(prop: spec.Property): Schema {
+  const { default: defaultTag, see } = prop.docs ?? {};
   const allowed = describeConstraints(prop);
-  const isValue = otherwise !== undefined && !otherwise.startsWith('- ');
-  const paragraphs = [
-    sentences(prop),
-    otherwise && `Default: ${isValue ? `\`${otherwise}\`` : otherwise.slice(2)}`,
-    allowed && `Allowed: ${allowed}`,
-    see,
-  ];
+  // In jsii, a default is either a value, or a dash and a sentence.
+  const hasValue = defaultTag !== undefined && !defaultTag.startsWith('- ');
+  const paragraphs = [docstring(prop)];
+  if (hasValue) paragraphs.push(`Default: \`${defaultTag}\``);
+  else if (defaultTag) paragraphs.push(`Default: ${defaultTag.slice(2)}`);
+  if (allowed) paragraphs.push(`Allowed: ${allowed}`);
+  if (see) paragraphs.push(see);
   const description = paragraphs
-    .flatMap((text) => (text ? [inYaml(text.replace(/\s+/g, ' '))] : []))
+    .filter((text) => text !== '')
+    .map((text) => inYaml(text.replace(/\s+/g, ' ')))
     .join('\n\n')
-    // Each row of a table starts a line.
-    .replace(/(?<=[.|]) \|(?=[ -])/g, '\n|');
-  return { description, ...(isValue ? { default: parse(inYaml(otherwise)) } : {}) };
+    .replace(TABLE_ROW_START, '\n|');
+  return hasValue ? { description, default: parse(inYaml(defaultTag)) } : { description };
+}
+
+/** The entries of a JSON object, one on each line. */
+function renderEntries(table: object, indent = '    '): string {
+  return Object.entries(table)
+    .map(([name, value]) => `${indent}${JSON.stringify(name)}: ${JSON.stringify(value)}`)
+    .join(',\n');
+}
+
+function renderRelease(structName: string): string {
+  const { properties, ...rest } = structSchema(typeNamed(structName));
+  const restWithoutBraces = JSON.stringify(rest).slice(1, -1);
+  return `{
+    ${restWithoutBraces},
+    "properties": {
+${renderEntries({ kind: {}, ...properties }, '      ')}
+    }
+  }`;
 }
 
 /** The schema as text, a line for each prop and each type. */
@@ -186,32 +209,22 @@ export function renderReleaseSchema() {
       default: 'Redis',
     },
   };
-  const lines = (table: object, indent = '    ') =>
-    Object.entries(table)
-      .map(([name, each]) => `${indent}${JSON.stringify(name)}: ${JSON.stringify(each)}`)
-      .join(',\n');
-  const release = (name: string) => {
-    const { properties, ...rest } = structSchema(typeNamed(name));
-    return `{
-    ${JSON.stringify(rest).slice(1, -1)},
-    "properties": {
-${lines({ kind: {}, ...properties }, '      ')}
-    }
-  }`;
-  };
+  // These fill `definitions`.
+  const redis = renderRelease('RedisProps');
+  const cluster = renderRelease('RedisClusterProps');
   return `{
   "$schema": "http://json-schema.org/draft-07/schema#",
   "$comment": "Generated by npm run generate.",
   "title": "a release of ${library}",
   "type": "object",
   "properties": {
-${lines(common)}
+${renderEntries(common)}
   },
   "if": { "required": ["kind"], "properties": { "kind": { "const": "RedisCluster" } } },
-  "else": ${release('RedisProps')},
-  "then": ${release('RedisClusterProps')},
+  "else": ${redis},
+  "then": ${cluster},
   "definitions": {
-${lines(definitions)}
+${renderEntries(definitions)}
   }
 }
 `;
