@@ -2,13 +2,15 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { App, Chart } from 'cdk8s';
+import { BackupStore, Redis } from '../../../lib';
 import type { Json } from '..';
 import type { Answer, Call, Script } from './kubectl';
 
 // backup, restore and promote with a scripted cluster. test/servers/operations.test.ts runs their
 // scripts, and test/cluster the whole commands.
 
-export const chart = new Chart(new App(), 'test', { namespace: 'shop' });
+const chart = new Chart(new App(), 'test', { namespace: 'shop' });
+new Redis(chart, 'redis', { backup: { schedule: '0 2 * * *', to: BackupStore.volume('store') } });
 const objects: Json[] = chart.toJson();
 export const findObject = (kind: string) => objects.find((each) => each.kind === kind);
 export const RDB = Buffer.from('REDIS0012data\xff12345678', 'latin1');

@@ -1,13 +1,11 @@
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { run } from '../../../../cli';
 import { Kubectl } from '../../../../cli/kube';
-import { BackupStore, Redis } from '../../../../lib';
 import {
   ADDRESSES,
   at,
   type Cluster,
   COPIES,
-  chart,
   cluster,
   created,
   expectNoHelpers,
@@ -28,8 +26,6 @@ import {
   skipWaits,
 } from '../../../support/cli/kubectl';
 import { createTar } from '../../../support/cli/tar';
-
-new Redis(chart, 'redis', { backup: { schedule: '0 2 * * *', to: BackupStore.volume('store') } });
 
 const UPDATING = {
   ...findObject('StatefulSet'),
