@@ -1,13 +1,20 @@
+// What a command of the command line is, and how messages spell the commands that they advise.
+
 import type { Options, Session } from './session';
 
 /** The program name in help text and messages. */
 export const PROGRAM = 'cdk8s-redis-ha';
 
-/** Quotes the words that a shell would change. */
-const commandLine = (...words: readonly string[]) =>
-  words
-    .map((word) => (/^[\w./:=@,-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`))
-    .join(' ');
+/** A word that no shell changes, such as `--selector=app=redis` or `pod/redis-0`. */
+const SHELL_SAFE = /^[\w./:=@,-]+$/;
+
+function quoteForShell(word: string): string {
+  if (SHELL_SAFE.test(word)) return word;
+  const escaped = word.replaceAll("'", "'\\''");
+  return `'${escaped}'`;
+}
+
+const commandLine = (...words: readonly string[]) => words.map(quoteForShell).join(' ');
 
 const namespaceFlag = (namespace?: string) => (namespace ? ['-n', namespace] : []);
 
@@ -15,7 +22,7 @@ const namespaceFlag = (namespace?: string) => (namespace ? ['-n', namespace] : [
 export const kubectlLine = (namespace: string | undefined, ...args: readonly string[]) =>
   commandLine('kubectl', ...namespaceFlag(namespace), ...args);
 
-/** One of these commands, for the user to type. */
+/** A command of this program for the user to type: `npx cdk8s-redis-ha status -n shop`. */
 export const ownLine = (namespace: string | undefined, ...args: readonly string[]) =>
   commandLine('npx', PROGRAM, ...args, ...namespaceFlag(namespace));
 
@@ -86,11 +93,15 @@ export const JSON_OPTION = {
 
 export const formatJson = (value: unknown) => `${JSON.stringify(value, undefined, 2)}\n`;
 
-/** Sorts the optional arguments `[revision] [name]`. No release name begins with a digit. */
-export const parseRevisionArguments = (args: readonly string[]) => ({
-  number: args
-    .filter((each) => /^\d+$/.test(each))
-    .map(Number)
-    .at(0),
-  name: args.find((each) => !/^\d+$/.test(each)),
-});
+/** Tells the optional arguments `[revision] [name]` apart. No release name begins with a digit. */
+export function parseRevisionArguments(args: readonly string[]): {
+  number?: number;
+  name?: string;
+} {
+  const isNumber = (arg: string) => /^\d+$/.test(arg);
+  const revision = args.find(isNumber);
+  return {
+    number: revision === undefined ? undefined : Number(revision),
+    name: args.find((arg) => !isNumber(arg)),
+  };
+}

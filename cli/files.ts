@@ -12,12 +12,13 @@ import { CommandError } from './errors';
 
 /** Reads a text file, or standard input for `-`. */
 export function readInput(file: string): string {
-  const bytes = file === '-' ? standardInput() : readFileSync(file);
-  // PowerShell writes `helm get values redis > values.yaml` in UTF-16.
-  return bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8');
+  const bytes = file === '-' ? readStandardInput() : readFileSync(file);
+  // PowerShell writes `helm get values redis > values.yaml` in UTF-16, with a byte order mark.
+  const isUtf16 = bytes[0] === 0xff && bytes[1] === 0xfe;
+  return bytes.toString(isUtf16 ? 'utf16le' : 'utf8');
 }
 
-function standardInput(): Buffer {
+function readStandardInput(): Buffer {
   const chunks: Buffer[] = [];
   const buffer = Buffer.alloc(65536);
   for (;;) {
@@ -31,9 +32,14 @@ function standardInput(): Buffer {
       if (code === 'EOF') return Buffer.concat(chunks);
       if (code !== 'EAGAIN') throw error;
       // Any use of `process.stdin` makes a pipe non-blocking, so wait for the writer.
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
+      sleepSync(20);
     }
   }
+}
+
+/** Blocks the thread, by waiting for a change of memory that never comes. */
+function sleepSync(milliseconds: number): void {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
 }
 
 export interface WriteOptions {
@@ -53,7 +59,7 @@ export interface WriteOptions {
 export function checkOutput(file: string, { inputs = [], replaces }: WriteOptions = {}): void {
   const existing = statSync(file, { throwIfNoEntry: false });
   if (existing === undefined) {
-    statSync(dirname(file));
+    statSync(dirname(file)); // throws if the directory does not exist
     return;
   }
   if (existing.isDirectory()) throw new CommandError(`${file}: is a directory, not a file`);
@@ -69,10 +75,18 @@ export function checkOutput(file: string, { inputs = [], replaces }: WriteOption
 }
 
 /** Writes a file atomically, after `checkOutput`. */
-export function writeOutput(file: string, content: string | Buffer, options: WriteOptions = {}) {
+export function writeOutput(
+  file: string,
+  content: string | Buffer,
+  options: WriteOptions = {},
+): void {
   checkOutput(file, options);
   const existing = statSync(file, { throwIfNoEntry: false });
-  if (existing && !existing.isFile()) return writeFileSync(file, content); // such as /dev/stdout
+  // A device such as /dev/stdout can't be replaced by renaming.
+  if (existing && !existing.isFile()) {
+    writeFileSync(file, content);
+    return;
+  }
   const target = existing ? realpathSync(file) : file;
   const partial = partialPath(target);
   try {

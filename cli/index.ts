@@ -1,9 +1,17 @@
+// Builds the command line from its commands, runs it, and turns errors into output and exit codes.
+
 import { Writable } from 'node:stream';
 import addCompletion from '@bomb.sh/tab/commander';
 import { Command as Commander, CommanderError, Option } from 'commander';
 import { PACKAGE } from '../data/files';
 import { closestMatch } from '../lib/internal';
-import { type Command, type CommandGroup, type CommandResult, PROGRAM } from './command';
+import {
+  type Command,
+  type CommandGroup,
+  type Option as CommandOption,
+  type CommandResult,
+  PROGRAM,
+} from './command';
 import { apply } from './commands/apply';
 import { backup } from './commands/backup';
 import { cli } from './commands/cli';
@@ -34,8 +42,8 @@ const COMMANDS: { readonly [heading: string]: readonly (Command | CommandGroup)[
   'Help:': [docs],
 };
 
-/** What Helm and kubectl users type, and what does that here. */
-const HABITS: { readonly [typed: string]: string } = {
+/** Commands that Helm and kubectl users type, and their equivalents here. */
+const EQUIVALENTS: { readonly [typed: string]: string } = {
   install: 'apply release.yaml',
   upgrade: 'apply release.yaml',
   create: 'init',
@@ -68,36 +76,42 @@ Exit codes:
  * @param streams for prompts and progress; without them, progress becomes part of the result
  */
 export async function run(args: readonly string[], streams?: Streams): Promise<CommandResult> {
-  const printed = { output: '', stderr: '' };
-  const into = (name: keyof typeof printed) =>
-    new Writable({
-      write(chunk, _, done) {
-        printed[name] += chunk;
-        done();
-      },
-    });
-  const terminal = new Terminal(streams ?? { stdout: into('output'), stderr: into('stderr') });
-  const result = await parseAndRun(args, terminal).catch((error) =>
-    formatFailure(error, streams?.stderr.columns || Number.POSITIVE_INFINITY),
-  );
-  return {
-    ...result,
-    ...(printed.output && { output: printed.output + (result.output ?? '') }),
-    ...(printed.stderr && { stderr: printed.stderr + (result.stderr ?? '') }),
-  };
+  const stdout = new TextCollector();
+  const stderr = new TextCollector();
+  const terminal = new Terminal(streams ?? { stdout, stderr });
+  const columns = streams?.stderr.columns || Number.POSITIVE_INFINITY;
+  let result = await parseAndRun(args, terminal).catch((error) => formatFailure(error, columns));
+  if (stdout.text) result = { ...result, output: stdout.text + (result.output ?? '') };
+  if (stderr.text) result = { ...result, stderr: stderr.text + (result.stderr ?? '') };
+  return result;
+}
+
+/** A stream that keeps what is written to it. */
+class TextCollector extends Writable {
+  public text = '';
+
+  public override _write(chunk: Buffer, _encoding: string, done: () => void): void {
+    this.text += chunk;
+    done();
+  }
 }
 
 async function parseAndRun(args: readonly string[], terminal: Terminal): Promise<CommandResult> {
   let result: CommandResult = {};
   const program = createProgram(terminal, async (command, operands, options) => {
-    const passed =
-      command.passesOn && args.includes('--') ? args.length - args.indexOf('--') - 1 : 0;
-    const own = operands.slice(0, operands.length - passed);
-    const rest = operands.slice(own.length);
-    result = await command.run(own, { ...options, rest }, new Session(terminal, options));
+    // Commander drops the `--`, and appends the arguments after it to the operands.
+    const restCount = command.passesOn ? countAfterDoubleDash(args) : 0;
+    const commandArgs = operands.slice(0, operands.length - restCount);
+    const rest = operands.slice(commandArgs.length);
+    result = await command.run(commandArgs, { ...options, rest }, new Session(terminal, options));
   });
   await program.parseAsync(args, { from: 'user' });
   return result;
+}
+
+function countAfterDoubleDash(args: readonly string[]): number {
+  const index = args.indexOf('--');
+  return index === -1 ? 0 : args.length - index - 1;
 }
 
 type Action = (command: Command, operands: string[], options: Options) => Promise<void>;
@@ -124,63 +138,80 @@ function createProgram(terminal: Terminal, action: Action): Commander {
       outputError: (text, write) => write(`${PROGRAM}: ${text}`),
     })
     .exitOverride();
-  for (const [heading, commands] of Object.entries(COMMANDS))
-    for (const command of commands) add(program, command, action).helpGroup(heading);
-  addCompletion(program, { completionCommandName: 'completion' });
-  const completion = program.commands.find((each) => each.name() === 'completion');
-  const example = [
-    'Add it to Bash (needs a global install)',
-    'completion bash >> ~/.bashrc',
-  ] as const;
-  completion?.addHelpText('after', formatExamples([example]));
+  for (const [heading, commands] of Object.entries(COMMANDS)) {
+    for (const command of commands) addCommand(program, command, action).helpGroup(heading);
+  }
+  addCompletionCommand(program);
   return program.on('command:*', ([typed]) => refuseCommand(typed));
 }
 
-/** Commander's own suggestion for `install` is `uninstall`. */
-function refuseCommand(typed: string): never {
-  const names = Object.values(COMMANDS).flatMap((commands) => commands.map(({ name }) => name));
-  const near = closestMatch(typed, [...Object.keys(HABITS), ...names]);
-  const line = near === undefined ? '--help' : (HABITS[near] ?? near);
-  throw new CommandError(`there is no command ${typed}; try \`npx ${PROGRAM} ${line}\``);
+function addCompletionCommand(program: Commander): void {
+  addCompletion(program, { completionCommandName: 'completion' });
+  const completion = program.commands.find((command) => command.name() === 'completion');
+  const examples = { 'Add it to Bash (needs a global install)': 'completion bash >> ~/.bashrc' };
+  completion?.addHelpText('after', formatExamples(Object.entries(examples)));
 }
 
-function add(parent: Commander, command: Command | CommandGroup, action: Action): Commander {
-  const added = parent
+/** Suggests a command for an unknown one. Commander would suggest `uninstall` for `install`. */
+function refuseCommand(typed: string): never {
+  const names = Object.values(COMMANDS).flatMap((commands) => commands.map(({ name }) => name));
+  const closest = closestMatch(typed, [...Object.keys(EQUIVALENTS), ...names]);
+  const suggestion = closest === undefined ? '--help' : (EQUIVALENTS[closest] ?? closest);
+  throw new CommandError(`there is no command ${typed}; try \`npx ${PROGRAM} ${suggestion}\``);
+}
+
+/** A line break inside a paragraph: one that is not next to another. */
+const SINGLE_LINE_BREAK = /(?<!\n)\n(?!\n)/g;
+
+function addCommand(parent: Commander, command: Command | CommandGroup, action: Action): Commander {
+  const parser = parent
     .command(command.name)
     .summary(command.summary)
-    .description(command.description.replaceAll(/(?<!\n)\n(?!\n)/g, ' '))
+    .description(command.description.replaceAll(SINGLE_LINE_BREAK, ' '))
     .helpOption('-h, --help', 'show this help');
-  if ('commands' in command) {
-    for (const each of command.commands) add(added, each, action);
-    const firsts = command.commands.map(({ examples }) => Object.entries(examples)[0]);
-    return added.helpCommand(false).addHelpText('after', formatExamples(firsts));
+  if ('commands' in command) configureGroup(parser, command, action);
+  else configureCommand(parser, command, action);
+  return parser;
+}
+
+function configureGroup(parser: Commander, { commands }: CommandGroup, action: Action): void {
+  for (const command of commands) addCommand(parser, command, action);
+  const firstExamples = commands.map(({ examples }) => Object.entries(examples)[0]);
+  parser.helpCommand(false).addHelpText('after', formatExamples(firstExamples));
+}
+
+function configureCommand(parser: Commander, command: Command, action: Action): void {
+  for (const [notation, description] of Object.entries(command.arguments ?? {})) {
+    parser.argument(notation, description);
   }
-  for (const [notation, text] of Object.entries(command.arguments ?? {}))
-    added.argument(notation, text);
-  for (const [flags, given] of Object.entries(command.options ?? {})) {
-    const { description, choices, repeatable } =
-      typeof given === 'string'
-        ? { description: given, choices: undefined, repeatable: false }
-        : given;
-    const option = new Option(flags, description);
-    if (choices) option.choices(choices);
-    if (repeatable) option.argParser((value, values: string[] = []) => [...values, value]);
-    added.addOption(option);
+  for (const [flags, option] of Object.entries(command.options ?? {})) {
+    parser.addOption(createOption(flags, option));
   }
-  if (command.changes)
-    added
+  if (command.changes) {
+    parser
       .option('-y, --yes', 'do not ask for confirmation')
       .option('--dry-run', 'show what would be done, and change nothing');
+  }
+  // The command gets each `-f FILE` as one more argument.
   const files: string[] = [];
-  if (command.takesFiles)
-    added.addOption(
-      new Option('-f, --filename <file>').hideHelp().argParser((file) => files.push(file)),
-    );
-  if (command.usage) added.usage(command.usage);
-  return added
+  if (command.takesFiles) {
+    const option = new Option('-f, --filename <file>').hideHelp();
+    parser.addOption(option.argParser((file) => files.push(file)));
+  }
+  if (command.usage) parser.usage(command.usage);
+  parser
     .allowExcessArguments(command.passesOn === true)
     .addHelpText('after', formatExamples(Object.entries(command.examples)))
-    .action(() => action(command, [...added.args, ...files], added.optsWithGlobals()));
+    .action(() => action(command, [...parser.args, ...files], parser.optsWithGlobals()));
+}
+
+function createOption(flags: string, definition: string | CommandOption): Option {
+  if (typeof definition === 'string') return new Option(flags, definition);
+  const { description, choices, repeatable } = definition;
+  const option = new Option(flags, description);
+  if (choices) option.choices(choices);
+  if (repeatable) option.argParser((value, values: string[] = []) => [...values, value]);
+  return option;
 }
 
 function formatExamples(examples: readonly (readonly [purpose: string, line: string])[]): string {
@@ -194,11 +225,10 @@ function formatFailure(error: unknown, columns: number): CommandResult {
   // Commander has printed its help or its message.
   if (error instanceof CommanderError) return error.exitCode === 0 ? {} : { code: 1 };
   if (error instanceof YamlFileError) return { stderr: `${error.message}\n`, code: 1 };
-  if (error instanceof CommandError)
-    return {
-      stderr: `${wrapped(`${PROGRAM}: ${error.message}`, columns)}\n`,
-      code: error.exitCode,
-    };
+  if (error instanceof CommandError) {
+    const message = wrapped(`${PROGRAM}: ${error.message}`, columns);
+    return { stderr: `${message}\n`, code: error.exitCode };
+  }
   return { stderr: `${PROGRAM}: ${describeError(error as NodeJS.ErrnoException)}\n`, code: 1 };
 }
 

@@ -10,8 +10,11 @@ export interface Options {
 }
 
 interface Confirmation {
+  /** The namespace to show, if it is not the one that kubectl uses by default. */
   readonly namespace?: string;
+  /** For a step that deletes data: what the user must type, instead of a yes. */
   readonly typed?: string;
+  /** Whether Enter means yes, and a script needs no --yes. */
   readonly isHarmless?: boolean;
 }
 
@@ -40,29 +43,32 @@ export class Session {
    * Shows the cluster and namespace, and asks for confirmation unless --yes is given.
    *
    * @param action an imperative without a period, such as `Uninstall redis`
-   * @param typed for a step that deletes data: what the user must type, instead of a yes
-   * @param isHarmless whether Enter means yes, and a script needs no --yes
    * @returns false for --dry-run: the command must then end without a change
    * @throws CommandError if the user declines, or can't be asked
    */
-  public async confirm(
-    action: string,
-    { namespace, typed, isHarmless }: Confirmation = {},
-  ): Promise<boolean> {
+  public async confirm(action: string, confirmation: Confirmation = {}): Promise<boolean> {
     const { terminal } = this;
     const target = await this.kubectl.target();
-    terminal.info(`Cluster:    ${target.context}\nNamespace:  ${namespace ?? target.namespace}`);
-    if (this.dryRun || this.yes || (isHarmless && !terminal.isInteractive)) {
-      terminal.info(this.dryRun ? DRY_RUN : `${action}.`);
-      return !this.dryRun;
+    const namespace = confirmation.namespace ?? target.namespace;
+    terminal.info(`Cluster:    ${target.context}\nNamespace:  ${namespace}`);
+    if (this.dryRun) {
+      terminal.info(DRY_RUN);
+      return false;
     }
-    const agreed =
-      typed === undefined
-        ? await terminal.agrees(`${action}?`, isHarmless)
-        : (
-            await terminal.text(`${action}? Type the release name (${typed}) to confirm.`)
-          ).trim() === typed;
-    if (!agreed) throw new CommandError('not confirmed; nothing was changed');
+    if (this.yes || (confirmation.isHarmless && !terminal.isInteractive)) {
+      terminal.info(`${action}.`);
+      return true;
+    }
+    const isConfirmed = await this.ask(action, confirmation);
+    if (!isConfirmed) throw new CommandError('not confirmed; nothing was changed');
     return true;
+  }
+
+  private async ask(action: string, { typed, isHarmless }: Confirmation): Promise<boolean> {
+    if (typed === undefined) return this.terminal.agrees(`${action}?`, isHarmless);
+    const answer = await this.terminal.text(
+      `${action}? Type the release name (${typed}) to confirm.`,
+    );
+    return answer.trim() === typed;
   }
 }

@@ -19,7 +19,7 @@ export type Progress = (text: string) => void;
 /** Shows the steps of an operation. */
 export type Steps = Pick<Terminal, 'step'>;
 
-/** For an operation that is part of a step already. */
+/** Runs steps without showing them, for an operation that is itself part of a step. */
 export const SILENT: Steps = { step: (_title, work) => work(() => {}) };
 
 /** Prompts and progress, on standard error. Without a terminal: plain lines, and no prompts. */
@@ -43,9 +43,9 @@ export class Terminal {
 
   /** Prints a message that is not part of the command's result. */
   public info(text: string): void {
-    this.streams.stderr.write(
-      `${wrapped(text, this.streams.stderr.columns || Number.POSITIVE_INFINITY)}\n`,
-    );
+    const { stderr } = this.streams;
+    const columns = stderr.columns || Number.POSITIVE_INFINITY;
+    stderr.write(`${wrapped(text, columns)}\n`);
   }
 
   /** Prints each distinct warning. */
@@ -65,31 +65,46 @@ export class Terminal {
     interrupted = 'Interrupted. Run the same command again to continue.',
   ): Promise<T> {
     // A terminal without a size, as in some CI systems, would wrap the spinner at every character.
-    if (!this.isInteractive || this.streams.stderr.columns === 0) {
-      let last: string | undefined;
-      this.info(`${title}...`);
-      const report = () => this.info(interrupted);
-      process.once('exit', report);
-      return work((text) => {
-        if (text !== last) this.info(`  ${text}`);
-        last = text;
-      }).finally(() => process.off('exit', report));
-    }
+    const canSpin = this.isInteractive && this.streams.stderr.columns !== 0;
+    if (canSpin) return this.stepWithSpinner(title, work, interrupted);
+    return this.stepWithLines(title, work, interrupted);
+  }
+
+  private stepWithLines<T>(
+    title: string,
+    work: (progress: Progress) => Promise<T>,
+    interrupted: string,
+  ): Promise<T> {
+    let lastText: string | undefined;
+    const progress = (text: string) => {
+      if (text !== lastText) this.info(`  ${text}`);
+      lastText = text;
+    };
+    const reportInterruption = () => this.info(interrupted);
+    this.info(`${title}...`);
+    process.once('exit', reportInterruption);
+    return work(progress).finally(() => process.off('exit', reportInterruption));
+  }
+
+  private async stepWithSpinner<T>(
+    title: string,
+    work: (progress: Progress) => Promise<T>,
+    interrupted: string,
+  ): Promise<T> {
     const spinner = clack.spinner({
       ...this.io,
       indicator: 'timer',
       cancelMessage: interrupted,
       errorMessage: interrupted,
     });
-    // A line that wraps is not erased cleanly.
-    const room = (this.streams.stderr.columns || 80) - 16;
-    const line = (text: string) => (text.length > room ? `${text.slice(0, room - 1)}…` : text);
+    // A line that wraps is not erased cleanly. The spinner and its timer need some columns too.
+    const width = (this.streams.stderr.columns || 80) - 16;
     // On Ctrl-C the spinner exits with 0, which its own exit listener would show as a success.
     const cancel = () => spinner.cancel(interrupted);
     process.once('exit', cancel);
-    spinner.start(line(title));
+    spinner.start(truncate(title, width));
     try {
-      const result = await work((text) => spinner.message(line(`${title}: ${text}`)));
+      const result = await work((text) => spinner.message(truncate(`${title}: ${text}`, width)));
       spinner.stop(title);
       return result;
     } catch (error) {
@@ -102,14 +117,12 @@ export class Terminal {
 
   /** Asks a yes-or-no question. */
   public agrees(question: string, initialValue = false): Promise<boolean> {
-    return this.answer<boolean>(() =>
-      clack.confirm({ ...this.io, message: question, initialValue }),
-    );
+    return this.ask<boolean>(() => clack.confirm({ ...this.io, message: question, initialValue }));
   }
 
   /** Asks for a line of text. */
   public async text(question: string): Promise<string> {
-    return (await this.answer<string>(() => clack.text({ ...this.io, message: question }))) ?? '';
+    return (await this.ask<string>(() => clack.text({ ...this.io, message: question }))) ?? '';
   }
 
   /** Lets the user pick a value by its label. */
@@ -118,7 +131,7 @@ export class Terminal {
     choices: readonly { readonly label: string; readonly value: T }[],
   ): Promise<T> {
     const options = choices.map(({ label }, value) => ({ label, value }));
-    const index = await this.answer<number>(() =>
+    const index = await this.ask<number>(() =>
       clack.select({ ...this.io, message: question, options }),
     );
     return choices[index].value;
@@ -128,12 +141,17 @@ export class Terminal {
     return { input: this.streams.stdin, output: this.streams.stderr, withGuide: false };
   }
 
-  private async answer<T>(prompt: () => Promise<T | symbol>): Promise<T> {
+  private async ask<T>(prompt: () => Promise<T | symbol>): Promise<T> {
     if (!this.isInteractive) throw new CommandError('cannot prompt without a terminal: add --yes');
     const answer = await prompt();
+    // A prompt returns a symbol when the user cancels it.
     if (typeof answer === 'symbol') throw new CommandError('interrupted', 130);
     return answer;
   }
+}
+
+function truncate(text: string, width: number): string {
+  return text.length > width ? `${text.slice(0, width - 1)}…` : text;
 }
 
 /** Breaks long lines at spaces. A continued line keeps its indentation. */
@@ -143,40 +161,48 @@ export function wrapped(text: string, columns: number, prefix = ''): string {
     .flatMap((line) => {
       if (prefix.length + line.length <= columns) return [prefix + line];
       const indent = prefix + line.slice(0, line.length - line.trimStart().length);
-      return wrap(line.trimStart(), columns - indent.length).map((each) => indent + each);
+      return wrap(line.trimStart(), columns - indent.length).map((part) => indent + part);
     })
     .join('\n');
 }
 
 /** Aligns rows under the first one, and leaves out columns that are empty. */
 export function table(rows: readonly (readonly string[])[]): string[] {
-  const widths = rows[0].map((_, column) => Math.max(...rows.map((row) => row[column].length)));
-  const shown = widths.map((_, column) => rows.slice(1).some((row) => row[column] !== ''));
-  return rows.map((row) =>
-    row
-      .flatMap((cell, column) => (shown[column] ? [cell.padEnd(widths[column])] : []))
-      .join('  ')
-      .trimEnd(),
-  );
+  const [titles, ...body] = rows;
+  const columns = [...titles.keys()]
+    .filter((index) => body.some((row) => row[index] !== ''))
+    .map((index) => ({ index, width: Math.max(...rows.map((row) => row[index].length)) }));
+  return rows.map((row) => {
+    const cells = columns.map(({ index, width }) => row[index].padEnd(width));
+    return cells.join('  ').trimEnd();
+  });
 }
+
+const SIZE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
 
 /** For example `1.5 MiB`. */
 export function size(bytes: number): string {
-  const unit = Math.min(Math.floor(Math.log2(Math.max(bytes, 1)) / 10), 4);
-  const number = bytes / 1024 ** unit;
-  const digits = number < 10 && unit > 0 ? number.toFixed(1) : Math.round(number);
-  return `${digits} ${['B', 'KiB', 'MiB', 'GiB', 'TiB'][unit]}`;
+  let value = bytes;
+  let unit = 0;
+  while (value >= 1024 && unit < SIZE_UNITS.length - 1) {
+    value /= 1024;
+    unit += 1;
+  }
+  const digits = value < 10 && unit > 0 ? value.toFixed(1) : Math.round(value);
+  return `${digits} ${SIZE_UNITS[unit]}`;
 }
 
-/** For example `3 hours`. */
+const SECONDS_PER_UNIT = { day: 86_400, hour: 3600, minute: 60 };
+
+/** For example `3 hours`. It uses the largest unit that fits at least twice. */
 export function duration(seconds: number): string {
-  const units = { day: 86_400, hour: 3600, minute: 60, second: 1 };
-  const [unit, length] = Object.entries(units).find(([, each]) => seconds >= 2 * each) ?? [
-    'second',
-    1,
-  ];
-  return counted(Math.max(0, Math.floor(seconds / length)), unit);
+  for (const [unit, length] of Object.entries(SECONDS_PER_UNIT)) {
+    if (seconds >= 2 * length) return counted(Math.floor(seconds / length), unit);
+  }
+  return counted(Math.max(0, Math.floor(seconds)), 'second');
 }
 
 /** For example `1 key` and `7 keys`. */
-export const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
+export function counted(count: number, noun: string): string {
+  return count === 1 ? `1 ${noun}` : `${count} ${noun}s`;
+}

@@ -17,9 +17,14 @@ export async function waitFor<T>(
 const BATCH_SIZE = 10;
 
 /** Like `Promise.all`, for work that starts kubectl: hundreds at once would exhaust the memory. */
-export async function mapInBatches<T, R>(items: readonly T[], work: (item: T) => Promise<R>) {
+export async function mapInBatches<T, R>(
+  items: readonly T[],
+  work: (item: T) => Promise<R>,
+): Promise<R[]> {
   const results: R[] = [];
-  for (let start = 0; start < items.length; start += BATCH_SIZE)
-    results.push(...(await Promise.all(items.slice(start, start + BATCH_SIZE).map(work))));
+  for (let start = 0; start < items.length; start += BATCH_SIZE) {
+    const batch = items.slice(start, start + BATCH_SIZE);
+    results.push(...(await Promise.all(batch.map(work))));
+  }
   return results;
 }

@@ -57,42 +57,55 @@ export const apply: Command = {
   },
 };
 
+/** Applies the releases one after another, and stops at the first that fails. */
 export async function applyAll(
   targets: readonly Target[],
   options: Options,
   session: Session,
 ): Promise<CommandResult> {
-  const { terminal } = session;
-  const seconds = Number(options.timeout ?? TIMEOUT_SECONDS);
-  if (!(seconds > 0)) throw new CommandError('--timeout must be a number of seconds');
-  const settings: ApplySettings = {
-    seconds,
-    force: options.force === true,
-    isChecked: options.checked === true,
-    createsNamespace: options.createNamespace === true,
-    print: (text, problems = []) => {
-      if (options.output) return terminal.info(text);
-      // Problems wrap themselves, and keep their commands on one line.
-      const { columns } = terminal;
-      terminal.print(`${wrapped(text, columns)}${formatProblems(problems, columns) || '\n'}`);
-    },
-  };
+  const settings = parseSettings(options, session);
   const results: ApplyResult[] = [];
   for (const target of targets) {
     try {
       results.push(await applyRelease(target, settings, session));
     } catch (error) {
       if (!(error instanceof CommandError) || targets.length === 1) throw error;
-      const states = targets.map(({ release }, index) => {
-        const state = results[index]?.result ?? (index > results.length ? 'skipped' : 'failed');
-        return `${release.name} ${state}`;
-      });
       const message = `in ${target.release.name}: ${error.message}`;
-      throw new CommandError(`${message}\nReleases: ${states.join(', ')}.`, error.exitCode);
+      const outcomes = describeOutcomes(targets, results);
+      throw new CommandError(`${message}\nReleases: ${outcomes}.`, error.exitCode);
     }
   }
+  const result = options.output ? { output: formatJson(results) } : {};
+  const hasProblems = results.some(({ problems }) => problems.length > 0);
+  return hasProblems ? { ...result, code: 2 } : result;
+}
+
+/** What became of each release, when the one after the last result has failed. */
+function describeOutcomes(targets: readonly Target[], results: readonly ApplyResult[]): string {
+  const outcomes = targets.map(({ release }, index) => {
+    if (index < results.length) return `${release.name} ${results[index].result}`;
+    if (index === results.length) return `${release.name} failed`;
+    return `${release.name} skipped`;
+  });
+  return outcomes.join(', ');
+}
+
+function parseSettings(options: Options, { terminal }: Session): ApplySettings {
+  const seconds = Number(options.timeout ?? TIMEOUT_SECONDS);
+  if (Number.isNaN(seconds) || seconds <= 0)
+    throw new CommandError('--timeout must be a number of seconds');
   return {
-    ...(options.output ? { output: formatJson(results) } : {}),
-    ...(results.some(({ problems }) => problems.length > 0) && { code: 2 }),
+    seconds,
+    force: options.force === true,
+    isChecked: options.checked === true,
+    createsNamespace: options.createNamespace === true,
+    print: (text, problems = []) => {
+      // With --output, standard output is for the JSON.
+      if (options.output) return terminal.info(text);
+      // Problems wrap themselves, and keep their commands on one line.
+      const { columns } = terminal;
+      const ending = problems.length > 0 ? formatProblems(problems, columns) : '\n';
+      terminal.print(wrapped(text, columns) + ending);
+    },
   };
 }

@@ -18,7 +18,7 @@ import { findRelease, type InstalledRelease } from '../release';
 import { counted, size, type Terminal, table } from '../terminal';
 import { selectTopology } from '../topology';
 
-function noteLimits({ descriptor }: InstalledRelease, terminal: Terminal): void {
+function printBackupNote({ descriptor }: InstalledRelease, terminal: Terminal): void {
   const { backupNote } = selectTopology(descriptor);
   if (backupNote) terminal.info(backupNote);
 }
@@ -47,7 +47,7 @@ prune old backups. If a backup is already running, wait for it instead.`,
         `this backup has less than half the keys of ${lastGood}, so all good backups are kept. ` +
           'If you deleted the keys on purpose, add --accept-fewer-keys.',
       );
-    noteLimits(release, session.terminal);
+    printBackupNote(release, session.terminal);
     const content = `${counted(backup.keys ?? 0, 'key')}, ${size(backup.bytes)}`;
     return { output: output ? formatJson(backup) : `Stored backup ${backup.id}: ${content}.\n` };
   },
@@ -98,19 +98,25 @@ The backup of a RedisCluster is a tar archive, with an RDB file for each shard a
     'Download the current data of the release named orders': 'backup download orders -n shop',
   },
   run: async (args, { to, output }, { kubectl, terminal }) => {
-    const [wanted, name] =
-      args.length === 2 || isBackupName(args[0] ?? '') ? args : [undefined, args[0]];
+    const { wanted, name } = parseDownloadArguments(args);
     const file = to as string | undefined;
     if (file !== undefined) checkNew(file);
     const release = await findRelease(kubectl, name);
     const saved = await (wanted === undefined
       ? downloadCurrent(release, terminal, file)
       : downloadStored(release, wanted, terminal, file));
-    noteLimits(release, terminal);
+    printBackupNote(release, terminal);
     const text = `Saved ${saved.file} (${size(saved.bytes)}) from ${saved.from}.\n`;
     return { output: output ? formatJson(saved) : text };
   },
 };
+
+/** Tells the optional arguments `[backup] [name]` apart. */
+function parseDownloadArguments(args: readonly string[]): { wanted?: string; name?: string } {
+  const [first, second] = args;
+  if (args.length === 2) return { wanted: first, name: second };
+  return isBackupName(first ?? '') ? { wanted: first } : { name: first };
+}
 
 /** Creates, lists and downloads backups. */
 export const backup: CommandGroup = {

@@ -32,8 +32,10 @@ reaches only one server, so SCAN, DBSIZE, FLUSHALL and the like need --shard or 
     'List the keys of all shards': 'cli -n shop --all-masters -- --scan',
     'Log in as one of your users': 'cli -n shop -- --user orders --askpass',
   },
-  run: async ([name, ...others], options, { kubectl, terminal }) => {
-    if (others.length > 0 || /^[A-Z]+$/.test(name ?? ''))
+  run: async ([name, ...excess], options, { kubectl, terminal }) => {
+    // A release name is never in uppercase, but a command such as PING often is.
+    const looksLikeCommand = /^[A-Z]+$/.test(name ?? '');
+    if (excess.length > 0 || looksLikeCommand)
       throw new CommandError('put -- before the command, as in: cli -- GET greeting');
     const words = options.rest as string[];
     const { replica, shard, allMasters } = options;

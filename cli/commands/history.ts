@@ -27,15 +27,17 @@ one. They are kept in the cluster, without any Secret, until uninstall --delete-
       const revision = findRevision(revisions, number);
       return { output: output ? formatJson(revision) : formatRevision(revision) };
     }
-    if (output) return { output: formatJson(revisions.map(({ manifests: _, ...rest }) => rest)) };
+    if (output) {
+      const withoutManifests = revisions.map(({ manifests: _manifests, ...rest }) => rest);
+      return { output: formatJson(withoutManifests) };
+    }
     const rows = revisions.map(({ number, time, isFinished, summary }) => [
       String(number),
-      time.slice(0, 16).replace('T', ' '),
+      time.slice(0, 16).replace('T', ' '), // 2026-12-24 02:00
       isFinished ? 'applied' : 'unfinished',
       summary,
     ]);
-    return {
-      output: `${table([['REVISION', 'TIME (UTC)', 'STATE', 'CHANGE'], ...rows]).join('\n')}\n`,
-    };
+    const lines = table([['REVISION', 'TIME (UTC)', 'STATE', 'CHANGE'], ...rows]);
+    return { output: `${lines.join('\n')}\n` };
   },
 };

@@ -59,28 +59,10 @@ export const importCommand: Command = {
   run: async (files, options) => {
     if (options.adopt && options.as === 'typescript')
       throw new CommandError('--adopt writes values for the Helm chart: leave out --as');
-    const imported = await readSource(files, options)
-      .then((source) =>
-        importRelease(source, {
-          ...(options as ImportOptions),
-          keepNames: options.names === undefined ? undefined : options.names === 'keep',
-          accepted: options.accept as string[] | undefined,
-        }),
-      )
-      .catch((error) => {
-        throw findRefusal(error) ? new CommandError(printable(error.message)) : error;
-      });
+    const imported = await convert(files, options);
     const text = options.as === 'typescript' ? formatTypescript([imported.release]) : imported.file;
     const report = formatReport(imported, options.verbose === true);
-    const [releaseTo, reportTo] = [options.output, options.report] as (string | undefined)[];
-    const asReport = {
-      inputs: [...files, releaseTo ?? '-'],
-      replaces: () => !/\.(ya?ml|json|ts)$/.test(reportTo ?? ''),
-    };
-    if (reportTo !== undefined) checkOutput(reportTo, asReport);
-    if (releaseTo !== undefined)
-      writeOutput(releaseTo, text, { inputs: files, replaces: (existing) => existing === text });
-    if (reportTo !== undefined) writeOutput(reportTo, report, asReport);
+    writeFiles({ text, report }, files, options);
     return {
       output: options.output === undefined ? text : '',
       stderr: options.report === undefined ? report : '',
@@ -89,17 +71,49 @@ export const importCommand: Command = {
   },
 };
 
+async function convert(files: readonly string[], options: Options) {
+  try {
+    return importRelease(await readSource(files, options), {
+      ...(options as ImportOptions),
+      keepNames: options.names === undefined ? undefined : options.names === 'keep',
+      accepted: options.accept as string[] | undefined,
+    });
+  } catch (error) {
+    // A refusal may quote a value from the input, which could contain control characters.
+    if (findRefusal(error)) throw new CommandError(printable((error as Error).message));
+    throw error;
+  }
+}
+
 async function readSource(files: readonly string[], options: Options): Promise<HelmRelease> {
-  if (options.helm === undefined ? files.length === 0 : files.length > 0)
-    throw new CommandError('import needs either --helm RELEASE or values files');
-  if (options.helm !== undefined) {
+  if (options.helm === undefined && files.length > 0)
+    return readFiles(files.map((file) => ({ name: basename(file), text: readInput(file) })));
+  if (options.helm !== undefined && files.length === 0) {
     // An umbrella chart's own values configure its subchart too.
     const hasParentValues = options.at !== undefined;
     const name = String(options.helm);
-    return {
-      ...(await readHelmRelease(name, options as HelmFlags, hasParentValues)),
-      hasParentValues,
-    };
+    const release = await readHelmRelease(name, options as HelmFlags, hasParentValues);
+    return { ...release, hasParentValues };
   }
-  return readFiles(files.map((file) => ({ name: basename(file), text: readInput(file) })));
+  throw new CommandError('import needs either --helm RELEASE or values files');
+}
+
+/** Writes the files that --output and --report name. If either is refused, it writes neither. */
+function writeFiles(
+  { text, report }: { text: string; report: string },
+  inputs: readonly string[],
+  options: Options,
+): void {
+  const releaseFile = options.output as string | undefined;
+  const reportFile = options.report as string | undefined;
+  // The report may replace an earlier one, but nothing that looks like values or code.
+  const looksLikeSource = /\.(ya?ml|json|ts)$/.test(reportFile ?? '');
+  const reportOptions = {
+    inputs: [...inputs, releaseFile ?? '-'],
+    replaces: () => !looksLikeSource,
+  };
+  if (reportFile !== undefined) checkOutput(reportFile, reportOptions);
+  if (releaseFile !== undefined)
+    writeOutput(releaseFile, text, { inputs, replaces: (existing) => existing === text });
+  if (reportFile !== undefined) writeOutput(reportFile, report, reportOptions);
 }

@@ -14,25 +14,30 @@ export const init: Command = {
   arguments: { '[file]': 'the file to write (default: release.yaml)' },
   examples: { 'Write release.yaml for the shop namespace': 'init -n shop' },
   run: async ([file = 'release.yaml'], { namespace }) => {
-    const text = namespace
-      ? RELEASE.replace('# namespace: shop', () => `namespace: ${JSON.stringify(namespace)}`)
-      : RELEASE;
-    writeOutput(file, `# yaml-language-server: $schema=${schemaFor(file)}\n${text}`);
-    return {
-      stderr: `Wrote ${file}. Next: npx cdk8s-redis-ha apply ${file}\n`,
-    };
+    const schemaComment = `# yaml-language-server: $schema=${findSchema(file)}`;
+    const text = namespace ? withNamespace(RELEASE, String(namespace)) : RELEASE;
+    writeOutput(file, `${schemaComment}\n${text}`);
+    return { stderr: `Wrote ${file}. Next: npx cdk8s-redis-ha apply ${file}\n` };
   },
 };
 
-/** The schema path relative to the file's directory, as editors resolve it. */
-function schemaFor(file: string): string {
+function withNamespace(text: string, namespace: string): string {
+  // A function as the replacement keeps a `$` in the namespace literal.
+  return text.replace('# namespace: shop', () => `namespace: ${JSON.stringify(namespace)}`);
+}
+
+/**
+ * Looks for the installed schema in the file's directory and its parents. Returns a path relative
+ * to that directory, as editors resolve it.
+ */
+function findSchema(file: string): string {
   const folder = dirname(resolve(file));
-  let project = folder;
-  while (!existsSync(join(project, SCHEMA)) && dirname(project) !== project)
-    project = dirname(project);
-  return existsSync(join(project, SCHEMA))
-    ? relative(folder, join(project, SCHEMA)).replaceAll('\\', '/')
-    : SCHEMA;
+  for (let project = folder; ; project = dirname(project)) {
+    const schema = join(project, SCHEMA);
+    if (existsSync(schema)) return relative(folder, schema).replaceAll('\\', '/');
+    const isRoot = dirname(project) === project;
+    if (isRoot) return SCHEMA;
+  }
 }
 
 const RELEASE = `# A highly available Redis. Commented settings show the defaults.

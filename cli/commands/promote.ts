@@ -38,10 +38,10 @@ export const promote: Command = {
     const status = await topology.readStatus(release);
     const options = { to: to as string | undefined, group, twoMasters: twoMasters === true };
     const plan = await topology.planPromotion(release, status, options);
-    const done = (master: string, text: string) => ({
-      output: output ? formatJson({ master }) : `${master} is the master ${text}\n`,
-    });
-    if (plan.kind === 'has-master') return done(plan.master, 'already; nothing was changed.');
+    if (plan.kind === 'has-master') {
+      const text = `${plan.master} is the master already; nothing was changed.\n`;
+      return { output: output ? formatJson({ master: plan.master }) : text };
+    }
 
     const { copies, notes, candidates, next } = plan;
     if (session.dryRun && output)
@@ -49,23 +49,26 @@ export const promote: Command = {
     terminal.info([...formatCopies(copies), ...notes].join('\n'));
     const pod = next ?? (await askForPod(candidates, session));
     const action = `Make ${pod} the master, and overwrite all other copies`;
-    if (!(await session.confirm(action, { ...release, typed: release.name }))) return {};
+    const confirmation = { namespace: release.namespace, typed: release.name };
+    if (!(await session.confirm(action, confirmation))) return {};
+
     const nextStep = await topology.promote(release, status, { ...options, to: pod }, terminal);
-    return done(pod, nextStep ? `now.\n${nextStep}` : 'now.');
+    if (output) return { output: formatJson({ master: pod }) };
+    const text = `${pod} is the master now.\n`;
+    return { output: nextStep ? `${text}${nextStep}\n` : text };
   },
 };
 
-const formatCopies = (copies: readonly Copy[]) =>
-  table([
-    ['POD', 'STATE', 'KEYS', 'LAST WRITE', 'COPY ON DISK'],
-    ...copies.map(({ pod, state, keys, asOf, disk }) => [
-      pod,
-      state,
-      String(keys ?? '?'),
-      asOf ?? '?',
-      disk ?? '',
-    ]),
+function formatCopies(copies: readonly Copy[]): string[] {
+  const rows = copies.map(({ pod, state, keys, asOf, disk }) => [
+    pod,
+    state,
+    String(keys ?? '?'),
+    asOf ?? '?',
+    disk ?? '',
   ]);
+  return table([['POD', 'STATE', 'KEYS', 'LAST WRITE', 'COPY ON DISK'], ...rows]);
+}
 
 function askForPod(pods: readonly string[], { terminal, yes, dryRun }: Session): Promise<string> {
   if (yes || dryRun || !terminal.isInteractive)

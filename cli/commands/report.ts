@@ -19,6 +19,7 @@ names and addresses, so review it before you share it.`,
   examples: { 'Write the archive to the current folder': 'report -n shop' },
   run: async ([name], { output }, { kubectl, terminal }) => {
     const release = await findRelease(kubectl, name);
+    // For example 20261224T020010Z.
     const time = new Date().toISOString().replaceAll(/[-:]|\.\d+/g, '');
     const folder = `${release.name}-report-${time}`;
     const file = String(output ?? `${folder}.tar.gz`);
@@ -26,10 +27,9 @@ names and addresses, so review it before you share it.`,
     const { files, missing } = await terminal.step('Collecting', (progress) =>
       collectReport(release, progress),
     );
-    writeOutput(
-      file,
-      await createArchive(new Map([...files].map(([path, text]) => [`${folder}/${path}`, text]))),
-    );
+    const entries = new Map<string, string>();
+    for (const [path, text] of files) entries.set(`${folder}/${path}`, text);
+    writeOutput(file, await createArchive(entries));
     if (missing > 0)
       terminal.warn(
         `${counted(missing, 'part')} could not be read: see missing.txt in the archive.`,

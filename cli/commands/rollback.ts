@@ -25,12 +25,18 @@ loss of data, use restore.`,
     const target = await chooseRollback(session.kubectl, name, number);
     session.terminal.info(`Rolling back to revision ${target.desired.rollbackTo}.`);
     const result = await applyAll([target], options, session);
-    const { release, desired } = target;
-    const print = ownLine(release.namespace, 'history', String(desired.rollbackTo), release.name);
-    if (!session.dryRun)
-      session.terminal.info(
-        `Revert your own file too, or replace it with the output of \`${print}\`.`,
+    if (!session.dryRun) {
+      const { release, desired } = target;
+      const command = ownLine(
+        release.namespace,
+        'history',
+        String(desired.rollbackTo),
+        release.name,
       );
+      session.terminal.info(
+        `Revert your own file too, or replace it with the output of \`${command}\`.`,
+      );
+    }
     return result;
   },
 };

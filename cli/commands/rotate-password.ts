@@ -34,10 +34,10 @@ If it is interrupted, run it again to continue.`,
     const { secret, key, clients, next, problems } = result;
     const code = problems.length > 0 ? 2 : 0;
     if (output) return { output: formatJson(result), code };
-    const known = clients.length > 0 ? ` These pods do: ${clients.join(', ')}.` : '';
+    const knownClients = clients.length > 0 ? ` These pods do: ${clients.join(', ')}.` : '';
     const text = next
       ? `Both passwords work now. The new one is in the Secret ${secret}, key ${key}.\n` +
-        `1. Update any copy of it, and restart the applications that use it.${known}\n` +
+        `1. Update any copy of it, and restart the applications that use it.${knownClients}\n` +
         `2. Revoke the old password:\n   \`${next}\``
       : `The only valid password is the one in the Secret ${secret}, key ${key}.`;
     const { columns } = session.terminal;

@@ -14,6 +14,13 @@ import {
   takeReading,
 } from '../operations/status';
 import { findRelease, findReleases, hasNothingToReport } from '../release';
+import type { Options, Session } from '../session';
+import type { Terminal } from '../terminal';
+
+const REFRESH_MS = 2000;
+
+/** Moves the cursor to the top left, and erases the screen. */
+const CLEAR_SCREEN = '\u001b[H\u001b[2J';
 
 /** Shows an installed release's state. */
 export const status: Command = {
@@ -35,36 +42,67 @@ Slots that are still moving count as an unfinished update.`,
     'Show the release in the shop namespace': 'status -n shop',
     'List the releases on another cluster': 'status -A --context production',
   },
-  run: async ([name], { output, watch, allNamespaces }, { kubectl, terminal }) => {
-    const show = async (): Promise<CommandResult> => {
-      const [{ context }, releases] = await Promise.all([
-        kubectl.target(),
-        allNamespaces ? findReleases(kubectl, '--all-namespaces') : findRelease(kubectl, name),
-      ]);
-      const readings: StatusReading[] = [];
-      for (const release of [releases].flat())
-        if (name === undefined || release.name === name) readings.push(await takeReading(release));
-      const code = readings.every(({ status }) => hasNothingToReport(status)) ? 0 : 2;
-      const statuses = readings.map(({ status }) => ({ context, ...status }));
-      if (output) return { output: formatJson(allNamespaces ? statuses : statuses[0]), code };
-      const text = allNamespaces
-        ? formatOverview(readings, context, terminal.columns)
-        : formatStatus(readings[0], context, terminal.columns);
-      return { output: text, code };
-    };
-    if (!watch) return show();
-    const { stdout } = terminal.streams;
-    const clear = stdout.isTTY ? '\u001b[H\u001b[2J' : '';
-    // Loop until Ctrl-C or a closed pipe, even while the release or cluster is unavailable.
-    while (!stdout.errored) {
-      try {
-        terminal.print(`${clear}${(await show()).output}`);
-      } catch (error) {
-        if (!(error instanceof CommandError)) throw error;
-        terminal.info(`${clear}${error.message}`);
-      }
-      await sleep(2000);
-    }
-    return {};
+  run: ([name], options, session) => {
+    const show = options.allNamespaces ? showAllReleases : showRelease;
+    if (options.watch) return watch(() => show(name, options, session), session.terminal);
+    return show(name, options, session);
   },
 };
+
+async function showRelease(
+  name: string | undefined,
+  { output }: Options,
+  { kubectl, terminal }: Session,
+): Promise<CommandResult> {
+  const [{ context }, release] = await Promise.all([kubectl.target(), findRelease(kubectl, name)]);
+  const reading = await takeReading(release);
+  const code = exitCode([reading]);
+  if (output) return { output: formatJson({ context, ...reading.status }), code };
+  return { output: formatStatus(reading, context, terminal.columns), code };
+}
+
+/** @param name shows only the releases of this name, in any namespace */
+async function showAllReleases(
+  name: string | undefined,
+  { output }: Options,
+  { kubectl, terminal }: Session,
+): Promise<CommandResult> {
+  const [{ context }, releases] = await Promise.all([
+    kubectl.target(),
+    findReleases(kubectl, '--all-namespaces'),
+  ]);
+  const readings: StatusReading[] = [];
+  for (const release of releases) {
+    if (name === undefined || release.name === name) readings.push(await takeReading(release));
+  }
+  const code = exitCode(readings);
+  if (output) {
+    const statuses = readings.map((reading) => ({ context, ...reading.status }));
+    return { output: formatJson(statuses), code };
+  }
+  return { output: formatOverview(readings, context, terminal.columns), code };
+}
+
+function exitCode(readings: readonly StatusReading[]): number {
+  return readings.every((reading) => hasNothingToReport(reading.status)) ? 0 : 2;
+}
+
+/** Refreshes until Ctrl-C or a closed pipe, even while the release or cluster is unavailable. */
+async function watch(
+  show: () => Promise<CommandResult>,
+  terminal: Terminal,
+): Promise<CommandResult> {
+  const { stdout } = terminal.streams;
+  const clear = stdout.isTTY ? CLEAR_SCREEN : '';
+  while (!stdout.errored) {
+    try {
+      const { output } = await show();
+      terminal.print(`${clear}${output}`);
+    } catch (error) {
+      if (!(error instanceof CommandError)) throw error;
+      terminal.info(`${clear}${error.message}`);
+    }
+    await sleep(REFRESH_MS);
+  }
+  return {};
+}

@@ -1,7 +1,13 @@
 import { type Command, formatJson, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
 import { formatProblems } from '../operations/status';
-import { findRelease } from '../release';
-import { selectShard, selectTopology } from '../topology';
+import { findRelease, type InstalledRelease } from '../release';
+import type { Session } from '../session';
+import {
+  type SwitchoverPlan,
+  type SwitchoverResult,
+  selectShard,
+  selectTopology,
+} from '../topology';
 
 /** Makes another member the master. */
 export const switchover: Command = {
@@ -36,28 +42,42 @@ not while slots are moving. After an election in that shard, the command first w
     const group = selectShard(release, shard)?.statefulSet.metadata.name;
     const status = await topology.readStatus(release);
     const plan = topology.planSwitchover(status, to as string | undefined, force === true, group);
-    const dryRun = (text: string) => ({
-      output: output ? formatJson({ master: plan.from, next: plan.to, dryRun: true }) : text,
-    });
-    const unmoved = `${plan.to} is already the master.\n`;
-    if (plan.from !== plan.to) {
-      // Check the permission to delete the pod before changing anything.
-      if (plan.deletesPod)
-        await release.kubectl.delete([`pod/${plan.from}`], '--dry-run=server', '--wait=false');
-      if (plan.note) terminal.info(plan.note);
-      const action = `Make ${plan.to} the master instead of ${plan.from}`;
-      if (!(await session.confirm(action, release))) return dryRun('');
-    } else if (session.dryRun) return dryRun(unmoved);
+
+    const isMove = plan.from !== plan.to;
+    const shouldProceed = isMove ? await confirmMove(release, plan, session) : !session.dryRun;
+    if (!shouldProceed) {
+      if (output) return { output: formatJson({ master: plan.from, next: plan.to, dryRun: true }) };
+      return { output: isMove ? '' : describeNoMove(plan) };
+    }
 
     const result = await topology.switchOver(release, plan, terminal);
-    const { master = 'Another member', pauseMilliseconds: pause, problem, problems } = result;
+    const { problem, problems } = result;
     if (problem !== undefined) terminal.warn(`${problem}.`);
-    const moved = `${master} is the master now. Writes stopped for ${pause} ms.\n`;
-    const text = pause === undefined ? unmoved : moved;
     const code = problem === undefined && problems.length === 0 ? 0 : 2;
+    if (output) return { output: formatJson(result), code };
     return {
-      output: output ? formatJson(result) : text + formatProblems(problems, terminal.columns),
+      output: describeResult(plan, result) + formatProblems(problems, terminal.columns),
       code,
     };
   },
 };
+
+/** @returns false for --dry-run */
+async function confirmMove(
+  release: InstalledRelease,
+  { from, to, deletesPod, note }: SwitchoverPlan,
+  session: Session,
+): Promise<boolean> {
+  // Check the permission to delete the pod before changing anything.
+  if (deletesPod) await release.kubectl.delete([`pod/${from}`], '--dry-run=server', '--wait=false');
+  if (note) session.terminal.info(note);
+  return session.confirm(`Make ${to} the master instead of ${from}`, release);
+}
+
+const describeNoMove = ({ to }: SwitchoverPlan) => `${to} is already the master.\n`;
+
+function describeResult(plan: SwitchoverPlan, result: SwitchoverResult): string {
+  const { master = 'Another member', pauseMilliseconds } = result;
+  if (pauseMilliseconds === undefined) return describeNoMove(plan);
+  return `${master} is the master now. Writes stopped for ${pauseMilliseconds} ms.\n`;
+}

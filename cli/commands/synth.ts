@@ -4,6 +4,8 @@ import { CommandError } from '../errors';
 import { writeOutput } from '../files';
 import { releaseFiles, renderReleaseFiles } from '../operations/synth';
 
+const looksLikeManifests = (text: string) => /^apiVersion:/m.test(text);
+
 /** Renders release files to manifests. */
 export const synth: Command = {
   name: 'synth',
@@ -18,13 +20,11 @@ export const synth: Command = {
     if (files.length === 0)
       throw new CommandError('synth needs a release file; npx cdk8s-redis-ha init creates one');
     const inputs = files.flatMap(releaseFiles);
-    const { manifests, warnings } = renderReleaseFiles(inputs, dirname(String(output ?? '.')));
+    const outputFolder = output === undefined ? '.' : dirname(String(output));
+    const { manifests, warnings } = renderReleaseFiles(inputs, outputFolder);
     terminal.warn(...warnings);
     if (output === undefined) return { output: manifests };
-    writeOutput(String(output), manifests, {
-      inputs,
-      replaces: (text) => /^apiVersion:/m.test(text),
-    });
+    writeOutput(String(output), manifests, { inputs, replaces: looksLikeManifests });
     return {};
   },
 };

@@ -1,7 +1,13 @@
 import { type Command, formatJson, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
+import type { Kubectl } from '../kube';
 import { uninstallRelease } from '../operations/uninstall';
 import { hasHistory } from '../release';
 import { counted, wrapped } from '../terminal';
+
+async function adviseReinstall(kubectl: Kubectl, name: string): Promise<string> {
+  const advice = 'To bring it back with its data, apply its file';
+  return (await hasHistory(kubectl, name)) ? `${advice}; see history.` : `${advice}.`;
+}
 
 /** Removes a release. */
 export const uninstall: Command = {
@@ -24,17 +30,16 @@ created, or Secrets that another workload in the namespace uses.`,
     const result = await uninstallRelease(given, deleteData === true, session);
     const { name, deleted, kept, outcome } = result;
     if (output) return { output: formatJson({ deleted, kept, dryRun: session.dryRun }) };
-    const seeHistory = (await hasHistory(session.kubectl, name)) ? '; see history' : '';
-    const lines = {
-      absent: [`${name} is already uninstalled.`],
-      planned: [],
-      uninstalled: [
-        `${name} is uninstalled: ${counted(deleted.length, 'object')} deleted.`,
-        ...(deleteData ? [] : [`To bring it back with its data, apply its file${seeHistory}.`]),
-      ],
-    }[outcome];
-    const list = kept.map(({ object, reason }) => `  ${object}: ${reason}`);
-    const text = [...lines, ...(list.length > 0 ? ['Kept:', ...list] : []), ''].join('\n');
+
+    const lines: string[] = [];
+    if (outcome === 'absent') lines.push(`${name} is already uninstalled.`);
+    if (outcome === 'uninstalled') {
+      lines.push(`${name} is uninstalled: ${counted(deleted.length, 'object')} deleted.`);
+      if (!deleteData) lines.push(await adviseReinstall(session.kubectl, name));
+    }
+    if (kept.length > 0)
+      lines.push('Kept:', ...kept.map(({ object, reason }) => `  ${object}: ${reason}`));
+    const text = lines.map((line) => `${line}\n`).join('');
     return { output: wrapped(text, session.terminal.columns) };
   },
 };

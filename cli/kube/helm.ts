@@ -22,7 +22,10 @@ export interface InstalledHelmRelease {
   readonly values: { readonly [key: string]: unknown };
 }
 
-/** `helm get metadata` lacks the addresses, which tell charts of the same name apart. */
+/**
+ * A template for `helm get all` that prints one value on each line. `helm get metadata` lacks the
+ * chart's URLs, which tell charts of the same name apart.
+ */
 const METADATA = `{{.Release.Namespace}}
 {{with .Release.Chart.Metadata}}{{.Name}}
 {{.Version}}

@@ -1,5 +1,6 @@
 export * from './helm';
 export * from './kubectl';
+export * from './kubectl-error';
 export * from './manifest';
 export * from './objects';
 export * from './pods';

@@ -1,10 +1,14 @@
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import {
+  type ChildProcess,
+  type ChildProcessWithoutNullStreams,
+  spawn,
+  spawnSync,
+} from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { CommandError } from '../errors';
+import { KubectlError, toKubectlError, unless } from './kubectl-error';
 import type { KubeObject, Resource, Resources } from './objects';
-import { stripLogPrefix } from './pods';
 
 export interface RunOptions {
   readonly input?: string | Buffer | Readable;
@@ -27,57 +31,10 @@ export interface ExecOptions extends RunOptions {
   readonly container?: string;
 }
 
-export type Failure =
-  | 'no kubectl'
-  | 'unreachable'
-  | 'timeout'
-  | 'forbidden'
-  | 'not found'
-  | 'invalid'
-  /** The `exec` command ran and failed. */
-  | 'command'
-  | 'other';
+const DEFAULT_TIMEOUT_SECONDS = 60;
 
-/** A kubectl failure, with a one-sentence message. */
-export class KubectlError extends CommandError {
-  public constructor(
-    public readonly failure: Failure,
-    message: string,
-    public readonly stderr = '',
-    public readonly stdout = '',
-  ) {
-    super(message, failure === 'invalid' ? 2 : 1);
-  }
-
-  /** The exit code of the command that `exec` ran in the pod. */
-  public get podExitCode(): number | undefined {
-    return Number(POD_EXIT.exec(this.stderr)?.[1]) || undefined;
-  }
-}
-
-const POD_EXIT = /^command terminated with exit code (\d+)/m;
-
-/** Something that kubectl could not read. */
-export interface ReadError {
-  readonly subject: string;
-  readonly failure: Failure;
-  readonly message: string;
-  /** Whether the result is complete enough without it. */
-  readonly isOptional: boolean;
-}
-
-/** Collects the failures of reads that a command can do without. */
-export class ReadErrors {
-  public readonly list: ReadError[] = [];
-
-  public attempt<T>(subject: string, read: Promise<T>, isOptional = false): Promise<T | undefined> {
-    return read.catch((error) => {
-      if (!(error instanceof KubectlError)) throw error;
-      this.list.push({ subject, failure: error.failure, message: error.message, isOptional });
-      return undefined;
-    });
-  }
-}
+/** The line break after the closing brace of a JSON document. */
+const DOCUMENT_END = /(?<=^\})\n/m;
 
 interface KubeConfig {
   readonly contexts?: { name?: string; context?: { namespace?: string } }[];
@@ -111,8 +68,11 @@ export class Kubectl {
     const config = await this.json<KubeConfig>(['config', 'view', '--minify']).catch(
       unless('other'),
     );
-    const [{ name = 'in-cluster', context = {} } = {}] = config?.contexts ?? [];
-    return { context: name, namespace: this.flags.namespace ?? context.namespace ?? 'default' };
+    const current = config?.contexts?.[0];
+    return {
+      context: current?.name ?? 'in-cluster',
+      namespace: this.flags.namespace ?? current?.context?.namespace ?? 'default',
+    };
   }
 
   /** The objects of one or more kinds. */
@@ -128,8 +88,10 @@ export class Kubectl {
   /** The names of a Secret's keys. Its values never leave kubectl. */
   public async secretKeys(name: string): Promise<string[] | undefined> {
     const template = '--output=go-template=keys:{{range $key, $_ := .data}} {{$key}}{{end}}';
-    const [mark, ...keys] = (await this.run(['get', 'secret', name, template])).split(' ');
-    return mark === 'keys:' ? keys : undefined;
+    // The output is `keys: password user`.
+    const output = await this.run(['get', 'secret', name, template]);
+    const [label, ...keys] = output.split(' ');
+    return label === 'keys:' ? keys : undefined;
   }
 
   /** Applies objects, and returns them as the API server stored them. */
@@ -142,8 +104,8 @@ export class Kubectl {
     const input = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
     const text = await this.run([...command, '--filename=-', '--output=json'], { input });
     // `replace` prints one object after another, instead of a list.
-    const documents = text.split(/(?<=^\})\n/m).filter((each) => each.trim() !== '');
-    return documents.flatMap((each) => listItems<KubeObject>(JSON.parse(each)));
+    const documents = text.split(DOCUMENT_END).filter((document) => document.trim() !== '');
+    return documents.flatMap((document) => listItems<KubeObject>(JSON.parse(document)));
   }
 
   /** Deletes objects such as `pod/redis-0`, if they exist. Waits, unless `--wait=false`. */
@@ -182,46 +144,28 @@ export class Kubectl {
 
   /** Runs kubectl, and returns its standard output. */
   public async run(args: readonly string[], options: RunOptions = {}): Promise<string> {
-    const { input, output, onLine, signal, seconds = 60 } = options;
+    const { signal, seconds = DEFAULT_TIMEOUT_SECONDS } = options;
     const child = spawn('kubectl', this.withFlags(args));
+    const finishStreams = connectStreams(child, options);
+
     const stop = () => child.kill();
-    const [stdout, stderr]: Buffer[][] = [[], []];
-    child.stderr.on('data', (chunk) => stderr.push(chunk));
-    if (output === undefined && onLine === undefined)
-      child.stdout.on('data', (chunk) => stdout.push(chunk));
-    if (onLine) createInterface({ input: child.stdout }).on('line', onLine);
-
-    // If kubectl stops reading, its exit code says why. An error on our side must not look like
-    // EOF.
-    let streamError: unknown;
-    const fail = (error: unknown) => {
-      streamError = error;
+    let hasTimedOut = false;
+    const onTimeout = () => {
+      hasTimedOut = true;
       stop();
     };
-    child.stdin.on('error', () => {});
-    if (typeof input === 'object' && 'pipe' in input) input.on('error', fail).pipe(child.stdin);
-    else child.stdin.end(input);
-    const written = output && pipeline(child.stdout, output).catch(fail);
-
-    let isLate = false;
-    const expire = () => {
-      isLate = true;
-      stop();
-    };
-    const timer = Number.isFinite(seconds) ? setTimeout(expire, seconds * 1000) : undefined;
+    const timer = Number.isFinite(seconds) ? setTimeout(onTimeout, seconds * 1000) : undefined;
     signal?.addEventListener('abort', stop);
     const code = await waitForExit(child).finally(() => {
       clearTimeout(timer);
       signal?.removeEventListener('abort', stop);
     });
-    await written;
-    if (streamError) throw streamError;
-    const [out, errors] = [stdout, stderr].map((chunks) => Buffer.concat(chunks).toString());
-    if (code === 0) return out;
-    const [failure, message]: [Failure, string] = isLate
-      ? ['timeout', `kubectl ${args[0]} got no answer within ${seconds} seconds`]
-      : classifyError(errors);
-    throw new KubectlError(failure, message, errors, out);
+
+    const { stdout, stderr } = await finishStreams();
+    if (code === 0) return stdout;
+    if (!hasTimedOut) throw toKubectlError(stderr, stdout);
+    const message = `kubectl ${args[0]} got no answer within ${seconds} seconds`;
+    throw new KubectlError('timeout', message, stderr, stdout);
   }
 
   /** Runs kubectl on the standard streams of this process, and returns its exit code. */
@@ -235,26 +179,48 @@ export class Kubectl {
   }
 }
 
-/** For `catch`: turns these kubectl failures (by default, all) into undefined. */
-export const unless =
-  (...failures: Failure[]) =>
-  (error: unknown): undefined => {
-    if (!(error instanceof KubectlError)) throw error;
-    if (failures.length > 0 && !failures.includes(error.failure)) throw error;
-    return undefined;
-  };
+/**
+ * Feeds kubectl its input, and passes on or collects what it prints.
+ *
+ * @returns a function to call after kubectl has exited. It returns the collected text, or throws
+ * the error of the caller's `input` or `output` stream.
+ */
+function connectStreams(
+  child: ChildProcessWithoutNullStreams,
+  { input, output, onLine }: RunOptions,
+): () => Promise<{ stdout: string; stderr: string }> {
+  const stdout: Buffer[] = [];
+  const stderr: Buffer[] = [];
+  child.stderr.on('data', (chunk) => stderr.push(chunk));
+  if (output === undefined && onLine === undefined)
+    child.stdout.on('data', (chunk) => stdout.push(chunk));
+  if (onLine) createInterface({ input: child.stdout }).on('line', onLine);
 
-/** For `catch`: puts the message of a failed kubectl or script into a sentence. */
-export const explain =
-  (sentence: (reason: string) => string) =>
-  (error: unknown): never => {
-    if (!(error instanceof KubectlError)) throw error;
-    throw new CommandError(sentence(error.message));
+  // If one of the caller's streams fails, kill kubectl. It must not take that for the end of input.
+  let streamError: unknown;
+  const fail = (error: unknown) => {
+    streamError = error;
+    child.kill();
   };
+  // Writing fails if kubectl has stopped reading. Its exit code then says why.
+  child.stdin.on('error', () => {});
+  const isStream = typeof input === 'object' && 'pipe' in input;
+  if (isStream) input.on('error', fail).pipe(child.stdin);
+  else child.stdin.end(input);
+  const written = output && pipeline(child.stdout, output).catch(fail);
+
+  return async () => {
+    await written;
+    if (streamError) throw streamError;
+    return { stdout: Buffer.concat(stdout).toString(), stderr: Buffer.concat(stderr).toString() };
+  };
+}
 
 /** kubectl prints a list, a single object, or nothing. */
-const listItems = <T>(output: (T & { items?: T[] }) | undefined): T[] =>
-  output === undefined ? [] : (output.items ?? [output]);
+function listItems<T>(output: (T & { items?: T[] }) | undefined): T[] {
+  if (output === undefined) return [];
+  return output.items ?? [output];
+}
 
 function waitForExit(child: ChildProcess): Promise<number> {
   running.add(child);
@@ -265,37 +231,4 @@ function waitForExit(child: ChildProcess): Promise<number> {
       reject(new KubectlError('no kubectl', code === 'ENOENT' ? missing : message));
     });
   }).finally(() => running.delete(child));
-}
-
-function classifyError(stderr: string): [Failure, string] {
-  // kubectl logs each retry before it prints its conclusion.
-  const lines = stderr.split('\n').filter((line) => line.trim() && !/^[EIW]\d{4} /.test(line));
-  const last = (lines.at(-1) ?? 'it failed without a message').trim();
-  const exit = POD_EXIT.exec(last);
-  if (exit)
-    return [
-      'command',
-      stripLogPrefix(lines.at(-2) ?? `the command in the pod exited with ${exit[1]}`),
-    ];
-
-  // For rejected objects, kubectl prints the entire objects before the reason.
-  const refused = [...stderr.matchAll(/\w+ "[^"]*" is invalid: .*/g)].map(([text]) => `  ${text}`);
-  if (refused.length > 0) return ['invalid', `Kubernetes refuses:\n${refused.join('\n')}`];
-
-  const denied = /User "([^"]*)" cannot (\w+) resource "([^"]*)"(?:.* namespace "([^"]*)")?/;
-  const [, user, verb, resource, namespace] = denied.exec(stderr) ?? [];
-  if (user !== undefined) {
-    const where = namespace ? ` in the namespace ${namespace}` : '';
-    return ['forbidden', `${user} is not allowed to ${verb} ${resource}${where}`];
-  }
-  const reason = last.replace(/^(error|Error from server( \(\w+\))?): /, '');
-  if (/\(Forbidden\)/.test(last)) return ['forbidden', reason];
-  if (/\(NotFound\)/.test(last)) return ['not found', reason];
-  if (/You must be logged in/.test(last))
-    return ['unreachable', 'the cluster rejects your credentials: log in again'];
-  if (/Unable to connect to the server|connection to the server .* was refused/.test(last)) {
-    const cause = reason.replace(/^Unable to connect to the server: | - did you specify.*/g, '');
-    return ['unreachable', `cannot reach the cluster (${cause}): check --context and --kubeconfig`];
-  }
-  return ['other', `kubectl: ${reason}`];
 }

@@ -1,5 +1,7 @@
+// Names, selects and matches the objects of releases, in manifests or on a cluster.
+
 import { RELEASE_LABEL } from '../../lib/internal';
-import { COMPONENT_LABEL, filterKind, type KubeObject } from './objects';
+import { COMPONENT_LABEL, filterKind, type KubeObject, type StatefulSet } from './objects';
 
 /** The name of the release that an object belongs to. */
 export const releaseName = (object: KubeObject | null) => object?.metadata?.labels?.[RELEASE_LABEL];
@@ -22,9 +24,10 @@ export const objectReference = ({ kind, metadata }: KubeObject) =>
 export const objectNames = (objects: readonly KubeObject[]) =>
   objects.map(({ metadata }) => metadata.name).join(', ');
 
-/** The name suffix of an immutable ConfigMap, which is replaced on every change. */
+/** The suffix in `redis-config-1a2b3c4d`, an immutable ConfigMap that every change replaces. */
 const HASH = /-[0-9a-f]{8}$/;
 
+/** Whether an object is a ConfigMap whose name ends with a hash of its content. */
 export const isVersioned = ({ kind, metadata }: KubeObject) =>
   kind === 'ConfigMap' && HASH.test(metadata.name);
 
@@ -33,13 +36,16 @@ export const isVersioned = ({ kind, metadata }: KubeObject) =>
  * created from the backup CronJob, whether on schedule or manually.
  */
 export function declared(objects: readonly KubeObject[]): KubeObject[] {
-  const own = objects.filter(
-    (each) =>
-      each.kind !== 'Job' ||
-      (each.metadata.labels?.[COMPONENT_LABEL] !== 'backup' && !each.metadata.ownerReferences),
-  );
-  const specs = JSON.stringify(own.map((each) => 'spec' in each && each.spec));
-  return own.filter((each) => !isVersioned(each) || specs.includes(`"${each.metadata.name}"`));
+  const applied = objects.filter((object) => !isSpawnedJob(object));
+  // The current ConfigMap is the one whose name occurs in the spec of some workload.
+  const specs = JSON.stringify(applied.map((object) => ('spec' in object ? object.spec : {})));
+  const isInUse = ({ metadata }: KubeObject) => specs.includes(`"${metadata.name}"`);
+  return applied.filter((object) => !isVersioned(object) || isInUse(object));
+}
+
+function isSpawnedJob({ kind, metadata }: KubeObject): boolean {
+  if (kind !== 'Job') return false;
+  return metadata.labels?.[COMPONENT_LABEL] === 'backup' || Boolean(metadata.ownerReferences);
 }
 
 /** An object before and after an apply. */
@@ -49,40 +55,51 @@ export interface Pair<T = KubeObject> {
 }
 
 /** The objects that exist before and after, by kind, namespace and name. */
-export function pairObjects<T extends KubeObject>(before: readonly T[], after: readonly T[]) {
-  return after.flatMap((each): Pair<T>[] => {
-    const other = before.find((candidate) => isSame(candidate, each));
-    return other === undefined ? [] : [{ before: other, after: each }];
-  });
+export function pairObjects<T extends KubeObject>(
+  before: readonly T[],
+  after: readonly T[],
+): Pair<T>[] {
+  const pairs: Pair<T>[] = [];
+  for (const object of after) {
+    const earlier = before.find((candidate) => isSameObject(candidate, object));
+    if (earlier !== undefined) pairs.push({ before: earlier, after: object });
+  }
+  return pairs;
 }
 
 /** The objects of the first list that are not in the second one. */
 export function without<T extends KubeObject>(
   objects: readonly T[],
-  others: readonly KubeObject[],
-) {
-  return objects.filter((each) => !others.some((other) => isSame(each, other)));
+  excluded: readonly KubeObject[],
+): T[] {
+  return objects.filter((object) => !excluded.some((candidate) => isSameObject(object, candidate)));
+}
+
+/** The first StatefulSet of each release. */
+export function firstSets(objects: readonly KubeObject[]): StatefulSet[] {
+  const sets = filterKind(objects, 'StatefulSet');
+  const firstOfRelease = (set: StatefulSet) => sets.find((first) => isSameRelease(set, first));
+  return sets.filter((set) => set === firstOfRelease(set));
+}
+
+export function isSameRelease(a: KubeObject, b: KubeObject): boolean {
+  return releaseName(a) === releaseName(b) && inSameNamespace(a, b);
+}
+
+/** Two revisions of a ConfigMap count as the same object. */
+function isSameObject(a: KubeObject, b: KubeObject): boolean {
+  return a.kind === b.kind && nameWithoutHash(a) === nameWithoutHash(b) && inSameNamespace(a, b);
 }
 
 /** A manifest without a namespace gets one when it is applied, so it matches any namespace. */
-function inSameNamespace({ metadata: one }: KubeObject, { metadata: other }: KubeObject) {
-  return !one.namespace || !other.namespace || one.namespace === other.namespace;
+function inSameNamespace(a: KubeObject, b: KubeObject): boolean {
+  if (!a.metadata.namespace || !b.metadata.namespace) return true;
+  return a.metadata.namespace === b.metadata.namespace;
 }
 
-export const isSameRelease = (one: KubeObject, other: KubeObject) =>
-  releaseName(one) === releaseName(other) && inSameNamespace(one, other);
-
-/** The first StatefulSet of each release. */
-export const firstSets = (objects: readonly KubeObject[]) =>
-  filterKind(objects, 'StatefulSet').filter(
-    (set, index, all) => all.findIndex((other) => isSameRelease(set, other)) === index,
-  );
-
-const isSame = (one: KubeObject, other: KubeObject) =>
-  one.kind === other.kind && lastingName(one) === lastingName(other) && inSameNamespace(one, other);
-
-const lastingName = ({ kind, metadata: { name } }: KubeObject) =>
-  kind === 'ConfigMap' ? name.replace(HASH, '') : name;
+function nameWithoutHash({ kind, metadata }: KubeObject): string {
+  return kind === 'ConfigMap' ? metadata.name.replace(HASH, '') : metadata.name;
+}
 
 /** A StatefulSet's pod names, from ordinal `from` up to but excluding `to`. */
 export const podNames = (name: string, from: number, to: number) =>

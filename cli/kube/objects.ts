@@ -1,3 +1,5 @@
+// The types of the Kubernetes objects that kubectl returns.
+
 import type * as apps from 'kubernetes-types/apps/v1';
 import type * as batch from 'kubernetes-types/batch/v1';
 import type * as core from 'kubernetes-types/core/v1';
@@ -5,18 +7,20 @@ import type { ObjectMeta } from 'kubernetes-types/meta/v1';
 import type * as networking from 'kubernetes-types/networking/v1';
 import type * as storage from 'kubernetes-types/storage/v1';
 
-export type { Container, ContainerStatus, PodSpec } from 'kubernetes-types/core/v1';
+export type { Container, ContainerStatus, PodSpec, Volume } from 'kubernetes-types/core/v1';
 
 /** The schema makes every field optional, even those that the API server always fills in. */
 type With<T, Field extends keyof T> = T & Required<Pick<T, Field>>;
 
+/** An object as the API server returns it: with its metadata, and with these fields. */
 type Stored<T, Field extends keyof T = never> = With<T, Field> & {
   apiVersion: string;
   kind: string;
   metadata: With<ObjectMeta, 'name' | 'namespace' | 'uid' | 'creationTimestamp'>;
 };
 
-type Other<Name extends string, Spec = object> = Stored<{ kind: Name; spec: Spec }>;
+/** A kind of which the command line reads little or nothing besides the metadata. */
+type Opaque<Name extends string, Spec = object> = Stored<{ kind: Name; spec: Spec }>;
 
 export type PodTemplate = With<core.PodTemplateSpec, 'metadata' | 'spec'>;
 type Replicated = { spec: { replicas: number; template: PodTemplate } };
@@ -50,10 +54,10 @@ export interface Resources {
   'jobs.batch': Job;
   'cronjobs.batch': CronJob;
   'networkpolicies.networking.k8s.io': Stored<networking.NetworkPolicy, 'spec'>;
-  'poddisruptionbudgets.policy': Other<'PodDisruptionBudget'>;
-  'servicemonitors.monitoring.coreos.com': Other<'ServiceMonitor'>;
-  'prometheusrules.monitoring.coreos.com': Other<'PrometheusRule'>;
-  'certificates.cert-manager.io': Other<'Certificate', { secretName: string; issuerRef: object }>;
+  'poddisruptionbudgets.policy': Opaque<'PodDisruptionBudget'>;
+  'servicemonitors.monitoring.coreos.com': Opaque<'ServiceMonitor'>;
+  'prometheusrules.monitoring.coreos.com': Opaque<'PrometheusRule'>;
+  'certificates.cert-manager.io': Opaque<'Certificate', { secretName: string; issuerRef: object }>;
 }
 
 export type Resource = keyof Resources;
@@ -61,10 +65,13 @@ export type Resource = keyof Resources;
 export type KubeObject = Resources[Exclude<Resource, 'controllerrevisions.apps'>];
 
 /** The objects of one kind in a mixed list. */
-export const filterKind = <Kind extends KubeObject['kind']>(
+export function filterKind<Kind extends KubeObject['kind']>(
   objects: readonly KubeObject[],
   kind: Kind,
-) => objects.filter((each): each is Extract<KubeObject, { kind: Kind }> => each.kind === kind);
+) {
+  type OfKind = Extract<KubeObject, { kind: Kind }>;
+  return objects.filter((object): object is OfKind => object.kind === kind);
+}
 
 export const COMPONENT_LABEL = 'app.kubernetes.io/component';
 
@@ -72,10 +79,25 @@ export const COMPONENT_LABEL = 'app.kubernetes.io/component';
 export const findCondition = (object: Pod | Node | Job | undefined, name: string) =>
   object?.status?.conditions?.find(({ type }) => type === name);
 
+/** A number, an optional prefix, and an `i` for powers of 1024: `100`, `500M`, `1.5Gi`. */
+const QUANTITY = /^([\d.]+)([mkKMGTP]?)(i?)$/;
+
+const EXPONENTS: { readonly [prefix: string]: number } = {
+  '': 0,
+  k: 1,
+  K: 1,
+  M: 2,
+  G: 3,
+  T: 4,
+  P: 5,
+};
+
 /** The bytes in a Kubernetes quantity; NaN if it is none. */
 export function bytes(text: unknown): number {
-  const [, digits, prefix, binary] = /^([\d.]+)([mkKMGTP]?)(i?)$/.exec(String(text)) ?? [];
+  const match = QUANTITY.exec(String(text));
+  if (match === null) return Number.NaN;
+  const [, digits, prefix, binary] = match;
   if (prefix === 'm') return Number(digits) / 1000;
-  const power = prefix ? 'KMGTP'.indexOf(prefix.toUpperCase()) + 1 : 0;
-  return Number(digits) * (binary ? 1024 : 1000) ** power;
+  const base = binary ? 1024 : 1000;
+  return Number(digits) * base ** EXPONENTS[prefix];
 }

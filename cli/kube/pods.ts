@@ -1,7 +1,7 @@
 import { printable } from '../text';
 import { type ContainerStatus, findCondition, type Node, type Pod } from './objects';
 
-/** The init containers first. */
+/** The statuses of all containers of a pod, the init containers first. */
 export const containerStatuses = (pod: Pod | undefined): ContainerStatus[] => [
   ...(pod?.status.initContainerStatuses ?? []),
   ...(pod?.status.containerStatuses ?? []),
@@ -15,10 +15,11 @@ export const isReady = (pod: Pod | undefined) =>
 export const podRevision = (pod: Pod | undefined) =>
   pod?.metadata.labels?.['controller-revision-hash'];
 
+/** Whether a node's kubelet has stopped reporting to the API server. */
 export const isLost = (node: Node | undefined) =>
   findCondition(node, 'Ready')?.status === 'Unknown';
 
-/** A pod's node, until its kubelet acknowledges the pod. The node may have just failed. */
+/** The node of a pod that is scheduled but that no kubelet has started. It may have just failed. */
 export const silentNode = (pod: Pod | undefined) =>
   pod?.status.startTime ? undefined : pod?.spec?.nodeName;
 
@@ -26,19 +27,22 @@ export const silentNode = (pod: Pod | undefined) =>
 export function waitingMessage(pod: Pod | undefined): string | undefined {
   const waiting = containerStatuses(pod)
     .map(({ state }) => state?.waiting)
-    .find((each) => each?.message && each.reason !== 'CrashLoopBackOff');
+    .find((state) => state?.message && state.reason !== 'CrashLoopBackOff');
   const message = findCondition(pod, 'PodScheduled')?.message ?? waiting?.message;
   return message && shorten(message);
 }
 
 const LONGEST_REASON = 160;
 
+/** A period before a space or at the end, but not one in `registry.example.com`. */
+const SENTENCE_END = /\.(?: |$)/;
+
 /**
  * The first sentence of a message from Kubernetes. Of a long chain of wrapped errors, the first
  * link says what failed, and the last ones say why.
  */
 export function shorten(message: string): string {
-  const [sentence] = printable(message).split(/\.(?: |$)/);
+  const [sentence] = printable(message).split(SENTENCE_END);
   if (sentence.length <= LONGEST_REASON) return sentence;
   const [first, ...links] = sentence.split(': ');
   while (links.length > 1 && [first, ...links].join(': ').length > LONGEST_REASON) links.shift();
@@ -48,7 +52,7 @@ export function shorten(message: string): string {
 export interface PodState {
   /** `starting` is a pod that is missing, or waits for its containers without a known error. */
   readonly state: 'running' | 'starting' | 'node-lost' | 'down';
-  /** The same for people: `Running`, or why the pod does not run. */
+  /** The state in words: `Running`, or why the pod does not run. */
   readonly pod: string;
 }
 
@@ -60,13 +64,20 @@ export function podState(pod: Pod | undefined, node?: Node): PodState {
   if (message !== undefined) return { state: 'down', pod: message };
   const waiting = containerStatuses(pod).find(({ state }) => state?.waiting)?.state?.waiting;
   const reason = waiting?.reason ?? pod.status.phase ?? 'Pending';
+  if (reason === 'Running') return { state: 'running', pod: reason };
   const isStarting = ['Pending', 'PodInitializing', 'ContainerCreating'].includes(reason);
-  return {
-    state: reason === 'Running' ? 'running' : isStarting ? 'starting' : 'down',
-    pod: reason,
-  };
+  return { state: isStarting ? 'starting' : 'down', pod: reason };
 }
 
+/** `2026-12-24T02:00:09Z upload.sh: `, where the name of the script is optional. */
+const SCRIPT_LOG_PREFIX = /^\S+Z (\S+: )?/;
+
+/** `1:M 24 Dec 2026 02:00:09.123 # ` */
+const SERVER_LOG_PREFIX = /^\d+:[A-Z] \d+ \w+ \d+ [\d:.]+ [-.*#] /;
+
 /** Strips the timestamp and the name of the script or server from a log line. */
-export const stripLogPrefix = (line: string) =>
-  line.trim().replace(/^(\S+Z (\S+: )?|\d+:[A-Z] \d+ \w+ \d+ [\d:.]+ [-.*#] )/, '');
+export function stripLogPrefix(line: string): string {
+  const text = line.trim();
+  const prefix = SCRIPT_LOG_PREFIX.test(text) ? SCRIPT_LOG_PREFIX : SERVER_LOG_PREFIX;
+  return text.replace(prefix, '');
+}

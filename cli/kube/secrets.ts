@@ -1,4 +1,4 @@
-import type { Container, PodSpec } from './objects';
+import type { Container, PodSpec, Volume } from './objects';
 
 /** A Secret that a pod uses. */
 export interface SecretUse {
@@ -21,23 +21,30 @@ interface SecretSource {
 
 /** The Secrets in the volumes and environment variables of a pod spec. */
 export function secretUses(spec: PodSpec | undefined): SecretUse[] {
-  const use = (source: SecretSource | undefined, volume?: string): SecretUse[] => {
-    if (!source) return [];
-    const { name = '', secretName = name, key, items = [], optional = false } = source;
-    const keys = key === undefined ? items.map((item) => item.key) : [key];
-    return [{ name: secretName, keys, optional, volume }];
-  };
-  return [
-    ...(spec?.volumes ?? []).flatMap((volume) =>
-      [volume, ...(volume.projected?.sources ?? [])].flatMap(({ secret }) =>
-        use(secret, volume.name),
-      ),
-    ),
-    ...allContainers(spec).flatMap(({ env = [], envFrom = [] }) => [
-      ...env.flatMap(({ valueFrom }) => use(valueFrom?.secretKeyRef)),
-      ...envFrom.flatMap(({ secretRef }) => use(secretRef)),
-    ]),
-  ];
+  const volumes = spec?.volumes ?? [];
+  return [...volumes.flatMap(usesInVolume), ...allContainers(spec).flatMap(usesInEnvironment)];
+}
+
+function usesInVolume({ name, secret, projected }: Volume): SecretUse[] {
+  const projectedSecrets = (projected?.sources ?? []).map((source) => source.secret);
+  return toUses([secret, ...projectedSecrets], name);
+}
+
+function usesInEnvironment({ env = [], envFrom = [] }: Container): SecretUse[] {
+  const singleKeys = env.map(({ valueFrom }) => valueFrom?.secretKeyRef);
+  const wholeSecrets = envFrom.map(({ secretRef }) => secretRef);
+  return toUses([...singleKeys, ...wholeSecrets]);
+}
+
+function toUses(sources: readonly (SecretSource | undefined)[], volume?: string): SecretUse[] {
+  return sources
+    .filter((source): source is SecretSource => Boolean(source))
+    .map(({ name, secretName, key, items = [], optional = false }) => ({
+      name: secretName ?? name ?? '',
+      keys: key === undefined ? items.map((item) => item.key) : [key],
+      optional,
+      volume,
+    }));
 }
 
 export const allContainers = (spec: PodSpec | undefined): Container[] => [

@@ -1,30 +1,25 @@
+// Writes manifests so that fields which they no longer have are removed from the live objects. A
+// plain `kubectl apply` removes only the fields that an earlier client-side apply has recorded, so
+// an object that another tool has created needs another command.
+
 import { RELEASE_LABEL } from '../../lib/internal';
 import type { Kubectl } from './kubectl';
 import { isOfRelease, lastApplied, pairObjects } from './manifest';
 import type { KubeObject } from './objects';
 
 const APPLY = ['apply'];
+const REPLACE = ['replace'];
 
 /** The flags of an apply that takes fields from their other managers. */
 export const SERVER_SIDE = ['--server-side', '--force-conflicts'];
 
-/** The fields that a manager owns. */
+/** The fields that a field manager owns, as a tree. Each name has the prefix `f:`. */
 type Fields = { readonly [field: string]: Fields | undefined };
 
-/**
- * The kubectl command that also removes the fields that an object's manifest no longer has. A
- * client-side apply removes only those that an earlier client-side apply has recorded.
- */
-function commandFor(live: KubeObject | undefined): string[] {
-  if (live === undefined || !isOfRelease(live) || live.kind === 'Job') return APPLY;
-  const installer = live.metadata.managedFields?.find(
-    ({ operation, fieldsV1 }) =>
-      operation === 'Apply' &&
-      (fieldsV1 as Fields | undefined)?.['f:metadata']?.['f:labels']?.[`f:${RELEASE_LABEL}`],
-  )?.manager;
-  // For the manager `kubectl`, the API server keeps an existing record up to date.
-  if (lastApplied(live) && (installer ?? 'kubectl') === 'kubectl') return APPLY;
-  return installer ? ['apply', ...SERVER_SIDE, `--field-manager=${installer}`] : ['replace'];
+/** The manifests that one kubectl command writes. */
+interface Batch {
+  readonly command: readonly string[];
+  readonly items: KubeObject[];
 }
 
 /**
@@ -38,32 +33,67 @@ export async function write(
   kubectl: Kubectl,
   live: readonly KubeObject[],
   manifests: readonly KubeObject[],
-  { isDryRun = false, replaced = [] as readonly KubeObject[] } = {},
+  {
+    isDryRun = false,
+    replaced = [],
+  }: { isDryRun?: boolean; replaced?: readonly KubeObject[] } = {},
 ): Promise<KubeObject[]> {
-  // New objects go first, because a changed pod template may need them.
-  const groups = new Map<string, { command: string[]; items: KubeObject[] }>([
-    [APPLY.join(), { command: APPLY, items: [] }],
-  ]);
-  for (const each of manifests) {
-    // `pairObjects` alone would also match the ConfigMap of an earlier revision.
-    const namesakes = live.filter(({ metadata }) => metadata.name === each.metadata.name);
-    const old = pairObjects(namesakes, [each])[0]?.before;
-    const command = replaced.includes(old) ? ['replace'] : commandFor(old);
-    const { items } = groups.get(command.join()) ?? { items: [] };
-    // A load balancer's controller relies on its finalizer.
-    const finalizers = command[0] === 'replace' && old.metadata.finalizers;
-    const item = finalizers ? { ...each, metadata: { finalizers, ...each.metadata } } : each;
-    groups.set(command.join(), { command, items: [...items, item] });
+  // The plain apply goes first. It has the new objects, which a changed pod template may need.
+  const plainApply: Batch = { command: APPLY, items: [] };
+  const batches = [plainApply];
+  for (const manifest of manifests) {
+    const existing = findLiveObject(live, manifest);
+    const command = chooseCommand(existing, replaced);
+    const item = command === REPLACE ? withFinalizers(manifest, existing) : manifest;
+    const batch = batches.find((candidate) => candidate.command.join() === command.join());
+    if (batch) batch.items.push(item);
+    else batches.push({ command, items: [item] });
   }
+
+  const flags = isDryRun ? ['--dry-run=server'] : [];
   const stored: KubeObject[] = [];
-  for (const { command, items } of groups.values()) {
-    if (items.length === 0) continue;
-    stored.push(...(await kubectl.send(items, ...command, ...(isDryRun ? DRY_RUN : []))));
+  for (const { command, items } of batches) {
+    if (items.length > 0) stored.push(...(await kubectl.send(items, ...command, ...flags)));
   }
   // Record the manifests, so that a later `kubectl apply` can remove fields too.
-  const unrecorded = manifests.filter((each) => !groups.get(APPLY.join())?.items.includes(each));
+  const unrecorded = manifests.filter((manifest) => !plainApply.items.includes(manifest));
   if (!isDryRun && unrecorded.length > 0) await kubectl.apply(unrecorded);
   return stored;
 }
 
-const DRY_RUN = ['--dry-run=server'];
+function findLiveObject(live: readonly KubeObject[], manifest: KubeObject): KubeObject | undefined {
+  // `pairObjects` alone would also match the ConfigMap of an earlier revision.
+  const sameName = live.filter(({ metadata }) => metadata.name === manifest.metadata.name);
+  return pairObjects(sameName, [manifest]).at(0)?.before;
+}
+
+function chooseCommand(
+  existing: KubeObject | undefined,
+  replaced: readonly KubeObject[],
+): readonly string[] {
+  if (existing === undefined) return APPLY;
+  if (replaced.includes(existing)) return REPLACE;
+  if (!isOfRelease(existing) || existing.kind === 'Job') return APPLY;
+
+  const installer = findServerSideInstaller(existing);
+  // The API server keeps the record of a client-side apply up to date, but only for `kubectl`.
+  const isRecordCurrent = installer === undefined || installer === 'kubectl';
+  if (lastApplied(existing) && isRecordCurrent) return APPLY;
+  return installer ? ['apply', ...SERVER_SIDE, `--field-manager=${installer}`] : REPLACE;
+}
+
+/** The field manager that has set the release's label with a server-side apply, if any has. */
+function findServerSideInstaller({ metadata }: KubeObject): string | undefined {
+  const entry = metadata.managedFields?.find(({ operation, fieldsV1 }) => {
+    const labels = (fieldsV1 as Fields | undefined)?.['f:metadata']?.['f:labels'];
+    return operation === 'Apply' && labels?.[`f:${RELEASE_LABEL}`] !== undefined;
+  });
+  return entry?.manager;
+}
+
+/** `replace` would drop the finalizers, and the controller of a load balancer relies on its own. */
+function withFinalizers(manifest: KubeObject, existing: KubeObject | undefined): KubeObject {
+  const finalizers = existing?.metadata.finalizers;
+  if (!finalizers) return manifest;
+  return { ...manifest, metadata: { finalizers, ...manifest.metadata } };
+}

@@ -1,20 +1,38 @@
 /**
- * On the CronJob: the file of the last backup before a restore, which no longer describes the data.
+ * `restore` puts this annotation on the backup CronJob. It names the file of the last backup before
+ * the restore, so that `status` does not compare the restored data with that backup.
  */
 export const RESTORED_ANNOTATION = 'cdk8s-redis-ha/restored-after';
 
-/** See lib/backup/store.sh. */
-const NAME = /^(.+)\.((\d{4}-\d\d-\d\dT\d\d)-(\d\d)-(\d\dZ))\.(\d+)-keys(\.suspect)?\.(rdb|tar)$/;
+/**
+ * SERIES.TIME.COUNT-keys[.suspect].EXTENSION, as lib/backup/store.sh names a backup. For example
+ * `shop.redis.3f9a1c2e.2026-12-24T02-00-10Z.4001-keys.rdb`.
+ */
+const FILE_NAME = /^(.+)\.(\d{4}-\d\d-\d\dT\d\d-\d\d-\d\dZ)\.(\d+)-keys(\.suspect)?\.(?:rdb|tar)$/;
+
+export interface BackupName {
+  /** The prefix that all backups of one release on one cluster share. */
+  readonly series: string;
+  /** The name that users see: `2026-12-24T02-00-10Z`. */
+  readonly id: string;
+  /** In ISO 8601. */
+  readonly time: string;
+  readonly keys: number;
+  /** Whether it has less than half the keys of the last good backup. */
+  readonly suspect: boolean;
+}
 
 /** What a backup's file name says. Undefined for a file that no release created. */
-export function parseBackupName(file: string) {
-  const [, series, id, hour, minute, second, keys, suspect] = NAME.exec(file) ?? [];
-  if (id === undefined) return undefined;
+export function parseBackupName(file: string): BackupName | undefined {
+  const match = FILE_NAME.exec(file);
+  if (match === null) return undefined;
+  const [, series, id, keys, suspect] = match;
+  const [date, clock] = id.split('T');
   return {
     series,
     id,
-    time: `${hour}:${minute}:${second}`,
+    time: `${date}T${clock.replaceAll('-', ':')}`,
     keys: Number(keys),
-    suspect: !!suspect,
+    suspect: suspect !== undefined,
   };
 }

@@ -1,8 +1,11 @@
+// Reads the root causes behind a release's symptoms: missing Secrets, logs, events and volumes.
+
 import { Engine } from '../../lib';
 import { engineWarning, findRefusal } from '../../lib/internal';
 import {
   bytes,
   type Claim,
+  type ContainerStatus,
   containerStatuses,
   findCondition,
   isReady,
@@ -20,32 +23,47 @@ import { printable } from '../text';
 import type { InstalledGroup, InstalledRelease } from './discovery';
 import type { Observed } from './status';
 
-// The root causes behind a release's symptoms.
-
 /** A pod that is unready for this long counts as stuck, unless it is loading data. */
 const STUCK_AFTER_MS = 120_000;
 const LOG_TAIL_LINES = 3;
+
+/** Why a container waits after a failure: CrashLoopBackOff, ErrImagePull, InvalidImageName. */
+const FAILURE_REASON = /BackOff|Err|Invalid/;
+
+type MissingSecret = Observed['missingSecrets'][number];
 
 /** The Secrets and keys that a new pod would wait for. Empty without permission to read them. */
 export async function findMissingSecrets({
   kubectl,
   groups,
-}: InstalledRelease): Promise<Observed['missingSecrets']> {
+}: InstalledRelease): Promise<MissingSecret[]> {
   const required = groups
     .flatMap(({ statefulSet }) => secretUses(statefulSet.spec.template.spec))
     .filter(({ optional }) => !optional);
-  const missing = [...new Set(required.map(({ name }) => name))].map(async (secret) => {
-    try {
-      const present = await kubectl.secretKeys(secret);
-      const needed = required.flatMap(({ name, keys }) => (name === secret ? keys : []));
-      const keys = [...new Set(needed)].filter((key) => present && !present.includes(key));
-      return keys.length > 0 ? [{ secret, keys }] : [];
-    } catch (error) {
-      if (!(error instanceof KubectlError)) throw error;
-      return error.failure === 'not found' ? [{ secret }] : [];
-    }
+  const names = new Set(required.map(({ name }) => name));
+  const checks = [...names].map((secret) => {
+    const keys = required.filter(({ name }) => name === secret).flatMap((use) => use.keys);
+    return checkSecret(kubectl, secret, [...new Set(keys)]);
   });
-  return (await Promise.all(missing)).flat();
+  const results = await Promise.all(checks);
+  return results.filter((missing) => missing !== undefined);
+}
+
+/** Undefined if the Secret has all these keys, or can't be read. */
+async function checkSecret(
+  kubectl: Kubectl,
+  secret: string,
+  requiredKeys: readonly string[],
+): Promise<MissingSecret | undefined> {
+  try {
+    const present = await kubectl.secretKeys(secret);
+    if (present === undefined) return undefined;
+    const keys = requiredKeys.filter((key) => !present.includes(key));
+    return keys.length > 0 ? { secret, keys } : undefined;
+  } catch (error) {
+    if (!(error instanceof KubectlError)) throw error;
+    return error.failure === 'not found' ? { secret } : undefined;
+  }
 }
 
 const isUnready = (pod: Pod) => !pod.metadata.deletionTimestamp && !isReady(pod);
@@ -53,33 +71,40 @@ const isUnready = (pod: Pod) => !pod.metadata.deletionTimestamp && !isReady(pod)
 /**
  * Why an unready pod does not start: its latest warning event, or the end of its log.
  *
- * @param isWaiting whether it has yet to start its server, so that only the last line still holds
+ * @param isWaiting whether its script still waits to start the server. Only the last line of the
+ * log then says what it waits for; the lines before are out of date.
  */
 export async function readLogTail(
   kubectl: Kubectl,
   pod: Pod,
   { isWaiting }: { isWaiting: boolean },
-) {
+): Promise<string[] | undefined> {
   if (!isUnready(pod)) return undefined;
-  const { name, uid } = pod.metadata;
-  const failing = containerStatuses(pod).filter(({ ready }) => !ready);
-  const container =
-    failing.find(({ restartCount }) => restartCount > 0) ??
-    failing.find(({ state }) => state?.running);
+  const container = findFailingContainer(pod);
   if (container === undefined) {
     // The events would only repeat what the pod's status says.
-    const warning = waitingMessage(pod) ? undefined : await readWarning(kubectl, uid);
+    if (waitingMessage(pod)) return undefined;
+    const warning = await readWarning(kubectl, pod.metadata.uid);
     return warning === undefined ? undefined : [warning];
   }
   const terminated = container.state?.terminated ?? container.lastState?.terminated;
   if (terminated?.reason === 'OOMKilled') return [`${container.name} exceeded its memory limit`];
+
+  const hasCrashed = Boolean(terminated?.exitCode);
+  const flags = ['--tail=20'];
   // Between crashes, the current log has not reached the error yet.
-  const previous = container.state?.running && terminated?.exitCode ? ['--previous'] : [];
-  const log = await kubectl.logs(name, container.name, '--tail=20', ...previous).catch(unless());
-  return log
-    ?.match(/.*\S.*/g)
-    ?.slice(isWaiting && !terminated?.exitCode ? -1 : -LOG_TAIL_LINES)
-    .map((line) => printable(stripLogPrefix(line)));
+  if (hasCrashed && container.state?.running) flags.push('--previous');
+  const log = await kubectl.logs(pod.metadata.name, container.name, ...flags).catch(unless());
+  const nonBlankLines = log?.match(/.*\S.*/g);
+  const count = isWaiting && !hasCrashed ? 1 : LOG_TAIL_LINES;
+  return nonBlankLines?.slice(-count).map((line) => printable(stripLogPrefix(line)));
+}
+
+/** An unready container that has a log. One that has restarted comes first. */
+function findFailingContainer(pod: Pod): ContainerStatus | undefined {
+  const unready = containerStatuses(pod).filter(({ ready }) => !ready);
+  const restarted = unready.find(({ restartCount }) => restartCount > 0);
+  return restarted ?? unready.find(({ state }) => state?.running);
 }
 
 /** An object's latest warning event, such as why a StatefulSet cannot create a pod. */
@@ -93,29 +118,35 @@ export async function readWarning(kubectl: Kubectl, uid: string): Promise<string
 /** Whether a pod is not going to become ready by itself. */
 export function isStuck(pod: Pod, isLoading: boolean): boolean {
   if (!isUnready(pod)) return false;
+  if (findCondition(pod, 'PodScheduled')?.reason === 'Unschedulable') return true;
+  if (containerStatuses(pod).some(keepsFailing)) return true;
+  if (isLoading) return false;
   const since = findCondition(pod, 'Ready')?.lastTransitionTime ?? pod.metadata.creationTimestamp;
-  return (
-    findCondition(pod, 'PodScheduled')?.reason === 'Unschedulable' ||
-    containerStatuses(pod).some(
-      ({ ready, state, restartCount }) =>
-        !ready && (restartCount > 1 || /BackOff|Err|Invalid/.test(state?.waiting?.reason ?? '')),
-    ) ||
-    (!isLoading && Date.now() - Date.parse(since) > STUCK_AFTER_MS)
-  );
+  return Date.now() - Date.parse(since) > STUCK_AFTER_MS;
+}
+
+function keepsFailing({ ready, state, restartCount }: ContainerStatus): boolean {
+  if (ready) return false;
+  return restartCount > 1 || FAILURE_REASON.test(state?.waiting?.reason ?? '');
 }
 
 /** The member PVCs that are smaller than the StatefulSet's template. */
-export function findSmallClaims({ statefulSet, pods }: InstalledGroup, claims: readonly Claim[]) {
-  return (statefulSet.spec.volumeClaimTemplates ?? []).flatMap((template) => {
+export function findSmallClaims(
+  { statefulSet, pods }: InstalledGroup,
+  claims: readonly Claim[],
+): Observed['smallClaims'] {
+  const small: { name: string; capacity: string; wanted: string }[] = [];
+  for (const template of statefulSet.spec.volumeClaimTemplates ?? []) {
     const wanted = String(template.spec?.resources?.requests?.storage);
-    return claims.flatMap(({ metadata: { name }, status }) => {
-      const isOwn = pods.some((pod) => name === `${template.metadata?.name}-${pod}`);
+    const names = pods.map((pod) => `${template.metadata?.name}-${pod}`);
+    const memberClaims = claims.filter(({ metadata }) => names.includes(metadata.name));
+    for (const { metadata, status } of memberClaims) {
       const capacity = status?.capacity?.storage;
-      return isOwn && capacity && bytes(capacity) < bytes(wanted)
-        ? [{ name, capacity, wanted }]
-        : [];
-    });
-  });
+      if (capacity && bytes(capacity) < bytes(wanted))
+        small.push({ name: metadata.name, capacity, wanted });
+    }
+  }
+  return small;
 }
 
 /** The synth warnings for a version that is running, such as `redis 8.2.3`. */

@@ -1,12 +1,34 @@
-/** Directives whose lines add up. For any other, the last line wins. */
+/** Directives whose lines add up, such as `save 900 1`. For any other, the last line wins. */
 const CUMULATIVE = /^(loadmodule |rename-command |save ["']?\d)/;
 
-/** Directives whose first argument is a keyword that selects what they set. */
-const WITH_KEYWORD = /^\S+ [a-z][a-z-]* (?=\S)/;
+/**
+ * A directive and a keyword that selects what it sets: the first two words of
+ * `client-output-buffer-limit replica 256mb 64mb 60`.
+ */
+const NAME_WITH_KEYWORD = /^\S+ [a-z][a-z-]* (?=\S)/;
+
+/** A line up to and including its first space or equals sign. */
+const NAME = /^[^ =]*[ =]?/;
+
+/** A number with an optional unit, such as `100` or `512mb`. */
+const QUANTITY = /^(\d+)([kmg]?b?)$/;
+
+const UNITS: { readonly [unit: string]: number } = {
+  '': 1,
+  b: 1,
+  k: 1000,
+  kb: 1024,
+  m: 1000 ** 2,
+  mb: 1024 ** 2,
+  g: 1000 ** 3,
+  gb: 1024 ** 3,
+};
 
 /** The part of a line that says what it sets, such as `maxmemory ` or `NAME=`. */
-export const settingName = (line: string) =>
-  (WITH_KEYWORD.exec(line) ?? /^[^ =]*[ =]?/.exec(line))?.[0] ?? '';
+export function settingName(line: string): string {
+  const match = NAME_WITH_KEYWORD.exec(line) ?? NAME.exec(line);
+  return match?.[0] ?? '';
+}
 
 /** The lines of a file, without comments and indentation. */
 export const codeLines = (text = '') =>
@@ -15,24 +37,27 @@ export const codeLines = (text = '') =>
     .map((line) => line.trim())
     .filter((line) => line !== '' && !line.startsWith('#'));
 
+function isOverridden(line: string, laterLines: readonly string[]): boolean {
+  if (CUMULATIVE.test(line)) return false;
+  return laterLines.some((later) => settingName(later) === settingName(line));
+}
+
 /** A server's configuration file. */
 export class Conf {
   /** The lines that take effect. The user's directives come last, and override the defaults. */
   readonly lines: readonly string[];
 
   constructor(text?: string) {
-    this.lines = codeLines(text).filter(
-      (line, index, all) =>
-        CUMULATIVE.test(line) ||
-        !all.slice(index + 1).some((later) => settingName(later) === settingName(line)),
-    );
+    const lines = codeLines(text);
+    this.lines = lines.filter((line, index) => !isOverridden(line, lines.slice(index + 1)));
   }
 
   /** The arguments of each line with one of these directives, without quotes. */
   values(...names: string[]): string[] {
     return this.lines
       .filter((line) => names.includes(line.split(' ')[0]))
-      .map((line) => line.replaceAll(/^\S+ |["']/g, ''));
+      .map((line) => line.replace(/^\S+ /, ''))
+      .map((args) => args.replaceAll(/["']/g, ''));
   }
 
   /** The value that the server uses for a directive with these names. */
@@ -42,12 +67,13 @@ export class Conf {
 
   /** A number, which may have a unit such as `mb`; undefined if it is not set. */
   number(...names: string[]): number | undefined {
-    const [, digits, prefix, binary] =
-      /^(\d+)([kmg]?)(b?)$/i.exec(this.value(...names) ?? '') ?? [];
-    const power = prefix ? 'kmg'.indexOf(prefix.toLowerCase()) + 1 : 0;
-    return digits ? Number(digits) * (binary ? 1024 : 1000) ** power : undefined;
+    const match = QUANTITY.exec(this.value(...names)?.toLowerCase() ?? '');
+    if (match === null) return undefined;
+    const [, digits, unit] = match;
+    return Number(digits) * UNITS[unit];
   }
 
+  /** `save 900 1` turns snapshots on, and `save ""` turns them off. */
   get hasSnapshots(): boolean {
     return /\d/.test(this.value('save') ?? '');
   }

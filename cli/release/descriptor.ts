@@ -14,7 +14,7 @@ export const tooNew = (what: string) =>
  *
  * @throws CommandError if it has none, or one in a newer format
  */
-export function readDescriptor({ metadata, spec }: StatefulSet) {
+export function readDescriptor({ metadata, spec }: StatefulSet): Descriptor {
   let descriptor: Descriptor;
   try {
     descriptor = JSON.parse(spec.template.metadata.annotations?.[DESCRIPTOR_ANNOTATION] ?? '');

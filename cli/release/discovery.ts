@@ -1,9 +1,12 @@
+// Finds the releases on a cluster, and the tools that manage them.
+
 import { RELEASE_LABEL } from '../../lib/internal';
 import { CommandError } from '../errors';
 import {
   isOfRelease,
   type Kubectl,
   type KubeObject,
+  objectNames,
   podNames,
   releaseName,
   type StatefulSet,
@@ -22,9 +25,9 @@ export interface InstalledGroup {
 export interface InstalledRelease {
   readonly name: string;
   readonly namespace: string;
-  /** That of its first group. */
+  /** The descriptor of its first group. */
   readonly descriptor: Descriptor;
-  /** By their numbers. */
+  /** Sorted by number. */
   readonly groups: readonly InstalledGroup[];
   /** The member pods of all groups. */
   readonly pods: readonly string[];
@@ -70,7 +73,7 @@ export const findStatefulSets = async (kubectl: Kubectl, ...flags: string[]) =>
 /** The releases in the namespace, or with `--all-namespaces` on the cluster. */
 export async function findReleases(kubectl: Kubectl, ...flags: string[]) {
   const sets = await kubectl.list('statefulsets.apps', ...flags, '--show-managed-fields');
-  return groupByRelease(sets).map((each) => installedRelease(kubectl, each));
+  return groupByRelease(sets).map((releaseSets) => installedRelease(kubectl, releaseSets));
 }
 
 /**
@@ -79,62 +82,88 @@ export async function findReleases(kubectl: Kubectl, ...flags: string[]) {
  */
 export async function findRelease(kubectl: Kubectl, name?: string): Promise<InstalledRelease> {
   const sets = await kubectl.list('statefulsets.apps', '--show-managed-fields');
-  const ours = groupByRelease(sets);
-  const found = ours.filter(([set]) => name === undefined || releaseName(set) === name);
+  const releases = groupByRelease(sets);
+  const found = releases.filter(([set]) => name === undefined || releaseName(set) === name);
   if (found.length === 1) return installedRelease(kubectl, found[0]);
 
   const { context, namespace } = await kubectl.target();
   const where = `the namespace ${namespace} of ${context}`;
-  const list = (all: StatefulSet[][]) => all.map(([set]) => releaseName(set)).join(', ');
   if (found.length > 1)
-    throw new CommandError(`${where} has several releases; specify one of ${list(found)}`);
-  const others = sets
-    .filter(({ spec }) => /\b(redis|valkey)/.test(JSON.stringify(spec.template.spec?.containers)))
-    .map(({ metadata }) => metadata.name);
-  let hint = 'status --all-namespaces lists all releases';
-  if (ours.length > 0) hint = `it has ${list(ours)}`;
-  else if (others.length > 0)
-    hint =
-      `${others.join(', ')} was created by another tool; ` +
-      'if it is a chart, import converts its values';
-  throw new CommandError(`no release${name === undefined ? '' : ` ${name}`} in ${where}; ${hint}`);
+    throw new CommandError(`${where} has several releases; specify one of ${listNames(found)}`);
+  const missing = name === undefined ? 'no release' : `no release ${name}`;
+  throw new CommandError(`${missing} in ${where}; ${suggestAlternative(sets)}`);
 }
 
-const OWNERS = {
-  'Argo CD': /^argocd\.argoproj\.io\/(tracking-id|instance)$|^argocd-(application-)?controller$/,
-  Flux: /^(kustomize|helm)\.toolkit\.fluxcd\.io\/name$|^(kustomize|helm)-controller$/,
-  Helm: /^meta\.helm\.sh\/release-name$/,
+function listNames(releases: readonly StatefulSet[][]): string {
+  return releases.map(([set]) => releaseName(set)).join(', ');
+}
+
+/** What the user may have meant, in a namespace that has these StatefulSets. */
+function suggestAlternative(sets: readonly StatefulSet[]): string {
+  const releases = groupByRelease(sets);
+  if (releases.length > 0) return `it has ${listNames(releases)}`;
+  const foreign = sets.filter(looksLikeRedis);
+  if (foreign.length === 0) return 'status --all-namespaces lists all releases';
+  const names = objectNames(foreign);
+  return `${names} was created by another tool; if it is a chart, import converts its values`;
+}
+
+function looksLikeRedis({ spec }: StatefulSet): boolean {
+  return /\b(redis|valkey)/.test(JSON.stringify(spec.template.spec?.containers));
+}
+
+/**
+ * The labels, annotations and field managers that each tool leaves on its objects. Flux comes
+ * before Helm, because it installs charts with Helm.
+ */
+const TOOL_MARKS = {
+  'Argo CD': [
+    'argocd.argoproj.io/tracking-id',
+    'argocd.argoproj.io/instance',
+    'argocd-controller',
+    'argocd-application-controller',
+  ],
+  Flux: [
+    'kustomize.toolkit.fluxcd.io/name',
+    'helm.toolkit.fluxcd.io/name',
+    'kustomize-controller',
+    'helm-controller',
+  ],
+  Helm: ['meta.helm.sh/release-name'],
 };
 
 /** The tool that manages an object, which was read with `--show-managed-fields`. */
 export function findManager({ metadata }: Pick<KubeObject, 'metadata'>): string | undefined {
-  const marks = [
-    ...Object.keys({ ...metadata.labels, ...metadata.annotations }),
-    ...(metadata.managedFields ?? []).map(({ manager = '' }) => manager),
-  ];
-  const [owner] = Object.entries(OWNERS).find(([, mark]) => marks.some((m) => mark.test(m))) ?? [];
-  return owner;
+  const keys = Object.keys({ ...metadata.labels, ...metadata.annotations });
+  const fieldManagers = (metadata.managedFields ?? []).map(({ manager }) => manager);
+  const found = new Set([...keys, ...fieldManagers]);
+  for (const [tool, marks] of Object.entries(TOOL_MARKS)) {
+    if (marks.some((mark) => found.has(mark))) return tool;
+  }
+  return undefined;
 }
 
 /** The unit that an object is synced and pruned with, such as an Argo CD Application. */
 export function findSyncUnit({ metadata }: Pick<KubeObject, 'metadata'>): string | undefined {
   const marks = { ...metadata.labels, ...metadata.annotations };
-  const named = (namespace: string, name: string) =>
-    marks[name] && `${marks[namespace]}/${marks[name]}`;
-  const units = {
-    'the Argo CD Application':
-      marks['argocd.argoproj.io/tracking-id']?.split(':')[0] ??
-      marks['argocd.argoproj.io/instance'],
-    'the Helm release': named('meta.helm.sh/release-namespace', 'meta.helm.sh/release-name'),
-    'the Flux Kustomization': named(
-      'kustomize.toolkit.fluxcd.io/namespace',
-      'kustomize.toolkit.fluxcd.io/name',
-    ),
-    'the ApplySet': marks['applyset.kubernetes.io/part-of'],
-  };
-  return Object.entries(units)
-    .find(([, name]) => name)
-    ?.join(' ');
+
+  // A tracking ID looks like `shop:apps/StatefulSet:shop/redis`, and begins with the Application.
+  const trackingId = marks['argocd.argoproj.io/tracking-id'];
+  const application = trackingId?.split(':')[0] ?? marks['argocd.argoproj.io/instance'];
+  if (application) return `the Argo CD Application ${application}`;
+
+  const helmRelease = marks['meta.helm.sh/release-name'];
+  if (helmRelease)
+    return `the Helm release ${marks['meta.helm.sh/release-namespace']}/${helmRelease}`;
+
+  const kustomization = marks['kustomize.toolkit.fluxcd.io/name'];
+  if (kustomization) {
+    const namespace = marks['kustomize.toolkit.fluxcd.io/namespace'];
+    return `the Flux Kustomization ${namespace}/${kustomization}`;
+  }
+
+  const applySet = marks['applyset.kubernetes.io/part-of'];
+  return applySet ? `the ApplySet ${applySet}` : undefined;
 }
 
 /** The StatefulSets of each release. */
@@ -144,9 +173,12 @@ function groupByRelease(sets: readonly StatefulSet[]): StatefulSet[][] {
     const key = `${set.metadata.namespace}/${releaseName(set)}`;
     releases.set(key, [...(releases.get(key) ?? []), set]);
   }
-  const byName = (one: StatefulSet, other: StatefulSet) =>
-    one.metadata.name.localeCompare(other.metadata.name, 'en', { numeric: true });
-  return [...releases.values()].map((all) => all.sort(byName));
+  return [...releases.values()].map((releaseSets) => releaseSets.sort(compareNames));
+}
+
+/** Compares the numbers in names by value, so that 2 comes before 10. */
+function compareNames(a: StatefulSet, b: StatefulSet): number {
+  return a.metadata.name.localeCompare(b.metadata.name, 'en', { numeric: true });
 }
 
 function installedRelease(kubectl: Kubectl, sets: readonly StatefulSet[]): InstalledRelease {
@@ -156,10 +188,12 @@ function installedRelease(kubectl: Kubectl, sets: readonly StatefulSet[]): Insta
     statefulSet,
     pods: podNames(statefulSet.metadata.name, 0, statefulSet.spec.replicas),
   }));
+  // Reading all of them refuses a release in which any group is too new.
+  const descriptors = sets.map(readDescriptor);
   return {
     name,
     namespace,
-    descriptor: sets.map(readDescriptor)[0],
+    descriptor: descriptors[0],
     groups,
     pods: groups.flatMap(({ pods }) => pods),
     selector: releaseSelector(name),

@@ -1,68 +1,80 @@
 import { CommandError } from '../errors';
+import type { ReadError } from '../kube';
 import type { Steps } from '../terminal';
 import { waitFor } from '../wait';
-import type { Observed, ReleaseStatus } from './status';
+import type { MemberStatus, Observed, ReleaseStatus } from './status';
 
+/** How long the members get to become ready after a change of master. */
 const RETURN_SECONDS = 600;
 
 /**
  * The one definition of a healthy release, which can lose any member: all members are ready and
  * connected, and the topology could fail over now.
  *
- * @param failoverObstacle why the topology could not
+ * @param failoverObstacle why the topology could not fail over; undefined if it could
  * @returns why the release is not healthy; undefined if it is
  */
 export function checkHealth({ members }: Observed, failoverObstacle?: string): string | undefined {
-  const down = members.find(
-    ({ state, ready, role, connected }) =>
-      state !== 'running' || !ready || role === undefined || connected === false,
-  );
+  const down = members.find((member) => !isUp(member));
   if (down === undefined) return failoverObstacle;
-  return `${down.name} is not ready${down.state === 'running' ? '' : ` (${down.pod})`}`;
+  if (down.state === 'running') return `${down.name} is not ready`;
+  return `${down.name} is not ready (${down.pod})`;
+}
+
+function isUp({ state, ready, role, connected }: MemberStatus): boolean {
+  return state === 'running' && ready && role !== undefined && connected !== false;
 }
 
 /**
- * Reads the status until the release is healthy, the time is up, or `givesUp` says so.
+ * Reads the status until the release is healthy, the time is up, or `shouldGiveUp` says so.
  *
- * @param givesUp sees every status that is not healthy
+ * @param shouldGiveUp sees every status that is not healthy
  * @returns the last status, which may not be healthy
  */
 export async function pollHealth<Status extends ReleaseStatus>(
   seconds: number,
   read: () => Promise<Status>,
-  givesUp: (status: Status) => boolean = () => false,
+  shouldGiveUp: (status: Status) => boolean = () => false,
 ): Promise<Status> {
   let status!: Status;
   await waitFor(seconds, async () => {
     status = await read();
-    return status.unhealthy === undefined || givesUp(status);
+    return status.unhealthy === undefined || shouldGiveUp(status);
   });
   return status;
 }
 
 /** After a change of master: waits until the release is healthy, or a member is stuck. */
-export const waitForMembers = <Status extends ReleaseStatus>(
+export function waitForMembers<Status extends ReleaseStatus>(
   read: () => Promise<Status>,
   steps: Steps,
-) =>
-  steps.step('Waiting for all members', (progress) =>
+): Promise<Status> {
+  return steps.step('Waiting for all members', (progress) =>
     pollHealth(RETURN_SECONDS, read, (status) => {
       progress(String(status.unhealthy));
       return status.members.some(({ stuck }) => stuck);
     }),
   );
+}
 
 /** Whether there is nothing to report: no problem, no update, and nothing important unread. */
-export const hasNothingToReport = ({ problems, update, underWay, readErrors }: ReleaseStatus) =>
-  problems.length === 0 && !update && !underWay && readErrors.every((each) => each.isOptional);
+export function hasNothingToReport(status: ReleaseStatus): boolean {
+  const { problems, update, underWay, readErrors } = status;
+  if (problems.length > 0 || update || underWay) return false;
+  return readErrors.every(({ isOptional }) => isOptional);
+}
 
 /** Whether most members are running but could not be queried, as without exec permission. */
-export const isHidden = ({ members }: Observed) =>
-  members.filter(({ state, probed }) => state === 'running' && !probed).length > members.length / 2;
+export function isHidden({ members }: Observed): boolean {
+  const hidden = members.filter(({ state, probed }) => state === 'running' && !probed);
+  return hidden.length > members.length / 2;
+}
 
 /** Why a member could not be queried. */
-export const findProbeError = ({ members, readErrors }: Observed) =>
-  readErrors.find(({ subject }) => members.some(({ name }) => name === subject));
+export function findProbeError({ members, readErrors }: Observed): ReadError | undefined {
+  const pods = members.map(({ name }) => name);
+  return readErrors.find(({ subject }) => pods.includes(subject));
+}
 
 /** @throws CommandError if no member could be queried, for example without exec permission */
 export function checkProbed(status: Observed): void {

@@ -1,9 +1,15 @@
+/** A line such as `role:master`. */
+const FIELD_LINE = /^(\w+):(.*?)\r?$/gm;
+
+/** The value of a field such as `slave0`: `ip=10.0.0.7,port=6379,state=online,offset=42,lag=0`. */
+const REPLICA = /^ip=([^,]+),.*\boffset=(\d+)/;
+
 /** A server's reply to INFO. It has no fields if the server sent an error or nothing. */
 export class Info {
   private readonly fields: ReadonlyMap<string, string>;
 
   public constructor(reply = '') {
-    const lines = [...reply.matchAll(/^(\w+):(.*?)\r?$/gm)];
+    const lines = [...reply.matchAll(FIELD_LINE)];
     this.fields = new Map(lines.map(([, name, value]) => [name, value]));
   }
 
@@ -29,15 +35,19 @@ export class Info {
 
   /** For example `redis 8.6.6`. Valkey also reports a Redis version. */
   public get engine(): string | undefined {
-    const family = ['valkey', 'redis'].find((each) => this.fields.has(`${each}_version`));
-    return family && `${family} ${this.get(`${family}_version`)}`;
+    if (this.fields.has('valkey_version')) return `valkey ${this.get('valkey_version')}`;
+    if (this.fields.has('redis_version')) return `redis ${this.get('redis_version')}`;
+    return undefined;
   }
 
-  /** In all databases. */
+  /** The number of keys in all databases. */
   public get keys(): number {
-    return [...this.fields]
-      .filter(([name]) => /^db\d+$/.test(name))
-      .reduce((sum, [, value]) => sum + Number(/keys=(\d+)/.exec(value)?.[1]), 0);
+    let total = 0;
+    // Each database that has keys has a line such as `db0:keys=7,expires=0,avg_ttl=0`.
+    for (const [name, value] of this.fields) {
+      if (/^db\d+$/.test(name)) total += Number(/keys=(\d+)/.exec(value)?.[1]);
+    }
+    return total;
   }
 
   /** The bytes that count toward `maxmemory`. */
@@ -47,9 +57,10 @@ export class Info {
 
   /** Its replicas, each with its unacknowledged bytes. */
   public get replicas(): { host: string; lag: number }[] {
-    return [...this.fields.values()].flatMap((value) => {
-      const [, host, offset] = /^ip=([^,]+),.*\boffset=(\d+)/.exec(value) ?? [];
-      return host ? [{ host, lag: this.number('master_repl_offset') - Number(offset) }] : [];
-    });
+    const masterOffset = this.number('master_repl_offset');
+    return [...this.fields.values()]
+      .map((value) => REPLICA.exec(value))
+      .filter((match) => match !== null)
+      .map(([, host, offset]) => ({ host, lag: masterOffset - Number(offset) }));
   }
 }

@@ -13,9 +13,7 @@ import type { JobStatus } from './status';
 export function newestFirst<T extends Job | Pod>(component: string, objects: readonly T[]): T[] {
   return objects
     .filter(({ metadata }) => metadata.labels?.[COMPONENT_LABEL] === component)
-    .sort((one, other) =>
-      other.metadata.creationTimestamp.localeCompare(one.metadata.creationTimestamp),
-    );
+    .sort((a, b) => b.metadata.creationTimestamp.localeCompare(a.metadata.creationTimestamp));
 }
 
 /** @param attempts the Job's pods, newest first */
@@ -36,18 +34,33 @@ export function jobResult(pods: readonly Pod[]): string | undefined {
 
 /** A failed container's last log line. */
 function failureMessage(pod: Pod): string | undefined {
-  const ended = containerStatuses(pod).map(({ state }) => state?.terminated);
-  const { reason, message } = ended.find((each) => each?.exitCode) ?? {};
-  if (reason === 'OOMKilled' || !message) return reason;
+  const terminations = containerStatuses(pod).map(({ state }) => state?.terminated);
+  const failure = terminations.find((terminated) => terminated?.exitCode);
+  if (failure === undefined) return undefined;
+  if (failure.reason === 'OOMKilled' || !failure.message) return failure.reason;
+
   // rclone logs the cause, then the script logs what failed.
-  const [last, before = ''] = message.trim().split('\n').reverse();
-  const cause = rcloneCause(before);
-  return stripLogPrefix(last) + (cause === before ? '' : ` (${cause})`);
+  const lines = failure.message.trim().split('\n');
+  const summary = stripLogPrefix(lines[lines.length - 1]);
+  const previousLine = lines.at(-2) ?? '';
+  const cause = rcloneCause(previousLine);
+  const isFromRclone = cause !== previousLine;
+  return isFromRclone ? `${summary} (${cause})` : summary;
 }
 
+/** `2026/12/24 02:00:09 CRITICAL: ` */
+const RCLONE_PREFIX = /^[\d/]{10} [\d:]{8} [A-Z]+ ?: /;
+
+/** Up to the cause in `… StatusCode: 403, RequestID: 1, HostID: 2, api error Forbidden`. */
+const S3_WRAPPERS = /^.*StatusCode: (\d+),.*?(?:api error |HostID: [^,]*, )+/;
+
+/** Up to the network error in `… request send failed: dial tcp 10.0.0.9:443: i/o timeout`. */
+const NETWORK_WRAPPERS = /^.*(dial tcp|tls: )/;
+
 /** The cause in an error line of rclone, without its timestamp and the SDK's chain of wrappers. */
-export const rcloneCause = (line: string) =>
-  line
-    .replace(/^[\d/]{10} [\d:]{8} [A-Z]+ ?: /, '')
-    .replace(/^.*StatusCode: (\d+),.*?(?:api error |HostID: [^,]*, )+/, 'HTTP $1 ')
-    .replace(/^.*(dial tcp|tls: )/, '$1');
+export function rcloneCause(line: string): string {
+  return line
+    .replace(RCLONE_PREFIX, '')
+    .replace(S3_WRAPPERS, 'HTTP $1 ')
+    .replace(NETWORK_WRAPPERS, '$1');
+}

@@ -1,3 +1,6 @@
+// `uninstall` keeps the members' PVCs, and records on them which settings wrote their data. When
+// the release is installed again, `apply` compares its settings with that record.
+
 import type { Claim } from '../kube';
 import { size } from '../terminal';
 import { type RenderedRelease, toEngine } from './rendered-release';
@@ -6,7 +9,15 @@ import { type RenderedRelease, toEngine } from './rendered-release';
 export const DATA_ANNOTATION = 'cdk8s-redis-ha/data-settings';
 
 /** The settings that decide whether a server can load existing files. */
-export function readDataSettings({ engine, conf, pod }: RenderedRelease) {
+export interface DataSettings {
+  readonly engine: { readonly family: string; readonly version: string };
+  /** In bytes; 0 for no limit. */
+  readonly maxmemory: number;
+  /** The settings that must stay the same, by the names that messages use. */
+  readonly fixed: { readonly [name: string]: string };
+}
+
+export function readDataSettings({ engine, conf, pod }: RenderedRelease): DataSettings {
   return {
     engine: { family: String(engine.family), version: engine.version },
     maxmemory: conf.number('maxmemory') ?? 0,
@@ -24,27 +35,41 @@ export function readDataSettings({ engine, conf, pod }: RenderedRelease) {
  * How a release differs from the one that wrote the data on a PVC. Only a larger memory limit and
  * an upgrade are sure to work; other changes have steps that need a running release.
  *
- * @returns undefined if the PVC has no record
+ * @returns the recorded settings that do not fit the release; undefined if the PVC has no record
  */
-export function compareWithKeptData(release: RenderedRelease, { metadata }: Claim) {
+export function compareWithKeptData(
+  release: RenderedRelease,
+  { metadata }: Claim,
+): string[] | undefined {
   const record = metadata.annotations?.[DATA_ANNOTATION];
   if (record === undefined) return undefined;
-  const kept: ReturnType<typeof readDataSettings> = JSON.parse(record);
+  const kept: DataSettings = JSON.parse(record);
   const wanted = readDataSettings(release);
-  const { family, version } = kept.engine;
-  const line = (each: string) => each.split('.', 2).join('.');
-  const isUpgrade =
-    family === wanted.engine.family &&
-    line(version).localeCompare(line(wanted.engine.version), 'en', { numeric: true }) <= 0 &&
-    release.engine.canRead(toEngine(family, version));
-  const hasRoom =
-    wanted.maxmemory === 0 || (kept.maxmemory > 0 && kept.maxmemory <= wanted.maxmemory);
-  const others = Object.entries(kept.fixed).filter(
-    ([name, value]) => value !== Object(wanted.fixed)[name],
-  );
-  return [
-    ...(isUpgrade ? [] : [`${family} ${version}`]),
-    ...(hasRoom ? [] : [`maxmemory ${size(kept.maxmemory)}`]),
-    ...others.map(([name, value]) => `${name}: ${value || 'none'}`),
-  ];
+
+  const mismatches: string[] = [];
+  if (!isSameEngineOrUpgrade(kept.engine, release))
+    mismatches.push(`${kept.engine.family} ${kept.engine.version}`);
+  if (!hasRoom(kept.maxmemory, wanted.maxmemory))
+    mismatches.push(`maxmemory ${size(kept.maxmemory)}`);
+  for (const [name, value] of Object.entries(kept.fixed)) {
+    if (value !== wanted.fixed[name]) mismatches.push(`${name}: ${value || 'none'}`);
+  }
+  return mismatches;
+}
+
+function isSameEngineOrUpgrade(kept: DataSettings['engine'], { engine }: RenderedRelease): boolean {
+  if (kept.family !== String(engine.family)) return false;
+  const keptVersion = minorVersion(kept.version);
+  const isDowngrade =
+    keptVersion.localeCompare(minorVersion(engine.version), 'en', { numeric: true }) > 0;
+  return !isDowngrade && engine.canRead(toEngine(kept.family, kept.version));
+}
+
+/** `8.6` for `8.6.6`. */
+const minorVersion = (version: string) => version.split('.', 2).join('.');
+
+/** Whether all data that fit under the old `maxmemory` fits under the new one. */
+function hasRoom(oldLimit: number, newLimit: number): boolean {
+  if (newLimit === 0) return true;
+  return oldLimit > 0 && oldLimit <= newLimit;
 }

@@ -1,3 +1,5 @@
+// How the command line runs redis-cli and the release's scripts in a member's pod.
+
 import { CommandError } from '../errors';
 import type { ExecOptions, Kubectl } from '../kube';
 import { Info } from './info';
@@ -15,27 +17,28 @@ export const scriptCommand = (name: string, ...args: readonly string[]) => [
 /** The command that runs redis-cli, logged in and with the release's TLS settings. */
 export const cliCommand = (...args: readonly string[]) => scriptCommand('cli.sh', ...args);
 
-/** The command that runs shell code, which can use the functions of the release's scripts. */
-export const shellCommand = (code: string, name = 'sh', ...args: readonly string[]) => [
-  'sh',
-  '-c',
-  `. ${CONFIG_DIR}/library.sh\n${code}`,
-  name,
-  ...args,
-];
+/**
+ * The command that runs shell code, which can use the functions of the release's scripts.
+ *
+ * @param name the value of `$0`, which `args` follow as `$1` and so on
+ */
+export function shellCommand(code: string, name = 'sh', ...args: readonly string[]): string[] {
+  return ['sh', '-c', `. ${CONFIG_DIR}/library.sh\n${code}`, name, ...args];
+}
 
 /** Where a member keeps the passwords that it started with, in a file for each user. */
 const PASSWORDS_DIR = '/run/redis/passwords';
 
 /** The arguments for kubectl that print a password which a member still has. */
-export const printPasswordCommand = (pod: string, user: string) => [
-  ...['exec', pod, '-c', 'redis', '--'],
-  ...['cat', `${PASSWORDS_DIR}/${user}`],
-];
+export function printPasswordCommand(pod: string, user: string): string[] {
+  return ['exec', pod, '-c', 'redis', '--', 'cat', `${PASSWORDS_DIR}/${user}`];
+}
 
 /** Parses the `key=value` lines that scripts print for the command line. */
-export const parseFields = (text: string): { readonly [key: string]: string | undefined } =>
-  Object.fromEntries([...text.matchAll(/^(\w+)=(.*)$/gm)].map(([, key, value]) => [key, value]));
+export function parseFields(text: string): { readonly [key: string]: string | undefined } {
+  const matches = [...text.matchAll(/^(\w+)=(.*)$/gm)];
+  return Object.fromEntries(matches.map(([, key, value]) => [key, value]));
+}
 
 /** The client for one member. Every method throws a KubectlError if it can't reach the pod. */
 export class Member {

@@ -1,14 +1,19 @@
+// Reads a release's pods, Jobs and servers into the status that all topologies share.
+
 import { guide, ownLine } from '../command';
 import {
+  type CronJob,
   findCondition,
   isLost,
   isReady,
   type Job,
+  type Kubectl,
   type Node,
   type Pod,
   podRevision,
   podState,
   type ReadErrors,
+  type Resources,
   type StatefulSet,
 } from '../kube';
 import { mapInBatches } from '../wait';
@@ -25,17 +30,32 @@ import { findManager, type InstalledRelease } from './discovery';
 import { jobResult, jobStatus, newestFirst } from './jobs';
 import { MemberProbe, type ProbeSections, probeCommand } from './probe';
 import { canRollBack } from './revisions';
-import type { MemberStatus, Observed } from './status';
+import type { BackupResult, JobStatus, MemberStatus, Observed, Usage } from './status';
 
+/** The fields of INFO that are 1 while a server is busy with its data, and may be unready. */
 const LOADING_FIELDS = ['loading', 'master_sync_in_progress', 'aof_rewrite_in_progress'];
+/** The fields of INFO that are `err` after a failed write to disk. */
 const WRITE_FIELDS = [
   'aof_last_write_status',
   'aof_last_bgrewrite_status',
   'rdb_last_bgsave_status',
 ];
 
-/** A member with what was read about it. */
-interface Sighting {
+/** The first sentence of an error reply, such as `ERR max number of clients reached`. */
+const ERROR_REPLY = /\b(ERR|BUSY|WRONGPASS) [^.\n]*/;
+
+/** What `readMember` needs that is the same for all members. */
+interface ReadContext {
+  readonly kubectl: Kubectl;
+  readonly errors: ReadErrors;
+  readonly pods: readonly Pod[];
+  readonly nodes: readonly Node[];
+  readonly sections: ProbeSections;
+  readonly sidecar?: string;
+}
+
+/** The raw data about one member. */
+interface MemberReading {
   readonly name: string;
   readonly statefulSet: StatefulSet;
   readonly pod?: Pod;
@@ -49,7 +69,7 @@ interface Sighting {
  *
  * @param sections what else to read in each member
  * @param sidecar the container to probe while the server's own is not running
- * @returns also each member's probe, in the order of `members`
+ * @returns the status, and each member's probe, in the order of `members`
  * @throws KubectlError if the pods can't be listed
  */
 export async function observe(
@@ -60,57 +80,29 @@ export async function observe(
 ): Promise<{ observed: Observed; probes: (MemberProbe | undefined)[] }> {
   const { kubectl, selector, groups } = release;
   // Most users cannot read nodes, and the verdict needs neither them nor the PVCs.
-  const [pods, nodes, claims = [], [cronJob] = [], jobs = [], services, missingSecrets] =
+  const isOptional = true;
+  const [pods, nodes = [], claims = [], cronJobs = [], jobs = [], services, missingSecrets] =
     await Promise.all([
       kubectl.list('pods', selector),
-      errors.attempt('the node zones', kubectl.list('nodes'), true),
-      errors.attempt('the PVC sizes', kubectl.list('persistentvolumeclaims', selector), true),
+      errors.attempt('the node zones', kubectl.list('nodes'), isOptional),
+      errors.attempt('the PVC sizes', kubectl.list('persistentvolumeclaims', selector), isOptional),
       errors.attempt('the backups', kubectl.list('cronjobs.batch', selector)),
       errors.attempt('the Jobs', kubectl.list('jobs.batch', selector)),
       errors.attempt('the Services', kubectl.list('services', selector)),
       findMissingSecrets(release),
     ]);
 
-  const readMember = async (name: string, statefulSet: StatefulSet): Promise<Sighting> => {
-    const pod = findNamed(pods, name);
-    const node = findNamed(nodes, pod?.spec.nodeName);
-    if (pod === undefined) {
-      const warning = await readWarning(kubectl, statefulSet.metadata.uid);
-      return { name, statefulSet, logTail: warning === undefined ? undefined : [warning] };
-    }
-    if (isLost(node)) return { name, statefulSet, pod, node };
-    const server = pod.status.containerStatuses?.find((each) => each.name === 'redis');
-    const options = {
-      container: server && !server.state?.running ? sidecar : 'redis',
-      seconds: 15,
-    };
-    const output =
-      pod.status.phase === 'Running'
-        ? await errors.attempt(name, kubectl.exec(name, probeCommand(sections), options))
-        : undefined;
-    const probe = output === undefined ? undefined : new MemberProbe(output);
-    const logTail = await readLogTail(kubectl, pod, {
-      isWaiting: probe?.section('started') === 'no',
-    });
-    return { name, statefulSet, pod, node, probe, logTail };
-  };
-  const byGroup = await mapInBatches(groups, (group) =>
-    Promise.all(group.pods.map((pod) => readMember(pod, group.statefulSet))),
+  const context = { kubectl, errors, pods, nodes, sections, sidecar };
+  const readingsByGroup = await mapInBatches(groups, (group) =>
+    Promise.all(group.pods.map((pod) => readMember(pod, group.statefulSet, context))),
   );
-  const members = byGroup.flatMap((group) =>
-    group.map((member, ordinal) => {
-      const address = findNamed(services, member.name)?.spec.clusterIP;
-      const known = group.flatMap(({ probe }) => probe?.addresses[ordinal] ?? []);
-      const moved = services !== undefined && known.some((each) => each !== address);
-      return { ...memberStatus(member, moved), address: known[0] ?? address };
-    }),
-  );
-  const probes = byGroup.flat().map(({ probe }) => probe);
-  const engines = [...new Set(probes.flatMap((probe) => probe?.info.engine ?? []))];
-  const lastBackup = jobResult(newestFirst('backup', pods));
-  const result = lastBackup ? JSON.parse(lastBackup) : undefined;
+  const members = readingsByGroup.flatMap((group) => groupStatus(group, services));
+  const readings = readingsByGroup.flat();
+  const probes = readings.map(({ probe }) => probe);
+  const answered = probes.filter((probe) => probe !== undefined);
+  const engines = listEngines(answered);
   const [claimTemplate] = groups[0].statefulSet.spec.volumeClaimTemplates ?? [];
-  const update = updateStatus(byGroup.flat(), members);
+  const update = updateStatus(readings, members);
   const observed: Observed = {
     name: release.name,
     namespace: release.namespace,
@@ -119,81 +111,169 @@ export async function observe(
     hasSource: release.descriptor.source ? true : undefined,
     engine: engines.join(' and ') || undefined,
     members,
-    certificateEnds: probes.flatMap((probe) => probe?.certificateEnds ?? []).sort()[0],
-    backups: cronJob && {
-      last: cronJob.status?.lastSuccessfulTime,
-      result,
-      isBeforeRestore:
-        !!result && cronJob.metadata.annotations?.[RESTORED_ANNOTATION] === result.file,
-      suspended: cronJob.spec.suspend === true,
-      job: newestJob('backup', jobs, pods),
-    },
+    certificateEnds: findFirstExpiry(answered),
+    backups: cronJobs.length > 0 ? backupStatus(cronJobs[0], jobs, pods) : undefined,
     restore: newestJob('restore', jobs, pods),
-    waitsForBackup: probes.some((probe) => probe?.section('restore') === 'waits'),
+    waitsForBackup: answered.some((probe) => probe.section('restore') === 'waits'),
     update,
     missingSecrets,
     volumeSize: claimTemplate?.spec?.resources?.requests?.storage,
     smallClaims: groups.flatMap((group) => findSmallClaims(group, claims)),
-    warnings: [...engines.flatMap(engineWarnings), ...rotationWarnings(release, probes)],
+    warnings: [...engines.flatMap(engineWarnings), ...rotationWarnings(release, answered)],
     readErrors: errors.list,
   };
   return { observed, probes };
 }
 
+async function readMember(
+  name: string,
+  statefulSet: StatefulSet,
+  context: ReadContext,
+): Promise<MemberReading> {
+  const { kubectl } = context;
+  const pod = findByName(context.pods, name);
+  if (pod === undefined) {
+    const warning = await readWarning(kubectl, statefulSet.metadata.uid);
+    return { name, statefulSet, logTail: warning === undefined ? undefined : [warning] };
+  }
+  const node = findByName(context.nodes, pod.spec.nodeName);
+  if (isLost(node)) return { name, statefulSet, pod, node };
+  const probe = await runProbe(pod, context);
+  const isWaiting = probe?.section('started') === 'no';
+  const logTail = await readLogTail(kubectl, pod, { isWaiting });
+  return { name, statefulSet, pod, node, probe, logTail };
+}
+
+async function runProbe(
+  pod: Pod,
+  { kubectl, errors, sections, sidecar }: ReadContext,
+): Promise<MemberProbe | undefined> {
+  if (pod.status.phase !== 'Running') return undefined;
+  const server = pod.status.containerStatuses?.find(({ name }) => name === 'redis');
+  const isServerDown = server !== undefined && !server.state?.running;
+  const options = { container: isServerDown ? sidecar : 'redis', seconds: 15 };
+  const { name } = pod.metadata;
+  const output = await errors.attempt(name, kubectl.exec(name, probeCommand(sections), options));
+  return output === undefined ? undefined : new MemberProbe(output);
+}
+
+function findByName<T extends { metadata: { name: string } }>(
+  objects: readonly T[],
+  name: string | undefined,
+): T | undefined {
+  return objects.find(({ metadata }) => metadata.name === name);
+}
+
+/** The distinct engines that the members run. There are two during an upgrade. */
+function listEngines(probes: readonly MemberProbe[]): string[] {
+  const engines = probes.map(({ info }) => info.engine).filter((engine) => engine !== undefined);
+  return [...new Set(engines)];
+}
+
+function findFirstExpiry(probes: readonly MemberProbe[]): string | undefined {
+  const times = probes.map((probe) => probe.certificateEnds).filter((time) => time !== undefined);
+  return times.sort().at(0);
+}
+
 /** An old password stays valid for as long as nobody finishes its rotation. */
 function rotationWarnings(
   { name, namespace, descriptor }: InstalledRelease,
-  probes: (MemberProbe | undefined)[],
-) {
-  const users = probes.flatMap((probe) => probe?.section('rotating').match(/\S+/g) ?? []);
-  return [...new Set(users)]
-    .filter((user) => user !== 'members') // another name for `default`
-    .map((user) => {
-      const command = ownLine(namespace, 'rotate-password', user, '--release', name, '--finish');
-      const atSource = guide('rotate-passwords/rotate-a-synced-secret');
-      // `rotate-password` refuses to change passwords that come from elsewhere.
-      const advice = descriptor.source
-        ? `see ${atSource}`
-        : `run \`${command}\`, or if another tool writes the Secret, see ${atSource}`;
-      return `the user ${user} has two passwords; to revoke the old one, ${advice}`;
-    });
-}
-
-const findNamed = <T extends { metadata: { name: string } }>(objects: T[] = [], name = '') =>
-  objects.find(({ metadata }) => metadata.name === name);
-
-function newestJob(component: string, jobs: readonly Job[], pods: readonly Pod[]) {
-  const [job] = newestFirst(component, jobs);
-  const isAttempt = ({ metadata }: Pod) => metadata.labels?.['job-name'] === job.metadata.name;
-  return job && jobStatus(job, newestFirst(component, pods).filter(isAttempt));
-}
-
-function updateStatus(sightings: Sighting[], members: MemberStatus[]): Observed['update'] {
-  const isUpdating = sightings.some(({ statefulSet, pod }) => {
-    const { currentRevision, updateRevision } = statefulSet.status ?? {};
-    // After a rollback, the StatefulSet's two revisions match, but one pod has another.
-    const isOld = [currentRevision, podRevision(pod)].some(
-      (each) => each && each !== updateRevision,
-    );
-    return updateRevision !== undefined && (isOld || isUnobserved(statefulSet));
+  probes: readonly MemberProbe[],
+): string[] {
+  const users = new Set(probes.flatMap((probe) => probe.section('rotating').match(/\S+/g) ?? []));
+  users.delete('members'); // another name for `default`
+  return [...users].map((user) => {
+    const command = ownLine(namespace, 'rotate-password', user, '--release', name, '--finish');
+    const atSource = guide('rotate-passwords/rotate-a-synced-secret');
+    // `rotate-password` refuses to change passwords that come from elsewhere.
+    const advice = descriptor.source
+      ? `see ${atSource}`
+      : `run \`${command}\`, or if another tool writes the Secret, see ${atSource}`;
+    return `the user ${user} has two passwords; to revoke the old one, ${advice}`;
   });
-  if (!isUpdating) return undefined;
-  const updated = sightings.filter(
-    ({ statefulSet, pod, node }) =>
-      !isUnobserved(statefulSet) &&
-      isReady(pod) &&
-      !isLost(node) &&
-      podRevision(pod) === statefulSet.status?.updateRevision,
-  );
-  const stuckAt = members.filter(({ stuck }) => stuck).at(-1)?.name;
-  return { updated: updated.length, total: members.length, stuckAt };
 }
 
-const isUnobserved = ({ metadata, status }: StatefulSet) =>
-  Number(status?.observedGeneration) < Number(metadata.generation);
+function backupStatus(
+  cronJob: CronJob,
+  jobs: readonly Job[],
+  pods: readonly Pod[],
+): Observed['backups'] {
+  const message = jobResult(newestFirst('backup', pods));
+  const result: BackupResult | undefined = message ? JSON.parse(message) : undefined;
+  const lastBeforeRestore = cronJob.metadata.annotations?.[RESTORED_ANNOTATION];
+  return {
+    last: cronJob.status?.lastSuccessfulTime,
+    result,
+    isBeforeRestore: result !== undefined && result.file === lastBeforeRestore,
+    suspended: cronJob.spec.suspend === true,
+    job: newestJob('backup', jobs, pods),
+  };
+}
 
-function memberStatus(sighting: Sighting, moved: boolean): MemberStatus {
-  const { name, statefulSet, pod, node, probe, logTail } = sighting;
+function newestJob(
+  component: string,
+  jobs: readonly Job[],
+  pods: readonly Pod[],
+): JobStatus | undefined {
+  const job = newestFirst(component, jobs).at(0);
+  if (job === undefined) return undefined;
+  const attempts = pods.filter(
+    ({ metadata }) => metadata.labels?.['job-name'] === job.metadata.name,
+  );
+  return jobStatus(job, newestFirst(component, attempts));
+}
+
+function updateStatus(
+  readings: readonly MemberReading[],
+  members: readonly MemberStatus[],
+): Observed['update'] {
+  if (!readings.some(isUpdating)) return undefined;
+  // A StatefulSet updates its pods from the last to the first.
+  const stuckAt = members.filter(({ stuck }) => stuck).at(-1)?.name;
+  return { updated: readings.filter(isUpdated).length, total: members.length, stuckAt };
+}
+
+/** Whether the member's StatefulSet is in the middle of a rolling update. */
+function isUpdating({ statefulSet, pod }: MemberReading): boolean {
+  const { currentRevision, updateRevision } = statefulSet.status ?? {};
+  if (updateRevision === undefined) return false;
+  if (hasStaleStatus(statefulSet)) return true;
+  if (currentRevision && currentRevision !== updateRevision) return true;
+  // After a rollback, the StatefulSet's two revisions match, but one pod has another.
+  const revision = podRevision(pod);
+  return revision !== undefined && revision !== updateRevision;
+}
+
+/** Whether the member's pod has the newest revision, and is ready. */
+function isUpdated({ statefulSet, pod, node }: MemberReading): boolean {
+  if (hasStaleStatus(statefulSet) || !isReady(pod) || isLost(node)) return false;
+  return podRevision(pod) === statefulSet.status?.updateRevision;
+}
+
+/** Whether the controller has yet to see the latest change of the StatefulSet. */
+function hasStaleStatus({ metadata, status }: StatefulSet): boolean {
+  return Number(status?.observedGeneration) < Number(metadata.generation);
+}
+
+/** @param services undefined if they could not be read */
+function groupStatus(
+  readings: readonly MemberReading[],
+  services: readonly Resources['services'][] | undefined,
+): MemberStatus[] {
+  return readings.map((reading, ordinal) => {
+    // Each pod has kept the addresses that the members' Services had when it started.
+    const addressesInUse = readings
+      .map(({ probe }) => probe?.addresses[ordinal])
+      .filter((address) => address !== undefined);
+    const serviceAddress = findByName(services ?? [], reading.name)?.spec.clusterIP;
+    const moved =
+      services !== undefined && addressesInUse.some((address) => address !== serviceAddress);
+    return { ...memberStatus(reading, moved), address: addressesInUse[0] ?? serviceAddress };
+  });
+}
+
+function memberStatus(reading: MemberReading, moved: boolean): MemberStatus {
+  const { name, statefulSet, pod, node, probe, logTail } = reading;
   const isLoading = LOADING_FIELDS.some((field) => probe?.info.get(field) === '1');
   const containers = pod?.status.containerStatuses ?? [];
   return {
@@ -212,15 +292,20 @@ function memberStatus(sighting: Sighting, moved: boolean): MemberStatus {
   };
 }
 
+/** Parses a line of `df -Pk`, which counts in KiB: `/dev/sdb 8154588 1024 8137180 1% /data`. */
+function parseDiskUsage(line: string): Usage | undefined {
+  const [_device, total, used] = line.split(/\s+/).map(Number);
+  return total > 0 ? { used: used * 1024, limit: total * 1024 } : undefined;
+}
+
 function serverStatus(probe: MemberProbe): Partial<MemberStatus> {
   const { info } = probe;
-  const [, size, used] = probe.section('volume').split(/\s+/).map(Number);
   const files = {
     hasOldPassword: probe.section('password') === 'changed',
-    volume: size > 0 ? { used: used * 1024, limit: size * 1024 } : undefined,
+    volume: parseDiskUsage(probe.section('volume')),
   };
   if (info.role === undefined)
-    return { ...files, error: /\b(ERR|BUSY|WRONGPASS) [^.\n]*/.exec(probe.section('info'))?.[0] };
+    return { ...files, error: ERROR_REPLY.exec(probe.section('info'))?.[0] };
   return {
     ...files,
     role: info.role,

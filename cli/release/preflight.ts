@@ -1,34 +1,48 @@
-// The one check before a command stops a pod, and the one after it. Both use the problems that
-// `status` shows.
+// The check that every command makes before it stops a pod. It uses the problems that `status`
+// shows.
 
 import { ownLine } from '../command';
 import { CommandError } from '../errors';
 import { waitFor } from '../wait';
-import type { Problem, ReleaseStatus } from './status';
+import type { MemberStatus, Problem, ReleaseStatus } from './status';
 
 /** How long to wait for a member to return, such as after an interrupted command. */
 const RETURN_SECONDS = 45;
 
+const PAGE = 'troubleshooting';
+
 /** The problems that make it unsafe to stop a pod, causes before their symptoms. */
 export function listBlockers({ problems, members, unhealthy }: ReleaseStatus): Problem[] {
-  const page = 'troubleshooting';
   const causes = problems.filter(({ risk }) => risk !== undefined && risk !== 'failover');
-  // `status` shows a pod that is being replaced as progress, and a silent one as not seen. A pod
-  // stays ready for almost a minute after its node has failed.
-  const isSeen = members.some(({ probed }) => probed);
-  const absent = members
-    .filter(({ ready, probed }) => !ready || (isSeen && !probed))
-    .map(({ name, ready, state }): Problem => {
-      const what = `${name} is not ${ready ? 'responding' : 'ready'}`;
-      return { what, page, risk: state === 'node-lost' ? 'node' : 'member', subject: name };
-    });
   const symptoms = problems.filter(({ risk }) => risk === 'failover');
-  const rest: Problem[] = unhealthy ? [{ what: unhealthy, page, risk: 'failover' }] : [];
-  return [...causes, ...absent, ...symptoms, ...rest];
+  const blockers = [...causes, ...findAbsentMembers(members), ...symptoms];
+  if (unhealthy) blockers.push({ what: unhealthy, page: PAGE, risk: 'failover' });
+  return blockers;
+}
+
+/**
+ * Members that are down although `status` may list no problem for them: it shows a pod that is
+ * being replaced as progress, and one that does not respond as not seen.
+ */
+function findAbsentMembers(members: readonly MemberStatus[]): Problem[] {
+  // A pod stays ready for almost a minute after its node has failed, so a failed probe counts too.
+  // But if no probe works, the user probably lacks the permission to exec.
+  const canProbe = members.some(({ probed }) => probed);
+  const absent = members.filter(({ ready, probed }) => !ready || (canProbe && !probed));
+  return absent.map(({ name, ready, state }) => ({
+    what: ready ? `${name} is not responding` : `${name} is not ready`,
+    page: PAGE,
+    risk: state === 'node-lost' ? 'node' : 'member',
+    subject: name,
+  }));
 }
 
 /** @throws CommandError for the first blocker */
-export function checkPreflight({ name, namespace }: ReleaseStatus, [blocker]: readonly Problem[]) {
+export function checkPreflight(
+  { name, namespace }: ReleaseStatus,
+  blockers: readonly Problem[],
+): void {
+  const blocker = blockers.at(0);
   if (blocker === undefined) return;
   const next = blocker.next ?? ownLine(namespace, 'status', name);
   throw new CommandError(
@@ -41,19 +55,21 @@ export function checkPreflight({ name, namespace }: ReleaseStatus, [blocker]: re
 /**
  * Waits for the blockers that may pass by themselves.
  *
- * @param isMended whether the change itself deals with a blocker
+ * @param isFixedByChange whether the change itself deals with a blocker
  * @throws CommandError if one stays
  */
 export async function waitForPreflight(
   read: () => Promise<ReleaseStatus>,
-  isMended: (blocker: Problem, status: ReleaseStatus) => boolean = () => false,
+  isFixedByChange: (blocker: Problem, status: ReleaseStatus) => boolean = () => false,
 ): Promise<ReleaseStatus> {
   let status!: ReleaseStatus;
   let blockers: Problem[] = [];
   await waitFor(RETURN_SECONDS, async () => {
     status = await read();
-    blockers = listBlockers(status).filter((each) => !isMended(each, status));
-    return !['member', 'failover'].includes(String(blockers[0]?.risk));
+    blockers = listBlockers(status).filter((blocker) => !isFixedByChange(blocker, status));
+    const risk = blockers.at(0)?.risk;
+    const mayPass = risk === 'member' || risk === 'failover';
+    return !mayPass;
   });
   checkPreflight(status, blockers);
   return status;

@@ -1,3 +1,6 @@
+// A probe is one shell script that reads all about a member, so that `status` needs only one
+// `kubectl exec` for each pod. Its output has named sections. It is not a Kubernetes probe.
+
 import { X509Certificate } from 'node:crypto';
 import { Info } from './info';
 import { cliCommand, shellCommand } from './member';
@@ -9,6 +12,7 @@ const SECTIONS: ProbeSections = {
   members: 'echo "$MEMBERS"',
   info: 'query INFO',
   replicas: 'query CONFIG GET min-replicas-to-write | tail -n 1',
+  // Prints `changed` unless this pod and one that starts now would accept each other's password.
   password: `first() { head -n 1 "$1" 2> /dev/null; }
 accepts() {
   [ "$(first "$2/default")" = "$(first "$1/default")" ] ||
@@ -18,52 +22,74 @@ old=$PASSWORDS new=$SECRET
 if [ -e $old/default ] && [ -e $new/default ]; then
   accepts $old $new && accepts $new $old || echo changed
 fi`,
+  // The users that have a second password.
   rotating: `for file in "$PASSWORDS"/*.other; do
   [ ! -e "$file" ] || basename "$file" .other
 done`,
+  // The start script writes the configuration just before it starts the server.
   started: '[ -e "$REDIS_CONF" ] || echo no',
+  // The socket exists only while the member waits for a backup or loads it.
   restore: '[ ! -S /run/redis/socket ] || echo waits',
   volume: 'df -Pk /data | tail -n 1',
   certificate: 'cat /run/tls/tls.crt 2> /dev/null; echo',
   authorities: 'cat /run/tls/ca.crt 2> /dev/null',
 };
 
+/** The line that begins a section, such as `=== info`. */
+const SECTION_HEADER = /^=== (\w+)\r?\n/m;
+
+const PEM_CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
+
 /** The command that reads all about a member in one `exec`. A topology adds its own sections. */
 export function probeCommand(extra: ProbeSections): string[] {
   const sections = Object.entries({ ...SECTIONS, ...extra }).map(
     ([name, code]) => `echo '=== ${name}'\n${code}`,
   );
-  const query = `query() { timeout 2 ${cliCommand('"$@"').join(' ')} 2>&1; }`;
+  const client = cliCommand('"$@"').join(' ');
+  const query = `query() { timeout 2 ${client} 2>&1; }`;
+  // The final `true` keeps a failure of the last section from failing the whole probe.
   return shellCommand([query, ...sections, 'true'].join('\n'));
 }
 
 /** The output of `probeCommand`. */
 export class MemberProbe {
-  private readonly parts: readonly string[];
+  private readonly sections = new Map<string, string>();
   public readonly info: Info;
   /** The addresses of its group's members, in pod order. */
   public readonly addresses: readonly string[];
 
   public constructor(output: string) {
-    this.parts = output.split(/^=== (\w+)\r?\n/m);
+    // After the text before the first header, names and contents alternate.
+    const parts = output.split(SECTION_HEADER);
+    for (let index = 1; index < parts.length; index += 2) {
+      this.sections.set(parts[index], parts[index + 1].trim());
+    }
     this.info = new Info(this.section('info'));
     this.addresses = this.section('members').split(/\s+/);
   }
 
+  /** Empty for a section that the output does not have. */
   public section(name: string): string {
-    return this.parts.includes(name) ? this.parts[this.parts.indexOf(name) + 1].trim() : '';
+    return this.sections.get(name) ?? '';
   }
 
   /** When the certificate chain expires, in ISO 8601. Of its CAs, the longest-lived one counts. */
   public get certificateEnds(): string | undefined {
-    const [chain, authorities] = ['certificate', 'authorities'].map((name) =>
-      (this.section(name).match(PEM) ?? []).map((each) => new X509Certificate(each)),
-    );
-    const ends = (list: X509Certificate[]) =>
-      list.map(({ validTo }) => new Date(validTo).toISOString()).sort();
+    const chain = parseCertificates(this.section('certificate'));
+    const authorities = parseCertificates(this.section('authorities'));
     const signers = authorities.filter(({ publicKey }) => chain.at(-1)?.verify(publicKey));
-    return [...ends(chain), ...ends(signers).slice(-1)].sort()[0];
+    const lastSignerExpiry = signers.map(expiry).sort().at(-1);
+
+    const expiries = chain.map(expiry);
+    if (lastSignerExpiry !== undefined) expiries.push(lastSignerExpiry);
+    return expiries.sort().at(0);
   }
 }
 
-const PEM = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
+function parseCertificates(text: string): X509Certificate[] {
+  const blocks = text.match(PEM_CERTIFICATE) ?? [];
+  return blocks.map((pem) => new X509Certificate(pem));
+}
+
+/** In ISO 8601, which sorts by time. */
+const expiry = ({ validTo }: X509Certificate) => new Date(validTo).toISOString();

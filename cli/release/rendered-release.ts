@@ -11,6 +11,7 @@ import {
   podNames,
   podRevision,
   releaseName,
+  type SecretUse,
   type StatefulSet,
   secretUses,
 } from '../kube';
@@ -23,13 +24,16 @@ export interface SecretKey {
   readonly key?: string;
 }
 
-export const isSameKey = (one: SecretKey, other: SecretKey) =>
-  one.secret === other.secret && one.key === other.key;
+export const isSameKey = (a: SecretKey, b: SecretKey) => a.secret === b.secret && a.key === b.key;
 
-const OFFICIAL_IMAGE =
-  /^(?:docker\.io\/)?(?:(?:library\/)?(redis)|valkey\/valkey):(\d+(?:\.\d+){1,2})/;
+/** Captures the version of an official image: `redis:8.6`, `docker.io/library/redis:8.6.6`. */
+const REDIS_IMAGE = /^(?:docker\.io\/)?(?:library\/)?redis:(\d+(?:\.\d+){1,2})/;
+/** The same for `valkey/valkey:9.1.0`. */
+const VALKEY_IMAGE = /^(?:docker\.io\/)?valkey\/valkey:(\d+(?:\.\d+){1,2})/;
 
-const findVolume = (pod: PodSpec, name: string) => pod.volumes?.find((each) => each.name === name);
+function findVolume(pod: PodSpec, name: string) {
+  return pod.volumes?.find((volume) => volume.name === name);
+}
 
 /** The files in a member's ConfigMap; undefined if that is not among the objects. */
 export function findConfigFiles(pod: PodSpec, objects: readonly KubeObject[]) {
@@ -40,11 +44,15 @@ export function findConfigFiles(pod: PodSpec, objects: readonly KubeObject[]) {
 /** Where a member reads each user's password from. */
 export function listPasswords(pod: PodSpec): Map<string, SecretKey> {
   const sources = findVolume(pod, 'auth')?.projected?.sources ?? [];
-  return new Map(
-    sources.flatMap(({ secret: { name = '', optional, items = [] } = {} }) =>
-      optional ? [] : items.map(({ key, path }) => [path, { secret: name, key }]),
-    ),
-  );
+  const passwords = new Map<string, SecretKey>();
+  for (const { secret } of sources) {
+    // The optional keys hold the second passwords of a rotation.
+    if (secret === undefined || secret.optional) continue;
+    for (const { key, path: user } of secret.items ?? []) {
+      passwords.set(user, { secret: secret.name ?? '', key });
+    }
+  }
+  return passwords;
 }
 
 /** In Base64, as a Secret holds it. */
@@ -57,11 +65,11 @@ export const randomPassword = () => btoa(randomBytes(24).toString('hex'));
  */
 export class RenderedRelease {
   readonly name: string;
-  /** The name of its StatefulSet, which that of each pod begins with. */
+  /** The name of its StatefulSet. The name of each pod begins with it. */
   readonly group: string;
   readonly namespace?: string;
   readonly descriptor: Descriptor;
-  /** Not the replicas of the StatefulSet, which are 0 while a release is stopped. */
+  /** The declared number of members. `replicas` differs from it while a release is stopped. */
   readonly members: number;
   readonly objects: readonly KubeObject[];
   /** The members' pod spec. */
@@ -78,7 +86,7 @@ export class RenderedRelease {
     this.namespace = statefulSet.metadata.namespace;
     this.descriptor = readDescriptor(statefulSet);
     this.members = this.descriptor.group.members;
-    this.objects = all.filter((each) => isSameRelease(each, statefulSet));
+    this.objects = all.filter((object) => isSameRelease(object, statefulSet));
     this.pod = statefulSet.spec.template.spec;
     this.conf = new Conf(findConfigFiles(this.pod, this.objects)?.['redis.conf']);
   }
@@ -108,10 +116,12 @@ export class RenderedRelease {
 
   get engine(): Engine {
     // Kustomize and image updaters change the image, but not the descriptor.
-    const [image, redis, tag] = OFFICIAL_IMAGE.exec(this.pod.containers[0].image ?? '') ?? [];
-    const { family, version } = image
-      ? { family: redis ?? 'valkey', version: tag }
-      : this.descriptor.engine;
+    const image = this.pod.containers[0].image ?? '';
+    const redisVersion = REDIS_IMAGE.exec(image)?.[1];
+    if (redisVersion) return toEngine('redis', redisVersion);
+    const valkeyVersion = VALKEY_IMAGE.exec(image)?.[1];
+    if (valkeyVersion) return toEngine('valkey', valkeyVersion);
+    const { family, version } = this.descriptor.engine;
     return toEngine(family, version);
   }
 
@@ -142,15 +152,17 @@ export class RenderedRelease {
   /** The Secrets that a member needs to start, except the one that cert-manager creates. */
   get secrets(): SecretKey[] {
     const issued = this.find('Certificate')?.spec.secretName;
-    return secretUses(this.pod)
-      .filter(({ name, optional }) => !optional && name !== issued)
-      .flatMap(({ name: secret, keys }): SecretKey[] =>
-        keys.length > 0 ? keys.map((key) => ({ secret, key })) : [{ secret }],
-      )
-      .filter((each, index, all) => all.findIndex((other) => isSameKey(each, other)) === index);
+    const required = secretUses(this.pod).filter(
+      ({ name, optional }) => !optional && name !== issued,
+    );
+    const distinct: SecretKey[] = [];
+    for (const key of required.flatMap(toSecretKeys)) {
+      if (!distinct.some((known) => isSameKey(known, key))) distinct.push(key);
+    }
+    return distinct;
   }
 
-  /** Where the certificate comes from. */
+  /** The settings that say where the certificate comes from, to compare with another release's. */
   get certificateSource(): unknown[] {
     const { secretName, items } = findVolume(this.pod, 'tls')?.secret ?? {};
     return [secretName, items, this.find('Certificate')?.spec.issuerRef];
@@ -184,8 +196,14 @@ export class RenderedRelease {
 
   /** Whether a PVC from `filterClaims` belongs to one of its present members. */
   usesClaim({ metadata }: Claim): boolean {
-    return !!this.claimTemplate && this.memberNames.map(claimName).includes(metadata.name);
+    if (this.claimTemplate === undefined) return false;
+    return this.memberNames.map(claimName).includes(metadata.name);
   }
+}
+
+function toSecretKeys({ name: secret, keys }: SecretUse): SecretKey[] {
+  if (keys.length === 0) return [{ secret }];
+  return keys.map((key) => ({ secret, key }));
 }
 
 /** The releases that these objects belong to, each with its first group. */
@@ -195,6 +213,7 @@ export const listReleases = (objects: readonly KubeObject[]) =>
 /** The name of a member's PVC. */
 export const claimName = (pod: string) => `data-${pod}`;
 
+/** `redis` for the pod `redis-2`. */
 const withoutOrdinal = ({ metadata }: KubeObject) => metadata.name.replace(/-\d+$/, '');
 
 /** The storage that a PVC or a PVC template requests. */

@@ -77,7 +77,7 @@ export interface MemberStatus extends PodState {
   readonly stuck: boolean;
   /** For an unready pod: the end of its log, or its latest warning event. */
   readonly logTail?: readonly string[];
-  /** Whether it and a pod that starts now would reject each other's internal password. */
+  /** Whether the Secret's password has changed so that a new pod could not replicate with it. */
   readonly hasOldPassword?: boolean;
   readonly node?: string;
   readonly zone?: string;
@@ -129,6 +129,7 @@ export const formatUsage = (usage: Usage | undefined) =>
   usage && `${size(usage.used)} of ${size(usage.limit)}`;
 
 export interface Problem {
+  /** What is wrong, as a sentence without a period. */
   readonly what: string;
   /** The last log lines of the affected pod. */
   readonly logTail?: readonly string[];

@@ -1,6 +1,6 @@
-// Backup and restore for a cluster. To restore, a helper pod loads one RDB file at a time, and sends
-// each key to the master of its slot. So the backup's shards need not be those of the release, and
-// a plain RDB file is a backup of all slots.
+// Backup and restore for a cluster. To restore, a helper pod loads one RDB file at a time, and
+// sends each key to the master of its slot. So the backup's shards need not be those of the
+// release, and a plain RDB file is a backup of all slots.
 
 import { EventEmitter, once } from 'node:events';
 import { textFile } from '../../../lib/internal';

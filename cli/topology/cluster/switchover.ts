@@ -115,7 +115,8 @@ async function handOver(
 
 /**
  * Waits until the shard's last election is long enough ago. A master that becomes a replica soon
- * after its election can "win" the next one with its old votes, and the other shards then ignore it.
+ * after its election can "win" the next one with its old votes, and the other shards then
+ * ignore it.
  */
 async function waitUntilQuiet(master: Member, progress: Progress): Promise<void> {
   // The reply is the directive's name and its value in milliseconds, or else an error.

@@ -1,0 +1,142 @@
+// Turns what a failed kubectl prints into an error with a kind and a one-sentence message.
+
+import { CommandError } from '../errors';
+import { stripLogPrefix } from './pods';
+
+export type Failure =
+  | 'no kubectl'
+  | 'unreachable'
+  | 'timeout'
+  | 'forbidden'
+  | 'not found'
+  | 'invalid'
+  /** The `exec` command ran and failed. */
+  | 'command'
+  | 'other';
+
+/** One of kubectl's own log lines: `E1224 02:00:10.123456 42 memcache.go:265] …`. */
+const LOG_LINE = /^[EIW]\d{4} /;
+
+/** `command terminated with exit code 3` */
+const POD_EXIT = /^command terminated with exit code (\d+)/m;
+
+/** `StatefulSet "redis" is invalid: spec: Forbidden: …` */
+const INVALID_OBJECT = /\w+ "[^"]*" is invalid: .*/g;
+
+/** `User "ann" cannot list resource "pods" in API group "" in the namespace "shop"` */
+const ACCESS_DENIED = /User "([^"]*)" cannot (\w+) resource "([^"]*)"(?:.* namespace "([^"]*)")?/;
+
+/** `error: ` or `Error from server (NotFound): ` */
+const ERROR_PREFIX = /^(error|Error from server( \(\w+\))?): /;
+
+/** `The connection to the server localhost:8080 was refused - did you specify the right host…` */
+const NO_CONNECTION = /Unable to connect to the server|connection to the server .* was refused/;
+
+/** A kubectl failure, with a one-sentence message. */
+export class KubectlError extends CommandError {
+  public constructor(
+    public readonly failure: Failure,
+    message: string,
+    public readonly stderr = '',
+    public readonly stdout = '',
+  ) {
+    super(message, failure === 'invalid' ? 2 : 1);
+  }
+
+  /** The exit code of the command that `exec` ran in the pod. */
+  public get podExitCode(): number | undefined {
+    const code = POD_EXIT.exec(this.stderr)?.[1];
+    return code === undefined ? undefined : Number(code);
+  }
+}
+
+/** The error for a kubectl that has failed with this output. */
+export function toKubectlError(stderr: string, stdout: string): KubectlError {
+  const [failure, message] = classify(stderr);
+  return new KubectlError(failure, message, stderr, stdout);
+}
+
+function classify(stderr: string): [Failure, message: string] {
+  // kubectl logs each retry before it prints its conclusion.
+  const lines = stderr.split('\n').filter((line) => line.trim() !== '' && !LOG_LINE.test(line));
+  const lastLine = (lines.at(-1) ?? 'it failed without a message').trim();
+
+  const exitCode = POD_EXIT.exec(lastLine)?.[1];
+  if (exitCode !== undefined) {
+    const commandError = lines.at(-2) ?? `the command in the pod exited with ${exitCode}`;
+    return ['command', stripLogPrefix(commandError)];
+  }
+
+  // For rejected objects, kubectl prints the entire objects before the reason.
+  const rejections = stderr.match(INVALID_OBJECT);
+  if (rejections) {
+    const list = rejections.map((rejection) => `  ${rejection}`).join('\n');
+    return ['invalid', `Kubernetes refuses:\n${list}`];
+  }
+
+  const denial = ACCESS_DENIED.exec(stderr);
+  if (denial) {
+    const [, user, verb, resource, namespace] = denial;
+    const where = namespace ? ` in the namespace ${namespace}` : '';
+    return ['forbidden', `${user} is not allowed to ${verb} ${resource}${where}`];
+  }
+  return classifyLastLine(lastLine);
+}
+
+function classifyLastLine(line: string): [Failure, message: string] {
+  const reason = line.replace(ERROR_PREFIX, '');
+  if (line.includes('(Forbidden)')) return ['forbidden', reason];
+  if (line.includes('(NotFound)')) return ['not found', reason];
+  if (line.includes('You must be logged in'))
+    return ['unreachable', 'the cluster rejects your credentials: log in again'];
+  if (NO_CONNECTION.test(line)) {
+    const cause = reason
+      .replace(/^Unable to connect to the server: /, '')
+      .replace(/ - did you specify.*/, '');
+    return ['unreachable', `cannot reach the cluster (${cause}): check --context and --kubeconfig`];
+  }
+  return ['other', `kubectl: ${reason}`];
+}
+
+/**
+ * A handler for `catch` that turns these kubectl failures (by default, all) into undefined, and
+ * rethrows any other error: `await kubectl.list('nodes').catch(unless('forbidden'))`.
+ */
+export function unless(...failures: Failure[]): (error: unknown) => undefined {
+  return (error) => {
+    if (!(error instanceof KubectlError)) throw error;
+    if (failures.length > 0 && !failures.includes(error.failure)) throw error;
+    return undefined;
+  };
+}
+
+/** A handler for `catch` that puts the message of a failed kubectl or script into a sentence. */
+export function explain(sentence: (reason: string) => string): (error: unknown) => never {
+  return (error) => {
+    if (!(error instanceof KubectlError)) throw error;
+    throw new CommandError(sentence(error.message));
+  };
+}
+
+/** Something that kubectl could not read. */
+export interface ReadError {
+  readonly subject: string;
+  readonly failure: Failure;
+  readonly message: string;
+  /** Whether the result is complete enough without it. */
+  readonly isOptional: boolean;
+}
+
+/** Collects the failures of reads that a command can do without. */
+export class ReadErrors {
+  public readonly list: ReadError[] = [];
+
+  /** Returns the result of the read. If kubectl fails, records that and returns undefined. */
+  public attempt<T>(subject: string, read: Promise<T>, isOptional = false): Promise<T | undefined> {
+    return read.catch((error) => {
+      if (!(error instanceof KubectlError)) throw error;
+      this.list.push({ subject, failure: error.failure, message: error.message, isOptional });
+      return undefined;
+    });
+  }
+}
