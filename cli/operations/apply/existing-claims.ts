@@ -81,8 +81,9 @@ async function foreignClaimTasks({ kubectl, release }: Context): Promise<Task[]>
   if (foreign.length === 0) return [];
   return [
     prerequisite(
-      `Check that you do not need the data on ${objectNames(foreign)}. The release did not create ` +
-        'them, but it will use them and may overwrite them. To keep them, choose another name.',
+      `Check that you do not need the data on ${objectNames(foreign)}. The release did not ` +
+        'create them, but it will use them and may overwrite them. To keep them, choose another ' +
+        'name.',
     ),
   ];
 }

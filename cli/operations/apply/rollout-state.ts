@@ -17,7 +17,7 @@ export interface RolloutState {
   readonly groups: readonly GroupState[];
   /** The pods of all groups. */
   readonly members: readonly Pod[];
-  /** The members that are not ready. Once all groups are done, the Deployments' pods that aren't. */
+  /** The unready members. Once all groups are done, the unready pods of the Deployments. */
   readonly waiting: readonly Pod[];
   readonly isDone: boolean;
   /** What an unfinished rollout waits for: `1 of 3 done, redis-1 syncing`. */
@@ -80,7 +80,7 @@ function inspectGroup(release: RenderedRelease, objects: readonly KubeObject[]):
   return { set, pods, expectedNames, doneCount, isDone };
 }
 
-/** `redis-2 syncing`, or `2 pending` for members in the same state, so that the line stays short. */
+/** `redis-2 syncing`, or `2 pending` for members in the same state, to keep the line short. */
 function describeUnready(expectedNames: readonly string[], pods: readonly Pod[]): string[] {
   const namesByActivity = new Map<string, string[]>();
   for (const name of expectedNames) {

@@ -52,7 +52,7 @@ const SEPARATELY_PLANNED_STEPS: readonly string[] = [
 /** The steps from the table of changes that still have to be done. */
 function listDueSteps({ release }: Context, observation: Observation): Step[] {
   const { plan, groups } = observation;
-  // A group without a StatefulSet is already scaled, or `checkOrphans` would have stopped the apply.
+  // A group without a StatefulSet is already scaled, as `checkOrphans` has made sure.
   // The replicas count too: `kubectl rollout undo` restores the template, but keeps added members.
   const mustScale = groups.some(
     ({ set, replacesPods }) => set && (replacesPods || set.spec.replicas > release.members),

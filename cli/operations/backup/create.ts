@@ -1,3 +1,5 @@
+// Takes a backup now, by starting a Job from the release's backup CronJob.
+
 import { isDeepStrictEqual } from 'node:util';
 import { CommandError } from '../../errors';
 import {
@@ -8,6 +10,7 @@ import {
   type Kubectl,
   type KubeObject,
   objectReference,
+  type Pod,
   silentNode,
   waitingMessage,
 } from '../../kube';
@@ -22,10 +25,11 @@ import {
 import type { Session } from '../../session';
 import type { Progress } from '../../terminal';
 import { waitFor } from '../../wait';
-import { backupCronJob, NO_BACKUPS, parseListing } from './store';
+import { backupCronJob, NO_BACKUPS, toStoredBackup } from './store';
 
 /** upload.sh accepts a backup with fewer keys if its Job name has this prefix. */
-const ACCEPTING = 'accept-fewer-keys';
+const ACCEPT_FEWER_KEYS_PREFIX = 'accept-fewer-keys';
+/** How long a Job may go without a running container. */
 const STUCK_SECONDS = 120;
 
 /** Runs the backup Job, or waits for the one that is running. A dry run returns nothing. */
@@ -37,13 +41,8 @@ export async function createBackup(
   const cronJob = (await backupCronJob(release, NO_BACKUPS)).metadata.name;
   // Check the permission before asking.
   await release.kubectl.run([...startCommand(cronJob, `${cronJob}-check`), '--dry-run=server']);
-  if (
-    !(await session.confirm(`Back up ${release.name}`, {
-      ...release,
-      isHarmless: !acceptFewerKeys,
-    }))
-  )
-    return undefined;
+  const confirmation = { ...release, isHarmless: !acceptFewerKeys };
+  if (!(await session.confirm(`Back up ${release.name}`, confirmation))) return undefined;
   return session.terminal.step('Backing up', (progress) =>
     takeBackup(release, progress, acceptFewerKeys),
   );
@@ -68,7 +67,7 @@ export async function takeBackup(
   const blocked = findBlockedJobs(objects, cronJob);
   await kubectl.delete(blocked.map(objectReference));
 
-  const prefix = acceptFewerKeys ? ACCEPTING : cronJob.metadata.name;
+  const prefix = acceptFewerKeys ? ACCEPT_FEWER_KEYS_PREFIX : cronJob.metadata.name;
   const running = listUnfinished(objects).find(
     (job) => job.metadata.name.startsWith(`${prefix}-`) && !blocked.includes(job),
   );
@@ -76,7 +75,7 @@ export async function takeBackup(
   if (running) progress('waiting for the backup that is already running');
   else await kubectl.run(startCommand(cronJob.metadata.name, job));
   const { file, bytes, lastGood = '' } = await waitForResult(kubectl, job, progress);
-  const [backup] = parseListing(release, `${parseBackupName(file)?.series}\n${bytes};${file}`);
+  const backup = toStoredBackup(release, parseBackupName(file)?.series, file, bytes);
   return { backup, lastGood: parseBackupName(lastGood)?.id };
 }
 
@@ -102,32 +101,59 @@ export function findBlockedJobs(objects: readonly KubeObject[], cronJob: CronJob
   );
 }
 
-async function waitForResult(kubectl: Kubectl, name: string, progress: Progress) {
-  let movedAt = Date.now();
-  const result = await waitFor(Infinity, async () => {
-    const job = await kubectl.get('jobs.batch', name);
-    if (job === undefined) throw new CommandError(`no backup: the Job ${name} was deleted`);
-    const flags = [`--selector=job-name=${name}`, '--sort-by=.metadata.creationTimestamp'];
-    const attempts = (await kubectl.list('pods', ...flags)).reverse();
-    const result = jobResult(attempts);
+async function waitForResult(
+  kubectl: Kubectl,
+  name: string,
+  progress: Progress,
+): Promise<BackupResult> {
+  let lastActiveAt = Date.now();
+  const resultJson = await waitFor(Infinity, async () => {
+    const { job, pods } = await readJob(kubectl, name);
+    const result = jobResult(pods);
     if (result) return result;
 
-    const { state, reason } = jobStatus(job, attempts);
+    const { state, reason } = jobStatus(job, pods);
     if (state === 'failed') throw new CommandError(`the Job ${name} failed: ${reason}`);
     if (state === 'complete') throw new CommandError(`the pod of ${name} is gone; see backup list`);
-    const [pod] = attempts;
-    const active = containerStatuses(pod).find((each) => each.state?.running)?.name;
-    const node = silentNode(pod);
-    const waiting =
-      waitingMessage(pod) ?? (node ? `its node ${node} is not responding` : 'waiting for its pod');
-    if (active) movedAt = Date.now();
-    if (Date.now() - movedAt > STUCK_SECONDS * 1000)
+    const activity = describeActivity(pods[0]);
+    if (activity) {
+      lastActiveAt = Date.now();
+      progress(activity);
+      return undefined;
+    }
+
+    const waiting = describeWait(pods[0]);
+    if (Date.now() - lastActiveAt > STUCK_SECONDS * 1000)
       throw new CommandError(
         `the Job ${name} has not started (${waiting}); fix the cause, and run this command again`,
       );
-    if (active) progress(active === 'upload' ? 'uploading' : 'copying and test-restoring the data');
-    else if (reason) progress(reason === waiting ? reason : `retrying after: ${reason}`);
+    // Any other reason than the pod's wait is why an earlier attempt failed.
+    if (reason === waiting) progress(reason);
+    else if (reason) progress(`retrying after: ${reason}`);
     return undefined;
   });
-  return JSON.parse(String(result)) as BackupResult;
+  return JSON.parse(String(resultJson));
+}
+
+/** A Job with its pods, newest first. */
+async function readJob(kubectl: Kubectl, name: string): Promise<{ job: Job; pods: Pod[] }> {
+  const job = await kubectl.get('jobs.batch', name);
+  if (job === undefined) throw new CommandError(`no backup: the Job ${name} was deleted`);
+  const flags = [`--selector=job-name=${name}`, '--sort-by=.metadata.creationTimestamp'];
+  const oldestFirst = await kubectl.list('pods', ...flags);
+  return { job, pods: oldestFirst.reverse() };
+}
+
+/** Undefined if no container is running. */
+function describeActivity(pod: Pod | undefined): string | undefined {
+  const container = containerStatuses(pod).find(({ state }) => state?.running);
+  if (container === undefined) return undefined;
+  return container.name === 'upload' ? 'uploading' : 'copying and test-restoring the data';
+}
+
+function describeWait(pod: Pod | undefined): string {
+  const message = waitingMessage(pod);
+  if (message !== undefined) return message;
+  const node = silentNode(pod);
+  return node ? `its node ${node} is not responding` : 'waiting for its pod';
 }

@@ -1,3 +1,5 @@
+// Writes backups to local files, so that an incomplete one never has its final name.
+
 import { randomBytes } from 'node:crypto';
 import {
   createReadStream,
@@ -11,21 +13,26 @@ import { type FileHandle, open } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { PassThrough, type Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { pack } from 'tar-stream';
+import { type Pack, pack } from 'tar-stream';
 import { CommandError } from '../../errors';
 import { partialPath } from '../../files';
 import { explain } from '../../kube';
 import type { InstalledRelease } from '../../release';
 import { type Progress, size } from '../../terminal';
-import { type BackupSource, formatIndex } from '../../topology';
+import { type ArchivePart, type BackupSource, formatIndex } from '../../topology';
 
-/** The length of the EOF marker that follows a diskless snapshot. */
-const MARK = 40;
-/** An RDB file ends with the byte 0xff and a checksum. */
-const TRAILER = 9;
+/** An RDB file ends with this byte and a checksum of 8 bytes. */
+const RDB_EOF = 0xff;
+const RDB_TRAILER_BYTES = 9;
+/** The 40 random hexadecimal digits that follow a snapshot in diskless replication. */
+const EOF_MARKER = /^[0-9a-f]{40}$/;
+const EOF_MARKER_BYTES = 40;
 
 /** A UTC timestamp for filenames: `2026-12-24T02-00-10Z`. */
-export const timestamp = () => new Date().toISOString().replace(/\.\d+/, '').replaceAll(':', '-');
+export function timestamp(): string {
+  const withoutMilliseconds = new Date().toISOString().replace(/\.\d+/, '');
+  return withoutMilliseconds.replaceAll(':', '-');
+}
 
 /** @throws CommandError if the file exists, and Node's error if its directory does not */
 export function checkNew(file: string): void {
@@ -36,12 +43,13 @@ export function checkNew(file: string): void {
 
 /** A pass-through stream that reports progress every two seconds. */
 export function metered(progress: Progress, total?: number): PassThrough {
-  let [bytes, reported] = [0, Date.now()];
+  let bytes = 0;
+  let reportedAt = Date.now();
   return new PassThrough({
     transform(chunk, _, done) {
       bytes += chunk.length;
-      if (Date.now() - reported > 2000) {
-        reported = Date.now();
+      if (Date.now() - reportedAt > 2000) {
+        reportedAt = Date.now();
         progress(total === undefined ? size(bytes) : `${size(bytes)} of ${size(total)}`);
       }
       done(null, chunk);
@@ -49,52 +57,72 @@ export function metered(progress: Progress, total?: number): PassThrough {
   });
 }
 
+/** Runs work that may create this file, and removes it afterward, even if the process exits. */
+async function withTemporaryFile<T>(path: string, work: () => Promise<T>): Promise<T> {
+  const remove = () => rmSync(path, { force: true });
+  process.on('exit', remove);
+  try {
+    return await work();
+  } finally {
+    remove();
+    process.off('exit', remove);
+  }
+}
+
+const randomSuffix = () => randomBytes(3).toString('hex');
+
+/**
+ * Writes a backup to a stream, and returns the size that it must have. Without a size, it must be
+ * an RDB file, whose end shows whether it is complete.
+ */
+type Transfer = (output: Writable) => Promise<number | undefined>;
+
 /**
  * Writes a backup that only the user can read. It is renamed into place once it is complete and
  * synced, and never overwrites a file.
  *
- * @param total its size, if that is known; else it must be an RDB file, or `read` must return it
+ * @param total its size for the progress display, if that is known beforehand
  * @returns its size
  */
-export async function saveDump(
+export function saveDump(
   file: string,
-  read: (output: Writable) => Promise<unknown>,
+  transfer: Transfer,
   progress: Progress,
   total?: number,
 ): Promise<number> {
-  const partial = partialPath(`${file}.${randomBytes(3).toString('hex')}`);
-  const discard = () => rmSync(partial, { force: true });
-  process.on('exit', discard);
-  let handle: FileHandle | undefined;
-  try {
-    handle = await open(partial, 'wx+', 0o600);
-    const meter = metered(progress, total);
-    const written = pipeline(meter, createWriteStream(partial, { flags: 'r+' }));
-    const [, sent] = await Promise.all([written, read(meter)]);
-    const expected = typeof sent === 'number' ? sent : total;
-    const { size: received } = await handle.stat();
-    const bytes = expected ?? (await snapshotLength(handle, received));
-    if (bytes === undefined || (expected !== undefined && received !== expected))
-      throw new CommandError('the transfer failed, so no file was written; try again');
-    await handle.truncate(bytes);
-    await handle.sync();
-    checkNew(file);
-    renameSync(partial, file);
-    return bytes;
-  } finally {
-    await handle?.close();
-    discard();
-    process.off('exit', discard);
-  }
+  const partial = partialPath(`${file}.${randomSuffix()}`);
+  return withTemporaryFile(partial, async () => {
+    const handle = await open(partial, 'wx+', 0o600);
+    try {
+      const meter = metered(progress, total);
+      const writing = pipeline(meter, createWriteStream(partial, { flags: 'r+' }));
+      const [, expectedBytes] = await Promise.all([writing, transfer(meter)]);
+      const bytes = await measureBackup(handle, expectedBytes);
+      if (bytes === undefined)
+        throw new CommandError('the transfer failed, so no file was written; try again');
+      await handle.truncate(bytes);
+      await handle.sync();
+      checkNew(file);
+      renameSync(partial, file);
+      return bytes;
+    } finally {
+      await handle.close();
+    }
+  });
 }
 
-/** The snapshot's length within redis-cli's output; undefined if it is truncated. */
-async function snapshotLength(handle: FileHandle, received: number): Promise<number | undefined> {
-  const tail = Buffer.alloc(Math.min(received, TRAILER + MARK));
+/** The length of the backup in a file, without any EOF marker. Undefined if it is incomplete. */
+async function measureBackup(handle: FileHandle, expected?: number): Promise<number | undefined> {
+  const { size: received } = await handle.stat();
+  if (expected !== undefined) return received === expected ? received : undefined;
+
+  const tail = Buffer.alloc(Math.min(received, RDB_TRAILER_BYTES + EOF_MARKER_BYTES));
   await handle.read(tail, 0, tail.length, received - tail.length);
-  if (tail[0] === 0xff && /^[0-9a-f]{40}$/.test(tail.toString('latin1', TRAILER)))
-    return received - MARK;
-  return tail.at(-TRAILER) === 0xff ? received : undefined;
+  const endsWithMarker =
+    tail[0] === RDB_EOF && EOF_MARKER.test(tail.toString('latin1', RDB_TRAILER_BYTES));
+  if (endsWithMarker) return received - EOF_MARKER_BYTES;
+  const endsWithTrailer = tail.at(-RDB_TRAILER_BYTES) === RDB_EOF;
+  return endsWithTrailer ? received : undefined;
 }
 
 /** Saves the current data: one member's as an RDB file, or the parts of it as an archive. */
@@ -104,41 +132,59 @@ export function saveData(
   file: string,
   progress: Progress,
 ): Promise<number> {
-  const parts = sources.flatMap(({ part }) => part ?? []);
-  if (parts.length === 0) return saveMember(release, sources[0], file, progress);
+  const partSources = sources.filter(isPartSource);
+  if (partSources.length === 0) return saveMember(release, sources[0], file, progress);
 
-  // A file's header has its size, so each part is saved before it is added.
-  const temporary = partialPath(`${file}.${randomBytes(3).toString('hex')}.rdb`);
-  const discard = () => rmSync(temporary, { force: true });
+  const partFile = partialPath(`${file}.${randomSuffix()}.rdb`);
+  const transfer = (output: Writable) => writeArchive(release, partSources, partFile, output);
+  return withTemporaryFile(partFile, () => saveDump(file, transfer, progress));
+}
+
+type PartSource = BackupSource & { readonly part: ArchivePart };
+
+const isPartSource = (source: BackupSource): source is PartSource => source.part !== undefined;
+
+/** @returns the size of the archive */
+async function writeArchive(
+  release: InstalledRelease,
+  sources: readonly PartSource[],
+  partFile: string,
+  output: Writable,
+): Promise<number> {
   const archive = pack();
-  async function addFiles() {
-    const index = formatIndex(parts);
-    archive.entry({ name: index.path }, index.content);
-    for (const [position, source] of sources.entries()) {
-      const bytes = await saveMember(release, source, temporary, () => {});
-      const entry = archive.entry({ name: parts[position].file, size: bytes });
-      // Its stream works like Node's, but has another type.
-      await pipeline(createReadStream(temporary), entry as unknown as Writable);
-      discard();
-    }
-    archive.finalize();
-  }
-  let total = 0;
-  async function* chunks() {
-    addFiles()
-      .catch((error) => archive.destroy(error))
-      .finally(discard);
+  // The archive is filled while it is being read, so a failure reaches the pipeline through it.
+  addParts(archive, release, sources, partFile).catch((error) => archive.destroy(error));
+  let bytes = 0;
+  async function* countedChunks() {
     for await (const chunk of archive as AsyncIterable<Buffer>) {
-      total += chunk.length;
+      bytes += chunk.length;
       yield chunk;
     }
   }
-  const read = (output: Writable) => pipeline(chunks, output).then(() => total);
-  process.on('exit', discard);
-  return saveDump(file, read, progress).finally(() => {
-    discard();
-    process.off('exit', discard);
-  });
+  await pipeline(countedChunks, output);
+  return bytes;
+}
+
+/** A tar entry begins with its size, so each part is saved to `partFile` before it is added. */
+async function addParts(
+  archive: Pack,
+  release: InstalledRelease,
+  sources: readonly PartSource[],
+  partFile: string,
+): Promise<void> {
+  const index = formatIndex(sources.map(({ part }) => part));
+  archive.entry({ name: index.path }, index.content);
+  for (const source of sources) {
+    try {
+      const bytes = await saveMember(release, source, partFile, () => {});
+      const entry = archive.entry({ name: source.part.file, size: bytes });
+      // The streams of tar-stream work like Node's, but have another type.
+      await pipeline(createReadStream(partFile), entry as unknown as Writable);
+    } finally {
+      rmSync(partFile, { force: true });
+    }
+  }
+  archive.finalize();
 }
 
 function saveMember(
@@ -147,9 +193,11 @@ function saveMember(
   file: string,
   progress: Progress,
 ): Promise<number> {
-  const read = (output: Writable) =>
-    kubectl
+  const transfer: Transfer = async (output) => {
+    await kubectl
       .exec(pod, command, { output, seconds: Infinity })
       .catch(explain((reason) => `${pod} did not send its data: ${reason}`));
-  return saveDump(file, read, progress);
+    return undefined;
+  };
+  return saveDump(file, transfer, progress);
 }

@@ -1,3 +1,6 @@
+// Reads what the start of a backup says about it. A backup is an RDB file, or a tar archive with an
+// index and several RDB files.
+
 import { extract } from 'tar-stream';
 import { CommandError } from '../../errors';
 import { type BackupHeader, parseIndex } from '../../topology';
@@ -8,7 +11,7 @@ const TAR_HEADER_BYTES = 512;
 
 /** @throws CommandError for an archive that is not a backup */
 export async function parseHeader(name: string, start: Buffer): Promise<BackupHeader> {
-  if (start.toString('latin1', 257, 262) !== 'ustar') return parseRdb(start);
+  if (!isTar(start)) return parseRdb(start);
   const [index, dump] = await readFirstFiles(start).catch((error) => {
     throw new CommandError(`${name} is a damaged archive: ${error.message}`);
   });
@@ -17,6 +20,9 @@ export async function parseHeader(name: string, start: Buffer): Promise<BackupHe
   const memory = Math.max(header.memory ?? 0, ...parts.map((part) => part.memory));
   return { ...header, memory, parts };
 }
+
+/** A tar archive has this magic word at offset 257. */
+const isTar = (start: Buffer) => start.toString('latin1', 257, 262) === 'ustar';
 
 /** The first two files of a tar archive, as far as its start has them. */
 async function readFirstFiles(start: Buffer) {
@@ -35,23 +41,40 @@ async function readFirstFiles(start: Buffer) {
 /** Reads the auxiliary fields at the beginning of an RDB file. */
 function parseRdb(start: Buffer): BackupHeader {
   const head = start.subarray(0, 512);
-  // A field is 0xfa, its name and its value. A string begins with its length, and an integer of 1,
-  // 2 or 4 bytes with 0xc0, 0xc1 or 0xc2.
-  const field = (name: string) => {
-    const prefix = `\xfa${String.fromCharCode(name.length)}${name}`;
-    const found = head.indexOf(prefix, 0, 'latin1');
-    if (found < 0) return undefined;
-    const [mark, value] = [head[found + prefix.length], head.subarray(found + prefix.length + 1)];
-    const length = mark < 0xc0 ? mark : 2 ** (mark - 0xc0);
-    if (!(length <= value.length) || mark > 0xc2) return undefined;
-    return mark < 0xc0 ? value.toString('latin1', 0, length) : String(value.readUIntLE(0, length));
-  };
+  const field = (name: string) => readAuxField(head, name);
   const family = field('valkey-ver') ? 'valkey' : 'redis';
-  const version = /^[\d.]+/.exec(field(`${family}-ver`) ?? '')?.[0];
+  // Only the numbers: `8.2.0` of `8.2.0-rc1`.
+  const version = field(`${family}-ver`)?.match(/^[\d.]+/)?.[0];
   return {
     time: Number(field('ctime')) * 1000 || undefined,
     memory: Number(field('used-mem')) || undefined,
     engine: version === undefined ? undefined : { family, version },
     isAofBase: field('aof-base') === '1' || field('aof-preamble') === '1',
   };
+}
+
+/** An auxiliary field is the byte 0xfa, the length of its name, the name, and then its value. */
+function readAuxField(head: Buffer, name: string): string | undefined {
+  const prefix = `\xfa${String.fromCharCode(name.length)}${name}`;
+  const offset = head.indexOf(prefix, 0, 'latin1');
+  if (offset < 0) return undefined;
+  return readValue(head.subarray(offset + prefix.length));
+}
+
+/** The size of an integer value, by its first byte. Any lower byte is the length of a string. */
+const INTEGER_BYTES = new Map([
+  [0xc0, 1],
+  [0xc1, 2],
+  [0xc2, 4],
+]);
+
+/** Undefined if the value is truncated or compressed. */
+function readValue(encoded: Buffer): string | undefined {
+  if (encoded.length === 0) return undefined;
+  const [firstByte] = encoded;
+  const content = encoded.subarray(1);
+  const isString = firstByte < 0xc0;
+  const length = isString ? firstByte : INTEGER_BYTES.get(firstByte);
+  if (length === undefined || length > content.length) return undefined;
+  return isString ? content.toString('latin1', 0, length) : String(content.readUIntLE(0, length));
 }

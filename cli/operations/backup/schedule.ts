@@ -1,7 +1,10 @@
 import { unless } from '../../kube';
 import { type InstalledRelease, RESTORED_ANNOTATION, type ReleaseStatus } from '../../release';
 
-/** Tells a CronJob that a killed restore has left suspended from one that a user has suspended. */
+/**
+ * On the CronJob while a restore has suspended it. If that restore is killed, the next one can tell
+ * from this that it was not the user who suspended the backups.
+ */
 const SUSPENDED_ANNOTATION = 'cdk8s-redis-ha/suspended-for-restore';
 
 /**
@@ -15,22 +18,25 @@ export async function whileSuspended(
 ): Promise<void> {
   const cronJob = backups && (await kubectl.get('cronjobs.batch', `${name}-backup`));
   if (cronJob === undefined) return restore();
-  const patch = (annotations: object, spec = {}) => [
-    ...['patch', 'cronjob', cronJob.metadata.name, '--type=merge'],
-    `--patch=${JSON.stringify({ metadata: { annotations }, spec })}`,
-  ];
-  const send = (args: string[]) => kubectl.run(args).catch(unless('forbidden'));
-  const staysSuspended =
-    cronJob.spec.suspend && !cronJob.metadata.annotations?.[SUSPENDED_ANNOTATION];
-  const resume = patch({ [SUSPENDED_ANNOTATION]: null }, { suspend: !!staysSuspended });
+  const patchCommand = (annotations: object, spec = {}) => {
+    const patch = JSON.stringify({ metadata: { annotations }, spec });
+    return ['patch', 'cronjob', cronJob.metadata.name, '--type=merge', `--patch=${patch}`];
+  };
+  const runIfAllowed = (args: string[]) => kubectl.run(args).catch(unless('forbidden'));
 
-  const cancel = kubectl.runAtExit(...resume);
+  const isSuspendedByUser =
+    cronJob.spec.suspend === true && !cronJob.metadata.annotations?.[SUSPENDED_ANNOTATION];
+  const suspend = patchCommand({ [SUSPENDED_ANNOTATION]: 'true' }, { suspend: true });
+  const resume = patchCommand({ [SUSPENDED_ANNOTATION]: null }, { suspend: isSuspendedByUser });
+  const markRestored = patchCommand({ [RESTORED_ANNOTATION]: backups?.result?.file ?? null });
+
+  const cancelResumeAtExit = kubectl.runAtExit(...resume);
   try {
-    if (!staysSuspended) await send(patch({ [SUSPENDED_ANNOTATION]: 'true' }, { suspend: true }));
+    if (!isSuspendedByUser) await runIfAllowed(suspend);
     await restore();
-    await send(patch({ [RESTORED_ANNOTATION]: backups?.result?.file ?? null }));
+    await runIfAllowed(markRestored);
   } finally {
-    await send(resume);
-    cancel();
+    await runIfAllowed(resume);
+    cancelResumeAtExit();
   }
 }

@@ -1,13 +1,26 @@
 import type { k8s } from '../../../lib';
 
+type Labels = Record<string, string>;
+
 /** Whether a label selector matches these labels. */
-export function selects(selector: k8s.LabelSelector, labels: Record<string, string>): boolean {
+export function selects(selector: k8s.LabelSelector, labels: Labels): boolean {
   const { matchLabels = {}, matchExpressions = [] } = selector;
   return (
     Object.entries(matchLabels).every(([key, value]) => labels[key] === value) &&
-    matchExpressions.every(({ key, operator, values = [] }) => {
-      const matches = operator.endsWith('In') ? values.includes(labels[key]) : key in labels;
-      return matches === ['In', 'Exists'].includes(operator);
-    })
+    matchExpressions.every((requirement) => meets(labels, requirement))
   );
+}
+
+function meets(labels: Labels, requirement: k8s.LabelSelectorRequirement): boolean {
+  const { key, operator, values = [] } = requirement;
+  switch (operator) {
+    case 'In':
+      return values.includes(labels[key]);
+    case 'NotIn':
+      return !values.includes(labels[key]);
+    case 'Exists':
+      return key in labels;
+    default: // DoesNotExist
+      return !(key in labels);
+  }
 }

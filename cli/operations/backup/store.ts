@@ -28,14 +28,23 @@ export interface StoredBackup {
   readonly suspect: boolean;
 }
 
-const LIST = `. ${CONFIG_DIR}/store.sh
+/** Prints the prefix of the names of this release's backups, and then a line for each file. */
+const LIST_SCRIPT = `. ${CONFIG_DIR}/store.sh
 echo "$NAMESPACE.$RELEASE.$(cluster_id)"
 rclone lsf --files-only --format sp --contimeout 10s --low-level-retries 2 "$STORE"`;
 
+/** A backup in that output, with its size: `1048576;dump.rdb`. */
+const LISTED_BACKUP = /^(\d+);(.+\.(?:rdb|tar))$/;
+
+/** The advice for a release that has no backups set up. */
 export const NO_BACKUPS = 'add "backup" to its release file, or save its data with backup download';
 
+/** Part of a timestamp: the `4T0` in `2026-12-24T02-00-10Z`. */
+const TIMESTAMP_PART = /\dT\d/;
+
 /** Whether an argument looks like a backup name. No release name has this form. */
-export const isBackupName = (word: string) => word === 'latest' || /\.|\dT\d/.test(word);
+export const isBackupName = (word: string) =>
+  word === 'latest' || word.includes('.') || TIMESTAMP_PART.test(word);
 
 /** @throws CommandError if the release has no backups set up */
 export async function backupCronJob(release: InstalledRelease, hint: string) {
@@ -63,7 +72,7 @@ export class Store {
       const plan = { template, container: 'upload', scratch: 'backup' };
       const helper = await helpers.start(plan, progress);
       const listing = await release.kubectl
-        .exec(helper.pod, ['sh', '-c', LIST], { container: 'helper', seconds: 300 })
+        .exec(helper.pod, ['sh', '-c', LIST_SCRIPT], { container: 'helper', seconds: 300 })
         .catch(explain((reason) => `cannot list the store: ${rcloneCause(reason)}`));
       return new Store(release, helper, parseListing(release, listing));
     });
@@ -78,19 +87,29 @@ export class Store {
   }
 }
 
-/** Parses the output of LIST. */
-export function parseListing({ descriptor }: InstalledRelease, listing: string): StoredBackup[] {
-  const { backupExtension } = selectTopology(descriptor);
+/** Parses the output of LIST_SCRIPT. Newest first. */
+function parseListing(release: InstalledRelease, listing: string): StoredBackup[] {
   const [series, ...lines] = listing.trim().split('\n');
   return lines
-    .flatMap((line): StoredBackup[] => {
-      const [, bytes, file] = /^(\d+);(.+\.(?:rdb|tar))$/.exec(line) ?? [];
-      if (file === undefined) return [];
-      const { series: owner, id, time, keys, suspect = false } = parseBackupName(file) ?? {};
-      const own = owner === series && file.endsWith(`.${backupExtension}`);
-      return [{ id: (own && id) || file, file, bytes: Number(bytes), own, time, keys, suspect }];
-    })
-    .sort((one, other) => (other.time ?? '').localeCompare(one.time ?? ''));
+    .map((line) => LISTED_BACKUP.exec(line))
+    .filter((match) => match !== null)
+    .map(([, bytes, file]) => toStoredBackup(release, series, file, Number(bytes)))
+    .sort((a, b) => (b.time ?? '').localeCompare(a.time ?? ''));
+}
+
+/** @param ownSeries the prefix of the names of this release's backups */
+export function toStoredBackup(
+  { descriptor }: InstalledRelease,
+  ownSeries: string | undefined,
+  file: string,
+  bytes: number,
+): StoredBackup {
+  const name = parseBackupName(file);
+  if (name === undefined) return { id: file, file, bytes, own: false, suspect: false };
+  const { backupExtension } = selectTopology(descriptor);
+  const { series, id, time, keys, suspect } = name;
+  const own = series === ownSeries && file.endsWith(`.${backupExtension}`);
+  return { id: own ? id : file, file, bytes, own, time, keys, suspect };
 }
 
 /**
@@ -102,20 +121,30 @@ export async function chooseBackup(
   wanted: string,
   session?: Session,
 ): Promise<StoredBackup> {
-  const own = backups.filter((each) => each.own);
-  const found =
-    wanted === 'latest' ? own[0] : backups.find(({ id, file }) => wanted === id || wanted === file);
-  if (found === undefined)
+  if (wanted === 'latest') return chooseLatest(backups, session);
+  const found = backups.find(({ id, file }) => wanted === id || wanted === file);
+  if (found) return found;
+  throw new CommandError(`the store has no backup ${wanted}; see backup list`);
+}
+
+async function chooseLatest(
+  backups: readonly StoredBackup[],
+  session: Session | undefined,
+): Promise<StoredBackup> {
+  const latest = backups.find(({ own }) => own);
+  if (latest === undefined)
     throw new CommandError(
-      wanted === 'latest'
-        ? 'the store has no backup of this release from this cluster; ' +
-            'backup list --all shows the others'
-        : `the store has no backup ${wanted}; see backup list`,
+      'the store has no backup of this release from this cluster; ' +
+        'backup list --all shows the others',
     );
-  if (wanted !== 'latest' || !found.suspect) return found;
-  const choices = [...own.filter(({ suspect }) => !suspect).slice(0, 1), found].map((value) => {
-    const when = value.suspect ? 'after' : 'before';
-    return { value, label: `${value.id} (${counted(value.keys ?? 0, 'key')}, ${when} the loss)` };
+  if (!latest.suspect) return latest;
+
+  const lastGood = backups.find(({ own, suspect }) => own && !suspect);
+  const candidates = lastGood ? [lastGood, latest] : [latest];
+  const choices = candidates.map((backup) => {
+    const keys = counted(backup.keys ?? 0, 'key');
+    const when = backup.suspect ? 'after' : 'before';
+    return { value: backup, label: `${backup.id} (${keys}, ${when} the loss)` };
   });
   if (session?.mayAsk)
     return session.terminal.select(

@@ -1,3 +1,5 @@
+// Runs redis-cli in the members of a release.
+
 import { buffer } from 'node:stream/consumers';
 import { CommandError } from '../../errors';
 import { KubectlError, type Pod, podState } from '../../kube';
@@ -25,37 +27,53 @@ export async function runClient(
   const pod = await chooseMember(release, target);
   // A replica would redirect every command, even a write, to a master.
   const options = wantsReplica ? [] : topology.clientOptions;
-  const { stdin, stdout } = terminal.streams;
+  const hasCommand = words.length > 0;
+  if (!hasCommand && !terminal.streams.stdin?.isTTY)
+    return runPipedCommands(release, pod, options, terminal);
 
-  if (words.length === 0 && !stdin?.isTTY) {
-    // redis-cli ignores -e for piped commands, and marks errors only in this output format.
-    let code = 0;
-    const onLine = (line: string) => {
-      if (line.startsWith('(error) ')) code = 1;
-      terminal.print(`${line}\n`);
-    };
-    const piped = { input: stdin ?? '', onLine, seconds: Number.POSITIVE_INFINITY };
-    await release.kubectl.exec(pod, cliCommand(...options, '--no-raw'), piped);
-    return code;
-  }
-
-  const hasTerminal = stdin?.isTTY === true && stdout.isTTY === true;
-  if (words.length === 0) {
+  if (!hasCommand) {
     const { context } = await release.kubectl.target();
     const role = wantsReplica ? 'a replica' : 'the master';
     terminal.info(`${pod}, ${role}, in the namespace ${release.namespace} of ${context}`);
     if (caveat) terminal.info(caveat);
   }
-  // A plain command must not consume the stdin of an enclosing shell loop.
-  const reads = words.length === 0 || words[0].startsWith('-');
-  const streams = hasTerminal ? ['--stdin', '--tty'] : reads ? ['--stdin'] : [];
+  const flags = streamFlags(words, terminal);
   const command = cliCommand(...options, '-e', ...words);
-  return release.kubectl.attach(['exec', pod, '--container=redis', ...streams, '--', ...command]);
+  return release.kubectl.attach(['exec', pod, '--container=redis', ...flags, '--', ...command]);
+}
+
+/** The flags with which `kubectl exec` passes on the user's input. */
+function streamFlags(words: readonly string[], { streams: { stdin, stdout } }: Terminal): string[] {
+  if (stdin?.isTTY && stdout.isTTY) return ['--stdin', '--tty'];
+  // Options such as -x and --pipe read the input. A plain command must not consume it, because it
+  // may be the input of an enclosing shell loop.
+  const mayReadInput = words.length === 0 || words[0].startsWith('-');
+  return mayReadInput ? ['--stdin'] : [];
+}
+
+/** Runs the commands in standard input. Returns 1 after an error reply. */
+async function runPipedCommands(
+  { kubectl }: InstalledRelease,
+  pod: string,
+  options: readonly string[],
+  terminal: Terminal,
+): Promise<number> {
+  let exitCode = 0;
+  // redis-cli ignores -e for piped commands, and marks errors only in the format of --no-raw.
+  await kubectl.exec(pod, cliCommand(...options, '--no-raw'), {
+    input: terminal.streams.stdin ?? '',
+    seconds: Number.POSITIVE_INFINITY,
+    onLine: (line) => {
+      if (line.startsWith('(error) ')) exitCode = 1;
+      terminal.print(`${line}\n`);
+    },
+  });
+  return exitCode;
 }
 
 /**
- * Runs a command on each group's master, unless a group has none. It follows no redirect, which
- * would repeat a write. Returns 1 after an error reply.
+ * Runs a command on each group's master, and on none if a group has no master. It follows no
+ * redirect, which would repeat a write. Returns 1 after an error reply.
  */
 export async function runOnMasters(
   release: InstalledRelease,
@@ -73,16 +91,16 @@ export async function runOnMasters(
     onLine: (line: string) => terminal.print(`${line}\n`),
     seconds: Number.POSITIVE_INFINITY,
   };
-  let code = 0;
+  let exitCode = 0;
   for (const pod of masters) {
     terminal.info(`${pod}:`);
     await release.kubectl.exec(pod, cliCommand('-e', ...words), options).catch((error) => {
       if (!(error instanceof KubectlError)) throw error;
       terminal.warn(error.message);
-      code = 1;
+      exitCode = 1;
     });
   }
-  return code;
+  return exitCode;
 }
 
 /**
@@ -91,32 +109,42 @@ export async function runOnMasters(
  */
 async function chooseMember(release: InstalledRelease, { group, wantsReplica }: Target) {
   // For any master, a few groups are enough to ask.
-  const pods = group?.pods ?? release.groups.slice(0, 3).flatMap((each) => each.pods);
+  const candidates = group?.pods ?? release.groups.slice(0, 3).flatMap(({ pods }) => pods);
   const name = group?.statefulSet.metadata.name ?? release.name;
   const topology = selectTopology(release.descriptor);
   const running = (await release.kubectl.list('pods', release.selector)).filter(
-    (pod) => pods.includes(pod.metadata.name) && podState(pod).state === 'running',
+    (pod) => candidates.includes(pod.metadata.name) && podState(pod).state === 'running',
   );
   const abort = new AbortController();
   const options = { seconds: 15, signal: abort.signal };
-  const ifSuitable = async (pod: Pod) => {
+  const wantedRole = wantsReplica ? 'replica' : 'master';
+  const requireRole = async (pod: Pod) => {
     const role = await topology.readRole(release, pod, options);
-    const isSuitable = role === (wantsReplica ? 'replica' : 'master');
-    return isSuitable ? pod.metadata.name : Promise.reject(undefined);
+    if (role !== wantedRole) throw new WrongRoleError();
+    return pod.metadata.name;
   };
   try {
-    return await Promise.any(running.map(ifSuitable));
+    return await Promise.any(running.map(requireRole));
   } catch (error) {
-    const { errors } = error as AggregateError;
-    const first = errors.find(Boolean);
-    if (first instanceof KubectlError && first.failure === 'forbidden') throw first;
-    if (first && errors.every(Boolean))
-      throw new CommandError(`no member is responding (${first.message}); run status to see why`);
+    checkAnyResponded((error as AggregateError).errors);
     if (wantsReplica)
       throw new CommandError(`no replica of ${name} is ready; run status to see why`);
-    const alternative = pods.length > 1 ? ', or use --replica' : '';
+    const alternative = candidates.length > 1 ? ', or use --replica' : '';
     throw new CommandError(`${name} has no ready master; run status to see why${alternative}`);
   } finally {
     abort.abort();
   }
+}
+
+/** A member has responded, but cannot serve a client in the wanted role. */
+class WrongRoleError extends Error {}
+
+/** Throws if the user may not ask the members, or if none has responded. */
+function checkAnyResponded(errors: readonly Error[]): void {
+  const failures = errors.filter((error) => !(error instanceof WrongRoleError));
+  if (failures.length === 0) return;
+  const [first] = failures;
+  if (first instanceof KubectlError && first.failure === 'forbidden') throw first;
+  if (failures.length === errors.length)
+    throw new CommandError(`no member is responding (${first.message}); run status to see why`);
 }

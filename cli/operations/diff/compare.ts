@@ -1,5 +1,6 @@
-// `diff` compares manifests with an earlier file, or with the cluster. Besides the changes, it finds
-// risks that the table of changes does not cover, such as a release that a GitOps sync would delete.
+// `diff` compares manifests with an earlier file, or with the cluster. Besides the changes, it
+// finds the risks that the table of changes does not cover, such as a release that a GitOps sync
+// would delete.
 
 import { guide } from '../../command';
 import {

@@ -78,7 +78,7 @@ export function movedPasswords({ before, after }: Change): PasswordMove[] {
   return moves;
 }
 
-/** The users that get a key that another user has left, and that still holds that one's password. */
+/** The users whose new key was another user's, and so still holds that user's password. */
 export function reusedPasswords(change: Change): string[] {
   const vacatedKeys = movedPasswords(change).map(({ from }) => from);
   return [...change.after.passwords]

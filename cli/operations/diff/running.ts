@@ -1,5 +1,5 @@
-// Compares manifests with what actually runs. A StatefulSet shows only the intent of the last apply,
-// which would hide unfinished steps, and make reverting a stuck apply look like a downgrade.
+// Compares manifests with what actually runs. A StatefulSet shows only the intent of the last
+// apply, which would hide unfinished steps, and make reverting a stuck apply look like a downgrade.
 
 import {
   bytes,
@@ -179,7 +179,7 @@ async function runningSets(
 function runningClaimTemplates({ release, set, objects }: Installed, base: StatefulSet) {
   const claims = release.filterClaims(objects);
   const usedClaims = claims.filter((claim) => release.usesClaim(claim));
-  // Without the StatefulSet, only the PVCs show that there was a template that the file has dropped.
+  // Without the StatefulSet, only the PVCs show that the file has dropped a PVC template.
   const inferredTemplates =
     !set && claims.length > 0 ? [{ ...claims[0], metadata: { name: 'data' } }] : undefined;
   const templates = base.spec.volumeClaimTemplates ?? inferredTemplates;

@@ -1,12 +1,28 @@
+// The documentation that is bundled with the command line, as text for a terminal.
+
 import { posix } from 'node:path';
 import { PAGES } from '../../../data/pages';
 import { guide } from '../../command';
 import { CommandError } from '../../errors';
 
-export const listTopics = () =>
-  Object.entries(PAGES).map(([name, { text }]) => [name, text.slice(2, text.indexOf('\n'))]);
+/** A line with an anchor or an image, and a blank line after it: `![A failover](failover.svg)`. */
+const ANCHOR_OR_IMAGE_LINE = /^(<a id=|!\[).*\n\n?/gm;
 
-/** As GitHub makes it. */
+/** A relative link, `[Roll back](operate.md#roll-back)`. Captures the label, file and anchor. */
+const RELATIVE_LINK = /\[([^\]]+)\]\(([^):#]*)(?:#([^)]*))?\)/g;
+
+/** A heading such as `## Roll back`, which may have `<a id="undo"></a>` above it. */
+const HEADING = /^(?:<a id="(.*)"><\/a>\n\n)?(##+) (.*)$/gm;
+
+/** The name and the title of each page. */
+export function listTopics(): string[][] {
+  return Object.entries(PAGES).map(([name, { text }]) => {
+    const [firstLine] = text.split('\n');
+    return [name, firstLine.slice('# '.length)];
+  });
+}
+
+/** The anchor that GitHub gives a heading. */
 const toAnchor = (heading: string) =>
   heading
     .toLowerCase()
@@ -21,19 +37,13 @@ const toAnchor = (heading: string) =>
  */
 export function readTopic(topic: string): string {
   const [name, anchor] = topic.toLowerCase().split('/');
-  const page = Object.hasOwn(PAGES, name) ? PAGES[name] : undefined;
-  const text = page && (anchor === undefined ? page.text : findSection(page.text, anchor));
-  if (page === undefined || text === undefined)
-    throw new CommandError(`there is no topic ${topic}; run docs without one for a list`);
-  const replaceLink = (_: string, label: string, file: string, id?: string) => {
-    const path = file ? posix.join(posix.dirname(page.path), file) : page.path;
-    const target = Object.keys(PAGES).find((each) => PAGES[each].path === path);
-    return target ? `${label} (${guide(id ? `${target}/${id}` : target)})` : label;
-  };
-  return unfold(text)
-    .replaceAll(/^(<a id=|!\[).*\n\n?/gm, '')
-    .replaceAll(/\[([^\]]+)\]\(([^):#]*)(?:#([^)]*))?\)/g, replaceLink)
-    .trimEnd();
+  const notFound = new CommandError(`there is no topic ${topic}; run docs without one for a list`);
+  if (!Object.hasOwn(PAGES, name)) throw notFound;
+  const page = PAGES[name];
+  const text = anchor === undefined ? page.text : findSection(page.text, anchor);
+  if (text === undefined) throw notFound;
+  const plainText = unfold(text).replaceAll(ANCHOR_OR_IMAGE_LINE, '');
+  return replaceLinks(plainText, page.path).trimEnd();
 }
 
 /** A terminal cannot fold a section, so `<details><summary>Title</summary>` becomes `Title:`. */
@@ -43,10 +53,26 @@ function unfold(text: string): string {
     .replaceAll(/\n\n *<\/details>/g, '');
 }
 
-/** A heading, which may have a second anchor above it, and all below it up to the next such one. */
+/** Replaces each relative link with its label, and the command that shows its target, if any. */
+function replaceLinks(text: string, pagePath: string): string {
+  return text.replaceAll(RELATIVE_LINK, (_link, label: string, file: string, anchor?: string) => {
+    const path = file ? posix.join(posix.dirname(pagePath), file) : pagePath;
+    const page = Object.keys(PAGES).find((name) => PAGES[name].path === path);
+    if (page === undefined) return label;
+    const topic = anchor ? `${page}/${anchor}` : page;
+    return `${label} (${guide(topic)})`;
+  });
+}
+
+/** A heading and everything below it, up to the next heading of the same or a higher level. */
 function findSection(text: string, anchor: string): string | undefined {
-  const headings = [...text.matchAll(/^(?:<a id="(.*)"><\/a>\n\n)?(##+) (.*)$/gm)];
-  const start = headings.find(([, id, , title]) => [id, toAnchor(title)].includes(anchor));
-  const end = headings.find((each) => start && each.index > start.index && each[2] <= start[2]);
-  return start && text.slice(start.index, end?.index);
+  const headings = [...text.matchAll(HEADING)].map((match) => {
+    const [, explicitAnchor, hashes, title] = match;
+    const anchors = [explicitAnchor, toAnchor(title)];
+    return { offset: match.index, depth: hashes.length, anchors };
+  });
+  const start = headings.find(({ anchors }) => anchors.includes(anchor));
+  if (start === undefined) return undefined;
+  const end = headings.find(({ offset, depth }) => offset > start.offset && depth <= start.depth);
+  return text.slice(start.offset, end?.offset);
 }

@@ -1,9 +1,9 @@
 // The revisions that `apply` has installed. Each is a ConfigMap, without the release label: it is
-// none of the release's objects, and outlives an uninstall like the data.
+// not one of the release's objects, and outlives an uninstall, as the data does.
 
 import { stringify } from 'yaml';
 import { CommandError } from '../../errors';
-import { type Kubectl, type KubeObject, objectReference, unless } from '../../kube';
+import { type Kubectl, type KubeObject, objectReference, type Resources, unless } from '../../kube';
 import { HISTORY_LABEL } from '../../release';
 
 const KEPT_REVISIONS = 10;
@@ -32,23 +32,24 @@ export interface Revision extends Desired {
 
 /** Oldest first. Without a name, those of all releases in the namespace. */
 export async function listRevisions(kubectl: Kubectl, release?: string): Promise<Revision[]> {
-  const selector = `--selector=${HISTORY_LABEL}${release === undefined ? '' : `=${release}`}`;
-  return (await kubectl.list('configmaps', selector))
-    .map((configMap) => {
-      const { metadata, data = {} } = configMap;
-      return {
-        release: String(metadata.labels?.[HISTORY_LABEL]),
-        number: Number(data.number),
-        time: metadata.creationTimestamp,
-        isFinished: data.finished === 'true',
-        summary: data.summary,
-        rollbackTo: Number(data.rollbackTo) || undefined,
-        file: data['release.yaml'],
-        manifests: JSON.parse(data['manifests.json']),
-        object: objectReference(configMap),
-      };
-    })
-    .sort((one, other) => one.number - other.number);
+  const label = release === undefined ? HISTORY_LABEL : `${HISTORY_LABEL}=${release}`;
+  const configMaps = await kubectl.list('configmaps', `--selector=${label}`);
+  return configMaps.map(parseRevision).sort((a, b) => a.number - b.number);
+}
+
+function parseRevision(configMap: Resources['configmaps']): Revision {
+  const { metadata, data = {} } = configMap;
+  return {
+    release: String(metadata.labels?.[HISTORY_LABEL]),
+    number: Number(data.number),
+    time: metadata.creationTimestamp,
+    isFinished: data.finished === 'true',
+    summary: data.summary,
+    rollbackTo: Number(data.rollbackTo) || undefined,
+    file: data['release.yaml'],
+    manifests: JSON.parse(data['manifests.json']),
+    object: objectReference(configMap),
+  };
 }
 
 /**
@@ -59,34 +60,36 @@ export async function listRevisions(kubectl: Kubectl, release?: string): Promise
  */
 export async function findHistory(kubectl: Kubectl, release?: string): Promise<Revision[]> {
   const revisions = await listRevisions(kubectl, release);
-  const names = [...new Set(revisions.map((each) => each.release))];
+  const names = [...new Set(revisions.map((revision) => revision.release))];
   if (names.length === 1) return revisions;
   const { namespace } = await kubectl.target();
+  if (names.length > 1)
+    throw new CommandError(
+      `the namespace ${namespace} has several releases; specify one of ${names.join(', ')}`,
+    );
+  const subject = release ? `no release ${release}` : 'no release';
   throw new CommandError(
-    names.length > 1
-      ? `the namespace ${namespace} has several releases; specify one of ${names.join(', ')}`
-      : `no release${release ? ` ${release}` : ''} in the namespace ${namespace} has a history; ` +
-          'only apply records one',
+    `${subject} in the namespace ${namespace} has a history; only apply records one`,
   );
 }
 
 /** @throws CommandError if there is no such revision */
 export function findRevision(revisions: readonly Revision[], number: number): Revision {
-  const found = revisions.find((each) => each.number === number);
+  const found = revisions.find((revision) => revision.number === number);
   if (found) return found;
-  const known = revisions.map((each) => each.number).join(', ');
+  const known = revisions.map((revision) => revision.number).join(', ');
   throw new CommandError(`there is no revision ${number}; the history has ${known}`);
 }
 
 /** What `apply` takes to install a revision again. */
 export const formatRevision = ({ file, manifests }: Revision) =>
-  file ?? manifests.map((each) => stringify(each, { lineWidth: 0 })).join('---\n');
+  file ?? manifests.map((manifest) => stringify(manifest, { lineWidth: 0 })).join('---\n');
 
-/** A user can give a Secret the release label, and so make it one of the manifests. */
+/** Leaves out Secrets, which are among the manifests if a user has given them the release label. */
 const serialize = ({ manifests }: Desired) =>
   JSON.stringify(manifests.filter(({ kind }) => kind !== 'Secret'));
 
-export const isSameState = (one: Desired, other: Desired) => serialize(one) === serialize(other);
+export const isSameState = (a: Desired, b: Desired) => serialize(a) === serialize(b);
 
 /** Adds a revision, unless the newest one has the same manifests. */
 export async function recordRevision(

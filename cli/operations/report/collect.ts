@@ -1,17 +1,23 @@
+// Collects the files of a report: a release's status, objects, events and logs, all redacted.
+
 import { stringify } from 'yaml';
 import { PACKAGE } from '../../../data/files';
 import { formatJson, PROGRAM } from '../../command';
 import {
+  type ContainerStatus,
   containerStatuses,
   filterKind,
   findPodSpec,
+  type Kubectl,
   type KubeObject,
+  type Pod,
   ReadErrors,
+  type Resources,
   secretUses,
 } from '../../kube';
-import { cliCommand, type InstalledRelease, kindsOn } from '../../release';
+import { cliCommand, type InstalledRelease, kindsOn, type ReleaseStatus } from '../../release';
 import type { Progress } from '../../terminal';
-import { selectTopology } from '../../topology';
+import { selectTopology, type Topology } from '../../topology';
 import { formatStatus } from '../status';
 import { isOwnContainer, Redaction } from './redaction';
 
@@ -31,12 +37,48 @@ export async function collectReport(release: InstalledRelease, progress: Progres
     errors.attempt('events', kubectl.list('events')),
   ]);
   const objects: KubeObject[] = [];
-  for (const kind of [...kinds, 'pods', 'persistentvolumeclaims'] as const)
-    objects.push(...((await errors.attempt(kind, kubectl.list(kind, selector))) ?? []));
+  for (const kind of [...kinds, 'pods', 'persistentvolumeclaims'] as const) {
+    const listed = await errors.attempt(kind, kubectl.list(kind, selector));
+    objects.push(...(listed ?? []));
+  }
+  const redaction = new Redaction(await readSecretValues(kubectl, objects, errors), topology);
 
+  const files = new Map<string, string>();
+  const toYaml = (value: object) => stringify(redaction.value(value), { lineWidth: 0 });
+  const names = [...objects.map(({ metadata }) => metadata.name), ...release.pods];
+  files.set('versions.yaml', formatVersions(versions));
+  files.set('objects.yaml', objects.map(toYaml).join('---\n'));
+  files.set('events.yaml', toYaml(summarizeEvents(events, names)));
+  if (status !== undefined) {
+    const redacted = redaction.value(withoutLogs(status));
+    files.set('status.json', formatJson(redacted));
+    files.set('status.txt', formatStatus({ status: redacted, topology }, undefined, 100));
+  }
+
+  for (const pod of filterKind(objects, 'Pod')) {
+    progress(`logs of ${pod.metadata.name}`);
+    const reads = listPodFiles(pod, topology).map(async ({ name, args }) => {
+      const path = `${pod.metadata.name}/${name}`;
+      const text = await errors.attempt(path, kubectl.run(args, { seconds: 20 }));
+      if (text !== undefined) files.set(path, redaction.log(text));
+    });
+    await Promise.all(reads);
+  }
+
+  const missing = errors.list.map(({ subject, message }) => `${subject}: ${message}\n`);
+  if (missing.length > 0) files.set('missing.txt', redaction.log(missing.join('')));
+  return { files, missing: missing.length };
+}
+
+/** The values in all Secrets that these objects use, so that they can be masked. */
+async function readSecretValues(
+  kubectl: Kubectl,
+  objects: readonly KubeObject[],
+  errors: ReadErrors,
+): Promise<string[]> {
+  const uses = objects.flatMap((object) => secretUses(findPodSpec(object)));
   const values: string[] = [];
-  const secrets = objects.flatMap((each) => secretUses(findPodSpec(each)).map(({ name }) => name));
-  for (const name of new Set(secrets)) {
+  for (const name of new Set(uses.map((use) => use.name))) {
     const secret = await errors.attempt(
       `masking of the Secret ${name}`,
       kubectl.get('secrets', name),
@@ -44,12 +86,25 @@ export async function collectReport(release: InstalledRelease, progress: Progres
     for (const value of Object.values(secret?.data ?? {}))
       values.push(Buffer.from(value, 'base64').toString());
   }
-  const redaction = new Redaction(values, topology);
-  const toYaml = (all: object[]) =>
-    all.map((each) => stringify(redaction.value(each), { lineWidth: 0 })).join('---\n');
+  return values;
+}
 
-  const names = [...objects.map(({ metadata }) => metadata.name), ...release.pods];
-  const ownEvents = events
+/** @param kubectlVersions the output of `kubectl version` */
+function formatVersions(kubectlVersions: object | undefined): string {
+  return stringify({
+    [PROGRAM]: PACKAGE.version,
+    node: process.version,
+    platform: process.platform,
+    ...kubectlVersions,
+  });
+}
+
+/** The events of the objects with these names, oldest first. */
+function summarizeEvents(
+  events: readonly Resources['events'][],
+  names: readonly string[],
+): object[] {
+  return events
     .filter(({ involvedObject }) => names.includes(String(involvedObject.name)))
     .map(({ lastTimestamp, eventTime, count, type, reason, involvedObject, message }) => ({
       time: lastTimestamp ?? eventTime,
@@ -59,59 +114,51 @@ export async function collectReport(release: InstalledRelease, progress: Progres
       count,
       message,
     }))
-    .sort((one, other) => String(one.time).localeCompare(String(other.time)));
-  const files = new Map([
-    [
-      'versions.yaml',
-      stringify({
-        [PROGRAM]: PACKAGE.version,
-        node: process.version,
-        platform: process.platform,
-        ...versions,
-      }),
-    ],
-    ['objects.yaml', toYaml(objects)],
-    ['events.yaml', toYaml([ownEvents])],
-  ]);
-  if (status !== undefined) {
-    // A pod's last log lines are already in its log file, unless they come from a sidecar.
-    const members = status.members.map(({ logTail: _, ...member }) => member);
-    const problems = status.problems.map(({ logTail: _, ...problem }) => problem);
-    const shown = redaction.value({ ...status, members, problems });
-    files
-      .set('status.json', formatJson(shown))
-      .set('status.txt', formatStatus({ status: shown, topology }, undefined, 100));
-  }
+    .sort((a, b) => String(a.time).localeCompare(String(b.time)));
+}
 
-  for (const object of filterKind(objects, 'Pod')) {
-    const pod = object.metadata.name;
-    progress(`logs of ${pod}`);
-    const save = async (file: string, args: string[]) => {
-      const text = await errors.attempt(`${pod}/${file}`, kubectl.run(args, { seconds: 20 }));
-      if (text !== undefined) files.set(`${pod}/${file}`, redaction.log(text));
-    };
-    await Promise.all(
-      containerStatuses(object)
-        .filter(({ name }) => isOwnContainer(name, object, topology))
-        .flatMap(({ name, restartCount, state }) => {
-          const logs = ['logs', pod, `--container=${name}`, `--tail=${LOG_LINES}`];
-          const port = topology.servers[name];
-          const commands = {
-            [`${name}.info`]: ['INFO', 'all'],
-            ...(name === 'redis' && topology.reportCommands),
-          };
-          const ask = ['exec', pod, `--container=${name}`, '--', ...cliCommand('-p', String(port))];
-          return [
-            save(`${name}.log`, logs),
-            restartCount > 0 && save(`${name}.previous.log`, [...logs, '--previous']),
-            ...Object.entries(port && state?.running ? commands : {}).map(([file, command]) =>
-              save(file, [...ask, ...command]),
-            ),
-          ];
-        }),
-    );
-  }
-  const missing = errors.list.map(({ subject, message }) => `${subject}: ${message}\n`);
-  if (missing.length > 0) files.set('missing.txt', redaction.log(missing.join('')));
-  return { files, missing: missing.length };
+/** The report has the library's logs in their own files, and must not have those of a sidecar. */
+function withoutLogs(status: ReleaseStatus): ReleaseStatus {
+  const members = status.members.map(({ logTail: _, ...member }) => member);
+  const problems = status.problems.map(({ logTail: _, ...problem }) => problem);
+  return { ...status, members, problems };
+}
+
+/** A file in a pod's folder, and the arguments of the kubectl command that prints it. */
+interface PodFile {
+  readonly name: string;
+  readonly args: string[];
+}
+
+function listPodFiles(pod: Pod, topology: Topology): PodFile[] {
+  return containerStatuses(pod)
+    .filter(({ name }) => isOwnContainer(name, pod, topology))
+    .flatMap((container) => [
+      ...listLogFiles(pod.metadata.name, container),
+      ...listReplyFiles(pod.metadata.name, container, topology),
+    ]);
+}
+
+function listLogFiles(pod: string, { name, restartCount }: ContainerStatus): PodFile[] {
+  const args = ['logs', pod, `--container=${name}`, `--tail=${LOG_LINES}`];
+  const current = { name: `${name}.log`, args };
+  const previous = { name: `${name}.previous.log`, args: [...args, '--previous'] };
+  return restartCount > 0 ? [current, previous] : [current];
+}
+
+/** The replies to INFO and the topology's commands, if the container runs a server. */
+function listReplyFiles(
+  pod: string,
+  { name, state }: ContainerStatus,
+  topology: Topology,
+): PodFile[] {
+  const port = topology.servers[name];
+  if (!port || !state?.running) return [];
+  const topologyCommands = name === 'redis' ? topology.reportCommands : {};
+  const commands = { [`${name}.info`]: ['INFO', 'all'], ...topologyCommands };
+  const client = ['exec', pod, `--container=${name}`, '--', ...cliCommand('-p', String(port))];
+  return Object.entries(commands).map(([file, command]) => ({
+    name: file,
+    args: [...client, ...command],
+  }));
 }

@@ -1,7 +1,8 @@
+// Masks what must not leave the cluster: passwords, and the keys and values in the database.
+
+import type { EnvVar } from 'kubernetes-types/core/v1';
 import { COMPONENT_LABEL, type Container, type ContainerStatus, type KubeObject } from '../../kube';
 import type { Topology } from '../../topology';
-
-// What must not leave the cluster: passwords, and the keys and values in the database.
 
 const MASK = '[redacted]';
 
@@ -16,20 +17,22 @@ export function isOwnContainer(
   name: string,
   { metadata }: Partial<KubeObject>,
   topology: Topology,
-) {
+): boolean {
   const component = metadata?.labels?.[COMPONENT_LABEL] ?? '';
   if (JOB_COMPONENTS.includes(component)) return JOB_CONTAINERS.includes(name);
   return ['redis', 'exporter', ...(topology.containers[component] ?? [])].includes(name);
 }
 
-/** The parts of a crash report with commands, keys, memory or configuration. */
-const CRASH_DATA = new RegExp(
-  '^------ (\\w+ CLIENT INFO|REGISTERS|DUMPING CODE|CONFIG DEBUG)[^]*?' +
-    '(?=^------ |^=== \\w+ BUG REPORT END|$(?![^]))',
-  'gm',
-);
+/**
+ * The start of a crash report's section with commands, keys, memory or configuration:
+ * `------ CURRENT CLIENT INFO ------`.
+ */
+const SENSITIVE_SECTION_START = '^------ (\\w+ CLIENT INFO|REGISTERS|DUMPING CODE|CONFIG DEBUG)';
+/** The next section, `=== REDIS BUG REPORT END`, or the end of the text. */
+const SECTION_END = '^------ |^=== \\w+ BUG REPORT END|$(?![^])';
+const CRASH_DATA = new RegExp(`${SENSITIVE_SECTION_START}[^]*?(?=${SECTION_END})`, 'gm');
 
-/** Log lines in which a server quotes a command or a key. */
+/** The phrases after which a server's log quotes a command or a key: `argv[1]: "user:42"`. */
 const QUOTING_PHRASES = [
   'argv\\[\\d+\\]:',
   'Query buffer during protocol error:',
@@ -41,46 +44,70 @@ const QUOTING_PHRASES = [
 ];
 const QUOTED_DATA = new RegExp(`(${QUOTING_PHRASES.join('|')}).*`, 'gi');
 
-/** A directive with a credential, also as a server quotes it after a configuration error. */
+/**
+ * A directive with a credential, such as `masterauth s3cret`, or a module with arguments. After a
+ * configuration error, a server quotes it as `>>> 'masterauth s3cret'`.
+ */
 const SECRET_DIRECTIVE =
   /^((?:>>> ')?(?:[\w.-]*(?:pass|password|auth|secret|token)|loadmodule \S+)) \S.*/gm;
 
-/** The exporter's debug lines, as text or JSON. They show its options, commands and replies. */
+/** The credentials in a URL: `user:s3cret@` in `redis://user:s3cret@host`. */
+const URL_CREDENTIALS = /(?<=:\/\/)[^\s/@]+@/g;
+
+/**
+ * The exporter's debug lines, which show its options, commands and replies:
+ * `level=debug msg="..."`, or in JSON `"level":"debug","msg":"..."`.
+ */
 const EXPORTER_DEBUG = /(level(?:=|":")(?:debug|trace)"?,? ?"?msg).*/g;
 
-/** The copy Job's list of keys that differ. A termination message may lack the line's beginning. */
+/**
+ * The copy Job's list of keys that differ: `DIFFERENT in database 0: string "user:42" (value)`.
+ * A termination message may lack the line's beginning.
+ */
 const DIFFERENT_KEYS = /^.*" \((type here: [^)]*|value|expiry time)\).*/gm;
 
 /** The fields that can quote a log: a termination message, and what the status makes of it. */
 const QUOTING_FIELDS = ['message', 'reason', 'what'];
 
+const CONTAINER_FIELDS = ['containers', 'initContainers', 'ephemeralContainers'];
+const CONTAINER_STATUS_FIELDS = ['containerStatuses', 'initContainerStatuses'];
+
+/** Masking anything shorter would hide ordinary words and numbers. */
+const MIN_SECRET_LENGTH = 4;
+
+/** The ways in which a text can appear in a log or an object: as is, in JSON, a URL or Base64. */
+function listEncodings(text: string): string[] {
+  const jsonWithoutQuotes = JSON.stringify(text).slice(1, -1);
+  const base64WithoutPadding = Buffer.from(text).toString('base64').replaceAll('=', '');
+  return [text, jsonWithoutQuotes, encodeURIComponent(text), base64WithoutPadding];
+}
+
 /** Masks the values of the release's Secrets in any text, and whatever looks like a credential. */
 export class Redaction {
-  private readonly forms: string[];
+  /** Longest first, so that masking one does not leave the rest of another that contains it. */
+  private readonly secrets: string[];
 
   public constructor(
     secretValues: readonly string[],
     private readonly topology: Topology,
   ) {
     const lines = secretValues.flatMap((value) => value.split('\n')).map((line) => line.trim());
-    this.forms = lines
-      .filter((line) => line.length >= 4)
-      .flatMap((line) => [
-        line,
-        JSON.stringify(line).slice(1, -1),
-        encodeURIComponent(line),
-        Buffer.from(line).toString('base64').replaceAll('=', ''),
-      ])
-      .sort((one, other) => other.length - one.length);
+    this.secrets = lines
+      .filter((line) => line.length >= MIN_SECRET_LENGTH)
+      .flatMap(listEncodings)
+      .sort((a, b) => b.length - a.length);
   }
 
+  /** Masks credentials. */
   public text(text: string): string {
-    return this.forms
-      .reduce((each, form) => each.replaceAll(form, MASK), text)
-      .replaceAll(/(?<=:\/\/)[^\s/@]+@/g, `${MASK}@`)
+    let masked = text;
+    for (const secret of this.secrets) masked = masked.replaceAll(secret, MASK);
+    return masked
+      .replaceAll(URL_CREDENTIALS, `${MASK}@`)
       .replaceAll(SECRET_DIRECTIVE, `$1 ${MASK}`);
   }
 
+  /** Masks credentials, and the data that a log can quote. */
   public log(text: string): string {
     return this.text(
       text
@@ -92,39 +119,60 @@ export class Redaction {
   }
 
   /** Returns a redacted copy of any JSON value. */
-  public value<T extends object>(value: T): T {
-    const isOwn = ({ name }: { name: string }) => isOwnContainer(name, value, this.topology);
-    return JSON.parse(JSON.stringify(value), (key, each) => {
-      if (key === 'managedFields') return undefined;
-      if (key === 'annotations')
-        return Object.fromEntries(Object.keys(each).map((name) => [name, MASK]));
-      if (/^(initC|ephemeralC|c)ontainers$/.test(key))
-        return each.map((one: Container) => redactContainer(one, isOwn(one)));
-      if (/^(initC|c)ontainerStatuses$/.test(key))
-        return each.map((one: ContainerStatus) => redactStatus(one, isOwn(one)));
-      if (QUOTING_FIELDS.includes(key) && typeof each === 'string') return this.log(each);
-      return typeof each === 'string' ? this.text(each) : each;
-    });
+  public value<T extends object>(root: T): T {
+    return JSON.parse(JSON.stringify(root), (field, value) => this.redactField(root, field, value));
+  }
+
+  /** Called for every field at any depth of `root`, innermost first. Undefined removes it. */
+  private redactField(root: object, field: string, value: unknown): unknown {
+    const isOwn = ({ name }: { name: string }) => isOwnContainer(name, root, this.topology);
+    if (field === 'managedFields') return undefined;
+    if (field === 'annotations') return maskValues(value as object);
+    if (CONTAINER_FIELDS.includes(field))
+      return (value as Container[]).map((container) =>
+        isOwn(container) ? redactOwnContainer(container) : summarizeContainer(container),
+      );
+    if (CONTAINER_STATUS_FIELDS.includes(field))
+      return (value as ContainerStatus[]).map((status) =>
+        isOwn(status) ? status : summarizeStatus(status),
+      );
+    if (typeof value !== 'string') return value;
+    return QUOTING_FIELDS.includes(field) ? this.log(value) : this.text(value);
   }
 }
 
-function redactContainer(container: Container, isOwn: boolean): Container {
-  const { name, image, resources, volumeMounts, env, args } = container;
-  if (!isOwn) return { name, image, resources, volumeMounts };
-  // Users add variables to the library's containers too.
-  const isHarmless = ({ name, value }: { name: string; value?: string }) =>
-    value === undefined || /^(MEMBERS|RELEASE|NAMESPACE|BACKUP|RETENTION|\w+_SECONDS)$/.test(name);
-  // The exporter's arguments are the user's, and may have passwords and keys.
-  const redactArgument = (arg: string) =>
-    arg.startsWith('-') ? arg.replace(/=.*/s, `=${MASK}`) : MASK;
+const maskValues = (fields: object) =>
+  Object.fromEntries(Object.keys(fields).map((name) => [name, MASK]));
+
+/** Users add variables to the library's containers too, and arguments to the exporter. */
+function redactOwnContainer(container: Container): Container {
+  const { name, env, args } = container;
   return {
     ...container,
     args: name === 'exporter' ? args?.map(redactArgument) : args,
-    env: env?.map((each) => (isHarmless(each) ? each : { ...each, value: MASK })),
+    env: env?.map(redactVariable),
   };
 }
 
-function redactStatus(status: ContainerStatus, isOwn: boolean) {
-  const { name, ready, restartCount } = status;
-  return isOwn ? status : { name, ready, restartCount };
+/** Keeps only the name of an option: `--check-keys=[redacted]`. */
+function redactArgument(argument: string): string {
+  if (!argument.startsWith('-')) return MASK;
+  return argument.replace(/=.*/s, `=${MASK}`);
+}
+
+/** The library's variables that hold no secret, such as `RELEASE` or `POLL_SECONDS`. */
+const HARMLESS_VARIABLE = /^(MEMBERS|RELEASE|NAMESPACE|BACKUP|RETENTION|\w+_SECONDS)$/;
+
+function redactVariable(variable: EnvVar): EnvVar {
+  const isHarmless = variable.value === undefined || HARMLESS_VARIABLE.test(variable.name);
+  return isHarmless ? variable : { ...variable, value: MASK };
+}
+
+/** The fields of a user's container that cannot hold a secret. */
+function summarizeContainer({ name, image, resources, volumeMounts }: Container): Container {
+  return { name, image, resources, volumeMounts };
+}
+
+function summarizeStatus({ name, ready, restartCount }: ContainerStatus): Partial<ContainerStatus> {
+  return { name, ready, restartCount };
 }

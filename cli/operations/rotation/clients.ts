@@ -1,3 +1,5 @@
+// Finds the clients that started before a password changed, and so may still use the old one.
+
 import {
   containerStatuses,
   filterKind,
@@ -12,16 +14,22 @@ import type { Password } from './password';
 
 /** Whether a pod uses the password's key, and has a container that started before its change. */
 function hasOldPassword(pod: Pod, { location: { secret, key }, changedAt }: Password): boolean {
-  return (
-    !pod.metadata.deletionTimestamp &&
-    secretUses(pod.spec).some(
-      ({ name, keys }) => name === secret && (keys.length === 0 || keys.includes(key)),
-    ) &&
-    containerStatuses(pod).some(({ state }) => (state?.running?.startedAt ?? changedAt) < changedAt)
+  if (pod.metadata.deletionTimestamp) return false;
+  // A use without keys is one of the whole Secret.
+  const usesKey = secretUses(pod.spec).some(
+    ({ name, keys }) => name === secret && (keys.length === 0 || keys.includes(key)),
   );
+  const startedBeforeChange = containerStatuses(pod).some(({ state }) => {
+    const startedAt = state?.running?.startedAt;
+    return startedAt !== undefined && startedAt < changedAt;
+  });
+  return usesKey && startedBeforeChange;
 }
 
-/** The applications' pods that may still log in with the old password. Copies of it do not show. */
+/**
+ * The names of the applications' pods that may still log in with the old password. It cannot find
+ * those that read a copy of the password from another Secret.
+ */
 export async function findOldClients({ kubectl, name }: InstalledRelease, password: Password) {
   return (await kubectl.list('pods'))
     .filter((pod) => releaseName(pod) !== name && hasOldPassword(pod, password))
@@ -39,7 +47,8 @@ export async function restartOwnClients(
     (pod) =>
       pod.metadata.ownerReferences?.[0]?.kind === 'ReplicaSet' && hasOldPassword(pod, password),
   );
-  for (const deployment of isOutdated ? filterKind(objects, 'Deployment') : []) {
+  if (!isOutdated) return;
+  for (const deployment of filterKind(objects, 'Deployment')) {
     progress(`restarting ${deployment.metadata.name}`);
     await kubectl.run(['rollout', 'restart', objectReference(deployment)]);
     await kubectl.run(['rollout', 'status', objectReference(deployment)], { seconds: 900 });

@@ -11,16 +11,16 @@ import { guide, ownLine } from '../../command';
 import { CommandError } from '../../errors';
 import {
   checkProbed,
-  findRelease,
   type InstalledRelease,
+  type ReleaseStatus,
   RenderedRelease,
   waitForPreflight,
 } from '../../release';
 import type { Session } from '../../session';
-import { readStatus } from '../../topology';
+import type { Progress, Terminal } from '../../terminal';
 import { describePauses, RESTART_SECONDS } from '../diff';
 import { findOldClients, restartOwnClients } from './clients';
-import { listOutdated, updateMembers } from './members';
+import { currentStatus, listOutdated, updateMembers } from './members';
 import { Password } from './password';
 
 export interface RotationOptions {
@@ -33,81 +33,107 @@ export interface RotationOptions {
 /** Starts, continues or finishes a rotation. Returns nothing for a dry run. */
 export async function rotate(
   installed: InstalledRelease,
-  { user: given, finish, force }: RotationOptions,
+  options: RotationOptions,
   session: Session,
 ) {
+  const { finish, force } = options;
   const { terminal } = session;
   const { kubectl, name, namespace, selector, groups } = installed;
-  const release = new RenderedRelease(
-    groups[0].statefulSet,
-    await kubectl.list('configmaps', selector),
-  );
-  const user = chooseUser(release, given);
+  const configMaps = await kubectl.list('configmaps', selector);
+  const release = new RenderedRelease(groups[0].statefulSet, configMaps);
+  const user = chooseUser(release, options.user);
   checkRotatable(release, force);
-  const read = async () => readStatus(await findRelease(kubectl, name));
-  const status = await terminal.step(`Checking ${name}`, async () => {
-    checkProbed(await read());
-    return waitForPreflight(read, () => force);
-  });
-  if (status.update && !force)
-    throw new CommandError('an update is under way; finish it or roll it back first', 2);
+  const status = await checkMembers(installed, force, terminal);
 
-  let password = await Password.read(kubectl, release, user);
-  const finishLine = ownLine(namespace, 'rotate-password', user, '--release', name, '--finish');
-  if (finish && password.step === 'add')
-    throw new CommandError('the new password is not in use yet; run this without --finish first');
-  if (finish && password.step === 'swap' && !force) await checkClients(installed, password);
-  const outdated = await listOutdated(installed, password);
-  const { step } = password;
+  const password = await Password.read(kubectl, release, user);
+  if (finish) await checkCanFinish(installed, password, force);
+  const hasOutdatedMembers = (await listOutdated(installed, password)).length > 0;
+  const isUnderWay = password.step !== 'revoke';
   const result = { user, ...password.location, clients: [], next: undefined };
-  if (finish && step === 'revoke' && outdated.length === 0)
-    return { ...result, problems: status.problems };
+  const isAlreadyFinished = finish && !isUnderWay && !hasOutdatedMembers;
+  if (isAlreadyFinished) return { ...result, problems: status.problems };
 
-  const pending = Number(outdated.length > 0);
-  // The swap needs a restart only if the members log in with this password themselves.
-  const swap = Number(password.isInternal);
-  const rounds = finish
-    ? pending + Number(step === 'swap')
-    : { revoke: 1 + swap, add: pending + swap, swap: pending }[step];
   const owner = release.descriptor.auth === 'password' ? name : `the user ${user}`;
-  if (!finish && step !== 'revoke') terminal.info('This continues an earlier rotation.');
-  terminal.info(describeCost(release, installed, owner, finish, rounds));
-  const action = finish ? `Revoke the old password of ${owner}` : `Give ${owner} a new password`;
-  if (!(await session.confirm(action, installed))) return undefined;
+  const restarts = countRestarts(password, hasOutdatedMembers, finish);
+  const cost = `Cost: ${describeRestarts(release, installed, restarts)}.\n`;
+  if (finish) {
+    terminal.info(
+      `Clients that still use the old password of ${owner} are locked out from then on.\n${cost}`,
+    );
+    if (!(await session.confirm(`Revoke the old password of ${owner}`, installed)))
+      return undefined;
+    await revokeOldPassword(installed, password, terminal);
+    const { problems } = await currentStatus(installed);
+    return { ...result, problems };
+  }
 
-  const update = (title: string) =>
-    terminal.step(title, (progress) => updateMembers(installed, password, read, progress));
-  if (!finish && password.step === 'revoke') password = await password.add();
+  if (isUnderWay) terminal.info('This continues an earlier rotation.');
+  terminal.info(
+    `The old password of ${owner} stays valid until you run this command with --finish.\n${cost}`,
+  );
+  if (!(await session.confirm(`Give ${owner} a new password`, installed))) return undefined;
+  const swapped = await introduceNewPassword(installed, password, terminal);
+  const clients = await findOldClients(installed, swapped);
+  const { problems } = await currentStatus(installed);
+  const next = ownLine(namespace, 'rotate-password', user, '--release', name, '--finish');
+  return { ...result, clients, next, problems };
+}
+
+/** Takes the steps `add` and `swap`, or what is left of them. */
+async function introduceNewPassword(
+  installed: InstalledRelease,
+  current: Password,
+  terminal: Terminal,
+): Promise<Password> {
+  let password = current;
+  if (password.step === 'revoke') password = await password.add();
   if (password.step === 'add') {
-    await update('Making the members accept both passwords');
+    await terminal.step('Making the members accept both passwords', (progress) =>
+      updateMembers(installed, password, progress),
+    );
     password = await password.swap();
   }
-  if (password.step === 'swap')
-    await terminal.step(
-      finish ? 'Checking the members' : 'Switching to the new password',
-      async (progress) => {
-        await updateMembers(installed, password, read, progress);
-        await restartOwnClients(installed, password, progress);
-      },
+  await terminal.step('Switching to the new password', (progress) =>
+    completeSwap(installed, password, progress),
+  );
+  return password;
+}
+
+/** Takes the step `revoke`, or what is left of it. */
+async function revokeOldPassword(
+  installed: InstalledRelease,
+  current: Password,
+  terminal: Terminal,
+): Promise<void> {
+  let password = current;
+  if (password.step === 'swap') {
+    // The earlier run may have been interrupted before all pods used the new password.
+    await terminal.step('Checking the members', (progress) =>
+      completeSwap(installed, password, progress),
     );
-  if (finish) {
-    if (password.step === 'swap') password = await password.revoke();
-    await update('Revoking the old password');
+    password = await password.revoke();
   }
-  const clients = finish ? [] : await findOldClients(installed, password);
-  const { problems } = await read();
-  return { ...result, clients, next: finish ? undefined : finishLine, problems };
+  await terminal.step('Revoking the old password', (progress) =>
+    updateMembers(installed, password, progress),
+  );
+}
+
+/** Restarts the release's pods that still log in with the old password. */
+async function completeSwap(installed: InstalledRelease, password: Password, progress: Progress) {
+  await updateMembers(installed, password, progress);
+  await restartOwnClients(installed, password, progress);
 }
 
 function chooseUser({ name, descriptor, passwords }: RenderedRelease, given?: string): string {
   if (descriptor.auth === 'none')
     throw new CommandError(`${name} has no password; to add one, set "auth" and apply the change`);
-  const user = given ?? (descriptor.auth === 'password' ? 'default' : undefined);
+  const defaultUser = descriptor.auth === 'password' ? 'default' : undefined;
+  const user = given ?? defaultUser;
   if (user !== undefined && passwords.has(user)) return user;
-  const users = [...passwords.keys()].filter((each) => each !== 'members').join(', ');
-  throw new CommandError(
-    `${given ? `${name} has no user ${given}; ` : ''}specify one of the users ${users}`,
-  );
+  // `members` is another name for `default`.
+  const users = [...passwords.keys()].filter((candidate) => candidate !== 'members');
+  const advice = `specify one of the users ${users.join(', ')}`;
+  throw new CommandError(given ? `${name} has no user ${given}; ${advice}` : advice);
 }
 
 function checkRotatable({ name, descriptor, members, isDurable }: RenderedRelease, force: boolean) {
@@ -123,7 +149,27 @@ function checkRotatable({ name, descriptor, members, isDurable }: RenderedReleas
     );
 }
 
-async function checkClients(installed: InstalledRelease, password: Password): Promise<void> {
+/** Checks that the members can be restarted, and returns their status. */
+async function checkMembers(
+  installed: InstalledRelease,
+  force: boolean,
+  terminal: Terminal,
+): Promise<ReleaseStatus> {
+  const read = () => currentStatus(installed);
+  const status = await terminal.step(`Checking ${installed.name}`, async () => {
+    checkProbed(await read());
+    return waitForPreflight(read, () => force);
+  });
+  if (status.update && !force)
+    throw new CommandError('an update is under way; finish it or roll it back first', 2);
+  return status;
+}
+
+/** Checks that nothing depends on the old password anymore. */
+async function checkCanFinish(installed: InstalledRelease, password: Password, force: boolean) {
+  if (password.step === 'add')
+    throw new CommandError('the new password is not in use yet; run this without --finish first');
+  if (password.step === 'revoke' || force) return;
   const clients = await findOldClients(installed, password);
   if (clients.length === 0) return;
   throw new CommandError(
@@ -134,21 +180,35 @@ async function checkClients(installed: InstalledRelease, password: Password): Pr
   );
 }
 
-function describeCost(
+/** How often this run restarts each member. */
+function countRestarts(password: Password, hasOutdatedMembers: boolean, finish: boolean): number {
+  // The members may still have to restart for the step that the Secret has already taken.
+  const forCurrentStep = hasOutdatedMembers ? 1 : 0;
+  // The swap needs a restart only if the members log in with this password themselves.
+  const forSwap = password.isInternal ? 1 : 0;
+  switch (password.step) {
+    case 'add':
+      return forCurrentStep + forSwap;
+    case 'swap':
+      // One more restart revokes the old password.
+      return finish ? forCurrentStep + 1 : forCurrentStep;
+    case 'revoke':
+      // A new rotation begins with one restart, which adds the new password.
+      return finish ? forCurrentStep : 1 + forSwap;
+  }
+}
+
+function describeRestarts(
   { members }: RenderedRelease,
   { pods }: InstalledRelease,
-  owner: string,
-  finish: boolean,
-  rounds: number,
-) {
-  const effect = finish
-    ? `Clients that still use the old password of ${owner} are locked out from then on.`
-    : `The old password of ${owner} stays valid until you run this command with --finish.`;
-  const times = ['', 'once', 'twice'][rounds];
+  restarts: number,
+): string {
+  if (restarts === 0) return 'none; no member restarts';
+  const subject = pods.length === 1 ? 'the only pod' : 'each member';
+  const frequency = restarts === 1 ? 'once' : 'twice';
   const outage =
     members === 1
       ? `with about ${RESTART_SECONDS} s of downtime each time`
-      : `and ${describePauses(rounds)}`;
-  const cost = `${pods.length === 1 ? 'the only pod' : 'each member'} restarts ${times}, ${outage}`;
-  return `${effect}\nCost: ${rounds === 0 ? 'none; no member restarts' : cost}.\n`;
+      : `and ${describePauses(restarts)}`;
+  return `${subject} restarts ${frequency}, ${outage}`;
 }

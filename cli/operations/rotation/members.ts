@@ -1,27 +1,43 @@
+// Restarts the members, so that they read the changed passwords from the Secret.
+
+import { isDeepStrictEqual } from 'node:util';
 import { CommandError } from '../../errors';
-import { type InstalledRelease, pollHealth, type ReleaseStatus, shellCommand } from '../../release';
+import {
+  findRelease,
+  type InstalledRelease,
+  pollHealth,
+  type ReleaseStatus,
+  shellCommand,
+} from '../../release';
 import type { Progress } from '../../terminal';
+import { readStatus } from '../../topology';
 import { mapInBatches } from '../../wait';
 import type { Password } from './password';
 
+/** How long a restarted member may take to be in sync again. */
 const RETURN_SECONDS = 3600;
-/** A kubelet may give a new pod the Secret from its cache. */
-const MOST_RESTARTS = 3;
+/** More than one, because a kubelet may give a new pod the old Secret from its cache. */
+const MAX_RESTARTS_PER_MEMBER = 3;
 
 /** Prints the hashes of the passwords that a member has for the user $1. */
 const HASH_PASSWORDS = `for file in "$PASSWORDS/$1" "$PASSWORDS/$1.other"; do
   head -n 1 "$file" 2> /dev/null | tr -d '\\n' | sha256sum | cut -c 1-64
 done`;
 
+export const currentStatus = async ({ kubectl, name }: InstalledRelease) =>
+  readStatus(await findRelease(kubectl, name));
+
 /** The members that started with other passwords than the Secret has now. */
 export async function listOutdated({ kubectl, pods }: InstalledRelease, password: Password) {
-  // Which of the two comes first matters only to those who log in with it.
-  const normalize = (hashes: string[]) => (password.isInternal ? hashes : hashes.sort()).join();
   const command = shellCommand(HASH_PASSWORDS, 'sh', password.user);
   const outputs = await mapInBatches(pods, (pod) => kubectl.exec(pod, command));
-  return pods.filter(
-    (_, index) => normalize(outputs[index].trim().split('\n')) !== normalize(password.hashes),
-  );
+  return pods.filter((_, index) => !matchesSecret(outputs[index].trim().split('\n'), password));
+}
+
+function matchesSecret(memberHashes: readonly string[], password: Password): boolean {
+  // The order matters only if the members log in with the password, because they use the first one.
+  if (password.isInternal) return isDeepStrictEqual(memberHashes, password.hashes);
+  return isDeepStrictEqual([...memberHashes].sort(), [...password.hashes].sort());
 }
 
 /**
@@ -33,10 +49,11 @@ export async function listOutdated({ kubectl, pods }: InstalledRelease, password
 export async function updateMembers(
   release: InstalledRelease,
   password: Password,
-  read: () => Promise<ReleaseStatus>,
   progress: Progress,
 ): Promise<void> {
-  for (let left = MOST_RESTARTS * release.groups[0].pods.length; left > 0; left--) {
+  const read = () => currentStatus(release);
+  const maxRounds = MAX_RESTARTS_PER_MEMBER * release.groups[0].pods.length;
+  for (let round = 0; round < maxRounds; round++) {
     const { members, unhealthy } = await pollHealth(RETURN_SECONDS, read, (status) =>
       status.members.some(({ stuck }) => stuck),
     );
@@ -46,12 +63,7 @@ export async function updateMembers(
         2,
       );
     const outdated = await listOutdated(release, password);
-    const isReplica = (pod: string) =>
-      members.some(({ name, role }) => name === pod && role === 'replica');
-    const next = release.groups.flatMap(({ pods }) => {
-      const own = pods.filter((pod) => outdated.includes(pod));
-      return own.find(isReplica) ?? own.at(0) ?? [];
-    });
+    const next = chooseNextPods(release, outdated, members);
     if (next.length === 0) return;
     progress(`restarting ${next.join(', ')}`);
     await release.kubectl.delete(next.map((pod) => `pod/${pod}`));
@@ -60,4 +72,18 @@ export async function updateMembers(
     'new pods do not get the passwords from the Secret; has it changed again?',
     2,
   );
+}
+
+/** One outdated pod of each group that has any, a replica if possible. */
+function chooseNextPods(
+  { groups }: InstalledRelease,
+  outdated: readonly string[],
+  members: ReleaseStatus['members'],
+): string[] {
+  const isReplica = (pod: string) =>
+    members.some(({ name, role }) => name === pod && role === 'replica');
+  return groups
+    .map(({ pods }) => pods.filter((pod) => outdated.includes(pod)))
+    .filter((candidates) => candidates.length > 0)
+    .map((candidates) => candidates.find(isReplica) ?? candidates[0]);
 }

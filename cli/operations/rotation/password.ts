@@ -10,6 +10,13 @@ const ADDED_ANNOTATION = 'cdk8s-redis-ha/added-passwords';
 
 type Secret = Resources['secrets'];
 
+/** A user's passwords, in Base64. */
+interface PasswordValues {
+  readonly first?: string;
+  readonly second?: string;
+  readonly isSecondNew?: boolean;
+}
+
 /** The tool that would undo a change to the Secret. */
 function findWriter({ metadata }: Secret): string | undefined {
   const { ownerReferences, labels, annotations } = metadata;
@@ -20,7 +27,16 @@ function findWriter({ metadata }: Secret): string | undefined {
   return manager === 'Flux' && isGenerated ? undefined : manager;
 }
 
-/** A user's passwords, as its Secret has them. A step returns the next state. */
+/** The SHA-256 of a password's first line, which is all that the servers use. */
+function hashPassword(base64 = ''): string {
+  const [firstLine] = atob(base64).split('\n');
+  return createHash('sha256').update(firstLine, 'latin1').digest('hex');
+}
+
+/**
+ * A user's passwords, as its Secret has them: the one to log in with, and during a rotation a
+ * second one that the servers also accept. Each step of a rotation returns the next state.
+ */
 export class Password {
   private constructor(
     private readonly kubectl: Kubectl,
@@ -54,51 +70,66 @@ export class Password {
 
   /** The last step that the Secret has taken. Outside a rotation, that is `revoke`. */
   public get step(): 'add' | 'swap' | 'revoke' {
-    if (this.values[1] === undefined) return 'revoke';
-    return this.added.includes(this.key) ? 'add' : 'swap';
+    if (this.second === undefined) return 'revoke';
+    return this.addedKeys.includes(this.key) ? 'add' : 'swap';
   }
 
   /** When the Secret last changed, by the cluster's clock. */
   public get changedAt(): string {
-    return (
-      (this.secret.metadata.managedFields ?? [])
-        .map(({ time = '' }) => time)
-        .sort()
-        .at(-1) ?? ''
-    );
+    const writes = this.secret.metadata.managedFields ?? [];
+    const times = writes.map(({ time = '' }) => time);
+    return times.sort().at(-1) ?? '';
   }
 
-  /** The SHA-256 of the first line of both passwords. A missing one is empty. */
+  /** The hashes of both passwords. A missing password counts as empty. */
   public get hashes(): string[] {
-    return this.values.map((value = '') =>
-      createHash('sha256').update(atob(value).split('\n')[0], 'latin1').digest('hex'),
-    );
+    return [hashPassword(this.first), hashPassword(this.second)];
   }
 
-  public add = () => this.write(this.values[0], randomPassword(), true);
-  public swap = () => this.write(this.values[1], this.values[0]);
-  public revoke = () => this.write(this.values[0], undefined);
-
-  private get values(): (string | undefined)[] {
-    return [this.key, `${this.key}-other`].map((key) => this.secret.data?.[key]);
+  /** Adds a new password as the second one. */
+  public add(): Promise<Password> {
+    return this.write({ first: this.first, second: randomPassword(), isSecondNew: true });
   }
 
-  private get added(): string[] {
+  /** Makes the new password the one to log in with. */
+  public swap(): Promise<Password> {
+    return this.write({ first: this.second, second: this.first });
+  }
+
+  /** Removes the old password. */
+  public revoke(): Promise<Password> {
+    return this.write({ first: this.first });
+  }
+
+  private get secondKey(): string {
+    return `${this.key}-other`;
+  }
+
+  private get first(): string | undefined {
+    return this.secret.data?.[this.key];
+  }
+
+  private get second(): string | undefined {
+    return this.secret.data?.[this.secondKey];
+  }
+
+  private get addedKeys(): string[] {
     return this.secret.metadata.annotations?.[ADDED_ANNOTATION]?.split(',') ?? [];
   }
 
   /** Fails if the Secret has been written since it was read. */
-  private async write(first?: string, second?: string, isAdded = false): Promise<Password> {
+  private async write({ first, second, isSecondNew }: PasswordValues): Promise<Password> {
     const { kubectl, key, secret } = this;
-    const added = [...this.added.filter((each) => each !== key), ...(isAdded ? [key] : [])];
+    const otherAddedKeys = this.addedKeys.filter((addedKey) => addedKey !== key);
+    const addedKeys = isSecondNew ? [...otherAddedKeys, key] : otherAddedKeys;
     const annotations = {
       ...secret.metadata.annotations,
-      [ADDED_ANNOTATION]: added.join() || undefined,
+      [ADDED_ANNOTATION]: addedKeys.join(',') || undefined,
     };
     const next = {
       ...secret,
       metadata: { ...secret.metadata, annotations },
-      data: { ...secret.data, [key]: first, [`${key}-other`]: second },
+      data: { ...secret.data, [key]: first, [this.secondKey]: second },
     };
     const [stored] = await kubectl.send([next], 'replace', '--show-managed-fields');
     return new Password(kubectl, stored as Secret, key, this.user, this.isInternal);

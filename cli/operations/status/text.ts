@@ -1,3 +1,5 @@
+// Formats the status of releases for a terminal.
+
 import { styleText } from 'node:util';
 import { ownLine } from '../../command';
 import { bytes } from '../../kube';
@@ -19,19 +21,20 @@ export interface StatusReading {
   readonly topology: Topology;
 }
 
-const COLUMNS: { readonly [title: string]: (member: MemberStatus) => string | number | undefined } =
-  {
-    MEMBER: ({ name }) => name,
-    ROLE: formatRole,
-    LAG: ({ lag }) => (lag === undefined ? '' : size(lag)),
-    KEYS: ({ keys }) => keys,
-    MEMORY: ({ memory }) => formatUsage(memory),
-    VOLUME: ({ volume }) => formatUsage(volume),
-    CLIENTS: ({ clients }) => clients?.used,
-    RESTARTS: ({ restarts }) => restarts,
-    NODE: ({ node }) => node,
-    ZONE: ({ zone }) => zone,
-  };
+type Column = (member: MemberStatus) => string | number | undefined;
+
+const MEMBER_COLUMNS: { readonly [title: string]: Column } = {
+  MEMBER: ({ name }) => name,
+  ROLE: formatRole,
+  LAG: ({ lag }) => (lag === undefined ? '' : size(lag)),
+  KEYS: ({ keys }) => keys,
+  MEMORY: ({ memory }) => formatUsage(memory),
+  VOLUME: ({ volume }) => formatUsage(volume),
+  CLIENTS: ({ clients }) => clients?.used,
+  RESTARTS: ({ restarts }) => restarts,
+  NODE: ({ node }) => node,
+  ZONE: ({ zone }) => zone,
+};
 
 /** Formats a release's status for a terminal of this width. */
 export function formatStatus(
@@ -39,62 +42,73 @@ export function formatStatus(
   context: string | undefined,
   columns: number,
 ): string {
-  const { engine, update, backups, restore, certificateEnds, warnings } = status;
-  const { roles, features, table: own } = topology.summarize(status);
-  const stuck = update?.stuckAt ? `, stuck at ${update.stuckAt}` : '';
-  const summary: SummaryLine[] = [
-    ['cluster', context],
-    ['release', `${status.name} in ${status.namespace}${engine ? `, ${engine}` : ''}`],
-    ...roles,
-    ['update', update && `${update.updated} of ${update.total} pods${stuck}`],
-    ['storage', formatStorage(status)],
-    ...features,
-    [
-      'backup',
-      backups &&
-        formatBackup(backups) +
-          (backups.job?.state === 'under way' ? '; a new one is under way' : ''),
-    ],
-    ['restore', restore && formatRestore(restore, status.waitsForBackup)],
-    ['certificate', certificateEnds && `expires on ${certificateEnds.slice(0, 10)}`],
-  ];
-  const rows = status.members.map((member) =>
-    Object.values(COLUMNS).map((cell) => String(cell(member) ?? '')),
-  );
-  const hanging = (title: string, text: string) => hang(title, text, columns);
-  const list = (title: string, lines: readonly string[]) =>
-    lines.length === 0 ? [] : ['', title, ...lines];
-  const verdict = warnings.length === 0 ? 'All is well.' : 'No problems.';
-  return [
-    ...summary.flatMap(([title, text]) => (text ? [hanging(title.padEnd(13), text)] : [])),
-    '',
-    ...tables(own ?? [Object.keys(COLUMNS), ...rows], columns),
-    ...(status.problems.length > 0 ? [formatProblems(status.problems, columns).trimEnd()] : []),
-    ...list(
-      'Warnings:',
-      warnings.map((each) => hanging('- ', each)),
-    ),
-    ...list(
-      'Not seen:',
-      status.readErrors.map(({ subject, message }) => hanging('- ', `${subject}: ${message}`)),
-    ),
-    ...(hasNothingToReport(status) ? ['', colored('green', verdict)] : []),
-    '',
-  ].join('\n');
+  const { problems, warnings, readErrors } = status;
+  const summary = topology.summarize(status);
+  const lines: string[] = [];
+  for (const [title, text] of listSummaryLines(status, summary, context)) {
+    if (text) lines.push(withPrefix(title.padEnd(13), text, columns));
+  }
+  lines.push('', ...splitTable(summary.table ?? memberTable(status), columns));
+  if (problems.length > 0) lines.push(formatProblems(problems, columns).trimEnd());
+  lines.push(...bulletList('Warnings:', warnings, columns));
+  const unreadable = readErrors.map(({ subject, message }) => `${subject}: ${message}`);
+  lines.push(...bulletList('Not seen:', unreadable, columns));
+  if (hasNothingToReport(status)) {
+    const verdict = warnings.length === 0 ? 'All is well.' : 'No problems.';
+    lines.push('', colored('green', verdict));
+  }
+  return `${lines.join('\n')}\n`;
 }
 
-const hang = (title: string, text: string, columns: number) =>
-  title + wrapped(text, columns, ' '.repeat(title.length)).slice(title.length);
+function listSummaryLines(
+  status: ReleaseStatus,
+  { roles, features }: ReturnType<Topology['summarize']>,
+  context: string | undefined,
+): SummaryLine[] {
+  const { update, backups, restore, waitsForBackup, certificateEnds } = status;
+  return [
+    ['cluster', context],
+    ['release', formatRelease(status)],
+    ...roles,
+    ['update', update && formatUpdate(update)],
+    ['storage', formatStorage(status)],
+    ...features,
+    ['backup', backups && formatBackups(backups)],
+    ['restore', restore && formatRestore(restore, waitsForBackup)],
+    ['certificate', certificateEnds && `expires on ${certificateEnds.slice(0, 10)}`],
+  ];
+}
+
+function memberTable({ members }: ReleaseStatus): string[][] {
+  const rows = members.map((member) =>
+    Object.values(MEMBER_COLUMNS).map((column) => String(column(member) ?? '')),
+  );
+  return [Object.keys(MEMBER_COLUMNS), ...rows];
+}
+
+/** Wraps text after a prefix, and aligns its later lines with the first. */
+function withPrefix(prefix: string, text: string, columns: number): string {
+  const indented = wrapped(text, columns, ' '.repeat(prefix.length));
+  return prefix + indented.slice(prefix.length);
+}
+
+/** Empty if there are no items. */
+function bulletList(title: string, items: readonly string[], columns: number): string[] {
+  if (items.length === 0) return [];
+  return ['', title, ...items.map((item) => withPrefix('- ', item, columns))];
+}
 
 /** Each problem with what to type next. Empty if there is none. */
 export function formatProblems(problems: readonly Problem[], columns: number): string {
-  const lines = problems.flatMap(({ what, page, next, logTail = [] }) => [
-    colored('red', hang('- ', what, columns)),
-    ...logTail.map((line) => wrapped(line, columns, '  | ')),
-    ...(next ? [`  Next: ${next}`] : []),
-    `  Help: ${ownLine(undefined, 'docs', page)}`,
-  ]);
-  return lines.length === 0 ? '' : `\nProblems:\n${lines.join('\n')}\n`;
+  if (problems.length === 0) return '';
+  const lines: string[] = [];
+  for (const { what, page, next, logTail = [] } of problems) {
+    lines.push(colored('red', withPrefix('- ', what, columns)));
+    lines.push(...logTail.map((line) => wrapped(line, columns, '  | ')));
+    if (next) lines.push(`  Next: ${next}`);
+    lines.push(`  Help: ${ownLine(undefined, 'docs', page)}`);
+  }
+  return `\nProblems:\n${lines.join('\n')}\n`;
 }
 
 /** One line for each release. */
@@ -107,12 +121,17 @@ export function formatOverview(
   const rows = readings.map(({ status, topology }) => [
     `${status.namespace}/${status.name}`,
     formatVerdict(status),
-    `${status.members.filter(({ ready }) => ready).length}/${status.members.length}`,
+    formatReadyCount(status),
     topology.summarize(status).master,
     status.engine ?? '',
   ]);
-  const lines = tables([['RELEASE', 'STATUS', 'READY', 'MASTER', 'ENGINE'], ...rows], columns);
+  const lines = splitTable([['RELEASE', 'STATUS', 'READY', 'MASTER', 'ENGINE'], ...rows], columns);
   return `cluster  ${context}\n\n${lines.join('\n')}\n`;
+}
+
+function formatReadyCount({ members }: ReleaseStatus): string {
+  const readyMembers = members.filter(({ ready }) => ready);
+  return `${readyMembers.length}/${members.length}`;
 }
 
 function formatVerdict(status: ReleaseStatus): string {
@@ -123,21 +142,25 @@ function formatVerdict(status: ReleaseStatus): string {
 }
 
 /** A table that is too wide continues below, with its first column repeated. */
-function tables(rows: readonly string[][], columns: number): string[] {
-  const fits = (count: number) =>
-    table(rows.map((row) => row.slice(0, count))).every((line) => line.length <= columns);
-  let count = rows[0].length;
-  while (count > 2 && !fits(count)) count--;
-  const first = table(rows.map((row) => row.slice(0, count)));
-  if (count === rows[0].length) return first;
-  return [
-    ...first,
-    '',
-    ...tables(
-      rows.map((row) => [row[0], ...row.slice(count)]),
-      columns,
-    ),
-  ];
+function splitTable(rows: readonly string[][], width: number): string[] {
+  const formatFirst = (count: number) => table(rows.map((row) => row.slice(0, count)));
+  const fits = (lines: readonly string[]) => lines.every((line) => line.length <= width);
+  const columnCount = rows[0].length;
+  let shownCount = columnCount;
+  while (shownCount > 2 && !fits(formatFirst(shownCount))) shownCount--;
+  if (shownCount === columnCount) return formatFirst(columnCount);
+  const rest = rows.map((row) => [row[0], ...row.slice(shownCount)]);
+  return [...formatFirst(shownCount), '', ...splitTable(rest, width)];
+}
+
+function formatRelease({ name, namespace, engine }: ReleaseStatus): string {
+  const release = `${name} in ${namespace}`;
+  return engine ? `${release}, ${engine}` : release;
+}
+
+function formatUpdate({ updated, total, stuckAt }: NonNullable<ReleaseStatus['update']>): string {
+  const progress = `${updated} of ${total} pods`;
+  return stuckAt ? `${progress}, stuck at ${stuckAt}` : progress;
 }
 
 /** Provisioners of local directories ignore the requested size, so `df` shows the node's disk. */
@@ -150,21 +173,27 @@ function formatStorage({ volumeSize, members }: ReleaseStatus): string | undefin
 
 function formatRestore({ state, result }: JobStatus, waitsForBackup: boolean): string {
   if (state !== 'complete') return state;
-  return waitsForBackup ? 'its Job finished earlier' : `complete${result ? `: ${result}` : ''}`;
+  if (waitsForBackup) return 'its Job finished earlier';
+  return result ? `complete: ${result}` : 'complete';
 }
 
-function formatBackup({
-  last,
-  result,
-  isBeforeRestore,
-}: NonNullable<ReleaseStatus['backups']>): string {
+type Backups = NonNullable<ReleaseStatus['backups']>;
+
+function formatBackups(backups: Backups): string {
+  const last = formatLastBackup(backups);
+  return backups.job?.state === 'under way' ? `${last}; a new one is under way` : last;
+}
+
+function formatLastBackup({ last, result, isBeforeRestore }: Backups): string {
   if (last === undefined) return 'none taken yet';
   const name = parseBackupName(result?.file ?? '')?.id;
-  const age = `${duration((Date.now() - Date.parse(last)) / 1000)} ago`;
-  const content = result && `${counted(result.keys, 'key')}, ${size(result.bytes)}`;
-  return [name, age, content, isBeforeRestore && 'from before the last restore']
-    .filter(Boolean)
-    .join(', ');
+  const ageSeconds = (Date.now() - Date.parse(last)) / 1000;
+  const parts: string[] = [];
+  if (name) parts.push(name);
+  parts.push(`${duration(ageSeconds)} ago`);
+  if (result) parts.push(counted(result.keys, 'key'), size(result.bytes));
+  if (isBeforeRestore) parts.push('from before the last restore');
+  return parts.join(', ');
 }
 
 const colored = (color: 'green' | 'red', text: string) =>

@@ -5,18 +5,22 @@ import { CommandError } from '../../errors';
 import { readInput } from '../../files';
 import { type FileRelease, type Problem, readReleases, YamlFileError } from '../../release-file';
 
+/** Whether a file is YAML, but not the output of cdk8s, which ends with `.k8s.yaml`. */
+const isReleaseFile = (name: string) => /\.ya?ml$/.test(name) && !/\.k8s\.ya?ml$/.test(name);
+
 /** The file itself, or the release files in a folder. */
 export function releaseFiles(path: string): string[] {
   if (path === '-' || !statSync(path).isDirectory()) return [path];
-  const files = readdirSync(path).filter(
-    (name) => /\.ya?ml$/.test(name) && !/\.k8s\.ya?ml$/.test(name),
-  );
+  const files = readdirSync(path).filter(isReleaseFile);
   if (files.length === 0)
     throw new CommandError(`${path} has no release file (*.yaml, other than *.k8s.yaml)`);
   return files.sort().map((name) => join(path, name));
 }
 
-/** @param outdir the output directory; manifests for a Helm chart's templates are escaped */
+/**
+ * @param outdir the output directory; manifests for a Helm chart's templates are escaped
+ * @throws YamlFileError with the problems of all files
+ */
 export function renderReleaseFiles(files: readonly string[], outdir: string) {
   const app = new App({ outdir });
   const problems: Problem[] = [];
@@ -30,5 +34,5 @@ export function renderReleaseFiles(files: readonly string[], outdir: string) {
     }
   }
   if (problems.length > 0) throw new YamlFileError(problems);
-  return { manifests: app.synthYaml(), warnings: releases.flatMap((each) => each.warnings) };
+  return { manifests: app.synthYaml(), warnings: releases.flatMap((release) => release.warnings) };
 }

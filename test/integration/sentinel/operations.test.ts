@@ -1,6 +1,6 @@
 import { existsSync, mkdtempSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
-import { helperJob } from '../../../cli/operations/backup/helper';
+import { helperJob } from '../../../cli/operations/backup/helper-objects';
 import { shellCommand } from '../../../cli/release';
 import { dumpCommand, loadCommand, replaceCommand } from '../../../cli/topology/sentinel/data';
 import { RESET_PRIORITY } from '../../../cli/topology/sentinel/switchover';

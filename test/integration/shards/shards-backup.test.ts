@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Redis as Client } from 'ioredis';
 import { parseHeader } from '../../../cli/operations/backup/header';
-import { helperJob } from '../../../cli/operations/backup/helper';
+import { helperJob } from '../../../cli/operations/backup/helper-objects';
 import { parseFields } from '../../../cli/release';
 import { distributeCommand, gateCommand, LOADER } from '../../../cli/topology/cluster/data';
 import { Auth, BackupStore, ClientAuthentication, type RedisClusterProps, Tls } from '../../../lib';

@@ -1,0 +1,187 @@
+// The Kubernetes objects of a helper: a temporary pod in which the command line runs commands.
+
+import { RELEASE_LABEL } from '../../../lib/internal';
+import {
+  COMPONENT_LABEL,
+  type Container,
+  type Job,
+  type PodSpec,
+  type PodTemplate,
+  type Resources,
+} from '../../kube';
+import type { InstalledRelease } from '../../release';
+import type { HelperServer } from '../../topology';
+import { selects } from './selector';
+
+export interface HelperPlan {
+  /**
+   * The release's pod template from which it inherits identity, placement and security settings.
+   */
+  readonly template: PodTemplate;
+  /** The container from which it inherits its image, environment and mounts. */
+  readonly container: string;
+  /** The volume that becomes an emptyDir. */
+  readonly scratch: string;
+  /** Set if it stands in for a member, and so runs the init containers. */
+  readonly server?: HelperServer;
+}
+
+/** On a helper's pod: the name of its Job. */
+export const HELPER_LABEL = 'cdk8s-redis-ha/helper';
+
+const LEASE_MOUNT = { name: 'helper-lease', mountPath: '/run/lease' };
+/** The command line keeps a helper alive by creating this file again and again. */
+export const LEASE_FILE = `${LEASE_MOUNT.mountPath}/renewed`;
+
+/**
+ * Removes the lease file every five minutes, and exits once that has not been created again. It
+ * fails, so `status` doesn't mistake it for a backup.
+ */
+const IDLE_SCRIPT = `trap 'exit 1' TERM
+while sleep 300 & wait $! && rm ${LEASE_FILE}; do :; done
+exit 1`;
+
+/** A Job rather than a bare pod, because a Job can delete itself when it finishes. */
+export function helperJob(release: Pick<InstalledRelease, 'name'>, name: string, plan: HelperPlan) {
+  return {
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    // Omit the instance label, or Argo CD would claim and prune the Job.
+    metadata: { name, labels: { [RELEASE_LABEL]: release.name, [COMPONENT_LABEL]: 'helper' } },
+    spec: {
+      backoffLimit: 0,
+      activeDeadlineSeconds: 86_400,
+      ttlSecondsAfterFinished: 30,
+      template: { metadata: podMetadata(name, plan), spec: podSpec(plan) },
+    },
+  };
+}
+
+function podMetadata(job: string, { template, server }: HelperPlan) {
+  const { labels, annotations } = template.metadata;
+  // With a member's component label, Services and the PodDisruptionBudget would count it as one.
+  const componentLabel = server ? { [COMPONENT_LABEL]: 'helper' } : {};
+  return {
+    labels: { ...labels, ...componentLabel, [HELPER_LABEL]: job },
+    annotations: { ...annotations, 'kubectl.kubernetes.io/default-container': 'helper' },
+  };
+}
+
+function podSpec({ template, container, scratch, server }: HelperPlan) {
+  const {
+    containers,
+    initContainers = [],
+    volumes,
+    affinity,
+    topologySpreadConstraints: _notSpread,
+    readinessGates: _notGated,
+    ...inherited
+  } = template.spec;
+  const model = containers.find(({ name }) => name === container) as Container;
+  const helper = idleContainer(model, server);
+  // Init containers may provide modules. Those with a restart policy are sidecars.
+  const keptInitContainers = server
+    ? initContainers.filter(({ restartPolicy }) => !restartPolicy)
+    : [];
+  return {
+    ...inherited,
+    affinity: affinity?.nodeAffinity && { nodeAffinity: affinity.nodeAffinity },
+    restartPolicy: 'Never',
+    terminationGracePeriodSeconds: 1,
+    initContainers: keptInitContainers,
+    containers: [helper],
+    volumes: mountedVolumes([helper, ...keptInitContainers], volumes, scratch),
+  };
+}
+
+type Quantities = { readonly [resource: string]: string };
+
+function idleContainer(model: Container, server: HelperServer | undefined) {
+  const { image, imagePullPolicy, env, envFrom, securityContext, resources = {} } = model;
+  const cpuAndMemory = ({ cpu, memory }: Quantities = {}) => ({
+    cpu,
+    memory: server?.memory ?? memory,
+  });
+  return {
+    name: 'helper',
+    image,
+    imagePullPolicy,
+    env,
+    envFrom,
+    securityContext,
+    command: ['sh', '-c', IDLE_SCRIPT],
+    resources: {
+      requests: cpuAndMemory(resources.requests),
+      limits: cpuAndMemory(resources.limits),
+    },
+    volumeMounts: [...(model.volumeMounts ?? []), LEASE_MOUNT],
+  };
+}
+
+/** The scratch volume, and any that the template does not define, are emptyDirs. */
+function mountedVolumes(
+  containers: readonly Container[],
+  templateVolumes: PodSpec['volumes'],
+  scratch: string,
+) {
+  const mounts = containers.flatMap(({ volumeMounts = [] }) => volumeMounts);
+  const names = new Set(mounts.map(({ name }) => name));
+  return [...names].map((name) => {
+    const inherited = templateVolumes?.find((volume) => volume.name === name);
+    return inherited && name !== scratch ? inherited : { name, emptyDir: {} };
+  });
+}
+
+/**
+ * Allows the connections between the members and the helper, in each direction in which a policy
+ * restricts the members. That policy may be the user's. Adding a policy to members that have none
+ * would cut them off from each other.
+ */
+export function helperPolicies(
+  release: InstalledRelease,
+  job: Job,
+  { connects }: HelperServer,
+  existing: readonly Resources['networkpolicies.networking.k8s.io'][],
+): object[] {
+  const memberLabels = release.groups[0].statefulSet.spec.template.metadata.labels ?? {};
+  const restrictedDirections = existing
+    .filter(({ spec }) => selects(spec.podSelector ?? {}, memberLabels))
+    .flatMap(({ spec }) => spec.policyTypes);
+  const members = { matchLabels: sharedSelectorLabels(release) };
+  const helper = { matchLabels: { [HELPER_LABEL]: job.metadata.name } };
+  const client = connects ? helper : members;
+  const server = connects ? members : helper;
+  const ports = [{ port: 6379, protocol: 'TCP' }];
+
+  const policies: object[] = [];
+  if (restrictedDirections.includes('Ingress')) {
+    const ingress = [{ from: [{ podSelector: client }], ports }];
+    policies.push(
+      ownedPolicy(job, 'in', { podSelector: server, ingress, policyTypes: ['Ingress'] }),
+    );
+  }
+  if (restrictedDirections.includes('Egress')) {
+    const egress = [{ to: [{ podSelector: server }], ports }];
+    policies.push(
+      ownedPolicy(job, 'out', { podSelector: client, egress, policyTypes: ['Egress'] }),
+    );
+  }
+  return policies;
+}
+
+/** The labels that select the members of all groups. */
+function sharedSelectorLabels({ groups }: InstalledRelease): Record<string, string> {
+  const selectors = groups.map(({ statefulSet }) => statefulSet.spec.selector.matchLabels ?? {});
+  const shared = Object.entries(selectors[0]).filter(([key, value]) =>
+    selectors.every((selector) => selector[key] === value),
+  );
+  return Object.fromEntries(shared);
+}
+
+/** A NetworkPolicy that is deleted together with the Job. */
+function ownedPolicy(job: Job, suffix: string, spec: object): object {
+  const { name, uid, labels } = job.metadata;
+  const ownerReferences = [{ apiVersion: 'batch/v1', kind: 'Job', name, uid }];
+  const metadata = { name: `${name}-${suffix}`, labels, ownerReferences };
+  return { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata, spec };
+}

@@ -1,0 +1,61 @@
+// What the user is told before agreeing to a restore.
+
+import { counted, duration } from '../../terminal';
+import type { BackupFile, RestorePlan } from '../../topology';
+
+/** A rough rate for the download, the sync and the load, which all happen while writes fail. */
+const BYTES_PER_SECOND = 20e6;
+/** How long a restore takes without any data. */
+const OVERHEAD_SECONDS = 5;
+
+const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
+
+/**
+ * @param backup undefined if the restore gives up data that is lost
+ * @param keys the number of keys in the backup
+ * @param savedTo the file for the current data; undefined if there is none to save
+ */
+export function describeRestoreCost(
+  plan: RestorePlan,
+  backup: BackupFile | undefined,
+  keys: number,
+  savedTo: string | undefined,
+): string {
+  const currentKeys = sum(plan.masters.map((master) => master.keys ?? 0));
+  const lines = [
+    `Now:        ${counted(currentKeys, 'key')}`,
+    `Backup:     ${describeBackup(backup, keys)}`,
+    '',
+  ];
+  if (savedTo) {
+    const downtime = duration(estimateSeconds(plan, backup, keys));
+    lines.push(
+      'Every write since the backup was taken is discarded.',
+      `${plan.stops} stop for about ${downtime}, or longer on a slow connection to the cluster.`,
+      `The current data is saved first, to ${savedTo}. Restoring that file undoes this restore.`,
+    );
+  } else if (backup) {
+    lines.push('Every write since the backup was taken stays lost.');
+  } else {
+    lines.push('Every key that it had stays lost.');
+  }
+  return [...lines, ...plan.notes, ''].join('\n');
+}
+
+function describeBackup(backup: BackupFile | undefined, keys: number): string {
+  if (backup === undefined) return 'none';
+  const content = `${counted(keys, 'key')} in ${backup.name}`;
+  if (!backup.time) return content;
+  const ageSeconds = (Date.now() - backup.time) / 1000;
+  return `${content}, taken ${duration(ageSeconds)} ago`;
+}
+
+function estimateSeconds(
+  { masters, keysPerSecond = Infinity }: RestorePlan,
+  backup: BackupFile | undefined,
+  keys: number,
+): number {
+  const bytesToSave = sum(masters.map(({ memory }) => memory?.used ?? 0));
+  const bytesToLoad = backup?.bytes ?? 0;
+  return OVERHEAD_SECONDS + (bytesToLoad + bytesToSave) / BYTES_PER_SECOND + keys / keysPerSecond;
+}

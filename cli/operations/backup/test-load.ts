@@ -1,0 +1,66 @@
+// Loads a backup into a helper pod, which proves that the members can load it too.
+
+import { CommandError } from '../../errors';
+import { explain, KubectlError } from '../../kube';
+import { parseFields } from '../../release';
+import { type Progress, size } from '../../terminal';
+import type { RestorePlan } from '../../topology';
+import { metered } from './dump';
+import type { Helper, Helpers } from './helper';
+import type { ReadableBackup } from './readable-backup';
+
+/** The exit code after a SIGKILL, as for exceeding the memory limit. */
+const KILLED = 137;
+
+export interface TestLoad {
+  /** It keeps running with the data. */
+  readonly helper: Helper;
+  readonly keys: number;
+}
+
+/**
+ * @param backup undefined to start a helper without data
+ * @throws CommandError if the release could not load the backup
+ */
+export async function testLoad(
+  backup: ReadableBackup | undefined,
+  { server, loadCommand, masters }: RestorePlan,
+  helpers: Helpers,
+  progress: Progress,
+): Promise<TestLoad> {
+  const { kubectl, groups } = helpers.release;
+  const { template } = groups[0].statefulSet.spec;
+  const plan = { template, container: 'redis', scratch: 'data', server };
+  const helper = await helpers.start(plan, progress);
+  const prefix = backup ? `nothing was changed: cannot load ${backup.name}` : 'nothing was changed';
+  const refusal = (reason: string) => `${prefix}: ${reason}`;
+
+  progress('loading');
+  const input = metered(progress, backup?.bytes);
+  const abort = new AbortController();
+  const options = { container: 'helper', input, seconds: Infinity, signal: abort.signal };
+  const loading = kubectl.exec(helper.pod, loadCommand, options);
+  const sending = backup ? backup.read(input, abort.signal) : input.end();
+  const [output] = await Promise.all([loading, sending])
+    // If one side has failed, this stops the other.
+    .finally(() => abort.abort())
+    .catch((error) => {
+      const wasKilled = error instanceof KubectlError && error.podExitCode === KILLED;
+      if (wasKilled) throw new CommandError(refusal("it exceeds the release's memory limit"));
+      return explain(refusal)(error);
+    });
+
+  const fields = parseFields(output);
+  const keys = Number(fields.keys);
+  const memory = Number(fields.used_memory);
+  if (Number.isNaN(keys) || Number.isNaN(memory))
+    throw new CommandError(refusal('the helper did not respond'));
+  const limit = masters[0]?.memory?.limit;
+  if (limit && memory > limit)
+    throw new CommandError(
+      refusal(
+        `a master needs ${size(memory)} and maxmemory is ${size(limit)}; raise the memory limit`,
+      ),
+    );
+  return { helper, keys };
+}

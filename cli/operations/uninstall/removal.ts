@@ -1,0 +1,151 @@
+// Which objects an uninstall deletes, and which PVCs and Secrets it keeps.
+
+import {
+  filterKind,
+  findPodSpec,
+  type Kubectl,
+  type KubeObject,
+  releaseName,
+  secretUses,
+  unless,
+} from '../../kube';
+import { releaseSelector } from '../../release';
+import { GROUP_SUFFIX } from '../../topology';
+import { listRevisions } from '../history';
+
+/** Kinds that create pods or Secrets, in the order in which they are deleted. */
+const PRODUCER_KINDS = ['Certificate', 'CronJob', 'Job', 'Deployment', 'StatefulSet', 'Pod'];
+
+const WORKLOADS = [
+  'pods',
+  'statefulsets.apps',
+  'deployments.apps',
+  'daemonsets.apps',
+  'jobs.batch',
+  'cronjobs.batch',
+] as const;
+
+/** The objects to delete, as kubectl takes them, and those to keep. */
+export interface Removal {
+  /** The objects that create pods or Secrets, and so go first. */
+  readonly producers: readonly string[];
+  /** The other objects of the manifests. */
+  readonly others: readonly string[];
+  readonly revisions: readonly string[];
+  readonly claims: readonly string[];
+  readonly secrets: readonly string[];
+  readonly kept: readonly { readonly object: string; readonly reason: string }[];
+}
+
+/** A PVC or a Secret. */
+interface DataObject {
+  readonly object: string;
+  /** Why even --delete-data keeps it. */
+  readonly reason?: string;
+}
+
+/** @param objects all that have the release's label */
+export async function planRemoval(
+  kubectl: Kubectl,
+  name: string,
+  objects: readonly KubeObject[],
+  deleteData: boolean,
+): Promise<Removal> {
+  // Pods are garbage-collected with their owners.
+  const isOwnedPod = ({ kind, metadata }: KubeObject) => kind === 'Pod' && metadata.ownerReferences;
+  const deletable = objects.filter(
+    (object) => object.kind !== 'PersistentVolumeClaim' && !isOwnedPod(object),
+  );
+  const producers = PRODUCER_KINDS.flatMap((kind) =>
+    deletable.filter((object) => object.kind === kind),
+  );
+  const others = deletable.filter(({ kind }) => !PRODUCER_KINDS.includes(kind));
+  const claims = listClaims(name, objects);
+  const secrets = await listSecrets(kubectl, name, objects);
+  const revisions = deleteData ? await listRevisions(kubectl, name) : [];
+
+  const isDeleted = ({ reason }: DataObject) => deleteData && reason === undefined;
+  return {
+    producers: producers.map(qualifiedName),
+    others: others.map(qualifiedName),
+    revisions: revisions.map(({ object }) => object),
+    claims: claims.filter(isDeleted).map(({ object }) => object),
+    secrets: secrets.filter(isDeleted).map(({ object }) => object),
+    kept: [...claims, ...secrets]
+      .filter((dataObject) => !isDeleted(dataObject))
+      .map(({ object, reason }) => ({ object, reason: reason ?? 'only --delete-data deletes it' })),
+  };
+}
+
+/** `service/redis`, or with an API group that has a domain, `certificate.cert-manager.io/redis`. */
+function qualifiedName({ apiVersion = '', kind, metadata }: KubeObject): string {
+  const [apiGroup] = apiVersion.split('/');
+  const suffix = apiGroup.includes('.') ? `.${apiGroup}` : '';
+  return `${kind.toLowerCase()}${suffix}/${metadata.name}`;
+}
+
+/** The pod specs in the templates of these workloads. */
+const listPodTemplates = (objects: readonly KubeObject[]) =>
+  objects.filter(({ kind }) => kind !== 'Pod').map(findPodSpec);
+
+/** The PVCs that have the release's label, or that its workloads mount. */
+function listClaims(name: string, objects: readonly KubeObject[]): DataObject[] {
+  const labeled = filterKind(objects, 'PersistentVolumeClaim').map(({ metadata }) => metadata.name);
+  const mounted = listPodTemplates(objects)
+    .flatMap((spec) => spec?.volumes ?? [])
+    .map((volume) => volume.persistentVolumeClaim?.claimName)
+    .filter((claim) => claim !== undefined);
+  // Such as `data-redis-0`.
+  const memberClaimName = new RegExp(`^data-${name}${GROUP_SUFFIX}-\\d+$`);
+  return [...new Set([...labeled, ...mounted])].map((claim) => {
+    const object = `persistentvolumeclaim/${claim}`;
+    if (labeled.includes(claim) && memberClaimName.test(claim)) return { object };
+    return { object, reason: "it is not a member's volume, and may hold backups" };
+  });
+}
+
+/** The names of the Secrets that cert-manager writes for the release's Certificates. */
+export const issuedSecrets = (objects: readonly KubeObject[]): string[] =>
+  filterKind(objects, 'Certificate').map(({ spec }) => spec.secretName);
+
+/** Finds the name in a line such as `secret/redis-auth`. */
+const SECRET_NAME = /(?<=^secret\/).+/gm;
+
+/**
+ * A release's Secrets. Only those that were generated for it and that nothing else uses can be
+ * deleted: the user's own may hold other keys, or have readers that no pod spec shows.
+ */
+async function listSecrets(
+  kubectl: Kubectl,
+  name: string,
+  objects: readonly KubeObject[],
+): Promise<DataObject[]> {
+  const [labeledOutput, workloads] = await Promise.all([
+    kubectl
+      .run(['get', 'secrets', releaseSelector(name), '--output=name'])
+      .catch(unless('forbidden')),
+    kubectl.list(WORKLOADS).catch(unless('forbidden')),
+  ]);
+  const labeled = labeledOutput?.match(SECRET_NAME) ?? [];
+  const generated = [...labeled, ...issuedSecrets(objects)];
+  const used = listPodTemplates(objects)
+    .flatMap((spec) => secretUses(spec))
+    .map((use) => use.name);
+
+  return [...new Set([...generated, ...used])].map((secret) => {
+    const object = `secret/${secret}`;
+    if (labeledOutput === undefined) return { object, reason: 'you cannot list Secrets' };
+    if (!generated.includes(secret))
+      return { object, reason: 'apply did not create it for this release' };
+    if (workloads === undefined)
+      return { object, reason: 'you cannot list the workloads that could use it' };
+    const otherUser = workloads.find(
+      (workload) => releaseName(workload) !== name && usesSecret(workload, secret),
+    );
+    if (otherUser) return { object, reason: `${qualifiedName(otherUser)} uses it` };
+    return { object };
+  });
+}
+
+const usesSecret = (workload: KubeObject, secret: string) =>
+  secretUses(findPodSpec(workload)).some(({ name }) => name === secret);
