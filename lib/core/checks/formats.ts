@@ -115,7 +115,7 @@ const nameFieldLimit = (kind: string) => ({
 });
 
 /**
- * The formats by name. A prop names one in its `@limit` tag. A format with the name of a type, such
+ * The formats by name. A prop names one among its limits. A format with the name of a type, such
  * as `Size`, applies to every prop of that type.
  */
 export const FORMATS: { readonly [name: string]: Format } = {

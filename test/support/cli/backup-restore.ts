@@ -6,8 +6,8 @@ import { BackupStore, Redis } from '../../../lib';
 import type { Json } from '..';
 import type { Answer, Call, Script } from './kubectl';
 
-// backup, restore and promote with a scripted cluster. test/servers/operations.test.ts runs their
-// scripts, and test/cluster the whole commands.
+// A scripted cluster for backup, restore and promote. test/integration/sentinel/operations.test.ts
+// runs their scripts, and the e2e tests run the whole commands.
 
 const chart = new Chart(new App(), 'test', { namespace: 'shop' });
 new Redis(chart, 'redis', { backup: { schedule: '0 2 * * *', to: BackupStore.volume('store') } });

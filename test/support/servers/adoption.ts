@@ -15,7 +15,7 @@ import { createWithSource, type SourceServers } from './source-servers';
 
 jest.setTimeout(300_000);
 
-export let release: LocalRelease;
+let release: LocalRelease;
 export let servers: SourceServers;
 export let programs: string;
 

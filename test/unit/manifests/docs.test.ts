@@ -84,7 +84,7 @@ const workflows = readdirSync(join(root, '.github/workflows')).map((file) =>
 );
 
 test.each([...markdown, ...workflows])('%s: every npm script that it names exists', (file) => {
-  const named = [...text(file).matchAll(/npm run ([a-z:]+)/g)].map(([, name]) => name);
+  const named = [...text(file).matchAll(/npm run ([a-z\d:]+)/g)].map(([, name]) => name);
   expect(named.filter((name) => !(name in scripts))).toEqual([]);
 });
 
