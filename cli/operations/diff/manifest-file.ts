@@ -8,7 +8,12 @@ import { readInput } from '../../files';
 import { isOfRelease, type KubeObject, objectTitle } from '../../kube';
 import { parseDocuments, readReleases, YamlFileError } from '../../release-file';
 
-const WORDS = { kind: 'a manifest file', empty: 'the file has no manifests', limit: 50_000_000 };
+/** How the YAML parser names such a file in its errors, and how large it may be. */
+const MANIFEST_FORMAT = {
+  kind: 'a manifest file',
+  empty: 'the file has no manifests',
+  limit: 50_000_000,
+};
 
 /** A line that only manifests have: `apiVersion: v1` in YAML, or `{ "apiVersion": "v1"` in JSON. */
 const API_VERSION_LINE = /^apiVersion:|^\s*\{?\s*"apiVersion":/m;
@@ -115,11 +120,14 @@ function parseFiles(files: readonly InputFile[]): KubeObject[] {
 }
 
 function parseObjects({ path, text }: InputFile): KubeObject[] {
-  const objects = parseDocuments(text, WORDS).flatMap(({ content, fault }): KubeObject[] => {
-    if (fault) throw new YamlFileError([{ file: path, ...fault }]);
-    const { kind, items } = Object(content);
-    return kind === 'List' ? items : [content as KubeObject];
-  });
+  const objects = parseDocuments(text, MANIFEST_FORMAT).flatMap(
+    ({ content, fault }): KubeObject[] => {
+      if (fault) throw new YamlFileError([{ file: path, ...fault }]);
+      // An empty document has no content.
+      const { kind, items } = Object(content);
+      return kind === 'List' ? items : [content as KubeObject];
+    },
+  );
   for (const object of objects.filter(isOfRelease)) {
     const { name } = object.metadata;
     if (typeof object.kind !== 'string' || typeof name !== 'string')

@@ -527,7 +527,9 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     background:
       'This applies to a downgrade to an older data format, ' +
       'and to a move from Redis 7.4 or newer to Valkey.',
-    instead: `To change the engine, ${dataTransfer} To undo an upgrade, see ${guide('operate/roll-back')}.`,
+    instead:
+      `To change the engine, ${dataTransfer} ` +
+      `To undo an upgrade, see ${guide('operate/roll-back')}.`,
     when: (change) => !readsOldData(change),
     describe: describeEngines,
   },
