@@ -1,4 +1,4 @@
-// ConfigMap, Deployment, Job, NetworkPolicy, PersistentVolumeClaim, PodDisruptionBudget, Service, StatefulSet: made by tools/import/kubernetes.ts from the schema of Kubernetes 1.36.
+// ConfigMap, CronJob, Deployment, Job, NetworkPolicy, PersistentVolumeClaim, PodDisruptionBudget, Service, StatefulSet: made by tools/import/kubernetes.ts from the schema of Kubernetes 1.36.
 import { ApiObject, GroupVersionKind } from 'cdk8s';
 import { Construct } from 'constructs';
 
@@ -52,6 +52,60 @@ export class KubeConfigMap extends ApiObject {
     return {
       ...KubeConfigMap.GVK,
       ...toJson_KubeConfigMapProps(resolved),
+    };
+  }
+}
+
+/**
+ * CronJob represents the configuration of a single cron job.
+ *
+ * @schema io.k8s.api.batch.v1.CronJob
+ */
+export class KubeCronJob extends ApiObject {
+  /**
+   * Returns the apiVersion and kind for "io.k8s.api.batch.v1.CronJob"
+   */
+  public static readonly GVK: GroupVersionKind = {
+    apiVersion: 'batch/v1',
+    kind: 'CronJob',
+  }
+
+  /**
+   * Renders a Kubernetes manifest for "io.k8s.api.batch.v1.CronJob".
+   *
+   * This can be used to inline resource manifests inside other objects (e.g. as templates).
+   *
+   * @param props initialization props
+   */
+  public static manifest(props: KubeCronJobProps): any {
+    return {
+      ...KubeCronJob.GVK,
+      ...toJson_KubeCronJobProps(props),
+    };
+  }
+
+  /**
+   * Defines a "io.k8s.api.batch.v1.CronJob" API object
+   * @param scope the scope in which to define this object
+   * @param id a scope-local name for the object
+   * @param props initialization props
+   */
+  public constructor(scope: Construct, id: string, props: KubeCronJobProps) {
+    super(scope, id, {
+      ...KubeCronJob.GVK,
+      ...props,
+    });
+  }
+
+  /**
+   * Renders the object to Kubernetes JSON.
+   */
+  public override toJson(): any {
+    const resolved = super.toJson();
+
+    return {
+      ...KubeCronJob.GVK,
+      ...toJson_KubeCronJobProps(resolved),
     };
   }
 }
@@ -491,6 +545,42 @@ export function toJson_KubeConfigMapProps(obj: KubeConfigMapProps | undefined): 
 /* eslint-enable max-len, @stylistic/max-len, quote-props, @stylistic/quote-props */
 
 /**
+ * CronJob represents the configuration of a single cron job.
+ *
+ * @schema io.k8s.api.batch.v1.CronJob
+ */
+export interface KubeCronJobProps {
+  /**
+   * Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata
+   *
+   * @schema io.k8s.api.batch.v1.CronJob#metadata
+   */
+  readonly metadata?: ObjectMeta;
+
+  /**
+   * Specification of the desired behavior of a cron job, including the schedule. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status
+   *
+   * @schema io.k8s.api.batch.v1.CronJob#spec
+   */
+  readonly spec: CronJobSpec;
+}
+
+/**
+ * Converts an object of type 'KubeCronJobProps' to JSON representation.
+ */
+/* eslint-disable max-len, @stylistic/max-len, quote-props, @stylistic/quote-props */
+export function toJson_KubeCronJobProps(obj: KubeCronJobProps | undefined): Record<string, any> | undefined {
+  if (obj === undefined) { return undefined; }
+  const result = {
+    'metadata': toJson_ObjectMeta(obj.metadata),
+    'spec': toJson_CronJobSpec(obj.spec),
+  };
+  // filter undefined values
+  return Object.entries(result).reduce((r, i) => (i[1] === undefined) ? r : ({ ...r, [i[0]]: i[1] }), {});
+}
+/* eslint-enable max-len, @stylistic/max-len, quote-props, @stylistic/quote-props */
+
+/**
  * Deployment enables declarative updates for Pods and ReplicaSets.
  *
  * @schema io.k8s.api.apps.v1.Deployment
@@ -894,6 +984,100 @@ export function toJson_ObjectMeta(obj: ObjectMeta | undefined): Record<string, a
     'resourceVersion': obj.resourceVersion,
     'selfLink': obj.selfLink,
     'uid': obj.uid,
+  };
+  // filter undefined values
+  return Object.entries(result).reduce((r, i) => (i[1] === undefined) ? r : ({ ...r, [i[0]]: i[1] }), {});
+}
+/* eslint-enable max-len, @stylistic/max-len, quote-props, @stylistic/quote-props */
+
+/**
+ * CronJobSpec describes how the job execution will look like and when it will actually run.
+ *
+ * @schema io.k8s.api.batch.v1.CronJobSpec
+ */
+export interface CronJobSpec {
+  /**
+   * Specifies how to treat concurrent executions of a Job. Valid values are:
+   *
+   * - "Allow" (default): allows CronJobs to run concurrently; - "Forbid": forbids concurrent runs, skipping next run if previous run hasn't finished yet; - "Replace": cancels currently running job and replaces it with a new one
+   *
+   * Possible enum values:
+   * - `"Allow"` allows CronJobs to run concurrently.
+   * - `"Forbid"` forbids concurrent runs, skipping next run if previous hasn't finished yet.
+   * - `"Replace"` cancels currently running job and replaces it with a new one.
+   *
+   * @schema io.k8s.api.batch.v1.CronJobSpec#concurrencyPolicy
+   */
+  readonly concurrencyPolicy?: string;
+
+  /**
+   * The number of failed finished jobs to retain. Value must be non-negative integer. Defaults to 1.
+   *
+   * @default 1.
+   * @schema io.k8s.api.batch.v1.CronJobSpec#failedJobsHistoryLimit
+   */
+  readonly failedJobsHistoryLimit?: number;
+
+  /**
+   * Specifies the job that will be created when executing a CronJob.
+   *
+   * @schema io.k8s.api.batch.v1.CronJobSpec#jobTemplate
+   */
+  readonly jobTemplate: JobTemplateSpec;
+
+  /**
+   * The schedule in Cron format, see https://en.wikipedia.org/wiki/Cron.
+   *
+   * @schema io.k8s.api.batch.v1.CronJobSpec#schedule
+   */
+  readonly schedule: string;
+
+  /**
+   * Optional deadline in seconds for starting the job if it misses scheduled time for any reason.  Missed jobs executions will be counted as failed ones.
+   *
+   * @schema io.k8s.api.batch.v1.CronJobSpec#startingDeadlineSeconds
+   */
+  readonly startingDeadlineSeconds?: number;
+
+  /**
+   * The number of successful finished jobs to retain. Value must be non-negative integer. Defaults to 3.
+   *
+   * @default 3.
+   * @schema io.k8s.api.batch.v1.CronJobSpec#successfulJobsHistoryLimit
+   */
+  readonly successfulJobsHistoryLimit?: number;
+
+  /**
+   * This flag tells the controller to suspend subsequent executions, it does not apply to already started executions.  Defaults to false.
+   *
+   * @default false.
+   * @schema io.k8s.api.batch.v1.CronJobSpec#suspend
+   */
+  readonly suspend?: boolean;
+
+  /**
+   * The time zone name for the given schedule, see https://en.wikipedia.org/wiki/List_of_tz_database_time_zones. If not specified, this will default to the time zone of the kube-controller-manager process. The set of valid time zone names and the time zone offset is loaded from the system-wide time zone database by the API server during CronJob validation and the controller manager during execution. If no system-wide time zone database can be found a bundled version of the database is used instead. If the time zone name becomes invalid during the lifetime of a CronJob or due to a change in host configuration, the controller will stop creating new new Jobs and will create a system event with the reason UnknownTimeZone. More information can be found in https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#time-zones
+   *
+   * @schema io.k8s.api.batch.v1.CronJobSpec#timeZone
+   */
+  readonly timeZone?: string;
+}
+
+/**
+ * Converts an object of type 'CronJobSpec' to JSON representation.
+ */
+/* eslint-disable max-len, @stylistic/max-len, quote-props, @stylistic/quote-props */
+export function toJson_CronJobSpec(obj: CronJobSpec | undefined): Record<string, any> | undefined {
+  if (obj === undefined) { return undefined; }
+  const result = {
+    'concurrencyPolicy': obj.concurrencyPolicy,
+    'failedJobsHistoryLimit': obj.failedJobsHistoryLimit,
+    'jobTemplate': toJson_JobTemplateSpec(obj.jobTemplate),
+    'schedule': obj.schedule,
+    'startingDeadlineSeconds': obj.startingDeadlineSeconds,
+    'successfulJobsHistoryLimit': obj.successfulJobsHistoryLimit,
+    'suspend': obj.suspend,
+    'timeZone': obj.timeZone,
   };
   // filter undefined values
   return Object.entries(result).reduce((r, i) => (i[1] === undefined) ? r : ({ ...r, [i[0]]: i[1] }), {});
@@ -1838,6 +2022,42 @@ export function toJson_OwnerReference(obj: OwnerReference | undefined): Record<s
     'kind': obj.kind,
     'name': obj.name,
     'uid': obj.uid,
+  };
+  // filter undefined values
+  return Object.entries(result).reduce((r, i) => (i[1] === undefined) ? r : ({ ...r, [i[0]]: i[1] }), {});
+}
+/* eslint-enable max-len, @stylistic/max-len, quote-props, @stylistic/quote-props */
+
+/**
+ * JobTemplateSpec describes the data a Job should have when created from a template
+ *
+ * @schema io.k8s.api.batch.v1.JobTemplateSpec
+ */
+export interface JobTemplateSpec {
+  /**
+   * Standard object's metadata of the jobs created from this template. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata
+   *
+   * @schema io.k8s.api.batch.v1.JobTemplateSpec#metadata
+   */
+  readonly metadata?: ObjectMeta;
+
+  /**
+   * Specification of the desired behavior of the job. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status
+   *
+   * @schema io.k8s.api.batch.v1.JobTemplateSpec#spec
+   */
+  readonly spec?: JobSpec;
+}
+
+/**
+ * Converts an object of type 'JobTemplateSpec' to JSON representation.
+ */
+/* eslint-disable max-len, @stylistic/max-len, quote-props, @stylistic/quote-props */
+export function toJson_JobTemplateSpec(obj: JobTemplateSpec | undefined): Record<string, any> | undefined {
+  if (obj === undefined) { return undefined; }
+  const result = {
+    'metadata': toJson_ObjectMeta(obj.metadata),
+    'spec': toJson_JobSpec(obj.spec),
   };
   // filter undefined values
   return Object.entries(result).reduce((r, i) => (i[1] === undefined) ? r : ({ ...r, [i[0]]: i[1] }), {});

@@ -20,6 +20,7 @@ import { collectSchemas, type Schema } from './schema';
  */
 const KINDS = [
   'ConfigMap',
+  'CronJob',
   'Deployment',
   'Job',
   'NetworkPolicy',

@@ -56,6 +56,9 @@ function describeNetwork(app: Synthesized) {
     proxies: component('proxy'),
     managers: component('manager'),
     jobs: ofKind('Job').flatMap((job) => pods(job, '')),
+    backups: ofKind('CronJob').flatMap((cronJob) =>
+      pods({ ...cronJob, ...cronJob.spec.jobTemplate }, ''),
+    ),
     users: ofKind('Deployment')
       .filter((deployment) => !isOwn(deployment))
       .flatMap((deployment) => pods(deployment, 'app ')),
@@ -128,13 +131,14 @@ function others(home: string, member: Place): Record<string, Place> {
 }
 
 const protocols = ['TCP', 'UDP'];
+const OTHER_PORTS = [53, 80, 443, 5353, 6380, 6443, 8080, 8405, 16379];
 
 /** Each possible connection from or to a pod of the release, as `FROM -> TO PROTOCOL/PORT`. */
 function connections(network: ReturnType<typeof describeNetwork>, everybody: Place[]): string[] {
-  const { policies, members, proxies, managers, jobs, servicePorts, metrics } = network;
-  const ports = [53, 80, 443, 5353, 6380, 6443, 8080, 8405, 16379, ...servicePorts, ...metrics];
+  const { policies, members, proxies, managers, jobs, backups, servicePorts, metrics } = network;
+  const ports = [...OTHER_PORTS, ...servicePorts, ...metrics];
   const pairs = everybody.flatMap((other) =>
-    [...members, ...proxies, ...managers, ...jobs].flatMap((member) => [
+    [...members, ...proxies, ...managers, ...jobs, ...backups].flatMap((member) => [
       [member, other] as const,
       [other, member] as const,
     ]),
@@ -165,7 +169,7 @@ const named: Record<string, (places: Record<string, Place>, users: Place[]) => P
 describe.each(apps.map((app): [string, Synthesized] => [app.name, app]))('%s', (name, app) => {
   const network = describeNetwork(app);
   const { home, members, proxies, jobs, users, servicePorts, metrics, policies } = network;
-  const { release, managers, clientPorts } = network;
+  const { release, managers, backups, clientPorts } = network;
   const places = others(home, members[0]);
   const { neighbour, sibling, client, prometheus, user } = places;
   const clients = named[name]?.(places, users) ?? [neighbour, sibling, client, ...users];
@@ -176,6 +180,7 @@ describe.each(apps.map((app): [string, Synthesized] => [app.name, app]))('%s', (
       ...(proxies.length > 0 ? [`${release}-proxy`] : []),
       ...(managers.length > 0 ? [`${release}-manager`] : []),
       ...(jobs.length > 0 ? [`${release}-verification`] : []),
+      ...(backups.length > 0 ? [`${release}-backup`] : []),
     ];
     expect(policies.map((policy) => policy.metadata.name)).toEqual(names);
   });
@@ -200,6 +205,14 @@ describe.each(apps.map((app): [string, Synthesized] => [app.name, app]))('%s', (
       ...lines([prometheus], proxies, [8405]),
       ...lines(jobs, members, [...servicePorts, ...metrics]),
       ...lines(jobs, proxies, [6379, 6380, 8405]),
+      ...lines(backups, members, [...servicePorts, ...metrics]),
+      // A bucket can be at any address, so a backup's egress is open.
+      ...lines(
+        backups,
+        Object.values(places),
+        [...OTHER_PORTS, ...servicePorts, ...metrics],
+        protocols,
+      ),
     ];
     expect(
       sorted(
