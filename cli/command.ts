@@ -23,11 +23,11 @@ export const kubectlLine = (namespace: string | undefined, ...args: readonly str
   commandLine('kubectl', ...namespaceFlag(namespace), ...args);
 
 /** A command of this program for the user to type: `npx cdk8s-redis-ha status -n shop`. */
-export const ownLine = (namespace: string | undefined, ...args: readonly string[]) =>
+export const cliCommand = (namespace: string | undefined, ...args: readonly string[]) =>
   commandLine('npx', PROGRAM, ...args, ...namespaceFlag(namespace));
 
 /** The command that prints a page or a section of the documentation, for use in a sentence. */
-export const guide = (topic: string) => `\`${ownLine(undefined, 'docs', topic)}\``;
+export const guide = (topic: string) => `\`${cliCommand(undefined, 'docs', topic)}\``;
 
 interface Described {
   readonly name: string;

@@ -1,9 +1,9 @@
 import {
   type Command,
   type CommandGroup,
+  cliCommand,
   formatJson,
   JSON_OPTION,
-  ownLine,
   RELEASE_ARGUMENT,
 } from '../command';
 import {
@@ -67,7 +67,7 @@ pod reads the backup bucket or PVC, so you need no direct access to that storage
     const shown = backups.filter(({ own }) => own || all);
     if (output) return { output: formatJson(shown) };
     const hidden = backups.length - shown.length;
-    const create = ownLine(release.namespace, 'backup', 'create', release.name);
+    const create = cliCommand(release.namespace, 'backup', 'create', release.name);
     if (shown.length === 0) terminal.info(`No backups yet: run \`${create}\`.`);
     if (hidden > 0) terminal.info(`--all shows ${counted(hidden, 'other file')} in the store.`);
     const rows = shown.map(({ id, keys, bytes, suspect }) => [

@@ -1,4 +1,4 @@
-import { type Command, ownLine, parseRevisionArguments, RELEASE_ARGUMENT } from '../command';
+import { type Command, cliCommand, parseRevisionArguments, RELEASE_ARGUMENT } from '../command';
 import { chooseRollback } from '../operations/apply';
 import { APPLY_OPTIONS, applyAll } from './apply';
 
@@ -27,7 +27,7 @@ loss of data, use restore.`,
     const result = await applyAll([target], options, session);
     if (!session.dryRun) {
       const { release, desired } = target;
-      const command = ownLine(
+      const command = cliCommand(
         release.namespace,
         'history',
         String(desired.rollbackTo),

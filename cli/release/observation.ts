@@ -1,6 +1,6 @@
 // Reads a release's pods, Jobs and servers into the status that all topologies share.
 
-import { guide, ownLine } from '../command';
+import { cliCommand, guide } from '../command';
 import {
   type CronJob,
   findCondition,
@@ -183,7 +183,7 @@ function rotationWarnings(
   const users = new Set(probes.flatMap((probe) => probe.section('rotating').match(/\S+/g) ?? []));
   users.delete('members'); // another name for `default`
   return [...users].map((user) => {
-    const command = ownLine(namespace, 'rotate-password', user, '--release', name, '--finish');
+    const command = cliCommand(namespace, 'rotate-password', user, '--release', name, '--finish');
     const atSource = guide('rotate-passwords/rotate-a-synced-secret');
     // `rotate-password` refuses to change passwords that come from elsewhere.
     const advice = descriptor.source

@@ -1,7 +1,7 @@
 // The check that every command makes before it stops a pod. It uses the problems that `status`
 // shows.
 
-import { ownLine } from '../command';
+import { cliCommand } from '../command';
 import { CommandError } from '../errors';
 import { waitFor } from '../wait';
 import type { MemberStatus, Problem, ReleaseStatus } from './status';
@@ -44,7 +44,7 @@ export function checkPreflight(
 ): void {
   const blocker = blockers.at(0);
   if (blocker === undefined) return;
-  const next = blocker.next ?? ownLine(namespace, 'status', name);
+  const next = blocker.next ?? cliCommand(namespace, 'status', name);
   throw new CommandError(
     `nothing was changed, because ${blocker.what}.\nNext: \`${next}\`\n` +
       'To stop a pod anyway, add --force.',

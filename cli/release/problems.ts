@@ -1,6 +1,6 @@
 // Turns what was observed about a release into the problems that `status` lists.
 
-import { kubectlLine, ownLine } from '../command';
+import { cliCommand, kubectlLine } from '../command';
 import { counted } from '../terminal';
 import { parseBackupName } from './backups';
 import { printPasswordCommand } from './member';
@@ -71,18 +71,18 @@ const isDown = ({ state, ready }: MemberStatus) => state !== 'running' || !ready
 export function adviseRollback({ name, namespace, managedBy, canRollBack }: Observed): string {
   if (managedBy === 'Helm') return `helm rollback RELEASE -n ${namespace}`;
   if (managedBy !== undefined) return 'git revert COMMIT';
-  if (canRollBack) return ownLine(namespace, 'rollback', name);
+  if (canRollBack) return cliCommand(namespace, 'rollback', name);
   return kubectlLine(namespace, 'apply', '-f', 'PREVIOUS_MANIFESTS');
 }
 
 /** `restore` refuses a release whose source would overwrite the restored data. */
 function adviseRestore({ name, namespace, hasSource }: Observed, backup: string) {
-  return hasSource ? undefined : ownLine(namespace, 'restore', backup, name);
+  return hasSource ? undefined : cliCommand(namespace, 'restore', backup, name);
 }
 
 /** `apply` refuses a release that another tool manages. */
 export const adviseApply = ({ namespace, managedBy }: Observed) =>
-  managedBy === undefined ? ownLine(namespace, 'apply', 'FILE') : undefined;
+  managedBy === undefined ? cliCommand(namespace, 'apply', 'FILE') : undefined;
 
 function checkSecrets({ members, missingSecrets }: Observed): Problem[] {
   // A running member still has the passwords that it started with.
@@ -337,7 +337,7 @@ function checkBackups({ name, namespace, backups }: Observed): Problem[] {
     problems.push({
       what: `the last backup failed: ${job.reason}`,
       page: 'alerts/RedisBackupFails',
-      next: ownLine(namespace, 'backup', 'create', name),
+      next: cliCommand(namespace, 'backup', 'create', name),
     });
   }
   if (job?.state === 'under way' && job.reason !== undefined) {

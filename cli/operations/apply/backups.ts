@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { ownLine } from '../../command';
+import { cliCommand } from '../../command';
 import { CommandError } from '../../errors';
 import { type CronJob, filterKind, type Job, type KubeObject, objectNames } from '../../kube';
 import { findRelease, jobStatus, newestFirst } from '../../release';
@@ -63,7 +63,7 @@ async function testBackup({ kubectl, release }: Context, progress: Progress): Pr
     await takeBackup(installed, progress);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
-    const retry = ownLine(release.namespace, 'backup', 'create', release.name);
+    const retry = cliCommand(release.namespace, 'backup', 'create', release.name);
     throw new CommandError(
       `${release.name} is running, but its backups do not work: ${error.message}\n` +
         `Correct "backup" in the file and apply it, or fix the store and run \`${retry}\`.`,

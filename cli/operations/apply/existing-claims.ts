@@ -1,6 +1,6 @@
 // Protects the data on PVCs that already exist when a release is installed.
 
-import { ownLine } from '../../command';
+import { cliCommand } from '../../command';
 import { CommandError } from '../../errors';
 import { type Claim, isOfRelease, type KubeObject, objectNames } from '../../kube';
 import { compareWithKeptData, hasHistory, type RenderedRelease } from '../../release';
@@ -64,7 +64,7 @@ async function mismatchError(
   claims: readonly Claim[],
   settings: readonly string[],
 ): Promise<CommandError> {
-  const history = ownLine(namespace, 'history', name);
+  const history = cliCommand(namespace, 'history', name);
   const hint = (await hasHistory(kubectl, name)) ? `. \`${history}\` has the earlier files` : '';
   return new CommandError(
     `the data on ${objectNames(claims)} was written with other settings ` +

@@ -1,4 +1,4 @@
-import { kubectlLine, ownLine } from '../../command';
+import { cliCommand, kubectlLine } from '../../command';
 import { CommandError } from '../../errors';
 import { canRollBack, type Problem, type RenderedRelease } from '../../release';
 import type { Session } from '../../session';
@@ -174,7 +174,7 @@ async function runTasks(
 }
 
 async function adviseRevert({ kubectl, release: { name, namespace } }: Context): Promise<string> {
-  if (await canRollBack(kubectl, name)) return `\`${ownLine(namespace, 'rollback', name)}\``;
+  if (await canRollBack(kubectl, name)) return `\`${cliCommand(namespace, 'rollback', name)}\``;
   return `apply the previous file; the history of ${name} has no earlier revision that worked`;
 }
 
@@ -183,5 +183,5 @@ function adviseUninstall({ release }: Context): string {
   const retention = release.statefulSet.spec.persistentVolumeClaimRetentionPolicy;
   const keepsData = release.isDurable && retention?.whenDeleted !== 'Delete';
   const flags = keepsData ? [] : ['--delete-data'];
-  return `\`${ownLine(release.namespace, 'uninstall', release.name, ...flags)}\``;
+  return `\`${cliCommand(release.namespace, 'uninstall', release.name, ...flags)}\``;
 }

@@ -4,7 +4,7 @@
 
 import { accessSync, constants } from 'node:fs';
 import { dirname } from 'node:path';
-import { ownLine } from '../../command';
+import { cliCommand } from '../../command';
 import { CommandError } from '../../errors';
 import { checkProbed, type InstalledRelease, pollHealth, type ReleaseStatus } from '../../release';
 import type { Session } from '../../session';
@@ -141,11 +141,11 @@ function printNextSteps(request: Request, status: ReleaseStatus, saved: string |
   const { release, shards, session } = request;
   if (saved) {
     const flags = shards ? [`--shard=${shards}`] : [];
-    const undo = ownLine(release.namespace, 'restore', saved, release.name, ...flags);
+    const undo = cliCommand(release.namespace, 'restore', saved, release.name, ...flags);
     session.terminal.info(`To undo this restore: \`${undo}\``);
   }
   if (status.backups) {
-    const backUp = ownLine(release.namespace, 'backup', 'create', release.name);
+    const backUp = cliCommand(release.namespace, 'backup', 'create', release.name);
     session.terminal.info(`Once you have checked the data, back it up: \`${backUp}\``);
   }
 }

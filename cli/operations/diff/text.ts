@@ -1,6 +1,6 @@
 // Formats the output of `diff`, and the parts of it that `apply` shows too.
 
-import { kubectlLine, ownLine } from '../../command';
+import { cliCommand, kubectlLine } from '../../command';
 import { filterKind, type KubeObject, objectReference, objectTitle, SERVER_SIDE } from '../../kube';
 import { findManager, type RenderedRelease, type SecretKey } from '../../release';
 import { wrapped } from '../../terminal';
@@ -206,13 +206,13 @@ function adviseApply({ change }: Plan, input: Input): string | undefined {
   if (findManager(change.before.statefulSet) !== undefined) return undefined;
   const namespace = input.spansNamespaces ? undefined : change.after.namespace;
   // `apply` does not read standard input, which it needs for its questions.
-  return ownLine(namespace, 'apply', input.file === '-' ? 'FILE' : input.file);
+  return cliCommand(namespace, 'apply', input.file === '-' ? 'FILE' : input.file);
 }
 
 function formatKubectlApply(input: Input, namespace: string | undefined, flags: readonly string[]) {
   const scope = input.spansNamespaces ? undefined : namespace;
   if (input.isReleaseFile) {
-    const synth = ownLine(undefined, 'synth', input.file);
+    const synth = cliCommand(undefined, 'synth', input.file);
     return `${synth} | ${kubectlLine(scope, 'apply', ...flags, '-f', '-')}`;
   }
   const recursive = input.isDirectory ? ['-R'] : [];
@@ -231,7 +231,7 @@ function formatAction(action: Action, { name, namespace }: RenderedRelease, inpu
     case 'apply':
       return formatKubectlApply(input, namespace, action.serverSide ? SERVER_SIDE : []);
     case 'switchover':
-      return ownLine(namespace, 'switchover', name, '--to', action.to, '--yes');
+      return cliCommand(namespace, 'switchover', name, '--to', action.to, '--yes');
     case 'secret':
       return action.sameAs
         ? `# ${formatKey(action.key)}: same as ${formatKey(action.sameAs)}`

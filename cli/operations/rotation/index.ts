@@ -7,7 +7,7 @@
 //
 // The Secret and the pods show how far a rotation has come, so there is no journal.
 
-import { guide, ownLine } from '../../command';
+import { cliCommand, guide } from '../../command';
 import { CommandError } from '../../errors';
 import {
   checkProbed,
@@ -75,7 +75,7 @@ export async function rotate(
   const swapped = await introduceNewPassword(installed, password, terminal);
   const clients = await findOldClients(installed, swapped);
   const { problems } = await currentStatus(installed);
-  const next = ownLine(namespace, 'rotate-password', user, '--release', name, '--finish');
+  const next = cliCommand(namespace, 'rotate-password', user, '--release', name, '--finish');
   return { ...result, clients, next, problems };
 }
 

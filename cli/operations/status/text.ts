@@ -1,7 +1,7 @@
 // Formats the status of releases for a terminal.
 
 import { styleText } from 'node:util';
-import { ownLine } from '../../command';
+import { cliCommand } from '../../command';
 import { bytes } from '../../kube';
 import {
   formatUsage,
@@ -106,7 +106,7 @@ export function formatProblems(problems: readonly Problem[], columns: number): s
     lines.push(colored('red', withPrefix('- ', what, columns)));
     lines.push(...logTail.map((line) => wrapped(line, columns, '  | ')));
     if (next) lines.push(`  Next: ${next}`);
-    lines.push(`  Help: ${ownLine(undefined, 'docs', page)}`);
+    lines.push(`  Help: ${cliCommand(undefined, 'docs', page)}`);
   }
   return `\nProblems:\n${lines.join('\n')}\n`;
 }

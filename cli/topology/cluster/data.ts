@@ -4,7 +4,7 @@
 
 import { EventEmitter, once } from 'node:events';
 import { textFile } from '../../../lib/internal';
-import { ownLine } from '../../command';
+import { cliCommand } from '../../command';
 import { CommandError } from '../../errors';
 import {
   checkProbed,
@@ -92,7 +92,7 @@ export function findRestoreObstacle(
     const lost = shards.filter(({ slots, draining }) => !slots && !draining);
     const numbers = lost.map(({ shard }) => shard).join(',');
     const backup = status.backups ? 'latest' : 'FILE';
-    const command = ownLine(namespace, 'restore', backup, name, `--shard=${numbers}`);
+    const command = cliCommand(namespace, 'restore', backup, name, `--shard=${numbers}`);
     throw new CommandError(
       `nothing was changed: ${manager.text}. Restore only what is lost first: \`${command}\``,
     );

@@ -1,4 +1,4 @@
-import { kubectlLine, ownLine } from '../../command';
+import { cliCommand, kubectlLine } from '../../command';
 import { adviseApply, adviseRollback, findProblems, isHidden, type Problem } from '../../release';
 import { counted } from '../../terminal';
 import { type BlockedState, isBlocked } from './manager';
@@ -51,7 +51,7 @@ function checkMaster({ name, namespace, members }: ClusterObserved, shard: Shard
         `${what}. It waits for ${shard.master}, which may have data that no replica has. ` +
         'If that pod cannot come back, promote a replica',
       page: NO_MASTER_PAGE,
-      next: ownLine(namespace, 'promote', name, '--shard', String(shard.shard)),
+      next: cliCommand(namespace, 'promote', name, '--shard', String(shard.shard)),
     },
   ];
 }
@@ -103,7 +103,7 @@ function checkManagerBlocked(status: ClusterObserved): Problem[] {
       risk: 'failover',
       page: 'operate-shards/restore-a-lost-shard',
       what: `${manager.text}. Restore a backup, or "empty" to go on without those keys`,
-      next: ownLine(namespace, 'restore', backup, name, '--shard', lostShards.join(',')),
+      next: cliCommand(namespace, 'restore', backup, name, '--shard', lostShards.join(',')),
     },
     'removed-shard': {
       what: `${manager.text}. Put it back, and drain it first`,

@@ -1,4 +1,4 @@
-import { ownLine } from '../../command';
+import { cliCommand } from '../../command';
 import { findProblems, isHidden, type Problem, scriptCommand } from '../../release';
 import type { SentinelMember, SentinelObserved } from './observed';
 
@@ -45,7 +45,7 @@ function checkLostVolume({
         `the last master, ${master}, cannot start because its volume is ${disk}. ` +
         `${run} the promote command to continue with the data of ${copies.join(' or ')}`,
       page: 'troubleshooting/the-master-is-lost-for-good',
-      next: ownLine(namespace, 'promote', release),
+      next: cliCommand(namespace, 'promote', release),
     },
   ];
 }
