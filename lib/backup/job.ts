@@ -23,7 +23,7 @@ import {
   podSpec,
   type Release,
   type ResourceDefaults,
-  requirements,
+  resourceRequirements,
   SCRIPTS_PATH,
   type SecuritySettings,
 } from '../server';
@@ -215,7 +215,11 @@ function scriptContainer(release: Release, shared: JobSettings, job: JobTemplate
     imagePullPolicy: shared.pod.imagePullPolicy,
     command: ['sh', `${SCRIPTS_PATH}/${script}`],
     env: [...identityEnv(shared.group), ...job.env],
-    resources: requirements(`${job.component}.resources`, job.resources, job.props.resources ?? {}),
+    resources: resourceRequirements(
+      `${job.component}.resources`,
+      job.resources,
+      job.props.resources ?? {},
+    ),
     securityContext: containerSecurityContext(),
     volumeMounts: [...commonMounts(shared.security), ...(job.mounts ?? [])],
   };
@@ -223,7 +227,7 @@ function scriptContainer(release: Release, shared: JobSettings, job: JobTemplate
 
 function commonMounts({ credentials, encryption }: SecuritySettings): k8s.VolumeMount[] {
   const mounts = [CONFIG_MOUNT, RUN_MOUNT];
-  if (credentials.internal) mounts.push(PASSWORD_MOUNT);
+  if (credentials.internalPassword) mounts.push(PASSWORD_MOUNT);
   if (encryption.mount) mounts.push(encryption.mount);
   return mounts;
 }
@@ -239,9 +243,9 @@ function commonVolumes(
       emptyDir: { medium: 'Memory', sizeLimit: k8s.Quantity.fromString('1Mi') },
     },
   ];
-  if (credentials.internal)
-    volumes.push(passwordVolume([{ user: 'default', secret: credentials.internal }]));
-  return [...volumes, ...(encryption.part.volumes ?? [])];
+  if (credentials.internalPassword)
+    volumes.push(passwordVolume([{ user: 'default', secret: credentials.internalPassword }]));
+  return [...volumes, ...(encryption.podPart.volumes ?? [])];
 }
 
 /**

@@ -16,7 +16,7 @@ import {
   CONFIG_MOUNT,
   containerSecurityContext,
   type Release,
-  requirements,
+  resourceRequirements,
   SCRIPTS_PATH,
 } from '../server';
 import type { JobSettings, JobTemplate } from './job';
@@ -177,7 +177,7 @@ export function rcloneContainer(
       ...store._settings.env,
       ...env,
     ],
-    resources: requirements(
+    resources: resourceRequirements(
       `${component}.rcloneResources`,
       { cpuRequest: '50m', memoryRequest: '64Mi', memoryLimit: '256Mi' },
       rcloneResources,

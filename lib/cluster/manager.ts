@@ -112,14 +112,14 @@ function managerVolumes(
     { name: CONFIG_MOUNT.name, configMap: { name: configMapName } },
     { name: RUN_MOUNT.name, emptyDir: { medium: 'Memory', sizeLimit } },
   ];
-  if (credentials.internal)
-    volumes.push(passwordVolume([{ user: 'default', secret: credentials.internal }]));
-  return [...volumes, ...(encryption.part.volumes ?? [])];
+  if (credentials.internalPassword)
+    volumes.push(passwordVolume([{ user: 'default', secret: credentials.internalPassword }]));
+  return [...volumes, ...(encryption.podPart.volumes ?? [])];
 }
 
 function managerMounts({ credentials, encryption }: SecuritySettings): k8s.VolumeMount[] {
   const mounts = [CONFIG_MOUNT, RUN_MOUNT];
-  if (credentials.internal) mounts.push(PASSWORD_MOUNT);
+  if (credentials.internalPassword) mounts.push(PASSWORD_MOUNT);
   if (encryption.mount) mounts.push(encryption.mount);
   return mounts;
 }

@@ -11,12 +11,12 @@ import {
   checkMounts,
   describeGroup,
   type MemberSettings,
-  requirements,
   resolveCredentials,
   resolveEncryption,
   resolveExtras,
   resolvePod,
   resolveServer,
+  resourceRequirements,
   type SecuritySettings,
 } from '../server';
 import { resolveClusterBackup } from './backup';
@@ -79,7 +79,7 @@ export function resolveProps(
   const security = { credentials, encryption };
   const { settings, storage, resources, warnings } = resolveServer(release, props, security, {
     reserved: RESERVED_IN_CLUSTER,
-    receivesCopies: true,
+    receivesFullSyncs: true,
   });
   checkPersistence(settings, storage);
   checkModules(settings);
@@ -101,8 +101,8 @@ export function resolveProps(
     ports: [release.redisPort, release.busPort, ...metrics.ports],
   });
   const parts = [
-    credentials.part,
-    encryption.part,
+    credentials.podPart,
+    encryption.podPart,
     resolveExporters(metrics, security, resources.exporter, pod.imagePullPolicy),
     extras,
   ];
@@ -124,7 +124,11 @@ export function resolveProps(
     pod,
     placement: shards[0].placement,
     security,
-    resources: requirements('resources.manager', MANAGER_RESOURCES, props.resources?.manager ?? {}),
+    resources: resourceRequirements(
+      'resources.manager',
+      MANAGER_RESOURCES,
+      props.resources?.manager ?? {},
+    ),
   };
 
   // The backup Job.

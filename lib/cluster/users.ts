@@ -31,7 +31,7 @@ export function renderUsers(
   });
 }
 
-function checkUser({ name, onRedis }: ApplicationUser, index: number): void {
+function checkUser({ name, mayLogInToRedis }: ApplicationUser, index: number): void {
   if (name === 'replica')
     refuse({
       prop: `auth.users[${index}].name`,
@@ -40,7 +40,7 @@ function checkUser({ name, onRedis }: ApplicationUser, index: number): void {
       allowed: 'any other name',
       fix: 'rename the user',
     });
-  if (!onRedis)
+  if (!mayLogInToRedis)
     refuse({
       prop: `auth.users[${index}].access`,
       reason: 'a cluster has no Sentinels to ask',

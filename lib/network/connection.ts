@@ -6,8 +6,8 @@ import {
   type Release,
   type SecretReference,
   type SecuritySettings,
+  selectUser,
   type UserIds,
-  userNamed,
 } from '../server';
 import { type ConnectionSecretKey, connectionSecret } from './connection-secret';
 import type { ICommonConnection } from './iconnection';
@@ -96,7 +96,7 @@ export abstract class CommonConnection implements ICommonConnection {
   /** A user's name and password, by default the first user's. */
   protected account(user?: string): Account {
     const { users, secret } = this.security.credentials;
-    const aclUser = userNamed('user', users, user);
+    const aclUser = selectUser('user', users, user);
     if (aclUser === undefined) return { secret };
     return { username: aclUser.name, secret: aclUser.secret };
   }

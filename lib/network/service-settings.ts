@@ -73,7 +73,7 @@ export function warnOfOpenServices(
   services: { readonly [name: string]: ServiceSettings | undefined },
   { credentials, encryption }: SecuritySettings,
 ): string[] {
-  const hasPassword = credentials.internal !== undefined;
+  const hasPassword = credentials.internalPassword !== undefined;
   const requiresCertificate = encryption.clientAuthentication === ClientAuthentication.REQUIRED;
   if (hasPassword || requiresCertificate) return [];
   const warnings: string[] = [];

@@ -2,11 +2,9 @@
 
 import { refuse } from '../core';
 import {
-  checkDirective,
+  checkNoDuplicateDirectives,
   checkNotReserved,
-  checkOnce,
-  checkSafe,
-  checkValue,
+  checkValueType,
   type Directive,
   integerType,
   parseDirective,
@@ -17,6 +15,8 @@ import {
   TEXT_TYPE,
   type UserDirective,
   type UserDirectives,
+  validateDirective,
+  validateSafety,
 } from '../server';
 
 /** The directives that users cannot set in redis.conf, nor in sentinel.conf. */
@@ -128,7 +128,7 @@ export function parseSentinelConfig(
     else warnings.push(...checkGlobal(server, directive));
     directives.push(directive);
   }
-  checkOnce(directives);
+  checkNoDuplicateDirectives(directives);
   return {
     directives: directives.map((directive) => withMasterName(directive, masterName)),
     warnings,
@@ -170,7 +170,7 @@ function checkPerMaster(server: Server, directive: UserDirective): void {
       fix: 'correct the name, or leave it out',
     });
   }
-  checkValue(server, directive, type);
+  checkValueType(server, directive, type);
 }
 
 /** Checks a directive that applies to the whole Sentinel, and returns the warnings about it. */
@@ -186,5 +186,5 @@ function checkGlobal(server: Server, directive: UserDirective): string[] {
       fix: `write { 'sentinel ${name}': '${value}' }`,
     });
   }
-  return [...checkDirective(server, directive), ...checkSafe(directive)];
+  return [...validateDirective(server, directive), ...validateSafety(directive)];
 }

@@ -9,7 +9,7 @@ import {
   type ResourcesProps,
   redisContainer,
   redisProbes,
-  requirements,
+  resourceRequirements,
   SCRIPTS_PATH,
   scriptContainer,
 } from '../server';
@@ -49,7 +49,7 @@ export const SENTINEL_RESOURCES: ResourceDefaults = {
 export function resolveSentinelResources(given: RedisContainerResources = {}): SentinelResources {
   const limit = effectiveMemoryLimit(SENTINEL_RESOURCES, given);
   return {
-    container: requirements('resources.sentinel', SENTINEL_RESOURCES, given),
+    container: resourceRequirements('resources.sentinel', SENTINEL_RESOURCES, given),
     memoryLimit: parseBytes(limit),
   };
 }

@@ -94,7 +94,7 @@ export function resolveProps(
   const security = { credentials, encryption };
   const { settings, storage, resources, warnings } = resolveServer(release, props, security, {
     reserved: RESERVED_IN_REDIS,
-    receivesCopies: receivesFullSyncs(release, props),
+    receivesFullSyncs: receivesFullSyncs(release, props),
   });
   const sentinelConfig = parseSentinelConfig(
     props.sentinelConfig ?? {},
@@ -138,8 +138,8 @@ export function resolveProps(
 
   // What all of this adds to the members' pods.
   const parts = [
-    credentials.part,
-    encryption.part,
+    credentials.podPart,
+    encryption.podPart,
     resolveExporters(metrics, security, resources.exporter, pod.imagePullPolicy),
     extras,
     replication?.part ?? {},

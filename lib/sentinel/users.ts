@@ -60,7 +60,7 @@ export function renderUsers(
     'set-info': clientInfoCommands(engine).length > 0,
     users: users.map((user) => ({
       user: user.name,
-      'on-redis': user.onRedis,
+      'on-redis': user.mayLogInToRedis,
       rules: applicationRules(engine, user, APPLICATION_CHANNELS),
     })),
   });

@@ -1,7 +1,7 @@
 import { DESCRIPTOR_VERSION, type Descriptor, type ReplicaGroup } from '../core';
 import type { CommonRedisProps } from './common-props';
 import {
-  checkPolicy,
+  resolveMaxmemoryPolicy,
   resolveSettings,
   type ServerProps,
   type ServerSettings,
@@ -18,9 +18,9 @@ import {
 } from './pods';
 import type { Release } from './release';
 import {
-  checkCommands,
   checkKnownVulnerability,
   type SecuritySettings,
+  validateCommandRules,
   warnOfUsersWithoutKeys,
 } from './security';
 
@@ -51,7 +51,7 @@ export function resolveServer(
   release: Release,
   props: MemberProps,
   { credentials, encryption }: SecuritySettings,
-  topology: Pick<ServerProps, 'reserved' | 'receivesCopies'>,
+  topology: Pick<ServerProps, 'reserved' | 'receivesFullSyncs'>,
 ): ResolvedServer {
   const { engine } = release;
   const { maxmemory, development } = props;
@@ -60,7 +60,7 @@ export function resolveServer(
     ...topology,
     engine,
     sizes: { ...givenSizes(props.storage, props.resources?.redis), maxmemory, development },
-    maxmemoryPolicy: checkPolicy(engine, props.maxmemoryPolicy),
+    maxmemoryPolicy: resolveMaxmemoryPolicy(engine, props.maxmemoryPolicy),
     modules: moduleFiles(engine, props.modules),
     redisConfig: props.redisConfig,
   });
@@ -70,7 +70,7 @@ export function resolveServer(
   const versionWarning = engineWarning(engine);
   if (versionWarning !== undefined) warnings.push(versionWarning);
   warnings.push(...settings.warnings);
-  warnings.push(...checkCommands({ engine, modules: settings.modules }, credentials.users));
+  warnings.push(...validateCommandRules({ engine, modules: settings.modules }, credentials.users));
   return { settings, storage, resources, warnings };
 }
 

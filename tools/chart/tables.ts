@@ -30,17 +30,17 @@ import { FIXED_FILES } from '../../lib/sentinel/scripts/files';
 import { APPLICATION_CHANNELS, HELLO_CHANNEL } from '../../lib/sentinel/users';
 import { POD_SPEC_FIELDS, type Reservation } from '../../lib/server';
 import { OPTIONAL_COMMANDS } from '../../lib/server/configuration/disabled-commands';
-import { checkSafe } from '../../lib/server/configuration/unsafe';
+import { validateSafety } from '../../lib/server/configuration/unsafe';
 import { closestLines } from '../../lib/server/engine/capabilities';
-import { moduleFiles, PREFIXES } from '../../lib/server/engine/modules';
-import { DIRECTIVES, LINES, VULNERABILITIES } from '../../lib/server/engine/versions';
+import { MODULE_PREFIXES, moduleFiles } from '../../lib/server/engine/modules';
+import { LINES, VERSIONED_DIRECTIVES, VULNERABILITIES } from '../../lib/server/engine/versions';
 import { RESERVED_PATHS } from '../../lib/server/pods/mounts';
 import { EXPORTER_RESOURCES } from '../../lib/server/pods/resources';
 import { SHARED_SCRIPTS } from '../../lib/server/scripts/files';
 import { OPTION_WORDS } from '../../lib/server/security/key-pattern-bypasses';
 import {
   allowCommands,
-  CONNECT,
+  CONNECTION_COMMANDS,
   clientInfoCommands,
   exporterRules,
 } from '../../lib/server/security/rules';
@@ -147,7 +147,9 @@ function describeEngines() {
       securePatch: securePatch ?? fixedIn,
       support,
       probed: probed.filter((line) => lines.includes(closestLines(createEngine(line)).lines[0])),
-      lacks: Object.keys(DIRECTIVES).filter((directive) => !engine._knows(directive)),
+      lacks: Object.keys(VERSIONED_DIRECTIVES).filter(
+        (directive) => !engine._supportsDirective(directive),
+      ),
       hasSetInfo: clientInfoCommands(engine).length > 0,
       hasModules: lines.some(({ moduleCommands }) => moduleCommands.size > 0),
       bundlesModules: engine._hasModules,
@@ -233,7 +235,7 @@ function describeValues(name: string, entry: string) {
 /** The library's refusal or warning for a value of a directive, if it has one. */
 function findObjection(name: string, value: string): object | undefined {
   try {
-    const [warning] = checkSafe(Object({ prop: '', name, args: [value] }));
+    const [warning] = validateSafety(Object({ prop: '', name, args: [value] }));
     // A warning starts with the prop, which is empty here, and a colon.
     return warning ? { warning: warning.replace(': ', '') } : undefined;
   } catch (error) {
@@ -303,7 +305,7 @@ const toPattern = ({ ignoreCase, source }: RegExp) => (ignoreCase ? `(?i)${sourc
 function describeModules() {
   const entries = Object.values(RedisModule).map((name) => {
     const [file] = moduleFiles(Engine.redis(NEWER), [name]);
-    return [name, { file, directives: toPattern(PREFIXES[name]) }];
+    return [name, { file, directives: toPattern(MODULE_PREFIXES[name]) }];
   });
   return Object.fromEntries(entries);
 }
@@ -325,7 +327,7 @@ export const describeFacts = () => ({
   },
   proxy: { baseBytes: proxy.BASE_BYTES, connectionBytes: proxy.CONNECTION_BYTES },
   fixedFiles: [...SHARED_SCRIPTS, ...FIXED_FILES],
-  connectRules: allowCommands(CONNECT),
+  connectRules: allowCommands(CONNECTION_COMMANDS),
   exporterRules: exporterRules([]),
   podSpecFields: POD_SPEC_FIELDS,
   reservedPaths: RESERVED_PATHS,

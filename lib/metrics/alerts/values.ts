@@ -32,7 +32,7 @@ export function sharedAlertValues(
     claims: hasClaims ? claimPattern : undefined,
     evicts: maxmemoryPolicy !== 'noeviction',
     'evicts-any-key': maxmemoryPolicy.startsWith('allkeys-'),
-    password: security.credentials.internal !== undefined,
+    password: security.credentials.internalPassword !== undefined,
     certificate: security.encryption.authority?.name,
     'cert-manager': security.encryption.certificate !== undefined,
   };

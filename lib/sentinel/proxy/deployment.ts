@@ -57,7 +57,7 @@ export function proxyDeployment(
           containers: [haproxyContainer(release, proxy, pod)],
           volumes: [
             { name: 'config', configMap: { name: configMapName } },
-            ...(proxy.encryption.part.volumes ?? []),
+            ...(proxy.encryption.podPart.volumes ?? []),
           ],
         }),
       },

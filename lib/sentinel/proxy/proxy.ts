@@ -19,7 +19,7 @@ import {
   type PlacementSettings,
   placePods,
   type ResourceDefaults,
-  requirements,
+  resourceRequirements,
   type SecuritySettings,
 } from '../../server';
 import type { SentinelRelease } from '../release';
@@ -105,7 +105,7 @@ export function resolveProxy(
     originatesTls,
     login: security.credentials.logins.proxy,
     encryption: security.encryption,
-    resources: requirements('proxy.resources', PROXY_RESOURCES, props.resources ?? {}),
+    resources: resourceRequirements('proxy.resources', PROXY_RESOURCES, props.resources ?? {}),
     placement: placePods(podGroup, placement),
   };
 }
@@ -120,7 +120,7 @@ function checkCanOriginateTls({ credentials, encryption }: SecuritySettings): vo
       fix: 'leave it out, or turn on TLS for the release',
     });
   const reliesOnCertificates =
-    credentials.internal === undefined &&
+    credentials.internalPassword === undefined &&
     encryption.clientAuthentication === ClientAuthentication.REQUIRED;
   if (reliesOnCertificates)
     refuse({

@@ -201,7 +201,7 @@ function settingName(name: string, firstArgument: string): string {
  *
  * @throws if two keys are spellings of the same directive
  */
-export function checkOnce(directives: UserDirective[]): void {
+export function checkNoDuplicateDirectives(directives: UserDirective[]): void {
   const repeated = firstRepeated(directives.map(({ setting }) => setting));
   if (repeated < 0) return;
   const { prop, value, setting } = directives[repeated];

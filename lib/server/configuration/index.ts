@@ -1,12 +1,12 @@
 export {
-  checkOnce,
+  checkNoDuplicateDirectives,
   type Directive,
   parseDirective,
   sortedEntries,
   type UserDirective,
   type UserDirectives,
 } from './directives';
-export { checkPolicy, MaxmemoryPolicy } from './maxmemory-policy';
+export { MaxmemoryPolicy, resolveMaxmemoryPolicy } from './maxmemory-policy';
 export {
   type Buffers,
   clientMemory,
@@ -18,6 +18,6 @@ export {
 export { checkNotReserved, RESERVED_DIRECTIVES, type Reservation } from './reserved';
 export * from './settings';
 export { type GivenSizes, type GivenVolume, planSizes } from './sizes';
-export { checkDirective, checkValue, integerType, TEXT_TYPE } from './types';
-export { checkSafe } from './unsafe';
+export { checkValueType, integerType, TEXT_TYPE, validateDirective } from './types';
+export { validateSafety } from './unsafe';
 export { type DataFiles, volumeNeeded } from './volume';

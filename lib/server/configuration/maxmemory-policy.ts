@@ -33,7 +33,10 @@ export enum MaxmemoryPolicy {
  *
  * @throws if the engine does not have the policy
  */
-export function checkPolicy(engine: Engine, policy = MaxmemoryPolicy.NOEVICTION): MaxmemoryPolicy {
+export function resolveMaxmemoryPolicy(
+  engine: Engine,
+  policy = MaxmemoryPolicy.NOEVICTION,
+): MaxmemoryPolicy {
   const { lines } = closestLines(engine);
   const isSupported = lines.every((line) =>
     line.directives.get('maxmemory-policy')?.includes(policy),

@@ -1,7 +1,7 @@
 import { refuse } from '../../core';
 import type { Server } from '../engine';
 import {
-  checkOnce,
+  checkNoDuplicateDirectives,
   parseDirective,
   sortedEntries,
   type UserDirective,
@@ -9,8 +9,8 @@ import {
 } from './directives';
 import { checkDisabledCommand } from './disabled-commands';
 import { checkNotReserved, type Reservation } from './reserved';
-import { checkDirective } from './types';
-import { checkSafe } from './unsafe';
+import { validateDirective } from './types';
+import { validateSafety } from './unsafe';
 
 /** The files that `loadmodule` directives name. */
 export function loadedModules(directives: UserDirective[]): string[] {
@@ -31,7 +31,7 @@ export function parseRedisConfig(
     parseDirective(`redisConfig['${key}']`, key, value),
   );
   for (const directive of directives) checkNotReserved(directive, reserved);
-  checkOnce(directives);
+  checkNoDuplicateDirectives(directives);
   const withModules = { ...server, modules: [...server.modules, ...loadedModules(directives)] };
   const warnings: string[] = [];
   for (const directive of directives) {
@@ -43,7 +43,7 @@ export function parseRedisConfig(
         checkModule(server, directive);
         break;
       default:
-        warnings.push(...checkDirective(withModules, directive), ...checkSafe(directive));
+        warnings.push(...validateDirective(withModules, directive), ...validateSafety(directive));
     }
   }
   return { directives, warnings };

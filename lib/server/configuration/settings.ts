@@ -15,7 +15,7 @@ export interface ServerProps extends Server {
   readonly reserved: readonly Reservation[];
   readonly sizes: GivenSizes;
   /** Whether a member can receive a full sync, from its master or from a backup. */
-  readonly receivesCopies: boolean;
+  readonly receivesFullSyncs: boolean;
   readonly maxmemoryPolicy: MaxmemoryPolicy;
   readonly redisConfig?: UserDirectives;
 }
@@ -52,7 +52,7 @@ export function resolveSettings(inputs: ServerProps): ServerSettings {
   const sizes = planSizes(inputs.sizes, givenBuffers(directives), {
     appendOnly,
     snapshots,
-    copies: inputs.receivesCopies,
+    copies: inputs.receivesFullSyncs,
     rewrites: appendOnly ? givenRewrites(directives) : {},
   });
   checkHeartbeat(directives);

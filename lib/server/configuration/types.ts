@@ -1,7 +1,7 @@
 // Checks the arguments of a directive against its type, such as integer, size or enum.
 
 import { refuse } from '../../core';
-import { checkKnown, closestLines, type Server, unverifiedWarning } from '../engine';
+import { closestLines, type Server, unverifiedWarning, validateName } from '../engine';
 import { splitArguments, type UserDirective } from './directives';
 import { redisBytes } from './values';
 
@@ -181,9 +181,9 @@ function parseType(name: string, recorded: string): ValueType {
  * @returns warnings about what cannot be verified
  * @throws if the server does not know the directive, or would reject its arguments
  */
-export function checkDirective(server: Server, directive: UserDirective): string[] {
+export function validateDirective(server: Server, directive: UserDirective): string[] {
   const { prop, name, args } = directive;
-  const warnings = checkKnown(server, {
+  const warnings = validateName(server, {
     prop,
     kind: 'directive',
     name,
@@ -205,7 +205,7 @@ export function checkDirective(server: Server, directive: UserDirective): string
  *
  * @throws if they do not have the type
  */
-export function checkValue(server: Server, directive: UserDirective, type: ValueType): void {
+export function checkValueType(server: Server, directive: UserDirective, type: ValueType): void {
   if (!type.accepts(directive.args)) refuseValue(server, directive, type);
 }
 

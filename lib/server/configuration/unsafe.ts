@@ -64,7 +64,7 @@ const RISKY_FEATURES = new Map([
  * @returns a warning if it disables a safeguard
  * @throws if the value would break the release or widen the rights of its users
  */
-export function checkSafe({ prop, name, args }: UserDirective): string[] {
+export function validateSafety({ prop, name, args }: UserDirective): string[] {
   const value = args[0].toLowerCase();
   const risk = RISKY_FEATURES.get(name);
   if (risk !== undefined && value !== 'no') return [`${prop}: this lets ${risk}`];

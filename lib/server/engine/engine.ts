@@ -2,7 +2,6 @@ import { checkType, refuse } from '../../core';
 import { officialImage, SUGGESTED_ENGINES } from './official-image';
 import {
   canReadFormat,
-  DIRECTIVES,
   type EngineFeature,
   type EngineLine,
   familyLines,
@@ -11,6 +10,7 @@ import {
   NEWEST_OF_REDIS_IN_VALKEY,
   newestLine,
   parseVersion,
+  VERSIONED_DIRECTIVES,
   type Version,
   VULNERABILITIES,
 } from './versions';
@@ -140,8 +140,8 @@ export class Engine {
    *
    * @internal
    */
-  public _knows(directive: string): boolean {
-    const feature = DIRECTIVES[directive];
+  public _supportsDirective(directive: string): boolean {
+    const feature = VERSIONED_DIRECTIVES[directive];
     const isInAllVersions = feature === undefined;
     return isInAllVersions || this.has(feature);
   }

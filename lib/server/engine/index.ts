@@ -1,6 +1,6 @@
 export { defaultEngine, engineWarning, suggestUpgrade } from './advice';
 export { closestLines } from './capabilities';
 export { Engine, EngineFamily, type EngineProps } from './engine';
-export { checkKnown, type Server, unverifiedWarning } from './known-names';
+export { type Server, unverifiedWarning, validateName } from './known-names';
 export { isFileOf, moduleFiles, RedisModule } from './modules';
 export { newestVersion } from './newest-version';

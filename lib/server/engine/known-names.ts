@@ -25,7 +25,7 @@ export interface RequiredName {
  * @returns a warning if that is uncertain, because the names of its release line were not recorded
  * @throws if the name is misspelled, or neither the engine nor a loaded module defines it
  */
-export function checkKnown(server: Server, required: RequiredName): string[] {
+export function validateName(server: Server, required: RequiredName): string[] {
   const { prop, kind, name, listKnown } = required;
   const { lines, newer } = closestLines(server.engine);
   const namesByLine = lines.map((line) => [...listKnown(line)]);

@@ -39,7 +39,7 @@ export function moduleFiles(engine: Engine, modules: readonly RedisModule[] = []
 }
 
 /** The prefixes of each module's directives, commands and ACL categories: `json.get`. */
-export const PREFIXES: { readonly [module in RedisModule]: RegExp } = {
+export const MODULE_PREFIXES: { readonly [module in RedisModule]: RegExp } = {
   [RedisModule.JSON]: /^(re)?json\b/,
   [RedisModule.SEARCH]: /^(search|_?ft)\b/,
   [RedisModule.BLOOM]: /^(bf|bloom|cf|cms|cuckoo|tdigest|topk)\b/,
@@ -52,7 +52,7 @@ export function mayDefine(files: readonly string[], name: string): boolean {
     const official = Object.values(RedisModule).find((module) => isFileOf(module, file));
     // Nothing is known about a third-party module, so it may define any name.
     if (official === undefined) return true;
-    return PREFIXES[official].test(name);
+    return MODULE_PREFIXES[official].test(name);
   });
 }
 

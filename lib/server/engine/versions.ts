@@ -128,7 +128,7 @@ export interface EngineFeature {
  *   `8.x` image tag does not show whether it has the fix.
  * - Valkey: valkey#2338, fixed by valkey#2846 in 9.1.
  */
-export const DIRECTIVES: { readonly [directive: string]: EngineFeature } = {
+export const VERSIONED_DIRECTIVES: { readonly [directive: string]: EngineFeature } = {
   'repl-rdb-channel': { family: 'redis', from: { major: 8, minor: 0 } },
   'dual-channel-replication-enabled': {
     family: 'valkey',

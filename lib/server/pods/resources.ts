@@ -157,8 +157,8 @@ export function resolveResources(
     memoryLimit: formatBytes(memoryLimit),
   };
   return {
-    redis: requirements('resources.redis', defaults, redis),
-    exporter: requirements('resources.exporter', EXPORTER_RESOURCES, exporter),
+    redis: resourceRequirements('resources.redis', defaults, redis),
+    exporter: resourceRequirements('resources.exporter', EXPORTER_RESOURCES, exporter),
     memoryLimit,
   };
 }
@@ -179,7 +179,7 @@ export function effectiveMemoryLimit(
  *
  * @throws if a request is larger than its limit
  */
-export function requirements(
+export function resourceRequirements(
   path: string,
   defaults: ResourceDefaults,
   given: RedisContainerResources,

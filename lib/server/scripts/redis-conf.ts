@@ -43,7 +43,7 @@ export function renderRedisConf(
     'delete-copies': savesData ? undefined : 'yes',
   };
   return fillConf(textFile('server/scripts', 'redis.conf'), values, {
-    knows: (name) => release.engine._knows(name),
+    knows: (name) => release.engine._supportsDirective(name),
     added: addedDirectives,
   });
 }

@@ -10,7 +10,7 @@ export interface CommandCategories {
  * and scripts are shared by all users. GEORADIUS can be given two STORE options, and then most
  * servers check the permission for the first key but overwrite the second.
  */
-export const UNCONFINED: CommandCategories = {
+export const BYPASSING_COMMANDS: CommandCategories = {
   'function|load': '@write @slow @scripting',
   'function|delete': '@write @slow @scripting',
   'function|flush': '@write @slow @scripting',
@@ -72,7 +72,7 @@ export class AclAccess {
     return new AclAccess({
       rules: ['+@all', '-@admin', '-@dangerous', NO_DEBUGGER, ...FRAMEWORK_COMMANDS],
       rulesForAllKeys: ['+flushdb'],
-      rulesForSomeKeys: Object.keys(UNCONFINED).map((command) => `-${command}`),
+      rulesForSomeKeys: Object.keys(BYPASSING_COMMANDS).map((command) => `-${command}`),
     });
   }
 

@@ -11,17 +11,17 @@ export interface ApplicationUser {
   readonly name: string;
   readonly secret: SecretReference;
   /** Whether the user may log in to Redis, rather than only look up the master. */
-  readonly onRedis: boolean;
+  readonly mayLogInToRedis: boolean;
   /** Whether the user may use all keys and channels, including the release's own. */
-  readonly unlimited: boolean;
+  readonly isUnrestricted: boolean;
   /** The key rules in ACL syntax: `~order:*` to read and write, `%R~stock:*` to read only. */
   readonly keyRules: string[];
   /** The channel patterns as the user listed them. */
   readonly channels: string[];
   /** The command rules in ACL syntax: `+@all`, `-flushall`. */
-  readonly commands: string[];
+  readonly commandRules: string[];
   /** The rules as the user listed them, with `AclAccess.commands()`. */
-  readonly listed: string[];
+  readonly listedRules: string[];
 }
 
 const DEFAULT_USER: AclUserProps = {
@@ -61,12 +61,12 @@ function resolveUser(path: string, user: AclUserProps, defaultSecret: string): A
       name: secretName(user.secret ?? defaultSecret),
       key: user.key ?? `${user.name}-password`,
     },
-    onRedis: rights.onRedis,
-    listed: rights.listed,
-    unlimited: rights.unlimited,
+    mayLogInToRedis: rights.onRedis,
+    listedRules: rights.listed,
+    isUnrestricted: rights.unlimited,
     keyRules: resolveKeyRules(path, user, rights),
     channels: user.channels ?? [],
-    commands: [...rights.rules, ...extraRules],
+    commandRules: [...rights.rules, ...extraRules],
   };
 }
 
@@ -76,7 +76,7 @@ function resolveUser(path: string, user: AclUserProps, defaultSecret: string): A
  * @param prop the prop that names the user
  * @throws if there is no user of that name
  */
-export function userNamed(
+export function selectUser(
   prop: string,
   users: ApplicationUser[],
   wanted: string | undefined,
@@ -169,6 +169,6 @@ export function warnOfUsersWithoutKeys(users: readonly ApplicationUser[]): strin
 }
 
 /** A user with only channels is fine: that is enough for pub/sub. */
-function hasNothingToAccess({ onRedis, keyRules, channels }: ApplicationUser): boolean {
-  return onRedis && keyRules.length === 0 && channels.length === 0;
+function hasNothingToAccess({ mayLogInToRedis, keyRules, channels }: ApplicationUser): boolean {
+  return mayLogInToRedis && keyRules.length === 0 && channels.length === 0;
 }

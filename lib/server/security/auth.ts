@@ -123,7 +123,7 @@ export class Auth {
   ): CredentialSettings {
     const { source } = this;
     if (source === undefined) {
-      return { mode: 'none', users: [], passwords: [], logins: {}, part: {} };
+      return { mode: 'none', users: [], passwords: [], logins: {}, podPart: {} };
     }
     const secret = { name: source.secretName ?? release.name, key: source.key };
     if (source.acl === undefined) return sharedCredentials(secret, internalUser, components);
@@ -143,10 +143,10 @@ function sharedCredentials(
     mode: 'password',
     users: [],
     secret,
-    internal: secret,
+    internalPassword: secret,
     passwords,
     logins: Object.fromEntries(components.map((component) => [component, login])),
-    part: passwordPart(passwords),
+    podPart: passwordPart(passwords),
   };
 }
 
@@ -170,10 +170,10 @@ function aclCredentials(
   return {
     mode: 'users',
     users,
-    internal,
+    internalPassword: internal,
     passwords,
     logins: Object.fromEntries(componentLogins.map((login) => [login.user, login])),
-    part: passwordPart(passwords),
+    podPart: passwordPart(passwords),
   };
 }
 
@@ -210,13 +210,13 @@ export interface CredentialSettings {
   /** The shared client password; undefined with `Auth.none()` or `Auth.acl()`. */
   readonly secret?: SecretReference;
   /** The `default` user's password, which the release itself uses; undefined with `Auth.none()`. */
-  readonly internal?: SecretReference;
+  readonly internalPassword?: SecretReference;
   /** All passwords; empty with `Auth.none()`. */
   readonly passwords: Password[];
   /** How each component logs in; empty with `Auth.none()`. */
   readonly logins: { readonly [component: string]: Login | undefined };
   /** The password volume and its mount. */
-  readonly part: PodPart;
+  readonly podPart: PodPart;
 }
 
 /**

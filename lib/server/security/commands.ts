@@ -1,11 +1,11 @@
 // Checks the command rules of ACL users, and warns about rules that allow more than they seem to.
 
-import { checkKnown, closestLines, type Server } from '../engine';
+import { closestLines, type Server, validateName } from '../engine';
 import { FRAMEWORK_COMMANDS } from './access';
 import type { ApplicationUser } from './acl';
 import { allowingRule, isCategoryRule } from './acl-syntax';
 import { warnOfKeyPatternBypasses } from './key-pattern-bypasses';
-import { CONNECT } from './rules';
+import { CONNECTION_COMMANDS } from './rules';
 
 /**
  * Commands that lift all of a user's restrictions. CONFIG GET reveals `masterauth`, and REPLICAOF
@@ -27,15 +27,15 @@ const MAX_COMMANDS_IN_WARNING = 8;
  * @returns the warnings
  * @throws if the server does not know a command or a category
  */
-export function checkCommands(server: Server, users: readonly ApplicationUser[]): string[] {
+export function validateCommandRules(server: Server, users: readonly ApplicationUser[]): string[] {
   const warnings: string[] = [];
   for (const [userIndex, user] of users.entries()) {
-    for (const [ruleIndex, rule] of user.listed.entries()) {
+    for (const [ruleIndex, rule] of user.listedRules.entries()) {
       const prop = `auth.users[${userIndex}].access.rules[${ruleIndex}]`;
       warnings.push(...checkRuleKnown(server, prop, rule));
     }
     warnings.push(...warnOfKeyPatternBypasses(server, user));
-    const { deliberate, implied } = findDangerousCommands(server, user.listed);
+    const { deliberate, implied } = findDangerousCommands(server, user.listedRules);
     warnings.push(...warnOfTakeover(user.name, deliberate), ...warnOfImplied(user.name, implied));
   }
   return warnings;
@@ -43,14 +43,14 @@ export function checkCommands(server: Server, users: readonly ApplicationUser[])
 
 function checkRuleKnown(server: Server, prop: string, rule: string): string[] {
   if (isCategoryRule(rule)) {
-    return checkKnown(server, {
+    return validateName(server, {
       prop,
       kind: 'ACL category',
       name: rule.slice('+@'.length),
       listKnown: (line) => ['all', ...line.categories],
     });
   }
-  return checkKnown(server, {
+  return validateName(server, {
     prop,
     kind: 'command',
     name: rule.slice('+'.length),
@@ -83,7 +83,7 @@ function findDangerousCommands({ engine }: Server, rules: string[]): DangerousCo
 
 /** `AclAccess.readWrite()` allows these dangerous commands too, so they get no warning. */
 function isAllowedByDefault(command: string): boolean {
-  return CONNECT.includes(command) || FRAMEWORK_COMMANDS.includes(`+${command}`);
+  return CONNECTION_COMMANDS.includes(command) || FRAMEWORK_COMMANDS.includes(`+${command}`);
 }
 
 function wellKnownFirst(commands: string[]): string[] {

@@ -3,7 +3,7 @@ export * from './acl';
 export type { AclProps, AclUserProps } from './acl-props';
 export * from './auth';
 export type { CertManagerProps, IssuerReference } from './certificate';
-export { checkCommands } from './commands';
+export { validateCommandRules } from './commands';
 export { globCovers, globMatches } from './glob';
 export { checkKnownVulnerability } from './known-vulnerability';
 export * from './rules';

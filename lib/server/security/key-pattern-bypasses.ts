@@ -2,7 +2,7 @@
 // such a command without having asked for it by name.
 
 import { isFileOf, RedisModule, type Server } from '../engine';
-import { type CommandCategories, UNCONFINED, XREADGROUP_CATEGORIES } from './access';
+import { BYPASSING_COMMANDS, type CommandCategories, XREADGROUP_CATEGORIES } from './access';
 import type { ApplicationUser } from './acl';
 import { allowingRule, isCategoryRule, isReadWriteRule, keyPattern } from './acl-syntax';
 import { matchesEverything } from './glob';
@@ -65,7 +65,7 @@ export function warnOfKeyPatternBypasses(server: Server, user: ApplicationUser):
 }
 
 function warnOfUnconfinedCommands(user: ApplicationUser): string[] {
-  const commands = impliedCommands(user, UNCONFINED);
+  const commands = impliedCommands(user, BYPASSING_COMMANDS);
   if (commands.length === 0) return [];
   return [
     `categories let the user ${user.name} change other users' keys, functions or scripts; add ` +
@@ -127,9 +127,9 @@ function canMatchOption(pattern: string): boolean {
 /** Those of the candidates that the user may run, but did not list by name. */
 function impliedCommands(user: ApplicationUser, candidates: CommandCategories): string[] {
   return Object.keys(candidates).filter((command) => {
-    const rule = allowingRule(user.commands, command, candidates[command]);
+    const rule = allowingRule(user.commandRules, command, candidates[command]);
     if (rule === undefined) return false;
-    return isCategoryRule(rule) || !user.listed.includes(rule);
+    return isCategoryRule(rule) || !user.listedRules.includes(rule);
   });
 }
 

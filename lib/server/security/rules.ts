@@ -13,7 +13,7 @@ import {
 } from './acl-syntax';
 
 /** The commands that clients use to connect and to check a server's role. */
-export const CONNECT = [
+export const CONNECTION_COMMANDS = [
   'ping',
   'echo',
   'select',
@@ -42,20 +42,20 @@ export function clientInfoCommands(engine: Engine): string[] {
  */
 export function applicationRules(
   engine: Engine,
-  { keyRules, channels, unlimited, commands, listed }: ApplicationUser,
+  { keyRules, channels, isUnrestricted, commandRules, listedRules }: ApplicationUser,
   allChannels: string[],
 ): string {
   const givenChannels = channels.flatMap((channel) => (channel === '*' ? allChannels : [channel]));
-  const channelPatterns = unlimited ? ['*'] : givenChannels;
-  const connectCommands = [...CONNECT, ...clientInfoCommands(engine)].filter(
-    (command) => !isDeniedByName(command, listed),
+  const channelPatterns = isUnrestricted ? ['*'] : givenChannels;
+  const connectCommands = [...CONNECTION_COMMANDS, ...clientInfoCommands(engine)].filter(
+    (command) => !isDeniedByName(command, listedRules),
   );
   return [
     ...keyRules,
     ...channelPatterns.map((pattern) => `&${pattern}`),
-    ...commands,
+    ...commandRules,
     allowCommands(connectCommands),
-    ...xreadgroupRules(keyRules, commands),
+    ...xreadgroupRules(keyRules, commandRules),
   ].join(' ');
 }
 
@@ -69,8 +69,8 @@ function isDeniedByName(command: string, rules: string[]): boolean {
  * other consumers, but the servers require only read permission for it. A user whose rules allow it
  * by name keeps it for all keys.
  */
-function xreadgroupRules(keyRules: string[], commands: string[]): string[] {
-  const rule = allowingRule(commands, 'xreadgroup', XREADGROUP_CATEGORIES);
+function xreadgroupRules(keyRules: string[], commandRules: string[]): string[] {
+  const rule = allowingRule(commandRules, 'xreadgroup', XREADGROUP_CATEGORIES);
   if (rule === undefined || !isCategoryRule(rule)) return [];
   if (!keyRules.some(isReadOnlyRule)) return [];
   // Rules in parentheses are a selector: a second, independent set of permissions. A pattern that

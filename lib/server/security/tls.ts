@@ -149,7 +149,7 @@ export class Tls {
     const clientAuthentication = props.clientAuthentication ?? ClientAuthentication.NONE;
     const acceptsRemoteCodeExecution = props.acceptRemoteCodeExecution ?? false;
     if (source === undefined) {
-      return { enabled: false, clientAuthentication, acceptsRemoteCodeExecution, part: {} };
+      return { enabled: false, clientAuthentication, acceptsRemoteCodeExecution, podPart: {} };
     }
     const { keys, certManager } = source;
     const name = source.secretName ?? release.certificateName;
@@ -164,7 +164,7 @@ export class Tls {
       acceptsRemoteCodeExecution,
       authority: { name, key: keys.ca },
       certificate: certManager && certificate(release, certManager, services),
-      part: {
+      podPart: {
         volumes: [{ name: 'tls', secret: { secretName: name, items, defaultMode: 0o440 } }],
         memberMounts: [TLS_MOUNT],
       },
@@ -184,7 +184,7 @@ export interface EncryptionSettings {
   /** The manifest of the Certificate; undefined without cert-manager. */
   readonly certificate?: ApiObjectProps;
   /** The volume with the certificate, and its mount. */
-  readonly part: PodPart;
+  readonly podPart: PodPart;
   /** The mount for another container; undefined without TLS. */
   readonly mount?: k8s.VolumeMount;
 }

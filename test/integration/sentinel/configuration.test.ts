@@ -6,7 +6,11 @@ import Client from 'ioredis';
 import { AclAccess, type AclUserProps, Auth, MaxmemoryPolicy } from '../../../lib';
 import { findRefusal } from '../../../lib/core/refusal';
 import { parseSentinelConfig, RESERVED_IN_REDIS } from '../../../lib/sentinel/configuration';
-import { checkDirective, checkPolicy, parseDirective } from '../../../lib/server/configuration';
+import {
+  parseDirective,
+  resolveMaxmemoryPolicy,
+  validateDirective,
+} from '../../../lib/server/configuration';
 import { OPTIONAL_COMMANDS } from '../../../lib/server/configuration/disabled-commands';
 import { parseRedisConfig } from '../../../lib/server/configuration/redis-config';
 import { closestLines } from '../../../lib/server/engine';
@@ -111,7 +115,7 @@ describe.each(ENGINES)('%s', (name) => {
         : VALUES.map((value) => {
             const parsed = parseDirective('prop', directive, value);
             const { args } = parsed;
-            const check = () => checkDirective(server, parsed);
+            const check = () => validateDirective(server, parsed);
             return { directive, args, line: `${directive} ${value}`, accepted: isAccepted(check) };
           }),
     );
@@ -174,7 +178,7 @@ describe.each(ENGINES)('%s', (name) => {
     await redis.call('ACL', 'SETUSER', 'shop', 'on', '>p', ...rules);
 
     // A new command that writes without keys, or whose keys the server must search for, needs a
-    // review: see UNCONFINED and MISPARSED.
+    // review: see BYPASSING_COMMANDS and MISPARSED.
     const suspects: string[] = [];
     const all = (await redis.call('COMMAND')) as CommandInfo[];
     for (const info of all.flatMap((each) => [each, ...each[9]])) {
@@ -207,7 +211,7 @@ describe.each(ENGINES)('%s', (name) => {
       const known = await redis
         .config('SET', 'maxmemory-policy', policy)
         .then(Boolean, () => false);
-      const accepted = isAccepted(() => checkPolicy(server.engine, policy));
+      const accepted = isAccepted(() => resolveMaxmemoryPolicy(server.engine, policy));
       expect({ policy, accepted }).toEqual({ policy, accepted: known });
     }
   });
