@@ -82,9 +82,9 @@ function readDocument(
 /** Words a refusal in the notation of the file, and finds its position there. */
 function toFault(refusal: Refusal, document: YamlDocument, factories: Factories): Fault {
   const filePath = findFilePath(refusal.prop, document.content, factories);
-  const { where, what } = refusalParts({ ...refusal, prop: filePath.path });
-  const subject = describeSubject(where, filePath);
-  const text = `${subject}: ${withFilePaths(inYaml(what), factories)}`;
+  const { redactedProp, explanation } = refusalParts({ ...refusal, prop: filePath.path });
+  const subject = describeSubject(redactedProp, filePath);
+  const text = `${subject}: ${withFilePaths(inYaml(explanation), factories)}`;
   // A key can contain control characters, such as newlines and terminal escape sequences.
   return { ...document.findPosition(filePath.path), text: text.replaceAll(/\p{Cc}/gu, ' ') };
 }

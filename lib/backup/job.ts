@@ -3,12 +3,12 @@
 
 import type { ApiObjectProps } from 'cdk8s';
 import {
+  DISABLE_FLUX_SUBSTITUTION,
   k8s,
   type ReplicaGroup,
   refuse,
   type StringMap,
   textFile,
-  UNCHANGED_BY_FLUX,
 } from '../core';
 import { type JobTraffic, jobNetworkPolicy, type NetworkSettings } from '../network';
 import {
@@ -124,7 +124,10 @@ export function jobManifests(
   const releaseMetadata = release.metadata(name);
   const metadata = { ...releaseMetadata, labels: { ...releaseMetadata.labels, ...podLabels } };
   const configMap = k8s.KubeConfigMap.manifest({
-    metadata: { ...metadata, annotations: { ...metadata.annotations, ...UNCHANGED_BY_FLUX } },
+    metadata: {
+      ...metadata,
+      annotations: { ...metadata.annotations, ...DISABLE_FLUX_SUBSTITUTION },
+    },
     data: configMapData(shared, job),
   });
   const networkPolicy = jobNetworkPolicy(

@@ -1,6 +1,6 @@
 import type { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
-import { apiObject, optionalObject } from '../core';
+import { createObject, createOptionalObject } from '../core';
 import type { JobManifests } from './job';
 
 /**
@@ -24,10 +24,10 @@ export class RedisJob extends Construct {
 
   private constructor(scope: Construct, id: string, manifests: JobManifests) {
     super(scope, id);
-    this.configMap = apiObject(this, 'ConfigMap', manifests.configMap);
-    this.networkPolicy = optionalObject(this, 'NetworkPolicy', manifests.networkPolicy);
-    this.service = optionalObject(this, 'Service', manifests.service);
-    this.job = apiObject(this, manifests.job.kind, manifests.job);
+    this.configMap = createObject(this, 'ConfigMap', manifests.configMap);
+    this.networkPolicy = createOptionalObject(this, 'NetworkPolicy', manifests.networkPolicy);
+    this.service = createOptionalObject(this, 'Service', manifests.service);
+    this.job = createObject(this, manifests.job.kind, manifests.job);
     this.node.defaultChild = this.job;
   }
 }

@@ -96,7 +96,7 @@ export function storeJobTemplate(
     mounts: [SCRATCH_MOUNT, ...forModules.mounts],
     traffic: {
       destinations: needsAllEgress ? [] : [groupDestination(shared.group)],
-      anywhere: needsAllEgress,
+      needsAllEgress,
       ports: component === 'restore' ? [release.redisPort] : [],
     },
   };
@@ -162,7 +162,7 @@ export function rcloneContainer(
   const script = component === 'backup' ? 'upload' : 'download';
   return {
     name: script,
-    image: release.pulled(image ?? RCLONE_IMAGE),
+    image: release.mirroredImage(image ?? RCLONE_IMAGE),
     imagePullPolicy: shared.pod.imagePullPolicy,
     command: ['sh', `${SCRIPTS_PATH}/${script}.sh`],
     env: [

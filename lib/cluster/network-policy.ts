@@ -23,15 +23,15 @@ export function memberNetworkPolicy(
   metricsPorts: number[],
 ): ApiObjectProps | undefined {
   const members = clientDestination(release);
-  const peerPorts = [release.redisPort, release.busPort];
+  const podToPodPorts = [release.redisPort, release.busPort];
   // Argo CD and Flux leave the shards running when the release is removed from Git. The policy must
   // stay too, because the cluster bus has no password.
   const metadata = release.metadata(release.name, preventPruning(release.annotations));
   return serverNetworkPolicy(network, metadata, members, {
-    callers: [release.managerLabels],
-    peerPorts,
+    internalClients: [release.managerLabels],
+    podToPodPorts,
     metricsPorts,
-    egress: [egressTo({ ...members, ports: peerPorts })],
+    egress: [egressTo({ ...members, ports: podToPodPorts })],
   });
 }
 

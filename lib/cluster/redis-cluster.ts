@@ -2,10 +2,10 @@ import { type ApiObject, type ApiObjectProps, Chart } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
 import { RedisJob } from '../backup';
 import {
-  apiObject,
-  optionalObject,
+  checkConflictsAtSynth,
+  createObject,
+  createOptionalObject,
   printWarnings,
-  refuseConflicts,
   VersionedConfigMap,
 } from '../core';
 import { type CommonConnectProps, clientService, headlessService, type Peer } from '../network';
@@ -83,7 +83,7 @@ export class RedisCluster extends Construct {
     super(scope, id);
     const { release, manager, security, network, metrics, monitoring, backup } = resolved;
     const addOptional = (childId: string, manifest?: ApiObjectProps) =>
-      optionalObject(this, childId, manifest);
+      createOptionalObject(this, childId, manifest);
 
     this.name = release.name;
     this.warnings = resolved.warnings;
@@ -99,9 +99,9 @@ export class RedisCluster extends Construct {
 
     const ports = { 'tcp-redis': release.redisPort };
     const headless = headlessService(release, ports, PLAIN_SERVICE);
-    this.headlessService = apiObject(this, 'HeadlessService', headless);
+    this.headlessService = createObject(this, 'HeadlessService', headless);
     const client = clientService(release, ports, PLAIN_SERVICE);
-    this.clientService = apiObject(this, 'ClientService', client);
+    this.clientService = createObject(this, 'ClientService', client);
 
     this.metricsService = addOptional('MetricsService', monitoring.service);
     this.serviceMonitor = addOptional('ServiceMonitor', monitoring.serviceMonitor);
@@ -123,10 +123,10 @@ export class RedisCluster extends Construct {
     this.shards = resolved.shards.map((members, index) =>
       RedisShard._create(this, `Shard${index}`, members, configMap.reference),
     );
-    this.manager = apiObject(this, 'Manager', managerDeployment(manager, configMap.reference));
+    this.manager = createObject(this, 'Manager', managerDeployment(manager, configMap.reference));
     this.backup = backup && RedisJob._create(this, 'Backup', backup);
 
-    refuseConflicts(this, release);
+    checkConflictsAtSynth(this, release);
     printWarnings(this);
   }
 
@@ -164,7 +164,7 @@ export class RedisCluster extends Construct {
   }
 
   public toNetworkPolicyPeerConfig(): any {
-    return this.access.peer();
+    return this.access.networkPolicyPeer();
   }
 
   public toPodSelector(): any {

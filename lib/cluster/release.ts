@@ -4,7 +4,7 @@ import {
   preventPruning,
   type ReplicaGroup,
   refuse,
-  wholeNumber,
+  requireWholeNumber,
 } from '../core';
 import { Engine, Release } from '../server';
 import type { RedisClusterProps } from './redis-cluster-props';
@@ -41,15 +41,16 @@ export class ClusterRelease extends Release {
     checkEngine(engine);
     checkNameLength(this.name);
     this.shards = props.shards ?? 3;
-    const draining = wholeNumber('drainingShards', props.drainingShards ?? 0, {
+    const draining = requireWholeNumber('drainingShards', props.drainingShards ?? 0, {
       minimum: 0,
       maximum: MAX_SHARDS - this.shards,
       fix: 'set it to the number by which you lower shards',
     });
-    this.membersPerShard = wholeNumber('membersPerShard', props.membersPerShard ?? 2, {
+    this.membersPerShard = requireWholeNumber('membersPerShard', props.membersPerShard ?? 2, {
       minimum: props.development ? 1 : 2,
       maximum: 3,
-      below: 'a shard needs a replica to fail over; with development: true, one member is allowed',
+      tooSmallReason:
+        'a shard needs a replica to fail over; with development: true, one member is allowed',
     });
     this.groups = Array.from({ length: this.shards + draining }, (_, index) =>
       this.buildShard(index),

@@ -1,10 +1,10 @@
 import type { JobManifests } from '../backup';
-import { checkFiles, checkNamespaces, checkType, type StringMap } from '../core';
+import { checkNamespaces, checkType, requireLiteralFiles, type StringMap } from '../core';
 import {
+  exportersPodPart,
   type MetricsSettings,
   type MonitoringManifests,
   resolveCommonMetrics,
-  resolveExporters,
 } from '../metrics';
 import { type NetworkSettings, resolveNetwork, type ServiceSettings } from '../network';
 import {
@@ -83,7 +83,9 @@ export function resolveProps(
   });
   checkPersistence(settings, storage);
   checkModules(settings);
-  const files = checkFiles(clusterFiles(release, { settings, security, persistent: true }, users));
+  const files = requireLiteralFiles(
+    clusterFiles(release, { settings, security, persistent: true }, users),
+  );
 
   // The network and monitoring.
   const jobLabels = props.backup ? [release.componentLabels('backup')] : [];
@@ -103,7 +105,7 @@ export function resolveProps(
   const parts = [
     credentials.podPart,
     encryption.podPart,
-    resolveExporters(metrics, security, resources.exporter, pod.imagePullPolicy),
+    exportersPodPart(metrics, security, resources.exporter, pod.imagePullPolicy),
     extras,
   ];
   checkEnv(props.pod);

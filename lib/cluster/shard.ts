@@ -1,6 +1,6 @@
 import type { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
-import { apiObject, optionalObject } from '../core';
+import { createObject, createOptionalObject } from '../core';
 import { memberServices } from '../network';
 import { type MemberSettings, memberDisruptionBudget, statefulSet } from '../server';
 import { PLAIN_SERVICE } from './resolved-props';
@@ -34,14 +34,14 @@ export class RedisShard extends Construct {
     this.memberNames = [...group.memberNames];
     this.selectorLabels = { ...group.selectorLabels };
     this.memberServices = memberServices(release, group, PLAIN_SERVICE).map((manifest, ordinal) =>
-      apiObject(this, `Service${ordinal}`, manifest),
+      createObject(this, `Service${ordinal}`, manifest),
     );
-    this.podDisruptionBudget = optionalObject(
+    this.podDisruptionBudget = createOptionalObject(
       this,
       'PodDisruptionBudget',
       memberDisruptionBudget(release.metadata(group.name, group.annotations), group),
     );
-    this.statefulSet = apiObject(this, 'StatefulSet', statefulSet(members, configMap));
+    this.statefulSet = createObject(this, 'StatefulSet', statefulSet(members, configMap));
     this.node.defaultChild = this.statefulSet;
   }
 }

@@ -1,5 +1,11 @@
 import { checkFormat, checkType } from './checks';
-import { mirrored, nameFromId, RELEASE_LABEL, type StringMap, TOPOLOGY_LABEL } from './kubernetes';
+import {
+  applyMirror,
+  nameFromId,
+  RELEASE_LABEL,
+  type StringMap,
+  TOPOLOGY_LABEL,
+} from './kubernetes';
 
 /** What a release's names, labels and annotations are derived from. */
 export interface IdentityInputs {
@@ -83,8 +89,8 @@ export class ReleaseIdentity {
   }
 
   /** Applies the registry mirror, if any, to an image. */
-  public pulled(image: string): string {
-    return mirrored(this.registry, image);
+  public mirroredImage(image: string): string {
+    return applyMirror(this.registry, image);
   }
 
   /** The metadata for one of this release's objects. */

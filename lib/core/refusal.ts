@@ -83,33 +83,33 @@ export function refuse(given: Refusal): never {
 
 /** Formats a refusal: `prop: reason (got ..., allowed: ...); fix`. */
 export function refusalText(refusal: Refusal): string {
-  const { where, what } = refusalParts(refusal);
-  return `${where}: ${what}`;
+  const { redactedProp, explanation } = refusalParts(refusal);
+  return `${redactedProp}: ${explanation}`;
 }
 
 /** Splits a refusal's message into the prop and the rest, both redacted. */
 export function refusalParts({ prop, reason, got, sensitive, allowed, fix }: Refusal): {
-  readonly where: string;
-  readonly what: string;
+  readonly redactedProp: string;
+  readonly explanation: string;
 } {
   const isSecret = mayHoldPassword(prop, got, sensitive);
   const shownValue = isSecret ? 'a value that is not shown' : describeValue(got);
   const shownFix = redactFix(fix, got, isSecret);
   return {
-    where: redactProp(prop),
-    what: `${reason} (got ${shownValue}, allowed: ${allowed}); ${shownFix}`,
+    redactedProp: redactProp(prop),
+    explanation: `${reason} (got ${shownValue}, allowed: ${allowed}); ${shownFix}`,
   };
 }
 
 /** The integer range that a prop accepts, and why other values are rejected. */
-export interface WholeNumbers {
+export interface WholeNumberRange {
   readonly minimum: number;
   /** @default 2147483647, the largest number that the servers and Kubernetes accept */
   readonly maximum?: number;
   /** Why a smaller number is rejected. */
-  readonly below?: string;
+  readonly tooSmallReason?: string;
   /** Why a larger number is rejected. */
-  readonly above?: string;
+  readonly tooLargeReason?: string;
   /**
    * What to write instead.
    *
@@ -119,7 +119,7 @@ export interface WholeNumbers {
 }
 
 /** The largest number that the servers and Kubernetes accept. */
-export const LARGEST = 2 ** 31 - 1;
+export const MAX_INT32 = 2 ** 31 - 1;
 
 /**
  * Checks that a value is an integer in a range.
@@ -127,8 +127,8 @@ export const LARGEST = 2 ** 31 - 1;
  * @returns the value
  * @throws if the value is not an integer from `minimum` to `maximum`, with the reason that applies
  */
-export function wholeNumber(prop: string, value: number, range: WholeNumbers): number {
-  const { minimum, maximum = LARGEST } = range;
+export function requireWholeNumber(prop: string, value: number, range: WholeNumberRange): number {
+  const { minimum, maximum = MAX_INT32 } = range;
   if (Number.isInteger(value) && value >= minimum && value <= maximum) return value;
   return refuse({
     prop,
@@ -139,21 +139,24 @@ export function wholeNumber(prop: string, value: number, range: WholeNumbers): n
   });
 }
 
-function explainRejectedNumber(value: number, { minimum, below, above }: WholeNumbers): string {
+function explainRejectedNumber(
+  value: number,
+  { minimum, tooSmallReason, tooLargeReason }: WholeNumberRange,
+): string {
   if (!Number.isInteger(value)) return 'must be a whole number';
-  if (value < minimum) return below ?? 'the number is too small';
-  return above ?? 'the number is too large';
+  if (value < minimum) return tooSmallReason ?? 'the number is too small';
+  return tooLargeReason ?? 'the number is too large';
 }
 
 /** A maximum in the billions would only distract, so it appears only if the value exceeds it. */
 function describeRange(value: number, minimum: number, maximum: number): string {
-  const showsMaximum = maximum <= LARGEST / 2 || value > maximum;
+  const showsMaximum = maximum <= MAX_INT32 / 2 || value > maximum;
   if (showsMaximum) return `a whole number from ${minimum} to ${maximum}`;
   return `a whole number of at least ${minimum}`;
 }
 
 /** The index of the first value that repeats an earlier one; -1 if every value occurs once. */
-export function firstRepeated(values: (string | number)[]): number {
+export function indexOfDuplicate(values: (string | number)[]): number {
   const seen = new Set<string | number>();
   for (const [index, value] of values.entries()) {
     if (seen.has(value)) return index;

@@ -62,13 +62,13 @@ export interface ExporterSettings {
   readonly exporters: Exporter[];
   readonly image: string;
   /** Whether exporters and proxies serve metrics over HTTPS. */
-  readonly encrypted: boolean;
+  readonly usesHttps: boolean;
   /** The CA of the release's certificate. */
   readonly authority?: SecretReference;
 }
 
 /** Builds the exporter containers. */
-export function resolveExporters(
+export function exportersPodPart(
   metrics: ExporterSettings,
   security: SecuritySettings,
   resources: k8s.ResourceRequirements,
@@ -84,7 +84,7 @@ export function resolveExporters(
     ports: [{ name: exporter.endpoint, containerPort: exporter.port }],
     env: exporterEnv(exporter, metrics, security),
     volumeMounts: exporterMounts(exporter, security),
-    ...exporterProbes(exporter.endpoint, metrics.encrypted ? 'HTTPS' : undefined),
+    ...exporterProbes(exporter.endpoint, metrics.usesHttps ? 'HTTPS' : undefined),
   }));
   return { containers };
 }
@@ -102,7 +102,7 @@ function exporterEnv(
     ...loginEnv(credentials.logins.exporter),
   ];
   if (encryption.enabled) env.push(...TLS_CLIENT_ENV);
-  if (metrics.encrypted) env.push(...TLS_SERVER_ENV);
+  if (metrics.usesHttps) env.push(...TLS_SERVER_ENV);
   return [...env, ...(exporter.env ?? [])];
 }
 

@@ -1,6 +1,6 @@
 export * from './alerts';
 export type { DashboardProps } from './dashboard';
-export { type Exporter, resolveExporters } from './exporter';
+export { type Exporter, exportersPodPart } from './exporter';
 export { type MonitoringManifests, monitoringManifests } from './manifests';
 export { type MetricsSettings, resolveCommonMetrics } from './metrics';
 export type { CommonMetricsProps } from './metrics-props';

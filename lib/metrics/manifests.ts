@@ -42,7 +42,7 @@ export function monitoringManifests(
       release.metadata(release.metricsServiceName),
       release.selectorLabels,
       metrics.exporters,
-      metrics.encrypted,
+      metrics.usesHttps,
       service,
     ),
     serviceMonitor: monitor,

@@ -1,6 +1,6 @@
 import type { ApiObjectProps } from 'cdk8s';
 import { type k8s, METRICS_LABEL, type StringMap } from '../core';
-import { clientPort, type ServiceSettings, service } from '../network';
+import { buildService, type ServiceSettings, servicePort } from '../network';
 import type { Release } from '../server';
 import type { Exporter } from './exporter';
 
@@ -13,14 +13,14 @@ export function metricsService(
   metadata: k8s.ObjectMeta,
   selector: StringMap,
   endpoints: Pick<Exporter, 'endpoint' | 'port'>[],
-  encrypted: boolean,
+  usesHttps: boolean,
   settings: ServiceSettings,
 ): ApiObjectProps {
   const labels = { ...metadata.labels, [METRICS_LABEL]: release.name };
   const ports = endpoints.map(({ endpoint, port }) => ({
-    ...clientPort(endpoint, port),
-    appProtocol: encrypted ? 'https' : 'http',
+    ...servicePort(endpoint, port),
+    appProtocol: usesHttps ? 'https' : 'http',
   }));
   const spec = { selector, publishNotReadyAddresses: true, ports };
-  return service({ ...metadata, labels }, spec, settings);
+  return buildService({ ...metadata, labels }, spec, settings);
 }

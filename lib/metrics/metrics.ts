@@ -39,7 +39,7 @@ export function resolveCommonMetrics(
 ): MetricsSettings {
   const serviceMonitor = ifEnabled(props.serviceMonitor);
   const alerts = ifEnabled(props.alerts);
-  const image = release.pulled(props.image ?? EXPORTER_IMAGE);
+  const image = release.mirroredImage(props.image ?? EXPORTER_IMAGE);
   const enabled = props.enabled ?? true;
   if (!enabled && resources !== undefined)
     refuse({
@@ -49,7 +49,7 @@ export function resolveCommonMetrics(
       allowed: 'resources.exporter with metrics enabled',
       fix: 'enable metrics, or leave resources.exporter out',
     });
-  const encrypted = resolveTls(props, encryption);
+  const usesHttps = resolveTls(props, encryption);
   checkExporterOptions(props);
   const exporters = [redisExporter(release, props), ...otherExporters];
   checkPorts(release, exporters);
@@ -58,7 +58,7 @@ export function resolveCommonMetrics(
     enabled,
     exporters: runningExporters,
     image,
-    encrypted,
+    usesHttps,
     authority: encryption.authority,
     readableKeys: enabled ? (props.readableKeys ?? []) : undefined,
     ports: runningExporters.map(({ port }) => port),

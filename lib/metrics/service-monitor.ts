@@ -63,7 +63,7 @@ export interface ServiceMonitorProps extends MonitoringObjectProps {
 export function serviceMonitor(
   release: Release,
   props: ServiceMonitorProps,
-  { encrypted, authority, exporters }: ExporterSettings,
+  { usesHttps, authority, exporters }: ExporterSettings,
 ): ApiObjectProps {
   const interval = durationText(scrapeInterval(props));
   const scrapeTimeout = resolveScrapeTimeout(props, interval);
@@ -71,7 +71,7 @@ export function serviceMonitor(
   const isInOtherNamespace = props.namespace !== undefined && props.namespace !== release.namespace;
   // Prometheus connects to pod IPs, which are not in the certificate, so it needs a name to verify.
   const tlsConfig = { serverName: release.hostName(release.name), ca: { secret: authority } };
-  const https = encrypted && authority ? { scheme: 'https', tlsConfig } : undefined;
+  const https = usesHttps && authority ? { scheme: 'https', tlsConfig } : undefined;
   return ServiceMonitor.manifest({
     metadata,
     spec: {

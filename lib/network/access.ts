@@ -6,7 +6,7 @@ import { type Clients, checkHasNamespace } from './clients';
 import { allowEgress, COMPONENT_LABEL } from './egress';
 import type { Destination } from './network-policy';
 import type { Peer } from './peer';
-import { type Additions, notAWorkload, requireApiObject, Workload } from './workload';
+import { invalidWorkloadRefusal, type PodAdditions, requireApiObject, Workload } from './workload';
 
 /** Gives applications access to a release, whether it is defined in this app or another. */
 export abstract class Access<R extends Release> {
@@ -40,7 +40,7 @@ export abstract class Access<R extends Release> {
    */
   protected connectWorkload(
     construct: IConstruct,
-    additions: Additions,
+    additions: PodAdditions,
     destinations: Destination[],
     egress = isPlusIsolated(construct),
   ): void {
@@ -58,7 +58,7 @@ export abstract class Access<R extends Release> {
   }
 
   /** Selects all pods that serve clients, for cdk8s-plus NetworkPolicies. */
-  public peer(): PlusPeer {
+  public networkPolicyPeer(): PlusPeer {
     const { selectorLabels, namespace } = this.release;
     // The members' selector, with its one component replaced by a list of all that serve clients.
     const { [COMPONENT_LABEL]: _memberComponent, ...matchLabels } = selectorLabels;
@@ -87,7 +87,8 @@ export abstract class Access<R extends Release> {
    * @throws if that could be their only policy, which would cut the members off from each other
    */
   public policyTarget({ node }: IConstruct): unknown {
-    if (this.clients) return { node, toPodSelectorConfig: () => this.peer().podSelector };
+    if (this.clients)
+      return { node, toPodSelectorConfig: () => this.networkPolicyPeer().podSelector };
     return refuse({
       prop: 'connections',
       reason:
@@ -107,7 +108,13 @@ export abstract class Access<R extends Release> {
       metadata.namespace === release.namespace &&
       release.groups.some((group) => group.name === name);
     if (isMemberStatefulSet)
-      refuse(notAWorkload('connect', node.path, 'the members would wait forever for themselves'));
+      refuse(
+        invalidWorkloadRefusal(
+          'connect',
+          node.path,
+          'the members would wait forever for themselves',
+        ),
+      );
     if (this.clients) checkHasNamespace('connect', release, construct, metadata);
     if (release.namespace !== undefined || metadata.namespace === undefined) return;
     refuse({

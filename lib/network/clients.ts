@@ -3,7 +3,7 @@ import { Construct, type IConstruct } from 'constructs';
 import { checkType, type k8s, refuse } from '../core';
 import type { Release } from '../server';
 import { hasPodCriteria, isInAllNamespaces, type PlusPods, plusPeer } from './cdk8s-plus';
-import { inNamespace, namespaceLabel, Peer, refuseEmptySelector } from './peer';
+import { namespaceLabel, Peer, refuseEmptySelector, selectNamespace } from './peer';
 import { requireApiObject, Workload } from './workload';
 
 /** The pods of a workload that was passed to `connect()`. */
@@ -64,7 +64,7 @@ function constructPeers(release: Release, construct: IConstruct): Peer[] {
 }
 
 function workloadPeer(release: Release, { object, selector }: Workload): Peer {
-  return Peer.of({ ...inNamespace(object.metadata.namespace, release), podSelector: selector });
+  return Peer.of({ ...selectNamespace(object.metadata.namespace, release), podSelector: selector });
 }
 
 /** Converts cdk8s-plus pods to peers. Their namespaces are given by name, by label, or by both. */
@@ -85,7 +85,7 @@ function plusPodPeers(release: Release, construct: IConstruct, pods: PlusPods): 
   // Without a namespace, cdk8s-plus means the namespace of the chart that the construct is in.
   const chart = Chart.of(construct);
   checkHasNamespace('allowFrom', release, construct, chart);
-  return [Peer.of({ ...inNamespace(chart.namespace, release), podSelector })];
+  return [Peer.of({ ...selectNamespace(chart.namespace, release), podSelector })];
 }
 
 /** Selects pods in one namespace, which must also match `namespaceSelector` if there is one. */
@@ -96,7 +96,7 @@ function namedNamespacePeer(
   podSelector: k8s.LabelSelector,
 ): Peer {
   if (namespaceSelector === undefined || isEmpty(namespaceSelector))
-    return Peer.of({ ...inNamespace(namespace, release), podSelector });
+    return Peer.of({ ...selectNamespace(namespace, release), podSelector });
   const matchLabels = { ...namespaceSelector.matchLabels, ...namespaceLabel(namespace) };
   return Peer.of({ namespaceSelector: { ...namespaceSelector, matchLabels }, podSelector });
 }

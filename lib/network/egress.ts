@@ -2,7 +2,7 @@ import { ApiObject, Names } from 'cdk8s';
 import { isDnsName, k8s } from '../core';
 import type { Release } from '../server';
 import { type Destination, dnsPortRules, portRules } from './network-policy';
-import { inNamespace, namespaceLabel } from './peer';
+import { namespaceLabel, selectNamespace } from './peer';
 import type { Workload } from './workload';
 
 export const COMPONENT_LABEL = 'app.kubernetes.io/component';
@@ -34,7 +34,7 @@ export function allowEgress(
   const id = policyId(release, destinations);
   const hasPolicy = construct.node.tryFindChild(id) !== undefined;
   if (hasPolicy) return;
-  const namespace = inNamespace(release.namespace, object.metadata);
+  const namespace = selectNamespace(release.namespace, object.metadata);
   const rules = destinations.map(({ labels, ports }) => ({
     to: [{ ...namespace, podSelector: { matchLabels: labels } }],
     ports: portRules(ports),

@@ -61,9 +61,9 @@ export interface Destination {
 /** The traffic that a server's pods need, besides that from clients. */
 export interface ServerTraffic {
   /** The labels of the release's pods that connect to the server's client ports. */
-  readonly callers: StringMap[];
-  /** The ports on which the server's pods connect to each other, unless they are in `callers`. */
-  readonly peerPorts?: number[];
+  readonly internalClients: StringMap[];
+  /** The ports on which the server's pods connect to each other, unless they are in `internalClients`. */
+  readonly podToPodPorts?: number[];
   readonly metricsPorts: number[];
   readonly egress: k8s.NetworkPolicyEgressRule[];
 }
@@ -77,11 +77,11 @@ export function serverNetworkPolicy(
   network: NetworkSettings,
   metadata: k8s.ObjectMeta,
   { labels, ports }: Destination,
-  { callers, peerPorts = [], metricsPorts, egress }: ServerTraffic,
+  { internalClients, podToPodPorts = [], metricsPorts, egress }: ServerTraffic,
 ): ApiObjectProps | undefined {
   const ingress = () => [
-    ...ingressFrom([podsWith(labels)], peerPorts),
-    ...ingressFrom(callers.map(podsWith), ports),
+    ...ingressFrom([podsWith(labels)], podToPodPorts),
+    ...ingressFrom(internalClients.map(podsWith), ports),
     ...ingressFrom(network.clients.peers(), ports),
     ...ingressFrom(network.scrapers, metricsPorts),
     ...ingressFrom(network.jobs, [...ports, ...metricsPorts]),
@@ -94,7 +94,7 @@ export interface JobTraffic {
   /** The release's pods that it connects to. */
   readonly destinations: Destination[];
   /** Whether it also connects to arbitrary addresses, inside or outside the cluster. */
-  readonly anywhere?: boolean;
+  readonly needsAllEgress?: boolean;
   /** The ports that the members, and only they, may connect to. */
   readonly ports?: number[];
 }
@@ -109,12 +109,12 @@ export function jobNetworkPolicy(
   network: NetworkSettings,
   metadata: k8s.ObjectMeta,
   labels: StringMap,
-  { destinations, anywhere, ports = [] }: JobTraffic,
+  { destinations, needsAllEgress, ports = [] }: JobTraffic,
 ): ApiObjectProps | undefined {
   const egress = destinations.map(egressTo);
   // An empty list allows all ports. A policy matches a pod's port, but a URL gives only its
   // Service's port. This also covers AWS STS and the node's credential endpoints.
-  if (anywhere) egress.push({ ports: [] });
+  if (needsAllEgress) egress.push({ ports: [] });
   const ingress = () => ingressFrom([podsWith(group.selectorLabels)], ports);
   return buildPolicy(network, metadata, labels, { ingress, egress });
 }

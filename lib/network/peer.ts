@@ -131,7 +131,7 @@ export function namespaceLabel(namespace: string): StringMap {
 }
 
 /** A peer's namespace selector, omitted if the policy is in the same namespace. */
-export function inNamespace(
+export function selectNamespace(
   namespace: string | undefined,
   policy: { readonly namespace?: string },
 ): k8s.NetworkPolicyPeer {

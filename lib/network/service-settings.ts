@@ -69,7 +69,7 @@ function firstFamilySpec({ ipFamilies = [] }: CommonServicesProps): k8s.ServiceS
 const EXTERNAL_TYPES: string[] = [RedisServiceType.NODE_PORT, RedisServiceType.LOAD_BALANCER];
 
 /** Warns about Services that offer a release without authentication to any outside address. */
-export function warnOfOpenServices(
+export function findOpenServiceWarnings(
   services: { readonly [name: string]: ServiceSettings | undefined },
   { credentials, encryption }: SecuritySettings,
 ): string[] {

@@ -17,7 +17,7 @@ export function headlessService(
     selector: release.selectorLabels,
     ports: clientPorts(ports),
   };
-  return service(release.metadata(release.headlessServiceName), spec, settings);
+  return buildService(release.metadata(release.headlessServiceName), spec, settings);
 }
 
 /**
@@ -34,7 +34,7 @@ export function memberServices(
   return group.memberNames.map((member) => {
     const selector = { ...group.selectorLabels, 'statefulset.kubernetes.io/pod-name': member };
     const spec = { publishNotReadyAddresses: true, selector, ports: clientPorts(group.ports) };
-    return service(release.metadata(member, group.annotations), spec, settings);
+    return buildService(release.metadata(member, group.annotations), spec, settings);
   });
 }
 
@@ -45,15 +45,15 @@ export function clientService(
   settings: ServiceSettings,
 ): ApiObjectProps {
   const spec = { selector: release.selectorLabels, ports: clientPorts(ports) };
-  return service(release.metadata(release.name), spec, settings);
+  return buildService(release.metadata(release.name), spec, settings);
 }
 
 function clientPorts(ports: NamedPorts): k8s.ServicePort[] {
-  return Object.entries(ports).map(([name, port]) => clientPort(name, port));
+  return Object.entries(ports).map(([name, port]) => servicePort(name, port));
 }
 
 /** A Service with the labels, annotations and settings that the user adds. */
-export function service(
+export function buildService(
   metadata: k8s.ObjectMeta,
   spec: k8s.ServiceSpec,
   settings: ServiceSettings,
@@ -77,7 +77,7 @@ export function service(
  * protocol from the name's prefix or from `appProtocol`. It is `tcp` rather than `redis`, because
  * their Redis filters handle only commands, and would break replication.
  */
-export function clientPort(name: string, port: number, target = name): k8s.ServicePort {
+export function servicePort(name: string, port: number, target = name): k8s.ServicePort {
   return {
     name,
     port,

@@ -5,7 +5,7 @@ import { ApiObject, App, Names, type ResolutionContext } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
 import {
   isLabelValue,
-  isOfRelease,
+  isPartOfRelease,
   k8s,
   type Refusal,
   refusalText,
@@ -41,7 +41,7 @@ interface PodTemplate {
 }
 
 /** What `connect()` adds to a workload's pods. */
-export interface Additions {
+export interface PodAdditions {
   readonly env: k8s.EnvVar[];
   /** The names of the containers that get `env`; undefined for the default. */
   readonly containers?: string[];
@@ -75,7 +75,7 @@ export class Workload {
    *
    * @throws at synth, if a container does not exist or already has one of the variables
    */
-  public add(additions: Additions): void {
+  public add(additions: PodAdditions): void {
     // A class from `cdk8s import` converts its fields to their Kubernetes names after the resolvers
     // have run. Any other object needs the additions in their final form.
     const isImportedClass = 'manifest' in this.object.constructor;
@@ -145,7 +145,7 @@ export class Workload {
     const { kind, node } = this.object;
     const template = this.renderPodTemplate();
     if (template?.spec?.containers === undefined)
-      return [refusalText(notAWorkload(this.method, node.path, `a ${kind} has no pods`))];
+      return [refusalText(invalidWorkloadRefusal(this.method, node.path, `a ${kind} has no pods`))];
     const selectorLabels = this.selector.matchLabels ?? {};
     const podLabels = template.metadata?.labels ?? {};
     const changedKeys = Object.keys(selectorLabels).filter(
@@ -177,7 +177,7 @@ function podTemplatePath(kind: string): string[] {
   }
 }
 
-function toKubernetesNames({ env, containers, waitContainer }: Additions): Additions {
+function toKubernetesNames({ env, containers, waitContainer }: PodAdditions): PodAdditions {
   return {
     env: env.map((variable) => k8s.toJson_EnvVar(variable) as k8s.EnvVar),
     containers,
@@ -191,7 +191,7 @@ function withClientLabel(template: PodTemplate, value: string): PodTemplate {
   return { ...template, metadata: { ...metadata, labels } };
 }
 
-function withAdditions(spec: PodSpec, additions: Additions): PodSpec {
+function withAdditions(spec: PodSpec, additions: PodAdditions): PodSpec {
   const { env, waitContainer } = additions;
   const containers = resolveList(spec.containers);
   const initContainers = resolveList(spec.initContainers);
@@ -287,18 +287,22 @@ function unusedName(name: string, taken: string[]): string {
  * @throws if the construct is not one object, or is part of a release
  */
 export function requireApiObject(method: string, construct: IConstruct): ApiObject {
-  if (Construct.isConstruct(construct) && isOfRelease(construct))
-    refuse(notAWorkload(method, construct.node.path, 'the construct is part of a release'));
+  if (Construct.isConstruct(construct) && isPartOfRelease(construct))
+    refuse(
+      invalidWorkloadRefusal(method, construct.node.path, 'the construct is part of a release'),
+    );
   try {
     return ApiObject.of(construct);
   } catch {
     const got = construct?.node?.path ?? construct;
-    return refuse(notAWorkload(method, got, 'the construct is not a single Kubernetes object'));
+    return refuse(
+      invalidWorkloadRefusal(method, got, 'the construct is not a single Kubernetes object'),
+    );
   }
 }
 
 /** The refusal for a construct that `connect()` or `allowFrom()` cannot treat as a workload. */
-export function notAWorkload(method: string, got: unknown, reason: string): Refusal {
+export function invalidWorkloadRefusal(method: string, got: unknown, reason: string): Refusal {
   return {
     prop: method,
     reason,

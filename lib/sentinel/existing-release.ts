@@ -188,7 +188,7 @@ export class ExistingRelease extends Construct implements IRedis {
   }
 
   public toNetworkPolicyPeerConfig(): any {
-    return this.access.peer();
+    return this.access.networkPolicyPeer();
   }
 
   public toPodSelector(): any {

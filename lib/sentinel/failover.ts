@@ -1,4 +1,4 @@
-import { durationText, parseDuration, refuse, wholeNumber } from '../core';
+import { durationText, parseDuration, refuse, requireWholeNumber } from '../core';
 import type { FailoverProps } from './failover-props';
 
 /** The resolved `failover` prop. */
@@ -45,12 +45,12 @@ export function resolveFailover(members: number, props: FailoverProps = {}): Fai
 
 function resolveQuorum(members: number, { quorum }: FailoverProps): number {
   const majority = Math.floor(members / 2) + 1;
-  return wholeNumber('failover.quorum', quorum ?? majority, {
+  return requireWholeNumber('failover.quorum', quorum ?? majority, {
     minimum: majority,
     maximum: Math.max(1, members - 1),
-    below:
+    tooSmallReason:
       'a minority of Sentinels could declare the master down while the majority can still reach it',
-    above:
+    tooLargeReason:
       "too few Sentinels would be left to fail over when the master's pod fails, and that pod " +
       'could return with older data and overwrite the replicas',
   });
@@ -112,18 +112,22 @@ function resolveMinReplicasToWrite(
   { minReplicasToWrite, allowMinorityWrites }: FailoverProps,
 ): number {
   const majorityWithoutMaster = Math.floor(members / 2);
-  return wholeNumber('failover.minReplicasToWrite', minReplicasToWrite ?? majorityWithoutMaster, {
-    minimum: allowMinorityWrites ? 0 : majorityWithoutMaster,
-    maximum: members - 1,
-    below:
-      'a master on the minority side of a network partition would still accept writes, and all ' +
-      'of them would be lost',
-    above: 'the master would never accept a write: it has at most members - 1 replicas',
-    fix: allowMinorityWrites
-      ? undefined
-      : 'leave it out to use the default, or set failover.allowMinorityWrites: true to accept ' +
-        'the data loss',
-  });
+  return requireWholeNumber(
+    'failover.minReplicasToWrite',
+    minReplicasToWrite ?? majorityWithoutMaster,
+    {
+      minimum: allowMinorityWrites ? 0 : majorityWithoutMaster,
+      maximum: members - 1,
+      tooSmallReason:
+        'a master on the minority side of a network partition would still accept writes, and all ' +
+        'of them would be lost',
+      tooLargeReason: 'the master would never accept a write: it has at most members - 1 replicas',
+      fix: allowMinorityWrites
+        ? undefined
+        : 'leave it out to use the default, or set failover.allowMinorityWrites: true to accept ' +
+          'the data loss',
+    },
+  );
 }
 
 /**

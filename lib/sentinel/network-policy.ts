@@ -12,7 +12,7 @@ export function memberNetworkPolicy(
 ): ApiObjectProps | undefined {
   const members = groupDestination(release.group);
   return serverNetworkPolicy(network, release.metadata(release.policyName), members, {
-    callers: release.hasProxy ? [members.labels, release.proxyLabels] : [members.labels],
+    internalClients: release.hasProxy ? [members.labels, release.proxyLabels] : [members.labels],
     metricsPorts,
     egress: [egressTo(members), ...parts.flatMap((part) => part.egress ?? [])],
   });

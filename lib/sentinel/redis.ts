@@ -2,10 +2,10 @@ import { type ApiObject, type ApiObjectProps, Chart } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
 import { RedisJob } from '../backup';
 import {
-  apiObject,
-  optionalObject,
+  checkConflictsAtSynth,
+  createObject,
+  createOptionalObject,
   printWarnings,
-  refuseConflicts,
   VersionedConfigMap,
 } from '../core';
 import { clientService, headlessService, memberServices, type Peer } from '../network';
@@ -129,7 +129,7 @@ export class Redis extends Construct implements IRedis {
     const { proxy, backup, restore, copy, verification } = resolved;
     const { pod } = members;
     const addOptional = (childId: string, manifest?: ApiObjectProps) =>
-      optionalObject(this, childId, manifest);
+      createOptionalObject(this, childId, manifest);
 
     this.name = release.name;
     this.warnings = resolved.warnings;
@@ -151,7 +151,7 @@ export class Redis extends Construct implements IRedis {
     );
     const perMember = new Construct(this, 'MemberServices');
     this.memberServices = memberServices(release, release.group, services.members).map(
-      (manifest, ordinal) => apiObject(perMember, String(ordinal), manifest),
+      (manifest, ordinal) => createObject(perMember, String(ordinal), manifest),
     );
     this.clientService = addOptional(
       'ClientService',
@@ -180,12 +180,12 @@ export class Redis extends Construct implements IRedis {
       'PodDisruptionBudget',
       memberDisruptionBudget(release.metadata(release.policyName), release.group),
     );
-    this.statefulSet = apiObject(this, 'StatefulSet', statefulSet(members, configMap.reference));
+    this.statefulSet = createObject(this, 'StatefulSet', statefulSet(members, configMap.reference));
     this.verification = verification && RedisJob._create(this, 'Verification', verification);
     this.copy = copy && RedisJob._create(this, 'Copy', copy);
     this.backup = backup && RedisJob._create(this, 'Backup', backup);
 
-    refuseConflicts(this, release);
+    checkConflictsAtSynth(this, release);
     printWarnings(this);
     this.node.defaultChild = this.statefulSet;
   }
@@ -233,7 +233,7 @@ export class Redis extends Construct implements IRedis {
   }
 
   public toNetworkPolicyPeerConfig(): any {
-    return this.access.peer();
+    return this.access.networkPolicyPeer();
   }
 
   public toPodSelector(): any {

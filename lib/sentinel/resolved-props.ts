@@ -6,16 +6,16 @@ import {
   resolveBackup,
 } from '../backup';
 import {
-  checkFiles,
   checkNamespaces,
   checkType,
   type Descriptor,
   ifEnabled,
   type PodPart,
+  requireLiteralFiles,
   type StringMap,
 } from '../core';
-import { type MetricsSettings, type MonitoringManifests, resolveExporters } from '../metrics';
-import { type NetworkSettings, resolveNetwork, warnOfOpenServices } from '../network';
+import { exportersPodPart, type MetricsSettings, type MonitoringManifests } from '../metrics';
+import { findOpenServiceWarnings, type NetworkSettings, resolveNetwork } from '../network';
 import {
   checkMounts,
   describeGroup,
@@ -115,7 +115,7 @@ export function resolveProps(
   // The network and monitoring. The proxy has metrics even if the members have no exporters.
   const hasMetrics = metrics.enabled || release.hasProxy;
   const network = resolveNetwork(hasMetrics, jobLabels(release, props), props.networkPolicy);
-  const proxy = proxyProps && resolveProxy(release, security, proxyProps, metrics.encrypted);
+  const proxy = proxyProps && resolveProxy(release, security, proxyProps, metrics.usesHttps);
   const allServices = resolveServices(release, props.services);
   const replication = resolveReplication(release, encryption, allServices, props);
   checkDataSurvivesPromotion(release, isDurable({ persistent, settings }));
@@ -140,7 +140,7 @@ export function resolveProps(
   const parts = [
     credentials.podPart,
     encryption.podPart,
-    resolveExporters(metrics, security, resources.exporter, pod.imagePullPolicy),
+    exportersPodPart(metrics, security, resources.exporter, pod.imagePullPolicy),
     extras,
     replication?.part ?? {},
     jobs.restore?.part ?? {},
@@ -164,12 +164,12 @@ export function resolveProps(
     monitoring,
     proxy,
     ...jobs,
-    files: checkFiles(withFilesOfParts(files, parts)),
+    files: requireLiteralFiles(withFilesOfParts(files, parts)),
     warnings: [
       ...warnings,
       ...sentinelConfig.warnings,
       ...(replication?.warnings ?? []),
-      ...warnOfOpenServices(
+      ...findOpenServiceWarnings(
         { client: services.client, master: services.master, replicas: services.replicas },
         security,
       ),

@@ -1,12 +1,12 @@
 import type { ApiObjectProps } from 'cdk8s';
 import { refuse } from '../core';
 import {
+  buildService,
   type CommonServicesSettings,
-  clientPort,
   resolveClientService,
   resolveCommonServices,
   type ServiceSettings,
-  service,
+  servicePort,
 } from '../network';
 import type { SentinelRelease } from './release';
 import type { ServicesProps } from './services-props';
@@ -81,6 +81,6 @@ export function directMasterService(
   { directMaster: name, master }: ServicesSettings,
 ): ApiObjectProps | undefined {
   if (name === undefined || master === undefined) return undefined;
-  const ports = [clientPort('tcp-redis', release.redisPort)];
-  return service(release.metadata(name), { selector: release.selectorLabels, ports }, master);
+  const ports = [servicePort('tcp-redis', release.redisPort)];
+  return buildService(release.metadata(name), { selector: release.selectorLabels, ports }, master);
 }

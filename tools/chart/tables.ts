@@ -19,7 +19,7 @@ import * as core from '../../lib/core';
 import { UNITS } from '../../lib/core/checks/limits';
 import { PLAIN_TYPES } from '../../lib/core/checks/plain-types';
 import { readFormat, resolveLimits } from '../../lib/core/checks/resolve-limits';
-import { NO_CHOICE } from '../../lib/core/checks/type';
+import { INVALID_CHOICE } from '../../lib/core/checks/type';
 import { listHints } from '../../lib/core/checks/unknown-fields';
 import { runbookUrl } from '../../lib/metrics/alerts/runbooks';
 import { OPTION_RULES, RESERVED_ENV } from '../../lib/metrics/exporter-options';
@@ -77,7 +77,12 @@ const KINDS = Object.entries({ string: '', bool: true, int64: 1, float64: 0.5 })
 function describeScalar(type: string) {
   if (type in ENUMS) {
     const allowed = [...spellings(type).values()].join(', ');
-    return { kinds: ['string'], oneOf: Object.entries(ENUMS[type]).flat(), allowed, ...NO_CHOICE };
+    return {
+      kinds: ['string'],
+      oneOf: Object.entries(ENUMS[type]).flat(),
+      allowed,
+      ...INVALID_CHOICE,
+    };
   }
   const { accepts, allowed, fix } = PLAIN_TYPES[type];
   const kinds = KINDS.filter(([, value]) => accepts(value)).map(([kind]) => kind);

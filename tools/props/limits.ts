@@ -6,7 +6,7 @@ import { parse } from 'yaml';
 import { inYaml } from '../../cli/release-file/notation';
 import type { Declaration, Limit } from '../../data/limit';
 import { K8S_FIELDS } from '../../data/props';
-import { LARGEST } from '../../lib/core';
+import { MAX_INT32 } from '../../lib/core';
 import { resolveLimits } from '../../lib/core/checks/resolve-limits';
 import { allProps, compactType, typeNamed } from './assembly';
 
@@ -61,7 +61,7 @@ const escapeMarkdown = (text: string) => text.replace(/[\\*_~[\]]/g, '\\$&');
 export function describeConstraints(prop: spec.Property): string {
   const { all } = resolveLimits('', readLimits(prop));
   const texts = all
-    .filter(({ maximum }) => maximum !== LARGEST)
+    .filter(({ maximum }) => maximum !== MAX_INT32)
     .map(({ allowed }) => escapeMarkdown(allowed));
   return [...new Set(texts), prop.docs?.custom?.constraint].filter(Boolean).join('; ');
 }

@@ -6,9 +6,9 @@ import {
   CPU_UNITS,
   DURATION_UNITS,
   durationText,
-  measure,
   SIZE_UNITS,
   sizeText,
+  toBaseUnit,
   type Units,
 } from '../kubernetes';
 import { hasToken, refuse } from '../refusal';
@@ -114,7 +114,8 @@ function hasAllowedForm({ pattern, except, maxLength }: Limit, text: string): bo
 }
 
 function isInRange({ minimum, maximum }: Limit, units: Units | undefined, value: unknown): boolean {
-  const toNumber = (amount: unknown) => (units ? measure(String(amount), units) : Number(amount));
+  const toNumber = (amount: unknown) =>
+    units ? toBaseUnit(String(amount), units) : Number(amount);
   const isLargeEnough = minimum === undefined || toNumber(value) >= toNumber(minimum);
   const isSmallEnough = maximum === undefined || toNumber(value) <= toNumber(maximum);
   return isLargeEnough && isSmallEnough;

@@ -2,7 +2,7 @@
 // Synth checks values against that list, and the schemas and the Helm chart are generated from it.
 
 import type { Declaration, Limit } from '../../../data/limit';
-import { LARGEST } from '../refusal';
+import { MAX_INT32 } from '../refusal';
 import { FORMATS } from './formats';
 import { baseType } from './type-notation';
 
@@ -59,19 +59,19 @@ function completeLimits(limits: readonly Partial<Limit>[]): Limit[] {
       completed.push(complete);
       continue;
     }
-    completed.push(requireWholeNumber(complete), complete);
+    completed.push(wholeNumberLimit(complete), complete);
     if (maximum === undefined) completed.push(...require32Bits(complete));
   }
   return completed;
 }
 
-function requireWholeNumber({ field, allowed, fix }: Limit): Limit {
+function wholeNumberLimit({ field, allowed, fix }: Limit): Limit {
   return { field, whole: true, reason: 'must be a whole number', allowed, fix };
 }
 
 function require32Bits({ field, minimum, fix }: Limit): Limit[] {
-  const allowed = describeRange(minimum, LARGEST);
-  return completeLimits([{ field, maximum: LARGEST, allowed, fix }]);
+  const allowed = describeRange(minimum, MAX_INT32);
+  return completeLimits([{ field, maximum: MAX_INT32, allowed, fix }]);
 }
 
 /** A bound is a number, or a quantity with its unit, such as `16Mi`. */

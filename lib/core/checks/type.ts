@@ -24,7 +24,7 @@ interface UncheckedObject {
 }
 
 /** The refusal of a value that is none of an enum's members. The Helm chart uses it too. */
-export const NO_CHOICE = {
+export const INVALID_CHOICE = {
   reason: 'not one of the choices',
   fix: 'use one of these, or leave it out',
 };
@@ -98,10 +98,10 @@ function refuseChoice(path: string, value: unknown, choices: readonly Choice[]):
   const similar = choices.find(isSimilar);
   return refuse({
     prop: path,
-    reason: NO_CHOICE.reason,
+    reason: INVALID_CHOICE.reason,
     got: value,
     allowed: choices.map(({ code }) => code).join(', '),
-    fix: similar === undefined ? NO_CHOICE.fix : `write ${similar.code}`,
+    fix: similar === undefined ? INVALID_CHOICE.fix : `write ${similar.code}`,
   });
 }
 

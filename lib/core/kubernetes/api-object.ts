@@ -3,15 +3,15 @@ import type { Construct } from 'constructs';
 import { escapeForHelm } from './helm';
 
 /** Creates one of a release's objects. */
-export function apiObject(scope: Construct, id: string, manifest: ApiObjectProps): ApiObject {
+export function createObject(scope: Construct, id: string, manifest: ApiObjectProps): ApiObject {
   return new ApiObject(scope, id, escapeForHelm(scope, manifest));
 }
 
 /** Creates an object from a manifest, if there is one. */
-export function optionalObject(
+export function createOptionalObject(
   scope: Construct,
   id: string,
   manifest: ApiObjectProps | undefined,
 ): ApiObject | undefined {
-  return manifest && apiObject(scope, id, manifest);
+  return manifest && createObject(scope, id, manifest);
 }

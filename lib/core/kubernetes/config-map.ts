@@ -9,14 +9,14 @@ import { lazy } from './lazy';
 import { ignoreLeftover, preventPruning } from './pruning';
 
 /** Stops Flux from substituting `${...}` in scripts. */
-export const UNCHANGED_BY_FLUX = { 'kustomize.toolkit.fluxcd.io/substitute': 'disabled' };
+export const DISABLE_FLUX_SUBSTITUTION = { 'kustomize.toolkit.fluxcd.io/substitute': 'disabled' };
 
 /**
  * Checks the files of a `VersionedConfigMap`.
  *
  * @throws if one has an AWS CDK token: its value could change without changing the hash
  */
-export function checkFiles(files: StringMap): StringMap {
+export function requireLiteralFiles(files: StringMap): StringMap {
   const fileWithToken = Object.entries(files).find(([, text]) => hasToken(text));
   if (fileWithToken === undefined) return files;
   const [name, text] = fileWithToken;
@@ -42,7 +42,7 @@ export class VersionedConfigMap extends ApiObject {
     const data = sortByName(files);
     // Argo CD and Flux would delete the previous ConfigMap while the old pods still need it.
     const keepAfterUpdate = ignoreLeftover(preventPruning(metadata.annotations));
-    const annotations = { ...keepAfterUpdate, ...UNCHANGED_BY_FLUX };
+    const annotations = { ...keepAfterUpdate, ...DISABLE_FLUX_SUBSTITUTION };
     const props = { metadata: { ...metadata, annotations }, immutable: true, data };
     super(scope, id, escapeForHelm(scope, k8s.KubeConfigMap.manifest(props)));
 

@@ -28,7 +28,7 @@ const validatedApps = new WeakSet<IConstruct>();
  * Has synth check a release for conflicts. Its constructor cannot: the app may add the other object
  * later, or remove ours to replace it.
  */
-export function refuseConflicts(release: IConstruct, identity: NamespacedName): void {
+export function checkConflictsAtSynth(release: IConstruct, identity: NamespacedName): void {
   releases.set(release, identity);
   // One validation for all releases, because cdk8s validates the whole app for each chart.
   const { root } = release.node;
@@ -38,7 +38,7 @@ export function refuseConflicts(release: IConstruct, identity: NamespacedName): 
 }
 
 /** Whether a construct is a release or inside one. */
-export function isOfRelease(construct: IConstruct): boolean {
+export function isPartOfRelease(construct: IConstruct): boolean {
   return findRelease(construct) !== undefined;
 }
 

@@ -1,12 +1,12 @@
 import type { Duration } from 'cdk8s';
-import { measure } from './quantity';
+import { toBaseUnit } from './quantity';
 
 /** The milliseconds in each unit. */
 export const DURATION_UNITS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
 
 /** The milliseconds of a valid duration, such as `30s`. */
 export function parseDuration(given: Duration | string): number {
-  return measure(durationText(given), DURATION_UNITS);
+  return toBaseUnit(durationText(given), DURATION_UNITS);
 }
 
 /**

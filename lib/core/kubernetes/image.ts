@@ -26,7 +26,7 @@ const NAME_AND_VERSION = /^(.*?)((?::[^/]*)?(?:@.*)?)$/;
 const DOCKER_HUB = 'docker.io';
 
 /** Rewrites a Docker Hub image to use the mirror, if there is one. Other images are unchanged. */
-export function mirrored(registry: string | undefined, image: string): string {
+export function applyMirror(registry: string | undefined, image: string): string {
   if (registry === undefined) return image;
   const nameAndVersion = NAME_AND_VERSION.exec(image);
   if (nameAndVersion === null) return image;

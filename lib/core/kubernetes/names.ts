@@ -1,4 +1,4 @@
-import { firstRepeated, hasToken, refuse } from '../refusal';
+import { hasToken, indexOfDuplicate, refuse } from '../refusal';
 
 /** A lowercase DNS name: `redis` or `redis.shop.svc`. */
 export const DNS_NAME = '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*';
@@ -67,7 +67,7 @@ export function checkNames(
       fix: `give the ${kind} another name`,
     });
   }
-  const repeated = firstRepeated(names);
+  const repeated = indexOfDuplicate(names);
   if (repeated < 0) return;
   refuse({
     prop: `${prop}[${repeated}].name`,

@@ -26,19 +26,19 @@ export const SIZE_UNITS = {
 export const CPU_UNITS = { '': 1000, m: 1 };
 
 /** Converts a number with a suffix to the base unit: `2Ki` is 2048 with `SIZE_UNITS`. */
-export function measure(text: string, units: Units): number {
+export function toBaseUnit(text: string, units: Units): number {
   const suffix = text.replace(/^[\d.]+/, '');
   return Number.parseFloat(text) * units[suffix];
 }
 
 /** The whole bytes of a valid size: `512Mi`, `1.5Gi`, `8G`, `1048576`. */
 export function parseBytes(given: Size | string): number {
-  return Math.floor(measure(sizeText(given), SIZE_UNITS));
+  return Math.floor(toBaseUnit(sizeText(given), SIZE_UNITS));
 }
 
 /** The millicores of a valid CPU quantity: `250m` is 250, `1.5` is 1500. */
 export function parseMillicores(text: string): number {
-  return Math.round(measure(text, CPU_UNITS));
+  return Math.round(toBaseUnit(text, CPU_UNITS));
 }
 
 /** Formats a size as a Kubernetes quantity. */
@@ -55,7 +55,7 @@ export function toQuantity(given: Size | string): k8s.Quantity {
 }
 
 /** Formats bytes without rounding: `512Mi`, or `8 bytes`. */
-export function exactBytes(bytes: number): string {
+export function formatExactBytes(bytes: number): string {
   return bytes % MEBIBYTE === 0 ? formatBytes(bytes) : `${bytes} bytes`;
 }
 

@@ -33,7 +33,7 @@ export interface AlertRules {
 export const FAILOVER_SECONDS = '{{failover-seconds + 2 * scrape-seconds}}';
 
 /** Returns the PromQL selector for a metric, such as `redis_up{namespace="shop",job="redis"}`. */
-export type Series = (metric: string, ...matchers: string[]) => string;
+export type SeriesSelector = (metric: string, ...matchers: string[]) => string;
 
 /**
  * Selects the series that are scraped through one of the release's Services. It also matches the
@@ -41,7 +41,7 @@ export type Series = (metric: string, ...matchers: string[]) => string;
  *
  * @param endpoint the name of one of the Service's ports; omit to select all
  */
-export function serviceSeries(service: string, endpoint?: string): Series {
+export function serviceSeries(service: string, endpoint?: string): SeriesSelector {
   const targetMatchers = ['namespace="{{namespace}}"', `job="${service}"`];
   if (endpoint) targetMatchers.push(`endpoint="${endpoint}"`);
   return (metric, ...matchers) => {

@@ -56,7 +56,7 @@ export function resolveCopy(
     resources: { cpuRequest: '100m', memoryRequest: '64Mi', memoryLimit: '512Mi' },
     volumes: volume && [volume],
     mounts: volume && [SOURCE_MOUNT],
-    traffic: { destinations: [groupDestination(release.group)], anywhere: true },
+    traffic: { destinations: [groupDestination(release.group)], needsAllEgress: true },
   });
 }
 

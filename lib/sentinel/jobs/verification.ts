@@ -51,7 +51,7 @@ function addressEnv(
   }
   // A proxy that originates TLS takes plaintext, so redis-cli must not use the members' options.
   if (proxy?.originatesTls) env.push({ name: 'PROXY_OPTIONS', value: '' });
-  if (!metrics.encrypted)
+  if (!metrics.usesHttps)
     env.push({ name: 'METRICS', value: metricsAddresses(release, metrics).join(' ') });
   return env;
 }

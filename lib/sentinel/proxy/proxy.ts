@@ -99,7 +99,7 @@ export function resolveProxy(
   };
   return {
     replicas,
-    image: release.pulled(props.image ?? HAPROXY_IMAGE),
+    image: release.mirroredImage(props.image ?? HAPROXY_IMAGE),
     maxConnections,
     metricsUseTls,
     originatesTls,

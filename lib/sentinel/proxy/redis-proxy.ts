@@ -1,6 +1,6 @@
 import type { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
-import { apiObject, optionalObject, VersionedConfigMap } from '../../core';
+import { createObject, createOptionalObject, VersionedConfigMap } from '../../core';
 import {
   egressTo,
   groupDestination,
@@ -57,7 +57,7 @@ export class RedisProxy extends Construct {
     const metadata = release.proxyMetadata(release.proxyName);
     const files = { 'haproxy.cfg': haproxyCfg(release, proxy, ipFamilies) };
     const policy = serverNetworkPolicy(network, metadata, proxyDestination(release), {
-      callers: [],
+      internalClients: [],
       metricsPorts: [PROXY_METRICS_PORT],
       egress: [egressTo(groupDestination(release.group))],
     });
@@ -68,28 +68,28 @@ export class RedisProxy extends Construct {
 
     const configMap = new VersionedConfigMap(this, 'ConfigMap', metadata, files);
     this.configMap = configMap;
-    this.masterService = optionalObject(
+    this.masterService = createOptionalObject(
       this,
       'MasterService',
       master && roleService(release, 'master', master),
     );
-    this.replicasService = optionalObject(
+    this.replicasService = createOptionalObject(
       this,
       'ReplicasService',
       replicas && roleService(release, 'replicas', replicas),
     );
-    this.metricsService = optionalObject(
+    this.metricsService = createOptionalObject(
       this,
       'MetricsService',
       metrics && proxyMetricsService(release, proxy, metrics),
     );
-    this.networkPolicy = optionalObject(this, 'NetworkPolicy', policy);
-    this.podDisruptionBudget = optionalObject(
+    this.networkPolicy = createOptionalObject(this, 'NetworkPolicy', policy);
+    this.podDisruptionBudget = createOptionalObject(
       this,
       'PodDisruptionBudget',
       proxy.replicas > 1 ? budget : undefined,
     );
-    this.deployment = apiObject(
+    this.deployment = createObject(
       this,
       'Deployment',
       proxyDeployment(release, proxy, pod, configMap.reference),

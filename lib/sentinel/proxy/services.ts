@@ -1,6 +1,6 @@
 import type { ApiObjectProps } from 'cdk8s';
 import { metricsService, REDIS_ENDPOINT } from '../../metrics';
-import { clientPort, type ServiceSettings, service } from '../../network';
+import { buildService, type ServiceSettings, servicePort } from '../../network';
 import type { SentinelRelease } from '../release';
 import { PROXY_METRICS_PORT, type ProxySettings } from './proxy';
 
@@ -10,10 +10,10 @@ export function roleService(
   role: 'master' | 'replicas',
   settings: ServiceSettings,
 ): ApiObjectProps {
-  const ports = [clientPort('tcp-redis', release.redisPort, `tcp-${role}`)];
+  const ports = [servicePort('tcp-redis', release.redisPort, `tcp-${role}`)];
   const name = role === 'master' ? release.masterServiceName : release.replicasServiceName;
   const metadata = release.proxyMetadata(name);
-  return service(metadata, { selector: release.proxyLabels, ports }, settings);
+  return buildService(metadata, { selector: release.proxyLabels, ports }, settings);
 }
 
 /** Builds the `<name>-proxy-metrics` Service, which the release's ServiceMonitor also selects. */

@@ -1,4 +1,4 @@
-import { firstRepeated, refuse } from '../../core';
+import { indexOfDuplicate, refuse } from '../../core';
 
 /** One config file line: a directive name and its arguments in redis.conf syntax. */
 export interface Directive {
@@ -202,7 +202,7 @@ function settingName(name: string, firstArgument: string): string {
  * @throws if two keys are spellings of the same directive
  */
 export function checkNoDuplicateDirectives(directives: UserDirective[]): void {
-  const repeated = firstRepeated(directives.map(({ setting }) => setting));
+  const repeated = indexOfDuplicate(directives.map(({ setting }) => setting));
   if (repeated < 0) return;
   const { prop, value, setting } = directives[repeated];
   refuse({

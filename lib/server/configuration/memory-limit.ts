@@ -1,5 +1,5 @@
 import type { Size } from 'cdk8s';
-import { exactBytes, formatBytes, MEBIBYTE, parseBytes, refuse } from '../../core';
+import { formatBytes, formatExactBytes, MEBIBYTE, parseBytes, refuse } from '../../core';
 import {
   type Buffers,
   type MemorySettings,
@@ -78,7 +78,7 @@ function refuseTooLittleData({ maxmemory, backlog }: MemorySettings, inputs: Mem
     return refuse({
       prop: BACKLOG_PROP,
       reason,
-      got: exactBytes(backlog),
+      got: formatExactBytes(backlog),
       allowed: `with this backlog, a maxmemory of at least ${smallest}`,
       fix: 'lower it, or raise maxmemory',
     });
@@ -86,7 +86,7 @@ function refuseTooLittleData({ maxmemory, backlog }: MemorySettings, inputs: Mem
   return refuse({
     prop: 'maxmemory',
     reason,
-    got: exactBytes(maxmemory),
+    got: formatExactBytes(maxmemory),
     allowed: `at least ${smallest}`,
     fix: 'raise it, or leave it out to derive it from the memory limit',
   });
@@ -98,7 +98,7 @@ function refuseLimit(plan: MemorySettings, inputs: MemoryProps, givenMaxmemory?:
   return refuse({
     ...propToBlame(inputs, givenMaxmemory),
     reason: `the container would exceed its memory limit: ${describeUsage(plan, volumeInMemory)}`,
-    allowed: `a memory limit of at least ${needed} (it is ${exactBytes(limit)})`,
+    allowed: `a memory limit of at least ${needed} (it is ${formatExactBytes(limit)})`,
   });
 }
 
@@ -126,19 +126,19 @@ function propToBlame(
   const raiseLimit = 'raise resources.redis.memoryLimit';
   const lowerOrRaise = `lower it, or ${raiseLimit}`;
   if (backlog !== undefined && wouldFit({ ...inputs, backlog: undefined }, maxmemory)) {
-    return { prop: BACKLOG_PROP, got: exactBytes(backlog), fix: lowerOrRaise };
+    return { prop: BACKLOG_PROP, got: formatExactBytes(backlog), fix: lowerOrRaise };
   }
   if (replicaBuffer !== undefined && wouldFit({ ...inputs, replicaBuffer: undefined }, maxmemory)) {
-    return { prop: REPLICA_BUFFER_PROP, got: exactBytes(replicaBuffer), fix: lowerOrRaise };
+    return { prop: REPLICA_BUFFER_PROP, got: formatExactBytes(replicaBuffer), fix: lowerOrRaise };
   }
   if (maxmemory !== undefined && wouldFit(inputs)) {
     return {
       prop: 'maxmemory',
-      got: exactBytes(maxmemory),
+      got: formatExactBytes(maxmemory),
       fix: `${raiseLimit}, or leave maxmemory out to derive it from the memory limit`,
     };
   }
-  return { prop: 'resources.redis.memoryLimit', got: exactBytes(limit), fix: raiseLimit };
+  return { prop: 'resources.redis.memoryLimit', got: formatExactBytes(limit), fix: raiseLimit };
 }
 
 /** Whether the plan for a maxmemory, by default the smallest possible one, fits the limit. */

@@ -1,5 +1,5 @@
 import type { Size } from 'cdk8s';
-import { exactBytes, formatBytes, MEBIBYTE, refuse } from '../../core';
+import { formatBytes, formatExactBytes, MEBIBYTE, refuse } from '../../core';
 import {
   type Buffers,
   type MemorySettings,
@@ -153,7 +153,7 @@ function refuseVolume(
     reason:
       `the volume is too small for ${volumeContent(files)}, and a full ` +
       'volume makes a member fail',
-    got: exactBytes(volume.size),
+    got: formatExactBytes(volume.size),
     allowed: `at least ${formatBytes(needed)}, for a maxmemory of ${formatBytes(maxmemory)}`,
     fix: fixes.join(', or '),
   });

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import type { k8s, PodPart } from '../../core';
-import { firstRepeated, refuse } from '../../core';
+import { indexOfDuplicate, refuse } from '../../core';
 import type { RedisPodProps } from './pod-props';
 
 /** The root, and the paths at which the release mounts its own volumes. */
@@ -80,7 +80,7 @@ function checkPathsNotReserved(prop: string, paths: string[]): void {
 }
 
 function checkPathsUnique(prop: string, paths: string[]): void {
-  const repeated = firstRepeated(paths);
+  const repeated = indexOfDuplicate(paths);
   if (repeated < 0) return;
   refuse({
     prop: `${prop}[${repeated}].mountPath`,

@@ -1,4 +1,4 @@
-import { firstRepeated, type k8s, type ReplicaGroup, refuse, type StringMap } from '../../core';
+import { indexOfDuplicate, type k8s, type ReplicaGroup, refuse, type StringMap } from '../../core';
 
 /** Whether members may share a node. */
 export enum AntiAffinity {
@@ -216,7 +216,7 @@ function checkConstraintsUnique(
   const pairs = [...zoneConstraints, ...userConstraints].map(
     (constraint) => `${constraint.topologyKey} ${constraint.whenUnsatisfiable}`,
   );
-  const repeated = firstRepeated(pairs);
+  const repeated = indexOfDuplicate(pairs);
   if (repeated < 0) return;
   const userIndex = repeated - zoneConstraints.length;
   refuse({

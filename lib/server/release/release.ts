@@ -23,6 +23,6 @@ export abstract class Release extends ReleaseIdentity {
     const namespace = props.namespace ?? chartNamespace;
     super({ ...props, id, namespace, topology, version: engine.version });
     this.engine = engine;
-    this.image = this.pulled(engine.image);
+    this.image = this.mirroredImage(engine.image);
   }
 }

@@ -1,4 +1,4 @@
-import { firstRepeated, refuse, secretName } from '../../core';
+import { indexOfDuplicate, refuse, secretName } from '../../core';
 import { AclAccess, type AclRights } from './access';
 import type { AclProps, AclUserProps } from './acl-props';
 import { readOnlyRule, readWriteRule } from './acl-syntax';
@@ -95,7 +95,7 @@ export function selectUser(
 }
 
 function checkNamesUnique(names: string[]): void {
-  const repeated = firstRepeated(names);
+  const repeated = indexOfDuplicate(names);
   if (repeated < 0) return;
   refuse({
     prop: `auth.users[${repeated}].name`,

@@ -2,7 +2,7 @@
 // password can log in as either user. Each key `<key>` also has an optional `<key>-other`, which
 // holds the same user's second password during a rotation.
 
-import { firstRepeated, refuse } from '../../core';
+import { indexOfDuplicate, refuse } from '../../core';
 import type { SecretReference } from './secret-reference';
 
 /** The keys with the passwords of the exporter and the proxy, in the release's Secret. */
@@ -54,7 +54,7 @@ function checkNotInternalKey(internal: SecretReference, users: SecretReference[]
 }
 
 function checkKeysUnique(users: SecretReference[]): void {
-  const index = firstRepeated(users.map(({ name, key }) => `${name}/${key}`));
+  const index = indexOfDuplicate(users.map(({ name, key }) => `${name}/${key}`));
   if (index < 0) return;
   refuse({
     prop: `auth.users[${index}].key`,

@@ -1,5 +1,5 @@
 import type { RedisProps } from '../../../../lib';
-import { firstRepeated, refuse, wholeNumber } from '../../../../lib/core/refusal';
+import { indexOfDuplicate, refuse, requireWholeNumber } from '../../../../lib/core/refusal';
 import { refusal, refusalForm, render } from '../../../support';
 
 describe('refuse', () => {
@@ -68,24 +68,24 @@ describe('a password in a directive', () => {
   });
 });
 
-describe('firstRepeated', () => {
+describe('indexOfDuplicate', () => {
   it.each([
     [[], -1],
     [['a', 'A', 'b'], -1],
     [['a', 'b', 'b', 'a'], 2],
     [[6379, 26379, 6379], 2],
   ])('of %j is %i', (values, index) => {
-    expect(firstRepeated(values)).toBe(index);
+    expect(indexOfDuplicate(values)).toBe(index);
   });
 });
 
-describe('wholeNumber', () => {
+describe('requireWholeNumber', () => {
   const range = { minimum: 1, maximum: 3 };
 
   it('returns a number in its range, the ends included', () => {
-    expect(wholeNumber('p', 1, range)).toBe(1);
-    expect(wholeNumber('p', 3, range)).toBe(3);
-    expect(wholeNumber('p', 1e9, { minimum: 1 })).toBe(1e9);
+    expect(requireWholeNumber('p', 1, range)).toBe(1);
+    expect(requireWholeNumber('p', 3, range)).toBe(3);
+    expect(requireWholeNumber('p', 1e9, { minimum: 1 })).toBe(1e9);
   });
 
   it.each([
@@ -95,22 +95,26 @@ describe('wholeNumber', () => {
     [Number.NaN, 'must be a whole number'],
     [Number.POSITIVE_INFINITY, 'must be a whole number'],
   ])('fails for %p', (value, problem) => {
-    expect(refusal(() => wholeNumber('p', value, range))).toBe(
+    expect(refusal(() => requireWholeNumber('p', value, range))).toBe(
       `p: ${problem} (got ${value}, allowed: a whole number from 1 to 3); leave it out to use ` +
         'the default',
     );
   });
 
   it('fails with the reason that applies, and without an upper bound says so', () => {
-    const reasons = { minimum: 2, below: 'nothing would happen', above: 'too much would happen' };
-    expect(refusal(() => wholeNumber('p', 1, reasons))).toBe(
+    const reasons = {
+      minimum: 2,
+      tooSmallReason: 'nothing would happen',
+      tooLargeReason: 'too much would happen',
+    };
+    expect(refusal(() => requireWholeNumber('p', 1, reasons))).toBe(
       'p: nothing would happen (got 1, allowed: a whole number of at least 2); leave it out to ' +
         'use the default',
     );
-    expect(refusal(() => wholeNumber('p', 1e12, reasons))).toContain(
+    expect(refusal(() => requireWholeNumber('p', 1e12, reasons))).toContain(
       'p: too much would happen (got 1000000000000, ',
     );
-    expect(refusal(() => wholeNumber('p', 2.5, reasons))).toContain(
+    expect(refusal(() => requireWholeNumber('p', 2.5, reasons))).toContain(
       'p: must be a whole number (got 2.5, ',
     );
   });

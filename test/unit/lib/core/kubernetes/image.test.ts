@@ -1,4 +1,4 @@
-import { mirrored } from '../../../../../lib/core/kubernetes';
+import { applyMirror } from '../../../../../lib/core/kubernetes';
 import { refusal, refusalForm } from '../../../../support';
 import { inFormat } from '../formats';
 
@@ -99,7 +99,7 @@ describe('imageRegistry', () => {
   });
 });
 
-describe('mirrored', () => {
+describe('applyMirror', () => {
   it.each([
     ['redis:8.0', 'a.b/mirror/library/redis:8.0'],
     ['docker.io/library/redis:8.0', 'a.b/mirror/library/redis:8.0'],
@@ -111,8 +111,8 @@ describe('mirrored', () => {
       `a.b/mirror/oliver006/redis_exporter@${digest}`,
     ],
   ])('pulls %s from the mirror', (image, expected) => {
-    expect(mirrored('a.b/mirror', image)).toBe(expected);
-    expect(mirrored(undefined, image)).toBe(image);
+    expect(applyMirror('a.b/mirror', image)).toBe(expected);
+    expect(applyMirror(undefined, image)).toBe(image);
   });
 
   it.each([
@@ -121,6 +121,6 @@ describe('mirrored', () => {
     'quay.io/oliver006/redis_exporter:v1',
     'registry:5000/library/redis:8',
   ])('leaves %s where it is', (image) => {
-    expect(mirrored('a.b/mirror', image)).toBe(image);
+    expect(applyMirror('a.b/mirror', image)).toBe(image);
   });
 });

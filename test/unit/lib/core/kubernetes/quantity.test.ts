@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import {
-  exactBytes,
   formatBytes,
+  formatExactBytes,
   MEBIBYTE,
   parseBytes,
   parseMillicores,
@@ -63,7 +63,7 @@ describe('parseBytes', () => {
     [8, '8 bytes'],
     [1e9, '1000000000 bytes'],
   ])('shows %d bytes without rounding', (bytes, text) => {
-    expect(exactBytes(bytes)).toBe(text);
+    expect(formatExactBytes(bytes)).toBe(text);
   });
 
   it('reads back what formatBytes writes, rounded up to a mebibyte', () => {
