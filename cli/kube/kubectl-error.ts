@@ -100,9 +100,9 @@ function classifyLastLine(line: string): [Failure, message: string] {
 
 /**
  * A handler for `catch` that turns these kubectl failures (by default, all) into undefined, and
- * rethrows any other error: `await kubectl.list('nodes').catch(unless('forbidden'))`.
+ * rethrows any other error: `await kubectl.list('nodes').catch(ignoreFailure('forbidden'))`.
  */
-export function unless(...failures: Failure[]): (error: unknown) => undefined {
+export function ignoreFailure(...failures: Failure[]): (error: unknown) => undefined {
   return (error) => {
     if (!(error instanceof KubectlError)) throw error;
     if (failures.length > 0 && !failures.includes(error.failure)) throw error;
@@ -111,7 +111,7 @@ export function unless(...failures: Failure[]): (error: unknown) => undefined {
 }
 
 /** A handler for `catch` that puts the message of a failed kubectl or script into a sentence. */
-export function explain(sentence: (reason: string) => string): (error: unknown) => never {
+export function rewordFailure(sentence: (reason: string) => string): (error: unknown) => never {
   return (error) => {
     if (!(error instanceof KubectlError)) throw error;
     throw new CommandError(sentence(error.message));

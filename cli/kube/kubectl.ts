@@ -7,7 +7,7 @@ import {
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { KubectlError, toKubectlError, unless } from './kubectl-error';
+import { ignoreFailure, KubectlError, toKubectlError } from './kubectl-error';
 import type { KubeObject, Resource, Resources } from './objects';
 
 export interface RunOptions {
@@ -66,7 +66,7 @@ export class Kubectl {
   public async target(): Promise<{ readonly context: string; readonly namespace: string }> {
     // In a pod, kubectl uses the service account and has no context.
     const config = await this.json<KubeConfig>(['config', 'view', '--minify']).catch(
-      unless('other'),
+      ignoreFailure('other'),
     );
     const current = config?.contexts?.[0];
     return {

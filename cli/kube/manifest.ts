@@ -7,7 +7,7 @@ import { COMPONENT_LABEL, filterKind, type KubeObject, type StatefulSet } from '
 export const releaseName = (object: KubeObject | null) => object?.metadata?.labels?.[RELEASE_LABEL];
 
 /** Whether an object belongs to a release of this library. */
-export const isOfRelease = (object: KubeObject | null) => releaseName(object) !== undefined;
+export const hasReleaseLabel = (object: KubeObject | null) => releaseName(object) !== undefined;
 
 /** The JSON that a client-side apply has recorded. A server-side apply adds no such record. */
 export const lastApplied = ({ metadata }: KubeObject) =>
@@ -28,19 +28,19 @@ export const objectNames = (objects: readonly KubeObject[]) =>
 const HASH = /-[0-9a-f]{8}$/;
 
 /** Whether an object is a ConfigMap whose name ends with a hash of its content. */
-export const isVersioned = ({ kind, metadata }: KubeObject) =>
+export const isHashedConfigMap = ({ kind, metadata }: KubeObject) =>
   kind === 'ConfigMap' && HASH.test(metadata.name);
 
 /**
  * The objects that the last apply declared. Excludes the ConfigMaps of earlier revisions, and Jobs
  * created from the backup CronJob, whether on schedule or manually.
  */
-export function declared(objects: readonly KubeObject[]): KubeObject[] {
+export function filterDeclared(objects: readonly KubeObject[]): KubeObject[] {
   const applied = objects.filter((object) => !isSpawnedJob(object));
   // The current ConfigMap is the one whose name occurs in the spec of some workload.
   const specs = JSON.stringify(applied.map((object) => ('spec' in object ? object.spec : {})));
   const isInUse = ({ metadata }: KubeObject) => specs.includes(`"${metadata.name}"`);
-  return applied.filter((object) => !isVersioned(object) || isInUse(object));
+  return applied.filter((object) => !isHashedConfigMap(object) || isInUse(object));
 }
 
 function isSpawnedJob({ kind, metadata }: KubeObject): boolean {
@@ -68,7 +68,7 @@ export function pairObjects<T extends KubeObject>(
 }
 
 /** The objects of the first list that are not in the second one. */
-export function without<T extends KubeObject>(
+export function subtractObjects<T extends KubeObject>(
   objects: readonly T[],
   excluded: readonly KubeObject[],
 ): T[] {
@@ -76,7 +76,7 @@ export function without<T extends KubeObject>(
 }
 
 /** The first StatefulSet of each release. */
-export function firstSets(objects: readonly KubeObject[]): StatefulSet[] {
+export function firstStatefulSets(objects: readonly KubeObject[]): StatefulSet[] {
   const sets = filterKind(objects, 'StatefulSet');
   const firstOfRelease = (set: StatefulSet) => sets.find((first) => isSameRelease(set, first));
   return sets.filter((set) => set === firstOfRelease(set));

@@ -93,7 +93,7 @@ const EXPONENTS: { readonly [prefix: string]: number } = {
 };
 
 /** The bytes in a Kubernetes quantity; NaN if it is none. */
-export function bytes(text: unknown): number {
+export function parseQuantity(text: unknown): number {
   const match = QUANTITY.exec(String(text));
   if (match === null) return Number.NaN;
   const [, digits, prefix, binary] = match;

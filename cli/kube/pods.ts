@@ -16,11 +16,11 @@ export const podRevision = (pod: Pod | undefined) =>
   pod?.metadata.labels?.['controller-revision-hash'];
 
 /** Whether a node's kubelet has stopped reporting to the API server. */
-export const isLost = (node: Node | undefined) =>
+export const isNodeLost = (node: Node | undefined) =>
   findCondition(node, 'Ready')?.status === 'Unknown';
 
 /** The node of a pod that is scheduled but that no kubelet has started. It may have just failed. */
-export const silentNode = (pod: Pod | undefined) =>
+export const findUnstartedPodNode = (pod: Pod | undefined) =>
   pod?.status.startTime ? undefined : pod?.spec?.nodeName;
 
 /** Why a pod is unscheduled or a container can't start. */
@@ -29,7 +29,7 @@ export function waitingMessage(pod: Pod | undefined): string | undefined {
     .map(({ state }) => state?.waiting)
     .find((state) => state?.message && state.reason !== 'CrashLoopBackOff');
   const message = findCondition(pod, 'PodScheduled')?.message ?? waiting?.message;
-  return message && shorten(message);
+  return message && shortenMessage(message);
 }
 
 const LONGEST_REASON = 160;
@@ -41,7 +41,7 @@ const SENTENCE_END = /\.(?: |$)/;
  * The first sentence of a message from Kubernetes. Of a long chain of wrapped errors, the first
  * link says what failed, and the last ones say why.
  */
-export function shorten(message: string): string {
+export function shortenMessage(message: string): string {
   const [sentence] = printable(message).split(SENTENCE_END);
   if (sentence.length <= LONGEST_REASON) return sentence;
   const [first, ...links] = sentence.split(': ');
@@ -58,7 +58,7 @@ export interface PodState {
 
 export function podState(pod: Pod | undefined, node?: Node): PodState {
   if (pod === undefined) return { state: 'starting', pod: 'does not exist' };
-  if (isLost(node))
+  if (isNodeLost(node))
     return { state: 'node-lost', pod: `its node ${pod.spec.nodeName} is not responding` };
   const message = pod.metadata.deletionTimestamp ? 'Terminating' : waitingMessage(pod);
   if (message !== undefined) return { state: 'down', pod: message };

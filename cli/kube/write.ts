@@ -4,7 +4,7 @@
 
 import { RELEASE_LABEL } from '../../lib/internal';
 import type { Kubectl } from './kubectl';
-import { isOfRelease, lastApplied, pairObjects } from './manifest';
+import { hasReleaseLabel, lastApplied, pairObjects } from './manifest';
 import type { KubeObject } from './objects';
 
 const APPLY = ['apply'];
@@ -29,7 +29,7 @@ interface Batch {
  * @param live the objects on the cluster, with their managed fields
  * @param replaced the live objects that keep none of their fields
  */
-export async function write(
+export async function writeManifests(
   kubectl: Kubectl,
   live: readonly KubeObject[],
   manifests: readonly KubeObject[],
@@ -73,7 +73,7 @@ function chooseCommand(
 ): readonly string[] {
   if (existing === undefined) return APPLY;
   if (replaced.includes(existing)) return REPLACE;
-  if (!isOfRelease(existing) || existing.kind === 'Job') return APPLY;
+  if (!hasReleaseLabel(existing) || existing.kind === 'Job') return APPLY;
 
   const installer = findServerSideInstaller(existing);
   // The API server keeps the record of a client-side apply up to date, but only for `kubectl`.

@@ -3,19 +3,19 @@
 import { Engine } from '../../lib';
 import { engineWarning, findRefusal } from '../../lib/internal';
 import {
-  bytes,
   type Claim,
   type ContainerStatus,
   containerStatuses,
   findCondition,
+  ignoreFailure,
   isReady,
   type Kubectl,
   KubectlError,
   type Pod,
+  parseQuantity,
   secretUses,
-  shorten,
+  shortenMessage,
   stripLogPrefix,
-  unless,
   waitingMessage,
 } from '../kube';
 import { inYaml } from '../release-file';
@@ -94,7 +94,9 @@ export async function readLogTail(
   const flags = ['--tail=20'];
   // Between crashes, the current log has not reached the error yet.
   if (hasCrashed && container.state?.running) flags.push('--previous');
-  const log = await kubectl.logs(pod.metadata.name, container.name, ...flags).catch(unless());
+  const log = await kubectl
+    .logs(pod.metadata.name, container.name, ...flags)
+    .catch(ignoreFailure());
   const nonBlankLines = log?.match(/.*\S.*/g);
   const count = isWaiting && !hasCrashed ? 1 : LOG_TAIL_LINES;
   return nonBlankLines?.slice(-count).map((line) => printable(stripLogPrefix(line)));
@@ -110,9 +112,11 @@ function findFailingContainer(pod: Pod): ContainerStatus | undefined {
 /** An object's latest warning event, such as why a StatefulSet cannot create a pod. */
 export async function readWarning(kubectl: Kubectl, uid: string): Promise<string | undefined> {
   const filter = `--field-selector=involvedObject.uid=${uid},type=Warning`;
-  const events = await kubectl.list('events', filter, '--sort-by=.lastTimestamp').catch(unless());
+  const events = await kubectl
+    .list('events', filter, '--sort-by=.lastTimestamp')
+    .catch(ignoreFailure());
   const last = events?.filter(({ reason }) => reason !== 'FailedScheduling').at(-1);
-  return last && shorten(String(last.message ?? last.reason));
+  return last && shortenMessage(String(last.message ?? last.reason));
 }
 
 /** Whether a pod is not going to become ready by itself. */
@@ -142,7 +146,7 @@ export function findSmallClaims(
     const memberClaims = claims.filter(({ metadata }) => names.includes(metadata.name));
     for (const { metadata, status } of memberClaims) {
       const capacity = status?.capacity?.storage;
-      if (capacity && bytes(capacity) < bytes(wanted))
+      if (capacity && parseQuantity(capacity) < parseQuantity(wanted))
         small.push({ name: metadata.name, capacity, wanted });
     }
   }

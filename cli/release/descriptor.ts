@@ -6,7 +6,7 @@ import type { StatefulSet } from '../kube';
 export type { Descriptor };
 
 /** The error for a release that a later version of the library has rendered. */
-export const tooNew = (what: string) =>
+export const tooNewError = (what: string) =>
   new CommandError(`${what}, which this command line does not know; upgrade ${PROGRAM}`);
 
 /**
@@ -25,6 +25,6 @@ export function readDescriptor({ metadata, spec }: StatefulSet): Descriptor {
     );
   }
   if (descriptor.version > DESCRIPTOR_VERSION)
-    throw tooNew(`${metadata.name} has a descriptor of version ${descriptor.version}`);
+    throw tooNewError(`${metadata.name} has a descriptor of version ${descriptor.version}`);
   return descriptor;
 }

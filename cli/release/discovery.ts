@@ -3,7 +3,7 @@
 import { RELEASE_LABEL } from '../../lib/internal';
 import { CommandError } from '../errors';
 import {
-  isOfRelease,
+  hasReleaseLabel,
   type Kubectl,
   type KubeObject,
   objectNames,
@@ -54,7 +54,7 @@ const KINDS = [
 ] as const;
 
 /** The release kinds that this cluster supports. */
-export async function kindsOn(kubectl: Kubectl) {
+export async function listSupportedKinds(kubectl: Kubectl) {
   const known = await kubectl.run([
     'api-resources',
     '--verbs=list',
@@ -68,7 +68,7 @@ export const releaseSelector = (name: string) => `--selector=${RELEASE_LABEL}=${
 
 /** The StatefulSets of all releases, even of those whose descriptor is too new. */
 export const findStatefulSets = async (kubectl: Kubectl, ...flags: string[]) =>
-  (await kubectl.list('statefulsets.apps', ...flags)).filter(isOfRelease);
+  (await kubectl.list('statefulsets.apps', ...flags)).filter(hasReleaseLabel);
 
 /** The releases in the namespace, or with `--all-namespaces` on the cluster. */
 export async function findReleases(kubectl: Kubectl, ...flags: string[]) {
@@ -133,7 +133,7 @@ const TOOL_MARKS = {
 };
 
 /** The tool that manages an object, which was read with `--show-managed-fields`. */
-export function findManager({ metadata }: Pick<KubeObject, 'metadata'>): string | undefined {
+export function findManagingTool({ metadata }: Pick<KubeObject, 'metadata'>): string | undefined {
   const keys = Object.keys({ ...metadata.labels, ...metadata.annotations });
   const fieldManagers = (metadata.managedFields ?? []).map(({ manager }) => manager);
   const found = new Set([...keys, ...fieldManagers]);
@@ -169,7 +169,7 @@ export function findSyncUnit({ metadata }: Pick<KubeObject, 'metadata'>): string
 /** The StatefulSets of each release. */
 function groupByRelease(sets: readonly StatefulSet[]): StatefulSet[][] {
   const releases = new Map<string, StatefulSet[]>();
-  for (const set of sets.filter(isOfRelease)) {
+  for (const set of sets.filter(hasReleaseLabel)) {
     const key = `${set.metadata.namespace}/${releaseName(set)}`;
     releases.set(key, [...(releases.get(key) ?? []), set]);
   }

@@ -14,7 +14,10 @@ const RETURN_SECONDS = 600;
  * @param failoverObstacle why the topology could not fail over; undefined if it could
  * @returns why the release is not healthy; undefined if it is
  */
-export function checkHealth({ members }: Observed, failoverObstacle?: string): string | undefined {
+export function findUnhealthyReason(
+  { members }: Observed,
+  failoverObstacle?: string,
+): string | undefined {
   const down = members.find((member) => !isUp(member));
   if (down === undefined) return failoverObstacle;
   if (down.state === 'running') return `${down.name} is not ready`;
@@ -65,7 +68,7 @@ export function hasNothingToReport(status: ReleaseStatus): boolean {
 }
 
 /** Whether most members are running but could not be queried, as without exec permission. */
-export function isHidden({ members }: Observed): boolean {
+export function areMostMembersUnprobed({ members }: Observed): boolean {
   const hidden = members.filter(({ state, probed }) => state === 'running' && !probed);
   return hidden.length > members.length / 2;
 }

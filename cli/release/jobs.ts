@@ -10,7 +10,10 @@ import {
 import type { JobStatus } from './status';
 
 /** A component's Jobs or pods. */
-export function newestFirst<T extends Job | Pod>(component: string, objects: readonly T[]): T[] {
+export function listNewestFirst<T extends Job | Pod>(
+  component: string,
+  objects: readonly T[],
+): T[] {
   return objects
     .filter(({ metadata }) => metadata.labels?.[COMPONENT_LABEL] === component)
     .sort((a, b) => b.metadata.creationTimestamp.localeCompare(a.metadata.creationTimestamp));

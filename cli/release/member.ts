@@ -15,7 +15,7 @@ export const scriptCommand = (name: string, ...args: readonly string[]) => [
 ];
 
 /** The command that runs redis-cli, logged in and with the release's TLS settings. */
-export const cliCommand = (...args: readonly string[]) => scriptCommand('cli.sh', ...args);
+export const redisCliCommand = (...args: readonly string[]) => scriptCommand('cli.sh', ...args);
 
 /**
  * The command that runs shell code, which can use the functions of the release's scripts.
@@ -30,7 +30,7 @@ export function shellCommand(code: string, name = 'sh', ...args: readonly string
 const PASSWORDS_DIR = '/run/redis/passwords';
 
 /** The arguments for kubectl that print a password which a member still has. */
-export function printPasswordCommand(pod: string, user: string): string[] {
+export function printPasswordArguments(pod: string, user: string): string[] {
   return ['exec', pod, '-c', 'redis', '--', 'cat', `${PASSWORDS_DIR}/${user}`];
 }
 
@@ -50,7 +50,7 @@ export class Member {
 
   /** Sends a command to the server, and returns the reply, which may be an error message. */
   public async send(...command: readonly string[]): Promise<string> {
-    return (await this.kubectl.exec(this.pod, cliCommand(...command), this.options)).trim();
+    return (await this.kubectl.exec(this.pod, redisCliCommand(...command), this.options)).trim();
   }
 
   public async info(...sections: readonly string[]): Promise<Info> {

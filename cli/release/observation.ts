@@ -4,7 +4,7 @@ import { cliCommand, guide } from '../command';
 import {
   type CronJob,
   findCondition,
-  isLost,
+  isNodeLost,
   isReady,
   type Job,
   type Kubectl,
@@ -26,8 +26,8 @@ import {
   readLogTail,
   readWarning,
 } from './causes';
-import { findManager, type InstalledRelease } from './discovery';
-import { jobResult, jobStatus, newestFirst } from './jobs';
+import { findManagingTool, type InstalledRelease } from './discovery';
+import { jobResult, jobStatus, listNewestFirst } from './jobs';
 import { MemberProbe, type ProbeSections, probeCommand } from './probe';
 import { canRollBack } from './revisions';
 import type { BackupResult, JobStatus, MemberStatus, Observed, Usage } from './status';
@@ -106,7 +106,7 @@ export async function observe(
   const observed: Observed = {
     name: release.name,
     namespace: release.namespace,
-    managedBy: findManager(groups[0].statefulSet),
+    managedBy: findManagingTool(groups[0].statefulSet),
     canRollBack: update?.stuckAt ? await canRollBack(kubectl, release.name) : undefined,
     hasSource: release.descriptor.source ? true : undefined,
     engine: engines.join(' and ') || undefined,
@@ -137,7 +137,7 @@ async function readMember(
     return { name, statefulSet, logTail: warning === undefined ? undefined : [warning] };
   }
   const node = findByName(context.nodes, pod.spec.nodeName);
-  if (isLost(node)) return { name, statefulSet, pod, node };
+  if (isNodeLost(node)) return { name, statefulSet, pod, node };
   const probe = await runProbe(pod, context);
   const isWaiting = probe?.section('started') === 'no';
   const logTail = await readLogTail(kubectl, pod, { isWaiting });
@@ -198,7 +198,7 @@ function backupStatus(
   jobs: readonly Job[],
   pods: readonly Pod[],
 ): Observed['backups'] {
-  const message = jobResult(newestFirst('backup', pods));
+  const message = jobResult(listNewestFirst('backup', pods));
   const result: BackupResult | undefined = message ? JSON.parse(message) : undefined;
   const lastBeforeRestore = cronJob.metadata.annotations?.[RESTORED_ANNOTATION];
   return {
@@ -215,12 +215,12 @@ function newestJob(
   jobs: readonly Job[],
   pods: readonly Pod[],
 ): JobStatus | undefined {
-  const job = newestFirst(component, jobs).at(0);
+  const job = listNewestFirst(component, jobs).at(0);
   if (job === undefined) return undefined;
   const attempts = pods.filter(
     ({ metadata }) => metadata.labels?.['job-name'] === job.metadata.name,
   );
-  return jobStatus(job, newestFirst(component, attempts));
+  return jobStatus(job, listNewestFirst(component, attempts));
 }
 
 function updateStatus(
@@ -246,7 +246,7 @@ function isUpdating({ statefulSet, pod }: MemberReading): boolean {
 
 /** Whether the member's pod has the newest revision, and is ready. */
 function isUpdated({ statefulSet, pod, node }: MemberReading): boolean {
-  if (hasStaleStatus(statefulSet) || !isReady(pod) || isLost(node)) return false;
+  if (hasStaleStatus(statefulSet) || !isReady(pod) || isNodeLost(node)) return false;
   return podRevision(pod) === statefulSet.status?.updateRevision;
 }
 
@@ -283,7 +283,7 @@ function memberStatus(reading: MemberReading, moved: boolean): MemberStatus {
     moved,
     probed: probe !== undefined,
     ready: findCondition(pod, 'Ready')?.status === 'True',
-    stuck: isLost(node) || (pod !== undefined && isStuck(pod, isLoading)),
+    stuck: isNodeLost(node) || (pod !== undefined && isStuck(pod, isLoading)),
     logTail,
     node: pod?.spec.nodeName,
     zone: node?.metadata.labels?.['topology.kubernetes.io/zone'],

@@ -3,7 +3,7 @@
 
 import { X509Certificate } from 'node:crypto';
 import { Info } from './info';
-import { cliCommand, shellCommand } from './member';
+import { redisCliCommand, shellCommand } from './member';
 
 /** Shell code by section name. `query` runs redis-cli, with a timeout in case a server hangs. */
 export type ProbeSections = { readonly [name: string]: string };
@@ -45,7 +45,7 @@ export function probeCommand(extra: ProbeSections): string[] {
   const sections = Object.entries({ ...SECTIONS, ...extra }).map(
     ([name, code]) => `echo '=== ${name}'\n${code}`,
   );
-  const client = cliCommand('"$@"').join(' ');
+  const client = redisCliCommand('"$@"').join(' ');
   const query = `query() { timeout 2 ${client} 2>&1; }`;
   // The final `true` keeps a failure of the last section from failing the whole probe.
   return shellCommand([query, ...sections, 'true'].join('\n'));

@@ -3,7 +3,7 @@
 import { cliCommand, kubectlLine } from '../command';
 import { counted } from '../terminal';
 import { parseBackupName } from './backups';
-import { printPasswordCommand } from './member';
+import { printPasswordArguments } from './member';
 import type { MemberStatus, Observed, Problem, Usage } from './status';
 
 const TWO_WEEKS_MS = 14 * 24 * 3_600_000;
@@ -108,7 +108,7 @@ function checkPassword({ namespace, members }: Observed): Problem[] {
         `join. Put the old one back, which ${outdated.name} still has`,
       page: RECOVER_PASSWORD_PAGE,
       risk: 'password',
-      next: kubectlLine(namespace, ...printPasswordCommand(outdated.name, 'default')),
+      next: kubectlLine(namespace, ...printPasswordArguments(outdated.name, 'default')),
     },
   ];
 }

@@ -3,7 +3,7 @@ import { Engine, EngineFamily } from '../../lib';
 import {
   type Claim,
   filterKind,
-  firstSets,
+  firstStatefulSets,
   isSameRelease,
   type KubeObject,
   type Pod,
@@ -208,7 +208,7 @@ function toSecretKeys({ name: secret, keys }: SecretUse): SecretKey[] {
 
 /** The releases that these objects belong to, each with its first group. */
 export const listReleases = (objects: readonly KubeObject[]) =>
-  firstSets(objects).map((set) => new RenderedRelease(set, objects));
+  firstStatefulSets(objects).map((set) => new RenderedRelease(set, objects));
 
 /** The name of a member's PVC. */
 export const claimName = (pod: string) => `data-${pod}`;

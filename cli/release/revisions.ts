@@ -1,7 +1,7 @@
 // Whether `history` and `rollback` can work, for advice that would name them. Only `apply` records
 // revisions, so a release that was installed with kubectl has none.
 
-import { type Kubectl, unless } from '../kube';
+import { ignoreFailure, type Kubectl } from '../kube';
 
 /** The label of a revision's ConfigMap. Its value is the name of the release. */
 export const HISTORY_LABEL = 'cdk8s-redis-ha/history';
@@ -23,7 +23,7 @@ export async function canRollBack(kubectl: Kubectl, release: string): Promise<bo
 /** The data of each revision's ConfigMap, newest first. Empty if they cannot be read. */
 async function readRevisions(kubectl: Kubectl, release: string) {
   const selector = `--selector=${HISTORY_LABEL}=${release}`;
-  const configMaps = (await kubectl.list('configmaps', selector).catch(unless())) ?? [];
+  const configMaps = (await kubectl.list('configmaps', selector).catch(ignoreFailure())) ?? [];
   return configMaps
     .map(({ data }) => data ?? {})
     .sort((left, right) => Number(right.number) - Number(left.number));

@@ -1,7 +1,7 @@
 // Helpers with which a topology adds to the table of changes.
 
 import { isDeepStrictEqual } from 'node:util';
-import { filterKind, without } from '../kube';
+import { filterKind, subtractObjects } from '../kube';
 import { RenderedRelease, type SecretKey } from '../release';
 import type { Action, Change } from './topology';
 
@@ -37,7 +37,9 @@ export const listSets = ({ objects }: RenderedRelease) => filterKind(objects, 'S
 
 /** The replica groups that only the old manifests have. */
 export const removedGroups = ({ before, after }: Change) =>
-  without(listSets(before), listSets(after)).map((set) => new RenderedRelease(set, before.objects));
+  subtractObjects(listSets(before), listSets(after)).map(
+    (set) => new RenderedRelease(set, before.objects),
+  );
 
 /**
  * The factor by which `maxmemory` must exceed the data, to leave room for client buffers and the

@@ -3,7 +3,7 @@ import {
   type InstalledGroup,
   type InstalledRelease,
   type ReleaseStatus,
-  tooNew,
+  tooNewError,
 } from '../release';
 import { cluster } from './cluster';
 import { sentinel } from './sentinel';
@@ -20,7 +20,7 @@ const TOPOLOGIES: { readonly [name: string]: Topology } = { sentinel, cluster };
 /** @throws CommandError for a topology that is newer than this command line */
 export function selectTopology({ topology, group }: Descriptor): Topology {
   const selected: Topology | undefined = TOPOLOGIES[topology];
-  if (selected === undefined) throw tooNew(`${group.name} has the topology ${topology}`);
+  if (selected === undefined) throw tooNewError(`${group.name} has the topology ${topology}`);
   return selected;
 }
 

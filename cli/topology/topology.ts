@@ -126,7 +126,7 @@ export type RestoreScope = readonly string[] | undefined;
 /** What the helper pod needs in order to load a backup. */
 export interface HelperServer {
   /** True if the helper connects to the members, and false if they connect to the helper. */
-  readonly connects: boolean;
+  readonly connectsToMembers: boolean;
   /** As a Kubernetes quantity. Undefined for the memory of a member. */
   readonly memory?: string;
 }
@@ -139,7 +139,7 @@ export interface RestorePlan {
   /** The snapshots that save the current data first. Empty if there is nothing to lose. */
   readonly sources: readonly BackupSource[];
   /** What clients can't do meanwhile: `Writes`. */
-  readonly stops: string;
+  readonly blockedOperations: string;
   /** A rough rate, if the keys are sent one by one. */
   readonly keysPerSecond?: number;
   /** What else the user should know before agreeing. */
@@ -184,9 +184,11 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
   selectGroup(release: InstalledRelease, option: string): InstalledGroup;
   /**
    * Checks the arguments of redis-cli when the user has not chosen a group. Throws for a command
-   * whose result depends on which master gets it. Returns the warning to show above a prompt.
+   * whose result depends on which master gets it.
    */
-  checkForAnyMaster?(words: readonly string[]): string;
+  checkUntargetedCommand?(words: readonly string[]): void;
+  /** The warning above the interactive prompt of redis-cli when the user has not chosen a group. */
+  readonly untargetedPromptWarning?: string;
 
   /** Reads a release's status, as far as the user's permissions allow. */
   readStatus(release: InstalledRelease): Promise<Status>;
@@ -234,7 +236,7 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
   /** The snapshots that together have all data. */
   backupSources(status: Status): readonly BackupSource[];
   /** Throws if the snapshots that were just taken do not fit together. */
-  checkCopied?(release: InstalledRelease, sources: readonly BackupSource[]): Promise<void>;
+  checkSnapshots?(release: InstalledRelease, sources: readonly BackupSource[]): Promise<void>;
   /** What the user should know about each backup. */
   readonly backupNote?: string;
   /** Says why a restore must wait, if it must. Throws if waiting would not help. */

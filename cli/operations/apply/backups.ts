@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { cliCommand } from '../../command';
 import { CommandError } from '../../errors';
 import { type CronJob, filterKind, type Job, type KubeObject, objectNames } from '../../kube';
-import { findRelease, jobStatus, newestFirst } from '../../release';
+import { findRelease, jobStatus, listNewestFirst } from '../../release';
 import type { Progress } from '../../terminal';
 import { findBlockedJobs, takeBackup } from '../backup';
 import type { Context, Task } from './task';
@@ -34,7 +34,7 @@ function isKnownToWork(cronJob: CronJob, live: readonly KubeObject[]): boolean {
   const liveCronJob = filterKind(live, 'CronJob').at(0);
   if (liveCronJob?.status?.lastSuccessfulTime === undefined) return false;
   if (!isDeepStrictEqual(storeSettings(liveCronJob), storeSettings(cronJob))) return false;
-  const newestJob = newestFirst('backup', filterKind(live, 'Job')).at(0);
+  const newestJob = listNewestFirst('backup', filterKind(live, 'Job')).at(0);
   return newestJob === undefined || jobStatus(newestJob, []).state !== 'failed';
 }
 

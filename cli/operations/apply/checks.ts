@@ -4,6 +4,7 @@ import type { Taint, Toleration } from 'kubernetes-types/core/v1';
 import { CommandError } from '../../errors';
 import {
   findCondition,
+  ignoreFailure,
   isReady,
   type Kubectl,
   KubectlError,
@@ -13,10 +14,9 @@ import {
   type Pod,
   type PodSpec,
   podRevision,
-  unless,
 } from '../../kube';
 import {
-  kindsOn,
+  listSupportedKinds,
   type Problem,
   type ReleaseStatus,
   releaseSelector,
@@ -41,7 +41,7 @@ export async function checkKinds(kubectl: Kubectl, manifests: readonly KubeObjec
   for (const [group, operator] of Object.entries(OPERATORS)) {
     const custom = manifests.filter(({ apiVersion }) => apiVersion.startsWith(`${group}/`));
     if (custom.length === 0) continue;
-    const known: string[] = await kindsOn(kubectl);
+    const known: string[] = await listSupportedKinds(kubectl);
     const unknown = custom.find(({ kind }) => !known.includes(`${kind.toLowerCase()}s.${group}`));
     if (unknown)
       throw new CommandError(
@@ -88,7 +88,7 @@ async function checkCapacity(
 
 /** Checks that there are enough nodes for the required anti-affinity. */
 async function checkNodes({ kubectl, release }: Context): Promise<void> {
-  const nodes = await kubectl.list('nodes').catch(unless('forbidden'));
+  const nodes = await kubectl.list('nodes').catch(ignoreFailure('forbidden'));
   if (nodes === undefined) return;
   const usable = nodes.filter((node) => canRun(node, release.pod));
   const key = release.antiAffinityKey;
@@ -126,7 +126,7 @@ async function checkStorageClass({ kubectl, release }: Context): Promise<void> {
   const wanted = release.claimTemplate?.spec?.storageClassName;
   // An empty name asks for a PersistentVolume that has no class.
   if (release.claimTemplate === undefined || wanted === '') return;
-  const classes = await kubectl.list('storageclasses').catch(unless('forbidden'));
+  const classes = await kubectl.list('storageclasses').catch(ignoreFailure('forbidden'));
   const isWanted = ({ metadata }: KubeObject) =>
     wanted === undefined
       ? metadata.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true'

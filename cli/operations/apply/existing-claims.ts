@@ -2,7 +2,7 @@
 
 import { cliCommand } from '../../command';
 import { CommandError } from '../../errors';
-import { type Claim, isOfRelease, type KubeObject, objectNames } from '../../kube';
+import { type Claim, hasReleaseLabel, type KubeObject, objectNames } from '../../kube';
 import { compareWithKeptData, hasHistory, type RenderedRelease } from '../../release';
 import { type Context, prerequisite, type Task } from './task';
 
@@ -77,7 +77,7 @@ async function mismatchError(
 async function foreignClaimTasks({ kubectl, release }: Context): Promise<Task[]> {
   const all = await kubectl.list('persistentvolumeclaims');
   const used = release.groups.flatMap((group) => all.filter((claim) => group.usesClaim(claim)));
-  const foreign = used.filter((claim) => !isOfRelease(claim));
+  const foreign = used.filter((claim) => !hasReleaseLabel(claim));
   if (foreign.length === 0) return [];
   return [
     prerequisite(

@@ -1,6 +1,6 @@
 import {
   findCondition,
-  isVersioned,
+  isHashedConfigMap,
   type Job,
   type KubeObject,
   objectReference,
@@ -37,10 +37,10 @@ export function leftoverTasks(
 
   const objects = left
     .filter(mayDelete)
-    .filter((object) => !isVersioned(object) && !isRunningJob(object));
+    .filter((object) => !isHashedConfigMap(object) && !isRunningJob(object));
   const configMaps = installed
     .filter(mayDelete)
-    .filter((object) => isVersioned(object) && !isInFile(object));
+    .filter((object) => isHashedConfigMap(object) && !isInFile(object));
   const tasks: Task[] = [];
   if (objects.length > 0) tasks.push(deleteObjectsTask(context, objects));
   if (configMaps.length > 0) tasks.push(deleteConfigMapsTask(context, configMaps));

@@ -1,7 +1,7 @@
 // What an apply asks of, and does to, the running members.
 
 import { CommandError } from '../../errors';
-import { isReady, podRevision, unless } from '../../kube';
+import { ignoreFailure, isReady, podRevision } from '../../kube';
 import { findRelease, Member, type Problem, pollHealth, type ReleaseStatus } from '../../release';
 import { EXEC, readStatus, selectTopology } from '../../topology';
 import type { Group } from './observation';
@@ -44,7 +44,7 @@ export async function readFinalProblems(
   hasChanged: boolean,
 ): Promise<readonly Problem[]> {
   const { kubectl, release } = context;
-  const mayExec = await kubectl.run(['auth', 'can-i', ...EXEC.split(' ')]).catch(unless());
+  const mayExec = await kubectl.run(['auth', 'can-i', ...EXEC.split(' ')]).catch(ignoreFailure());
   if (!mayExec || release.replicas === 0) return [];
   // A release with a source has no master, and so is never healthy.
   const seconds = hasChanged && !release.descriptor.source ? SETTLE_SECONDS : 0;
@@ -78,7 +78,7 @@ const connectTo = ({ kubectl }: Context, pod: string) => new Member(kubectl, pod
 /** Whether a member that stays is a master. Unlike the status, this needs no StatefulSet. */
 export async function hasMaster(context: Context): Promise<boolean> {
   const infos = context.release.memberNames.map((pod) =>
-    connectTo(context, pod).info().catch(unless()),
+    connectTo(context, pod).info().catch(ignoreFailure()),
   );
   return (await Promise.all(infos)).some((info) => info?.role === 'master');
 }
@@ -115,7 +115,9 @@ export async function minReplicasTasks(group: Group): Promise<Task[]> {
 
 /** False also if the member does not answer. */
 async function hasLoweredMinReplicas(context: Context, pod: string): Promise<boolean> {
-  const reply = await connectTo(context, pod).send('CONFIG', 'GET', MIN_REPLICAS).catch(unless());
+  const reply = await connectTo(context, pod)
+    .send('CONFIG', 'GET', MIN_REPLICAS)
+    .catch(ignoreFailure());
   // The reply is the setting's name, followed by its value.
   const value = reply?.match(/\d+$/)?.[0];
   return value !== undefined && Number(value) < context.release.minReplicas;

@@ -3,7 +3,7 @@
 import { CommandError } from '../../errors';
 import {
   type Claim,
-  declared,
+  filterDeclared,
   filterKind,
   type KubeObject,
   lastApplied,
@@ -11,7 +11,7 @@ import {
   pairObjects,
   type StatefulSet,
 } from '../../kube';
-import { findManager } from '../../release';
+import { findManagingTool } from '../../release';
 import type { Change } from '../../topology';
 import {
   type Changes,
@@ -72,7 +72,7 @@ export async function observe(
   const before = hasNamespace ? await readInstalled(kubectl, manifests) : [];
   const sets = filterKind(before, 'StatefulSet');
   // The other tool could revert the apply.
-  const manager = sets.map(findManager).find(Boolean);
+  const manager = sets.map(findManagingTool).find(Boolean);
   if (manager)
     throw new CommandError(
       `${manager} manages ${release.name}, so make the change there; diff shows the steps that ` +
@@ -127,5 +127,5 @@ export function isApplied(before: readonly KubeObject[], after: readonly KubeObj
   const hasChanges = pods.length > 0 || objects.length > 0 || added.length > 0 || taken.length > 0;
   if (hasChanges) return false;
   // A run may have been interrupted between its server-side and its client-side apply.
-  return pairObjects(declared(before), after).every((pair) => lastApplied(pair.before));
+  return pairObjects(filterDeclared(before), after).every((pair) => lastApplied(pair.before));
 }

@@ -1,11 +1,11 @@
 import { guide } from '../../command';
 import {
   type Claim,
-  declared,
-  isOfRelease,
+  filterDeclared,
+  hasReleaseLabel,
   objectNames,
   objectReference,
-  without,
+  subtractObjects,
 } from '../../kube';
 import { releaseSelector } from '../../release';
 import { removedGroups, selectTopology } from '../../topology';
@@ -79,7 +79,7 @@ export async function planApply(
   const update = needsUpdate ? updateTasks(context, observation, volumes) : volumes.expand;
   const waitForData = await waitForDataTasks(context, needsUpdate);
   const replaceVolumes = canReplaceInOnePass(context, observation, volumes) ? [] : volumes.replace;
-  const managed = before.filter(isOfRelease);
+  const managed = before.filter(hasReleaseLabel);
   const tasks = [
     ...checkExistingClaims,
     ...takeoverTasks(observation),
@@ -93,7 +93,7 @@ export async function planApply(
     ...snapshotTasks(context, observation),
     ...restoreMinReplicas.flat(),
     ...replaceVolumes,
-    ...leftoverTasks(context, without(declared(managed), after), managed),
+    ...leftoverTasks(context, subtractObjects(filterDeclared(managed), after), managed),
   ];
   const verifications = backupTasks(context, [...managed, ...running], after);
   if (hasNamespace) await checkPermissions(context, [...tasks, ...verifications]);

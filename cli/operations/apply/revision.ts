@@ -1,4 +1,4 @@
-import { declared, isOfRelease, lastApplied, objectTitle } from '../../kube';
+import { filterDeclared, hasReleaseLabel, lastApplied, objectTitle } from '../../kube';
 import type { Changes } from '../diff';
 import { type Desired, finishRevision, listRevisions, recordRevision } from '../history';
 import type { Observation } from './observation';
@@ -12,7 +12,7 @@ export async function recordChange(
   { kubectl, release: { name } }: Context,
   { desired, before, changes }: Observation,
 ): Promise<void> {
-  const records = declared(before).filter(isOfRelease).map(lastApplied);
+  const records = filterDeclared(before).filter(hasReleaseLabel).map(lastApplied);
   const isInstalled = changes.plans.length > 0;
   const hasAllRecords = records.every((record) => record !== undefined);
   if (isInstalled && hasAllRecords && (await listRevisions(kubectl, name)).length === 0) {

@@ -1,11 +1,11 @@
 import { RELEASE_LABEL } from '../../../lib/internal';
 import { guide, kubectlLine } from '../../command';
 import { CommandError } from '../../errors';
-import { type Kubectl, type Pod, type Resources, unless } from '../../kube';
+import { ignoreFailure, type Kubectl, type Pod, type Resources } from '../../kube';
 import {
   isSameKey,
   listPasswords,
-  printPasswordCommand,
+  printPasswordArguments,
   type RenderedRelease,
   randomPassword,
   type SecretKey,
@@ -39,7 +39,8 @@ export async function secretTasks(
   const reading = readSecrets(kubectl, keys);
   // Many deployers cannot read Secrets. Unless a password must be copied, the apply goes ahead, and
   // a missing Secret surfaces during the rollout.
-  const secrets = copies.length > 0 ? await reading : await reading.catch(unless('forbidden'));
+  const secrets =
+    copies.length > 0 ? await reading : await reading.catch(ignoreFailure('forbidden'));
   if (secrets === undefined) return [];
 
   for (const copy of copies) checkCopy(copy, secrets);
@@ -141,7 +142,7 @@ function checkUnused(
   for (const pod of pods) {
     const user = findUser(pod, key);
     if (user === undefined || pod.status.phase !== 'Running') continue;
-    const print = kubectlLine(namespace, ...printPasswordCommand(pod.metadata.name, user));
+    const print = kubectlLine(namespace, ...printPasswordArguments(pod.metadata.name, user));
     const fromStdin = `--from-file=${key.key}=/dev/stdin`;
     const create = kubectlLine(namespace, 'create', 'secret', 'generic', key.secret, fromStdin);
     const fix = secrets.get(key.secret)

@@ -1,5 +1,5 @@
 import { RELEASE_LABEL } from '../../../lib/internal';
-import { filterKind, isOfRelease, type KubeObject, type Resources } from '../../kube';
+import { filterKind, hasReleaseLabel, type KubeObject, type Resources } from '../../kube';
 import type { Context, Task } from './task';
 
 type NetworkPolicy = Resources['networkpolicies.networking.k8s.io'];
@@ -15,7 +15,7 @@ export function sourcePolicyTasks(
   installed: readonly KubeObject[],
 ): Task[] {
   const foreignPolicies = filterKind(installed, 'NetworkPolicy').filter(
-    (policy) => !isOfRelease(policy),
+    (policy) => !hasReleaseLabel(policy),
   );
   return foreignPolicies.map((policy) => {
     const copy = copyForSource(policy, release.name);

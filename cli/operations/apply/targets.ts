@@ -1,7 +1,13 @@
 // What `apply` and `rollback` are to install: the releases of a file, or an earlier revision.
 
 import { CommandError } from '../../errors';
-import { filterKind, isOfRelease, type Kubectl, type KubeObject, releaseName } from '../../kube';
+import {
+  filterKind,
+  hasReleaseLabel,
+  type Kubectl,
+  type KubeObject,
+  releaseName,
+} from '../../kube';
 import { listReleases, type RenderedRelease } from '../../release';
 import type { Session } from '../../session';
 import { counted } from '../../terminal';
@@ -62,7 +68,7 @@ async function checkSkippedPolicies(
       .in(namespace)
       .get('networkpolicies.networking.k8s.io', metadata.name);
     // A live policy that belongs to a release is not the user's, although it has the same name.
-    if (!live || isOfRelease(live))
+    if (!live || hasReleaseLabel(live))
       throw new CommandError(
         `${name} has no NetworkPolicy, and apply skips your NetworkPolicy ${metadata.name}; ` +
           'create it with kubectl first',

@@ -1,7 +1,14 @@
 // The tasks that update a release: the steps from the table of changes, the apply itself, and the
 // wait for its rollout.
 
-import { filterKind, isOfRelease, isReady, type KubeObject, SERVER_SIDE, write } from '../../kube';
+import {
+  filterKind,
+  hasReleaseLabel,
+  isReady,
+  type KubeObject,
+  SERVER_SIDE,
+  writeManifests,
+} from '../../kube';
 import { Conf } from '../../release';
 import type { Progress } from '../../terminal';
 import { type Action, selectTopology } from '../../topology';
@@ -131,7 +138,7 @@ export function snapshotTasks(context: Context, observation: Observation): Task[
   const isLeftOver =
     context.release.conf.persistence === 'none' &&
     filterKind(before, 'ConfigMap')
-      .filter(isOfRelease)
+      .filter(hasReleaseLabel)
       .some(({ data }) => new Conf(data?.['redis.conf']).hasSnapshots);
   if (!isPlanned && !isLeftOver) return [];
   return groupTasks(context, observation, 'delete-snapshots', groups);
@@ -160,7 +167,7 @@ function applyTask(
       const kubectl = context.kubectl.in(undefined);
       // A client-side apply would merge the selectors of another owner's Services.
       if (takesOverObjects) await kubectl.apply(manifests, ...SERVER_SIDE);
-      await write(kubectl, await readInstalled(kubectl, manifests), manifests);
+      await writeManifests(kubectl, await readInstalled(kubectl, manifests), manifests);
     },
   };
 }

@@ -1,7 +1,7 @@
 // Enlarges the members' PVCs: in place if their StorageClass can, and else by replacing them.
 
 import { CommandError } from '../../errors';
-import { bytes, type Claim, KubectlError, objectNames, unless } from '../../kube';
+import { type Claim, ignoreFailure, KubectlError, objectNames, parseQuantity } from '../../kube';
 import { claimName, requestedSize } from '../../release';
 import type { Progress } from '../../terminal';
 import { EXEC } from '../../topology';
@@ -32,9 +32,9 @@ export async function volumeTasks(groups: readonly Group[]): Promise<VolumeTasks
 }
 
 async function groupVolumeTasks({ context, claims }: Group): Promise<VolumeTasks> {
-  const size = bytes(wantedSize(context));
+  const size = parseQuantity(wantedSize(context));
   const tooSmall = claims.filter(
-    (claim) => claim.status?.phase === 'Bound' && bytes(requestedSize(claim)) < size,
+    (claim) => claim.status?.phase === 'Bound' && parseQuantity(requestedSize(claim)) < size,
   );
   const answers = await Promise.all(tooSmall.map((claim) => canExpand(context, claim)));
   const toExpand = tooSmall.filter((_, index) => answers[index]);
@@ -70,7 +70,7 @@ async function checkReplaceable({ kubectl, release }: Context, claim: Claim): Pr
   const { source } = release.descriptor;
   const className = claim.spec.storageClassName;
   const storageClass = className
-    ? await kubectl.get('storageclasses', className).catch(unless('forbidden'))
+    ? await kubectl.get('storageclasses', className).catch(ignoreFailure('forbidden'))
     : undefined;
   const refusal = (obstacle: string) =>
     new CommandError(

@@ -6,12 +6,12 @@ import {
   type CronJob,
   containerStatuses,
   filterKind,
+  findUnstartedPodNode,
   type Job,
   type Kubectl,
   type KubeObject,
   objectReference,
   type Pod,
-  silentNode,
   waitingMessage,
 } from '../../kube';
 import {
@@ -19,7 +19,7 @@ import {
   type InstalledRelease,
   jobResult,
   jobStatus,
-  newestFirst,
+  listNewestFirst,
   parseBackupName,
 } from '../../release';
 import type { Session } from '../../session';
@@ -80,7 +80,7 @@ export async function takeBackup(
 }
 
 const listUnfinished = (objects: readonly KubeObject[]) =>
-  newestFirst('backup', filterKind(objects, 'Job')).filter(
+  listNewestFirst('backup', filterKind(objects, 'Job')).filter(
     (job) => jobStatus(job, []).state === 'under way',
   );
 
@@ -154,6 +154,6 @@ function describeActivity(pod: Pod | undefined): string | undefined {
 function describeWait(pod: Pod | undefined): string {
   const message = waitingMessage(pod);
   if (message !== undefined) return message;
-  const node = silentNode(pod);
+  const node = findUnstartedPodNode(pod);
   return node ? `its node ${node} is not responding` : 'waiting for its pod';
 }

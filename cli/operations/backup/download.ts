@@ -27,7 +27,7 @@ export async function downloadCurrent(release: InstalledRelease, steps: Steps, t
   const bytes = await steps.step('Downloading', (progress) =>
     saveData(release, sources, file, progress),
   );
-  await topology.checkCopied?.(release, sources).catch((error) => {
+  await topology.checkSnapshots?.(release, sources).catch((error) => {
     rmSync(file);
     throw error;
   });

@@ -16,7 +16,7 @@ import { pipeline } from 'node:stream/promises';
 import { type Pack, pack } from 'tar-stream';
 import { CommandError } from '../../errors';
 import { partialPath } from '../../files';
-import { explain } from '../../kube';
+import { rewordFailure } from '../../kube';
 import type { InstalledRelease } from '../../release';
 import { type Progress, size } from '../../terminal';
 import { type ArchivePart, type BackupSource, formatIndex } from '../../topology';
@@ -196,7 +196,7 @@ function saveMember(
   const transfer: Transfer = async (output) => {
     await kubectl
       .exec(pod, command, { output, seconds: Infinity })
-      .catch(explain((reason) => `${pod} did not send its data: ${reason}`));
+      .catch(rewordFailure((reason) => `${pod} did not send its data: ${reason}`));
     return undefined;
   };
   return saveDump(file, transfer, progress);

@@ -140,7 +140,7 @@ function mountedVolumes(
 export function helperPolicies(
   release: InstalledRelease,
   job: Job,
-  { connects }: HelperServer,
+  { connectsToMembers }: HelperServer,
   existing: readonly Resources['networkpolicies.networking.k8s.io'][],
 ): object[] {
   const memberLabels = release.groups[0].statefulSet.spec.template.metadata.labels ?? {};
@@ -149,8 +149,8 @@ export function helperPolicies(
     .flatMap(({ spec }) => spec.policyTypes);
   const members = { matchLabels: sharedSelectorLabels(release) };
   const helper = { matchLabels: { [HELPER_LABEL]: job.metadata.name } };
-  const client = connects ? helper : members;
-  const server = connects ? members : helper;
+  const client = connectsToMembers ? helper : members;
+  const server = connectsToMembers ? members : helper;
   const ports = [{ port: 6379, protocol: 'TCP' }];
 
   const policies: object[] = [];

@@ -1,6 +1,13 @@
 import { randomBytes } from 'node:crypto';
 import { CommandError } from '../../errors';
-import { type Job, type Kubectl, type Pod, silentNode, unless, waitingMessage } from '../../kube';
+import {
+  findUnstartedPodNode,
+  ignoreFailure,
+  type Job,
+  type Kubectl,
+  type Pod,
+  waitingMessage,
+} from '../../kube';
 import type { InstalledRelease } from '../../release';
 import type { Progress } from '../../terminal';
 import { waitFor } from '../../wait';
@@ -60,7 +67,7 @@ export class Helpers {
     const stop = async () => {
       this.stops.delete(stop);
       clearInterval(renewal);
-      await kubectl.delete([`job/${name}`], '--wait=false').catch(unless());
+      await kubectl.delete([`job/${name}`], '--wait=false').catch(ignoreFailure());
       cancelExitCleanup();
     };
     this.stops.add(stop);
@@ -73,7 +80,9 @@ export class Helpers {
 
     const { metadata, status } = await waitUntilRunning(kubectl, name, progress);
     const renew = () =>
-      kubectl.exec(metadata.name, ['touch', LEASE_FILE], { container: 'helper' }).catch(unless());
+      kubectl
+        .exec(metadata.name, ['touch', LEASE_FILE], { container: 'helper' })
+        .catch(ignoreFailure());
     renewal = setInterval(renew, LEASE_RENEWAL_SECONDS * 1000).unref();
     return { pod: metadata.name, address: String(status.podIP), stop, detach: cancelExitCleanup };
   }
@@ -89,7 +98,7 @@ async function waitUntilRunning(kubectl: Kubectl, job: string, progress: Progres
     if (pod && isRunning(pod)) return pod;
     if (pod === undefined) await checkPodCreation(kubectl, job);
     if (pod?.status.phase === 'Failed') throw startError('it failed');
-    const node = silentNode(pod);
+    const node = findUnstartedPodNode(pod);
     if (node) {
       nodeSilentSince ??= Date.now();
       if (Date.now() - nodeSilentSince > KUBELET_SECONDS * 1000)
@@ -111,7 +120,7 @@ function isRunning({ status }: Pod): boolean {
 /** @throws CommandError if the Job could not create its pod, as when a quota is exhausted */
 async function checkPodCreation(kubectl: Kubectl, job: string): Promise<void> {
   const selector = `--field-selector=involvedObject.name=${job},reason=FailedCreate`;
-  const events = await kubectl.list('events', selector).catch(unless('forbidden'));
+  const events = await kubectl.list('events', selector).catch(ignoreFailure('forbidden'));
   const message = events?.[0]?.message;
   if (message) throw startError(message);
 }

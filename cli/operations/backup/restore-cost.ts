@@ -31,7 +31,7 @@ export function describeRestoreCost(
     const downtime = duration(estimateSeconds(plan, backup, keys));
     lines.push(
       'Every write since the backup was taken is discarded.',
-      `${plan.stops} stop for about ${downtime}, or longer on a slow connection to the cluster.`,
+      `${plan.blockedOperations} stop for about ${downtime}, or longer on a slow connection to the cluster.`,
       `The current data is saved first, to ${savedTo}. Restoring that file undoes this restore.`,
     );
   } else if (backup) {

@@ -1,4 +1,4 @@
-import { unless } from '../../kube';
+import { ignoreFailure } from '../../kube';
 import { type InstalledRelease, RESTORED_ANNOTATION, type ReleaseStatus } from '../../release';
 
 /**
@@ -22,7 +22,7 @@ export async function whileSuspended(
     const patch = JSON.stringify({ metadata: { annotations }, spec });
     return ['patch', 'cronjob', cronJob.metadata.name, '--type=merge', `--patch=${patch}`];
   };
-  const runIfAllowed = (args: string[]) => kubectl.run(args).catch(unless('forbidden'));
+  const runIfAllowed = (args: string[]) => kubectl.run(args).catch(ignoreFailure('forbidden'));
 
   const isSuspendedByUser =
     cronJob.spec.suspend === true && !cronJob.metadata.annotations?.[SUSPENDED_ANNOTATION];

@@ -1,6 +1,6 @@
 import type { Writable } from 'node:stream';
 import { CommandError } from '../../errors';
-import { explain } from '../../kube';
+import { rewordFailure } from '../../kube';
 import { CONFIG_DIR, type InstalledRelease, parseBackupName, rcloneCause } from '../../release';
 import type { Session } from '../../session';
 import { counted, type Steps } from '../../terminal';
@@ -73,7 +73,7 @@ export class Store {
       const helper = await helpers.start(plan, progress);
       const listing = await release.kubectl
         .exec(helper.pod, ['sh', '-c', LIST_SCRIPT], { container: 'helper', seconds: 300 })
-        .catch(explain((reason) => `cannot list the store: ${rcloneCause(reason)}`));
+        .catch(rewordFailure((reason) => `cannot list the store: ${rcloneCause(reason)}`));
       return new Store(release, helper, parseListing(release, listing));
     });
   }
@@ -83,7 +83,9 @@ export class Store {
     const command = ['sh', '-c', 'rclone cat --count "$2" "$STORE/$1"', 'sh', file, String(count)];
     await this.release.kubectl
       .exec(this.helper.pod, command, { container: 'helper', output, signal, seconds: Infinity })
-      .catch(explain((reason) => `cannot read ${file} from the store: ${rcloneCause(reason)}`));
+      .catch(
+        rewordFailure((reason) => `cannot read ${file} from the store: ${rcloneCause(reason)}`),
+      );
   }
 }
 

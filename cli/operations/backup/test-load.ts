@@ -1,7 +1,7 @@
 // Loads a backup into a helper pod, which proves that the members can load it too.
 
 import { CommandError } from '../../errors';
-import { explain, KubectlError } from '../../kube';
+import { KubectlError, rewordFailure } from '../../kube';
 import { parseFields } from '../../release';
 import { type Progress, size } from '../../terminal';
 import type { RestorePlan } from '../../topology';
@@ -47,7 +47,7 @@ export async function testLoad(
     .catch((error) => {
       const wasKilled = error instanceof KubectlError && error.podExitCode === KILLED;
       if (wasKilled) throw new CommandError(refusal("it exceeds the release's memory limit"));
-      return explain(refusal)(error);
+      return rewordFailure(refusal)(error);
     });
 
   const fields = parseFields(output);

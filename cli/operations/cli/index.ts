@@ -3,7 +3,7 @@
 import { buffer } from 'node:stream/consumers';
 import { CommandError } from '../../errors';
 import { KubectlError, type Pod, podState } from '../../kube';
-import { cliCommand, type InstalledGroup, type InstalledRelease } from '../../release';
+import { type InstalledGroup, type InstalledRelease, redisCliCommand } from '../../release';
 import type { Terminal } from '../../terminal';
 import { selectTopology } from '../../topology';
 import { mapInBatches } from '../../wait';
@@ -23,7 +23,8 @@ export async function runClient(
 ): Promise<number> {
   const { group, wantsReplica } = target;
   const topology = selectTopology(release.descriptor);
-  const caveat = group ? undefined : topology.checkForAnyMaster?.(words);
+  if (!group) topology.checkUntargetedCommand?.(words);
+  const caveat = group ? undefined : topology.untargetedPromptWarning;
   const pod = await chooseMember(release, target);
   // A replica would redirect every command, even a write, to a master.
   const options = wantsReplica ? [] : topology.clientOptions;
@@ -38,7 +39,7 @@ export async function runClient(
     if (caveat) terminal.info(caveat);
   }
   const flags = streamFlags(words, terminal);
-  const command = cliCommand(...options, '-e', ...words);
+  const command = redisCliCommand(...options, '-e', ...words);
   return release.kubectl.attach(['exec', pod, '--container=redis', ...flags, '--', ...command]);
 }
 
@@ -60,7 +61,7 @@ async function runPipedCommands(
 ): Promise<number> {
   let exitCode = 0;
   // redis-cli ignores -e for piped commands, and marks errors only in the format of --no-raw.
-  await kubectl.exec(pod, cliCommand(...options, '--no-raw'), {
+  await kubectl.exec(pod, redisCliCommand(...options, '--no-raw'), {
     input: terminal.streams.stdin ?? '',
     seconds: Number.POSITIVE_INFINITY,
     onLine: (line) => {
@@ -94,7 +95,7 @@ export async function runOnMasters(
   let exitCode = 0;
   for (const pod of masters) {
     terminal.info(`${pod}:`);
-    await release.kubectl.exec(pod, cliCommand('-e', ...words), options).catch((error) => {
+    await release.kubectl.exec(pod, redisCliCommand('-e', ...words), options).catch((error) => {
       if (!(error instanceof KubectlError)) throw error;
       terminal.warn(error.message);
       exitCode = 1;

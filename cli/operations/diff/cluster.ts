@@ -3,16 +3,16 @@
 import { guide } from '../../command';
 import { CommandError } from '../../errors';
 import {
-  firstSets,
+  firstStatefulSets,
   type Kubectl,
   type KubeObject,
   type Pair,
   pairObjects,
   releaseName,
-  without,
-  write,
+  subtractObjects,
+  writeManifests,
 } from '../../kube';
-import { kindsOn, releaseSelector } from '../../release';
+import { listSupportedKinds, releaseSelector } from '../../release';
 import { sizeChange, withImmutableFields } from './immutable';
 
 const SHOW_MANAGED_FIELDS = '--show-managed-fields';
@@ -23,9 +23,9 @@ const SHOW_MANAGED_FIELDS = '--show-managed-fields';
  * @throws CommandError if a manifest would replace an object that it must not take over
  */
 export async function readInstalled(kubectl: Kubectl, manifests: readonly KubeObject[]) {
-  const kinds = await kindsOn(kubectl);
+  const kinds = await listSupportedKinds(kubectl);
   // Outside a release's namespace, its label may belong to another release of the same name.
-  const lists = firstSets(manifests).map((set) =>
+  const lists = firstStatefulSets(manifests).map((set) =>
     kubectl
       .in(set.metadata.namespace)
       .list(kinds, releaseSelector(String(releaseName(set))), SHOW_MANAGED_FIELDS),
@@ -34,7 +34,7 @@ export async function readInstalled(kubectl: Kubectl, manifests: readonly KubeOb
   // Objects in other namespaces, and those of other owners, which kubectl finds by name.
   const named = await kubectl
     .in(undefined)
-    .send(without(manifests, labeled), 'get', '--ignore-not-found', SHOW_MANAGED_FIELDS);
+    .send(subtractObjects(manifests, labeled), 'get', '--ignore-not-found', SHOW_MANAGED_FIELDS);
   const installed = [...labeled, ...named];
   for (const pair of pairObjects(installed, manifests)) checkOwner(pair);
   return installed;
@@ -78,7 +78,7 @@ export async function dryRun(
   const replaced = pairs
     .filter(({ before, after }) => sizeChange(before, after) !== 0)
     .map(({ before }) => before);
-  const stored = await write(kubectl.in(undefined), installed, accepted, {
+  const stored = await writeManifests(kubectl.in(undefined), installed, accepted, {
     isDryRun: true,
     replaced,
   });

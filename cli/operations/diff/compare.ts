@@ -5,7 +5,8 @@
 import { guide } from '../../command';
 import {
   filterKind,
-  firstSets,
+  firstStatefulSets,
+  ignoreFailure,
   isSameRelease,
   type Kubectl,
   type KubeObject,
@@ -13,7 +14,6 @@ import {
   pairObjects,
   releaseName,
   type StatefulSet,
-  unless,
 } from '../../kube';
 import {
   findRelease,
@@ -52,7 +52,7 @@ export async function diffCluster(
   const changes = await compareWithRunning(kubectl, unsettled, before, after);
 
   const isNewRelease = ({ release: { statefulSet } }: Installed) =>
-    firstSets(after).includes(statefulSet) &&
+    firstStatefulSets(after).includes(statefulSet) &&
     !changes.plans.some(({ change }) => change.after.statefulSet === statefulSet);
   const newReleases = unsettled.filter(isNewRelease);
   const pruning = await pruningRisks(kubectl, before, after);
@@ -100,7 +100,7 @@ async function lockoutRisks(kubectl: Kubectl, plan: Plan): Promise<string[]> {
   const isOnCluster = before.statefulSet.status !== undefined;
   if (!replacesPods(plan.change) || !isOnCluster) return [];
   const installed = await findRelease(kubectl.in(before.namespace), before.name);
-  const status = await readStatus(installed).catch(unless('forbidden'));
+  const status = await readStatus(installed).catch(ignoreFailure('forbidden'));
   return (status?.problems ?? [])
     .filter((problem) => locksOutNewPods(problem, plan))
     .map(({ what, page }) => `The rollout would not finish, because ${what}. See ${guide(page)}.`);
@@ -120,8 +120,9 @@ function locksOutNewPods({ risk, subject }: Problem, plan: Plan): boolean {
 
 /** One StatefulSet for each release that only the first list has. */
 function releasesOnlyIn(objects: readonly KubeObject[], known: readonly KubeObject[]) {
-  const isKnown = (set: StatefulSet) => firstSets(known).some((other) => isSameRelease(other, set));
-  return firstSets(objects).filter((set) => !isKnown(set));
+  const isKnown = (set: StatefulSet) =>
+    firstStatefulSets(known).some((other) => isSameRelease(other, set));
+  return firstStatefulSets(objects).filter((set) => !isKnown(set));
 }
 
 function removalRisks({ left, plans }: Changes): string[] {
@@ -146,7 +147,7 @@ function namespaceRisks({ plans }: Changes): string[] {
 
 /** The StatefulSets of all releases on the cluster. Undefined if the user may not list them. */
 const findAllSets = (kubectl: Kubectl) =>
-  findStatefulSets(kubectl.in(undefined), '--all-namespaces').catch(unless('forbidden'));
+  findStatefulSets(kubectl.in(undefined), '--all-namespaces').catch(ignoreFailure('forbidden'));
 
 /** The StatefulSets of all releases in the same namespaces as these. */
 async function findNeighboringSets(kubectl: Kubectl, sets: readonly StatefulSet[]) {

@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { DESCRIPTOR_ANNOTATION } from '../../../lib/internal';
-import { isVersioned, type KubeObject, objectTitle, type Pair, podNames } from '../../kube';
+import { isHashedConfigMap, type KubeObject, objectTitle, type Pair, podNames } from '../../kube';
 import { describeFileChanges } from './config-files';
 import { type Difference, describeDifference, differences } from './differences';
 import { immutableChanges, pickFields, withImmutableFields } from './immutable';
@@ -78,7 +78,7 @@ export function objectEffects(pair: Pair, pairs: readonly Pair[]): Effect[] {
     remainingFields(withImmutableFields(after, before)),
   );
   // A versioned ConfigMap is reported with the pods that mount it.
-  const files = isVersioned(after) ? [] : describeConfigMap(pair);
+  const files = isHashedConfigMap(after) ? [] : describeConfigMap(pair);
   const details = [...immutable, ...describeAll(mutableChanges, pairs), ...files];
   return details.length === 0 ? [] : [{ what: objectTitle(after), details }];
 }

@@ -4,7 +4,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { NetworkPolicyIngressRule, NetworkPolicyPeer } from 'kubernetes-types/networking/v1';
 import { RELEASE_LABEL } from '../../../lib/internal';
-import { filterKind, type KubeObject, objectTitle, pairObjects, without } from '../../kube';
+import { filterKind, type KubeObject, objectTitle, pairObjects, subtractObjects } from '../../kube';
 import type { RenderedRelease } from '../../release';
 import { type Change, hasAuth, hasTls, type Topology } from '../../topology';
 
@@ -37,8 +37,8 @@ function isLessProtected(
 
 /** The objects whose addition, removal or change admits more clients. */
 function newlyOpened({ before, after, topology }: Change): KubeObject[] {
-  const added = without(after.objects, before.objects);
-  const removed = without(before.objects, after.objects);
+  const added = subtractObjects(after.objects, before.objects);
+  const removed = subtractObjects(before.objects, after.objects);
   const removedProtection = after.find('NetworkPolicy') ? [] : filterKind(removed, 'NetworkPolicy');
   const widened = pairObjects(before.objects, after.objects)
     .filter((pair) => admitsMore(pair.after, pair.before, topology))
@@ -51,7 +51,7 @@ function stillOpen({ before, after, topology }: Change): KubeObject[] {
   const policies = filterKind(after.objects, 'NetworkPolicy');
   const admitsMoreThanPolicies = (object: KubeObject) =>
     policies.length > 0 && policies.every((policy) => admitsMore(object, policy, topology));
-  return without(before.objects, after.objects).filter(
+  return subtractObjects(before.objects, after.objects).filter(
     (object) => isExternalService(object) || admitsMoreThanPolicies(object),
   );
 }

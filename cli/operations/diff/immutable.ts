@@ -1,6 +1,6 @@
 // The fields that the API server does not let an apply change.
 
-import { bytes, type KubeObject, lastApplied, type Pair } from '../../kube';
+import { type KubeObject, lastApplied, type Pair, parseQuantity } from '../../kube';
 import { requestedSize } from '../../release';
 import { type Difference, differences } from './differences';
 
@@ -44,7 +44,7 @@ const immutableSpec = (object: KubeObject) =>
 /** NaN unless the object is a StatefulSet with a PVC template. */
 function volumeBytes(object: KubeObject): number {
   if (object.kind !== 'StatefulSet') return Number.NaN;
-  return bytes(requestedSize(object.spec.volumeClaimTemplates?.[0]));
+  return parseQuantity(requestedSize(object.spec.volumeClaimTemplates?.[0]));
 }
 
 /** By how many bytes a StatefulSet's volumes grow or shrink. Either needs a new StatefulSet. */
@@ -86,4 +86,4 @@ const QUANTITY_PATH = /\.(requests|limits)\.[\w-]+$|\.sizeLimit$/;
 
 /** Whether only the notation differs, as in `1Gi` and `1024Mi`. */
 const isSameQuantity = ({ path, before, after }: Difference) =>
-  QUANTITY_PATH.test(path) && bytes(before) === bytes(after);
+  QUANTITY_PATH.test(path) && parseQuantity(before) === parseQuantity(after);

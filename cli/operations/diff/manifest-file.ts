@@ -5,7 +5,7 @@ import { basename, join } from 'node:path';
 import { App } from 'cdk8s';
 import { CommandError } from '../../errors';
 import { readInput } from '../../files';
-import { isOfRelease, type KubeObject, objectTitle } from '../../kube';
+import { hasReleaseLabel, type KubeObject, objectTitle } from '../../kube';
 import { parseDocuments, readReleases, YamlFileError } from '../../release-file';
 
 /** How the YAML parser names such a file in its errors, and how large it may be. */
@@ -128,7 +128,7 @@ function parseObjects({ path, text }: InputFile): KubeObject[] {
       return kind === 'List' ? items : [content as KubeObject];
     },
   );
-  for (const object of objects.filter(isOfRelease)) {
+  for (const object of objects.filter(hasReleaseLabel)) {
     const { name } = object.metadata;
     if (typeof object.kind !== 'string' || typeof name !== 'string')
       throw new CommandError(`${path}: an object has no kind or no name`);
@@ -142,7 +142,7 @@ function parseObjects({ path, text }: InputFile): KubeObject[] {
 function checkDeclaredOnce(files: readonly { path: string; objects: KubeObject[] }[]): void {
   const declaredIn = new Map<string, string>();
   for (const { path, objects } of files) {
-    for (const object of objects.filter(isOfRelease)) {
+    for (const object of objects.filter(hasReleaseLabel)) {
       const key = `${object.metadata.namespace} ${objectTitle(object)}`;
       const earlierPath = declaredIn.get(key) ?? path;
       if (earlierPath !== path)
@@ -170,10 +170,10 @@ function restoreOrder(objects: readonly KubeObject[]): KubeObject[] {
 
 /** Separates the objects of releases from all others. */
 function splitObjects(path: string, objects: readonly KubeObject[], namespace: string | undefined) {
-  const manifests = objects.filter(isOfRelease).map((object) => {
+  const manifests = objects.filter(hasReleaseLabel).map((object) => {
     const metadata = Object.assign({ namespace }, object.metadata);
     return { ...object, metadata } as KubeObject;
   });
   if (manifests.length === 0) throw new CommandError(`${path} has no manifests of a release`);
-  return { manifests, others: objects.filter((object) => !isOfRelease(object)) };
+  return { manifests, others: objects.filter((object) => !hasReleaseLabel(object)) };
 }

@@ -1,13 +1,13 @@
 // Looks up a change in the table of changes, for its verdict and its steps.
 
 import {
-  declared,
-  isOfRelease,
+  filterDeclared,
+  hasReleaseLabel,
   isSameRelease,
   type KubeObject,
   objectReference,
   pairObjects,
-  without,
+  subtractObjects,
 } from '../../kube';
 import { listReleases, type RenderedRelease } from '../../release';
 import { type Change, type Row, selectTopology } from '../../topology';
@@ -81,18 +81,18 @@ export interface Changes {
  * @param after the manifests that will be applied
  */
 export function compare(installed: readonly KubeObject[], after: readonly KubeObject[]): Changes {
-  const before = declared(installed);
-  const managed = before.filter(isOfRelease);
-  const foreign = without(before, managed);
+  const before = filterDeclared(installed);
+  const managed = before.filter(hasReleaseLabel);
+  const foreign = subtractObjects(before, managed);
   const pairs = pairObjects(managed, after);
   const plans = planReleases(managed, after);
   return {
     plans,
     pods: joinReplacements(pairs.flatMap((pair) => podEffects(pair, pairs))),
     objects: pairs.flatMap((pair) => objectEffects(pair, pairs)),
-    added: without(after, before),
+    added: subtractObjects(after, before),
     taken: pairObjects(foreign, after).map((pair) => pair.after),
-    left: without(managed, after).filter((object) => !isDeletedByStep(object, plans)),
+    left: subtractObjects(managed, after).filter((object) => !isDeletedByStep(object, plans)),
   };
 }
 

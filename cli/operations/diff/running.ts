@@ -2,8 +2,8 @@
 // apply, which would hide unfinished steps, and make reverting a stuck apply look like a downgrade.
 
 import {
-  bytes,
   filterKind,
+  ignoreFailure,
   isReady,
   type Kubectl,
   type KubeObject,
@@ -11,10 +11,10 @@ import {
   type Pod,
   type PodTemplate,
   pairObjects,
+  parseQuantity,
   podRevision,
   type StatefulSet,
-  unless,
-  without,
+  subtractObjects,
 } from '../../kube';
 import {
   Member,
@@ -88,7 +88,7 @@ function compareEachRevision(
     const running = setsByGroup
       .filter((sets) => sets.length > 0)
       .map((sets) => sets[revision] ?? sets[0]);
-    return compare([...running, ...without(before, running)], after);
+    return compare([...running, ...subtractObjects(before, running)], after);
   });
 }
 
@@ -134,7 +134,7 @@ async function readUsedMemory(kubectl: Kubectl, change: Change): Promise<number 
     .filter((groupChange) => memoryFit(groupChange) === 'unknown')
     .flatMap(({ before }) => before.memberNames);
   const infos = await Promise.all(
-    pods.map((pod) => new Member(kubectl, pod, { seconds: 10 }).info().catch(unless())),
+    pods.map((pod) => new Member(kubectl, pod, { seconds: 10 }).info().catch(ignoreFailure())),
   );
   const sizes = infos
     .filter((info) => info !== undefined)
@@ -147,7 +147,7 @@ async function readUsedMemory(kubectl: Kubectl, change: Change): Promise<number 
 async function filterExistingKeys(kubectl: Kubectl, keys: readonly SecretKey[]) {
   const existing: SecretKey[] = [];
   for (const wanted of keys) {
-    const storedKeys = await kubectl.secretKeys(wanted.secret).catch(unless());
+    const storedKeys = await kubectl.secretKeys(wanted.secret).catch(ignoreFailure());
     if (!storedKeys) continue;
     if (wanted.key === undefined || storedKeys.includes(wanted.key)) existing.push(wanted);
   }
@@ -185,7 +185,7 @@ function runningClaimTemplates({ release, set, objects }: Installed, base: State
   const templates = base.spec.volumeClaimTemplates ?? inferredTemplates;
   return templates?.map((template) => {
     const sizes = [template, ...usedClaims].map(requestedSize);
-    const [smallest = ''] = sizes.sort((a, b) => bytes(a) - bytes(b));
+    const [smallest = ''] = sizes.sort((a, b) => parseQuantity(a) - parseQuantity(b));
     const resources = { requests: { storage: smallest } };
     return { ...template, spec: { ...template.spec, resources } };
   });

@@ -3,7 +3,7 @@
 
 import { guide } from '../../command';
 import { filterKind, objectReference, podNames } from '../../kube';
-import { claimName, cliCommand, type RenderedRelease, requestedSize } from '../../release';
+import { claimName, type RenderedRelease, redisCliCommand, requestedSize } from '../../release';
 import {
   type Action,
   type Change,
@@ -146,7 +146,7 @@ export const ROLLOUT = {
       memberNames.map((pod) =>
         execAction(
           pod,
-          cliCommand('-e', 'CONFIG', 'SET', 'min-replicas-to-write', `${minReplicas}`),
+          redisCliCommand('-e', 'CONFIG', 'SET', 'min-replicas-to-write', `${minReplicas}`),
         ),
       ),
   },

@@ -1,7 +1,7 @@
 // Warns about Services of another owner, such as a Helm chart, that the manifests take over.
 
 import type { ServiceSpec } from 'kubernetes-types/core/v1';
-import { filterKind, isOfRelease, type KubeObject, pairObjects } from '../../kube';
+import { filterKind, hasReleaseLabel, type KubeObject, pairObjects } from '../../kube';
 
 /** The fields that decide who reaches a Service, or which pods answer, with their defaults. */
 const DEFAULTS: [keyof ServiceSpec, unknown][] = [
@@ -35,7 +35,7 @@ export function keptServiceFields(
   installed: readonly KubeObject[],
   manifests: readonly KubeObject[],
 ): string[] {
-  const foreign = filterKind(installed, 'Service').filter((service) => !isOfRelease(service));
+  const foreign = filterKind(installed, 'Service').filter((service) => !hasReleaseLabel(service));
   return pairObjects(foreign, filterKind(manifests, 'Service')).flatMap(({ before, after }) => {
     const kept = listKeptSettings(before.spec ?? {}, after.spec);
     if (kept.length === 0) return [];

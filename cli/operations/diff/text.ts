@@ -2,7 +2,7 @@
 
 import { cliCommand, kubectlLine } from '../../command';
 import { filterKind, type KubeObject, objectReference, objectTitle, SERVER_SIDE } from '../../kube';
-import { findManager, type RenderedRelease, type SecretKey } from '../../release';
+import { findManagingTool, type RenderedRelease, type SecretKey } from '../../release';
 import { wrapped } from '../../terminal';
 import { type Action, type Change, replacesPods } from '../../topology';
 import type { Effect } from './effects';
@@ -203,7 +203,7 @@ function formatStep(step: Step, index: number, release: RenderedRelease, input: 
 
 /** The `apply` command for the input. Undefined if another tool is known to manage the release. */
 function adviseApply({ change }: Plan, input: Input): string | undefined {
-  if (findManager(change.before.statefulSet) !== undefined) return undefined;
+  if (findManagingTool(change.before.statefulSet) !== undefined) return undefined;
   const namespace = input.spansNamespaces ? undefined : change.after.namespace;
   // `apply` does not read standard input, which it needs for its questions.
   return cliCommand(namespace, 'apply', input.file === '-' ? 'FILE' : input.file);

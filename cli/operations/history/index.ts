@@ -3,7 +3,13 @@
 
 import { stringify } from 'yaml';
 import { CommandError } from '../../errors';
-import { type Kubectl, type KubeObject, objectReference, type Resources, unless } from '../../kube';
+import {
+  ignoreFailure,
+  type Kubectl,
+  type KubeObject,
+  objectReference,
+  type Resources,
+} from '../../kube';
 import { HISTORY_LABEL } from '../../release';
 
 const KEPT_REVISIONS = 10;
@@ -123,5 +129,5 @@ export async function finishRevision(kubectl: Kubectl, release: string, desired:
   if (newest === undefined || newest.isFinished || !isSameState(newest, desired)) return;
   await kubectl.run(['patch', ...newest.object.split('/'), '--patch={"data":{"finished":"true"}}']);
   const expired = revisions.slice(0, -KEPT_REVISIONS).map(({ object }) => object);
-  await kubectl.delete(expired).catch(unless('forbidden'));
+  await kubectl.delete(expired).catch(ignoreFailure('forbidden'));
 }

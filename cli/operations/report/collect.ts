@@ -15,7 +15,12 @@ import {
   type Resources,
   secretUses,
 } from '../../kube';
-import { cliCommand, type InstalledRelease, kindsOn, type ReleaseStatus } from '../../release';
+import {
+  type InstalledRelease,
+  listSupportedKinds,
+  type ReleaseStatus,
+  redisCliCommand,
+} from '../../release';
 import type { Progress } from '../../terminal';
 import { selectTopology, type Topology } from '../../topology';
 import { formatStatus } from '../status';
@@ -33,7 +38,7 @@ export async function collectReport(release: InstalledRelease, progress: Progres
   const [status, versions, kinds = [], events = []] = await Promise.all([
     errors.attempt('status', topology.readStatus(release)),
     errors.attempt('versions', kubectl.json<object>(['version'])),
-    errors.attempt('kinds', kindsOn(kubectl)),
+    errors.attempt('kinds', listSupportedKinds(kubectl)),
     errors.attempt('events', kubectl.list('events')),
   ]);
   const objects: KubeObject[] = [];
@@ -156,7 +161,7 @@ function listReplyFiles(
   if (!port || !state?.running) return [];
   const topologyCommands = name === 'redis' ? topology.reportCommands : {};
   const commands = { [`${name}.info`]: ['INFO', 'all'], ...topologyCommands };
-  const client = ['exec', pod, `--container=${name}`, '--', ...cliCommand('-p', String(port))];
+  const client = ['exec', pod, `--container=${name}`, '--', ...redisCliCommand('-p', String(port))];
   return Object.entries(commands).map(([file, command]) => ({
     name: file,
     args: [...client, ...command],

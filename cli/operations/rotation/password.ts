@@ -3,7 +3,7 @@ import { RELEASE_LABEL } from '../../../lib/internal';
 import { guide } from '../../command';
 import { CommandError } from '../../errors';
 import type { Kubectl, Resources } from '../../kube';
-import { findManager, isSameKey, type RenderedRelease, randomPassword } from '../../release';
+import { findManagingTool, isSameKey, type RenderedRelease, randomPassword } from '../../release';
 
 /** On the Secret: the keys whose second password is the new one, separated by commas. */
 const ADDED_ANNOTATION = 'cdk8s-redis-ha/added-passwords';
@@ -21,7 +21,7 @@ interface PasswordValues {
 function findWriter({ metadata }: Secret): string | undefined {
   const { ownerReferences, labels, annotations } = metadata;
   if (ownerReferences?.length) return ownerReferences[0].kind;
-  const manager = findManager({ metadata });
+  const manager = findManagingTool({ metadata });
   // The chart generates passwords in a hook, which Flux labels but never reconciles.
   const isGenerated = labels?.[RELEASE_LABEL] && annotations?.['helm.sh/hook'];
   return manager === 'Flux' && isGenerated ? undefined : manager;

@@ -2,7 +2,7 @@
 
 import { styleText } from 'node:util';
 import { cliCommand } from '../../command';
-import { bytes } from '../../kube';
+import { parseQuantity } from '../../kube';
 import {
   formatUsage,
   hasNothingToReport,
@@ -166,7 +166,9 @@ function formatUpdate({ updated, total, stuckAt }: NonNullable<ReleaseStatus['up
 /** Provisioners of local directories ignore the requested size, so `df` shows the node's disk. */
 function formatStorage({ volumeSize, members }: ReleaseStatus): string | undefined {
   if (volumeSize === undefined) return undefined;
-  const isLarger = members.some(({ volume }) => volume && volume.limit > 2 * bytes(volumeSize));
+  const isLarger = members.some(
+    ({ volume }) => volume && volume.limit > 2 * parseQuantity(volumeSize),
+  );
   const note = isLarger ? ', on larger disks that other volumes may share' : '';
   return `${volumeSize} per member${note}`;
 }

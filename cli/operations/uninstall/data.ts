@@ -4,6 +4,7 @@ import { CommandError } from '../../errors';
 import {
   type Claim,
   filterKind,
+  ignoreFailure,
   type Kubectl,
   type KubeObject,
   objectReference,
@@ -11,7 +12,6 @@ import {
   podNames,
   podRevision,
   type StatefulSet,
-  unless,
 } from '../../kube';
 import {
   Conf,
@@ -97,5 +97,7 @@ export async function recordDataSettings(
   const annotation = isUpdating
     ? `${DATA_ANNOTATION}-`
     : `${DATA_ANNOTATION}=${JSON.stringify(readDataSettings(release))}`;
-  await kubectl.run(['annotate', ...claims, annotation, '--overwrite']).catch(unless('forbidden'));
+  await kubectl
+    .run(['annotate', ...claims, annotation, '--overwrite'])
+    .catch(ignoreFailure('forbidden'));
 }

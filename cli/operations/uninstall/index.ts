@@ -3,14 +3,20 @@ import { guide } from '../../command';
 import { CommandError } from '../../errors';
 import {
   filterKind,
+  ignoreFailure,
   type Kubectl,
   type KubeObject,
   type Pod,
   releaseName,
   type StatefulSet,
-  unless,
 } from '../../kube';
-import { findManager, findRelease, kindsOn, readDescriptor, releaseSelector } from '../../release';
+import {
+  findManagingTool,
+  findRelease,
+  listSupportedKinds,
+  readDescriptor,
+  releaseSelector,
+} from '../../release';
 import type { Session } from '../../session';
 import type { Progress } from '../../terminal';
 import { selectTopology } from '../../topology';
@@ -75,7 +81,7 @@ export async function uninstallRelease(
 
 /** Finds a release by any of its objects, because an earlier run may have deleted the others. */
 async function findRemainingObjects(kubectl: Kubectl, given: string | undefined) {
-  const kinds = [...(await kindsOn(kubectl)), 'pods', 'persistentvolumeclaims'] as const;
+  const kinds = [...(await listSupportedKinds(kubectl)), 'pods', 'persistentvolumeclaims'] as const;
   const all = await kubectl.list(kinds, `--selector=${RELEASE_LABEL}`, '--show-managed-fields');
   const allNames = [...new Set(all.map(releaseName))];
   const names = allNames.filter((name) => given === undefined || name === given);
@@ -89,7 +95,7 @@ async function findRemainingObjects(kubectl: Kubectl, given: string | undefined)
 }
 
 function checkMayUninstall(name: string, set: StatefulSet): void {
-  const manager = findManager(set);
+  const manager = findManagingTool(set);
   if (manager)
     throw new CommandError(
       `${manager} manages ${name}; remove the release there. For what remains, see ` +
@@ -104,7 +110,7 @@ async function labelIssuedSecrets(kubectl: Kubectl, name: string, objects: reado
   for (const secret of issuedSecrets(objects))
     await kubectl
       .run(['label', `secret/${secret}`, `${RELEASE_LABEL}=${name}`, '--overwrite'])
-      .catch(unless('forbidden', 'not found'));
+      .catch(ignoreFailure('forbidden', 'not found'));
 }
 
 async function waitForPodsToStop(

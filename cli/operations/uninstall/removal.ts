@@ -3,11 +3,11 @@
 import {
   filterKind,
   findPodSpec,
+  ignoreFailure,
   type Kubectl,
   type KubeObject,
   releaseName,
   secretUses,
-  unless,
 } from '../../kube';
 import { releaseSelector } from '../../release';
 import { GROUP_SUFFIX } from '../../topology';
@@ -123,8 +123,8 @@ async function listSecrets(
   const [labeledOutput, workloads] = await Promise.all([
     kubectl
       .run(['get', 'secrets', releaseSelector(name), '--output=name'])
-      .catch(unless('forbidden')),
-    kubectl.list(WORKLOADS).catch(unless('forbidden')),
+      .catch(ignoreFailure('forbidden')),
+    kubectl.list(WORKLOADS).catch(ignoreFailure('forbidden')),
   ]);
   const labeled = labeledOutput?.match(SECRET_NAME) ?? [];
   const generated = [...labeled, ...issuedSecrets(objects)];

@@ -1,7 +1,7 @@
 // RedisCluster's part of the table of changes.
 
 import { guide } from '../../command';
-import { bytes } from '../../kube';
+import { parseQuantity } from '../../kube';
 import { type RenderedRelease, requestedSize } from '../../release';
 import { size } from '../../terminal';
 import {
@@ -15,14 +15,14 @@ import {
 } from '../change';
 import type { Change, Row, StepType } from '../topology';
 import {
-  allShards,
-  drains,
+  activeShardCount,
+  drainsShards,
   managerName,
   managerVariable,
   readUndrained,
   removesShards,
   removesSlots,
-  shardCount,
+  totalShardCount,
 } from './scaling';
 
 export const dataTransfer = `restore a backup into a second release: ${guide('operate-shards/back-up-and-restore')}.`;
@@ -39,13 +39,13 @@ export function describeConnection(release: RenderedRelease): string[][] {
 }
 
 const describeShardCounts = ({ before, after }: Change) =>
-  `${shardCount(before)} -> ${shardCount(after)}`;
+  `${activeShardCount(before)} -> ${activeShardCount(after)}`;
 
 const maxmemory = ({ conf }: RenderedRelease) => conf.number('maxmemory') || Infinity;
 
 /** Whether the data of the draining shards fits into the remaining ones. */
 function drainFit(change: Change): MemoryFit {
-  if (!drains(change)) return 'unchanged';
+  if (!drainsShards(change)) return 'unchanged';
   const used = change.live.memoryAfterMove;
   if (used === undefined) return 'unknown';
   return used * HEADROOM <= maxmemory(change.after) ? 'fits' : 'full';
@@ -56,9 +56,9 @@ function describeFullestShard({ after, live: { memoryAfterMove = 0 } }: Change):
 }
 
 function scalesAndReplaces(change: Change): boolean {
-  const movesSlots = differs(change, shardCount) || removesSlots(change);
+  const movesSlots = differs(change, activeShardCount) || removesSlots(change);
   const resizesVolumes = differs(change, ({ claimTemplate }) =>
-    bytes(requestedSize(claimTemplate)),
+    parseQuantity(requestedSize(claimTemplate)),
   );
   return movesSlots && (replacesPods(change) || resizesVolumes);
 }
@@ -66,7 +66,7 @@ function scalesAndReplaces(change: Change): boolean {
 /** Whether the manager is missing, or its list of members does not match the StatefulSets. */
 function lacksShardsOrManager({ after }: Change): boolean {
   const listedMembers = managerVariable(after, 'MEMBERS')?.split(' ');
-  return listedMembers?.length !== allShards(after) * after.members;
+  return listedMembers?.length !== totalShardCount(after) * after.members;
 }
 
 export const changeSteps: { readonly [id: string]: StepType } = {
@@ -83,11 +83,11 @@ export const changeSteps: { readonly [id: string]: StepType } = {
     actions: ({ after }) => {
       const manager = `deployment/${managerName(after.name)}`;
       return [
-        kubectlAction('set', 'env', manager, `SHARD_COUNT=${shardCount(after)}`),
+        kubectlAction('set', 'env', manager, `SHARD_COUNT=${activeShardCount(after)}`),
         {
           kind: 'wait',
           args: ['rollout', 'status', manager],
-          readPending: (kubectl) => readUndrained(kubectl, after.name, allShards(after)),
+          readPending: (kubectl) => readUndrained(kubectl, after.name, totalShardCount(after)),
         },
       ];
     },
@@ -135,7 +135,7 @@ export const changeRows: readonly Row[] = [
     why:
       'The manager moves slots to the new shards, and is ready when it has finished. While a ' +
       'shard receives slots, it has no automatic failover.',
-    when: (change) => shardCount(change.after) > shardCount(change.before),
+    when: (change) => activeShardCount(change.after) > activeShardCount(change.before),
     describe: describeShardCounts,
   },
   {

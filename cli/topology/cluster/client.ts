@@ -18,15 +18,14 @@ const KEYSPACE_COMMANDS = [
 /**
  * Checks the arguments of redis-cli when the user has not chosen a shard.
  *
- * @returns the warning to show above a prompt
  * @throws CommandError for a command that would silently miss the keys of the other shards
  */
-export function checkForAnyMaster(words: readonly string[]): string {
-  // The command is the first word. After an option, it may be any word.
+export function checkUntargetedCommand(words: readonly string[]): void {
+  // Without options, the command is the first word. With options, its position is unknown, so every
+  // word is checked.
   const startsWithOption = words[0]?.startsWith('-');
   const candidates = startsWithOption ? words : words.slice(0, 1);
   const command = candidates.find((word) => KEYSPACE_COMMANDS.includes(word.toLowerCase()));
   if (command)
     throw new CommandError(`${command} reaches only one shard; add --all-masters or --shard`);
-  return 'Commands without a key, such as SCAN, reach only one shard.';
 }

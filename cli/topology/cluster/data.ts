@@ -18,7 +18,7 @@ import { rejectWhenEnded, startHeartbeat } from '../heartbeat';
 import type { BackupFile, BackupSource, Replacement, RestorePlan, RestoreScope } from '../topology';
 import type { ClusterMember, ShardStatus } from './observed';
 import { ALL_SLOTS, formatSlots, listSlots, parseSlots, subtractSlots } from './slots';
-import { type ClusterStatus, isMoving, readStatus } from './status';
+import { areSlotsMoving, type ClusterStatus, readStatus } from './status';
 
 /** How long the members get to become ready after a restore. */
 const SETTLE_SECONDS = 120;
@@ -43,7 +43,8 @@ function toSource(status: ClusterStatus, shard: ShardStatus, pod = shard.master)
 /** Prefers in-sync replicas, which spares the masters a fork. */
 export function backupSources(status: ClusterStatus): BackupSource[] {
   checkProbed(status);
-  if (isMoving(status)) throw new CommandError('slots are moving; try again when they have moved');
+  if (areSlotsMoving(status))
+    throw new CommandError('slots are moving; try again when they have moved');
   const owners = status.shards.filter(({ slots }) => slots);
   if (status.straySlots !== 0 || owners.some(({ serving }) => !serving))
     throw new CommandError('some slots have no master; run status to see why');
@@ -54,7 +55,7 @@ export function backupSources(status: ClusterStatus): BackupSource[] {
 }
 
 /** Keys that moved from one shard to another during the copy would be in both files, or in none. */
-export async function checkCopied(
+export async function checkSnapshots(
   release: InstalledRelease,
   sources: readonly BackupSource[],
 ): Promise<void> {
@@ -233,10 +234,10 @@ export function planRestore(
     masters,
     // The current data is saved from the masters, because replicas may lack the last writes.
     sources: isLost ? [] : targets.map(({ shard }) => toSource(status, shard)),
-    stops: 'Reads and writes',
+    blockedOperations: 'Reads and writes',
     keysPerSecond: 30_000,
     notes,
-    server: { connects: true, memory: helperMemory(masters[0], backup) },
+    server: { connectsToMembers: true, memory: helperMemory(masters[0], backup) },
     loadCommand,
     layout: targets.map(({ slots }) => formatSlots(slots)).join(' '),
     replace: (replacement, steps) =>

@@ -9,8 +9,8 @@ import {
   describeConnection,
   revisedRows,
 } from './changes';
-import { checkForAnyMaster } from './client';
-import { backupSources, checkCopied, findRestoreObstacle, planRestore } from './data';
+import { checkUntargetedCommand } from './client';
+import { backupSources, checkSnapshots, findRestoreObstacle, planRestore } from './data';
 import { planPromotion, promote } from './promotion';
 import { readLiveState, readPending } from './scaling';
 import { type ClusterStatus, readStatus, selectGroup } from './status';
@@ -49,7 +49,8 @@ export const cluster: Topology<ClusterStatus> = {
   reportCommands: { 'cluster.nodes': ['CLUSTER', 'NODES'], 'cluster.info': ['CLUSTER', 'INFO'] },
   groupSuffix: '-shard\\d+',
   selectGroup,
-  checkForAnyMaster,
+  checkUntargetedCommand,
+  untargetedPromptWarning: 'Commands without a key, such as SCAN, reach only one shard.',
   readStatus,
   summarize,
   electedMaster: ({ shards }, group) => shards.find((shard) => shard.group === group)?.master,
@@ -71,7 +72,7 @@ export const cluster: Topology<ClusterStatus> = {
 
   backupExtension: 'tar',
   backupSources,
-  checkCopied,
+  checkSnapshots,
   backupNote: 'The shards were copied one after another, so the backup is not one moment.',
   findRestoreObstacle,
   planRestore,

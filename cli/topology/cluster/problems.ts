@@ -1,5 +1,11 @@
 import { cliCommand, kubectlLine } from '../../command';
-import { adviseApply, adviseRollback, findProblems, isHidden, type Problem } from '../../release';
+import {
+  adviseApply,
+  adviseRollback,
+  areMostMembersUnprobed,
+  findProblems,
+  type Problem,
+} from '../../release';
 import { counted } from '../../terminal';
 import { type BlockedState, isBlocked } from './manager';
 import type { ClusterMember, ClusterObserved, ShardStatus } from './observed';
@@ -27,7 +33,7 @@ function countAsReady(member: ClusterMember): ClusterMember {
 }
 
 function checkReplication(status: ClusterObserved, isMoving: boolean): Problem[] {
-  if (isHidden(status)) return [];
+  if (areMostMembersUnprobed(status)) return [];
   const { shards, update } = status;
   const outages = [
     ...shards.flatMap((shard) => checkMaster(status, shard)),

@@ -1,6 +1,6 @@
 // What `diff` and `apply` need to know to change the number of shards.
 
-import { type Kubectl, unless } from '../../kube';
+import { ignoreFailure, type Kubectl } from '../../kube';
 import { findRelease, type RenderedRelease } from '../../release';
 import { counted } from '../../terminal';
 import { listSets } from '../change';
@@ -20,24 +20,25 @@ export function managerVariable(release: RenderedRelease, variable: string): str
 }
 
 /** The number of all shards, including those that are draining. */
-export const allShards = (release: RenderedRelease) => listSets(release).length;
+export const totalShardCount = (release: RenderedRelease) => listSets(release).length;
 
 /** The number of shards that share the slots: the setting `shards`. */
-export const shardCount = (release: RenderedRelease) =>
-  Number(managerVariable(release, 'SHARD_COUNT') ?? allShards(release));
+export const activeShardCount = (release: RenderedRelease) =>
+  Number(managerVariable(release, 'SHARD_COUNT') ?? totalShardCount(release));
 
-export const removesShards = ({ before, after }: Change) => allShards(after) < allShards(before);
+export const removesShards = ({ before, after }: Change) =>
+  totalShardCount(after) < totalShardCount(before);
 
 /** Whether a removed shard may have slots, or may still get some. */
 export function removesSlots(change: Change): boolean {
   if (!removesShards(change)) return false;
-  const removesActiveShard = shardCount(change.before) > allShards(change.after);
+  const removesActiveShard = activeShardCount(change.before) > totalShardCount(change.after);
   return removesActiveShard || change.live.removesData === true;
 }
 
 /** Whether slots must move into fewer shards. */
-export const drains = (change: Change) =>
-  shardCount(change.after) < shardCount(change.before) || removesSlots(change);
+export const drainsShards = (change: Change) =>
+  activeShardCount(change.after) < activeShardCount(change.before) || removesSlots(change);
 
 async function readCurrentStatus(kubectl: Kubectl, release: string): Promise<ClusterStatus> {
   return readStatus(await findRelease(kubectl, release));
@@ -45,14 +46,14 @@ async function readCurrentStatus(kubectl: Kubectl, release: string): Promise<Clu
 
 export async function readLiveState(kubectl: Kubectl, change: Change): Promise<LiveState> {
   const { before, after } = change;
-  if (!removesShards(change) && !drains(change)) return {};
-  const status = await readCurrentStatus(kubectl, before.name).catch(unless('forbidden'));
+  if (!removesShards(change) && !drainsShards(change)) return {};
+  const status = await readCurrentStatus(kubectl, before.name).catch(ignoreFailure('forbidden'));
   // Without the permission to look, assume the worst.
   if (status === undefined) return { removesData: true };
-  const undrained = await findUndrained(kubectl, status, allShards(after));
+  const undrained = await findUndrained(kubectl, status, totalShardCount(after));
   return {
     removesData: undrained !== undefined,
-    memoryAfterMove: estimateMemory(status.shards, shardCount(after)),
+    memoryAfterMove: estimateMemory(status.shards, activeShardCount(after)),
   };
 }
 

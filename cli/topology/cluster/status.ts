@@ -3,8 +3,8 @@ import { ReadErrors } from '../../kube';
 import {
   CONFIG_DIR,
   canRollBack,
-  checkHealth,
   type Diagnosis,
+  findUnhealthyReason,
   type InstalledGroup,
   type InstalledRelease,
   type MemberProbe,
@@ -37,7 +37,8 @@ const SECTIONS = {
 export async function readStatus(release: InstalledRelease): Promise<ClusterStatus> {
   const status = await readOnce(release);
   // Members are asked at slightly different times, and a failover may have come in between.
-  const isInconsistent = status.members.some(({ disagrees }) => disagrees) && !isMoving(status);
+  const isInconsistent =
+    status.members.some(({ disagrees }) => disagrees) && !areSlotsMoving(status);
   return isInconsistent ? readOnce(release) : status;
 }
 
@@ -124,11 +125,11 @@ function diagnose(status: ClusterObserved): ClusterStatus {
   return {
     ...status,
     warnings: [...status.warnings, ...findPlacementWarnings(status)],
-    problems: findClusterProblems(status, isOnlyMoving(status)),
+    problems: findClusterProblems(status, isMovingWithAllMembersUp(status)),
     underWay: isWorking(manager) ? manager.text : undefined,
-    unhealthy: isOnlyMoving(status)
+    unhealthy: isMovingWithAllMembersUp(status)
       ? 'slots are moving'
-      : checkHealth(status, findFailoverObstacle(status)),
+      : findUnhealthyReason(status, findFailoverObstacle(status)),
   };
 }
 
@@ -149,15 +150,15 @@ function findFailoverObstacle({
 }
 
 /** Whether a move of slots is running, or the next one is about to. */
-export function isMoving(status: ClusterObserved): boolean {
+export function areSlotsMoving(status: ClusterObserved): boolean {
   const { shards, manager, slotsToMove } = status;
   if (manager.state === 'moving' || shards.some(({ moving }) => moving)) return true;
   return manager.state === 'waiting' && slotsToMove > 0 && allMembersRespond(status);
 }
 
 /** Whether a move explains why members are held back, and no failure is more urgent. */
-export function isOnlyMoving(status: ClusterObserved): boolean {
-  return isMoving(status) && allMembersRespond(status);
+export function isMovingWithAllMembersUp(status: ClusterObserved): boolean {
+  return areSlotsMoving(status) && allMembersRespond(status);
 }
 
 function allMembersRespond({ members }: ClusterObserved): boolean {

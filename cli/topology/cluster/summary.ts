@@ -1,15 +1,17 @@
-import { countKeys, formatUsage, isHidden } from '../../release';
+import { areMostMembersUnprobed, countKeys, formatUsage } from '../../release';
 import { counted, size } from '../../terminal';
 import type { Summary } from '../topology';
 import { isBlocked, type ManagerStatus } from './manager';
 import type { ClusterMember, ShardStatus } from './observed';
-import { type ClusterStatus, isOnlyMoving } from './status';
+import { type ClusterStatus, isMovingWithAllMembersUp } from './status';
 
 export function summarize(status: ClusterStatus): Summary {
   const { shards, manager } = status;
   const serving = shards.filter((shard) => shard.serving).length;
   return {
-    master: isHidden(status) ? 'not seen' : `${serving} of ${counted(shards.length, 'shard')}`,
+    master: areMostMembersUnprobed(status)
+      ? 'not seen'
+      : `${serving} of ${counted(shards.length, 'shard')}`,
     roles: [
       ['shards', describeShards(status)],
       ['slots', describeMove(status)],
@@ -53,8 +55,8 @@ const listNumbers = (shards: readonly ShardStatus[]) => shards.map(({ shard }) =
 
 function describeFailover(status: ClusterStatus): string | undefined {
   const hasReplicas = status.members.length > status.shards.length;
-  if (isHidden(status) || !hasReplicas) return undefined;
-  if (isOnlyMoving(status)) return 'off in a shard while it receives slots';
+  if (areMostMembersUnprobed(status) || !hasReplicas) return undefined;
+  if (isMovingWithAllMembersUp(status)) return 'off in a shard while it receives slots';
   if (status.unhealthy) return `at risk: ${status.unhealthy}`;
   return 'ready in every shard';
 }

@@ -14,7 +14,13 @@ import { type Progress, SILENT, type Steps } from '../../terminal';
 import { waitFor } from '../../wait';
 import { chooseNextMaster } from '../next-master';
 import type { SwitchoverPlan, SwitchoverResult } from '../topology';
-import { type ClusterStatus, findShard, findShardOfPod, isMoving, readStatus } from './status';
+import {
+  areSlotsMoving,
+  type ClusterStatus,
+  findShard,
+  findShardOfPod,
+  readStatus,
+} from './status';
 
 /** A server keeps the votes of its last election for four node timeouts. */
 const QUIET_NODE_TIMEOUTS = 5;
@@ -48,7 +54,7 @@ export function planSwitchover(
     throw new CommandError(`shard ${shard} has no master to hand over from; run status to see why`);
   // An interrupted run may have handed over already.
   if (master === wanted) return { from: master, to: master, force };
-  if (isMoving(status))
+  if (areSlotsMoving(status))
     throw new CommandError('slots are moving; try again when they have moved', 2);
 
   const eligible = replicas.filter(({ inSync }) => inSync).map(({ name }) => name);

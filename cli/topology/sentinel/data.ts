@@ -83,9 +83,9 @@ export function planRestore(
     subject: `all data of ${release.name}`,
     masters: status.members.filter(({ role }) => role === 'master'),
     sources: backupSources(status),
-    stops: 'Writes',
+    blockedOperations: 'Writes',
     notes: [],
-    server: { connects: false },
+    server: { connectsToMembers: false },
     loadCommand: loadCommand(backup.bytes),
     replace: (replacement, steps) => replaceData(release, status, replacement, steps),
   };

@@ -1,5 +1,5 @@
 import { cliCommand } from '../../command';
-import { findProblems, isHidden, type Problem, scriptCommand } from '../../release';
+import { areMostMembersUnprobed, findProblems, type Problem, scriptCommand } from '../../release';
 import type { SentinelMember, SentinelObserved } from './observed';
 
 const STANDBY_PAGE = 'keep-a-standby';
@@ -16,7 +16,7 @@ export function findSentinelProblems(status: SentinelObserved): Problem[] {
   return findProblems(status, {
     blocking: checkLostVolume(status),
     replication: (expected) => {
-      if (isHidden(status)) return [];
+      if (areMostMembersUnprobed(status)) return [];
       return [...checkMaster(status), ...checkFailover(status, expected)];
     },
     features: checkProxies(status),

@@ -1,8 +1,8 @@
 import { ReadErrors } from '../../kube';
 import {
   CONFIG_DIR,
-  checkHealth,
   type Diagnosis,
+  findUnhealthyReason,
   Info,
   type InstalledRelease,
   type MemberProbe,
@@ -72,7 +72,7 @@ export async function readStatus(release: InstalledRelease): Promise<SentinelSta
   return {
     ...status,
     problems: findSentinelProblems(status),
-    unhealthy: checkHealth(status, findFailoverObstacle(status)),
+    unhealthy: findUnhealthyReason(status, findFailoverObstacle(status)),
   };
 }
 

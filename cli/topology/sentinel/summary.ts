@@ -1,4 +1,4 @@
-import { isHidden } from '../../release';
+import { areMostMembersUnprobed } from '../../release';
 import { counted, duration, size } from '../../terminal';
 import type { Summary, SummaryLine } from '../topology';
 import type { SentinelMember } from './observed';
@@ -55,7 +55,7 @@ function describeStandby({ standbyLags }: SentinelStatus): string | undefined {
 }
 
 function describeMissingMaster(status: SentinelStatus): string {
-  if (status.master === undefined) return isHidden(status) ? 'not seen' : 'none';
+  if (status.master === undefined) return areMostMembersUnprobed(status) ? 'not seen' : 'none';
   return status.waitsForBackup
     ? `none: ${status.master} starts when it has the backup`
     : `none: ${status.master} is expected, but is not responding as master`;

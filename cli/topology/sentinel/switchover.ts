@@ -1,5 +1,5 @@
 import { CommandError } from '../../errors';
-import { unless } from '../../kube';
+import { ignoreFailure } from '../../kube';
 import {
   checkPreflight,
   findProbeError,
@@ -150,7 +150,7 @@ async function whilePreferred<T>(
     await new Member(kubectl, pod).configure('replica-priority', preferred);
     return await work();
   } finally {
-    await kubectl.exec(pod, reset, { seconds: 15 }).catch(unless());
+    await kubectl.exec(pod, reset, { seconds: 15 }).catch(ignoreFailure());
     cancelResetAtExit();
   }
 }

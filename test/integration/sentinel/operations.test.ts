@@ -29,7 +29,12 @@ async function helperWith(release: LocalRelease, ordinal: number) {
   const file = join(member.volume('data'), 'taken.rdb');
 
   const { template } = release.manifest('StatefulSet', 'redis').spec;
-  const plan = { template, container: 'redis', scratch: 'data', server: { connects: false } };
+  const plan = {
+    template,
+    container: 'redis',
+    scratch: 'data',
+    server: { connectsToMembers: false },
+  };
   const { spec } = JSON.parse(JSON.stringify(helperJob(release, 'redis-helper', plan))).spec
     .template;
   spec.containers[0].volumeMounts.push({ name: 'member', mountPath: '/run/member' });

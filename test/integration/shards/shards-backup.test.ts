@@ -45,7 +45,12 @@ function start(props: WorkloadsProps<RedisClusterProps>): Promise<number[]> {
 /** Starts the helper pod, and returns a function that runs distribute.sh there. */
 async function startHelper(input: string) {
   const { template } = release.manifest('StatefulSet', 'redis-shard0').spec;
-  const plan = { template, container: 'redis', scratch: 'data', server: { connects: true } };
+  const plan = {
+    template,
+    container: 'redis',
+    scratch: 'data',
+    server: { connectsToMembers: true },
+  };
   const { spec } = JSON.parse(JSON.stringify(helperJob(release, 'helper', plan))).spec.template;
   spec.containers[0].volumeMounts.push({ name: 'input', mountPath: '/run/input' });
   helper = release.run('redis-helper-x7k2p', JOB, spec, { input });

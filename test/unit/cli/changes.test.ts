@@ -1,4 +1,4 @@
-import { bytes } from '../../../cli/kube';
+import { parseQuantity } from '../../../cli/kube';
 import { compare, listRows, listSteps, planChange, rowVerdict } from '../../../cli/operations/diff';
 import type { Row } from '../../../cli/topology';
 import { cluster } from '../../../cli/topology/cluster';
@@ -875,7 +875,7 @@ describe('what the API server adds to objects is no change', () => {
     );
     job.metadata.uid = '1';
     job.spec.template.spec.containers[0].resources.limits.memory = String(
-      bytes(job.spec.template.spec.containers[0].resources.limits.memory),
+      parseQuantity(job.spec.template.spec.containers[0].resources.limits.memory),
     );
     job.spec.selector = { matchLabels: {} };
     job.spec.template.spec.dnsPolicy = 'ClusterFirst';
