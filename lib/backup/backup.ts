@@ -10,14 +10,15 @@ const FILES = ['backup.sh', 'server.sh', 'upload.sh', 'expired.awk', 'store.sh']
 
 /** A script that runs backup.sh for each replica group, and packs the results into dump.tar. */
 export interface Archiver {
-  /** The script, followed by the files that it needs: their text by name. */
+  /** The contents of the script and of the files that it needs, by name. The script comes first. */
   readonly files: StringMap;
-  /** The names of the members' files that it needs. */
+  /** The files that the script needs from the members' ConfigMap. */
   readonly memberFiles: string[];
 }
 
-/** What a topology adds to the backup Job. */
+/** What differs between the backup of a Sentinel release and that of a cluster. */
 export interface BackupMethod {
+  /** Extra environment variables for the Job's script. */
   readonly env: k8s.EnvVar[];
   /** @default - none: the backup is the dump.rdb that backup.sh writes */
   readonly archiver?: Archiver;
@@ -38,8 +39,16 @@ export function resolveBackup(
   const { schedule, to: store } = props;
   checkNotMemberVolume(release, store);
   const template = storeJobTemplate(release, 'backup', shared, props, store, dataset);
+  // Each attempt gets an equal share of the time that is allowed for one master's data.
   const syncTimeoutSeconds = deadlineSeconds(dataset.memoryLimit) / ATTEMPTS;
-  const env = uploadEnv(shared, props, method);
+  const upload = rcloneContainer(
+    release,
+    shared,
+    'backup',
+    store,
+    props,
+    uploadEnv(shared, props, method),
+  );
   return jobManifests(release, shared, {
     ...template,
     ...backupFiles(template.memberFiles, method),
@@ -49,7 +58,7 @@ export function resolveBackup(
       backoffLimit: ATTEMPTS - 1,
       activeDeadlineSeconds: deadlineSeconds(dataset.memoryLimit * release.groups.length),
     },
-    after: [rcloneContainer(release, shared, 'backup', store, props, env)],
+    containersAfter: [upload],
   });
 }
 
@@ -66,11 +75,11 @@ function deadlineSeconds(bytes: number): number {
 function backupFiles(
   memberFiles: string[] | undefined,
   { archiver }: BackupMethod,
-): Pick<JobTemplate, 'files' | 'texts' | 'memberFiles'> {
+): Pick<JobTemplate, 'files' | 'fileContents' | 'memberFiles'> {
   if (archiver === undefined) return { files: FILES, memberFiles };
   return {
     files: [...Object.keys(archiver.files), ...FILES],
-    texts: archiver.files,
+    fileContents: archiver.files,
     memberFiles: [...(memberFiles ?? []), ...archiver.memberFiles],
   };
 }
@@ -93,6 +102,7 @@ function uploadEnv(
 }
 
 function checkNotMemberVolume({ groups }: Release, store: BackupStore): void {
+  // A store made with `BackupStore.volume()` has one volume, its PVC.
   const claim = store._settings.volumes[0]?.persistentVolumeClaim?.claimName;
   if (claim === undefined) return;
   // A member's PVC has a name like `data-redis-0`.

@@ -39,7 +39,7 @@ export interface JobManifests {
   readonly job: ApiObjectProps;
 }
 
-/** What the Jobs share with the members. */
+/** The members' settings that also apply to the Jobs. */
 export interface JobSettings {
   /** The replica group that the Job works on. The Job's name begins with the group's name. */
   readonly group: ReplicaGroup;
@@ -65,20 +65,20 @@ export const RETRY_UNLESS_FATAL: JobTemplate['spec'] = {
 export interface JobTemplate {
   /** The name of the prop that creates the Job, such as `backup`. It is also a label value. */
   readonly component: string;
-  /** What the user has set. */
+  /** The user's settings for this Job. */
   readonly props: RedisJobProps;
   /** The folder in `lib/` that has the Job's files. */
   readonly folder: string;
   /** The names of the Job's files. The first is the script that the Job runs. */
   readonly files: string[];
   /**
-   * The text of any of `files` that is not in `folder`, by name.
+   * The contents of the entries of `files` that are not in `folder`, by filename.
    *
    * @default - none
    */
-  readonly texts?: StringMap;
+  readonly fileContents?: StringMap;
   /**
-   * The names of the members' files that the Job needs, beyond those that every Job gets.
+   * The files to copy from the members' ConfigMap, besides LIBRARY_FILES, which every Job gets.
    *
    * @default - none
    */
@@ -94,14 +94,16 @@ export interface JobTemplate {
    *
    * @default - none
    */
-  readonly before?: k8s.Container[];
-  readonly after?: k8s.Container[];
+  readonly containersBefore?: k8s.Container[];
+  readonly containersAfter?: k8s.Container[];
   /** Annotations of the Job itself. */
   readonly annotations?: StringMap;
   readonly podAnnotations?: StringMap;
   readonly spec: Omit<k8s.JobSpec, 'template'>;
+  /** The script's environment variables. */
   readonly env: k8s.EnvVar[];
-  readonly resources: ResourceDefaults;
+  /** The script container's resources, unless the user sets others. */
+  readonly defaultResources: ResourceDefaults;
   /** Additional volumes and their mounts. */
   readonly volumes?: k8s.Volume[];
   readonly mounts?: k8s.VolumeMount[];
@@ -138,7 +140,7 @@ export function jobManifests(
     job.traffic,
   );
   const podAnnotations = { ...job.podAnnotations, ...shared.pod.annotations };
-  const template = {
+  const podTemplate = {
     metadata: {
       labels: { ...metadata.labels, ...shared.pod.labels },
       annotations: Object.keys(podAnnotations).length > 0 ? podAnnotations : undefined,
@@ -147,7 +149,7 @@ export function jobManifests(
   };
   const manifest = k8s.KubeJob.manifest({
     metadata: { ...metadata, annotations: { ...metadata.annotations, ...job.annotations } },
-    spec: { ...job.spec, template },
+    spec: { ...job.spec, template: podTemplate },
   });
   if (job.schedule === undefined) return { configMap, networkPolicy, job: manifest };
   return { configMap, networkPolicy, job: toCronJob(manifest, job.schedule) };
@@ -170,7 +172,7 @@ function configMapData(shared: JobSettings, job: JobTemplate): StringMap {
     data[file] = shared.files[file];
   }
   for (const file of job.files) {
-    data[file] = job.texts?.[file] ?? textFile(job.folder, file);
+    data[file] = job.fileContents?.[file] ?? textFile(job.folder, file);
   }
   data['job.sh'] = textFile('backup', 'job.sh');
   return data;
@@ -189,10 +191,15 @@ function jobPodSpec(
   shared: JobSettings,
   job: JobTemplate,
 ): k8s.PodSpec {
-  const { before = [], after = [] } = job;
-  const steps = [...before, scriptContainer(release, shared, job), ...after].map((container) => ({
+  const { containersBefore = [], containersAfter = [] } = job;
+  const containers = [
+    ...containersBefore,
+    scriptContainer(release, shared, job),
+    ...containersAfter,
+  ];
+  const steps = containers.map((container) => ({
     ...container,
-    // The `status` command reads the termination message to explain why a container failed.
+    // The CLI's `status` command reads the termination message to explain why a container failed.
     terminationMessagePolicy: 'FallbackToLogsOnError',
   }));
   const { nodeSelector, tolerations, priorityClassName } = shared.placement;
@@ -220,7 +227,7 @@ function scriptContainer(release: Release, shared: JobSettings, job: JobTemplate
     env: [...identityEnv(shared.group), ...job.env],
     resources: resourceRequirements(
       `${job.component}.resources`,
-      job.resources,
+      job.defaultResources,
       job.props.resources ?? {},
     ),
     securityContext: containerSecurityContext(),
@@ -248,7 +255,8 @@ function commonVolumes(
   ];
   if (credentials.internalPassword)
     volumes.push(passwordVolume([{ user: 'default', secret: credentials.internalPassword }]));
-  return [...volumes, ...(encryption.podPart.volumes ?? [])];
+  const tlsVolumes = encryption.podPart.volumes ?? [];
+  return [...volumes, ...tlsVolumes];
 }
 
 /**

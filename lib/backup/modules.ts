@@ -15,14 +15,14 @@ export interface ModuleVolumes {
 /** The volume and container names that backup and restore Jobs already use. */
 const RESERVED_NAMES = ['backup', 'restore', 'upload', 'download', 'store', 'authority', 'cluster'];
 
-/** The mount path of a member's data volume. A relative module path starts there. */
+/** The mount path of a member's data volume. Relative module paths are resolved from here. */
 const DATA_PATH = '/data';
 
 /**
  * Selects the user's volumes, mounts and init containers that provide module files.
  *
  * @param modulePaths the paths of all modules
- * @param extras what the user adds to the members
+ * @param extras the volumes, mounts and containers that the user adds to the members
  * @throws if a module depends on a volume that only a member has, or a name is taken in the Job
  */
 export function moduleVolumes(
@@ -37,13 +37,15 @@ export function moduleVolumes(
     (container) => !isSidecar(container) && sharesVolume(container, mounts),
   );
   const initMounts = initContainers.flatMap(({ volumeMounts = [] }) => volumeMounts);
-  const neededVolumes = [...mounts, ...initMounts].map(({ name }) => name);
-  const volumes = (extras.volumes ?? []).filter(({ name }) => neededVolumes.includes(name));
+  const neededVolumeNames = [...mounts, ...initMounts].map(({ name }) => name);
+  const volumes = (extras.volumes ?? []).filter(({ name }) => neededVolumeNames.includes(name));
 
+  // The Job can have a copy of the user's volumes, but not of the built-in ones, such as `data`.
   if (modulePaths.some((path) => isOnDataVolume(path, mounts)))
     refuseMemberVolume(component, 'data');
-  for (const name of neededVolumes) {
-    if (!volumes.some((volume) => volume.name === name)) refuseMemberVolume(component, name);
+  for (const name of neededVolumeNames) {
+    const isUserVolume = volumes.some((volume) => volume.name === name);
+    if (!isUserVolume) refuseMemberVolume(component, name);
   }
   for (const { name } of [...volumes, ...initContainers]) checkNotReserved(component, name);
   return { volumes, mounts, initContainers };

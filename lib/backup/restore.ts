@@ -13,7 +13,7 @@ import { type Dataset, rcloneContainer, storeJobTemplate } from './store-job';
 
 /** The manifests of a restore, and what the members need to fetch the backup from it. */
 export interface RestoreSettings extends JobManifests {
-  readonly part: PodPart;
+  readonly podPart: PodPart;
 }
 
 /**
@@ -37,19 +37,19 @@ export function resolveRestoreJob(
     env: [],
     files: ['restore.sh', 'server.sh', 'download.sh', 'store.sh'],
     spec: RETRY_UNLESS_FATAL,
-    before: [...template.before, download],
+    containersBefore: [...template.containersBefore, download],
   });
   // The first member replicates from the Job's pod through a Service with the Job's name.
   const metadata = manifests.job.metadata as k8s.ObjectMeta;
   const selector = jobLabels(release, shared.group, 'restore');
-  const spec = {
+  const serviceSpec = {
     selector,
     ports: [{ name: 'tcp-redis', port: release.redisPort, protocol: 'TCP', appProtocol: 'tcp' }],
   };
   return {
     ...manifests,
-    service: k8s.KubeService.manifest({ metadata, spec }),
-    part: {
+    service: k8s.KubeService.manifest({ metadata, spec: serviceSpec }),
+    podPart: {
       files: { 'server.sh': textFile('backup', 'server.sh') },
       redisEnv: [{ name: 'RESTORE', value: serviceAddress(metadata.name as string) }],
       egress: [egressTo({ labels: selector, ports: [release.redisPort] })],
@@ -60,11 +60,11 @@ export function resolveRestoreJob(
 /** A backup is selected either by its filename, or as the latest one of a release. */
 function checkBackupSelection({ backup = 'latest', release, namespace }: RestoreProps): void {
   if (backup === 'latest') return;
-  if (release !== undefined) refuseWithFilename('restore.release', release);
-  if (namespace !== undefined) refuseWithFilename('restore.namespace', namespace);
+  if (release !== undefined) refuseConflictWithFilename('restore.release', release);
+  if (namespace !== undefined) refuseConflictWithFilename('restore.namespace', namespace);
 }
 
-function refuseWithFilename(prop: string, value: string): never {
+function refuseConflictWithFilename(prop: string, value: string): never {
   return refuse({
     prop,
     reason: "it selects which release's latest backup to restore, but restore.backup names a file",

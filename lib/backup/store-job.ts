@@ -6,6 +6,7 @@ import {
   defaultImage,
   formatBytes,
   k8s,
+  MEBIBYTE,
   type PodPart,
   parseBytes,
   refuse,
@@ -25,7 +26,7 @@ import { moduleVolumes } from './modules';
 import type { BackupStore } from './store';
 
 const SCRATCH_MOUNT: k8s.VolumeMount = { name: 'backup', mountPath: '/backup' };
-/** The Kubernetes cluster's CA certificate, by which store.sh recognizes this cluster's backups. */
+/** The Kubernetes cluster's CA certificate. store.sh derives an ID for the cluster from it. */
 const CLUSTER_CA_MOUNT: k8s.VolumeMount = {
   name: 'cluster',
   mountPath: '/run/cluster',
@@ -41,17 +42,18 @@ export interface Dataset {
   readonly memoryLimit: number;
   /** The paths of the modules that the members load. */
   readonly modules: readonly string[];
-  /** What the user adds to the members, which may provide those modules. */
+  /** The user's extra volumes and init containers for the members, which may provide modules. */
   readonly extras: PodPart;
 }
 
 /** The part of a Job's template that is the same for backup and restore. */
 type StoreJobTemplate = Omit<JobTemplate, 'env' | 'files' | 'spec'> & {
-  readonly before: k8s.Container[];
+  readonly containersBefore: k8s.Container[];
 };
 
 /**
- * The Job template: a temporary server large enough for all data, and a volume for the RDB file.
+ * Builds the template of a backup or restore Job. It has enough memory for a temporary server with
+ * a master's data, and a scratch volume for the RDB file.
  *
  * @throws if the data may not fit, or a store without a Secret has no service account
  */
@@ -73,49 +75,60 @@ export function storeJobTemplate(
       allowed: 'the name of a ServiceAccount with access to the bucket',
       fix: 'set it, or give the store a secret',
     });
-  const forModules = moduleVolumes(component, modules, extras);
-  const memory = `${Math.ceil(memoryLimit / 2 ** 20)}Mi`;
+  const moduleSources = moduleVolumes(component, modules, extras);
+  const memory = `${Math.ceil(memoryLimit / MEBIBYTE)}Mi`;
   // A NetworkPolicy cannot select a bucket or a Pushgateway by its URL.
   const needsAllEgress = !store.isVolume || props.pushgateway !== undefined;
   return {
     component,
     folder: 'backup',
-    before: forModules.initContainers,
+    containersBefore: moduleSources.initContainers,
     props,
     memberFiles: ['redis.conf'],
-    // Keeps the token that EKS injects out of the container that has the Redis password.
+    // EKS injects AWS credentials into every container. Only rclone needs them, so this keeps them
+    // out of the container that has the Redis password.
     podAnnotations: store.usesPodIdentity ? { 'eks.amazonaws.com/skip-containers': component } : {},
-    resources: { cpuRequest: '100m', memoryRequest: memory, memoryLimit: memory },
+    defaultResources: { cpuRequest: '100m', memoryRequest: memory, memoryLimit: memory },
     volumes: [
       scratchVolume(props),
       // Kubernetes publishes this ConfigMap in every namespace.
       { name: CLUSTER_CA_MOUNT.name, configMap: { name: 'kube-root-ca.crt' } },
       ...store.volumes,
-      ...forModules.volumes,
+      ...moduleSources.volumes,
     ],
-    mounts: [SCRATCH_MOUNT, ...forModules.mounts],
+    mounts: [SCRATCH_MOUNT, ...moduleSources.mounts],
     traffic: {
       destinations: needsAllEgress ? [] : [groupDestination(shared.group)],
       needsAllEgress,
+      // A restore Job accepts a connection from the member that fetches the backup.
       ports: component === 'restore' ? [release.redisPort] : [],
     },
   };
 }
 
-/** The Job holds one replica group at a time in memory, but keeps the files of all on its disk. */
+/**
+ * Refuses limits that are too small for the data. The Job loads one replica group (a shard, in a
+ * cluster) into memory at a time, but keeps the RDB files of all groups on its disk.
+ */
 function checkSizes(
   release: Release,
   component: Component,
   { resources, scratchVolume }: StoreClientProps,
   memoryLimit: number,
 ): void {
-  checkFits(`${component}.resources.memoryLimit`, resources?.memoryLimit, memoryLimit, 1);
-  const groupCount = release.groups.length;
+  const groupsInMemory = 1;
+  checkFits(
+    `${component}.resources.memoryLimit`,
+    resources?.memoryLimit,
+    memoryLimit,
+    groupsInMemory,
+  );
+  const groupsOnDisk = release.groups.length;
   if (scratchVolume) {
-    checkFits(`${component}.scratchVolume.size`, scratchVolume.size, memoryLimit, groupCount);
+    checkFits(`${component}.scratchVolume.size`, scratchVolume.size, memoryLimit, groupsOnDisk);
   } else {
     const prop = `${component}.resources.ephemeralStorageLimit`;
-    checkFits(prop, resources?.ephemeralStorageLimit, memoryLimit, groupCount);
+    checkFits(prop, resources?.ephemeralStorageLimit, memoryLimit, groupsOnDisk);
   }
 }
 
@@ -166,7 +179,7 @@ export function rcloneContainer(
     imagePullPolicy: shared.pod.imagePullPolicy,
     command: ['sh', `${SCRIPTS_PATH}/${script}.sh`],
     env: [
-      // rclone needs no file, because all of its settings are environment variables.
+      // rclone needs no config file, because all of its settings are environment variables.
       { name: 'RCLONE_CONFIG', value: '/dev/null' },
       { name: 'RCLONE_LOW_LEVEL_RETRIES', value: '3' },
       // Kubernetes retries a failed pod, so rclone does not repeat the whole transfer.
@@ -183,6 +196,7 @@ export function rcloneContainer(
       rcloneResources,
     ),
     securityContext: containerSecurityContext(),
+    // upload.sh writes its result to this file, and the CLI reads it from the pod's status.
     terminationMessagePath: `${SCRATCH_MOUNT.mountPath}/result`,
     volumeMounts: [CONFIG_MOUNT, SCRATCH_MOUNT, CLUSTER_CA_MOUNT, ...store._settings.mounts],
   };

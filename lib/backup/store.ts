@@ -81,7 +81,7 @@ export interface S3Props {
   readonly caSecret?: SecretKeyReference;
 }
 
-/** The endpoint's CA certificate. */
+/** Where rclone reads the CA certificate of the S3 endpoint. */
 const CA_MOUNT: k8s.VolumeMount = {
   name: 'authority',
   mountPath: '/run/secrets/authority',
@@ -148,7 +148,8 @@ export class BackupStore {
 
   private constructor(
     /**
-     * The factory's arguments, in which `checkNamespaces()` looks for constructs.
+     * The factory method's arguments. `checkNamespaces()` searches them for constructs, such as
+     * Secrets, that are in another namespace than the release.
      *
      * @internal
      */
@@ -207,21 +208,31 @@ function s3Login({ secret, roleArn, region = 'us-east-1' }: S3Props): RclonePart
       allowed: 'either secret or roleArn',
       fix: 'leave secret out',
     });
-  if (secret !== undefined) {
-    const name = secretName(secret);
-    const env = [
-      envFromSecret('RCLONE_CONFIG_STORE_ACCESS_KEY_ID', name, 'access-key-id'),
-      envFromSecret('RCLONE_CONFIG_STORE_SECRET_ACCESS_KEY', name, 'secret-access-key'),
-    ];
-    return { env, volumes: [], mounts: [] };
-  }
-  const fromEnvironment = remoteSetting('ENV_AUTH', 'true');
-  if (roleArn === undefined) return { env: [fromEnvironment], volumes: [], mounts: [] };
+  if (secret !== undefined) return accessKeyLogin(secretName(secret));
+  if (roleArn !== undefined) return roleLogin(roleArn, region);
+  return { env: [credentialChainSetting()], volumes: [], mounts: [] };
+}
+
+function accessKeyLogin(secret: string): RclonePart {
+  const env = [
+    envFromSecret('RCLONE_CONFIG_STORE_ACCESS_KEY_ID', secret, 'access-key-id'),
+    envFromSecret('RCLONE_CONFIG_STORE_SECRET_ACCESS_KEY', secret, 'secret-access-key'),
+  ];
+  return { env, volumes: [], mounts: [] };
+}
+
+/** The setting that makes rclone look for credentials as the AWS SDK does. */
+function credentialChainSetting(): k8s.EnvVar {
+  return remoteSetting('ENV_AUTH', 'true');
+}
+
+/** Assumes an IAM role with the pod's ServiceAccount token. */
+function roleLogin(roleArn: string, region: string): RclonePart {
   const mount = { name: 'token', mountPath: '/run/secrets/token', readOnly: true };
   const serviceAccountToken = { audience: 'sts.amazonaws.com', path: 'token' };
   return {
     env: [
-      fromEnvironment,
+      credentialChainSetting(),
       { name: 'AWS_ROLE_ARN', value: roleArn },
       { name: 'AWS_WEB_IDENTITY_TOKEN_FILE', value: `${mount.mountPath}/token` },
       // The AWS SDK needs a region to find the STS endpoint.

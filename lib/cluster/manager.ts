@@ -47,6 +47,8 @@ export function managerDeployment(manager: ManagerSettings, configMapName: strin
   const { release, pod, security } = manager;
   const { nodeSelector, tolerations, priorityClassName, affinity } = manager.placement;
   const metadata = managerMetadata(release);
+  // The members' pod anti-affinity does not apply to the manager.
+  const nodeAffinity = affinity?.nodeAffinity;
   const annotations = { ...release.annotations, ...pod.annotations };
   return k8s.KubeDeployment.manifest({
     metadata,
@@ -67,7 +69,7 @@ export function managerDeployment(manager: ManagerSettings, configMapName: strin
           nodeSelector,
           tolerations,
           priorityClassName,
-          affinity: affinity?.nodeAffinity && { nodeAffinity: affinity.nodeAffinity },
+          affinity: nodeAffinity ? { nodeAffinity } : undefined,
           containers: [managerContainer(manager)],
           volumes: managerVolumes(configMapName, security),
         }),
@@ -92,8 +94,8 @@ function managerContainer({ release, pod, security, resources }: ManagerSettings
     resources,
     securityContext: containerSecurityContext(),
     volumeMounts: managerMounts(security),
-    // manager.sh writes to this file why it is not ready. The probe fails unless the file is empty,
-    // and prints it, so that `kubectl describe` shows the reason.
+    // manager.sh writes the reason why it is not ready to /run/redis/problem. The probe prints that
+    // file for `kubectl describe`, and exits with its line count, so it passes only if it is empty.
     readinessProbe: {
       exec: { command: ['awk', '{ print } END { exit NR }', '/run/redis/problem'] },
       periodSeconds: 5,
@@ -114,7 +116,8 @@ function managerVolumes(
   ];
   if (credentials.internalPassword)
     volumes.push(passwordVolume([{ user: 'default', secret: credentials.internalPassword }]));
-  return [...volumes, ...(encryption.podPart.volumes ?? [])];
+  const tlsVolumes = encryption.podPart.volumes ?? [];
+  return [...volumes, ...tlsVolumes];
 }
 
 function managerMounts({ credentials, encryption }: SecuritySettings): k8s.VolumeMount[] {

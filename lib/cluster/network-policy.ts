@@ -16,7 +16,7 @@ export function clientDestination(release: ClusterRelease): Destination {
   return { labels: release.selectorLabels, ports: [release.redisPort] };
 }
 
-/** Builds the members' NetworkPolicy, unless it is disabled. Only members may reach the bus. */
+/** Builds the members' NetworkPolicy, unless it is disabled. Only members reach the bus port. */
 export function memberNetworkPolicy(
   release: ClusterRelease,
   network: NetworkSettings,
@@ -43,14 +43,16 @@ export function managerNetworkPolicy(
   // Like a Job, the manager connects to the members and accepts no connections.
   const traffic = { destinations: [clientDestination(release)] };
   const { groups, managerLabels } = release;
-  return jobNetworkPolicy(groups[0], network, managerMetadata(release), managerLabels, traffic);
+  // The group decides only who may connect to the pod, so any shard will do.
+  const [anyShard] = groups;
+  return jobNetworkPolicy(anyShard, network, managerMetadata(release), managerLabels, traffic);
 }
 
 /**
- * Warns if nothing protects the cluster bus. It never asks for a password, so it needs either a
- * NetworkPolicy or TLS, with which it requires a client certificate.
+ * Warns if nothing protects the cluster bus. The bus has no password, so it needs either a
+ * NetworkPolicy or TLS. With TLS, the bus requires a client certificate.
  */
-export function warnOfOpenBus(
+export function findOpenBusWarnings(
   release: ClusterRelease,
   network: NetworkSettings,
   encryption: EncryptionSettings,

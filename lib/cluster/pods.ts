@@ -15,8 +15,8 @@ import type { ClusterRelease } from './release';
 const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 
 /**
- * Where a member runs, so that the manager can spread the masters. Kubernetes copies the zone from
- * the node to the pod since 1.35; before that, it is empty.
+ * The node and zone of a member, which the cluster's manager pod uses to spread the masters. Before
+ * Kubernetes 1.35, pods do not get their node's zone label, so NODE_ZONE is empty.
  */
 const LOCATION_ENV = [
   envFromField('NODE_NAME', 'spec.nodeName'),
@@ -36,22 +36,23 @@ export function memberContainer(
   resources: k8s.ResourceRequirements,
 ): k8s.Container {
   const { release, group } = inputs;
-  const { env = [], ports = [], ...base } = redisContainer(inputs);
+  const { env = [], ports = [], ...container } = redisContainer(inputs);
+  const hasReplicas = group.memberNames.length > 1;
   const preStop = { exec: { command: ['sh', `${SCRIPTS_PATH}/stop.sh`] } };
   return {
-    ...base,
+    ...container,
     env: [...LOCATION_ENV, ...env],
     ports: [...ports, { name: 'tcp-bus', containerPort: release.busPort }],
     resources,
     ...redisProbes(release, encryption, release.nodeTimeoutMilliseconds),
-    lifecycle: group.memberNames.length > 1 ? { preStop } : undefined,
+    lifecycle: hasReplicas ? { preStop } : undefined,
   };
 }
 
 /**
- * Resolves `placement` for one shard. It also spreads the members of all shards evenly over the
- * nodes, unless the user has a constraint for nodes. Otherwise, all shards could share the same two
- * nodes, and one of those would run most masters.
+ * Resolves `placement` for one shard. Unless the user has set a spread constraint for nodes, this
+ * adds one across the members of all shards. Without it, all shards could share the same two nodes,
+ * and one node would run most of the masters.
  */
 export function placeShard(
   release: ClusterRelease,

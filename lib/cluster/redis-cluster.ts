@@ -118,8 +118,9 @@ export class RedisCluster extends Construct {
       managerNetworkPolicy(release, network),
     );
 
-    // The manager and the Job find the members through the environment variables of their Services.
-    // A container gets those only for Services that already exist, so the shards come first.
+    // Objects are applied in the order in which they are added here. The manager and the backup Job
+    // find the members through the environment variables of the members' Services. A container gets
+    // those only for Services that already exist, so the shards come first.
     this.shards = resolved.shards.map((members, index) =>
       RedisShard._create(this, `Shard${index}`, members, configMap.reference),
     );

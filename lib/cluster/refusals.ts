@@ -9,14 +9,14 @@ import {
   type StorageSettings,
 } from '../server';
 
-const NO_SOURCE = {
+const NO_EXTERNAL_SOURCE = {
   reason: "a member of a cluster can't replicate from a server outside it",
   fix: "move the data with the CLI's backup and restore",
 };
 const NO_SENTINEL = { reason: 'a cluster has no Sentinels', fix: 'leave it out' };
 
 /** The props of `Redis` that a cluster does not have, each with the alternative. */
-const UNSUPPORTED: { readonly [prop: string]: { reason: string; fix: string } } = {
+const UNSUPPORTED_PROPS: { readonly [prop: string]: { reason: string; fix: string } } = {
   proxy: {
     reason: "HAProxy can't route by key",
     fix: 'use a client with cluster support, or Redis instead of RedisCluster',
@@ -25,9 +25,9 @@ const UNSUPPORTED: { readonly [prop: string]: { reason: string; fix: string } } 
     reason: 'redirects name cluster IPs, so clients must run inside Kubernetes',
     fix: 'leave it out, or use Redis instead of RedisCluster for access from outside',
   },
-  standby: NO_SOURCE,
-  migration: NO_SOURCE,
-  copy: NO_SOURCE,
+  standby: NO_EXTERNAL_SOURCE,
+  migration: NO_EXTERNAL_SOURCE,
+  copy: NO_EXTERNAL_SOURCE,
   restore: {
     reason: 'keys must be sent to their shards, which exist only once the release runs',
     fix: "install the release, then use the CLI's restore",
@@ -42,12 +42,18 @@ const UNSUPPORTED: { readonly [prop: string]: { reason: string; fix: string } } 
   passwordlessDiscovery: NO_SENTINEL,
 };
 
-/** Like those in `HINTS`, this is also the type of its prop, so that the compiler prints it. */
+/**
+ * The fix for a user who writes `replicas`. `RedisClusterProps` declares that field with this
+ * string as its type, so that the TypeScript compiler's error shows the fix too.
+ */
 export const REPLICAS_HINT = 'write membersPerShard: 2, which counts the master and its replicas';
 
-/** @throws if a prop that only `Redis` has is set, or another chart's name for `members` */
+/**
+ * Refuses the props that only `Redis` has. Also refuses `replicas` and `replicaCount`, which other
+ * Helm charts use for what is `membersPerShard` here.
+ */
 export function refuseUnsupported(props: object): void {
-  // This runs before the type check, so `props` may not be an object.
+  // This runs before the type check, so `props` may be null. `Object()` turns that into `{}`.
   for (const [prop, got] of Object.entries(Object(props))) {
     if (got === undefined) continue;
     if (prop === 'replicas' || prop === 'replicaCount')
@@ -58,8 +64,8 @@ export function refuseUnsupported(props: object): void {
         allowed: 'membersPerShard',
         fix: REPLICAS_HINT,
       });
-    if (Object.hasOwn(UNSUPPORTED, prop))
-      refuse({ prop, got, allowed: 'only in a Redis release', ...UNSUPPORTED[prop] });
+    if (Object.hasOwn(UNSUPPORTED_PROPS, prop))
+      refuse({ prop, got, allowed: 'only in a Redis release', ...UNSUPPORTED_PROPS[prop] });
   }
 }
 
@@ -94,7 +100,12 @@ export const RESERVED_IN_CLUSTER: readonly Reservation[] = [
 
 const USE_REDIS_INSTEAD = 'leave it out, or use Redis instead of RedisCluster';
 
-/** @throws if a member's data would not survive a restart */
+/**
+ * If no replica can take over from a failed master, the master restarts with the data on its own
+ * disk. So every member needs a PVC and an append-only file.
+ *
+ * @throws if a member's data would not survive a restart
+ */
 export function checkPersistence({ appendOnly }: ServerSettings, storage: StorageSettings): void {
   const reason = 'a master returns from its own disk when no replica may replace it';
   if (storage.claimTemplate === undefined)

@@ -13,12 +13,12 @@ import type { RedisClusterProps } from './redis-cluster-props';
 const SHARD_LABEL = 'cdk8s-redis-ha/shard';
 
 /**
- * In each round, the manager asks every member about every other member, so its work grows with the
- * square of their number.
+ * The cluster's manager pod regularly asks every member about every other member, so its work grows
+ * with the square of the number of members.
  */
 const MAX_SHARDS = 32;
 
-/** A release with one replica group for each shard, whose masters the servers elect. */
+/** The names, ports and basic settings of a sharded release. Each shard is a replica group. */
 export class ClusterRelease extends Release {
   /** The port of the cluster bus, on which the servers gossip and vote. */
   public readonly busPort = 16379;
@@ -26,22 +26,23 @@ export class ClusterRelease extends Release {
   /** The manager's selector labels. */
   public readonly managerLabels = this.componentLabels('manager');
 
-  /** The number of shards that share the slots. Further groups are being drained. */
+  /** The number of shards that share the slots, without those that are being drained. */
   public readonly shards: number;
   public readonly membersPerShard: number;
+  /** All shards in order. Those that are being drained come last. */
   public readonly groups: readonly ReplicaGroup[];
   public readonly nodeTimeoutMilliseconds: number;
   public readonly requireFullCoverage: boolean;
   public readonly development: boolean;
 
-  /** @throws if the name is too long, the engine too old, or the numbers conflict */
+  /** @throws if the name is too long, the engine too old, or a count out of range */
   public constructor(id: string, namespace: string | undefined, props: RedisClusterProps) {
     const engine = props.engine ?? Engine.valkey(IMAGES.valkey.tag);
     super('cluster', id, namespace, { ...props, engine });
-    checkEngine(engine);
+    checkAtomicSlotMigration(engine);
     checkNameLength(this.name);
     this.shards = props.shards ?? 3;
-    const draining = requireWholeNumber('drainingShards', props.drainingShards ?? 0, {
+    const drainingShards = requireWholeNumber('drainingShards', props.drainingShards ?? 0, {
       minimum: 0,
       maximum: MAX_SHARDS - this.shards,
       fix: 'set it to the number by which you lower shards',
@@ -52,7 +53,7 @@ export class ClusterRelease extends Release {
       tooSmallReason:
         'a shard needs a replica to fail over; with development: true, one member is allowed',
     });
-    this.groups = Array.from({ length: this.shards + draining }, (_, index) =>
+    this.groups = Array.from({ length: this.shards + drainingShards }, (_, index) =>
       this.buildShard(index),
     );
     this.nodeTimeoutMilliseconds = parseDuration(props.failover?.nodeTimeout ?? '4s');
@@ -78,7 +79,7 @@ export class ClusterRelease extends Release {
   }
 }
 
-function checkEngine(engine: Engine): void {
+function checkAtomicSlotMigration(engine: Engine): void {
   if (engine._migratesSlotsAtomically) return;
   refuse({
     prop: 'engine.version',

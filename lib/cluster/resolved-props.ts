@@ -1,6 +1,7 @@
 import type { JobManifests } from '../backup';
 import { checkNamespaces, checkType, requireLiteralFiles, type StringMap } from '../core';
 import {
+  type Exporter,
   exportersPodPart,
   type MetricsSettings,
   type MonitoringManifests,
@@ -22,7 +23,7 @@ import {
 import { resolveClusterBackup } from './backup';
 import { MANAGER_RESOURCES, type ManagerSettings } from './manager';
 import { resolveMonitoring } from './monitoring';
-import { warnOfOpenBus } from './network-policy';
+import { findOpenBusWarnings } from './network-policy';
 import { checkEnv, memberContainer, placeShard } from './pods';
 import type { RedisClusterProps } from './redis-cluster-props';
 import { checkModules, checkPersistence, RESERVED_IN_CLUSTER, refuseUnsupported } from './refusals';
@@ -30,7 +31,7 @@ import { ClusterRelease } from './release';
 import { clusterFiles } from './scripts';
 import { renderUsers } from './users';
 
-/** A cluster's Services have no settings. */
+/** The settings for all of a cluster's Services, which users cannot configure. */
 export const PLAIN_SERVICE: ServiceSettings = { spec: {} };
 
 /** A cluster's validated settings. Building objects from them raises no further errors. */
@@ -66,16 +67,17 @@ export function resolveProps(
   // The servers.
   const encryption = resolveEncryption(release, props.tls);
   const exporterResources = props.resources?.exporter;
+  const extraExporters: Exporter[] = [];
   const metrics = resolveCommonMetrics(
     release,
     encryption,
     props.metrics ?? {},
-    [],
+    extraExporters,
     exporterResources,
   );
   const internalUsers = { components: metrics.enabled ? ['exporter'] : [] };
   const credentials = resolveCredentials(release, props.auth, internalUsers, metrics.readableKeys);
-  const users = renderUsers(release, credentials, metrics.readableKeys);
+  const usersAcl = renderUsers(release, credentials, metrics.readableKeys);
   const security = { credentials, encryption };
   const { settings, storage, resources, warnings } = resolveServer(release, props, security, {
     reserved: RESERVED_IN_CLUSTER,
@@ -84,7 +86,7 @@ export function resolveProps(
   checkPersistence(settings, storage);
   checkModules(settings);
   const files = requireLiteralFiles(
-    clusterFiles(release, { settings, security, persistent: true }, users),
+    clusterFiles(release, { settings, security, persistent: true }, usersAcl),
   );
 
   // The network and monitoring.
@@ -96,7 +98,7 @@ export function resolveProps(
     security,
   });
 
-  // The pods.
+  // The pods. Each part holds the volumes and containers that one feature adds to the members.
   const pod = resolvePod(props.pod);
   const extras = resolveExtras(props.pod, {
     names: ['redis', 'exporter'],
@@ -124,6 +126,7 @@ export function resolveProps(
   const manager = {
     release,
     pod,
+    // The manager uses only the fields that are the same for every shard, such as tolerations.
     placement: shards[0].placement,
     security,
     resources: resourceRequirements(
@@ -148,14 +151,14 @@ export function resolveProps(
     backup,
     files,
     warnings: [
-      ...warnOfFourShards(release),
+      ...findShardCountWarnings(release),
       ...warnings,
-      ...warnOfOpenBus(release, network, encryption),
+      ...findOpenBusWarnings(release, network, encryption),
     ],
   };
 }
 
-function warnOfFourShards({ shards }: ClusterRelease): string[] {
+function findShardCountWarnings({ shards }: ClusterRelease): string[] {
   if (shards !== 4) return [];
   return [
     'on three nodes or zones, one has two of the four masters, and all shards stop if it fails. ' +

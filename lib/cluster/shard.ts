@@ -28,7 +28,12 @@ export class RedisShard extends Construct {
   /** The StatefulSet, which is the default child. */
   public readonly statefulSet: ApiObject;
 
-  private constructor(scope: Construct, id: string, members: MemberSettings, configMap: string) {
+  private constructor(
+    scope: Construct,
+    id: string,
+    members: MemberSettings,
+    configMapName: string,
+  ) {
     super(scope, id);
     const { release, group } = members;
     this.memberNames = [...group.memberNames];
@@ -41,7 +46,7 @@ export class RedisShard extends Construct {
       'PodDisruptionBudget',
       memberDisruptionBudget(release.metadata(group.name, group.annotations), group),
     );
-    this.statefulSet = createObject(this, 'StatefulSet', statefulSet(members, configMap));
+    this.statefulSet = createObject(this, 'StatefulSet', statefulSet(members, configMapName));
     this.node.defaultChild = this.statefulSet;
   }
 }

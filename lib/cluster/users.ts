@@ -11,7 +11,7 @@ import type { ClusterRelease } from './release';
  * Renders `users.acl`.
  *
  * @param exporterKeys the keys that the exporter may read
- * @throws if a user is named `replica`, or may only ask Sentinel
+ * @throws if a user is named `replica`, or has discovery-only access, which needs Sentinels
  */
 export function renderUsers(
   { engine }: ClusterRelease,
@@ -19,9 +19,10 @@ export function renderUsers(
   exporterKeys: string[] = [],
 ): string {
   users.forEach(checkUser);
+  const allChannels = ['*'];
   const aclUsers = users.map((user) => ({
     user: user.name,
-    rules: applicationRules(engine, user, ['*']),
+    rules: applicationRules(engine, user, allChannels),
   }));
   if (logins.exporter?.user === 'exporter')
     aclUsers.unshift({ user: 'exporter', rules: exporterRules(exporterKeys) });

@@ -19,7 +19,7 @@ import {
   validateSafety,
 } from '../server';
 
-/** The directives that users cannot set in redis.conf, nor in sentinel.conf. */
+/** The directives that users cannot set in either redis.conf or sentinel.conf. */
 export const RESERVED_IN_REDIS: readonly Reservation[] = [
   ...RESERVED_DIRECTIVES,
   {
@@ -48,7 +48,7 @@ export const RESERVED_IN_REDIS: readonly Reservation[] = [
   { names: ['cluster-*'], reason: 'cluster mode is incompatible with Sentinel' },
 ];
 
-/** The further directives that users cannot set in sentinel.conf, with or without `sentinel`. */
+/** Directives that are also reserved in sentinel.conf, with or without the `sentinel` prefix. */
 export const RESERVED_IN_SENTINEL: readonly Reservation[] = [
   {
     names: ['monitor'],
@@ -99,7 +99,7 @@ export const RESERVED_IN_SENTINEL: readonly Reservation[] = [
   },
 ];
 
-/** The per-master directives that users may set, as `sentinel <directive>`. */
+/** The per-master directives that users may set as `sentinel <directive>`, with their types. */
 export const PER_MASTER_DIRECTIVES = new Map([
   ['master-reboot-down-after-period', integerType(0n)],
   ['notification-script', TEXT_TYPE],
@@ -110,10 +110,10 @@ export const PER_MASTER_DIRECTIVES = new Map([
 const SENTINEL_PREFIX = /^\s*sentinel\s+/i;
 
 /**
- * Parses `sentinelConfig`. A key that starts with `sentinel` is a per-master directive, into which
- * the master name is inserted.
+ * Parses `sentinelConfig`. A key that starts with `sentinel` is a per-master directive, and gets
+ * the master name as its first argument. Any other key is a global directive.
  *
- * @throws if Sentinel would reject a directive, the release sets it, or it occurs twice
+ * @throws if a directive is invalid, reserved or set twice
  */
 export function parseSentinelConfig(
   config: UserDirectives,
@@ -124,8 +124,12 @@ export function parseSentinelConfig(
   const directives: UserDirective[] = [];
   for (const [key, value] of sortedEntries(config)) {
     const directive = parseEntry(key, value);
-    if (SENTINEL_PREFIX.test(key)) checkPerMaster(server, directive);
-    else warnings.push(...checkGlobal(server, directive));
+    if (SENTINEL_PREFIX.test(key)) {
+      checkPerMaster(server, directive);
+    } else {
+      checkGlobal(directive);
+      warnings.push(...validateDirective(server, directive), ...validateSafety(directive));
+    }
     directives.push(directive);
   }
   checkNoDuplicateDirectives(directives);
@@ -152,7 +156,7 @@ function parseEntry(key: string, value: string): UserDirective {
   return parseDirective(prop, name, value);
 }
 
-/** Turns `parallel-syncs` into `sentinel parallel-syncs <master>`; a global directive stays. */
+/** Turns `parallel-syncs` into `sentinel parallel-syncs <master>`. Global ones are unchanged. */
 function withMasterName({ name, text }: UserDirective, masterName: string): Directive {
   if (!PER_MASTER_DIRECTIVES.has(name)) return { name, text };
   return { name: `sentinel ${name} ${masterName}`, text };
@@ -173,8 +177,8 @@ function checkPerMaster(server: Server, directive: UserDirective): void {
   checkValueType(server, directive, type);
 }
 
-/** Checks a directive that applies to the whole Sentinel, and returns the warnings about it. */
-function checkGlobal(server: Server, directive: UserDirective): string[] {
+/** Refuses a global directive that is reserved, or that needs the `sentinel` prefix. */
+function checkGlobal(directive: UserDirective): void {
   const { prop, name, value } = directive;
   checkNotReserved(directive, [...RESERVED_IN_REDIS, ...RESERVED_IN_SENTINEL]);
   if (PER_MASTER_DIRECTIVES.has(name)) {
@@ -186,5 +190,4 @@ function checkGlobal(server: Server, directive: UserDirective): string[] {
       fix: `write { 'sentinel ${name}': '${value}' }`,
     });
   }
-  return [...validateDirective(server, directive), ...validateSafety(directive)];
 }

@@ -163,9 +163,9 @@ export class ExistingRelease extends Construct implements IRedis {
   public constructor(scope: Construct, id: string, attributes: RedisAttributes) {
     checkType('RedisAttributes', '', attributes);
     const release = new SentinelRelease(id, Chart.of(scope).namespace, attributes);
-    const ids = resolveUserIds('securityContext', attributes.securityContext);
+    const userIds = resolveUserIds('securityContext', attributes.securityContext);
     const security = {
-      // This skips the checks of resolveCredentials(), which are for the app that owns the release.
+      // The app that defines the release validates its credentials, so they are only read here.
       credentials: (attributes.auth ?? Auth.fromSecret())._credentials(release),
       encryption: resolveEncryption(release, attributes.tls),
     };
@@ -173,7 +173,7 @@ export class ExistingRelease extends Construct implements IRedis {
     const proxy = proxyProps && resolveProxy(release, security, proxyProps);
     super(scope, id);
     this.name = release.name;
-    this.connection = new Connection(this, release, security, ids, proxy);
+    this.connection = new Connection(this, release, security, userIds, proxy);
     this.access = new SentinelAccess(release, this.connection);
     this.access.exposePorts(this);
   }

@@ -1,3 +1,6 @@
+// Resolves the `failover` prop. Every duration in this file is a number of milliseconds, unless its
+// name says otherwise.
+
 import { durationText, parseDuration, refuse, requireWholeNumber } from '../core';
 import type { FailoverProps } from './failover-props';
 
@@ -24,14 +27,7 @@ export function resolveFailover(members: number, props: FailoverProps = {}): Fai
   const minReplicasToWrite = resolveMinReplicasToWrite(members, props);
   const maxLag = resolveMaxLag(downAfter, props);
   if (minReplicasToWrite > 0) checkLagBelowDownAfter(maxLag, downAfter, props);
-  else if (props.minReplicasMaxLag !== undefined)
-    refuse({
-      prop: 'failover.minReplicasMaxLag',
-      reason: 'the master needs no replicas to accept writes, so their lag would have no effect',
-      got: durationText(maxLag),
-      allowed: 'minReplicasMaxLag with minReplicasToWrite of at least 1',
-      fix: 'leave it out',
-    });
+  else if (props.minReplicasMaxLag !== undefined) refuseUnusedMaxLag(maxLag);
   return {
     quorum,
     downAfterMilliseconds: downAfter,
@@ -40,8 +36,6 @@ export function resolveFailover(members: number, props: FailoverProps = {}): Fai
     minReplicasMaxLagSeconds: Math.floor(maxLag / 1000),
   };
 }
-
-// All durations below are in milliseconds.
 
 function resolveQuorum(members: number, { quorum }: FailoverProps): number {
   const majority = Math.floor(members / 2) + 1;
@@ -63,7 +57,7 @@ function resolveDownAfter({ downAfter, minReplicasMaxLag }: FailoverProps): numb
   return Math.max(4000, parseDuration(minReplicasMaxLag) + 1000);
 }
 
-/** The default is one second less than down-after, in whole seconds. */
+/** The default is one second less than `downAfter` in whole seconds, and at least 2 seconds. */
 function resolveMaxLag(downAfter: number, { minReplicasMaxLag }: FailoverProps): number {
   if (minReplicasMaxLag !== undefined) return parseDuration(minReplicasMaxLag);
   const seconds = Math.max(2, Math.floor(downAfter / 1000) - 1);
@@ -85,9 +79,9 @@ function resolveTimeout(downAfter: number, props: FailoverProps): number {
 }
 
 /**
- * After a failed attempt, as when the pods start at different times, Sentinel tries no failover for
- * twice the timeout. A restarted master waits only PROMOTION_SECONDS (see timing.sh) for a failover
- * before it takes its role back.
+ * After a failed failover, Sentinel waits twice the timeout before it tries again. A restarted
+ * master waits only a limited time for a failover (PROMOTION_SECONDS in timing.sh), and then
+ * becomes the master again. The retry must come before that.
  */
 function checkTimeoutNotTooLong(timeout: number, downAfter: number): void {
   const maximum = Math.max(10_000, downAfter);
@@ -112,39 +106,46 @@ function resolveMinReplicasToWrite(
   { minReplicasToWrite, allowMinorityWrites }: FailoverProps,
 ): number {
   const majorityWithoutMaster = Math.floor(members / 2);
-  return requireWholeNumber(
-    'failover.minReplicasToWrite',
-    minReplicasToWrite ?? majorityWithoutMaster,
-    {
-      minimum: allowMinorityWrites ? 0 : majorityWithoutMaster,
-      maximum: members - 1,
-      tooSmallReason:
-        'a master on the minority side of a network partition would still accept writes, and all ' +
-        'of them would be lost',
-      tooLargeReason: 'the master would never accept a write: it has at most members - 1 replicas',
-      fix: allowMinorityWrites
-        ? undefined
-        : 'leave it out to use the default, or set failover.allowMinorityWrites: true to accept ' +
-          'the data loss',
-    },
-  );
+  const replicas = minReplicasToWrite ?? majorityWithoutMaster;
+  return requireWholeNumber('failover.minReplicasToWrite', replicas, {
+    minimum: allowMinorityWrites ? 0 : majorityWithoutMaster,
+    maximum: members - 1,
+    tooSmallReason:
+      'a master on the minority side of a network partition would still accept writes, and all ' +
+      'of them would be lost',
+    tooLargeReason: 'the master would never accept a write: it has at most members - 1 replicas',
+    fix: allowMinorityWrites
+      ? undefined
+      : 'leave it out to use the default, or set failover.allowMinorityWrites: true to accept ' +
+        'the data loss',
+  });
+}
+
+function refuseUnusedMaxLag(maxLag: number): never {
+  return refuse({
+    prop: 'failover.minReplicasMaxLag',
+    reason: 'the master needs no replicas to accept writes, so their lag would have no effect',
+    got: durationText(maxLag),
+    allowed: 'minReplicasMaxLag with minReplicasToWrite of at least 1',
+    fix: 'leave it out',
+  });
 }
 
 /**
- * An isolated master must stop accepting writes before its successor starts. Tests found no overlap
- * when the lag is below down-after.
+ * An isolated master must stop accepting writes before a new master is elected. It stops after the
+ * maximum lag, and the election starts after `downAfter`, so the lag must be the shorter one.
  */
 function checkLagBelowDownAfter(lag: number, downAfter: number, props: FailoverProps): void {
   if (lag < downAfter) return;
-  const userSetLag = props.minReplicasMaxLag !== undefined;
+  const isLagSetByUser = props.minReplicasMaxLag !== undefined;
   const lagText = durationText(lag);
   const downAfterText = durationText(downAfter);
   refuse({
-    prop: userSetLag ? 'failover.minReplicasMaxLag' : 'failover.downAfter',
+    prop: isLagSetByUser ? 'failover.minReplicasMaxLag' : 'failover.downAfter',
     reason:
       'an isolated master would still accept writes after a new master is elected, and those ' +
       'writes would be lost',
-    got: userSetLag ? lagText : downAfterText,
+    got: isLagSetByUser ? lagText : downAfterText,
     allowed: `minReplicasMaxLag (${lagText}) below downAfter (${downAfterText})`,
     fix: `raise downAfter to ${durationText(lag + 1000)} or more, or lower minReplicasMaxLag`,
   });

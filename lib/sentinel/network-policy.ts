@@ -11,9 +11,13 @@ export function memberNetworkPolicy(
   parts: readonly PodPart[],
 ): ApiObjectProps | undefined {
   const members = groupDestination(release.group);
+  const internalClients = release.hasProxy
+    ? [members.labels, release.proxyLabels]
+    : [members.labels];
+  const featureEgress = parts.flatMap((part) => part.egress ?? []);
   return serverNetworkPolicy(network, release.metadata(release.policyName), members, {
-    internalClients: release.hasProxy ? [members.labels, release.proxyLabels] : [members.labels],
+    internalClients,
     metricsPorts,
-    egress: [egressTo(members), ...parts.flatMap((part) => part.egress ?? [])],
+    egress: [egressTo(members), ...featureEgress],
   });
 }

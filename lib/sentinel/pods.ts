@@ -25,7 +25,7 @@ export interface SentinelResourcesProps extends ResourcesProps {
   readonly sentinel?: RedisContainerResources;
 }
 
-/** The names that a user's containers cannot have. */
+/** The names of a member pod's built-in containers, which a user's containers cannot reuse. */
 export const CONTAINER_NAMES = ['redis', 'sentinel', 'exporter', 'sentinel-exporter'];
 
 /** The resolved `resources.sentinel` prop. */
@@ -46,15 +46,15 @@ export const SENTINEL_RESOURCES: ResourceDefaults = {
  *
  * @throws if a quantity is invalid, or a request is larger than its limit
  */
-export function resolveSentinelResources(given: RedisContainerResources = {}): SentinelResources {
-  const limit = effectiveMemoryLimit(SENTINEL_RESOURCES, given);
+export function resolveSentinelResources(props: RedisContainerResources = {}): SentinelResources {
+  const limit = effectiveMemoryLimit(SENTINEL_RESOURCES, props);
   return {
-    container: resourceRequirements('resources.sentinel', SENTINEL_RESOURCES, given),
+    container: resourceRequirements('resources.sentinel', SENTINEL_RESOURCES, props),
     memoryLimit: parseBytes(limit),
   };
 }
 
-/** Builds the `redis` container and the `sentinel` container, which has one vote in elections. */
+/** Builds a member pod's `redis` and `sentinel` containers. */
 export function memberContainers(
   inputs: ContainerInputs & { readonly release: SentinelRelease },
   encryption: EncryptionSettings,
@@ -67,23 +67,24 @@ export function memberContainers(
     ...redisProbes(release, encryption, release.failover.downAfterMilliseconds),
     lifecycle: release.members > 1 ? preStop('sh', `${SCRIPTS_PATH}/stop-redis.sh`) : undefined,
   };
-  // To restart a hung Sentinel, the kubelet first runs its preStop hook, which would wait for Redis
-  // to exit. The probe's short grace period ends that wait.
-  const livenessProbe = pingProbe(release, encryption, release.sentinelPort, {
+  // Before the kubelet restarts a hung Sentinel, it runs the preStop hook below, which waits for
+  // Redis to exit. The probe's short grace period ends that wait.
+  const sentinelProbe = pingProbe(release, encryption, release.sentinelPort, {
     periodSeconds: 30,
     failureThreshold: 3,
     terminationGracePeriodSeconds: 5,
   });
-  // During a migration or in a standby, another script delays Sentinel's start indefinitely.
-  const startsLate = parts.some((part) => part.scripts?.sentinel);
+  // A migration or a standby adds a script that keeps Sentinel from starting until a member is
+  // promoted. A liveness probe would keep restarting the container in the meantime.
+  const isSentinelDelayed = parts.some((part) => part.scripts?.sentinel !== undefined);
   const sentinel = {
     ...scriptContainer(inputs, 'sentinel', 'sentinel.sh'),
     ports: [{ name: 'tcp-sentinel', containerPort: release.sentinelPort }],
     resources: resources.sentinel,
-    // Keeps Sentinel running until Redis has exited and released this lock. In a forced deletion,
-    // that gives the failover one more second.
+    // Keeps Sentinel running until Redis exits and releases its lock on this file. Even when the
+    // pod is force-deleted, this gives Sentinel one more second to finish a failover.
     lifecycle: preStop('flock', '/data/lock', 'true'),
-    livenessProbe: startsLate ? undefined : livenessProbe,
+    livenessProbe: isSentinelDelayed ? undefined : sentinelProbe,
   };
   return [redis, sentinel];
 }

@@ -149,9 +149,9 @@ export class Redis extends Construct implements IRedis {
       'HeadlessService',
       headless && headlessService(release, release.group.ports, headless),
     );
-    const perMember = new Construct(this, 'MemberServices');
+    const memberServicesScope = new Construct(this, 'MemberServices');
     this.memberServices = memberServices(release, release.group, services.members).map(
-      (manifest, ordinal) => createObject(perMember, String(ordinal), manifest),
+      (manifest, ordinal) => createObject(memberServicesScope, String(ordinal), manifest),
     );
     this.clientService = addOptional(
       'ClientService',
@@ -170,9 +170,9 @@ export class Redis extends Construct implements IRedis {
       memberNetworkPolicy(release, network, metrics.ports, members.parts),
     );
 
-    // The scripts find Services through environment variables, which a container gets only for
-    // Services that already exist. So the restore Job, whose Service the members need, comes before
-    // the StatefulSet, and the other Jobs come last.
+    // Objects are applied in the order in which they are added here. A container gets a Service's
+    // environment variables only if the Service already exists, and the scripts need them. So the
+    // restore Job and its Service come before the StatefulSet, and the other Jobs come last.
     this.proxy =
       proxy && RedisProxy._create(this, 'Proxy', proxy, { release, pod, network, services });
     this.restore = restore && RedisJob._create(this, 'Restore', restore);

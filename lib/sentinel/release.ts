@@ -3,7 +3,7 @@ import { Release, type ReleaseProps } from '../server';
 import { type FailoverSettings, resolveFailover } from './failover';
 import type { FailoverProps } from './failover-props';
 
-/** The props of `Redis` that its features must know about. */
+/** The props of `Redis` that `SentinelRelease` reads. */
 export interface SentinelReleaseProps extends ReleaseProps {
   readonly members?: number;
   readonly masterName?: string;
@@ -15,7 +15,7 @@ export interface SentinelReleaseProps extends ReleaseProps {
   readonly standby?: object;
 }
 
-/** A release with one replica group, whose master the Sentinels elect. */
+/** The names, ports and basic settings of a release whose master the Sentinels elect. */
 export class SentinelRelease extends Release {
   public readonly sentinelPort = 26379;
   /** The proxy's read port. Its write port is the Redis port. */
@@ -28,6 +28,7 @@ export class SentinelRelease extends Release {
   public readonly members: number;
   /** The members' names in ordinal order. Each is also the name of a pod and a Service. */
   public readonly memberNames: string[];
+  /** The master and its replicas. This is the only entry of `groups`. */
   public readonly group: ReplicaGroup;
   public readonly groups: readonly ReplicaGroup[];
   public readonly masterName: string;
@@ -36,7 +37,7 @@ export class SentinelRelease extends Release {
   public readonly failover: FailoverSettings;
   public readonly passwordlessDiscovery: boolean;
   public readonly hasProxy: boolean;
-  /** The prop that makes the release replicate from another server, so that it has no master. */
+  /** Which prop, if any, makes all members replicate from an external server. */
   public readonly replicatesFrom?: 'migration' | 'standby';
 
   /** @throws if the name or a failover setting is invalid */
@@ -58,8 +59,8 @@ export class SentinelRelease extends Release {
   }
 
   /**
-   * The name of the members' NetworkPolicy and PodDisruptionBudget. The source of a migration may
-   * have its own under the release's name, and needs them for as long as it serves clients.
+   * The name of the members' NetworkPolicy and PodDisruptionBudget. A migration adds a suffix,
+   * because the old server may still need objects of these kinds that have the release's name.
    */
   public get policyName(): string {
     return this.replicatesFrom === 'migration' ? `${this.name}-migration` : this.name;

@@ -31,7 +31,12 @@ import {
 } from '../server';
 import { parseSentinelConfig, RESERVED_IN_REDIS } from './configuration';
 import { checkDataSurvivesPromotion, checkNotItself, resolveReplication } from './external-source';
-import { resolveCopy, resolveRestore, resolveVerification, warnOfUnverifiedSource } from './jobs';
+import {
+  findUnverifiedSourceWarnings,
+  resolveCopy,
+  resolveRestore,
+  resolveVerification,
+} from './jobs';
 import { resolveMetrics, resolveMonitoring } from './monitoring';
 import { CONTAINER_NAMES, memberContainers, resolveSentinelResources } from './pods';
 import { type ProxySettings, resolveProxy } from './proxy';
@@ -90,7 +95,7 @@ export function resolveProps(
     internalUsers(release, metrics.enabled),
     metrics.readableKeys,
   );
-  const users = renderUsers(release, credentials, metrics.readableKeys);
+  const usersAcl = renderUsers(release, credentials, metrics.readableKeys);
   const security = { credentials, encryption };
   const { settings, storage, resources, warnings } = resolveServer(release, props, security, {
     reserved: RESERVED_IN_REDIS,
@@ -109,18 +114,22 @@ export function resolveProps(
     persistent,
     sentinelDirectives: sentinelConfig.directives,
     sentinelMemoryLimit: sentinelResources.memoryLimit,
-    users,
+    usersAcl,
   });
 
-  // The network and monitoring. The proxy has metrics even if the members have no exporters.
+  // The network and the proxy. The proxy has metrics even if the members have no exporters.
   const hasMetrics = metrics.enabled || release.hasProxy;
   const network = resolveNetwork(hasMetrics, jobLabels(release, props), props.networkPolicy);
   const proxy = proxyProps && resolveProxy(release, security, proxyProps, metrics.usesHttps);
+
+  // The Services. A migration or a standby leaves some of them out.
   const allServices = resolveServices(release, props.services);
   const replication = resolveReplication(release, encryption, allServices, props);
   checkDataSurvivesPromotion(release, isDurable({ persistent, settings }));
   const services = replication?.services ?? allServices;
   checkSourcesAreExternal(release, services, props);
+
+  // Monitoring.
   const monitoring = resolveMonitoring(release, metrics, services.metrics, {
     maxmemoryPolicy: props.maxmemoryPolicy ?? 'noeviction',
     hasClaims: persistent,
@@ -136,19 +145,19 @@ export function resolveProps(
   const dataset = { memoryLimit: resources.memoryLimit, modules: settings.modules, extras };
   const jobs = resolveJobs(release, props, { shared, dataset, metrics, proxy });
 
-  // What all of this adds to the members' pods.
+  // The members' pods. Each part holds the volumes, containers and files that one feature adds.
   const parts = [
     credentials.podPart,
     encryption.podPart,
     exportersPodPart(metrics, security, resources.exporter, pod.imagePullPolicy),
     extras,
-    replication?.part ?? {},
-    jobs.restore?.part ?? {},
+    replication?.podPart ?? {},
+    jobs.restore?.podPart ?? {},
   ];
   checkMounts(parts, props.pod, props.metrics?.volumeMounts);
 
-  const inputs = { release, group: release.group, pod, parts };
-  const containers = memberContainers(inputs, encryption, {
+  const containerInputs = { release, group: release.group, pod, parts };
+  const containers = memberContainers(containerInputs, encryption, {
     redis: resources.redis,
     sentinel: sentinelResources.container,
   });
@@ -156,7 +165,7 @@ export function resolveProps(
 
   return {
     release,
-    members: { ...inputs, descriptor, storage, placement, containers },
+    members: { ...containerInputs, descriptor, storage, placement, containers },
     security,
     network,
     services,
@@ -173,7 +182,7 @@ export function resolveProps(
         { client: services.client, master: services.master, replicas: services.replicas },
         security,
       ),
-      ...warnOfUnverifiedSource(props.copy),
+      ...findUnverifiedSourceWarnings(props.copy),
     ],
   };
 }
@@ -207,7 +216,7 @@ function checkSourcesAreExternal(
   }
 }
 
-/** The settings of the rest of the release that its Jobs depend on. */
+/** The resolved settings that the Jobs depend on. */
 interface JobInputs {
   readonly shared: JobSettings;
   readonly dataset: Dataset;
@@ -231,7 +240,7 @@ function resolveJobs(
   };
 }
 
-/** The descriptor, from which the command line learns what an installed release is. */
+/** Builds the descriptor: the summary of an installed release that the CLI reads. */
 function describeRelease(
   release: SentinelRelease,
   security: SecuritySettings,
@@ -248,7 +257,7 @@ function describeRelease(
   };
 }
 
-/** Adds the files of each part, which replace files of the same name. */
+/** Adds the files of each pod part. A part's file replaces an earlier one with the same name. */
 function withFilesOfParts(files: StringMap, parts: PodPart[]): StringMap {
   return Object.assign({}, files, ...parts.map((part) => part.files));
 }

@@ -18,14 +18,14 @@ import type { ServicesProps } from './services-props';
 export interface ServicesSettings extends CommonServicesSettings {
   readonly master?: ServiceSettings;
   readonly replicas?: ServiceSettings;
-  /** The name of the `master` Service, if it selects the only member and not a proxy. */
-  readonly directMaster?: string;
+  /** Set only if the `master` Service selects a single member directly, without a proxy. */
+  readonly directMasterName?: string;
 }
 
 /**
  * Resolves the `services` prop.
  *
- * @throws if a setting is invalid, or the release does not have the Service
+ * @throws if a setting is invalid, or configures a Service that the release does not have
  */
 export function resolveServices(
   release: SentinelRelease,
@@ -38,11 +38,13 @@ export function resolveServices(
     if (props.master && !hasDirectMaster) refuseWithoutProxy('master', props.master);
     if (props.replicas) refuseWithoutProxy('replicas', props.replicas);
   }
+  // The `master` and `replicas` Services expose only the Redis port.
+  const portCount = 1;
   return {
     ...resolveCommonServices(props, release.ports.length),
-    master: resolveClientService(props, 'master', 1, props.master),
-    replicas: resolveClientService(props, 'replicas', 1, props.replicas),
-    directMaster: hasDirectMaster ? release.masterServiceName : undefined,
+    master: resolveClientService(props, 'master', portCount, props.master),
+    replicas: resolveClientService(props, 'replicas', portCount, props.replicas),
+    directMasterName: hasDirectMaster ? release.masterServiceName : undefined,
   };
 }
 
@@ -57,7 +59,7 @@ function refuseWithoutProxy(name: 'master' | 'replicas', got: object): never {
 }
 
 function checkMasterServiceName(release: SentinelRelease): void {
-  const taken = [
+  const otherServiceNames = [
     release.name,
     ...release.memberNames,
     release.headlessServiceName,
@@ -65,12 +67,12 @@ function checkMasterServiceName(release: SentinelRelease): void {
     release.replicasServiceName,
     release.proxyMetricsServiceName,
   ];
-  if (!taken.includes(release.masterServiceName)) return;
+  if (!otherServiceNames.includes(release.masterServiceName)) return;
   refuse({
     prop: 'services.master.name',
     reason: 'the release uses this name for another Service',
     got: release.masterServiceName,
-    allowed: `any name except ${taken.join(', ')}`,
+    allowed: `any name except ${otherServiceNames.join(', ')}`,
     fix: 'choose another, or give the release another name',
   });
 }
@@ -78,9 +80,10 @@ function checkMasterServiceName(release: SentinelRelease): void {
 /** Builds the write Service of a single-member release, which needs no proxy. */
 export function directMasterService(
   release: SentinelRelease,
-  { directMaster: name, master }: ServicesSettings,
+  { directMasterName, master }: ServicesSettings,
 ): ApiObjectProps | undefined {
-  if (name === undefined || master === undefined) return undefined;
+  if (directMasterName === undefined || master === undefined) return undefined;
   const ports = [servicePort('tcp-redis', release.redisPort)];
-  return buildService(release.metadata(name), { selector: release.selectorLabels, ports }, master);
+  const metadata = release.metadata(directMasterName);
+  return buildService(metadata, { selector: release.selectorLabels, ports }, master);
 }

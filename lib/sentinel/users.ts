@@ -14,14 +14,15 @@ import type { SentinelRelease } from './release';
 export const HELLO_CHANNEL = '__sentinel__:hello';
 
 /**
- * Glob patterns for every channel that does not start with `__s`, as Sentinel's does. ACL rules
- * cannot exclude a channel, and Rails and .NET use channels that start with underscores too.
+ * The channels that applications may use: all that do not start with `__s`. ACL rules cannot
+ * exclude HELLO_CHANNEL, so these glob patterns match around it. They allow other leading
+ * underscores, because Rails and .NET use such channels.
  */
 export const APPLICATION_CHANNELS = ['[^_]*', '_[^_]*', '__[^s]*'];
 
 /**
- * The users that the release itself logs in as. With passwordless discovery, `default` is the user
- * of clients without a password, so the members log in as `members`.
+ * The ACL users that the release's own processes log in as. The members normally use `default`.
+ * With passwordless discovery, that user is for clients without a password, so they use `members`.
  */
 export function internalUsers(release: SentinelRelease, hasExporter: boolean): InternalUsers {
   const components: string[] = [];
@@ -49,7 +50,7 @@ export function renderUsers(
       allowed: 'passwordlessDiscovery with Auth.fromSecret() or Auth.acl()',
       fix: 'leave it out',
     });
-  users.forEach(checkChannels);
+  users.forEach(checkNoHelloChannel);
   return fillTemplate(textFile('sentinel/scripts', 'users.acl'), {
     password: mode !== 'none',
     acl: mode === 'users',
@@ -66,18 +67,18 @@ export function renderUsers(
   });
 }
 
-function checkChannels({ channels }: ApplicationUser, userIndex: number): void {
+function checkNoHelloChannel({ channels }: ApplicationUser, userIndex: number): void {
   // `*` is safe, because users.acl gets APPLICATION_CHANNELS in its place.
-  const index = channels.findIndex(
+  const channelIndex = channels.findIndex(
     (pattern) => pattern !== '*' && globMatches(pattern, HELLO_CHANNEL),
   );
-  if (index === -1) return;
+  if (channelIndex === -1) return;
   refuse({
-    prop: `auth.users[${userIndex}].channels[${index}]`,
+    prop: `auth.users[${userIndex}].channels[${channelIndex}]`,
     reason:
       `the pattern matches ${HELLO_CHANNEL}, and a client that publishes there can make any ` +
       'address the master',
-    got: channels[index],
+    got: channels[channelIndex],
     allowed: `patterns that do not match ${HELLO_CHANNEL}`,
     fix: "list the application's channels, like 'orders:*', or leave it out",
   });

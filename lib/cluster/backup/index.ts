@@ -8,7 +8,8 @@ import {
 import { textFile } from '../../core';
 import type { Release } from '../../server';
 
-const FILES = ['archive.sh', 'index-line.awk'];
+/** The script that packs the shards' RDB files into one archive, and a file that it needs. */
+const ARCHIVER_FILES = ['archive.sh', 'index-line.awk'];
 
 /**
  * Builds one CronJob for all shards, so that a backup is one archive, and only one pod mounts a
@@ -23,13 +24,17 @@ export function resolveClusterBackup(
   dataset: Dataset,
 ): JobManifests {
   const { name, groups, selectorLabels, redisPort } = release;
-  // A Job works on one replica group, so it gets one that has the members of all shards.
+  // resolveBackup() expects a single replica group, so this one combines the members of all shards.
+  // archive.sh uses SHARD_SIZE to split them into shards again.
   const memberNames = groups.flatMap((shard) => shard.memberNames);
   const group = { name, memberNames, selectorLabels, ports: { 'tcp-redis': redisPort } };
+  const membersPerShard = groups[0].memberNames.length;
   return resolveBackup(release, { ...shared, group }, props, dataset, {
-    env: [{ name: 'SHARD_SIZE', value: String(groups[0].memberNames.length) }],
+    env: [{ name: 'SHARD_SIZE', value: String(membersPerShard) }],
     archiver: {
-      files: Object.fromEntries(FILES.map((file) => [file, textFile('cluster/backup', file)])),
+      files: Object.fromEntries(
+        ARCHIVER_FILES.map((file) => [file, textFile('cluster/backup', file)]),
+      ),
       memberFiles: ['engine.sh', 'state.awk'],
     },
   });

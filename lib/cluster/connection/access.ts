@@ -7,7 +7,7 @@ import type { IClusterConnection } from './connection';
 
 /** Gives applications access to the members of all shards. */
 export class ClusterAccess extends Access<ClusterRelease> {
-  /** @param clients the clients in the release's NetworkPolicy; undefined if that is disabled */
+  /** @param clients the clients that the NetworkPolicy allows; undefined if it is disabled */
   public constructor(
     release: ClusterRelease,
     private readonly connection: IClusterConnection,

@@ -1,9 +1,12 @@
+// In these alerts, `{{members}}` and the like are filled in from the release's settings, which
+// `when` and `unless` also refer to. Prometheus fills in `{{ $value }}` and `{{ $labels.* }}`.
+
 import {
   type Alert,
   DOWN_ALERT,
   FAILOVER_SECONDS,
   FULL_SYNC_ALERT,
-  redisSeries as redis,
+  redisSeries,
 } from '../../metrics';
 
 const SLOTS = 16384;
@@ -19,8 +22,8 @@ export const SLOT_ALERTS: Alert[] = [
   {
     name: 'RedisSlotsUnavailable',
     severity: 'critical',
-    // Uses the highest count of any member, because one that is new or cut off knows too few slots.
-    expression: `${SLOTS} - max(${redis('redis_cluster_slots_ok')}) > 0`,
+    // Takes the maximum over all members, because a new or isolated member knows too few slots.
+    expression: `${SLOTS} - max(${redisSeries('redis_cluster_slots_ok')}) > 0`,
     seconds: FAILOVER_SECONDS,
     summary: `{{ $value }} of ${SLOTS} slots have no working master`,
     description: 'Commands on their keys fail. Run status, which names the shard.',
@@ -28,11 +31,11 @@ export const SLOT_ALERTS: Alert[] = [
   {
     name: 'RedisClusterDown',
     severity: 'critical',
-    // Counts only members that know others. One that has not joined yet also reports the cluster as
-    // down, but no client is sent to it.
+    // Ignores members that have not joined the cluster yet and so know only themselves. They report
+    // the cluster as down too, but no client is sent to them.
     expression:
-      `count(${redis('redis_cluster_state')} == 0 and ` +
-      `${redis('redis_cluster_known_nodes')} > 1)`,
+      `count(${redisSeries('redis_cluster_state')} == 0 and ` +
+      `${redisSeries('redis_cluster_known_nodes')} > 1)`,
     seconds: FAILOVER_SECONDS,
     summary: '{{ $value }} members reject commands with CLUSTERDOWN',
     description:
@@ -41,22 +44,22 @@ export const SLOT_ALERTS: Alert[] = [
   },
 ];
 
-const MASTERS = redis('redis_instance_info', 'role="master"');
+const MASTERS = redisSeries('redis_instance_info', 'role="master"');
 /** The share of maxmemory that each master uses. */
 const MEMORY_USAGE =
-  `(${redis('redis_memory_used_bytes')} / ${redis('redis_memory_max_bytes')} ` +
+  `(${redisSeries('redis_memory_used_bytes')} / ${redisSeries('redis_memory_max_bytes')} ` +
   `and on (pod) ${MASTERS})`;
-/** 1 for each replica that could replace its master: it is connected, and has a priority. */
+/** 1 for each replica that could replace its master: it is connected and its priority is not 0. */
 const ELECTABLE = [
-  `${redis('redis_master_link_up')} == 1`,
-  `${redis('redis_slave_priority')} > 0`,
+  `${redisSeries('redis_master_link_up')} == 1`,
+  `${redisSeries('redis_slave_priority')} > 0`,
 ].join(' and on (pod) ');
-/** `0 * up` adds a 0 for every other member, so that a shard without any replica has a sum too. */
-const ELECTABLE_PER_MEMBER = withShard(`(${ELECTABLE}) or 0 * ${redis('up')}`);
+/** 1 for each electable replica and 0 for all other members, so that every shard has a sum. */
+const ELECTABLE_PER_MEMBER = withShard(`(${ELECTABLE}) or 0 * ${redisSeries('up')}`);
 const PODS = 'kube_pod_info{namespace="{{namespace}}",pod=~"{{name}}-shard.+"}';
 const MASTERS_PER_NODE = `count by (node) (max by (node, pod) (${PODS}) and on (pod) ${MASTERS})`;
 
-/** Alerts for a layout that works, but tolerates less than it should. */
+/** Alerts for a cluster that serves all slots, but is unbalanced or short of redundancy. */
 export const SHARD_ALERTS: Alert[] = [
   {
     name: 'RedisManagerNotReady',
@@ -96,7 +99,8 @@ export const SHARD_ALERTS: Alert[] = [
     when: ['replicas'],
     unless: ['development'],
     severity: 'warning',
-    expression: `${MASTERS_PER_NODE} >= scalar(max(${redis('redis_cluster_size')}) > 0) / 2`,
+    // A node that runs at least half of the masters. The cluster's size is its number of masters.
+    expression: `${MASTERS_PER_NODE} >= scalar(max(${redisSeries('redis_cluster_size')}) > 0) / 2`,
     seconds: 1800,
     summary: 'the node {{ $labels.node }} runs {{ $value }} masters, which is at least half',
     description:

@@ -31,10 +31,12 @@ export function resolveMonitoring(
   service: ServiceSettings,
   servers: ServerAlertSettings,
 ): MonitoringManifests {
+  // The values for the placeholders and conditions in ALERTS.
   const values = {
     ...sharedAlertValues(release, metrics.scrapeSeconds, servers),
     replicas: release.membersPerShard - 1,
-    // One node timeout to notice a failure, and four until a failed election is repeated.
+    // How long a failover may take: the members notice a failure after one node timeout, and retry
+    // a failed election after four more.
     'failover-seconds': Math.ceil((5 * release.nodeTimeoutMilliseconds) / 1000),
     manager: release.managerName,
     development: release.development,

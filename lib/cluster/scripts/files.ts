@@ -29,7 +29,7 @@ const MANAGER_SCRIPTS = [
   'has-room.awk',
 ];
 
-function read(name: string): string {
+function readScriptFile(name: string): string {
   return textFile('cluster/scripts', name);
 }
 
@@ -37,36 +37,37 @@ function read(name: string): string {
  * The files of the ConfigMap that the members and the manager share. None depends on the number of
  * shards, so scaling restarts no member.
  *
- * @param users the file `users.acl`
+ * @param usersAcl the contents of `users.acl`
  */
 export function clusterFiles(
   release: ClusterRelease,
   runtime: RuntimeSettings,
-  users: string,
+  usersAcl: string,
 ): StringMap {
   const { settings, security } = runtime;
   const { encryption } = security;
   // The scripts that run in the background, beside the server.
   const helpers = encryption.enabled ? ['reconcile.sh', 'tls.sh'] : ['reconcile.sh'];
   const scripts = [...MEMBER_SCRIPTS, ...MANAGER_SCRIPTS, ...helpers];
-  // With two members, a master that required a replica would reject writes in each rolling update.
-  const replication = { minReplicasToWrite: 0, minReplicasMaxLagSeconds: 0 };
+  // A master needs no replica to accept writes. Otherwise, a shard with two members would reject
+  // writes in every rolling update.
+  const minReplicasSettings = { minReplicasToWrite: 0, minReplicasMaxLagSeconds: 0 };
   return {
     ...sharedScripts(settings),
-    ...Object.fromEntries(scripts.map((name) => [name, read(name)])),
-    README: fillTemplate(read('readme.txt'), {
+    ...Object.fromEntries(scripts.map((name) => [name, readScriptFile(name)])),
+    README: fillTemplate(readScriptFile('readme.txt'), {
       name: release.name,
       // About how many seconds a shard is down when its master stops responding.
       detection: Math.round(release.nodeTimeoutMilliseconds / 1000) + 3,
     }),
-    'engine.sh': read(`engine-${release.engine.family}.sh`),
-    'redis.conf': renderRedisConf(release, settings, encryption, replication),
-    'cluster.conf': fillConf(read('cluster.conf'), {
+    'engine.sh': readScriptFile(`engine-${release.engine.family}.sh`),
+    'redis.conf': renderRedisConf(release, settings, encryption, minReplicasSettings),
+    'cluster.conf': fillConf(readScriptFile('cluster.conf'), {
       'node-timeout': release.nodeTimeoutMilliseconds,
       'full-coverage': release.requireFullCoverage ? 'yes' : 'no',
       tls: encryption.enabled ? 'yes' : undefined,
     }),
-    'users.acl': users,
+    'users.acl': usersAcl,
     'release.env': renderReleaseEnv(release, runtime, helpers),
   };
 }
@@ -77,14 +78,13 @@ function renderReleaseEnv(
   runtime: RuntimeSettings,
   helpers: string[],
 ): string {
-  const appendFsync = runtime.settings.addedDirectives.find(
-    ({ name }) => name === 'appendfsync',
-  )?.text;
+  const { addedDirectives } = runtime.settings;
+  const appendFsync = addedDirectives.find(({ name }) => name === 'appendfsync');
   const sharedEnv = renderSharedEnv(release, runtime, cliOptions(runtime.security.encryption));
-  const clusterEnv = fillTemplate(read('release.env'), {
+  const clusterEnv = fillTemplate(readScriptFile('release.env'), {
     name: release.name,
     'node-timeout': release.nodeTimeoutMilliseconds,
-    appendfsync: appendFsync ?? 'everysec',
+    appendfsync: appendFsync?.text ?? 'everysec',
     helpers: helpers.join(' '),
   });
   return sharedEnv + clusterEnv;

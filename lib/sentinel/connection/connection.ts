@@ -62,7 +62,7 @@ export class Connection extends CommonConnection implements IConnection {
       { name: `${prefix}REDIS_SENTINEL_MASTER`, value: this.masterName },
       { name: `${prefix}REDIS_SENTINEL_HOST`, value: this.address },
       { name: `${prefix}REDIS_SENTINEL_PORT`, value: String(this.sentinelPort) },
-      ...this.loginEnv(`${prefix}REDIS_`, user),
+      ...this.redisAndSentinelLoginEnv(`${prefix}REDIS_`, user),
       ...this.tlsEnv(prefix),
     ];
   }
@@ -79,7 +79,8 @@ export class Connection extends CommonConnection implements IConnection {
       });
     }
     const { username = '', secret } = this.account(user);
-    const login = secret ? `${username}:$(${prefix}REDIS_PASSWORD)@` : '';
+    // `$(NAME)` is a reference to another environment variable, which Kubernetes expands.
+    const urlCredentials = secret ? `${username}:$(${prefix}REDIS_PASSWORD)@` : '';
     // If the proxy originates TLS, its clients connect in plaintext.
     const tlsEnv = this.proxy.originatesTls ? [] : this.tlsEnv(prefix);
     const scheme = tlsEnv.length > 0 ? 'rediss' : 'redis';
@@ -93,7 +94,7 @@ export class Connection extends CommonConnection implements IConnection {
       // Kubernetes expands the password only if its variable is defined before this one.
       {
         name: `${prefix}REDIS_URL`,
-        value: `${scheme}://${login}${this.masterAddress}:${this.port}`,
+        value: `${scheme}://${urlCredentials}${this.masterAddress}:${this.port}`,
       },
     ];
   }
@@ -103,32 +104,33 @@ export class Connection extends CommonConnection implements IConnection {
     return [
       { name: `${springPrefix}SENTINEL_MASTER`, value: this.masterName },
       { name: `${springPrefix}SENTINEL_NODES`, value: this.sentinels.join(',') },
-      ...this.loginEnv(springPrefix, user),
+      ...this.redisAndSentinelLoginEnv(springPrefix, user),
       ...this.springTlsEnv(prefix),
     ];
   }
 
   /** The variables that define an SSL bundle named `redis`, and make Spring Boot use it. */
   private springTlsEnv(prefix: string): k8s.EnvVar[] {
-    const { authority } = this.security.encryption;
-    if (!authority) return [];
+    const caSecret = this.security.encryption.authority;
+    if (!caSecret) return [];
     return [
       { name: `${prefix}SPRING_DATA_REDIS_SSL_ENABLED`, value: 'true' },
       { name: `${prefix}SPRING_DATA_REDIS_SSL_BUNDLE`, value: 'redis' },
       envFromSecret(
         `${prefix}SPRING_SSL_BUNDLE_PEM_REDIS_TRUSTSTORE_CERTIFICATE`,
-        authority.name,
-        authority.key,
+        caSecret.name,
+        caSecret.key,
       ),
     ];
   }
 
-  /** The variables with the login for Redis, and the same for Sentinel. */
-  private loginEnv(prefix: string, user?: string): k8s.EnvVar[] {
+  /** The username and password variables for Redis and, if it needs them, for Sentinel. */
+  private redisAndSentinelLoginEnv(prefix: string, user?: string): k8s.EnvVar[] {
     const { users } = this.security.credentials;
-    const forRedis = this.accountEnv(prefix, user);
-    // A Sentinel that requires no password rejects clients that send one.
-    if (users.length === 0 && this.release.passwordlessDiscovery) return forRedis;
-    return [...forRedis, ...this.accountEnv(`${prefix}SENTINEL_`, user)];
+    const redisLoginEnv = this.accountEnv(prefix, user);
+    // With passwordless discovery and no ACL users, clients must not log in to Sentinel.
+    const sentinelRejectsPasswords = users.length === 0 && this.release.passwordlessDiscovery;
+    if (sentinelRejectsPasswords) return redisLoginEnv;
+    return [...redisLoginEnv, ...this.accountEnv(`${prefix}SENTINEL_`, user)];
   }
 }

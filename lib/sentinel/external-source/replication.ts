@@ -19,8 +19,8 @@ import type { SourceSettings } from './source';
 
 /** What changes in a release while it replicates from another server. */
 export interface ReplicationSettings {
-  readonly part: PodPart;
-  /** The Services that the release has in the meantime. */
+  readonly podPart: PodPart;
+  /** The Services that the release keeps while it has no master. */
   readonly services: ServicesSettings;
   readonly warnings: string[];
 }
@@ -28,7 +28,7 @@ export interface ReplicationSettings {
 /** The prop that makes the release replicate. */
 type Mode = 'migration' | 'standby';
 
-/** The `migration` and `standby` props, and those that require a master. */
+/** The `migration` and `standby` props, and the props that require a master. */
 interface ReplicationProps {
   readonly backup?: object;
   readonly restore?: object;
@@ -40,7 +40,8 @@ interface ReplicationProps {
   readonly metrics?: MetricsProps;
 }
 
-const OR_COPY = 'or copy the data: `npx cdk8s-redis-ha docs copy-data`';
+/** Ends the fix in an error message with the alternative to replication. */
+const OR_COPY_THE_DATA = 'or copy the data: `npx cdk8s-redis-ha docs copy-data`';
 
 const SOURCE_MOUNT = { name: 'source', mountPath: '/run/secrets/source', readOnly: true };
 
@@ -61,7 +62,7 @@ const SCRIPTS: Record<Mode, string[]> = {
  * Resolves `migration` and `standby`. Returns undefined if neither is set.
  *
  * @throws if both are set, a Job needs a master, only one side has TLS, or the source has a
- * username or another master name
+ * username or a master name that differs from the release's
  */
 export function resolveReplication(
   release: SentinelRelease,
@@ -73,14 +74,14 @@ export function resolveReplication(
   if (mode === undefined) return undefined;
   const source = (props[mode] as MigrationProps | StandbyProps).from._settings;
   if (mode === 'standby') checkStandby(props, source);
-  checkMasterName(release, source);
-  checkNoJobs(mode, props);
+  checkSameMasterName(release, source);
+  checkNoJobNeedsMaster(mode, props);
   checkSameTls(mode, source, encryption);
-  checkDefaultUser(mode, source);
+  checkNoUsername(mode, source);
   return {
-    warnings: warnOfOmittedObjects(mode, props),
+    warnings: findOmittedObjectsWarnings(mode, props),
     services: remainingServices(mode, services),
-    part: replicationPart(release, mode, source, encryption),
+    podPart: replicationPodPart(release, mode, source, encryption),
   };
 }
 
@@ -107,8 +108,9 @@ function checkStandby(props: ReplicationProps, source: SourceSettings): void {
  * The source's Sentinels learn of this release's failovers only under their own master name. With
  * another name, they would turn a newly elected master back into a replica.
  */
-function checkMasterName(release: SentinelRelease, { masterName }: SourceSettings): void {
+function checkSameMasterName(release: SentinelRelease, { masterName }: SourceSettings): void {
   if (masterName === undefined || masterName === release.masterName) return;
+  // An AWS CDK token has no value until deploy time, so it cannot be compared.
   if (hasToken(masterName) || hasToken(release.masterName)) return;
   refuse({
     prop: 'masterName',
@@ -121,11 +123,10 @@ function checkMasterName(release: SentinelRelease, { masterName }: SourceSetting
   });
 }
 
-/** Refuses the Jobs that need a master. */
-function checkNoJobs(mode: Mode, props: ReplicationProps): void {
+function checkNoJobNeedsMaster(mode: Mode, props: ReplicationProps): void {
   for (const job of ['restore', 'copy', 'verification', 'backup'] as const) {
     if (!props[job]) continue;
-    // A standby's backups are taken from a replica, and survive the loss of the primary.
+    // A standby can be backed up without a master, because backups are taken from a replica.
     if (mode === 'standby' && job === 'backup') continue;
     refuse({
       prop: job,
@@ -152,12 +153,12 @@ function checkSameTls(
     got: tls,
     allowed: `${encryption.enabled}, as in the release`,
     fix: tls
-      ? `set tls, with certificates from the same CA, ${OR_COPY}`
-      : `add TLS after the migration, ${OR_COPY}`,
+      ? `set tls, with certificates from the same CA, ${OR_COPY_THE_DATA}`
+      : `add TLS after the migration, ${OR_COPY_THE_DATA}`,
   });
 }
 
-function checkDefaultUser(mode: Mode, { username }: SourceSettings): void {
+function checkNoUsername(mode: Mode, { username }: SourceSettings): void {
   if (username === undefined) return;
   refuse({
     prop: `${mode}.from.username`,
@@ -166,7 +167,7 @@ function checkDefaultUser(mode: Mode, { username }: SourceSettings): void {
       'become its replica',
     got: username,
     allowed: 'no username (the default user)',
-    fix: `use the default user's password, ${OR_COPY}`,
+    fix: `use the default user's password, ${OR_COPY_THE_DATA}`,
   });
 }
 
@@ -174,7 +175,7 @@ function checkDefaultUser(mode: Mode, { username }: SourceSettings): void {
  * Warns about props that have no effect yet. They are not refused, so that removing `migration` or
  * `standby` is the only edit needed after a promotion.
  */
-function warnOfOmittedObjects(mode: Mode, { services, metrics }: ReplicationProps): string[] {
+function findOmittedObjectsWarnings(mode: Mode, { services, metrics }: ReplicationProps): string[] {
   const omitted: string[] = [];
   if (services) omitted.push('services');
   if (mode === 'migration' && metrics?.serviceMonitor) omitted.push('metrics.serviceMonitor');
@@ -194,7 +195,7 @@ function remainingServices(mode: Mode, services: ServicesSettings): ServicesSett
 }
 
 /** What the members need in order to replicate from the source. */
-function replicationPart(
+function replicationPodPart(
   release: SentinelRelease,
   mode: Mode,
   source: SourceSettings,
@@ -202,19 +203,20 @@ function replicationPart(
 ): PodPart {
   const { hosts, passwordSecret } = source;
   const ports = new Set([source.port, release.redisPort]);
-  // A NetworkPolicy matches the pod's port, not the Service's. If the primary is in this cluster,
-  // that is the port on which its proxy serves reads.
+  // A standby connects to the Service of the primary's proxy. If that is in the same Kubernetes
+  // cluster, the NetworkPolicy sees the proxy pod's read port instead of the Service's port.
   if (mode === 'standby') ports.add(release.proxyReplicasPort);
+  const readme =
+    mode === 'standby' ? standbyReadme(release, source) : migrationReadme(release, source);
   return {
     scripts: { redis: 'init-from-source.sh', sentinel: 'await-takeover.sh' },
     egress: [egressAnywhere([...ports])],
-    volumes: passwordSecret && [sourcePasswordVolume(passwordSecret)],
-    redisMounts: passwordSecret && [SOURCE_MOUNT],
-    // The ConfigMap cannot hold a value that is known only at deploy time.
+    volumes: passwordSecret ? [sourcePasswordVolume(passwordSecret)] : [],
+    redisMounts: passwordSecret ? [SOURCE_MOUNT] : [],
+    // source.env cannot hold AWS CDK tokens, which are resolved only at deploy time.
     memberEnv: hasToken(hosts) ? [{ name: 'SOURCE_HOSTS', value: hosts.join(' ') }] : [],
     files: {
-      README:
-        mode === 'standby' ? standbyReadme(release, source) : migrationReadme(release, source),
+      README: readme,
       'source.env': renderSourceEnv(mode, source, encryption),
       ...readScripts(mode),
     },
@@ -273,6 +275,6 @@ export function checkDataSurvivesPromotion(
     reason: `removing ${replicatesFrom} replaces the only pod, which would lose all data`,
     got: 'one member, with an emptyDir or without persistence',
     allowed: 'three or more members, or a PVC with an append-only file or snapshots',
-    fix: `set members: 3, use a PVC with persistence, ${OR_COPY}`,
+    fix: `set members: 3, use a PVC with persistence, ${OR_COPY_THE_DATA}`,
   });
 }

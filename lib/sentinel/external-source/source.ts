@@ -73,12 +73,12 @@ export interface ExternalSentinelProps extends ExternalRedisProps {
   readonly masterName?: string;
 }
 
-/** Validated credentials for a source. */
+/** The validated credentials and TLS setting of an external server. */
 interface Login extends Omit<ExternalRedisProps, 'passwordSecret'> {
   readonly passwordSecret?: SecretReference;
 }
 
-/** A validated source. */
+/** The validated settings of a source: the external server that a release reads data from. */
 export interface SourceSettings extends Login {
   /** The Sentinel hosts, or the server's host. */
   readonly hosts: string[];
@@ -133,7 +133,8 @@ export class ExternalRedis {
 
   private constructor(
     /**
-     * The factory's arguments, in which `checkNamespaces()` looks for constructs.
+     * The factory method's arguments. `checkNamespaces()` searches them for constructs, such as
+     * Secrets, that are in another namespace than the release.
      *
      * @internal
      */
@@ -144,8 +145,8 @@ export class ExternalRedis {
 }
 
 /**
- * Rejects a source that is this release. Applying the release takes over a Service of the same
- * name, so a host that leads to the source today would lead to the empty release.
+ * Refuses a source whose host is one of this release's own names. Applying the release overwrites
+ * an existing Service with that name, so the host would then point to the new, empty release.
  *
  * @param services the Services that the release has while it reads from the source
  * @throws if a host is a member, or one of these Services
@@ -158,12 +159,12 @@ export function checkNotItself(
 ): void {
   const releaseHosts = releaseHostNames(release, services);
   // A fully qualified name may end with a dot.
-  const releaseHost = hosts.find((host) => releaseHosts.includes(host.replace(/\.$/, '')));
-  if (releaseHost === undefined) return;
+  const conflictingHost = hosts.find((host) => releaseHosts.includes(host.replace(/\.$/, '')));
+  if (conflictingHost === undefined) return;
   refuse({
     prop,
     reason: 'once the release is applied, this host points to the release itself, not the source',
-    got: releaseHost,
+    got: conflictingHost,
     allowed: "any host except the release's own pods and Services",
     fix: "use the source's address; if it has a Service with this name, rename the release",
   });
@@ -176,7 +177,7 @@ function releaseHostNames(release: SentinelRelease, services: ServicesSettings):
   const names = [...memberNames, ...podNames];
   if (services.client) names.push(release.name);
   if (services.headless) names.push(headlessServiceName);
-  if (services.directMaster) names.push(services.directMaster);
+  if (services.directMasterName !== undefined) names.push(services.directMasterName);
   if (services.master && release.hasProxy) names.push(...release.proxyServiceNames);
   if (namespace === undefined) return names;
   return names.flatMap((name) => [

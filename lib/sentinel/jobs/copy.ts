@@ -11,7 +11,7 @@ import type { SourceSettings } from '../external-source';
 import type { SentinelRelease } from '../release';
 import type { CopyProps } from './job-props';
 
-/** The source's password and CA certificate. */
+/** Where the Job reads the source server's password and CA certificate. */
 const SOURCE_MOUNT: k8s.VolumeMount = {
   name: 'source',
   mountPath: '/run/secrets/source',
@@ -19,7 +19,7 @@ const SOURCE_MOUNT: k8s.VolumeMount = {
 };
 
 /**
- * The Job that copies the keys of another server into a release.
+ * Builds the Job that copies the keys of another server into a release.
  *
  * @throws if a prop is invalid
  */
@@ -44,7 +44,7 @@ export function resolveCopy(
     props,
     folder: 'sentinel/jobs',
     files: ['copy.sh', 'copy.lua', 'lasting-keys.awk', 'different-counts.awk'],
-    // After an error or a node failure, the next pod resumes.
+    // After an error or a node failure, the next pod continues the copy.
     spec: RETRY_UNLESS_FATAL,
     env: [
       { name: 'SOURCE_HOSTS', value: source.hosts.join(' ') },
@@ -52,16 +52,17 @@ export function resolveCopy(
       { name: 'SOURCE_MASTER_NAME', value: source.masterName ?? '' },
       { name: 'SOURCE_OPTIONS', value: sourceCliOptions(source, caSecret).join(' ') },
     ],
-    // The Job holds several copies of one key's whole value in memory.
-    resources: { cpuRequest: '100m', memoryRequest: '64Mi', memoryLimit: '512Mi' },
-    volumes: volume && [volume],
-    mounts: volume && [SOURCE_MOUNT],
+    // To transfer a key, the Job holds its whole value in memory several times over.
+    defaultResources: { cpuRequest: '100m', memoryRequest: '64Mi', memoryLimit: '512Mi' },
+    volumes: volume ? [volume] : [],
+    mounts: volume ? [SOURCE_MOUNT] : [],
+    // A NetworkPolicy cannot select the source by its hostname, so all egress is allowed.
     traffic: { destinations: [groupDestination(release.group)], needsAllEgress: true },
   });
 }
 
 /** Warns if the Job connects over TLS, but trusts every public CA. */
-export function warnOfUnverifiedSource(props?: CopyProps): string[] {
+export function findUnverifiedSourceWarnings(props?: CopyProps): string[] {
   const usesTls = props?.from._settings.tls;
   if (!usesTls || props.caSecret) return [];
   return [
@@ -90,7 +91,8 @@ function sourceCliOptions(source: SourceSettings, ca?: SecretReference): string[
   if (source.username !== undefined) options.push('--user', source.username);
   if (!source.tls) return options;
   options.push('--tls');
-  // Some managed services route connections by SNI, which takes the hostname of a single server.
+  // Some managed services route connections by SNI. It needs the server's hostname, which is
+  // unknown if the source is an IP address or is found through Sentinel.
   const [host] = source.hosts;
   const usesSentinel = source.masterName !== undefined;
   if (!usesSentinel && !isIP(host)) options.push('--sni', host);

@@ -19,15 +19,18 @@ export function resolveRestore(
   props: RestoreProps,
   dataset: Dataset,
 ): RestoreSettings {
-  const { part, ...manifests } = resolveRestoreJob(release, shared, props, dataset);
+  const { podPart, ...manifests } = resolveRestoreJob(release, shared, props, dataset);
   const job = `job/${manifests.job.metadata?.name}`;
-  // The README in the members' pods gets two more lines at its top.
-  const readme =
+  // These two lines go at the top of the README in the members' pods.
+  const restoreNote =
     'RESTORE PENDING? While no member has data, Redis waits for a backup. ' +
     'If its Job has ended, run\n' +
-    `kubectl logs ${job} --all-containers; kubectl delete ${job} # then apply again\n` +
-    shared.files.README;
+    `kubectl logs ${job} --all-containers; kubectl delete ${job} # then apply again\n`;
   const script = 'init-from-backup.sh';
-  const files = { ...part.files, README: readme, [script]: textFile('sentinel/jobs', script) };
-  return { ...manifests, part: { ...part, scripts: { redis: script }, files } };
+  const files = {
+    ...podPart.files,
+    README: restoreNote + shared.files.README,
+    [script]: textFile('sentinel/jobs', script),
+  };
+  return { ...manifests, podPart: { ...podPart, scripts: { redis: script }, files } };
 }

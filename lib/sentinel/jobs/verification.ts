@@ -7,7 +7,7 @@ import type { SentinelRelease } from '../release';
 import type { VerificationProps } from './job-props';
 
 /**
- * The Job that verifies a release.
+ * Builds the Job that runs a smoke test against the members, Sentinels and Services.
  *
  * @throws if a prop is invalid
  */
@@ -30,14 +30,14 @@ export function resolveVerification(
     // A retry would hide the first failure.
     spec: { backoffLimit: 0 },
     env: [{ name: 'WAIT_SECONDS', value: '300' }, ...addressEnv(release, metrics, proxy)],
-    resources: { cpuRequest: '50m', memoryRequest: '32Mi', memoryLimit: '128Mi' },
+    defaultResources: { cpuRequest: '50m', memoryRequest: '32Mi', memoryLimit: '128Mi' },
     traffic: { destinations: proxy ? [members, proxies] : [members] },
   });
 }
 
 /**
- * The environment variables with the Service addresses that verify.sh checks. They leave out
- * metrics that are served over HTTPS, because the Debian images have no client for that.
+ * The environment variables with the Service addresses that verify.sh checks. Metrics that are
+ * served over HTTPS are not checked, because the Debian-based server images have no HTTPS client.
  */
 function addressEnv(
   release: SentinelRelease,
@@ -49,7 +49,8 @@ function addressEnv(
     env.push({ name: 'WRITE_PROXY', value: serviceAddress(release.masterServiceName) });
     env.push({ name: 'READ_PROXY', value: serviceAddress(release.replicasServiceName) });
   }
-  // A proxy that originates TLS takes plaintext, so redis-cli must not use the members' options.
+  // A proxy that originates TLS accepts only plaintext. The empty value tells verify.sh to connect
+  // to it without the TLS options that it uses for the members.
   if (proxy?.originatesTls) env.push({ name: 'PROXY_OPTIONS', value: '' });
   if (!metrics.usesHttps)
     env.push({ name: 'METRICS', value: metricsAddresses(release, metrics).join(' ') });
@@ -57,8 +58,8 @@ function addressEnv(
 }
 
 function metricsAddresses(release: SentinelRelease, metrics: MetricsSettings): string[] {
-  const exporters = serviceAddress(release.metricsServiceName);
-  const addresses = metrics.ports.map((port) => `${exporters}:${port}`);
+  const metricsHost = serviceAddress(release.metricsServiceName);
+  const addresses = metrics.ports.map((port) => `${metricsHost}:${port}`);
   if (release.hasProxy)
     addresses.push(`${serviceAddress(release.proxyMetricsServiceName)}:${PROXY_METRICS_PORT}`);
   return addresses;

@@ -1,17 +1,20 @@
+// In these alerts, `{{members}}` and the like are filled in from the release's settings, which
+// `when` and `unless` also refer to. Prometheus fills in `{{ $value }}` and `{{ $labels.* }}`.
+
 import {
   type Alert,
   DOWN_ALERT,
   FAILOVER_SECONDS,
-  redisSeries as redis,
+  redisSeries,
   serviceSeries,
 } from '../../metrics';
 import { SENTINEL_ENDPOINT } from './metrics';
 
-const sentinel = serviceSeries('{{metrics-service}}', SENTINEL_ENDPOINT);
-const proxy = serviceSeries('{{proxy-metrics-service}}');
+const sentinelSeries = serviceSeries('{{metrics-service}}', SENTINEL_ENDPOINT);
+const proxySeries = serviceSeries('{{proxy-metrics-service}}');
 
-const MASTER_STATUS = sentinel('redis_sentinel_master_status');
-const MASTER_COUNT = `count(${redis('redis_instance_info', 'role="master"')})`;
+const MASTER_STATUS = sentinelSeries('redis_sentinel_master_status');
+const MASTER_COUNT = `count(${redisSeries('redis_instance_info', 'role="master"')})`;
 
 /** Alerts for the master and the Sentinels. */
 export const FAILOVER_ALERTS: Alert[] = [
@@ -20,7 +23,7 @@ export const FAILOVER_ALERTS: Alert[] = [
     name: 'RedisNoMaster',
     unless: ['standby'],
     severity: 'critical',
-    expression: `count(${redis('redis_up')} == 1) unless ${MASTER_COUNT}`,
+    expression: `count(${redisSeries('redis_up')} == 1) unless ${MASTER_COUNT}`,
     seconds: FAILOVER_SECONDS,
     summary: 'no member is responding as master',
     description:
@@ -50,7 +53,7 @@ export const FAILOVER_ALERTS: Alert[] = [
     name: 'RedisQuorumUnreachable',
     when: ['replicas'],
     severity: 'critical',
-    expression: `max(${sentinel('redis_sentinel_master_ckquorum_status')}) == 0`,
+    expression: `max(${sentinelSeries('redis_sentinel_master_ckquorum_status')}) == 0`,
     seconds: '{{2 * scrape-seconds}}',
     summary: 'no Sentinel can reach a majority',
     description: 'If the master fails now, there is no failover.',
@@ -59,7 +62,7 @@ export const FAILOVER_ALERTS: Alert[] = [
     name: 'RedisSentinelMissing',
     when: ['replicas'],
     severity: 'warning',
-    expression: `min(${sentinel('redis_sentinel_master_ok_sentinels')}) < {{members}}`,
+    expression: `min(${sentinelSeries('redis_sentinel_master_ok_sentinels')}) < {{members}}`,
     seconds: 600,
     summary: 'a Sentinel sees only {{ $value }} of {{members}} Sentinels',
     description:
@@ -69,7 +72,7 @@ export const FAILOVER_ALERTS: Alert[] = [
     name: 'RedisGhostSentinel',
     when: ['replicas'],
     severity: 'warning',
-    expression: `max(${sentinel('redis_sentinel_master_sentinels')}) > {{members}}`,
+    expression: `max(${sentinelSeries('redis_sentinel_master_sentinels')}) > {{members}}`,
     seconds: 600,
     summary: 'a Sentinel knows {{ $value }} Sentinels instead of {{members}}',
     description:
@@ -79,7 +82,7 @@ export const FAILOVER_ALERTS: Alert[] = [
     name: 'RedisGhostReplica',
     when: ['replicas'],
     severity: 'warning',
-    expression: `max(${sentinel('redis_sentinel_master_slaves')}) > {{replicas}}`,
+    expression: `max(${sentinelSeries('redis_sentinel_master_slaves')}) > {{replicas}}`,
     seconds: 600,
     summary: 'a Sentinel knows {{ $value }} replicas instead of {{replicas}}',
     description: 'A server outside the release is replicating, or a member was removed.',
@@ -88,9 +91,10 @@ export const FAILOVER_ALERTS: Alert[] = [
     name: 'RedisFailoversFlap',
     when: ['replicas'],
     severity: 'warning',
-    // A rolling update changes the master at most twice, so two updates don't trigger this.
+    // Each failover raises the config epoch. A rolling update causes at most two failovers, so two
+    // updates within an hour don't trigger this alert.
     expression:
-      `changes(max(${sentinel('redis_sentinel_master_config_epoch')})` +
+      `changes(max(${sentinelSeries('redis_sentinel_master_config_epoch')})` +
       '[1h:{{scrape-seconds}}s]) > 4',
     seconds: 0,
     summary: 'the master changed {{ $value }} times within an hour',
@@ -102,7 +106,7 @@ export const FAILOVER_ALERTS: Alert[] = [
     name: 'RedisSentinelTilt',
     when: ['replicas'],
     severity: 'warning',
-    expression: `max(${sentinel('redis_sentinel_tilt')}) == 1`,
+    expression: `max(${sentinelSeries('redis_sentinel_tilt')}) == 1`,
     // Sentinel leaves TILT mode 30 seconds after the cause is gone.
     seconds: '{{60 + 2 * scrape-seconds}}',
     summary: 'a Sentinel is in TILT mode',
@@ -117,7 +121,7 @@ export const PROXY_ALERT: Alert = {
   when: ['proxy'],
   unless: ['standby'],
   severity: 'critical',
-  expression: `absent(${proxy('haproxy_backend_active_servers', 'proxy="master"')} > 0)`,
+  expression: `absent(${proxySeries('haproxy_backend_active_servers', 'proxy="master"')} > 0)`,
   seconds: FAILOVER_SECONDS,
   summary: 'no proxy can find a master that accepts writes',
   description:

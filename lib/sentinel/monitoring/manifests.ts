@@ -25,7 +25,7 @@ export const ALERTS: AlertGroup[] = [
 /**
  * Resolves `metrics.serviceMonitor`, `metrics.alerts` and `metrics.dashboard`.
  *
- * @param service the metrics Service's settings; without them, there is no scraping or alerting
+ * @param service the metrics Service; undefined during a migration, which has no scraping or alerts
  * @throws if one of their props is invalid
  */
 export function resolveMonitoring(
@@ -35,10 +35,12 @@ export function resolveMonitoring(
   servers: ServerAlertSettings,
 ): MonitoringManifests {
   const { downAfterMilliseconds, timeoutMilliseconds } = release.failover;
+  // The values for the placeholders and conditions in ALERTS.
   const values = {
     ...sharedAlertValues(release, metrics.scrapeSeconds, servers),
     replicas: release.members - 1,
-    // Down-after to notice a failure, and twice the timeout until a failed election is repeated.
+    // How long a failover may take: the Sentinels notice a failure after `downAfter`, and retry a
+    // failed election after twice the timeout.
     'failover-seconds': Math.ceil((downAfterMilliseconds + 2 * timeoutMilliseconds) / 1000),
     'down-after-seconds': Math.ceil(downAfterMilliseconds / 1000),
     'min-replicas': release.failover.minReplicasToWrite,

@@ -13,8 +13,8 @@ import type { MetricsProps } from './metrics-props';
 /** The name of the Sentinel exporter's port, which Prometheus uses as the `endpoint` label. */
 export const SENTINEL_ENDPOINT = 'http-sentinel';
 
-// The Sentinel exporter also reports the metrics of an empty Redis, which dashboards would count as
-// another server.
+// The Sentinel exporter also reports general server metrics, as if Sentinel were an empty Redis.
+// This rule drops them, so that dashboards do not count another server.
 const KEEP_SENTINEL_METRICS: RelabelingProps = {
   sourceLabels: ['__name__'],
   regex: 'redis_(up|sentinel_.+|acl_access_denied_auth_total|start_time_seconds)',
@@ -51,7 +51,7 @@ export function resolveMetrics(
       allowed: 'a port with metrics.sentinel: true, alerts or dashboard',
       fix: 'set metrics.sentinel: true, or leave the port out',
     });
-  const exporter: Exporter = {
+  const sentinelExporter: Exporter = {
     name: 'sentinel-exporter',
     endpoint: SENTINEL_ENDPOINT,
     port: props.sentinelPort ?? 9122,
@@ -59,6 +59,6 @@ export function resolveMetrics(
     serverPort: release.sentinelPort,
     metricRelabelings: [KEEP_SENTINEL_METRICS],
   };
-  const otherExporters = hasSentinelExporter ? [exporter] : [];
-  return resolveCommonMetrics(release, encryption, props, otherExporters, resources);
+  const extraExporters = hasSentinelExporter ? [sentinelExporter] : [];
+  return resolveCommonMetrics(release, encryption, props, extraExporters, resources);
 }

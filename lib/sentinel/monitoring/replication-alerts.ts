@@ -1,26 +1,43 @@
-import { type Alert, FULL_SYNC_ALERT, redisSeries as redis, serviceSeries } from '../../metrics';
+// In these alerts, `{{members}}` and the like are filled in from the release's settings, which
+// `when` and `unless` also refer to. Prometheus fills in `{{ $value }}` and `{{ $labels.* }}`.
+
+import { type Alert, FULL_SYNC_ALERT, redisSeries, serviceSeries } from '../../metrics';
 import { SENTINEL_ENDPOINT } from './metrics';
 
-/** A PromQL pattern for the addresses that a standby's members announce (init-from-source.sh). */
-const STANDBY = '".*standby.invalid"';
+/**
+ * A PromQL pattern for the members of a standby release, which appear here as replicas. They
+ * announce addresses like `redis-0.standby.invalid` (see init-from-source.sh).
+ */
+const STANDBY_ADDRESSES = '".*standby.invalid"';
 
-const sentinel = serviceSeries('{{metrics-service}}', SENTINEL_ENDPOINT);
+const sentinelSeries = serviceSeries('{{metrics-service}}', SENTINEL_ENDPOINT);
 
 /** The lag of each of the release's own replicas, without the members of a standby. */
 function replicaLags(...matchers: string[]): string {
-  return redis('redis_connected_slave_lag_seconds', `slave_ip!~${STANDBY}`, ...matchers);
+  return redisSeries(
+    'redis_connected_slave_lag_seconds',
+    `slave_ip!~${STANDBY_ADDRESSES}`,
+    ...matchers,
+  );
 }
 
 const ONLINE_REPLICA_LAGS = replicaLags('slave_state="online"');
-/** The number of replicas that count toward min-replicas-to-write. `vector(0)` stands for none. */
+/**
+ * The number of replicas that count toward min-replicas-to-write. Without any, `count()` returns no
+ * sample, so `vector(0)` supplies the zero.
+ */
 const IN_SYNC_REPLICAS = `(count(${ONLINE_REPLICA_LAGS} <= {{max-lag-seconds}}) or vector(0))`;
-const MASTER_COUNT = `count(${redis('redis_instance_info', 'role="master"')})`;
+const STANDBY_OFFSETS = redisSeries(
+  'redis_connected_slave_offset_bytes',
+  `slave_ip=~${STANDBY_ADDRESSES}`,
+);
+const MASTER_COUNT = `count(${redisSeries('redis_instance_info', 'role="master"')})`;
 
-/** What the two variants of this alert share: one is for a standby, one for any other release. */
-const DISCONNECTED = {
+/** The shared fields of an alert whose description differs between a standby and other releases. */
+const REPLICA_DISCONNECTED = {
   name: 'RedisReplicaDisconnected',
   severity: 'warning',
-  expression: `${redis('redis_master_link_up')} == 0`,
+  expression: `${redisSeries('redis_master_link_up')} == 0`,
   seconds: 600,
   summary: '{{ $labels.pod }} is not connected to the master',
 } as const;
@@ -45,20 +62,20 @@ export const REPLICATION_ALERTS: Alert[] = [
     name: 'RedisReplicaDown',
     when: ['replicas'],
     severity: 'warning',
-    expression: `min(${sentinel('redis_sentinel_master_ok_slaves')}) < {{replicas}}`,
+    expression: `min(${sentinelSeries('redis_sentinel_master_ok_slaves')}) < {{replicas}}`,
     seconds: 600,
     summary: 'a Sentinel can reach only {{ $value }} of {{replicas}} replicas',
     description: 'The release tolerates fewer failures. Check which pod is down, and why.',
   },
   {
-    ...DISCONNECTED,
+    ...REPLICA_DISCONNECTED,
     when: ['replicas'],
     unless: ['standby'],
     description:
       "Its data is going stale, and it cannot become master. Its log shows the master's reply.",
   },
   {
-    ...DISCONNECTED,
+    ...REPLICA_DISCONNECTED,
     when: ['standby'],
     description:
       'The standby is going stale. Run status: if it is paused, promote it or resume it.',
@@ -80,8 +97,8 @@ export const REPLICATION_ALERTS: Alert[] = [
     severity: 'warning',
     // The standby has not yet reached the offset that the master had a minute ago.
     expression:
-      `max(${redis('redis_connected_slave_offset_bytes', `slave_ip=~${STANDBY}`)}) < ` +
-      `max(${redis('redis_master_repl_offset')} offset {{60 + scrape-seconds}}s)`,
+      `max(${STANDBY_OFFSETS}) < ` +
+      `max(${redisSeries('redis_master_repl_offset')} offset {{60 + scrape-seconds}}s)`,
     seconds: 600,
     summary: 'the standby is more than a minute behind',
     description:

@@ -2,7 +2,7 @@ import type { ApiObjectProps } from 'cdk8s';
 import { DEFAULT_CONTAINER_ANNOTATION, envFromSecret, k8s, type StringMap } from '../../core';
 import { containerSecurityContext, type PodSettings, podSpec } from '../../server';
 import type { SentinelRelease } from '../release';
-import { PROXY_PATH } from './haproxy-cfg';
+import { PROXY_CONFIG_DIRECTORY } from './haproxy-cfg';
 import { PROXY_METRICS_PORT, type ProxySettings } from './proxy';
 
 /**
@@ -12,12 +12,16 @@ import { PROXY_METRICS_PORT, type ProxySettings } from './proxy';
 const GRACE_SECONDS = 20;
 
 /**
- * Marks proxies that encrypt on behalf of their clients. It is not in the members' descriptor,
- * because a change must not restart the members.
+ * Tells the CLI that a proxy pod accepts plaintext and connects to the members over TLS. It is on
+ * the proxy pods and not on the members, so that changing the setting restarts no member.
  */
 export const ORIGINATES_TLS_ANNOTATION = 'cdk8s-redis-ha/originates-tls';
 
-const CONFIG_MOUNT: k8s.VolumeMount = { name: 'config', mountPath: PROXY_PATH, readOnly: true };
+const CONFIG_MOUNT: k8s.VolumeMount = {
+  name: 'config',
+  mountPath: PROXY_CONFIG_DIRECTORY,
+  readOnly: true,
+};
 
 /**
  * Builds the `<name>-proxy` Deployment. A rollout starts all new proxies at once, and old ones keep
@@ -31,6 +35,7 @@ export function proxyDeployment(
   configMapName: string,
 ): ApiObjectProps {
   const metadata = release.proxyMetadata(release.proxyName);
+  const tlsVolumes = proxy.encryption.podPart.volumes ?? [];
   return k8s.KubeDeployment.manifest({
     metadata,
     spec: {
@@ -55,10 +60,7 @@ export function proxyDeployment(
           ...proxy.placement,
           terminationGracePeriodSeconds: GRACE_SECONDS + 10,
           containers: [haproxyContainer(release, proxy, pod)],
-          volumes: [
-            { name: 'config', configMap: { name: configMapName } },
-            ...(proxy.encryption.podPart.volumes ?? []),
-          ],
+          volumes: [{ name: 'config', configMap: { name: configMapName } }, ...tlsVolumes],
         }),
       },
     },
@@ -79,14 +81,20 @@ function podAnnotations(
   return { ...annotations, [ORIGINATES_TLS_ANNOTATION]: 'true' };
 }
 
+/** The password with which HAProxy asks each member for its role. None without authentication. */
+function passwordEnv({ login }: ProxySettings): k8s.EnvVar[] | undefined {
+  if (login === undefined) return undefined;
+  return [envFromSecret('REDIS_PASSWORD', login.secret.name, login.secret.key)];
+}
+
 function haproxyContainer(
   release: SentinelRelease,
   proxy: ProxySettings,
   pod: PodSettings,
 ): k8s.Container {
-  const { login, encryption } = proxy;
+  const { encryption } = proxy;
   const scheme = proxy.metricsUseTls ? 'HTTPS' : undefined;
-  const probe = (path: string) => ({
+  const httpProbe = (path: string) => ({
     httpGet: { path, port: k8s.IntOrString.fromString('http-metrics'), scheme },
     timeoutSeconds: 5,
   });
@@ -94,8 +102,8 @@ function haproxyContainer(
     name: 'haproxy',
     image: proxy.image,
     imagePullPolicy: pod.imagePullPolicy,
-    command: ['haproxy', '-f', `${PROXY_PATH}/haproxy.cfg`],
-    env: login && [envFromSecret('REDIS_PASSWORD', login.secret.name, login.secret.key)],
+    command: ['haproxy', '-f', `${PROXY_CONFIG_DIRECTORY}/haproxy.cfg`],
+    env: passwordEnv(proxy),
     ports: [
       { name: 'tcp-master', containerPort: release.redisPort },
       { name: 'tcp-replicas', containerPort: release.proxyReplicasPort },
@@ -104,10 +112,10 @@ function haproxyContainer(
     resources: proxy.resources,
     securityContext: containerSecurityContext(),
     volumeMounts: encryption.mount ? [CONFIG_MOUNT, encryption.mount] : [CONFIG_MOUNT],
-    livenessProbe: { ...probe('/alive'), periodSeconds: 10, failureThreshold: 3 },
-    // A proxy stays ready for 20 seconds without a server, which is longer than a failover takes.
-    // After that, the fault may be its own, and clients are better off with another proxy.
-    readinessProbe: { ...probe('/ready'), periodSeconds: 2, failureThreshold: 10 },
+    livenessProbe: { ...httpProbe('/alive'), periodSeconds: 10, failureThreshold: 3 },
+    // A proxy that cannot reach a server stays ready for 20 seconds, which outlasts a failover.
+    // After that, the proxy itself may be at fault, so clients are sent to the other proxies.
+    readinessProbe: { ...httpProbe('/ready'), periodSeconds: 2, failureThreshold: 10 },
     // Let new connections move to other proxies before this one closes its sessions.
     lifecycle: { preStop: { exec: { command: ['sleep', String(GRACE_SECONDS)] } } },
   };

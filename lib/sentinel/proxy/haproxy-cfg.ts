@@ -3,11 +3,11 @@ import { ClientAuthentication } from '../../server';
 import type { SentinelRelease } from '../release';
 import { PROXY_METRICS_PORT, type ProxySettings } from './proxy';
 
-/** The mount path of `haproxy.cfg`. */
-export const PROXY_PATH = '/etc/haproxy';
+/** The directory in which `haproxy.cfg` is mounted. */
+export const PROXY_CONFIG_DIRECTORY = '/etc/haproxy';
 
 /** Renders `haproxy.cfg`. */
-export function haproxyCfg(
+export function renderHaproxyCfg(
   release: SentinelRelease,
   proxy: ProxySettings,
   ipFamilies: string[] = [],
@@ -27,6 +27,7 @@ export function haproxyCfg(
     'originates-tls': proxy.originatesTls,
     'metrics-tls': proxy.metricsUseTls,
     user: proxy.login?.user,
+    // HAProxy sends AUTH in the Redis protocol, where each argument follows its length.
     'user-length': proxy.login?.user.length,
     members: release.memberNames.map((member) => ({
       member,

@@ -35,9 +35,9 @@ export interface ProxySettings {
   readonly metricsUseTls: boolean;
   /** Whether the proxy originates TLS for plaintext clients. */
   readonly originatesTls: boolean;
-  /** The login for the proxy's role checks; undefined without authentication. */
+  /** The login with which the proxy asks each member for its role; undefined without passwords. */
   readonly login?: Login;
-  /** The members' TLS. If they request a client certificate, the proxy presents the release's. */
+  /** The members' TLS settings. The proxy's client certificate is the release's certificate. */
   readonly encryption: EncryptionSettings;
   readonly resources: k8s.ResourceRequirements;
   readonly placement: PlacementSettings;
@@ -70,22 +70,11 @@ export function resolveProxy(
   props: ProxyProps,
   metricsUseTls = security.encryption.enabled,
 ): ProxySettings {
-  if (release.members === 1)
-    refuse({
-      prop: 'proxy',
-      reason: 'with one member there is no failover, so the master never changes',
-      got: 'members: 1',
-      allowed: 'proxy with 3, 5, 7 or 9 members',
-      fix:
-        'use members: 3, or leave proxy out: ' +
-        `the Service ${release.name} points to the only member`,
-    });
-  // Refuses a release name that is too long for the longest of the proxy's Service names.
-  const longestSuffix = release.proxyMetricsServiceName.slice(release.name.length);
-  serviceName(release.name, longestSuffix);
+  checkHasReplicas(release);
+  checkServiceNameLength(release);
   const originatesTls = props.tls === ProxyTls.ORIGINATE;
   if (originatesTls) checkCanOriginateTls(security);
-  if (!metricsUseTls) checkPlaintextMetrics(security.encryption);
+  if (!metricsUseTls) checkCanServePlaintextMetrics(security.encryption);
   const maxConnections = resolveMaxConnections(props, originatesTls);
   const replicas = props.replicas ?? 2;
   const placement = props.placement ?? {};
@@ -95,6 +84,7 @@ export function resolveProxy(
     selectorLabels: release.proxyLabels,
     size: replicas,
     antiAffinity: AntiAffinity.PREFERRED,
+    // Spreads the pods of each rollout by themselves, ignoring the old pods that they replace.
     matchLabelKeys: ['pod-template-hash'],
   };
   return {
@@ -110,6 +100,24 @@ export function resolveProxy(
   };
 }
 
+function checkHasReplicas({ name, members }: SentinelRelease): void {
+  if (members !== 1) return;
+  refuse({
+    prop: 'proxy',
+    reason: 'with one member there is no failover, so the master never changes',
+    got: 'members: 1',
+    allowed: 'proxy with 3, 5, 7 or 9 members',
+    fix: `use members: 3, or leave proxy out: the Service ${name} points to the only member`,
+  });
+}
+
+/** Of the proxy's Services, the one for metrics adds the longest suffix to the release name. */
+function checkServiceNameLength({ name, proxyMetricsServiceName }: SentinelRelease): void {
+  const suffix = proxyMetricsServiceName.slice(name.length);
+  // This call throws if the name is too long.
+  serviceName(name, suffix);
+}
+
 function checkCanOriginateTls({ credentials, encryption }: SecuritySettings): void {
   if (!encryption.enabled)
     refuse({
@@ -119,10 +127,10 @@ function checkCanOriginateTls({ credentials, encryption }: SecuritySettings): vo
       allowed: 'ProxyTls.ORIGINATE with TLS',
       fix: 'leave it out, or turn on TLS for the release',
     });
-  const reliesOnCertificates =
-    credentials.internalPassword === undefined &&
-    encryption.clientAuthentication === ClientAuthentication.REQUIRED;
-  if (reliesOnCertificates)
+  const hasPassword = credentials.internalPassword !== undefined;
+  const reliesOnlyOnCertificates =
+    !hasPassword && encryption.clientAuthentication === ClientAuthentication.REQUIRED;
+  if (reliesOnlyOnCertificates)
     refuse({
       prop: 'proxy.tls',
       reason:
@@ -135,10 +143,11 @@ function checkCanOriginateTls({ credentials, encryption }: SecuritySettings): vo
 }
 
 /**
- * A proxy loads a renewed certificate when its liveness probe restarts it. That probe uses the
- * metrics port, and sees that the certificate expires only if the port uses TLS (see haproxy.cfg).
+ * HAProxy loads a renewed certificate only when it restarts, so its liveness probe fails when the
+ * old certificate is about to expire (see haproxy.cfg). The probe uses the metrics port, and can
+ * see the certificate only if that port uses TLS.
  */
-function checkPlaintextMetrics({ clientAuthentication }: EncryptionSettings): void {
+function checkCanServePlaintextMetrics({ clientAuthentication }: EncryptionSettings): void {
   if (clientAuthentication === ClientAuthentication.NONE) return;
   refuse({
     prop: 'metrics.tls',
@@ -155,11 +164,13 @@ function checkPlaintextMetrics({ clientAuthentication }: EncryptionSettings): vo
 function resolveMaxConnections(props: ProxyProps, originatesTls: boolean): number {
   const memoryLimit = effectiveMemoryLimit(PROXY_RESOURCES, props.resources);
   const connectionBytes = originatesTls ? 2 * CONNECTION_BYTES : CONNECTION_BYTES;
-  // The write port and the read port may both be at the limit.
-  const bytesOnBothPorts = 2 * connectionBytes;
-  const maxConnections = Math.floor((parseBytes(memoryLimit) - BASE_BYTES) / bytesOnBothPorts);
+  // The write port and the read port each accept the maximum, so memory is counted per pair.
+  const bytesPerConnectionPair = 2 * connectionBytes;
+  const maxConnections = Math.floor(
+    (parseBytes(memoryLimit) - BASE_BYTES) / bytesPerConnectionPair,
+  );
   if (maxConnections >= MIN_CONNECTIONS) return maxConnections;
-  const minimum = formatBytes(BASE_BYTES + MIN_CONNECTIONS * bytesOnBothPorts);
+  const minimum = formatBytes(BASE_BYTES + MIN_CONNECTIONS * bytesPerConnectionPair);
   return refuse({
     prop: 'proxy.resources.memoryLimit',
     reason: 'too little memory for ten client connections',

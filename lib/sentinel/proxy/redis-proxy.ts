@@ -11,7 +11,7 @@ import { disruptionBudget, type PodSettings } from '../../server';
 import type { SentinelRelease } from '../release';
 import type { ServicesSettings } from '../services';
 import { proxyDeployment } from './deployment';
-import { haproxyCfg } from './haproxy-cfg';
+import { renderHaproxyCfg } from './haproxy-cfg';
 import { PROXY_METRICS_PORT, type ProxySettings, proxyDestination } from './proxy';
 import { proxyMetricsService, roleService } from './services';
 
@@ -55,13 +55,13 @@ export class RedisProxy extends Construct {
     const { release, pod, network } = shared;
     const { master, replicas, metrics, ipFamilies } = shared.services;
     const metadata = release.proxyMetadata(release.proxyName);
-    const files = { 'haproxy.cfg': haproxyCfg(release, proxy, ipFamilies) };
+    const files = { 'haproxy.cfg': renderHaproxyCfg(release, proxy, ipFamilies) };
     const policy = serverNetworkPolicy(network, metadata, proxyDestination(release), {
       internalClients: [],
       metricsPorts: [PROXY_METRICS_PORT],
       egress: [egressTo(groupDestination(release.group))],
     });
-    // Proxies are stateless, so an unready one need not block a drain.
+    // Proxies are stateless, so an unready proxy need not block a node drain.
     const budget = disruptionBudget(metadata, release.proxyLabels, {
       unhealthyPodEvictionPolicy: 'AlwaysAllow',
     });

@@ -20,13 +20,14 @@ export interface SentinelRuntimeSettings extends RuntimeSettings {
   readonly sentinelMemoryLimit: number;
   /** What the user adds to sentinel.conf. */
   readonly sentinelDirectives: Directive[];
-  /** The file `users.acl`. */
-  readonly users: string;
+  /** The contents of `users.acl`. */
+  readonly usersAcl: string;
 }
 
 /**
- * The files that are copied into the ConfigMap, and which releases get them. `replicas` marks those
- * for a failover, which a single member does not have. A helper runs in the background.
+ * The files that are copied into the ConfigMap unchanged. `when` and `unless` name the conditions
+ * in `memberFiles()` under which a release gets a file. A helper is a script that runs in the
+ * background, beside Sentinel.
  */
 export const FIXED_FILES: FixedFile[] = [
   { name: 'README', source: 'readme.txt', when: ['replicas'] },
@@ -57,20 +58,20 @@ export const FIXED_FILES: FixedFile[] = [
 export function memberFiles(release: SentinelRelease, runtime: SentinelRuntimeSettings): StringMap {
   const { settings } = runtime;
   const { encryption } = runtime.security;
-  const replication = release.members > 1 ? release.failover : undefined;
-  const fixed = selectEntries(FIXED_FILES, {
+  const minReplicasSettings = release.members > 1 ? release.failover : undefined;
+  const fixedFiles = selectEntries(FIXED_FILES, {
     replicas: release.members > 1,
     'append-only': settings.appendOnly,
     valkey: release.engine.family === 'valkey',
     tls: encryption.enabled,
   });
-  const helpers = fixed.filter(({ isHelper }) => isHelper).map(({ name }) => name);
+  const helpers = fixedFiles.filter(({ isHelper }) => isHelper).map(({ name }) => name);
   return {
     ...sharedScripts(settings),
-    ...readFiles('sentinel/scripts', fixed),
-    'redis.conf': renderRedisConf(release, settings, encryption, replication),
+    ...readFiles('sentinel/scripts', fixedFiles),
+    'redis.conf': renderRedisConf(release, settings, encryption, minReplicasSettings),
     'sentinel.conf': renderSentinelConf(release, runtime),
-    'users.acl': runtime.users,
+    'users.acl': runtime.usersAcl,
     'release.env': renderReleaseEnv(release, runtime, helpers),
   };
 }
@@ -80,6 +81,7 @@ function renderSentinelConf(
   { sentinelDirectives, security, sentinelMemoryLimit }: SentinelRuntimeSettings,
 ): string {
   const { encryption } = security;
+  // A line of sentinel.conf is left out if its value is undefined.
   const values = {
     clients: formatSize(maxClientMemory(sentinelMemoryLimit)),
     'step-down': release.members > 1 ? '/etc/redis/step-down.sh' : undefined,
@@ -119,6 +121,8 @@ function renderReleaseEnv(
   const sentinelEnv = fillTemplate(textFile('sentinel/scripts', 'release.env'), {
     'master-name': release.masterName,
     'down-after': failover.downAfterMilliseconds,
+    // Before a stopping master hands over, it waits for one replica to become the master, plus the
+    // replicas that the new master needs to accept writes.
     'replicas-for-handover': Math.min(failover.minReplicasToWrite + 1, members - 1),
     helpers: helpers.join(' '),
   });
