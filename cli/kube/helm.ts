@@ -26,7 +26,7 @@ export interface InstalledHelmRelease {
  * A template for `helm get all` that prints one value on each line. `helm get metadata` lacks the
  * chart's URLs, which tell charts of the same name apart.
  */
-const METADATA = `{{.Release.Namespace}}
+const METADATA_TEMPLATE = `{{.Release.Namespace}}
 {{with .Release.Chart.Metadata}}{{.Name}}
 {{.Version}}
 {{.Home}}{{range .Sources}}
@@ -35,7 +35,7 @@ const METADATA = `{{.Release.Namespace}}
 /**
  * Asks the user's helm about a release.
  *
- * @param withDefaults whether the values include the chart's own
+ * @param withDefaults whether the values include the chart's defaults
  * @throws CommandError if helm is missing or fails
  */
 export async function readHelmRelease(
@@ -47,7 +47,7 @@ export async function readHelmRelease(
     .filter(([, value]) => value !== undefined)
     .map(([flag, value]) => `--${flag}=${value}`);
   const get = (...args: string[]) => runHelm(['get', ...args, ...flags, '--', name]);
-  const metadata = await get('all', `--template=${METADATA}`);
+  const metadata = await get('all', `--template=${METADATA_TEMPLATE}`);
   const values = await get('values', '--output=json', `--all=${withDefaults}`);
   const [actualNamespace, chart, version, ...origins] = metadata.split(/\r?\n/);
   return {

@@ -17,8 +17,10 @@ export type Failure =
 /** One of kubectl's own log lines: `E1224 02:00:10.123456 42 memcache.go:265] …`. */
 const LOG_LINE = /^[EIW]\d{4} /;
 
+// The following patterns match what kubectl prints on standard error. Each has a sample.
+
 /** `command terminated with exit code 3` */
-const POD_EXIT = /^command terminated with exit code (\d+)/m;
+const POD_EXIT_LINE = /^command terminated with exit code (\d+)/m;
 
 /** `StatefulSet "redis" is invalid: spec: Forbidden: …` */
 const INVALID_OBJECT = /\w+ "[^"]*" is invalid: .*/g;
@@ -45,7 +47,7 @@ export class KubectlError extends CommandError {
 
   /** The exit code of the command that `exec` ran in the pod. */
   public get podExitCode(): number | undefined {
-    const code = POD_EXIT.exec(this.stderr)?.[1];
+    const code = POD_EXIT_LINE.exec(this.stderr)?.[1];
     return code === undefined ? undefined : Number(code);
   }
 }
@@ -61,7 +63,7 @@ function classify(stderr: string): [Failure, message: string] {
   const lines = stderr.split('\n').filter((line) => line.trim() !== '' && !LOG_LINE.test(line));
   const lastLine = (lines.at(-1) ?? 'it failed without a message').trim();
 
-  const exitCode = POD_EXIT.exec(lastLine)?.[1];
+  const exitCode = POD_EXIT_LINE.exec(lastLine)?.[1];
   if (exitCode !== undefined) {
     const commandError = lines.at(-2) ?? `the command in the pod exited with ${exitCode}`;
     return ['command', stripLogPrefix(commandError)];
@@ -110,11 +112,11 @@ export function ignoreFailure(...failures: Failure[]): (error: unknown) => undef
   };
 }
 
-/** A handler for `catch` that puts the message of a failed kubectl or script into a sentence. */
-export function rewordFailure(sentence: (reason: string) => string): (error: unknown) => never {
+/** A handler for `catch` that rethrows a kubectl failure with the message that `reword` returns. */
+export function rewordFailure(reword: (reason: string) => string): (error: unknown) => never {
   return (error) => {
     if (!(error instanceof KubectlError)) throw error;
-    throw new CommandError(sentence(error.message));
+    throw new CommandError(reword(error.message));
   };
 }
 
@@ -123,7 +125,7 @@ export interface ReadError {
   readonly subject: string;
   readonly failure: Failure;
   readonly message: string;
-  /** Whether the result is complete enough without it. */
+  /** Whether the command's result is still reliable without what could not be read. */
   readonly isOptional: boolean;
 }
 

@@ -40,14 +40,14 @@ interface KubeConfig {
   readonly contexts?: { name?: string; context?: { namespace?: string } }[];
 }
 
-const running = new Set<ChildProcess>();
+const runningChildren = new Set<ChildProcess>();
 
 /** Stops every kubectl that this process has started. */
 export function stopKubectl(): void {
-  for (const child of running) child.kill();
+  for (const child of runningChildren) child.kill();
 }
 
-/** The user's kubectl, for one cluster and namespace. Every method throws a KubectlError. */
+/** The user's kubectl, for one cluster and namespace. A failure is thrown as a KubectlError. */
 export class Kubectl {
   public constructor(
     public readonly flags: {
@@ -196,7 +196,7 @@ function connectStreams(
     child.stdout.on('data', (chunk) => stdout.push(chunk));
   if (onLine) createInterface({ input: child.stdout }).on('line', onLine);
 
-  // If one of the caller's streams fails, kill kubectl. It must not take that for the end of input.
+  // If a caller's stream fails, kill kubectl, or it would treat partial input as complete.
   let streamError: unknown;
   const fail = (error: unknown) => {
     streamError = error;
@@ -223,12 +223,12 @@ function listItems<T>(output: (T & { items?: T[] }) | undefined): T[] {
 }
 
 function waitForExit(child: ChildProcess): Promise<number> {
-  running.add(child);
+  runningChildren.add(child);
   return new Promise<number>((resolve, reject) => {
     child.on('close', (code) => resolve(code ?? 1));
     child.on('error', ({ code, message }: NodeJS.ErrnoException) => {
       const missing = 'kubectl is not in the PATH: see https://kubernetes.io/docs/tasks/tools/';
       reject(new KubectlError('no kubectl', code === 'ENOENT' ? missing : message));
     });
-  }).finally(() => running.delete(child));
+  }).finally(() => runningChildren.delete(child));
 }

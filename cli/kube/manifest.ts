@@ -13,37 +13,37 @@ export const hasReleaseLabel = (object: KubeObject | null) => releaseName(object
 export const lastApplied = ({ metadata }: KubeObject) =>
   metadata.annotations?.['kubectl.kubernetes.io/last-applied-configuration'];
 
-/** `StatefulSet redis` */
+/** For example `StatefulSet redis`. */
 export const objectTitle = ({ kind, metadata }: KubeObject) => `${kind} ${metadata.name}`;
 
-/** `statefulset/redis`, as kubectl takes it. */
+/** For example `statefulset/redis`, as kubectl takes it. */
 export const objectReference = ({ kind, metadata }: KubeObject) =>
   `${kind.toLowerCase()}/${metadata.name}`;
 
-/** `redis-0, redis-1` */
+/** For example `redis-0, redis-1`. */
 export const objectNames = (objects: readonly KubeObject[]) =>
   objects.map(({ metadata }) => metadata.name).join(', ');
 
 /** The suffix in `redis-config-1a2b3c4d`, an immutable ConfigMap that every change replaces. */
-const HASH = /-[0-9a-f]{8}$/;
+const HASH_SUFFIX = /-[0-9a-f]{8}$/;
 
 /** Whether an object is a ConfigMap whose name ends with a hash of its content. */
 export const isHashedConfigMap = ({ kind, metadata }: KubeObject) =>
-  kind === 'ConfigMap' && HASH.test(metadata.name);
+  kind === 'ConfigMap' && HASH_SUFFIX.test(metadata.name);
 
 /**
  * The objects that the last apply declared. Excludes the ConfigMaps of earlier revisions, and Jobs
  * created from the backup CronJob, whether on schedule or manually.
  */
 export function filterDeclared(objects: readonly KubeObject[]): KubeObject[] {
-  const applied = objects.filter((object) => !isSpawnedJob(object));
+  const applied = objects.filter((object) => !isJobFromCronJob(object));
   // The current ConfigMap is the one whose name occurs in the spec of some workload.
   const specs = JSON.stringify(applied.map((object) => ('spec' in object ? object.spec : {})));
   const isInUse = ({ metadata }: KubeObject) => specs.includes(`"${metadata.name}"`);
   return applied.filter((object) => !isHashedConfigMap(object) || isInUse(object));
 }
 
-function isSpawnedJob({ kind, metadata }: KubeObject): boolean {
+function isJobFromCronJob({ kind, metadata }: KubeObject): boolean {
   if (kind !== 'Job') return false;
   return metadata.labels?.[COMPONENT_LABEL] === 'backup' || Boolean(metadata.ownerReferences);
 }
@@ -54,7 +54,7 @@ export interface Pair<T = KubeObject> {
   readonly after: T;
 }
 
-/** The objects that exist before and after, by kind, namespace and name. */
+/** Pairs the objects that are in both lists. They are matched by kind, namespace and name. */
 export function pairObjects<T extends KubeObject>(
   before: readonly T[],
   after: readonly T[],
@@ -86,7 +86,7 @@ export function isSameRelease(a: KubeObject, b: KubeObject): boolean {
   return releaseName(a) === releaseName(b) && inSameNamespace(a, b);
 }
 
-/** Two revisions of a ConfigMap count as the same object. */
+/** Two ConfigMaps whose names differ only in their hash are revisions of the same object. */
 function isSameObject(a: KubeObject, b: KubeObject): boolean {
   return a.kind === b.kind && nameWithoutHash(a) === nameWithoutHash(b) && inSameNamespace(a, b);
 }
@@ -98,7 +98,7 @@ function inSameNamespace(a: KubeObject, b: KubeObject): boolean {
 }
 
 function nameWithoutHash({ kind, metadata }: KubeObject): string {
-  return kind === 'ConfigMap' ? metadata.name.replace(HASH, '') : metadata.name;
+  return kind === 'ConfigMap' ? metadata.name.replace(HASH_SUFFIX, '') : metadata.name;
 }
 
 /** A StatefulSet's pod names, from ordinal `from` up to but excluding `to`. */

@@ -9,7 +9,7 @@ import type * as storage from 'kubernetes-types/storage/v1';
 
 export type { Container, ContainerStatus, PodSpec, Volume } from 'kubernetes-types/core/v1';
 
-/** The schema makes every field optional, even those that the API server always fills in. */
+/** Makes fields required. The schema has all as optional, even those that are always set. */
 type With<T, Field extends keyof T> = T & Required<Pick<T, Field>>;
 
 /** An object as the API server returns it: with its metadata, and with these fields. */
@@ -92,12 +92,12 @@ const EXPONENTS: { readonly [prefix: string]: number } = {
   P: 5,
 };
 
-/** The bytes in a Kubernetes quantity; NaN if it is none. */
+/** The bytes in a Kubernetes quantity; NaN if the text is not a quantity. */
 export function parseQuantity(text: unknown): number {
   const match = QUANTITY.exec(String(text));
   if (match === null) return Number.NaN;
   const [, digits, prefix, binary] = match;
-  if (prefix === 'm') return Number(digits) / 1000;
+  if (prefix === 'm') return Number(digits) / 1000; // milli
   const base = binary ? 1024 : 1000;
   return Number(digits) * base ** EXPONENTS[prefix];
 }

@@ -1,3 +1,5 @@
+// Reads the state of pods, and shortens what Kubernetes and the logs say about them.
+
 import { printable } from '../text';
 import { type ContainerStatus, findCondition, type Node, type Pod } from './objects';
 
@@ -19,7 +21,7 @@ export const podRevision = (pod: Pod | undefined) =>
 export const isNodeLost = (node: Node | undefined) =>
   findCondition(node, 'Ready')?.status === 'Unknown';
 
-/** The node of a pod that is scheduled but that no kubelet has started. It may have just failed. */
+/** The node of a pod that is scheduled, but not started. That node may have just failed. */
 export const findUnstartedPodNode = (pod: Pod | undefined) =>
   pod?.status.startTime ? undefined : pod?.spec?.nodeName;
 
@@ -32,21 +34,20 @@ export function waitingMessage(pod: Pod | undefined): string | undefined {
   return message && shortenMessage(message);
 }
 
-const LONGEST_REASON = 160;
+const MAX_MESSAGE_LENGTH = 160;
 
 /** A period before a space or at the end, but not one in `registry.example.com`. */
 const SENTENCE_END = /\.(?: |$)/;
 
 /**
- * The first sentence of a message from Kubernetes. Of a long chain of wrapped errors, the first
- * link says what failed, and the last ones say why.
+ * The first sentence of a message from Kubernetes. A long one is usually a chain of wrapped errors,
+ * `a: b: c: d`. Its middle is dropped, because the start says what failed, and the end says why.
  */
 export function shortenMessage(message: string): string {
   const [sentence] = printable(message).split(SENTENCE_END);
-  if (sentence.length <= LONGEST_REASON) return sentence;
-  const [first, ...links] = sentence.split(': ');
-  while (links.length > 1 && [first, ...links].join(': ').length > LONGEST_REASON) links.shift();
-  return [first, ...links].join(': ');
+  const parts = sentence.split(': ');
+  while (parts.length > 2 && parts.join(': ').length > MAX_MESSAGE_LENGTH) parts.splice(1, 1);
+  return parts.join(': ');
 }
 
 export interface PodState {
@@ -69,10 +70,10 @@ export function podState(pod: Pod | undefined, node?: Node): PodState {
   return { state: isStarting ? 'starting' : 'down', pod: reason };
 }
 
-/** `2026-12-24T02:00:09Z upload.sh: `, where the name of the script is optional. */
+/** The start of a script's log line: `2026-12-24T02:00:09Z upload.sh: `. The name is optional. */
 const SCRIPT_LOG_PREFIX = /^\S+Z (\S+: )?/;
 
-/** `1:M 24 Dec 2026 02:00:09.123 # ` */
+/** The start of a server's log line: `1:M 24 Dec 2026 02:00:09.123 # `. */
 const SERVER_LOG_PREFIX = /^\d+:[A-Z] \d+ \w+ \d+ [\d:.]+ [-.*#] /;
 
 /** Strips the timestamp and the name of the script or server from a log line. */

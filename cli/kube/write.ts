@@ -1,6 +1,6 @@
-// Writes manifests so that fields which they no longer have are removed from the live objects. A
-// plain `kubectl apply` removes only the fields that an earlier client-side apply has recorded, so
-// an object that another tool has created needs another command.
+// Writes manifests so that a field that was removed from a manifest is also removed from the live
+// object. A plain `kubectl apply` removes only the fields that an earlier client-side apply has
+// recorded. So an object that another tool has created needs a server-side apply or a `replace`.
 
 import { RELEASE_LABEL } from '../../lib/internal';
 import type { Kubectl } from './kubectl';
@@ -27,7 +27,7 @@ interface Batch {
  * the API server stored them.
  *
  * @param live the objects on the cluster, with their managed fields
- * @param replaced the live objects that keep none of their fields
+ * @param options.replaced the live objects to overwrite with `replace`, whoever has created them
  */
 export async function writeManifests(
   kubectl: Kubectl,
@@ -38,7 +38,7 @@ export async function writeManifests(
     replaced = [],
   }: { isDryRun?: boolean; replaced?: readonly KubeObject[] } = {},
 ): Promise<KubeObject[]> {
-  // The plain apply goes first. It has the new objects, which a changed pod template may need.
+  // The plain apply goes first. It creates the objects that a changed pod template may need.
   const plainApply: Batch = { command: APPLY, items: [] };
   const batches = [plainApply];
   for (const manifest of manifests) {
@@ -62,7 +62,7 @@ export async function writeManifests(
 }
 
 function findLiveObject(live: readonly KubeObject[], manifest: KubeObject): KubeObject | undefined {
-  // `pairObjects` alone would also match the ConfigMap of an earlier revision.
+  // `pairObjects` ignores the hash in a ConfigMap's name, so compare the full names first.
   const sameName = live.filter(({ metadata }) => metadata.name === manifest.metadata.name);
   return pairObjects(sameName, [manifest]).at(0)?.before;
 }
@@ -76,9 +76,11 @@ function chooseCommand(
   if (!hasReleaseLabel(existing) || existing.kind === 'Job') return APPLY;
 
   const installer = findServerSideInstaller(existing);
-  // The API server keeps the record of a client-side apply up to date, but only for `kubectl`.
-  const isRecordCurrent = installer === undefined || installer === 'kubectl';
-  if (lastApplied(existing) && isRecordCurrent) return APPLY;
+  // A plain apply relies on the last-applied annotation. A server-side apply keeps that up to date
+  // only if its field manager is `kubectl`.
+  const isAnnotationCurrent = installer === undefined || installer === 'kubectl';
+  if (lastApplied(existing) && isAnnotationCurrent) return APPLY;
+  // An apply in the installer's name removes the fields that it owns and the manifest lacks.
   return installer ? ['apply', ...SERVER_SIDE, `--field-manager=${installer}`] : REPLACE;
 }
 
@@ -91,7 +93,7 @@ function findServerSideInstaller({ metadata }: KubeObject): string | undefined {
   return entry?.manager;
 }
 
-/** `replace` would drop the finalizers, and the controller of a load balancer relies on its own. */
+/** Keeps the live object's finalizers, such as a load balancer's, which `replace` would drop. */
 function withFinalizers(manifest: KubeObject, existing: KubeObject | undefined): KubeObject {
   const finalizers = existing?.metadata.finalizers;
   if (!finalizers) return manifest;

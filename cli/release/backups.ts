@@ -1,6 +1,6 @@
 /**
- * `restore` puts this annotation on the backup CronJob. It names the file of the last backup before
- * the restore, so that `status` does not compare the restored data with that backup.
+ * `restore` puts this annotation on the backup CronJob. Its value is the file of the last backup
+ * before the restore. `status` then does not report lost keys by comparing with that backup.
  */
 export const RESTORED_ANNOTATION = 'cdk8s-redis-ha/restored-after';
 

@@ -23,7 +23,7 @@ import { printable } from '../text';
 import type { InstalledGroup, InstalledRelease } from './discovery';
 import type { Observed } from './status';
 
-/** A pod that is unready for this long counts as stuck, unless it is loading data. */
+/** A pod that is unready for this long is stuck, unless it is loading data. */
 const STUCK_AFTER_MS = 120_000;
 const LOG_TAIL_LINES = 3;
 
@@ -41,16 +41,19 @@ export async function findMissingSecrets({
     .flatMap(({ statefulSet }) => secretUses(statefulSet.spec.template.spec))
     .filter(({ optional }) => !optional);
   const names = new Set(required.map(({ name }) => name));
-  const checks = [...names].map((secret) => {
+  const lookups = [...names].map((secret) => {
     const keys = required.filter(({ name }) => name === secret).flatMap((use) => use.keys);
-    return checkSecret(kubectl, secret, [...new Set(keys)]);
+    return findMissingKeys(kubectl, secret, [...new Set(keys)]);
   });
-  const results = await Promise.all(checks);
+  const results = await Promise.all(lookups);
   return results.filter((missing) => missing !== undefined);
 }
 
-/** Undefined if the Secret has all these keys, or can't be read. */
-async function checkSecret(
+/**
+ * The required keys that a Secret lacks, or only its name if it does not exist. Undefined if it has
+ * all of them, or can't be read.
+ */
+async function findMissingKeys(
   kubectl: Kubectl,
   secret: string,
   requiredKeys: readonly string[],
@@ -102,7 +105,7 @@ export async function readLogTail(
   return nonBlankLines?.slice(-count).map((line) => printable(stripLogPrefix(line)));
 }
 
-/** An unready container that has a log. One that has restarted comes first. */
+/** An unready container that has a log: preferably one that has restarted, else a running one. */
 function findFailingContainer(pod: Pod): ContainerStatus | undefined {
   const unready = containerStatuses(pod).filter(({ ready }) => !ready);
   const restarted = unready.find(({ restartCount }) => restartCount > 0);
@@ -115,6 +118,7 @@ export async function readWarning(kubectl: Kubectl, uid: string): Promise<string
   const events = await kubectl
     .list('events', filter, '--sort-by=.lastTimestamp')
     .catch(ignoreFailure());
+  // The pod's status already says why it can't be scheduled.
   const last = events?.filter(({ reason }) => reason !== 'FailedScheduling').at(-1);
   return last && shortenMessage(String(last.message ?? last.reason));
 }
@@ -153,7 +157,7 @@ export function findSmallClaims(
   return small;
 }
 
-/** The synth warnings for a version that is running, such as `redis 8.2.3`. */
+/** The warnings that the library gives at synth for a running engine, such as `redis 8.2.3`. */
 export function engineWarnings(engine: string): string[] {
   const [family, version] = engine.split(' ') as ['redis' | 'valkey', string];
   try {

@@ -1,5 +1,7 @@
+// Parses redis.conf, and other files whose lines each set one thing.
+
 /** Directives whose lines add up, such as `save 900 1`. For any other, the last line wins. */
-const CUMULATIVE = /^(loadmodule |rename-command |save ["']?\d)/;
+const CUMULATIVE_DIRECTIVE = /^(loadmodule |rename-command |save ["']?\d)/;
 
 /**
  * A directive and a keyword that selects what it sets: the first two words of
@@ -38,7 +40,7 @@ export const codeLines = (text = '') =>
     .filter((line) => line !== '' && !line.startsWith('#'));
 
 function isOverridden(line: string, laterLines: readonly string[]): boolean {
-  if (CUMULATIVE.test(line)) return false;
+  if (CUMULATIVE_DIRECTIVE.test(line)) return false;
   return laterLines.some((later) => settingName(later) === settingName(line));
 }
 
@@ -60,7 +62,7 @@ export class Conf {
       .map((args) => args.replaceAll(/["']/g, ''));
   }
 
-  /** The value that the server uses for a directive with these names. */
+  /** The value that the server uses for a directive. Pass several names if it has aliases. */
   value(...names: string[]): string | undefined {
     return this.values(...names).at(-1);
   }

@@ -1,3 +1,6 @@
+// The descriptor is an annotation on the members' pod template. In it, the library tells the
+// command line what a release is: its topology, its engine and its number of members.
+
 import { DESCRIPTOR_ANNOTATION, DESCRIPTOR_VERSION, type Descriptor } from '../../lib/internal';
 import { PROGRAM } from '../command';
 import { CommandError } from '../errors';
@@ -6,8 +9,8 @@ import type { StatefulSet } from '../kube';
 export type { Descriptor };
 
 /** The error for a release that a later version of the library has rendered. */
-export const tooNewError = (what: string) =>
-  new CommandError(`${what}, which this command line does not know; upgrade ${PROGRAM}`);
+export const tooNewError = (unknownFact: string) =>
+  new CommandError(`${unknownFact}, which this command line does not know; upgrade ${PROGRAM}`);
 
 /**
  * Reads the descriptor from a StatefulSet's pod template.

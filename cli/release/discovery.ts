@@ -15,7 +15,7 @@ import { type Descriptor, readDescriptor } from './descriptor';
 
 /** A master and its replicas. */
 export interface InstalledGroup {
-  /** As it was when the release was found. */
+  /** A snapshot from when the release was looked up. */
   readonly statefulSet: StatefulSet;
   /** The names of the member pods, in order. */
   readonly pods: readonly string[];
@@ -27,7 +27,7 @@ export interface InstalledRelease {
   readonly namespace: string;
   /** The descriptor of its first group. */
   readonly descriptor: Descriptor;
-  /** Sorted by number. */
+  /** One for each StatefulSet, sorted by shard number. */
   readonly groups: readonly InstalledGroup[];
   /** The member pods of all groups. */
   readonly pods: readonly string[];
@@ -53,7 +53,7 @@ const KINDS = [
   'certificates.cert-manager.io',
 ] as const;
 
-/** The release kinds that this cluster supports. */
+/** Those of the kinds above that this Kubernetes cluster has. */
 export async function listSupportedKinds(kubectl: Kubectl) {
   const known = await kubectl.run([
     'api-resources',
@@ -66,7 +66,7 @@ export async function listSupportedKinds(kubectl: Kubectl) {
 
 export const releaseSelector = (name: string) => `--selector=${RELEASE_LABEL}=${name}`;
 
-/** The StatefulSets of all releases, even of those whose descriptor is too new. */
+/** The StatefulSets of all releases, even of those that a newer library has rendered. */
 export const findStatefulSets = async (kubectl: Kubectl, ...flags: string[]) =>
   (await kubectl.list('statefulsets.apps', ...flags)).filter(hasReleaseLabel);
 
@@ -188,7 +188,7 @@ function installedRelease(kubectl: Kubectl, sets: readonly StatefulSet[]): Insta
     statefulSet,
     pods: podNames(statefulSet.metadata.name, 0, statefulSet.spec.replicas),
   }));
-  // Reading all of them refuses a release in which any group is too new.
+  // Only the first is used, but `readDescriptor` must throw if any of them has a newer format.
   const descriptors = sets.map(readDescriptor);
   return {
     name,

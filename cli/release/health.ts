@@ -5,11 +5,11 @@ import { waitFor } from '../wait';
 import type { MemberStatus, Observed, ReleaseStatus } from './status';
 
 /** How long the members get to become ready after a change of master. */
-const RETURN_SECONDS = 600;
+const READY_TIMEOUT_SECONDS = 600;
 
 /**
- * The one definition of a healthy release, which can lose any member: all members are ready and
- * connected, and the topology could fail over now.
+ * A release is healthy if it could lose any member: all members are ready and connected, and the
+ * topology could fail over now.
  *
  * @param failoverObstacle why the topology could not fail over; undefined if it could
  * @returns why the release is not healthy; undefined if it is
@@ -21,7 +21,8 @@ export function findUnhealthyReason(
   const down = members.find((member) => !isUp(member));
   if (down === undefined) return failoverObstacle;
   if (down.state === 'running') return `${down.name} is not ready`;
-  return `${down.name} is not ready (${down.pod})`;
+  const podStateText = down.pod;
+  return `${down.name} is not ready (${podStateText})`;
 }
 
 function isUp({ state, ready, role, connected }: MemberStatus): boolean {
@@ -31,7 +32,7 @@ function isUp({ state, ready, role, connected }: MemberStatus): boolean {
 /**
  * Reads the status until the release is healthy, the time is up, or `shouldGiveUp` says so.
  *
- * @param shouldGiveUp sees every status that is not healthy
+ * @param shouldGiveUp called with every status that is not healthy
  * @returns the last status, which may not be healthy
  */
 export async function pollHealth<Status extends ReleaseStatus>(
@@ -39,12 +40,13 @@ export async function pollHealth<Status extends ReleaseStatus>(
   read: () => Promise<Status>,
   shouldGiveUp: (status: Status) => boolean = () => false,
 ): Promise<Status> {
-  let status!: Status;
+  let lastStatus!: Status; // `waitFor` runs its callback at least once
   await waitFor(seconds, async () => {
-    status = await read();
-    return status.unhealthy === undefined || shouldGiveUp(status);
+    lastStatus = await read();
+    const isHealthy = lastStatus.unhealthy === undefined;
+    return isHealthy || shouldGiveUp(lastStatus);
   });
-  return status;
+  return lastStatus;
 }
 
 /** After a change of master: waits until the release is healthy, or a member is stuck. */
@@ -53,14 +55,14 @@ export function waitForMembers<Status extends ReleaseStatus>(
   steps: Steps,
 ): Promise<Status> {
   return steps.step('Waiting for all members', (progress) =>
-    pollHealth(RETURN_SECONDS, read, (status) => {
+    pollHealth(READY_TIMEOUT_SECONDS, read, (status) => {
       progress(String(status.unhealthy));
       return status.members.some(({ stuck }) => stuck);
     }),
   );
 }
 
-/** Whether there is nothing to report: no problem, no update, and nothing important unread. */
+/** Whether there is no problem, no work in progress, and no failure of a required read. */
 export function hasNothingToReport(status: ReleaseStatus): boolean {
   const { problems, update, underWay, readErrors } = status;
   if (problems.length > 0 || update || underWay) return false;
@@ -69,8 +71,8 @@ export function hasNothingToReport(status: ReleaseStatus): boolean {
 
 /** Whether most members are running but could not be queried, as without exec permission. */
 export function areMostMembersUnprobed({ members }: Observed): boolean {
-  const hidden = members.filter(({ state, probed }) => state === 'running' && !probed);
-  return hidden.length > members.length / 2;
+  const unprobed = members.filter(({ state, probed }) => state === 'running' && !probed);
+  return unprobed.length > members.length / 2;
 }
 
 /** Why a member could not be queried. */

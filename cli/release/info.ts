@@ -55,7 +55,7 @@ export class Info {
     return this.number('used_memory') - this.number('mem_not_counted_for_evict');
   }
 
-  /** Its replicas, each with its unacknowledged bytes. */
+  /** The server's replicas. `lag` is the number of bytes that a replica has not acknowledged. */
   public get replicas(): { host: string; lag: number }[] {
     const masterOffset = this.number('master_repl_offset');
     return [...this.fields.values()]

@@ -9,7 +9,7 @@ import {
 } from '../kube';
 import type { JobStatus } from './status';
 
-/** A component's Jobs or pods. */
+/** The Jobs or pods that have this component label, such as `backup`. */
 export function listNewestFirst<T extends Job | Pod>(
   component: string,
   objects: readonly T[],
@@ -22,7 +22,8 @@ export function listNewestFirst<T extends Job | Pod>(
 /** @param attempts the Job's pods, newest first */
 export function jobStatus(job: Job, attempts: readonly Pod[]): JobStatus {
   if (job.status?.succeeded) return { state: 'complete', result: jobResult(attempts) };
-  const reason = attempts.map((pod) => failureMessage(pod) ?? waitingMessage(pod)).find(Boolean);
+  const reasons = attempts.map((pod) => failureMessage(pod) ?? waitingMessage(pod));
+  const reason = reasons.find(Boolean);
   const failed = findCondition(job, 'Failed');
   return failed?.status === 'True'
     ? { state: 'failed', reason: reason ?? failed.message }
@@ -42,22 +43,23 @@ function failureMessage(pod: Pod): string | undefined {
   if (failure === undefined) return undefined;
   if (failure.reason === 'OOMKilled' || !failure.message) return failure.reason;
 
-  // rclone logs the cause, then the script logs what failed.
+  // The last line is the script's, and says what failed. If rclone failed, its line comes before.
   const lines = failure.message.trim().split('\n');
   const summary = stripLogPrefix(lines[lines.length - 1]);
   const previousLine = lines.at(-2) ?? '';
   const cause = rcloneCause(previousLine);
+  // `rcloneCause` leaves a line unchanged unless it is from rclone.
   const isFromRclone = cause !== previousLine;
   return isFromRclone ? `${summary} (${cause})` : summary;
 }
 
-/** `2026/12/24 02:00:09 CRITICAL: ` */
+/** The start of a log line of rclone: `2026/12/24 02:00:09 CRITICAL: `. */
 const RCLONE_PREFIX = /^[\d/]{10} [\d:]{8} [A-Z]+ ?: /;
 
-/** Up to the cause in `… StatusCode: 403, RequestID: 1, HostID: 2, api error Forbidden`. */
+/** What precedes the cause in `… StatusCode: 403, HostID: 2, api error Forbidden`. */
 const S3_WRAPPERS = /^.*StatusCode: (\d+),.*?(?:api error |HostID: [^,]*, )+/;
 
-/** Up to the network error in `… request send failed: dial tcp 10.0.0.9:443: i/o timeout`. */
+/** All text up to `dial tcp` in `… request send failed: dial tcp 10.0.0.9:443: i/o timeout`. */
 const NETWORK_WRAPPERS = /^.*(dial tcp|tls: )/;
 
 /** The cause in an error line of rclone, without its timestamp and the SDK's chain of wrappers. */

@@ -13,7 +13,7 @@ export interface DataSettings {
   readonly engine: { readonly family: string; readonly version: string };
   /** In bytes; 0 for no limit. */
   readonly maxmemory: number;
-  /** The settings that must stay the same, by the names that messages use. */
+  /** The settings that must stay the same, each under the name that error messages give it. */
   readonly fixed: { readonly [name: string]: string };
 }
 
@@ -32,8 +32,8 @@ export function readDataSettings({ engine, conf, pod }: RenderedRelease): DataSe
 }
 
 /**
- * How a release differs from the one that wrote the data on a PVC. Only a larger memory limit and
- * an upgrade are sure to work; other changes have steps that need a running release.
+ * How a release differs from the one that wrote the data on a PVC. A larger memory limit and an
+ * upgrade are accepted. Any other change can be made safely only while the release is running.
  *
  * @returns the recorded settings that do not fit the release; undefined if the PVC has no record
  */

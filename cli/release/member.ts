@@ -29,7 +29,7 @@ export function shellCommand(code: string, name = 'sh', ...args: readonly string
 /** Where a member keeps the passwords that it started with, in a file for each user. */
 const PASSWORDS_DIR = '/run/redis/passwords';
 
-/** The arguments for kubectl that print a password which a member still has. */
+/** The arguments for kubectl that print the password that a member was started with. */
 export function printPasswordArguments(pod: string, user: string): string[] {
   return ['exec', pod, '-c', 'redis', '--', 'cat', `${PASSWORDS_DIR}/${user}`];
 }

@@ -1,4 +1,5 @@
-// Reads a release's pods, Jobs and servers into the status that all topologies share.
+// Reads a release's pods, Jobs and servers into the status that all topologies share. Each
+// member is read with a probe: one `kubectl exec`, whose output has named sections.
 
 import { cliCommand, guide } from '../command';
 import {
@@ -35,7 +36,7 @@ import type { BackupResult, JobStatus, MemberStatus, Observed, Usage } from './s
 /** The fields of INFO that are 1 while a server is busy with its data, and may be unready. */
 const LOADING_FIELDS = ['loading', 'master_sync_in_progress', 'aof_rewrite_in_progress'];
 /** The fields of INFO that are `err` after a failed write to disk. */
-const WRITE_FIELDS = [
+const WRITE_STATUS_FIELDS = [
   'aof_last_write_status',
   'aof_last_bgrewrite_status',
   'rdb_last_bgsave_status',
@@ -67,8 +68,9 @@ interface MemberReading {
 /**
  * Reads what all topologies have in common, as far as the user's permissions allow.
  *
- * @param sections what else to read in each member
- * @param sidecar the container to probe while the server's own is not running
+ * @param errors collects the reads that fail
+ * @param sections the topology's additions to the probe
+ * @param sidecar the container to probe instead while the container `redis` is not running
  * @returns the status, and each member's probe, in the order of `members`
  * @throws KubectlError if the pods can't be listed
  */
@@ -79,7 +81,7 @@ export async function observe(
   sidecar?: string,
 ): Promise<{ observed: Observed; probes: (MemberProbe | undefined)[] }> {
   const { kubectl, selector, groups } = release;
-  // Most users cannot read nodes, and the verdict needs neither them nor the PVCs.
+  // Most users cannot read nodes. A release's health depends on neither nodes nor PVCs.
   const isOptional = true;
   const [pods, nodes = [], claims = [], cronJobs = [], jobs = [], services, missingSecrets] =
     await Promise.all([
@@ -108,6 +110,7 @@ export async function observe(
     namespace: release.namespace,
     managedBy: findManagingTool(groups[0].statefulSet),
     canRollBack: update?.stuckAt ? await canRollBack(kubectl, release.name) : undefined,
+    // Undefined, not false, keeps the field out of the JSON output.
     hasSource: release.descriptor.source ? true : undefined,
     engine: engines.join(' and ') || undefined,
     members,
@@ -181,14 +184,14 @@ function rotationWarnings(
   probes: readonly MemberProbe[],
 ): string[] {
   const users = new Set(probes.flatMap((probe) => probe.section('rotating').match(/\S+/g) ?? []));
-  users.delete('members'); // another name for `default`
+  users.delete('members'); // an internal user that shares the passwords of `default`
   return [...users].map((user) => {
     const command = cliCommand(namespace, 'rotate-password', user, '--release', name, '--finish');
-    const atSource = guide('rotate-passwords/rotate-a-synced-secret');
-    // `rotate-password` refuses to change passwords that come from elsewhere.
+    const page = guide('rotate-passwords/rotate-a-synced-secret');
+    // `rotate-password` refuses a release that replicates from an external source.
     const advice = descriptor.source
-      ? `see ${atSource}`
-      : `run \`${command}\`, or if another tool writes the Secret, see ${atSource}`;
+      ? `see ${page}`
+      : `run \`${command}\`, or if another tool writes the Secret, see ${page}`;
     return `the user ${user} has two passwords; to revoke the old one, ${advice}`;
   });
 }
@@ -261,18 +264,22 @@ function groupStatus(
   services: readonly Resources['services'][] | undefined,
 ): MemberStatus[] {
   return readings.map((reading, ordinal) => {
-    // Each pod has kept the addresses that the members' Services had when it started.
+    // Each pod keeps using the addresses that the members' Services had when the pod started. These
+    // are the addresses that the pods of the group use for this member.
     const addressesInUse = readings
       .map(({ probe }) => probe?.addresses[ordinal])
       .filter((address) => address !== undefined);
     const serviceAddress = findByName(services ?? [], reading.name)?.spec.clusterIP;
-    const moved =
+    const hasAddressChanged =
       services !== undefined && addressesInUse.some((address) => address !== serviceAddress);
-    return { ...memberStatus(reading, moved), address: addressesInUse[0] ?? serviceAddress };
+    return {
+      ...memberStatus(reading, hasAddressChanged),
+      address: addressesInUse[0] ?? serviceAddress,
+    };
   });
 }
 
-function memberStatus(reading: MemberReading, moved: boolean): MemberStatus {
+function memberStatus(reading: MemberReading, hasAddressChanged: boolean): MemberStatus {
   const { name, statefulSet, pod, node, probe, logTail } = reading;
   const isLoading = LOADING_FIELDS.some((field) => probe?.info.get(field) === '1');
   const containers = pod?.status.containerStatuses ?? [];
@@ -280,7 +287,7 @@ function memberStatus(reading: MemberReading, moved: boolean): MemberStatus {
     name,
     group: statefulSet.metadata.name,
     ...podState(pod, node),
-    moved,
+    moved: hasAddressChanged,
     probed: probe !== undefined,
     ready: findCondition(pod, 'Ready')?.status === 'True',
     stuck: isNodeLost(node) || (pod !== undefined && isStuck(pod, isLoading)),
@@ -298,16 +305,18 @@ function parseDiskUsage(line: string): Usage | undefined {
   return total > 0 ? { used: used * 1024, limit: total * 1024 } : undefined;
 }
 
+/** The part of a member's status that comes from its probe. */
 function serverStatus(probe: MemberProbe): Partial<MemberStatus> {
   const { info } = probe;
-  const files = {
+  // These are known even if the server does not respond.
+  const fromFiles = {
     hasOldPassword: probe.section('password') === 'changed',
     volume: parseDiskUsage(probe.section('volume')),
   };
   if (info.role === undefined)
-    return { ...files, error: ERROR_REPLY.exec(probe.section('info'))?.[0] };
+    return { ...fromFiles, error: ERROR_REPLY.exec(probe.section('info'))?.[0] };
   return {
-    ...files,
+    ...fromFiles,
     role: info.role,
     connected: info.role === 'master' ? undefined : info.isConnected,
     keys: info.keys,
@@ -315,6 +324,6 @@ function serverStatus(probe: MemberProbe): Partial<MemberStatus> {
     evicts: info.get('maxmemory_policy')?.startsWith('allkeys-'),
     memory: { used: info.usedMemory, limit: info.number('maxmemory') },
     clients: { used: info.number('connected_clients'), limit: info.number('maxclients') },
-    persistenceFails: WRITE_FIELDS.some((field) => info.get(field) === 'err'),
+    persistenceFails: WRITE_STATUS_FIELDS.some((field) => info.get(field) === 'err'),
   };
 }

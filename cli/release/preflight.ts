@@ -1,5 +1,5 @@
-// The check that every command makes before it stops a pod. It uses the problems that `status`
-// shows.
+// The check that every command makes before it stops a pod. A blocker is a problem that makes
+// stopping a pod unsafe. Among the problems that `status` lists, the blockers have a `risk`.
 
 import { cliCommand } from '../command';
 import { CommandError } from '../errors';
@@ -7,28 +7,35 @@ import { waitFor } from '../wait';
 import type { MemberStatus, Problem, ReleaseStatus } from './status';
 
 /** How long to wait for a member to return, such as after an interrupted command. */
-const RETURN_SECONDS = 45;
+const RECOVERY_TIMEOUT_SECONDS = 45;
 
 const PAGE = 'troubleshooting';
 
 /** The problems that make it unsafe to stop a pod, causes before their symptoms. */
-export function listBlockers({ problems, members, unhealthy }: ReleaseStatus): Problem[] {
-  const causes = problems.filter(({ risk }) => risk !== undefined && risk !== 'failover');
-  const symptoms = problems.filter(({ risk }) => risk === 'failover');
+export function listBlockers(status: ReleaseStatus): Problem[] {
+  const { problems, members, unhealthy: unhealthyReason } = status;
+  const risky = problems.filter(({ risk }) => risk !== undefined);
+  const causes = risky.filter((problem) => !isSymptom(problem));
+  const symptoms = risky.filter(isSymptom);
   const blockers = [...causes, ...findAbsentMembers(members), ...symptoms];
-  if (unhealthy) blockers.push({ what: unhealthy, page: PAGE, risk: 'failover' });
+  if (unhealthyReason !== undefined)
+    blockers.push({ what: unhealthyReason, page: PAGE, risk: 'failover' });
   return blockers;
 }
 
+/** That a release can't fail over usually follows from another problem, such as a lost member. */
+const isSymptom = ({ risk }: Problem) => risk === 'failover';
+
 /**
- * Members that are down although `status` may list no problem for them: it shows a pod that is
- * being replaced as progress, and one that does not respond as not seen.
+ * A problem for each member that is down. `status` does not list all of those as problems: a pod
+ * may be down for an update, or may just not have responded to `kubectl exec`.
  */
 function findAbsentMembers(members: readonly MemberStatus[]): Problem[] {
-  // A pod stays ready for almost a minute after its node has failed, so a failed probe counts too.
-  // But if no probe works, the user probably lacks the permission to exec.
-  const canProbe = members.some(({ probed }) => probed);
-  const absent = members.filter(({ ready, probed }) => !ready || (canProbe && !probed));
+  // A pod stays ready for almost a minute after its node has failed, so a member is also absent if
+  // `kubectl exec` failed for it. But if that failed for all, the user probably lacks permission.
+  const canExec = members.some(({ probed }) => probed);
+  const isUnreachable = ({ probed }: MemberStatus) => canExec && !probed;
+  const absent = members.filter((member) => !member.ready || isUnreachable(member));
   return absent.map(({ name, ready, state }) => ({
     what: ready ? `${name} is not responding` : `${name} is not ready`,
     page: PAGE,
@@ -52,24 +59,27 @@ export function checkPreflight(
   );
 }
 
+/** A member that is down may come back, and the release can then fail over again. */
+const mayClearByItself = ({ risk }: Problem) => risk === 'member' || risk === 'failover';
+
 /**
- * Waits for the blockers that may pass by themselves.
+ * Like `checkPreflight`, but first waits a while if the first blocker may clear by itself.
  *
- * @param isFixedByChange whether the change itself deals with a blocker
- * @throws CommandError if one stays
+ * @param isFixedByChange whether the planned change fixes a blocker, which is then ignored
+ * @throws CommandError if a blocker remains
  */
 export async function waitForPreflight(
   read: () => Promise<ReleaseStatus>,
   isFixedByChange: (blocker: Problem, status: ReleaseStatus) => boolean = () => false,
 ): Promise<ReleaseStatus> {
+  // `waitFor` runs its callback at least once, so these always have the latest reading.
   let status!: ReleaseStatus;
   let blockers: Problem[] = [];
-  await waitFor(RETURN_SECONDS, async () => {
+  await waitFor(RECOVERY_TIMEOUT_SECONDS, async () => {
     status = await read();
     blockers = listBlockers(status).filter((blocker) => !isFixedByChange(blocker, status));
-    const risk = blockers.at(0)?.risk;
-    const mayPass = risk === 'member' || risk === 'failover';
-    return !mayPass;
+    const shouldWait = blockers.length > 0 && mayClearByItself(blockers[0]);
+    return !shouldWait;
   });
   checkPreflight(status, blockers);
   return status;

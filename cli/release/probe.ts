@@ -1,4 +1,4 @@
-// A probe is one shell script that reads all about a member, so that `status` needs only one
+// A probe is one shell script that reads a member's whole state, so that `status` needs only one
 // `kubectl exec` for each pod. Its output has named sections. It is not a Kubernetes probe.
 
 import { X509Certificate } from 'node:crypto';
@@ -12,7 +12,8 @@ const SECTIONS: ProbeSections = {
   members: 'echo "$MEMBERS"',
   info: 'query INFO',
   replicas: 'query CONFIG GET min-replicas-to-write | tail -n 1',
-  // Prints `changed` unless this pod and one that starts now would accept each other's password.
+  // $PASSWORDS has the passwords that this pod started with, and $SECRET those that a new pod would
+  // get. Prints `changed` unless the two pods would accept each other's password.
   password: `first() { head -n 1 "$1" 2> /dev/null; }
 accepts() {
   [ "$(first "$2/default")" = "$(first "$1/default")" ] ||
@@ -26,7 +27,7 @@ fi`,
   rotating: `for file in "$PASSWORDS"/*.other; do
   [ ! -e "$file" ] || basename "$file" .other
 done`,
-  // The start script writes the configuration just before it starts the server.
+  // Prints `no` until the start script writes the configuration, just before it starts the server.
   started: '[ -e "$REDIS_CONF" ] || echo no',
   // The socket exists only while the member waits for a backup or loads it.
   restore: '[ ! -S /run/redis/socket ] || echo waits',
@@ -40,9 +41,9 @@ const SECTION_HEADER = /^=== (\w+)\r?\n/m;
 
 const PEM_CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 
-/** The command that reads all about a member in one `exec`. A topology adds its own sections. */
-export function probeCommand(extra: ProbeSections): string[] {
-  const sections = Object.entries({ ...SECTIONS, ...extra }).map(
+/** The command that runs a probe. */
+export function probeCommand(topologySections: ProbeSections): string[] {
+  const sections = Object.entries({ ...SECTIONS, ...topologySections }).map(
     ([name, code]) => `echo '=== ${name}'\n${code}`,
   );
   const client = redisCliCommand('"$@"').join(' ');
@@ -73,7 +74,10 @@ export class MemberProbe {
     return this.sections.get(name) ?? '';
   }
 
-  /** When the certificate chain expires, in ISO 8601. Of its CAs, the longest-lived one counts. */
+  /**
+   * When the certificate chain or its CA expires, whichever is first, in ISO 8601. If ca.crt has
+   * several certificates that verify the chain, the one that expires last is used.
+   */
   public get certificateEnds(): string | undefined {
     const chain = parseCertificates(this.section('certificate'));
     const authorities = parseCertificates(this.section('authorities'));

@@ -11,45 +11,54 @@ const RESTORE_JOB_PAGE = 'back-up/restore-into-a-new-release';
 const RECOVER_PASSWORD_PAGE = 'rotate-passwords/recover-a-password';
 
 /** The problems that only a topology can find. */
-export interface TopologyChecks {
-  /** Causes that explain all other symptoms. */
-  readonly blocking: readonly Problem[];
-  /** @param expected how many members should be up */
-  replication(expected: number): readonly Problem[];
+export interface TopologyProblems {
+  /** Problems that explain all symptoms. If there is one, no symptom is reported. */
+  readonly rootCauses: readonly Problem[];
+  /**
+   * Finds the problems with masters and failover.
+   *
+   * @param expectedMembers how many members should be up
+   */
+  replication(expectedMembers: number): readonly Problem[];
+  /** Problems with the pods that the topology adds, such as the proxies. */
   readonly features: readonly Problem[];
 }
 
 /** A release's problems, worst first. Anything that could not be read is not reported as one. */
-export function findProblems(status: Observed, topology: TopologyChecks): Problem[] {
+export function findProblems(status: Observed, topology: TopologyProblems): Problem[] {
   if (status.members.length === 0)
     return [{ what: 'the release is scaled to 0', page: 'operate/stop-and-start-a-release' }];
 
   const causes = [
-    ...checkSecrets(status),
-    ...checkPassword(status),
-    ...checkUpdate(status),
-    ...checkClaims(status),
-    ...checkRestore(status),
-    ...topology.blocking,
+    ...findSecretProblems(status),
+    ...findReplacedPassword(status),
+    ...findStuckUpdate(status),
+    ...findClaimProblems(status),
+    ...findRestoreProblems(status),
+    ...topology.rootCauses,
   ];
   // A release that is waiting for its backup is expected to have no master.
-  if (status.waitsForBackup || topology.blocking.length > 0) return causes;
+  if (status.waitsForBackup || topology.rootCauses.length > 0) return causes;
   const members = status.members.filter((member) => !isDownForKnownReason(member, status));
   if (members.length === 0) return causes;
 
   return [
     ...causes,
     ...topology.replication(members.length).map(withFailoverRisk),
-    ...checkPods(members),
-    ...members.flatMap((member) => [...checkServer(member), ...checkCapacity(member)]),
-    ...checkReadiness(members),
+    ...findStoppedPods(members),
+    ...members.flatMap((member) => [
+      ...findServerProblems(member),
+      ...findCapacityProblems(member),
+    ]),
+    ...findUnreadyPods(members),
     ...topology.features,
-    ...checkCertificate(status),
-    ...checkLostKeys(status),
-    ...checkBackups(status),
+    ...findExpiringCertificate(status),
+    ...findLostKeys(status),
+    ...findBackupProblems(status),
   ];
 }
 
+/** Sets the risk, unless the problem has its own. */
 function withFailoverRisk({ what, page, ...details }: Problem): Problem {
   return { what, page, risk: 'failover', ...details };
 }
@@ -75,16 +84,16 @@ export function adviseRollback({ name, namespace, managedBy, canRollBack }: Obse
   return kubectlLine(namespace, 'apply', '-f', 'PREVIOUS_MANIFESTS');
 }
 
-/** `restore` refuses a release whose source would overwrite the restored data. */
+/** The command that restores a backup. None if an external source would overwrite the data. */
 function adviseRestore({ name, namespace, hasSource }: Observed, backup: string) {
   return hasSource ? undefined : cliCommand(namespace, 'restore', backup, name);
 }
 
-/** `apply` refuses a release that another tool manages. */
+/** The command that applies a change. None if another tool manages the release. */
 export const adviseApply = ({ namespace, managedBy }: Observed) =>
   managedBy === undefined ? cliCommand(namespace, 'apply', 'FILE') : undefined;
 
-function checkSecrets({ members, missingSecrets }: Observed): Problem[] {
+function findSecretProblems({ members, missingSecrets }: Observed): Problem[] {
   // A running member still has the passwords that it started with.
   const isRecoverable = members.some(({ role }) => role !== undefined);
   return missingSecrets.map(({ secret, keys }) => {
@@ -98,7 +107,7 @@ function checkSecrets({ members, missingSecrets }: Observed): Problem[] {
   });
 }
 
-function checkPassword({ namespace, members }: Observed): Problem[] {
+function findReplacedPassword({ namespace, members }: Observed): Problem[] {
   const outdated = members.find(({ hasOldPassword }) => hasOldPassword);
   if (outdated === undefined) return [];
   return [
@@ -113,7 +122,7 @@ function checkPassword({ namespace, members }: Observed): Problem[] {
   ];
 }
 
-function checkUpdate(status: Observed): Problem[] {
+function findStuckUpdate(status: Observed): Problem[] {
   const { members, update } = status;
   const stuck = members.find(({ name }) => name === update?.stuckAt);
   if (stuck === undefined) return [];
@@ -132,7 +141,7 @@ function checkUpdate(status: Observed): Problem[] {
   ];
 }
 
-function checkClaims(status: Observed): Problem[] {
+function findClaimProblems(status: Observed): Problem[] {
   const { smallClaims } = status;
   if (smallClaims.length === 0) return [];
   const capacities = smallClaims.map(({ name, capacity }) => `${name} has ${capacity}`).join(', ');
@@ -145,7 +154,7 @@ function checkClaims(status: Observed): Problem[] {
   ];
 }
 
-function checkRestore({ name, restore, waitsForBackup }: Observed): Problem[] {
+function findRestoreProblems({ name, restore, waitsForBackup }: Observed): Problem[] {
   const page = RESTORE_JOB_PAGE;
   if (restore?.state === 'under way') {
     const reason = restore.reason ?? 'its Job is running';
@@ -165,8 +174,8 @@ function checkRestore({ name, restore, waitsForBackup }: Observed): Problem[] {
   return problems;
 }
 
-/** Pods that do not run for the same reason are one problem. */
-function checkPods(members: readonly MemberStatus[]): Problem[] {
+/** One problem for each reason why pods do not run. A member's field `pod` has that reason. */
+function findStoppedPods(members: readonly MemberStatus[]): Problem[] {
   const stopped = members.filter(({ state }) => state !== 'running');
   const reasons = new Set(stopped.map((member) => member.pod));
   return [...reasons].map((reason) => {
@@ -185,8 +194,8 @@ function checkPods(members: readonly MemberStatus[]): Problem[] {
   });
 }
 
-/** Members that are unready for no reason that `checkServer` finds are one problem. */
-function checkReadiness(members: readonly MemberStatus[]): Problem[] {
+/** One problem for all unready members, except those that `findServerProblems` explains. */
+function findUnreadyPods(members: readonly MemberStatus[]): Problem[] {
   const names = members
     .filter(({ state, ready }) => state === 'running' && !ready)
     .filter((member) => !isSilent(member) && member.connected !== false)
@@ -203,7 +212,7 @@ function checkReadiness(members: readonly MemberStatus[]): Problem[] {
 /** Whether kubectl reached the pod, but the server in it did not answer INFO. */
 const isSilent = ({ probed, role }: MemberStatus) => probed && role === undefined;
 
-function checkServer(member: MemberStatus): Problem[] {
+function findServerProblems(member: MemberStatus): Problem[] {
   const { name, error } = member;
   const problems: Problem[] = [];
   if (member.moved) {
@@ -242,7 +251,7 @@ function checkServer(member: MemberStatus): Problem[] {
   return problems;
 }
 
-function checkCapacity(member: MemberStatus): Problem[] {
+function findCapacityProblems(member: MemberStatus): Problem[] {
   const { name } = member;
   const problems: Problem[] = [];
   if (exceeds(member.volume, 0.85)) {
@@ -273,7 +282,7 @@ function describeFullMemory({ name, role, memory }: MemberStatus): string {
   return `the memory of ${name} is full`;
 }
 
-/** The keys of each group's fullest member, added up. Undefined if a whole group is silent. */
+/** Adds up the keys of each group's fullest member. Undefined if a whole group did not respond. */
 export function countKeys(members: readonly MemberStatus[]): number | undefined {
   let total = 0;
   for (const group of new Set(members.map((member) => member.group))) {
@@ -287,7 +296,7 @@ export function countKeys(members: readonly MemberStatus[]): number | undefined 
   return total;
 }
 
-function checkCertificate({ certificateEnds }: Observed): Problem[] {
+function findExpiringCertificate({ certificateEnds }: Observed): Problem[] {
   if (certificateEnds === undefined) return [];
   const expiresSoon = Date.parse(certificateEnds) - Date.now() < TWO_WEEKS_MS;
   if (!expiresSoon) return [];
@@ -298,10 +307,10 @@ function checkCertificate({ certificateEnds }: Observed): Problem[] {
 }
 
 /** Compares the release's keys with those in its backups. */
-function checkLostKeys(status: Observed): Problem[] {
+function findLostKeys(status: Observed): Problem[] {
   const { members, backups } = status;
   if (backups === undefined || backups.isBeforeRestore) return [];
-  // Only a suspect backup, which has lost most keys, names the last good one.
+  // `lastGood` is set only if the latest backup has less than half the keys of that earlier one.
   const lastGood = parseBackupName(backups.result?.lastGood ?? '');
   if (lastGood === undefined) {
     const isEmpty = members.every(({ keys }) => keys === 0);
@@ -329,7 +338,7 @@ function checkLostKeys(status: Observed): Problem[] {
   ];
 }
 
-function checkBackups({ name, namespace, backups }: Observed): Problem[] {
+function findBackupProblems({ name, namespace, backups }: Observed): Problem[] {
   if (backups === undefined) return [];
   const { job, result, suspended } = backups;
   const problems: Problem[] = [];

@@ -59,9 +59,12 @@ export function listPasswords(pod: PodSpec): Map<string, SecretKey> {
 export const randomPassword = () => btoa(randomBytes(24).toString('hex'));
 
 /**
- * A release as its manifests describe it. Whatever Kubernetes has a field for comes from that
- * field, because users patch those. The rest comes from the descriptor and from redis.conf.
- * Everything about members describes one replica group; `groups` has the same view of each.
+ * A release as its manifests describe it. Users patch manifests, so a setting is read from its
+ * Kubernetes field if it has one. Other settings come from redis.conf, and from the descriptor: an
+ * annotation that the library adds for the command line.
+ *
+ * An instance describes one replica group, which is one StatefulSet. For a release with several,
+ * `groups` has an instance for each.
  */
 export class RenderedRelease {
   readonly name: string;
@@ -76,17 +79,17 @@ export class RenderedRelease {
   readonly pod: PodSpec;
   readonly conf: Conf;
 
-  /** @param all any list of objects that includes this release's */
+  /** @param allObjects any list of objects that includes this release's */
   constructor(
     readonly statefulSet: StatefulSet,
-    all: readonly KubeObject[],
+    allObjects: readonly KubeObject[],
   ) {
     this.name = String(releaseName(statefulSet));
     this.group = statefulSet.metadata.name;
     this.namespace = statefulSet.metadata.namespace;
     this.descriptor = readDescriptor(statefulSet);
     this.members = this.descriptor.group.members;
-    this.objects = all.filter((object) => isSameRelease(object, statefulSet));
+    this.objects = allObjects.filter((object) => isSameRelease(object, statefulSet));
     this.pod = statefulSet.spec.template.spec;
     this.conf = new Conf(findConfigFiles(this.pod, this.objects)?.['redis.conf']);
   }
@@ -151,9 +154,9 @@ export class RenderedRelease {
 
   /** The Secrets that a member needs to start, except the one that cert-manager creates. */
   get secrets(): SecretKey[] {
-    const issued = this.find('Certificate')?.spec.secretName;
+    const issuedSecret = this.find('Certificate')?.spec.secretName;
     const required = secretUses(this.pod).filter(
-      ({ name, optional }) => !optional && name !== issued,
+      ({ name, optional }) => !optional && name !== issuedSecret,
     );
     const distinct: SecretKey[] = [];
     for (const key of required.flatMap(toSecretKeys)) {
@@ -173,21 +176,25 @@ export class RenderedRelease {
     return this.conf.value('tls-auth-clients');
   }
 
-  /** The pods of its StatefulSet, including surplus ones. */
+  /** The pods that its StatefulSet has created, even those beyond the declared number. */
   filterPods(objects: readonly KubeObject[]): Pod[] {
     return filterKind(objects, 'Pod').filter(
-      (pod) => withoutOrdinal(pod) === this.group && podRevision(pod),
+      (pod) => withoutOrdinal(pod) === this.group && podRevision(pod) !== undefined,
     );
   }
 
-  /** The PVCs of all members that it has ever had. */
+  /** The PVCs of this group, including those of members that have been removed. */
   filterClaims(objects: readonly KubeObject[]): Claim[] {
     return filterKind(objects, 'PersistentVolumeClaim').filter(
       (claim) => withoutOrdinal(claim) === claimName(this.group),
     );
   }
 
-  /** The PVCs of all groups that it has ever had, among objects with the release's label. */
+  /**
+   * The PVCs of all groups, including groups that have been removed.
+   *
+   * @param objects only objects with the release's label, since names are matched by their prefix
+   */
   filterAllClaims(objects: readonly KubeObject[]): Claim[] {
     return filterKind(objects, 'PersistentVolumeClaim').filter(({ metadata }) =>
       metadata.name.startsWith(claimName(`${this.name}-`)),

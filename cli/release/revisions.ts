@@ -1,5 +1,5 @@
-// Whether `history` and `rollback` can work, for advice that would name them. Only `apply` records
-// revisions, so a release that was installed with kubectl has none.
+// Tells whether the commands `history` and `rollback` would work, so that messages suggest them
+// only then. Only `apply` records revisions, so a release that was installed with kubectl has none.
 
 import { ignoreFailure, type Kubectl } from '../kube';
 
@@ -14,10 +14,8 @@ export async function hasHistory(kubectl: Kubectl, release: string): Promise<boo
 /** Whether the history has a revision that worked, and that differs from the newest one. */
 export async function canRollBack(kubectl: Kubectl, release: string): Promise<boolean> {
   const [newest, ...earlier] = await readRevisions(kubectl, release);
-  return earlier.some(
-    (revision) =>
-      revision.finished === 'true' && revision['manifests.json'] !== newest['manifests.json'],
-  );
+  const successful = earlier.filter(({ finished }) => finished === 'true');
+  return successful.some((revision) => revision['manifests.json'] !== newest['manifests.json']);
 }
 
 /** The data of each revision's ConfigMap, newest first. Empty if they cannot be read. */

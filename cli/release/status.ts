@@ -1,3 +1,5 @@
+// A release's status. `status --output json` prints it, so the names of its fields are public.
+
 import type { PodState, ReadError } from '../kube';
 import { size } from '../terminal';
 
@@ -38,7 +40,7 @@ export interface Observed<Member = MemberStatus> {
   readonly missingSecrets: readonly { secret: string; keys?: readonly string[] }[];
   /** The storage that each member requests, as a Kubernetes quantity; absent with an emptyDir. */
   readonly volumeSize?: string;
-  /** The PVCs that are smaller than that. */
+  /** The PVCs that are smaller than `volumeSize`. */
   readonly smallClaims: readonly { name: string; capacity: string; wanted: string }[];
   /** Warnings about a working release, such as a vulnerable version. */
   readonly warnings: readonly string[];
@@ -65,9 +67,9 @@ export interface MemberStatus extends PodState {
   readonly group: string;
   /** The address at which the servers know it. */
   readonly address?: string;
-  /** Whether kubectl could query its servers. */
+  /** Whether `kubectl exec` worked in its pod. Redis may still not have responded. */
   readonly probed: boolean;
-  /** Whether its Service is gone, or has a different address than a pod started with. */
+  /** Whether its Service is gone, or has a new address that a running pod does not know. */
   readonly moved: boolean;
   /** The error that its Redis returns. */
   readonly error?: string;
@@ -108,7 +110,7 @@ export interface BackupResult {
   readonly seconds: number;
   /** How many backups beyond the retention could not be deleted. */
   readonly undeleted?: number;
-  /** Set if the backup is suspect: it has less than half the keys of this earlier one. */
+  /** The file of the last good backup. Set only if the new one has less than half as many keys. */
   readonly lastGood?: string;
 }
 
@@ -137,7 +139,7 @@ export interface Problem {
   readonly page: string;
   /** The command that usually solves it. */
   readonly next?: string;
-  /** Set if it makes stopping a pod unsafe, or keeps the pod from coming back. */
+  /** What is at fault, if the problem makes it unsafe to stop a pod. */
   readonly risk?: 'secret' | 'password' | 'address' | 'node' | 'member' | 'disk' | 'failover';
   /** The member or the Secret that it is about. */
   readonly subject?: string;

@@ -1,5 +1,6 @@
-// During a restore, a script in the master's pod keeps clients out. It lets them in again when the
-// dots on its standard input stop, so that they are not locked out if this process is killed.
+// During a restore, a script in the master's pod keeps clients out. This process writes a dot to
+// the script's standard input every few seconds. When the dots stop, the script lets the clients in
+// again, so that they are not locked out if this process is killed.
 
 import { PassThrough } from 'node:stream';
 import { CommandError } from '../errors';

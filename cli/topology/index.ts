@@ -10,8 +10,8 @@ import { sentinel } from './sentinel';
 import type { Topology } from './topology';
 
 export * from './change';
-// Shared code needs the format of an archive, because it reads a backup's header before it asks
-// whether the release's topology can restore that backup.
+// Only a cluster's backups are archives. Their format is exported because `restore` reads the
+// header of any backup first, and only then asks whether the release's topology can restore it.
 export { formatIndex, parseIndex } from './cluster';
 export type * from './topology';
 
@@ -27,8 +27,9 @@ export function selectTopology({ topology, group }: Descriptor): Topology {
 const groupSuffixes = Object.values(TOPOLOGIES).map(({ groupSuffix }) => groupSuffix);
 
 /**
- * A regular expression that matches the `groupSuffix` of any topology. It finds the PVCs of an
- * uninstalled release, which no longer has a descriptor that names its topology.
+ * A regular expression for what follows the release's name in the name of a StatefulSet, in any
+ * topology: nothing, or a suffix such as `-shard2`. It finds the PVCs of an uninstalled release,
+ * which no longer has a descriptor that names its topology.
  */
 export const GROUP_SUFFIX = `(${groupSuffixes.join('|')})`;
 

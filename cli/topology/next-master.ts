@@ -1,7 +1,8 @@
 import { CommandError } from '../errors';
 
 /**
- * Chooses the next master for a switchover: the pod that the user wants, or else the first one.
+ * Returns the pod that the user wants as the next master. If the user has named none, returns the
+ * first eligible pod.
  *
  * @param eligible the replicas that can take over
  * @param role what the error calls the role, such as `the next master`

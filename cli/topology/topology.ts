@@ -1,4 +1,6 @@
-// The interface between the commands and a topology, and the types that it uses.
+// `Topology` is the interface between the commands and a topology: Sentinel, or a sharded cluster.
+// The other types are its parameters and results. A group is one master with its replicas: the
+// whole release with Sentinel, and one shard in a cluster.
 
 import type { ExecOptions, Kubectl, Pod } from '../kube';
 import type {
@@ -28,11 +30,11 @@ export interface Summary {
   readonly table?: readonly string[][];
 }
 
-/** A move of the master role. If both pods are the same, there is nothing to move. */
+/** A move of the master role. If `from` and `to` are the same pod, there is nothing to move. */
 export interface SwitchoverPlan {
   readonly from: string;
   readonly to: string;
-  /** Accepts a longer write pause. */
+  /** Whether the user has passed --force, which accepts a longer write pause. */
   readonly force: boolean;
   /** Whether the old master's pod is deleted. */
   readonly deletesPod?: boolean;
@@ -44,7 +46,7 @@ export interface SwitchoverPlan {
 
 export interface SwitchoverResult {
   readonly master?: string;
-  /** Undefined if nothing had to move. */
+  /** How long writes were paused. Undefined if the master did not have to move. */
   readonly pauseMilliseconds?: number;
   /** Why the release has not ended up as planned. */
   readonly problem?: string;
@@ -55,6 +57,7 @@ export interface SwitchoverResult {
 /** One member's copy of the data. */
 export interface Copy {
   readonly pod: string;
+  /** A word for the user, such as `synced` or `stale`. */
   readonly state: string;
   readonly keys?: number;
   /** The time of its last write, in ISO 8601. */
@@ -68,7 +71,7 @@ export interface PromotionOptions {
   readonly to?: string;
   /** The replica group that the user has chosen. */
   readonly group?: string;
-  /** Promotes a standby even if its primary is running. */
+  /** Whether to promote a standby even if the release that it replicates from is running. */
   readonly twoMasters: boolean;
 }
 
@@ -81,11 +84,11 @@ export type PromotionPlan =
       readonly notes: readonly string[];
       /** The pods to offer: those with data, unless they provably lack writes that another has. */
       readonly candidates: readonly string[];
-      /** The pod that the user has chosen, or whose copy provably contains all others. */
+      /** The pod to promote: the user's choice, or one that provably has all writes. */
       readonly next?: string;
     };
 
-/** An RDB file in an archive. */
+/** One shard's RDB file in the tar archive that is the backup of a cluster. */
 export interface ArchivePart {
   readonly file: string;
   /** The used memory of the server that wrote it, in bytes. */
@@ -125,7 +128,7 @@ export type RestoreScope = readonly string[] | undefined;
 
 /** What the helper pod needs in order to load a backup. */
 export interface HelperServer {
-  /** True if the helper connects to the members, and false if they connect to the helper. */
+  /** False if it is the members that connect to the helper pod. */
   readonly connectsToMembers: boolean;
   /** As a Kubernetes quantity. Undefined for the memory of a member. */
   readonly memory?: string;
@@ -150,8 +153,9 @@ export interface RestorePlan {
    * used_memory=BYTES for the fullest master.
    */
   readonly loadCommand: readonly string[];
-  /** Says which master gets which keys. If it changes, the test load must be repeated. */
+  /** The slots of each master. If a later plan has another layout, the test load is out of date. */
   readonly layout?: string;
+  /** Performs the restore. */
   replace(replacement: Replacement, steps: Steps): Promise<void>;
 }
 
@@ -161,21 +165,22 @@ export interface Replacement {
   readonly helper: { readonly pod: string; readonly address: string };
   /** Saves the current data to `savedTo`, if there is any. Call it once writes have stopped. */
   save(progress: Progress): Promise<unknown>;
+  /** The file for the current data. Undefined if there is no data to save. */
   readonly savedTo?: string;
 }
 
 /**
  * All that differs between topologies. A method that takes a status gets one from the same
- * topology's `readStatus`. Each throws a CommandError for anything that the user can fix.
+ * topology's `readStatus`. All methods throw a CommandError for anything that the user can fix.
  */
 export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
   /** The port of each container in a member's pod that answers INFO. */
   readonly servers: { readonly [container: string]: number | undefined };
-  /** The names of the containers that it adds, by the component label of their pods. */
+  /** The names of the containers that the topology adds, by the component label of their pods. */
   readonly containers: { readonly [component: string]: readonly string[] | undefined };
   /** The options with which redis-cli reaches any key from any master. */
   readonly clientOptions: readonly string[];
-  /** What a report asks each member besides INFO, by the name of the file for the reply. */
+  /** The commands that `report` sends to each member besides INFO, by the file for the reply. */
   readonly reportCommands: { readonly [file: string]: readonly string[] };
   /** A regular expression for what follows the release's name in the name of a replica group. */
   readonly groupSuffix: string;
@@ -196,21 +201,21 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
 
   /** The master of a replica group, if the topology has agreed on one. */
   electedMaster(status: Status, group: string): string | undefined;
-  /** A member's role, if it can serve a client in it. Much faster than `readStatus`. */
+  /** A member's role; undefined if it can't serve clients. Much faster than `readStatus`. */
   readRole(
     release: InstalledRelease,
     pod: Pod,
     options: ExecOptions,
   ): Promise<'master' | 'replica' | undefined>;
 
-  /** Chooses the next master of a group, unless `to` names it. Changes nothing. */
+  /** Plans a move of a group's master to the pod `to`, or to any replica. Changes nothing. */
   planSwitchover(
     status: Status,
     to: string | undefined,
     force: boolean,
     group?: string,
   ): SwitchoverPlan;
-  /** Hands over, and waits until the release is healthy again. */
+  /** Moves the master, and waits until the release is healthy again. */
   switchOver(
     release: InstalledRelease,
     plan: SwitchoverPlan,
@@ -242,9 +247,9 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
   /** Says why a restore must wait, if it must. Throws if waiting would not help. */
   findRestoreObstacle(status: Status, scope: RestoreScope): string | undefined;
   /**
-   * For a status without an obstacle. Changes nothing.
+   * Plans a restore, once `findRestoreObstacle` finds no obstacle. Changes nothing.
    *
-   * @param backup undefined to give up data that is lost
+   * @param backup undefined for `restore empty`, which goes on without the keys of a lost shard
    */
   planRestore(
     release: InstalledRelease,
@@ -253,9 +258,9 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
     backup: BackupFile | undefined,
   ): RestorePlan;
 
-  /** Its rows in the table of changes. */
+  /** The topology's rows in the table of changes, from which `diff` and `apply` plan a change. */
   readonly changeRows: readonly Row[];
-  /** Its overrides for the rows that all topologies share, by row ID. */
+  /** The topology's overrides for the rows that all topologies share, by row ID. */
   readonly revisedRows?: { readonly [id: string]: Partial<Row> };
   /** How to get the data into a new release, as the end of a sentence that begins "Or". */
   readonly dataTransfer: string;
@@ -263,11 +268,11 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
   readonly conversion: string;
   /** Reads the facts about the running release that only its `changeRows` need. */
   readLiveState?(kubectl: Kubectl, change: Change): Promise<LiveState>;
-  /** What the release still has to do once its pods are ready. Absent if there is never any. */
+  /** What the release still has to do once its pods are ready, such as moving slots. */
   readPending?(kubectl: Kubectl, release: string): Promise<Pending | undefined>;
   /** The steps that its `changeRows` need, in execution order. They run before shared steps. */
   readonly changeSteps: { readonly [id: string]: StepType };
-  /** For each way in that the topology adds: whether it is as well protected as the members. */
+  /** For each endpoint that the topology adds: whether it is as well protected as the members. */
   accessRequirements(release: RenderedRelease): boolean[];
   /** The settings that clients need, each as a title and a text. */
   describeConnection(release: RenderedRelease): string[][];
@@ -277,17 +282,17 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
 export interface LiveState {
   /** The bytes that count toward `maxmemory`. */
   readonly usedMemory?: number;
-  /** The keys that are known to exist. */
+  /** The keys of Secrets that are known to exist. */
   readonly secrets?: readonly SecretKey[];
   /** Whether the groups that the change removes still have data of their own. */
   readonly removesData?: boolean;
-  /** The `usedMemory` of the fullest group, once it has its part of the data that must move. */
+  /** An estimate of `usedMemory` in the fullest group, after the data has moved to fewer groups. */
   readonly memoryAfterMove?: number;
 }
 
 /** What a release still has to do by itself. */
 export interface Pending {
-  /** It changes whenever there is progress. */
+  /** A description for the user, which changes whenever there is progress. */
   readonly text: string;
   /** Whether a person must act first. */
   readonly isBlocked?: boolean;

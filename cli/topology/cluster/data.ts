@@ -16,22 +16,27 @@ import {
 import { counted, type Steps } from '../../terminal';
 import { rejectWhenEnded, startHeartbeat } from '../heartbeat';
 import type { BackupFile, BackupSource, Replacement, RestorePlan, RestoreScope } from '../topology';
-import type { ClusterMember, ShardStatus } from './observed';
+import { type ClusterMember, ownsSlots, type ShardStatus } from './observed';
 import { ALL_SLOTS, formatSlots, listSlots, parseSlots, subtractSlots } from './slots';
 import { areSlotsMoving, type ClusterStatus, readStatus } from './status';
 
 /** How long the members get to become ready after a restore. */
-const SETTLE_SECONDS = 120;
+const READY_TIMEOUT_SECONDS = 120;
 const MEBIBYTE = 2 ** 20;
-/** The ACL user that the helper logs in as. It exists only while all others are blocked. */
+/** The ACL user that the helper pod logs in as. It exists only while other users are blocked. */
 export const LOADER = 'cdk8s-redis-ha:restore';
 
-/** For a shard that is known to have a master. */
+/** The master of a shard. The caller must have checked that the shard has one. */
 function findMaster({ members }: ClusterStatus, { master }: ShardStatus): ClusterMember {
   return members.find(({ name }) => name === master) as ClusterMember;
 }
 
-function toSource(status: ClusterStatus, shard: ShardStatus, pod = shard.master): BackupSource {
+/** @param pod the member to take the snapshot from, by default the shard's master */
+function toBackupSource(
+  status: ClusterStatus,
+  shard: ShardStatus,
+  pod = shard.master,
+): BackupSource {
   const memory = findMaster(status, shard).memory?.used ?? 0;
   return {
     pod: String(pod),
@@ -45,16 +50,19 @@ export function backupSources(status: ClusterStatus): BackupSource[] {
   checkProbed(status);
   if (areSlotsMoving(status))
     throw new CommandError('slots are moving; try again when they have moved');
-  const owners = status.shards.filter(({ slots }) => slots);
+  const owners = status.shards.filter(ownsSlots);
   if (status.straySlots !== 0 || owners.some(({ serving }) => !serving))
     throw new CommandError('some slots have no master; run status to see why');
   return owners.map((shard) => {
     const replica = shard.replicas.find(({ inSync }) => inSync);
-    return toSource(status, shard, replica?.name);
+    return toBackupSource(status, shard, replica?.name);
   });
 }
 
-/** Keys that moved from one shard to another during the copy would be in both files, or in none. */
+/**
+ * Throws if slots have moved while the snapshots were taken. Their keys would be in two files, or
+ * in none.
+ */
 export async function checkSnapshots(
   release: InstalledRelease,
   sources: readonly BackupSource[],
@@ -76,8 +84,8 @@ function shardsInScope({ shards }: ClusterStatus, scope: RestoreScope): readonly
 }
 
 /** Whether a shard has lost all its volumes, so that its slots have no owner. */
-function hasLostShard({ manager, straySlots }: ClusterStatus): boolean {
-  return manager.state === 'lost-shard' && Boolean(straySlots);
+function hasLostShard({ manager, straySlots = 0 }: ClusterStatus): boolean {
+  return manager.state === 'lost-shard' && straySlots > 0;
 }
 
 export function findRestoreObstacle(
@@ -88,9 +96,9 @@ export function findRestoreObstacle(
   if (!hasLostShard(status))
     return manager.state === 'ready' ? status.unhealthy : `the manager says: ${manager.text}`;
 
-  const includesIntactShard = shardsInScope(status, scope).some(({ slots }) => slots);
+  const includesIntactShard = shardsInScope(status, scope).some(ownsSlots);
   if (includesIntactShard) {
-    const lost = shards.filter(({ slots, draining }) => !slots && !draining);
+    const lost = shards.filter((shard) => !ownsSlots(shard) && !shard.draining);
     const numbers = lost.map(({ shard }) => shard).join(',');
     const backup = status.backups ? 'latest' : 'FILE';
     const command = cliCommand(namespace, 'restore', backup, name, `--shard=${numbers}`);
@@ -152,16 +160,16 @@ function selectFiles({ name, parts }: BackupFile, wanted: readonly number[]): st
     .map(({ file, slots }) => `${file}/${slots}`);
 }
 
-/** What the helper says, before the server's own error, if the backup fails to load. */
-function explainUnreadable({ descriptor }: InstalledRelease, backup?: BackupFile): string {
+/** The message that the helper pod prints before the server's error if the backup fails to load. */
+function describeLoadFailure({ descriptor }: InstalledRelease, backup?: BackupFile): string {
   const damaged = "it is damaged, or this release can't read it";
   const reader = descriptor.engine;
   const writer = backup?.engine;
   if (writer === undefined) return damaged;
   // The release's version may be just `8.6`, which must not count as older than 8.6.2.
   const latestPatch = `${reader.version}.999`;
-  const isNewer = writer.version.localeCompare(latestPatch, 'en', { numeric: true }) > 0;
-  if (writer.family === reader.family && !isNewer) return damaged;
+  const isWriterNewer = writer.version.localeCompare(latestPatch, 'en', { numeric: true }) > 0;
+  if (writer.family === reader.family && !isWriterNewer) return damaged;
 
   const examples =
     writer.family === 'redis' && reader.family === 'valkey'
@@ -175,8 +183,8 @@ function explainUnreadable({ descriptor }: InstalledRelease, backup?: BackupFile
 }
 
 /**
- * The helper's memory, if it needs more than a member has. A file may be larger than a member, as
- * when a release grows into shards.
+ * The memory for the helper pod; undefined if as much as a member has is enough. One file can need
+ * more, such as the backup of a large Sentinel release that is restored into small shards.
  */
 function helperMemory(master: ClusterMember, backup?: BackupFile): string | undefined {
   const needed = backup?.memory ?? 0;
@@ -192,8 +200,8 @@ export function planRestore(
   scope: RestoreScope,
   backup: BackupFile | undefined,
 ): RestorePlan {
-  const isLost = hasLostShard(status);
-  if (backup === undefined && !isLost)
+  const restoresLostShard = hasLostShard(status);
+  if (backup === undefined && !restoresLostShard)
     throw new CommandError(`"empty" is for a lost shard, and ${release.name} has none`);
   const targets = findTargets(status, scope);
   if (targets.length === 0) throw new CommandError(`${scope?.join(', ')} has no slots`);
@@ -206,19 +214,19 @@ export function planRestore(
   const loadCommand = distributeCommand('check', {
     ...variables,
     BYTES: isPlainRdb ? String(backup.bytes) : '',
-    UNREADABLE: explainUnreadable(release, backup),
+    UNREADABLE: describeLoadFailure(release, backup),
   });
   const replaceCommand = distributeCommand('replace', {
     ...variables,
     LOADER,
-    CLAIM: isLost ? 'yes' : 'no',
+    CLAIM: restoresLostShard ? 'yes' : 'no',
     MEMBERS: formatAddresses(status.members),
     REPLICAS: formatAddresses(listReplicas(status, masters)),
   });
 
   const numbers = targets.map(({ shard }) => shard.shard).join(', ');
   const notes: string[] = [];
-  if (isLost) {
+  if (restoresLostShard) {
     notes.push(
       `The ${counted(wantedSlots.length, 'lost slot')} go to shard ${numbers}.`,
       'If an old volume can still be recovered, do that instead: afterwards it is too late.',
@@ -233,7 +241,7 @@ export function planRestore(
     subject: `${data} of ${release.name}`,
     masters,
     // The current data is saved from the masters, because replicas may lack the last writes.
-    sources: isLost ? [] : targets.map(({ shard }) => toSource(status, shard)),
+    sources: restoresLostShard ? [] : targets.map(({ shard }) => toBackupSource(status, shard)),
     blockedOperations: 'Reads and writes',
     keysPerSecond: 30_000,
     notes,
@@ -266,12 +274,14 @@ function listReplicas(
   return members.filter((member) => groups.includes(member.group) && !masters.includes(member));
 }
 
-// The next two commands carry the text of their scripts, which are not in the ConfigMap.
+// The scripts of the next two commands are not mounted in the pods, so each command includes the
+// text of its script.
 
 export function gateCommand(): string[] {
   return shellCommand(textFile('cluster/backup', 'gate.sh'), 'gate.sh', LOADER);
 }
 
+/** @param task `check` to test-load the backup, or `replace` to send its keys to the masters */
 export function distributeCommand(
   task: string,
   variables: { readonly [name: string]: string },
@@ -290,7 +300,7 @@ interface Gate {
   /** Resolves once the clients are blocked. */
   readonly closed: Promise<unknown>;
   /** Rejects when the script ends, and the clients are no longer blocked. */
-  readonly lost: Promise<never>;
+  readonly failed: Promise<never>;
   open(): Promise<void>;
 }
 
@@ -306,7 +316,7 @@ function closeGate({ kubectl }: InstalledRelease, pod: string): Gate {
   });
   return {
     closed,
-    lost: rejectWhenEnded(ended, `${pod} has stopped`),
+    failed: rejectWhenEnded(ended, `${pod} has stopped`),
     async open() {
       heartbeat.stop();
       heartbeat.input.end();
@@ -324,24 +334,24 @@ async function replaceData(
   steps: Steps,
 ): Promise<void> {
   const gates = masters.map(({ name }) => closeGate(release, name));
-  const whileClosed = (work: Promise<unknown>) =>
-    Promise.race([work, ...gates.map(({ lost }) => lost)]);
+  const whileGatesClosed = (work: Promise<unknown>) =>
+    Promise.race([work, ...gates.map(({ failed }) => failed)]);
   const abort = new AbortController();
 
   // What a failure means changes with each step.
   const saved = savedTo === undefined ? '' : ` The previous data is in ${savedTo}.`;
   const partialData = `Clients may now see only a part of the keys: run the restore again.${saved}`;
-  let explain = (reason: string) => `nothing was changed: ${reason}`;
+  let describeFailure = (reason: string) => `nothing was changed: ${reason}`;
   try {
     await steps.step(
       savedTo === undefined ? 'Blocking clients' : 'Blocking clients and saving the current data',
       async (progress) => {
-        await whileClosed(Promise.all(gates.map(({ closed }) => closed)));
-        await whileClosed(save(progress));
+        await whileGatesClosed(Promise.all(gates.map(({ closed }) => closed)));
+        await whileGatesClosed(save(progress));
       },
       'Interrupted. Nothing was changed, and clients are served again.',
     );
-    explain = (reason) => `the restore did not finish (${reason}). ${partialData}`;
+    describeFailure = (reason) => `the restore did not finish (${reason}). ${partialData}`;
     await steps.step(
       'Replacing the data',
       (progress) => {
@@ -350,19 +360,19 @@ async function replaceData(
           if (keys) progress(counted(Number(keys), 'key'));
         };
         const options = { container: 'helper', seconds: Infinity, signal: abort.signal, onLine };
-        return whileClosed(release.kubectl.exec(helper.pod, command, options));
+        return whileGatesClosed(release.kubectl.exec(helper.pod, command, options));
       },
       `Interrupted. ${partialData}`,
     );
   } catch (error) {
-    throw error instanceof CommandError ? new CommandError(explain(error.message)) : error;
+    throw error instanceof CommandError ? new CommandError(describeFailure(error.message)) : error;
   } finally {
     abort.abort();
     await Promise.all(gates.map(({ open }) => open()));
   }
   const { unhealthy } = await steps.step(
     'Waiting for all members to be ready',
-    () => pollHealth(SETTLE_SECONDS, () => readStatus(release)),
+    () => pollHealth(READY_TIMEOUT_SECONDS, () => readStatus(release)),
     `Interrupted, but the backup is restored.${saved}`,
   );
   if (unhealthy)

@@ -20,11 +20,11 @@ import { planSwitchover, switchOver } from './switchover';
 export { formatIndex, parseIndex } from './archive';
 
 /**
- * Prints the role in which a member can serve clients, if any. The pod's readiness can't tell: a
- * shard that receives slots serves while it is not ready. A new member starts as a master without
- * slots or replicas, which does not count.
+ * Prints the member's role if it can serve clients, and nothing otherwise. The pod's readiness
+ * can't tell, because a shard that receives slots serves while it is not ready. Every new member
+ * starts as a master, so a master must also have slots, have a replica, or be its shard's only pod.
  */
-const ROLE = `state=$(read_state "$LOCALHOST")
+const PRINT_ROLE = `state=$(read_state "$LOCALHOST")
 if is_linked "$state"; then
   echo role=replica
 elif is_master "$state" && { has "$state" serving:1 || has "$state" followed:1 || [ -z "$OTHERS" ]; }
@@ -37,7 +37,9 @@ async function readRole(
   pod: Pod,
   options: ExecOptions,
 ): Promise<'master' | 'replica' | undefined> {
-  const { role } = parseFields(await kubectl.exec(pod.metadata.name, shellCommand(ROLE), options));
+  const { role } = parseFields(
+    await kubectl.exec(pod.metadata.name, shellCommand(PRINT_ROLE), options),
+  );
   return role === 'master' || role === 'replica' ? role : undefined;
 }
 

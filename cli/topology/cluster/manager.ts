@@ -12,10 +12,10 @@ import { type InstalledRelease, readLogTail } from '../../release';
 import { printable } from '../../text';
 
 /** The states in which the manager is working, and needs only time. */
-const WORKING = ['starting', 'joining', 'waiting', 'moving', 'spreading'] as const;
+const WORKING_STATES = ['starting', 'joining', 'waiting', 'moving', 'spreading'] as const;
 
 /** The states in which it cannot go on until a person acts. */
-const BLOCKED = [
+const BLOCKED_STATES = [
   'foreign',
   'lost-shard',
   'removed-shard',
@@ -25,14 +25,14 @@ const BLOCKED = [
   'move-failing',
 ] as const;
 
-export type BlockedState = (typeof BLOCKED)[number];
+export type BlockedState = (typeof BLOCKED_STATES)[number];
 
 export interface ManagerStatus {
   /**
    * `ready` if the cluster has the declared layout, `down` if the manager does not run, and
    * `unknown` if it could not be asked. It reports all other states itself.
    */
-  readonly state: 'ready' | 'down' | 'unknown' | (typeof WORKING)[number] | BlockedState;
+  readonly state: 'ready' | 'down' | 'unknown' | (typeof WORKING_STATES)[number] | BlockedState;
   /** The state in words, with the shards and pods that it concerns. */
   readonly text: string;
   readonly logTail?: readonly string[];
@@ -46,18 +46,20 @@ const REPORT_FILE = '/run/redis/problem';
 const UNKNOWN: ManagerStatus = { state: 'unknown', text: 'not seen' };
 
 export function isWorking(manager: ManagerStatus): boolean {
-  return WORKING.some((state) => state === manager.state);
+  return WORKING_STATES.some((state) => state === manager.state);
 }
 
 export function isBlocked(
   manager: ManagerStatus,
 ): manager is ManagerStatus & { state: BlockedState } {
-  return BLOCKED.some((state) => state === manager.state);
+  return BLOCKED_STATES.some((state) => state === manager.state);
 }
 
 /** Whether a Deployment has a pod of its latest revision. An older pod knows an older layout. */
 export function runsCurrentRevision({ metadata, status }: Deployment): boolean {
-  return status?.observedGeneration === metadata.generation && Boolean(status?.updatedReplicas);
+  const isStatusCurrent = status?.observedGeneration === metadata.generation;
+  const updatedPods = status?.updatedReplicas ?? 0;
+  return isStatusCurrent && updatedPods > 0;
 }
 
 export async function readManager(
@@ -65,15 +67,19 @@ export async function readManager(
   errors: ReadErrors,
 ): Promise<ManagerStatus> {
   const subject = 'the manager';
-  const all = await errors.attempt(subject, kubectl.list(['deployments.apps', 'pods'], selector));
-  if (all === undefined) return UNKNOWN;
-  const objects = all.filter(({ metadata }) => metadata.labels?.[COMPONENT_LABEL] === 'manager');
+  const list = kubectl.list(['deployments.apps', 'pods'], selector);
+  const releaseObjects = await errors.attempt(subject, list);
+  if (releaseObjects === undefined) return UNKNOWN;
+  const objects = releaseObjects.filter(
+    ({ metadata }) => metadata.labels?.[COMPONENT_LABEL] === 'manager',
+  );
   const deployment = filterKind(objects, 'Deployment').at(0);
   if (deployment === undefined) return { state: 'down', text: 'its Deployment is gone' };
   if (!deployment.spec.replicas) return { state: 'down', text: 'its Deployment is scaled to 0' };
 
   const shardCount = readShardCount(deployment);
   const pod = filterKind(objects, 'Pod').find(({ metadata }) => !metadata.deletionTimestamp);
+  // The field `pod` is the state in words, such as `CrashLoopBackOff`.
   const { state, pod: reason } = podState(pod);
   if (pod === undefined || state === 'starting' || !runsCurrentRevision(deployment))
     return { state: 'starting', text: 'the manager is starting', shardCount };
@@ -96,7 +102,7 @@ function readShardCount(deployment: Deployment): number {
 
 function parseReport(line: string): ManagerStatus {
   if (line === '') return { state: 'ready', text: 'ready' };
-  for (const state of [...WORKING, ...BLOCKED]) {
+  for (const state of [...WORKING_STATES, ...BLOCKED_STATES]) {
     const prefix = `${state}:`;
     if (line.startsWith(prefix))
       return { state, text: printable(line.slice(prefix.length).trim()) };

@@ -8,7 +8,7 @@ export type SlotRange = readonly [first: number, last: number];
 /** A line of CLUSTER NODES. */
 export interface ClusterNode {
   readonly id: string;
-  /** Empty once another node answers at its address. */
+  /** Its IP address. Empty for a lost node whose address another node has taken over. */
   readonly address: string;
   readonly flags: readonly string[];
   /** For a replica: the ID of its master. */
@@ -65,7 +65,10 @@ export function ownershipKey(view: View): string {
   return entries.sort().join();
 }
 
-/** The most common of the views that know the most slots. A new member knows none. */
+/**
+ * The view to trust: the one that knows the owners of the most slots, since a new member knows
+ * none. Among equally complete views, it is the one that the most members share.
+ */
 export function chooseView(views: readonly View[]): View {
   const keys = views.map(ownershipKey);
   const ranked = views.map((view, index) => ({

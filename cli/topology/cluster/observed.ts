@@ -1,3 +1,5 @@
+// What `status` reports about a cluster, besides what all topologies have in common.
+
 import type { MemberStatus, Observed, Usage } from '../../release';
 import type { ManagerStatus } from './manager';
 import type { SlotRange } from './nodes';
@@ -5,7 +7,7 @@ import type { SlotRange } from './nodes';
 export interface ClusterMember extends MemberStatus {
   /** Its node ID, which is new after the loss of its volume. */
   readonly id?: string;
-  /** Whether the scripts keep it from being elected. */
+  /** Whether the pod's scripts keep it from being elected as master for now. */
   readonly heldBack?: boolean;
   /** Whether it is sending or receiving slots. */
   readonly moving?: boolean;
@@ -19,18 +21,18 @@ export interface ShardStatus {
   readonly shard: number;
   /** The name of its StatefulSet. */
   readonly group: string;
-  /** Whether it is to give up all its slots. */
+  /** Whether it must give up all its slots, so that it can be removed. */
   readonly draining: boolean;
   /** How many slots it owns. Undefined if no member that would know has responded. */
   readonly slots?: number;
   readonly ranges: readonly SlotRange[];
-  /** How many slots it is to own. Undefined if the manager's Deployment was not seen. */
+  /** How many slots it should own. Undefined if the manager's Deployment could not be read. */
   readonly share?: number;
-  /** Whether a move from or to it is running at this moment. */
+  /** Whether it is sending or receiving slots at this moment. */
   readonly moving: boolean;
   /** The pod that the cluster takes for its master, which may be down. */
   readonly master?: string;
-  /** Whether that pod responds as a master: to kubectl, or else to the other members. */
+  /** Whether that pod responds as a master. If kubectl can't reach it, the other members decide. */
   readonly serving: boolean;
   /** `node`, `keys` and `memory` are those of the master. */
   readonly node?: string;
@@ -39,6 +41,9 @@ export interface ShardStatus {
   /** All other members. One that is `inSync` is connected, and can be elected. */
   readonly replicas: readonly { name: string; lag?: number; inSync: boolean }[];
 }
+
+/** False if the number of its slots is unknown. */
+export const ownsSlots = ({ slots = 0 }: ShardStatus) => slots > 0;
 
 export interface ClusterObserved extends Observed<ClusterMember> {
   /** Sorted by number. */

@@ -1,3 +1,6 @@
+// The problems that only a cluster can have. `findProblems` merges them with those that any release
+// can have. The manager is the pod that joins the members and moves slots between the shards.
+
 import { cliCommand, kubectlLine } from '../../command';
 import {
   adviseApply,
@@ -8,47 +11,53 @@ import {
 } from '../../release';
 import { counted } from '../../terminal';
 import { type BlockedState, isBlocked } from './manager';
-import type { ClusterMember, ClusterObserved, ShardStatus } from './observed';
+import { type ClusterMember, type ClusterObserved, ownsSlots, type ShardStatus } from './observed';
 
 const NO_MASTER_PAGE = 'operate-shards/a-shard-has-no-master';
 const MANAGER_PAGE = 'operate-shards/the-manager-is-not-ready';
 
-/** @param isMoving whether slots are moving, and all members respond */
-export function findClusterProblems(status: ClusterObserved, isMoving: boolean): Problem[] {
-  const members = isMoving ? status.members.map(countAsReady) : status.members;
+/** @param areSlotsMoving whether slots are moving, and all members respond */
+export function findClusterProblems(status: ClusterObserved, areSlotsMoving: boolean): Problem[] {
+  const members = areSlotsMoving ? status.members.map(markReadyIfResponding) : status.members;
   const memberProblems = findProblems(
     { ...status, members },
     {
-      blocking: [],
-      replication: () => checkReplication(status, isMoving),
-      features: checkManagerRuns(status),
+      rootCauses: [],
+      replication: () => findReplicationProblems(status, areSlotsMoving),
+      features: findManagerDown(status),
     },
   );
-  return [...checkManagerBlocked(status), ...memberProblems];
+  return [...findManagerBlocked(status), ...memberProblems];
 }
 
-/** The pods of a shard that receives slots are not ready, but they serve. */
-function countAsReady(member: ClusterMember): ClusterMember {
-  return member.role === undefined ? member : { ...member, ready: true };
+/** The pods of a shard that receives slots are not ready. That is no problem if they respond. */
+function markReadyIfResponding(member: ClusterMember): ClusterMember {
+  const responds = member.role !== undefined;
+  return responds ? { ...member, ready: true } : member;
 }
 
-function checkReplication(status: ClusterObserved, isMoving: boolean): Problem[] {
+function findReplicationProblems(status: ClusterObserved, areSlotsMoving: boolean): Problem[] {
   if (areMostMembersUnprobed(status)) return [];
   const { shards, update } = status;
   const outages = [
-    ...shards.flatMap((shard) => checkMaster(status, shard)),
-    ...checkStraySlots(status),
+    ...shards.flatMap((shard) => findMissingMaster(status, shard)),
+    ...findStraySlots(status),
   ];
-  // During a move or an update, it is normal that slots change owners and replicas are held back.
-  if (isMoving || update !== undefined) return outages;
-  return [...outages, ...checkAgreement(status), ...shards.flatMap(checkReplicas)];
+  // During a move or an update, it is normal that the members briefly disagree on the owners of
+  // slots, and that replicas can't be elected.
+  if (areSlotsMoving || update !== undefined) return outages;
+  return [...outages, ...findDisagreement(status), ...shards.flatMap(findMissingReplica)];
 }
 
-function checkMaster({ name, namespace, members }: ClusterObserved, shard: ShardStatus): Problem[] {
-  if (shard.serving || !shard.slots) return [];
+function findMissingMaster(
+  { name, namespace, members }: ClusterObserved,
+  shard: ShardStatus,
+): Problem[] {
+  if (shard.serving || !ownsSlots(shard)) return [];
   const what = `shard ${shard.shard} has no master, so commands for its ${shard.slots} slots fail`;
 
   const replicas = members.filter(({ group, role }) => group === shard.group && role === 'replica');
+  // A replica is held back from elections while it may lack some of its master's data.
   const areAllHeldBack = replicas.length > 0 && replicas.every(({ heldBack }) => heldBack);
   if (shard.master === undefined || !areAllHeldBack) return [{ what, page: NO_MASTER_PAGE }];
   return [
@@ -62,27 +71,29 @@ function checkMaster({ name, namespace, members }: ClusterObserved, shard: Shard
   ];
 }
 
-function checkStraySlots({ straySlots, manager }: ClusterObserved): Problem[] {
-  if (!straySlots || isBlocked(manager)) return [];
+function findStraySlots({ straySlots = 0, manager }: ClusterObserved): Problem[] {
+  // A blocked manager is reported as the cause instead.
+  if (straySlots === 0 || isBlocked(manager)) return [];
   const what = `no shard owns ${counted(straySlots, 'slot')}, so commands for their keys fail`;
   return [{ what, page: MANAGER_PAGE }];
 }
 
-function checkAgreement({ members, manager }: ClusterObserved): Problem[] {
+function findDisagreement({ members, manager }: ClusterObserved): Problem[] {
   const dissenters = members.filter(({ disagrees }) => disagrees).map(({ name }) => name);
   if (dissenters.length === 0 || isBlocked(manager)) return [];
   const what = `the owners of some slots are different in the view of ${dissenters.join(', ')}`;
   return [{ what, page: MANAGER_PAGE }];
 }
 
-function checkReplicas({ shard, serving, slots, replicas }: ShardStatus): Problem[] {
-  if (!serving || !slots || replicas.length === 0) return [];
+function findMissingReplica(shard: ShardStatus): Problem[] {
+  const { serving, replicas } = shard;
+  if (!serving || !ownsSlots(shard) || replicas.length === 0) return [];
   if (replicas.some(({ inSync }) => inSync)) return [];
-  const what = `shard ${shard} has no replica that can take over right now`;
+  const what = `shard ${shard.shard} has no replica that can take over right now`;
   return [{ what, page: 'alerts/RedisShardReplicaMissing' }];
 }
 
-function checkManagerRuns({ manager }: ClusterObserved): Problem[] {
+function findManagerDown({ manager }: ClusterObserved): Problem[] {
   if (manager.state !== 'down') return [];
   return [
     {
@@ -95,7 +106,7 @@ function checkManagerRuns({ manager }: ClusterObserved): Problem[] {
   ];
 }
 
-function checkManagerBlocked(status: ClusterObserved): Problem[] {
+function findManagerBlocked(status: ClusterObserved): Problem[] {
   const { name, namespace, manager, shards, backups } = status;
   if (!isBlocked(manager)) return [];
   const log = kubectlLine(namespace, 'logs', `deployment/${name}-manager`);
@@ -103,6 +114,7 @@ function checkManagerBlocked(status: ClusterObserved): Problem[] {
     .filter(({ slots, draining }) => slots === 0 && !draining)
     .map(({ shard }) => shard);
   const backup = backups ? 'latest' : 'FILE';
+  // For each state, the fields that differ from those of the default problem at the end.
   const remedies: Record<BlockedState, Partial<Problem>> = {
     foreign: { risk: 'failover' },
     'lost-shard': {
@@ -131,14 +143,15 @@ function checkManagerBlocked(status: ClusterObserved): Problem[] {
 export function findPlacementWarnings({ members, shards }: ClusterObserved): string[] {
   const warnings: string[] = [];
   for (const [node, inNode] of groupByLocation(members, 'node')) {
-    warnings.push(...checkFailureDomain(`the node ${node}`, inNode, shards));
+    warnings.push(...findFailureDomainWarnings(`the node ${node}`, inNode, shards));
   }
   for (const [zone, inZone] of groupByLocation(members, 'zone')) {
-    // A cluster in one zone has chosen that, and a zone with one node would repeat its warning.
+    // If all members are in one zone, the user does not expect to survive its failure. A zone with
+    // one node already has that node's warning.
     const isOnlyZone = inZone.length === members.length;
     const hasOneNode = inZone.every(({ node }) => node === inZone[0].node);
     if (isOnlyZone || hasOneNode) continue;
-    warnings.push(...checkFailureDomain(`the zone ${zone}`, inZone, shards));
+    warnings.push(...findFailureDomainWarnings(`the zone ${zone}`, inZone, shards));
   }
   return warnings;
 }
@@ -161,28 +174,28 @@ function groupByLocation(
  * @param domain a node or a zone, such as `the node worker-1`
  * @param members the members that fail with it
  */
-function checkFailureDomain(
+function findFailureDomainWarnings(
   domain: string,
   members: readonly ClusterMember[],
   shards: readonly ShardStatus[],
 ): string[] {
   const isInside = (pod?: string) => members.some(({ name }) => name === pod);
   // Only the masters that own slots vote in an election.
-  const voting = shards.filter(({ slots }) => slots);
-  const losingMaster = voting.filter(({ master }) => isInside(master));
-  const losingAll = losingMaster.filter(
+  const votingShards = shards.filter(ownsSlots);
+  const shardsLosingMaster = votingShards.filter(({ master }) => isInside(master));
+  const shardsLosingAllMembers = shardsLosingMaster.filter(
     ({ replicas }) => replicas.length > 0 && replicas.every(({ name }) => isInside(name)),
   );
 
   const warnings: string[] = [];
-  if (losingMaster.length > 0 && losingMaster.length >= voting.length / 2) {
+  if (shardsLosingMaster.length > 0 && shardsLosingMaster.length >= votingShards.length / 2) {
     warnings.push(
-      `${domain} has ${losingMaster.length} of ${voting.length} masters; if it fails, ` +
-        'the others are too few to elect new ones, and all shards stop',
+      `${domain} has ${shardsLosingMaster.length} of ${votingShards.length} masters; ` +
+        'if it fails, the others are too few to elect new ones, and all shards stop',
     );
   }
-  if (losingAll.length > 0) {
-    const names = losingAll.map(({ shard }) => `shard ${shard}`).join(', ');
+  if (shardsLosingAllMembers.length > 0) {
+    const names = shardsLosingAllMembers.map(({ shard }) => `shard ${shard}`).join(', ');
     warnings.push(`${domain} has all members of ${names}`);
   }
   return warnings;

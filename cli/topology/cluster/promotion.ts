@@ -1,15 +1,20 @@
+// The command `promote` in a cluster. It replaces a shard's lost master with one of its replicas.
+
 import { CommandError } from '../../errors';
 import { checkProbed, type InstalledRelease, shellCommand } from '../../release';
 import type { Steps } from '../../terminal';
 import { waitFor } from '../../wait';
 import type { Copy, PromotionOptions, PromotionPlan } from '../topology';
-import type { ClusterMember } from './observed';
+import { type ClusterMember, ownsSlots } from './observed';
 import { type ClusterStatus, findShard, findShardOfPod, readStatus } from './status';
 
 /** How long the other shards get to agree on the new master. */
-const AGREE_SECONDS = 60;
+const AGREEMENT_TIMEOUT_SECONDS = 60;
 
-/** FORCE asks the other masters for their votes. TAKEOVER needs none, for when most are gone. */
+/**
+ * Runs in the replica's pod. It tries CLUSTER FAILOVER FORCE, which needs the votes of most
+ * masters, and then TAKEOVER, which works without votes.
+ */
 const PROMOTE = `is_promoted() { is_master "$(local_info)"; }
 for mode in FORCE TAKEOVER; do
   order "$LOCALHOST" FAILOVER "$mode"
@@ -32,7 +37,7 @@ export async function planPromotion(
     throw new CommandError(`${master} is the master; switchover moves it without data loss`);
   }
 
-  if (!shard.slots) throw new CommandError(`shard ${shard.shard} has no slots; see status`);
+  if (!ownsSlots(shard)) throw new CommandError(`shard ${shard.shard} has no slots; see status`);
   const candidates = listCandidates(members);
   if (candidates.length === 0)
     throw new CommandError(`shard ${shard.shard} has no running replica; see status`);
@@ -56,7 +61,7 @@ export async function planPromotion(
 /** The running replicas that have keys, or all running replicas if none has any. */
 function listCandidates(members: readonly ClusterMember[]): string[] {
   const replicas = members.filter(({ role }) => role === 'replica');
-  const withKeys = replicas.filter(({ keys }) => keys);
+  const withKeys = replicas.filter(({ keys = 0 }) => keys > 0);
   const candidates = withKeys.length > 0 ? withKeys : replicas;
   return candidates.map(({ name }) => name);
 }
@@ -73,10 +78,10 @@ export async function promote(
   steps: Steps,
 ): Promise<undefined> {
   await steps.step(`Promoting ${to}`, async () => {
-    // The master may have come back while the user was deciding.
+    // Plan again, which throws if the old master has come back while the user was deciding.
     await planPromotion(release, await readStatus(release), { to, twoMasters: false });
     await release.kubectl.exec(to, shellCommand(PROMOTE), { seconds: 120 });
-    const isAgreed = await waitFor(AGREE_SECONDS, async () => {
+    const isAgreed = await waitFor(AGREEMENT_TIMEOUT_SECONDS, async () => {
       const { master } = findShardOfPod(await readStatus(release), to);
       return master === to;
     });

@@ -1,4 +1,5 @@
-// What `diff` and `apply` need to know to change the number of shards.
+// What `diff` and `apply` need to know to change the number of shards. The manager is the pod that
+// moves the slots. Before a shard is removed, it is drained: all its slots move to other shards.
 
 import { ignoreFailure, type Kubectl } from '../../kube';
 import { findRelease, type RenderedRelease } from '../../release';
@@ -7,7 +8,7 @@ import { listSets } from '../change';
 import type { Change, LiveState, Pending } from '../topology';
 import { isWorking, runsCurrentRevision } from './manager';
 import { SLOT_COUNT } from './nodes';
-import type { ShardStatus } from './observed';
+import { ownsSlots, type ShardStatus } from './observed';
 import { type ClusterStatus, readStatus } from './status';
 
 export const managerName = (release: string) => `${release}-manager`;
@@ -29,7 +30,7 @@ export const activeShardCount = (release: RenderedRelease) =>
 export const removesShards = ({ before, after }: Change) =>
   totalShardCount(after) < totalShardCount(before);
 
-/** Whether a removed shard may have slots, or may still get some. */
+/** Whether the change removes a shard that may own slots, or may still receive some. */
 export function removesSlots(change: Change): boolean {
   if (!removesShards(change)) return false;
   const removesActiveShard = activeShardCount(change.before) > totalShardCount(change.after);
@@ -50,51 +51,58 @@ export async function readLiveState(kubectl: Kubectl, change: Change): Promise<L
   const status = await readCurrentStatus(kubectl, before.name).catch(ignoreFailure('forbidden'));
   // Without the permission to look, assume the worst.
   if (status === undefined) return { removesData: true };
-  const undrained = await findUndrained(kubectl, status, totalShardCount(after));
+  const pendingDrain = await findPendingDrain(kubectl, status, totalShardCount(after));
   return {
-    removesData: undrained !== undefined,
+    removesData: pendingDrain !== undefined,
     memoryAfterMove: estimateMemory(status.shards, activeShardCount(after)),
   };
 }
 
 /**
- * The memory in use in the fullest shard, once `count` shards have all slots. It assumes that the
- * slots that move are of one size. Undefined if a shard's memory or slots could not be read.
+ * The memory in use in the fullest shard, once all slots have moved to `targetShardCount` shards.
+ * It assumes that all moving slots have the same size. Undefined if a shard's memory or slots could
+ * not be read.
  */
-function estimateMemory(shards: readonly ShardStatus[], count: number): number | undefined {
-  const leaving = shards.filter(({ shard, slots }) => shard >= count && slots !== 0);
-  if (leaving.length === 0) return 0;
+function estimateMemory(
+  shards: readonly ShardStatus[],
+  targetShardCount: number,
+): number | undefined {
+  const leavingShards = shards.filter(
+    ({ shard, slots }) => shard >= targetShardCount && slots !== 0,
+  );
+  if (leavingShards.length === 0) return 0;
   let movingBytes = 0;
   let movingSlots = 0;
-  for (const { memory, slots } of leaving) {
+  for (const { memory, slots } of leavingShards) {
     if (memory === undefined || slots === undefined) return undefined;
     movingBytes += memory.used;
     movingSlots += slots;
   }
   const bytesPerSlot = movingBytes / movingSlots;
 
-  const staying = shards.filter(({ shard }) => shard < count);
+  const stayingShards = shards.filter(({ shard }) => shard < targetShardCount);
   const estimates: number[] = [];
-  for (const { memory, slots } of staying) {
+  for (const { memory, slots } of stayingShards) {
     if (memory === undefined || slots === undefined) return undefined;
-    const arrivingSlots = Math.max(0, SLOT_COUNT / count - slots);
+    const arrivingSlots = Math.max(0, SLOT_COUNT / targetShardCount - slots);
     estimates.push(memory.used + arrivingSlots * bytesPerSlot);
   }
-  return Math.max(...estimates) || undefined;
+  const fullest = Math.max(...estimates);
+  return fullest === 0 ? undefined : fullest;
 }
 
-/** Pending until the manager reports that the cluster has the declared layout. */
+/** What the manager still has to do. Undefined once the cluster has the declared layout. */
 export async function readPending(kubectl: Kubectl, release: string): Promise<Pending | undefined> {
   return findPending(kubectl, await readCurrentStatus(kubectl, release));
 }
 
-/** Pending until the shards from number `first` on have no slots, and get none. */
+/** What remains of the drain of shard `firstLeaving` and later ones. Undefined once it is done. */
 export async function readUndrained(
   kubectl: Kubectl,
   release: string,
-  first: number,
+  firstLeaving: number,
 ): Promise<Pending | undefined> {
-  return findUndrained(kubectl, await readCurrentStatus(kubectl, release), first);
+  return findPendingDrain(kubectl, await readCurrentStatus(kubectl, release), firstLeaving);
 }
 
 async function findPending(kubectl: Kubectl, status: ClusterStatus): Promise<Pending | undefined> {
@@ -107,8 +115,8 @@ async function findPending(kubectl: Kubectl, status: ClusterStatus): Promise<Pen
   if (!isWorking(manager))
     return { text: `the manager cannot continue: ${manager.text}`, isBlocked: true };
   if (slotsToMove === 0) return { text: manager.text };
-  const left = `${counted(slotsToMove, 'slot')} left to move`;
-  return { text: manager.state === 'moving' ? left : `${left}; ${manager.text}` };
+  const progress = `${counted(slotsToMove, 'slot')} left to move`;
+  return { text: manager.state === 'moving' ? progress : `${progress}; ${manager.text}` };
 }
 
 /** The manager's pod is ready when its work is done. Reading that needs no permission to exec. */
@@ -119,25 +127,25 @@ async function isManagerReady(kubectl: Kubectl, release: string): Promise<boolea
 }
 
 /**
- * This does not wait for a ready manager if it can see the slots: shards whose pods never started
- * keep the manager waiting, and removing them is the way out.
+ * The drain is done once the leaving shards are empty, even if the manager is not ready. A shard
+ * whose pods never started keeps the manager waiting, and the user must be able to remove it.
  */
-async function findUndrained(
+async function findPendingDrain(
   kubectl: Kubectl,
   status: ClusterStatus,
-  first: number,
+  firstLeaving: number,
 ): Promise<Pending | undefined> {
   const { shards, manager, straySlots } = status;
-  const leaving = shards.filter(({ shard }) => shard >= first);
-  const areEmpty = leaving.every(({ slots, moving }) => slots === 0 && !moving);
-  // A shard that has lost its volumes looks empty too, and its slots are then stray. If all slots
-  // are stray, the cluster has not been formed yet.
+  const leavingShards = shards.filter(({ shard }) => shard >= firstLeaving);
+  const areEmpty = leavingShards.every(({ slots, moving }) => slots === 0 && !moving);
+  // A shard that has lost its volumes looks empty too, but its slots are then stray: they have no
+  // owner. If all slots are stray, nothing is lost, because the cluster has not been formed yet.
   const mayHaveLostSlots = straySlots !== 0 && straySlots !== SLOT_COUNT;
   if (areEmpty && !mayHaveLostSlots && manager.state !== 'starting') return undefined;
 
   const pending = await findPending(kubectl, status);
   if (pending !== undefined) return pending;
-  const owner = leaving.find(({ slots }) => slots);
+  const owner = leavingShards.find(ownsSlots);
   if (owner === undefined) return undefined;
   return { text: `shard ${owner.shard} still owns slots` };
 }

@@ -9,7 +9,7 @@ export const shardNumber = (group: string) => Number(/\d+$/.exec(group)?.[0]);
 
 /**
  * @param members the members of this shard
- * @param shardCount how many shards are to share the slots, if that is known
+ * @param shardCount how many shards should share the slots, if that is known
  */
 export function shardStatus(
   group: string,
@@ -18,13 +18,14 @@ export function shardStatus(
   shardCount: number | undefined,
 ): ShardStatus {
   const shard = shardNumber(group);
-  const nodes = view.filter((node) => findMember(members, node) !== undefined);
-  // A lost master is no member's node any more, but its replicas still follow it.
+  const memberNodes = view.filter((node) => findMember(members, node) !== undefined);
+  // A master that has lost its volume matches no member, because its pod now has a new ID. Its node
+  // still belongs to this shard if one of the members replicates from it.
   const owners = view
-    .filter((node) => nodes.includes(node) || isFollowed(node, nodes))
+    .filter((node) => memberNodes.includes(node) || hasReplicaAmong(node, memberNodes))
     .filter((node) => node.ranges.length > 0);
   const ranges = owners.flatMap((node) => node.ranges);
-  const masterNode = owners.at(0) ?? findMasterWithoutSlots(nodes, members.length);
+  const masterNode = owners.at(0) ?? findMasterWithoutSlots(memberNodes, members.length);
   const master = masterNode && findMember(members, masterNode);
   const replicas = members.filter((member) => member !== master);
   return {
@@ -33,7 +34,7 @@ export function shardStatus(
     draining: shardCount !== undefined && shard >= shardCount,
     slots: countSlots(ranges),
     ranges,
-    share: shardCount && countShare(shard, shardCount),
+    share: shardCount && countEvenShare(shard, shardCount),
     moving: members.some(({ moving }) => moving),
     master: master?.name,
     serving: isServing(master, masterNode),
@@ -49,8 +50,8 @@ export function shardStatus(
 }
 
 /**
- * Matches by ID, and by address only for a member whose ID is unknown. A member that has lost its
- * volume comes back as a new node at the address of the old one.
+ * The member that is this node. The address is compared only if the member's ID is unknown, because
+ * a member that has lost its volume comes back as a new node at the address of the old one.
  */
 function findMember(
   members: readonly ClusterMember[],
@@ -59,14 +60,14 @@ function findMember(
   return members.find(({ id, address }) => (id ? id === node.id : address === node.address));
 }
 
-function isFollowed(master: ClusterNode, nodes: View): boolean {
-  return nodes.some(({ follows }) => follows === master.id);
+function hasReplicaAmong(master: ClusterNode, memberNodes: View): boolean {
+  return memberNodes.some(({ follows }) => follows === master.id);
 }
 
 /** In a shard without slots, the master is the only member, or the one that has a replica. */
-function findMasterWithoutSlots(nodes: View, memberCount: number): ClusterNode | undefined {
-  if (memberCount === 1) return nodes.at(0);
-  return nodes.find((node) => isFollowed(node, nodes));
+function findMasterWithoutSlots(memberNodes: View, memberCount: number): ClusterNode | undefined {
+  if (memberCount === 1) return memberNodes.at(0);
+  return memberNodes.find((node) => hasReplicaAmong(node, memberNodes));
 }
 
 function isServing(master: ClusterMember | undefined, node: ClusterNode | undefined): boolean {
@@ -78,7 +79,7 @@ function isServing(master: ClusterMember | undefined, node: ClusterNode | undefi
 }
 
 /** How many slots a shard owns once they are spread evenly. A draining shard gets none. */
-function countShare(shard: number, shardCount: number): number {
+function countEvenShare(shard: number, shardCount: number): number {
   if (shard >= shardCount) return 0;
   const start = Math.floor((shard * SLOT_COUNT) / shardCount);
   const end = Math.floor(((shard + 1) * SLOT_COUNT) / shardCount);

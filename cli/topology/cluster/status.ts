@@ -1,3 +1,6 @@
+// Reads the status of a cluster. A probe is one `kubectl exec` that reads a member's whole state.
+// A view is what one member knows of the cluster: its reply to CLUSTER NODES.
+
 import { CommandError } from '../../errors';
 import { ReadErrors } from '../../kube';
 import {
@@ -28,7 +31,7 @@ import { shardNumber, shardStatus } from './shard';
 
 export type ClusterStatus = ClusterObserved & Diagnosis;
 
-/** What the probe reads besides the shared sections. */
+/** The sections that this topology adds to the probe, each with the shell code that prints it. */
 const SECTIONS = {
   moving: `(. ${CONFIG_DIR}/engine.sh; is_still "$LOCALHOST" || echo yes)`,
   nodes: 'query CLUSTER NODES',
@@ -36,7 +39,8 @@ const SECTIONS = {
 
 export async function readStatus(release: InstalledRelease): Promise<ClusterStatus> {
   const status = await readOnce(release);
-  // Members are asked at slightly different times, and a failover may have come in between.
+  // The members are probed at slightly different times, so a failover in between makes them seem to
+  // disagree. A second reading rules that out.
   const isInconsistent =
     status.members.some(({ disagrees }) => disagrees) && !areSlotsMoving(status);
   return isInconsistent ? readOnce(release) : status;
@@ -50,13 +54,14 @@ async function readOnce(release: InstalledRelease): Promise<ClusterStatus> {
   ]);
   const views = probes.map(readView);
   const commonView = chooseView(views.filter((view) => view.length > 0));
-  const links = probes.flatMap((probe) => probe?.info.replicas ?? []);
+  const replicaLinks = probes.flatMap((probe) => probe?.info.replicas ?? []);
   const members = observed.members.map((member, index) => {
-    const link = links.find(({ host }) => host === member.address);
+    const link = replicaLinks.find(({ host }) => host === member.address);
     return toClusterMember({ ...member, lag: link?.lag }, probes[index], commonView);
   });
 
-  // A new member sees no slots at all. That proves nothing while other members are silent.
+  // A new member sees no slots at all. So a view without slots is trusted only if all members have
+  // responded.
   const areSlotsKnown = hasSlots(commonView) || members.every(({ id }) => id !== undefined);
   const shards = release.groups.map(({ statefulSet }) => {
     const { name } = statefulSet.metadata;
@@ -65,12 +70,13 @@ async function readOnce(release: InstalledRelease): Promise<ClusterStatus> {
     return areSlotsKnown ? shard : { ...shard, slots: undefined };
   });
   const ownedSlots = countSlots(shards.flatMap(({ ranges }) => ranges));
+  // The remedy for a shard that was removed too early is a rollback.
+  const needsRollback = manager.state === 'removed-shard';
   return diagnose({
     ...observed,
-    canRollBack:
-      manager.state === 'removed-shard'
-        ? await canRollBack(release.kubectl, release.name)
-        : observed.canRollBack,
+    canRollBack: needsRollback
+      ? await canRollBack(release.kubectl, release.name)
+      : observed.canRollBack,
     members,
     shards,
     slotsToMove: countSlotsToMove(shards),
@@ -111,7 +117,7 @@ function findDisconnectionTime({ info }: MemberProbe): string | undefined {
   return time.toISOString().replace(/\.\d+Z$/, 'Z');
 }
 
-/** Adds up the slots that the shards have beyond their shares. */
+/** Adds up the slots that each shard owns beyond its even share. */
 function countSlotsToMove(shards: readonly ShardStatus[]): number {
   let surplus = 0;
   for (const { slots, share } of shards) {
@@ -137,13 +143,13 @@ function diagnose(status: ClusterObserved): ClusterStatus {
 function findFailoverObstacle({
   shards,
   members,
-  straySlots,
+  straySlots = 0,
 }: ClusterObserved): string | undefined {
   const masterless = shards.find(({ serving }) => !serving);
   if (masterless) return `shard ${masterless.shard} has no master`;
-  if (straySlots) return `no shard owns ${counted(straySlots, 'slot')}`;
-  const behind = shards.flatMap(({ replicas }) => replicas).find(({ inSync }) => !inSync);
-  if (behind) return `${behind.name} is not in sync`;
+  if (straySlots > 0) return `no shard owns ${counted(straySlots, 'slot')}`;
+  const outOfSync = shards.flatMap(({ replicas }) => replicas).find(({ inSync }) => !inSync);
+  if (outOfSync) return `${outOfSync.name} is not in sync`;
   if (members.some(({ disagrees }) => disagrees))
     return 'the members disagree on who owns the slots';
   return undefined;
@@ -156,7 +162,7 @@ export function areSlotsMoving(status: ClusterObserved): boolean {
   return manager.state === 'waiting' && slotsToMove > 0 && allMembersRespond(status);
 }
 
-/** Whether a move explains why members are held back, and no failure is more urgent. */
+/** In this state, the move explains why some members are not ready, so that is not a problem. */
 export function isMovingWithAllMembersUp(status: ClusterObserved): boolean {
   return areSlotsMoving(status) && allMembersRespond(status);
 }
@@ -166,7 +172,7 @@ function allMembersRespond({ members }: ClusterObserved): boolean {
 }
 
 /**
- * The shard that the user has named, by its group or else by one of its pods.
+ * The shard that the user has named, by its group or by one of its pods. The group has precedence.
  *
  * @throws CommandError if neither names one
  */

@@ -7,11 +7,10 @@ import { type ClusterStatus, isMovingWithAllMembersUp } from './status';
 
 export function summarize(status: ClusterStatus): Summary {
   const { shards, manager } = status;
-  const serving = shards.filter((shard) => shard.serving).length;
+  const servingCount = shards.filter((shard) => shard.serving).length;
+  const masters = `${servingCount} of ${counted(shards.length, 'shard')}`;
   return {
-    master: areMostMembersUnprobed(status)
-      ? 'not seen'
-      : `${serving} of ${counted(shards.length, 'shard')}`,
+    master: areMostMembersUnprobed(status) ? 'not seen' : masters,
     roles: [
       ['shards', describeShards(status)],
       ['slots', describeMove(status)],
@@ -39,7 +38,8 @@ function describeShards({ shards, members }: ClusterStatus): string {
 /** For example `4096 left to move, now from shard 0 to shard 3`. */
 function describeMove({ shards, slotsToMove }: ClusterStatus): string | undefined {
   if (slotsToMove === 0) return undefined;
-  // A source that is down to its share is in neither list. It is only deleting the moved keys.
+  // A shard sends slots while it has more than its share, and receives them while it has fewer. One
+  // that has reached its share is only deleting the keys that it has sent.
   const moving = shards.filter((shard) => shard.moving);
   const sources = moving.filter(({ slots = 0, share = 0 }) => slots > share);
   const targets = moving.filter(({ slots = 0, share = 0 }) => slots < share);
@@ -47,8 +47,8 @@ function describeMove({ shards, slotsToMove }: ClusterStatus): string | undefine
   if (sources.length > 0) route.push(`from shard ${listNumbers(sources)}`);
   if (targets.length > 0) route.push(`to shard ${listNumbers(targets)}`);
 
-  const left = `${slotsToMove} left to move`;
-  return route.length === 0 ? left : `${left}, now ${route.join(' ')}`;
+  const progress = `${slotsToMove} left to move`;
+  return route.length === 0 ? progress : `${progress}, now ${route.join(' ')}`;
 }
 
 const listNumbers = (shards: readonly ShardStatus[]) => shards.map(({ shard }) => shard).join(', ');
@@ -57,7 +57,7 @@ function describeFailover(status: ClusterStatus): string | undefined {
   const hasReplicas = status.members.length > status.shards.length;
   if (areMostMembersUnprobed(status) || !hasReplicas) return undefined;
   if (isMovingWithAllMembersUp(status)) return 'off in a shard while it receives slots';
-  if (status.unhealthy) return `at risk: ${status.unhealthy}`;
+  if (status.unhealthy !== undefined) return `at risk: ${status.unhealthy}`;
   return 'ready in every shard';
 }
 

@@ -1,3 +1,5 @@
+// A planned move of one shard's master, with CLUSTER FAILOVER.
+
 import { CommandError } from '../../errors';
 import {
   checkPreflight,
@@ -14,6 +16,7 @@ import { type Progress, SILENT, type Steps } from '../../terminal';
 import { waitFor } from '../../wait';
 import { chooseNextMaster } from '../next-master';
 import type { SwitchoverPlan, SwitchoverResult } from '../topology';
+import { ownsSlots } from './observed';
 import {
   areSlotsMoving,
   type ClusterStatus,
@@ -22,8 +25,8 @@ import {
   readStatus,
 } from './status';
 
-/** A server keeps the votes of its last election for four node timeouts. */
-const QUIET_NODE_TIMEOUTS = 5;
+/** A server keeps the votes of its last election for four node timeouts. The fifth is a margin. */
+const VOTE_EXPIRY_NODE_TIMEOUTS = 5;
 
 /**
  * Runs in the next master's pod, and prints the write pause. The old master pauses writes from the
@@ -49,7 +52,8 @@ export function planSwitchover(
   group?: string,
 ): SwitchoverPlan {
   checkProbed(status);
-  const { shard, master, serving, slots, replicas } = findShard(status, group, wanted);
+  const shardStatus = findShard(status, group, wanted);
+  const { shard, master, serving, replicas } = shardStatus;
   if (master === undefined || !serving)
     throw new CommandError(`shard ${shard} has no master to hand over from; run status to see why`);
   // An interrupted run may have handed over already.
@@ -59,7 +63,8 @@ export function planSwitchover(
 
   const eligible = replicas.filter(({ inSync }) => inSync).map(({ name }) => name);
   const to = chooseNextMaster(eligible, wanted, `the next master of shard ${shard}`);
-  if (!slots) throw new CommandError(`shard ${shard} has no slots, so it holds no elections`);
+  if (!ownsSlots(shardStatus))
+    throw new CommandError(`shard ${shard} has no slots, so it holds no elections`);
   if (!force) {
     checkPreflight(status, listBlockers(status));
     if (status.update)
@@ -105,9 +110,9 @@ async function handOver(
   progress: Progress,
 ): Promise<number | undefined> {
   const { kubectl } = release;
-  await waitUntilQuiet(new Member(kubectl, from, { seconds: 15 }), progress);
+  await waitForVotesToExpire(new Member(kubectl, from, { seconds: 15 }), progress);
 
-  // Meanwhile, the manager may have moved the master.
+  // During the wait, the cluster's manager pod may have moved the master, so plan again.
   const currentMaster = planSwitchover(await readCurrentStatus(release), to, force).from;
   if (currentMaster === to) return undefined;
   if (currentMaster !== from)
@@ -124,21 +129,24 @@ async function handOver(
  * after its election can "win" the next one with its old votes, and the other shards then
  * ignore it.
  */
-async function waitUntilQuiet(master: Member, progress: Progress): Promise<void> {
-  // The reply is the directive's name and its value in milliseconds, or else an error.
+async function waitForVotesToExpire(master: Member, progress: Progress): Promise<void> {
+  // The reply is the directive's name and its value in milliseconds. An error has no such value.
   const reply = await master.send('CONFIG', 'GET', 'cluster-node-timeout');
   const nodeTimeout = /\d+$/.exec(reply)?.[0];
-  const seconds = Math.ceil((QUIET_NODE_TIMEOUTS * Number(nodeTimeout ?? 0)) / 1000);
-  const isQuiet = await waitFor(2 * seconds, async () => {
+  const seconds = Math.ceil((VOTE_EXPIRY_NODE_TIMEOUTS * Number(nodeTimeout ?? 0)) / 1000);
+  const haveVotesExpired = await waitFor(2 * seconds, async () => {
     const age = await readOldestReplicaAge(master);
     if (age < seconds) progress(`waiting for ${seconds} seconds without an election`);
     return nodeTimeout !== undefined && age >= seconds;
   });
-  if (!isQuiet)
+  if (!haveVotesExpired)
     throw new CommandError(`${master.pod} keeps losing its replicas; nothing was changed`, 2);
 }
 
-/** In seconds. The replicas connected after the master's election, so that is at least as old. */
+/**
+ * For how many seconds the oldest replica has been connected. Replicas connect after an election,
+ * so the master's election was at least that long ago.
+ */
 async function readOldestReplicaAge(master: Member): Promise<number> {
   const clients = await master.send('CLIENT', 'LIST', 'TYPE', 'replica');
   const ages = clients.match(CLIENT_AGE) ?? [];

@@ -12,13 +12,15 @@ import type { SentinelMember } from './observed';
 import { runningMaster, type SentinelStatus } from './status';
 
 /**
- * Sentinel takes any client that syncs from the master for a replica, and remembers it until it is
- * reset. That matters with one member. With more, the snapshot comes from a replica.
+ * A snapshot is taken by syncing as a replica does. If it comes from the master, Sentinel records
+ * the client as a replica until Sentinel is reset. So this resets Sentinel after the snapshot in a
+ * release with one member. With more members, the snapshot normally comes from a replica.
  */
 const FORGET_CLIENT = `forget_client() { sentinel RESET "$MASTER_NAME" > /dev/null; }
 [ "$MEMBER_COUNT" != 1 ] || trap forget_client EXIT`;
 
-// The next three commands carry the text of their scripts, which are not in the ConfigMap.
+// The scripts of the next three commands are not mounted in the pods, so each command includes the
+// text of its script.
 
 export function dumpCommand(): string[] {
   const scripts = [FORGET_CLIENT, textFile('backup', 'dump.sh')];
@@ -104,42 +106,42 @@ async function replaceData(
   const states = new EventEmitter();
   const frozen = once(states, 'frozen');
   const replaced = once(states, 'replaced');
-  const ended = kubectl.exec(String(master), replaceCommand(helper.address), {
+  const scriptEnded = kubectl.exec(String(master), replaceCommand(helper.address), {
     input,
     seconds: Infinity,
     onLine: (line) => states.emit(parseFields(line).state ?? ''),
   });
-  const lost = rejectWhenEnded(ended, 'the connection was lost');
+  const connectionLost = rejectWhenEnded(scriptEnded, 'the connection was lost');
 
   // What a failure means changes with each step.
   const saved = `The previous data is in ${savedTo}`;
-  let explain = (reason: string) => `nothing was changed: ${reason}`;
+  let describeFailure = (reason: string) => `nothing was changed: ${reason}`;
   try {
     await steps.step(
       'Stopping writes and saving the current data',
       async (progress) => {
-        await Promise.race([frozen, lost]);
+        await Promise.race([frozen, connectionLost]);
         await save(progress);
       },
       'Interrupted. Nothing was changed, and writes have resumed.',
     );
-    explain = (reason) => `the restore did not finish (${reason}); run it again. ${saved}`;
+    describeFailure = (reason) => `the restore did not finish (${reason}); run it again. ${saved}`;
     input.write('r'); // tells the script to replace the data
     heartbeat.stop();
     await steps.step(
       'Replacing the data',
-      () => Promise.race([replaced, lost]),
+      () => Promise.race([replaced, connectionLost]),
       `Interrupted, but ${master} finishes the restore by itself, and then accepts writes ` +
         `again.\n${saved}.`,
     );
-    explain = (reason) => `the backup is restored, but ${reason}; see status. ${saved}`;
+    describeFailure = (reason) => `the backup is restored, but ${reason}; see status. ${saved}`;
     await steps.step(
       'Waiting for all members to sync',
-      () => ended,
+      () => scriptEnded,
       `Interrupted, but the backup is restored, and the replicas sync by themselves.\n${saved}.`,
     );
   } catch (error) {
-    throw error instanceof CommandError ? new CommandError(explain(error.message)) : error;
+    throw error instanceof CommandError ? new CommandError(describeFailure(error.message)) : error;
   } finally {
     heartbeat.stop();
     input.end();

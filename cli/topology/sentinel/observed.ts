@@ -1,3 +1,5 @@
+// What `status` reports about a release with Sentinel, besides what all topologies have in common.
+
 import type { MemberStatus, Observed } from '../../release';
 
 export interface SentinelMember extends MemberStatus {
@@ -5,7 +7,7 @@ export interface SentinelMember extends MemberStatus {
   readonly priority?: number;
   /** Whether Sentinel may promote a replica. */
   readonly promotable?: boolean;
-  /** Whether the scripts, not an operator, keep Sentinel from promoting it. */
+  /** Whether the pod's scripts keep Sentinel from promoting it until it has been in sync. */
   readonly heldBack?: boolean;
   /** While it has not started Redis: whether its volume is `empty`, `incomplete` or `complete`. */
   readonly disk?: string;
@@ -18,13 +20,18 @@ export interface SentinelMember extends MemberStatus {
 export interface SentinelObserved extends Observed<SentinelMember> {
   /** The master that a majority of Sentinels report. */
   readonly master?: string;
-  /** A lower bound on how long it has been the master. */
+  /** For at least how many seconds that member has been the master. */
   readonly masterFor: number;
   /** How many reachable Sentinels report this master, and how many could fail over now. */
   readonly sentinels: { readonly agree: number; readonly canFailOver: number };
-  /** A standby's or migration's source, and the longest time since a member heard from it. */
-  readonly replicatesFrom?: { readonly source: string; readonly heard: number };
-  /** For a primary: each standby member's lag behind the master. */
+  /** Set in a standby or a migration. */
+  readonly replicatesFrom?: {
+    /** The external server, as HOST:PORT. */
+    readonly source: string;
+    /** The most seconds since a member last heard from it. Negative if none is connected. */
+    readonly heard: number;
+  };
+  /** If a standby replicates from this release: how many bytes each of its members is behind. */
   readonly standbyLags: readonly number[];
   readonly proxies?: { readonly ready: number; readonly wanted: number };
 }

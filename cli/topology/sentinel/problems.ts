@@ -1,3 +1,6 @@
+// The problems that only a release with Sentinel can have. `findProblems` merges them with those
+// that any release can have, and sorts them by severity.
+
 import { cliCommand } from '../../command';
 import { areMostMembersUnprobed, findProblems, type Problem, scriptCommand } from '../../release';
 import type { SentinelMember, SentinelObserved } from './observed';
@@ -8,23 +11,26 @@ export function findSentinelProblems(status: SentinelObserved): Problem[] {
   if (status.replicatesFrom) {
     const { source } = status.replicatesFrom;
     return findProblems(status, {
-      blocking: [],
-      replication: () => [...checkSourceLink(status, source), ...checkCopiedData(status)],
+      rootCauses: [],
+      replication: () => [
+        ...findSourceLinkProblems(status, source),
+        ...findCopiedDataProblems(status),
+      ],
       features: [],
     });
   }
   return findProblems(status, {
-    blocking: checkLostVolume(status),
-    replication: (expected) => {
+    rootCauses: findLostVolume(status),
+    replication: (expectedMembers) => {
       if (areMostMembersUnprobed(status)) return [];
-      return [...checkMaster(status), ...checkFailover(status, expected)];
+      return [...findMasterProblems(status), ...findFailoverProblems(status, expectedMembers)];
     },
-    features: checkProxies(status),
+    features: findProxyProblems(status),
   });
 }
 
 /** The master waits because its volume lacks the data, and Sentinel has no replica to promote. */
-function checkLostVolume({
+function findLostVolume({
   name: release,
   namespace,
   master,
@@ -32,9 +38,10 @@ function checkLostVolume({
 }: SentinelObserved): Problem[] {
   const disk = members.find(({ name }) => name === master)?.disk;
   if (disk !== 'empty' && disk !== 'incomplete') return [];
-  const copies = members.filter(({ keys }) => keys).map(({ name }) => name);
-  if (copies.length === 0) return [];
-  const mayRecover = members.some(({ state, priority }) => state !== 'running' || priority);
+  const podsWithKeys = members.filter(hasKeys).map(({ name }) => name);
+  if (podsWithKeys.length === 0) return [];
+  // A member that is down may come back with the data, and Sentinel promotes a priority above 0.
+  const mayRecover = members.some(({ state, priority = 0 }) => state !== 'running' || priority > 0);
   if (mayRecover) return [];
 
   const run =
@@ -43,15 +50,20 @@ function checkLostVolume({
     {
       what:
         `the last master, ${master}, cannot start because its volume is ${disk}. ` +
-        `${run} the promote command to continue with the data of ${copies.join(' or ')}`,
+        `${run} the promote command to continue with the data of ${podsWithKeys.join(' or ')}`,
       page: 'troubleshooting/the-master-is-lost-for-good',
       next: cliCommand(namespace, 'promote', release),
     },
   ];
 }
 
-/** For a standby or a migration: whether it still replicates from its source. */
-function checkSourceLink({ members, namespace }: SentinelObserved, source: string): Problem[] {
+const hasKeys = ({ keys = 0 }: SentinelMember) => keys > 0;
+
+/** Reports a standby or a migration that no longer replicates from its source. */
+function findSourceLinkProblems(
+  { members, namespace }: SentinelObserved,
+  source: string,
+): Problem[] {
   const paused = members.filter((member) => member.paused).map(({ name }) => name);
   if (paused.length > 0) {
     const resume = scriptCommand('resume.sh').join(' ');
@@ -66,7 +78,7 @@ function checkSourceLink({ members, namespace }: SentinelObserved, source: strin
     ];
   }
   const isConnected = members.some(({ connected }) => connected);
-  const hasData = members.some(({ keys }) => keys);
+  const hasData = members.some(hasKeys);
   if (isConnected || !hasData) return [];
   return [
     {
@@ -76,10 +88,10 @@ function checkSourceLink({ members, namespace }: SentinelObserved, source: strin
   ];
 }
 
-/** For a standby or a migration: whether it could take over with all of its source's data. */
-function checkCopiedData({ members }: SentinelObserved): Problem[] {
+/** Reports a standby or a migration that would lack some of its source's data as the master. */
+function findCopiedDataProblems({ members }: SentinelObserved): Problem[] {
   const problems: Problem[] = [];
-  const incomplete = members.find(({ skippedWrites }) => skippedWrites);
+  const incomplete = members.find(({ skippedWrites = 0 }) => skippedWrites > 0);
   if (incomplete) {
     problems.push({
       what:
@@ -100,15 +112,15 @@ function checkCopiedData({ members }: SentinelObserved): Problem[] {
 }
 
 /**
- * A cache is normally at its limit, so only one that is well above it counts. `findProblems`
- * reports the memory of members that do not evict.
+ * Whether a member that evicts keys is more than 10% above its maxmemory. Being at the limit is
+ * normal for such a member. `findProblems` reports the memory of members that do not evict.
  */
 function isOverfullCache({ evicts, memory }: SentinelMember): boolean {
   if (!evicts || !memory?.limit) return false;
   return memory.used > 1.1 * memory.limit;
 }
 
-function checkMaster({ members, master }: SentinelObserved): Problem[] {
+function findMasterProblems({ members, master }: SentinelObserved): Problem[] {
   const problems: Problem[] = [];
   const actingMasters = members.filter(({ role }) => role === 'master').map(({ name }) => name);
   if (master === undefined) {
@@ -122,7 +134,7 @@ function checkMaster({ members, master }: SentinelObserved): Problem[] {
       page: 'alerts/RedisNoMaster',
     });
   }
-  // The scripts stop writes by requiring more replicas than the release has.
+  // To stop writes, the scripts set min-replicas-to-write to more replicas than the release has.
   const requiredReplicas = members.find(({ name }) => name === master)?.minReplicas ?? 0;
   if (requiredReplicas >= members.length) {
     problems.push({
@@ -139,10 +151,10 @@ function checkMaster({ members, master }: SentinelObserved): Problem[] {
   return problems;
 }
 
-/** @param expected how many members should be up */
-function checkFailover(
+/** @param expectedMembers how many members should be up */
+function findFailoverProblems(
   { members, master, sentinels }: SentinelObserved,
-  expected: number,
+  expectedMembers: number,
 ): Problem[] {
   if (members.length === 1) return [];
   const problems: Problem[] = [];
@@ -159,7 +171,7 @@ function checkFailover(
       page: 'alerts/RedisReplicaDown',
     });
   }
-  if (master !== undefined && sentinels.agree < expected) {
+  if (master !== undefined && sentinels.agree < expectedMembers) {
     problems.push({
       what: `${sentinels.agree} of ${members.length} Sentinels agree on the master`,
       page: 'alerts/RedisSentinelMissing',
@@ -168,7 +180,7 @@ function checkFailover(
   return problems;
 }
 
-function checkProxies({ proxies }: SentinelObserved): Problem[] {
+function findProxyProblems({ proxies }: SentinelObserved): Problem[] {
   if (proxies === undefined || proxies.ready >= proxies.wanted) return [];
   return [
     {

@@ -1,3 +1,6 @@
+// The command `promote` with Sentinel. It makes a member the master, either in a standby, or in a
+// release whose master is lost and that Sentinel cannot fail over.
+
 import { CommandError } from '../../errors';
 import { checkProbed, type InstalledRelease, parseFields, scriptCommand } from '../../release';
 import type { Steps } from '../../terminal';
@@ -6,7 +9,7 @@ import type { Copy, PromotionOptions, PromotionPlan } from '../topology';
 import { readStatus, type SentinelStatus } from './status';
 
 /** How long the Sentinels get to agree on the new master. */
-const AGREE_SECONDS = 120;
+const AGREEMENT_TIMEOUT_SECONDS = 120;
 
 /** A line of a script's output such as `newest=2`. */
 const FIELD_LINE = /^\w+=.*/gm;
@@ -38,6 +41,7 @@ export async function planPromotion(
   return { kind: 'promote', copies, notes, candidates, next: to ?? next };
 }
 
+/** The member that acts as the master. In a standby, any member with that role does. */
 function findActingMaster({ members, master, replicatesFrom }: SentinelStatus): string | undefined {
   const masters = members.filter(({ role }) => role === 'master').map(({ name }) => name);
   if (replicatesFrom) return masters.at(0);
@@ -48,7 +52,7 @@ function findActingMaster({ members, master, replicatesFrom }: SentinelStatus): 
 /** The running members that have keys. A standby without any keys may promote an empty member. */
 function listEligible({ members, replicatesFrom }: SentinelStatus): string[] {
   const running = members.filter(({ role }) => role !== undefined);
-  const withKeys = running.filter(({ keys }) => keys);
+  const withKeys = running.filter(({ keys = 0 }) => keys > 0);
   const isEmptyStandby = replicatesFrom !== undefined && withKeys.length === 0;
   const eligible = isEmptyStandby ? running : withKeys;
   return eligible.map(({ name }) => name);
@@ -61,10 +65,10 @@ export async function promote(
   steps: Steps,
 ): Promise<string | undefined> {
   const { to } = options;
-  const command = replicatesFrom ? standbyCommand(options) : scriptCommand('choose-copy.sh');
+  const command = replicatesFrom ? promoteStandbyCommand(options) : scriptCommand('choose-copy.sh');
   await steps.step(`Promoting ${to}`, async () => {
     await release.kubectl.exec(to, command, { seconds: 300 });
-    const isAgreed = await waitFor(AGREE_SECONDS, async () => {
+    const isAgreed = await waitFor(AGREEMENT_TIMEOUT_SECONDS, async () => {
       const { master } = await readStatus(release);
       return master === to;
     });
@@ -75,6 +79,7 @@ export async function promote(
   return 'Remove "standby" from the release file and apply it: that adds the Services.';
 }
 
+/** The result of a script that compares the members' copies of the data. */
 interface Comparison {
   readonly copies: readonly Copy[];
   readonly notes: readonly string[];
@@ -82,7 +87,7 @@ interface Comparison {
   readonly next?: string;
 }
 
-function standbyCommand({ to, twoMasters }: PromotionOptions): string[] {
+function promoteStandbyCommand({ to, twoMasters }: PromotionOptions): string[] {
   const args: string[] = [];
   if (twoMasters) args.push('--two-masters');
   if (to) args.push(to);
@@ -98,7 +103,7 @@ async function compareStandbyCopies(
     throw new CommandError(
       `${name} is a migration, not a standby; apply it without "migration" to take over`,
     );
-  const output = await kubectl.exec(pod, [...standbyCommand(options), '--dry-run']);
+  const output = await kubectl.exec(pod, [...promoteStandbyCommand(options), '--dry-run']);
   const copies: Copy[] = [];
   const notes: string[] = [];
   for (const line of output.split('\n')) {
@@ -122,20 +127,21 @@ async function compareSurvivingCopies(
   if (pods.length === 1)
     throw new CommandError(`${name} has one member, so there is no other copy; see status`);
   const output = await kubectl.exec(pod, scriptCommand('status.sh', '--fields'));
-  const { wait, newest } = parseFields(output);
-  if (wait) throw new CommandError(`${wait}: nothing was changed; wait, then see status`);
+  const { wait: reasonToWait, newest: newestCopyCount } = parseFields(output);
+  if (reasonToWait)
+    throw new CommandError(`${reasonToWait}: nothing was changed; wait, then see status`);
 
   // Besides the fields, the output has a header, a row for each member, and notes for the user.
   const text = output.replaceAll(FIELD_LINE, '').trim();
   const [_header, ...lines] = text.split(/\n+/);
   const rows = lines.slice(0, pods.length);
   const notes = lines.slice(pods.length);
-  // `newest` counts the copies whose last writes are too close to tell which is the newest.
-  if (Number(newest) > 1) notes.push('TIE: no copy is clearly newest. Compare KEYS.');
+  // Several copies are the newest if their last writes are too close in time to tell apart.
+  if (Number(newestCopyCount) > 1) notes.push('TIE: no copy is clearly newest. Compare KEYS.');
   return { copies: rows.map((row) => toCopy(row.split(/ +/))), notes };
 }
 
-/** The scripts print a dash for what they do not know. */
+/** Converts a row that a script has printed, in which a dash stands for an unknown value. */
 function toCopy(columns: readonly (string | undefined)[]): Copy {
   const values = columns.map((column) => (column === '-' ? undefined : column));
   const [pod = '', state = '', keys, asOf, disk] = values;

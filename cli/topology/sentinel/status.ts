@@ -1,3 +1,6 @@
+// Reads the status of a release with Sentinel. A probe is one `kubectl exec` that reads a member's
+// whole state. Its output has a named section for each piece of shell code.
+
 import { ReadErrors } from '../../kube';
 import {
   CONFIG_DIR,
@@ -17,8 +20,8 @@ export const SENTINEL_PORT = 26379;
 export type SentinelStatus = SentinelObserved & Diagnosis;
 
 /**
- * What the probe reads besides the shared sections. Only a standby or a migration has source.sh and
- * guard.sh. Each pod is tested for them, because during an update only some pods may have them.
+ * The sections that this topology adds to the probe. The files source.sh and guard.sh exist only in
+ * a standby or a migration. Each pod tests for them, because during an update only some have them.
  */
 export const SENTINEL_SECTIONS = {
   sentinel: `query -p ${SENTINEL_PORT} SENTINEL MASTER "$MASTER_NAME"`,
@@ -38,7 +41,7 @@ interface Election {
   /** The master's position among the members. */
   readonly ordinal: number;
   /** The probes of the members whose Sentinels report it. */
-  readonly voters: readonly MemberProbe[];
+  readonly agreeingProbes: readonly MemberProbe[];
 }
 
 export async function readStatus(release: InstalledRelease): Promise<SentinelStatus> {
@@ -50,24 +53,26 @@ export async function readStatus(release: InstalledRelease): Promise<SentinelSta
   ]);
   const proxy = deployments?.at(0);
   const answered = probes.filter((probe) => probe !== undefined);
+  // Every probe lists the addresses of all members.
   const addresses = answered[0]?.addresses ?? [];
   const election = findElection(addresses, answered, probes.length);
-  const voters = election?.voters ?? [];
+  const agreeingProbes = election?.agreeingProbes ?? [];
   const masterProbe = election && probes[election.ordinal];
+  const masterLinks = masterProbe?.info.replicas ?? [];
   const members = observed.members.map((member, ordinal) => {
-    const link = masterProbe?.info.replicas.find(({ host }) => host === addresses[ordinal]);
+    const link = masterLinks.find(({ host }) => host === addresses[ordinal]);
     return toSentinelMember(member, probes[ordinal], link?.lag);
   });
   const status: SentinelObserved = {
     ...observed,
     members,
     master: election && members[election.ordinal]?.name,
-    masterFor: Math.max(0, ...voters.map(secondsAsMaster)),
-    sentinels: { agree: voters.length, canFailOver: answered.filter(hasQuorum).length },
+    masterFor: Math.max(0, ...agreeingProbes.map(secondsAsMaster)),
+    sentinels: { agree: agreeingProbes.length, canFailOver: answered.filter(hasQuorum).length },
     replicatesFrom: election ? undefined : findExternalSource(answered),
     standbyLags: listStandbyLags(members, probes),
     proxies: proxy && { ready: proxy.status.readyReplicas ?? 0, wanted: proxy.spec.replicas },
-    warnings: [...observed.warnings, ...new Set(answered.flatMap(sourceWarnings))],
+    warnings: [...observed.warnings, ...new Set(answered.flatMap(findSourceWarnings))],
   };
   return {
     ...status,
@@ -82,15 +87,15 @@ function findElection(
   memberCount: number,
 ): Election | undefined {
   for (const [ordinal, address] of addresses.entries()) {
-    const voters = answered.filter((probe) => masterField(probe, 'ip') === address);
-    if (voters.length > memberCount / 2) return { ordinal, voters };
+    const agreeingProbes = answered.filter((probe) => readMasterField(probe, 'ip') === address);
+    if (agreeingProbes.length > memberCount / 2) return { ordinal, agreeingProbes };
   }
   return undefined;
 }
 
 /** How long this member's Sentinel has seen the master in that role. */
 function secondsAsMaster(probe: MemberProbe): number {
-  return Number(masterField(probe, 'role-reported-time') ?? 0) / 1000;
+  return Number(readMasterField(probe, 'role-reported-time') ?? 0) / 1000;
 }
 
 function hasQuorum(probe: MemberProbe): boolean {
@@ -98,7 +103,7 @@ function hasQuorum(probe: MemberProbe): boolean {
 }
 
 /** A field of SENTINEL MASTER, in whose reply names and values alternate. */
-function masterField(probe: MemberProbe, name: string): string | undefined {
+function readMasterField(probe: MemberProbe, name: string): string | undefined {
   const lines = probe.section('sentinel').split(/\r?\n/);
   for (let index = 0; index < lines.length; index += 2) {
     if (lines[index] === name) return lines[index + 1];
@@ -118,8 +123,8 @@ function findFailoverObstacle(status: SentinelObserved): string | undefined {
   if (master === undefined) return 'there is no master';
   if (members.length === 1) return undefined;
   const replicas = members.filter((member) => member !== master);
-  const behind = replicas.find(({ connected, heldBack }) => !connected || heldBack);
-  if (behind) return `${behind.name} is not in sync`;
+  const outOfSync = replicas.find(({ connected, heldBack }) => !connected || heldBack);
+  if (outOfSync) return `${outOfSync.name} is not in sync`;
   if (!members.some(({ promotable }) => promotable)) return 'no replica can be promoted';
   if (sentinels.agree < members.length || sentinels.canFailOver < members.length)
     return 'not all Sentinels are ready for a failover';
@@ -135,6 +140,7 @@ function toSentinelMember(
   if (probe === undefined) return member;
   const { info } = probe;
   if (info.role !== 'replica') {
+    // The section is empty once Redis has started.
     const [disk] = probe.section('disk').split(' ');
     return { ...member, disk: disk || undefined };
   }
@@ -145,6 +151,7 @@ function toSentinelMember(
     promotable: info.get('slave_priority') !== '0',
     heldBack: info.get('replica_announced') === '0',
     skippedWrites: info.number('unexpected_error_replies'),
+    // A standby pauses replication by setting `masteruser` to `paused`, so that its login fails.
     paused: probe.section('login') === 'paused',
   };
 }
@@ -156,10 +163,14 @@ function lagBehindSource(probe: MemberProbe): number | undefined {
   return Math.max(0, Number(sourceOffset) - probe.info.number('slave_repl_offset'));
 }
 
-/** A standby's member may replicate from one of our replicas, whose lag then adds to its own. */
+/**
+ * How far each member of a standby release is behind this release's master. A standby member that
+ * replicates from a replica also has that replica's lag.
+ */
 function listStandbyLags(members: readonly SentinelMember[], probes: Probes): number[] {
   return members.flatMap((member, ordinal) => {
     const replicas = probes[ordinal]?.info.replicas ?? [];
+    // The members of a standby announce themselves as POD.standby.invalid.
     const standbys = replicas.filter(({ host }) => host.endsWith('.standby.invalid'));
     return standbys.map((standby) => standby.lag + (member.lag ?? 0));
   });
@@ -178,15 +189,15 @@ function findExternalSource(probes: readonly MemberProbe[]): SentinelObserved['r
   };
 }
 
-/** Warns of a source that is newer than the member, which skips commands that it does not know. */
-function sourceWarnings(probe: MemberProbe): string[] {
+/** Warns if the external source runs a newer version, because a replica skips unknown commands. */
+function findSourceWarnings(probe: MemberProbe): string[] {
   const local = minorVersion(probe.info);
   const source = minorVersion(new Info(probe.section('source')));
   if (!local || !source) return [];
   const [localFamily] = local.split(' ');
   const [sourceFamily] = source.split(' ');
-  const isOlder = local.localeCompare(source, 'en', { numeric: true }) < 0;
-  if (localFamily !== sourceFamily || !isOlder) return [];
+  const isLocalOlder = local.localeCompare(source, 'en', { numeric: true }) < 0;
+  if (localFamily !== sourceFamily || !isLocalOlder) return [];
   return [`the source runs ${source}, and ${local} may skip its writes: upgrade this release`];
 }
 

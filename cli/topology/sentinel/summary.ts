@@ -6,9 +6,10 @@ import type { SentinelStatus } from './status';
 
 export function summarize(status: SentinelStatus): Summary {
   const master = findLiveMaster(status);
+  const failover = master === undefined ? undefined : describeFailover(status);
   return {
     master: status.replicatesFrom ? 'standby' : (master?.name ?? 'none'),
-    roles: [masterOrSourceLine(status, master), ['failover', master && describeFailover(status)]],
+    roles: [masterOrSourceLine(status, master), ['failover', failover]],
     features: [
       ['proxies', describeProxies(status)],
       ['standby', describeStandby(status)],
@@ -16,7 +17,7 @@ export function summarize(status: SentinelStatus): Summary {
   };
 }
 
-/** The master that the Sentinels report, unless its pod is down or is known to be no master. */
+/** The master that the Sentinels report, unless its pod is down or reports another role. */
 function findLiveMaster({ master, members }: SentinelStatus): SentinelMember | undefined {
   const member = members.find(({ name }) => name === master);
   if (member?.state !== 'running') return undefined;
@@ -29,8 +30,8 @@ function masterOrSourceLine(
   master: SentinelMember | undefined,
 ): SummaryLine {
   if (status.replicatesFrom) {
-    const { source, heard } = status.replicatesFrom;
-    const contact = heard < 0 ? 'not connected' : `heard ${counted(heard, 'second')} ago`;
+    const { source, heard: seconds } = status.replicatesFrom;
+    const contact = seconds < 0 ? 'not connected' : `heard ${counted(seconds, 'second')} ago`;
     return ['source', `${source}, ${contact}`];
   }
   if (master === undefined) return ['master', describeMissingMaster(status)];
@@ -39,7 +40,7 @@ function masterOrSourceLine(
 
 function describeFailover({ members, unhealthy, sentinels }: SentinelStatus): string | undefined {
   if (members.length === 1) return undefined;
-  if (unhealthy) return `at risk: ${unhealthy}`;
+  if (unhealthy !== undefined) return `at risk: ${unhealthy}`;
   return `ready, with ${sentinels.agree} Sentinels`;
 }
 

@@ -1,3 +1,6 @@
+// A planned move of the master with Sentinel. The chosen replica gets the best priority, and the
+// master's pod is deleted. While that pod stops, it has Sentinel fail over.
+
 import { CommandError } from '../../errors';
 import { ignoreFailure } from '../../kube';
 import {
@@ -16,12 +19,12 @@ import { chooseNextMaster } from '../next-master';
 import type { SwitchoverPlan, SwitchoverResult } from '../topology';
 import { readStatus, type SentinelStatus } from './status';
 
-/** A replica that is further behind may not catch up within the promised pause. */
+/** A replica that is further behind may take more than a second to catch up. */
 const MAX_LAG_BYTES = 16 * 2 ** 20;
 
 /** Sentinel prefers the replica with the lowest `replica-priority`, but never promotes 0. */
 const LOWEST_PRIORITY = 1;
-/** What the next master gets, unless another replica's priority is as low. */
+/** The priority for the next master. It is lowered further if another replica's is as low. */
 const PREFERRED_PRIORITY = 10;
 
 /**
@@ -29,7 +32,7 @@ const PREFERRED_PRIORITY = 10;
  * members until one accepts them, and prints the gap. PERSIST counts as a write, but is a no-op on
  * a missing key.
  */
-const MEASURE = `clock() { read -r up _ < /proc/uptime; echo "\${up%.*}\${up#*.}"; }
+const MEASURE_WRITE_PAUSE = `clock() { read -r up _ < /proc/uptime; echo "\${up%.*}\${up#*.}"; }
 is_writable() { [ "$(redis "$1" PERSIST cdk8s-redis-ha:no-such-key)" = 0 ]; }
 in_time() { [ $(($(clock) - begin)) -lt 9000 ]; }
 old=$(current_master) begin=$(clock)
@@ -46,7 +49,10 @@ while in_time; do
   done
 done`;
 
-/** Changes the priority from $1 back to $2, unless the member was promoted or held back since. */
+/**
+ * Sets a replica's priority back to $2 if it is still $1. It is no longer $1 if the replica has
+ * been promoted, or if the pod's scripts have since excluded it from failovers.
+ */
 export const RESET_PRIORITY =
   '! has "$(local_info)" "slave_priority:$1" || configure replica-priority "$2"';
 
@@ -64,10 +70,10 @@ export function planSwitchover(
   const to = chooseNextMaster(eligible, wanted, 'the next master');
   if (!force) {
     checkPreflight(status, listBlockers(status));
-    const risk = findRisk(status);
-    if (risk)
+    const cause = findLongPauseCause(status);
+    if (cause !== undefined)
       throw new CommandError(
-        `writes could stop for more than a second, because ${risk}; see status, or add --force`,
+        `writes could stop for more than a second, because ${cause}; see status, or add --force`,
         2,
       );
   }
@@ -94,7 +100,7 @@ function requireMovableMaster(status: SentinelStatus): string {
 }
 
 /** Why writes could stop for longer than usual. Undefined if there is no known reason. */
-function findRisk({ members, update }: SentinelStatus): string | undefined {
+function findLongPauseCause({ members, update }: SentinelStatus): string | undefined {
   if (update) return 'an update is under way';
   for (const { name, lag = 0 } of members) {
     if (lag > MAX_LAG_BYTES) return `${name} is ${size(lag)} behind the master`;
@@ -111,32 +117,34 @@ export async function switchOver(
   { from, to, force, afterHandover }: SwitchoverPlan,
   steps: Steps = SILENT,
 ): Promise<SwitchoverResult> {
-  const read = async () => readStatus(await findRelease(release.kubectl, release.name));
+  const readCurrentStatus = async () =>
+    readStatus(await findRelease(release.kubectl, release.name));
   let pauseMilliseconds: number | undefined;
   if (from !== to) {
     // The user may have taken a while to confirm the plan.
-    const status = await read();
+    const status = await readCurrentStatus();
     if (status.master !== from)
       throw new CommandError('the master has just changed; nothing was changed');
+    // Planning again throws if the switchover is no longer safe.
     planSwitchover(status, to, force);
     pauseMilliseconds = await steps.step('Handing over', () =>
-      whilePreferred(release, status, to, async () => {
+      withPreferredReplica(release, status, to, async () => {
         const pause = await stopMaster(release, from, to);
         await afterHandover?.();
         return pause;
       }),
     );
   }
-  const { master, unhealthy, problems } = await waitForMembers(read, steps);
+  const { master, unhealthy, problems } = await waitForMembers(readCurrentStatus, steps);
   const wrongMaster = master === to ? undefined : `Sentinel did not choose ${to}`;
   return { master, pauseMilliseconds, problem: unhealthy ?? wrongMaster, problems };
 }
 
 /**
- * Gives a replica the lowest priority while the work runs. If that stayed, a later failover would
- * prefer it even to a replica with newer data.
+ * Gives a replica the lowest priority, so that Sentinel prefers it, while `work` runs. The priority
+ * is reset afterward, or a later failover would prefer this replica even to one with newer data.
  */
-async function whilePreferred<T>(
+async function withPreferredReplica<T>(
   { kubectl }: InstalledRelease,
   { members }: SentinelStatus,
   pod: string,
@@ -158,13 +166,14 @@ async function whilePreferred<T>(
 /** A priority that is lower than those of all these members, if there is one. */
 function choosePreferredPriority(rivals: SentinelStatus['members']): number {
   let preferred = PREFERRED_PRIORITY;
-  for (const { priority } of rivals) {
-    if (priority) preferred = Math.min(preferred, priority - 1);
+  for (const { priority = 0 } of rivals) {
+    // A member with priority 0 is never promoted.
+    if (priority > 0) preferred = Math.min(preferred, priority - 1);
   }
   return Math.max(preferred, LOWEST_PRIORITY);
 }
 
-/** Deletes the master's pod, which hands over. Returns the write pause in milliseconds. */
+/** Deletes the master's pod, which starts the failover. Returns the write pause in milliseconds. */
 async function stopMaster(
   { kubectl }: InstalledRelease,
   master: string,
@@ -180,7 +189,7 @@ async function stopMaster(
       pause ??= pause_ms;
     };
     const options = { onLine, seconds: 120, signal: abort.signal };
-    kubectl.exec(next, shellCommand(MEASURE), options).then(resolve, reject);
+    kubectl.exec(next, shellCommand(MEASURE_WRITE_PAUSE), options).then(resolve, reject);
   }).finally(() => abort.abort());
   if (pause === undefined)
     throw new CommandError('no member accepts writes after 90 seconds; see status');

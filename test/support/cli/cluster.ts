@@ -126,7 +126,7 @@ export class FakeCluster {
       master: this.master,
       members,
       unhealthy: down ? `${down.name} is not ready` : this.obstacle,
-      problems: findProblems(observed, { blocking: [], replication: () => [], features: [] }),
+      problems: findProblems(observed, { rootCauses: [], replication: () => [], features: [] }),
     };
   }
 
