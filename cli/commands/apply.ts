@@ -95,9 +95,9 @@ function parseSettings(options: Options, { terminal }: Session): ApplySettings {
   if (Number.isNaN(seconds) || seconds <= 0)
     throw new CommandError('--timeout must be a number of seconds');
   return {
-    seconds,
+    timeoutSeconds: seconds,
     force: options.force === true,
-    isChecked: options.checked === true,
+    hasDonePrerequisites: options.checked === true,
     createsNamespace: options.createNamespace === true,
     print: (text, problems = []) => {
       // With --output, standard output is for the JSON.

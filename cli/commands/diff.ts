@@ -5,7 +5,7 @@ import {
   diffCluster,
   diffFiles,
   formatDiff,
-  onlyRolls,
+  isPlainApplyEnough,
   readManifests,
 } from '../operations/diff';
 
@@ -42,7 +42,8 @@ export const diff: Command = {
       const { changes, risks } = second
         ? diffFiles(first, second)
         : await diffCluster(kubectl, first, allowNew === true);
-      const isSafe = onlyRolls(changes) && changes.taken.length === 0 && risks.length === 0;
+      const isSafe =
+        isPlainApplyEnough(changes) && changes.takenOver.length === 0 && risks.length === 0;
       return {
         output: formatDiff(changes, describeInput(newest.file, newest), risks),
         code: isSafe ? 0 : 2,

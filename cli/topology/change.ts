@@ -1,4 +1,5 @@
-// Helpers with which a topology adds to the table of changes.
+// Helpers for the table of changes, which says what each kind of change to a release takes. The
+// table is in operations/diff/table.ts, and each topology adds rows in its own changes.ts.
 
 import { isDeepStrictEqual } from 'node:util';
 import { filterKind, subtractObjects } from '../kube';
@@ -6,7 +7,7 @@ import { RenderedRelease, type SecretKey } from '../release';
 import type { Action, Change } from './topology';
 
 /** The permission to run commands in pods, as arguments for `kubectl auth can-i`. */
-export const EXEC = 'create pods --subresource=exec';
+export const EXEC_PERMISSION = 'create pods --subresource=exec';
 
 export const kubectlAction = (...args: string[]): Action => ({ kind: 'kubectl', args });
 
@@ -14,23 +15,24 @@ export const execAction = (pod: string, command: readonly string[]) =>
   kubectlAction('exec', pod, '-c', 'redis', '--', ...command);
 
 /** The steps of a change after which old and new pods cannot work together. */
-export const RESTART = ['create-secrets', 'restart-all', 'update-clients'] as const;
+export const FULL_RESTART_STEPS = ['create-secrets', 'restart-all', 'update-clients'] as const;
 
-// Groups of props that several rows name, in the notation of `Row.props`.
+// Groups of props that several rows list. Braces expand as in a shell: `a.{b,c}` is two props.
 export const CONTAINER_PROPS =
   '{cpuRequest,cpuLimit,memoryRequest,memoryLimit,ephemeralStorageRequest,ephemeralStorageLimit}';
 export const PLACEMENT_PROPS =
   '{antiAffinity,zoneSpread,topologySpreadConstraints,nodeSelector,tolerations,affinity,' +
   'priorityClassName}';
 
+/** Reads one setting of a release. */
 type Setting = (release: RenderedRelease) => unknown;
 
 /** Whether a change modifies a setting. */
 export const differs = ({ before, after }: Change, setting: Setting) =>
   !isDeepStrictEqual(setting(before), setting(after));
 
-/** Whether a setting is on before and after a change. */
-export const keeps = ({ before, after }: Change, setting: Setting) =>
+/** Whether a setting is on both before and after a change. */
+export const staysOn = ({ before, after }: Change, setting: Setting) =>
   Boolean(setting(before) && setting(after));
 
 export const listSets = ({ objects }: RenderedRelease) => filterKind(objects, 'StatefulSet');
@@ -47,10 +49,19 @@ export const removedGroups = ({ before, after }: Change) =>
  */
 export const HEADROOM = 1.1;
 
-/** Whether the data fits into the memory that a change leaves for it. */
+/**
+ * Whether the data fits into the memory that a change leaves for it.
+ *
+ * - `unchanged`: the data has at least as much room as before.
+ * - `unknown`: it has less room, and its size is not known.
+ * - `fits`, `full`: it has less room, which is enough or not enough.
+ */
 export type MemoryFit = 'unchanged' | 'fits' | 'unknown' | 'full';
 
-/** Where the passwords of applications are, each as a title and a text. */
+/** In bytes. A `maxmemory` that is 0 or not set means no limit. */
+export const maxmemory = ({ conf }: RenderedRelease) => conf.number('maxmemory') || Infinity;
+
+/** Tells applications where their passwords are stored, as pairs of a title and a text. */
 export function describeLogins(
   release: RenderedRelease,
   internalUsers: readonly string[],
@@ -76,5 +87,5 @@ export const replacesPods = (change: Change) => differs(change, podTemplate);
 export const hasAuth = ({ descriptor }: RenderedRelease) => descriptor.auth !== 'none';
 export const hasTls = ({ descriptor }: RenderedRelease) => descriptor.tls;
 
-/** `migration` or `standby` if the release replicates from another server, else undefined. */
-export const source = ({ descriptor }: RenderedRelease) => descriptor.source;
+/** `migration` or `standby` if the release replicates from an external server. */
+export const sourceKind = ({ descriptor }: RenderedRelease) => descriptor.source;

@@ -313,7 +313,7 @@ export type Row<StepId extends string = string> = {
   /** The props that can trigger this row, as paths in a release file. `a.{b,c}` is two paths. */
   readonly props: readonly string[];
   /** The reason for the verdict, or what to expect. It must hold for every change of this kind. */
-  readonly why: string;
+  readonly reason: string;
   /** What only the reference page says. */
   readonly background?: string;
   /** For the reference page: whether it restarts no member. */
@@ -328,7 +328,7 @@ export type Row<StepId extends string = string> = {
   /** The steps besides `apply` and `wait`, which every change has. */
   readonly steps?: readonly StepId[];
   /** What to do instead of a change that is impossible. */
-  readonly instead?: string;
+  readonly alternative?: string;
 };
 
 /** One operation on a release. `diff` prints it as a command, and `apply` performs it. */

@@ -32,7 +32,7 @@ const TEXTS: ByStep = {
 
 export function describeChanges() {
   const rows = listRows(sentinel).filter(
-    ({ steps, instead }) => steps !== undefined || instead !== undefined,
+    ({ steps, alternative }) => steps !== undefined || alternative !== undefined,
   );
   const steps = listSteps(sentinel).map(([id, { text }]) => {
     const command = COMMANDS[id] ?? '';
@@ -40,9 +40,9 @@ export function describeChanges() {
     const space = /^\w/.test(command) ? ' ' : '';
     return { id, text: withPaths(`${TEXTS[id] ?? text}${space}${command}`) };
   });
-  const entries = rows.map(({ id, title, why, steps: ids, instead }) => [
+  const entries = rows.map(({ id, title, reason, steps: ids, alternative }) => [
     id,
-    { title, why, steps: ids, instead: instead && withPaths(instead) },
+    { title, why: reason, steps: ids, instead: alternative && withPaths(alternative) },
   ]);
   return { rows: Object.fromEntries(entries), steps };
 }

@@ -98,7 +98,7 @@ const [restartSteps] = TABLE.map(renderSteps).filter((list) =>
 /** The paragraphs about one change. */
 function renderSection(row: Row): string[] {
   const heading = TABLE.includes(row) ? '##' : '###';
-  const explanation = [row.why, row.background].join(' ').trim();
+  const explanation = [row.reason, row.background].join(' ').trim();
   const list = renderSteps(row);
   const steps =
     list === restartSteps
@@ -106,7 +106,7 @@ function renderSection(row: Row): string[] {
       : list;
   const props = row.props.map((prop) => `\`${prop.replace(ALL_RESOURCES, '*')}\``);
   const paragraphs = [`${heading} ${row.title}`, `**${verdictText(row)}.** ${explanation}`];
-  const instructions = row.instead ?? steps;
+  const instructions = row.alternative ?? steps;
   if (instructions !== '') paragraphs.push(instructions);
   if (props.length > 0) paragraphs.push(`Settings: ${props.join(', ')}`);
   return paragraphs;

@@ -1,3 +1,5 @@
+// Tests the backup settings at the end of an apply.
+
 import { isDeepStrictEqual } from 'node:util';
 import { cliCommand } from '../../command';
 import { CommandError } from '../../errors';

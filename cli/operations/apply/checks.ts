@@ -25,9 +25,9 @@ import {
 import { counted } from '../../terminal';
 import { type Change, replacesPods } from '../../topology';
 import { type Plan, restartsAll, stopsAll } from '../diff';
-import { currentStatus, hasMaster } from './members';
+import { hasMaster, readCurrentStatus } from './members';
 import type { Group } from './observation';
-import { hasStarted } from './rollout';
+import { hasStartedServer } from './rollout';
 import type { Context, Task } from './task';
 
 /** Who installs the CRDs of each API group. */
@@ -37,12 +37,16 @@ const OPERATORS = {
 };
 
 /** Checks that the cluster has the CRDs that the manifests need. */
-export async function checkKinds(kubectl: Kubectl, manifests: readonly KubeObject[]) {
+export async function checkCrds(kubectl: Kubectl, manifests: readonly KubeObject[]) {
   for (const [group, operator] of Object.entries(OPERATORS)) {
-    const custom = manifests.filter(({ apiVersion }) => apiVersion.startsWith(`${group}/`));
-    if (custom.length === 0) continue;
+    const customResources = manifests.filter(({ apiVersion }) =>
+      apiVersion.startsWith(`${group}/`),
+    );
+    if (customResources.length === 0) continue;
     const known: string[] = await listSupportedKinds(kubectl);
-    const unknown = custom.find(({ kind }) => !known.includes(`${kind.toLowerCase()}s.${group}`));
+    const unknown = customResources.find(
+      ({ kind }) => !known.includes(`${kind.toLowerCase()}s.${group}`),
+    );
     if (unknown)
       throw new CommandError(
         `the cluster has no CRD for ${unknown.kind}; install ${operator}, or remove the ` +
@@ -68,7 +72,7 @@ export async function checkGroups(
   if (plan === undefined) return;
   for (const group of groups) {
     if (group.change === undefined) continue;
-    if (!context.force) await checkCopies(group, group.change);
+    if (!context.force) await checkDataSurvives(group, group.change);
     if (group.set === undefined) await checkOrphans(group, plan);
   }
 }
@@ -80,6 +84,8 @@ async function checkCapacity(
   replacesVolumes: boolean,
 ): Promise<void> {
   const { members } = context.release;
+  // A change to the number of members also changes the pod template, as does an install. Without
+  // such a change, a missing pod is only being restarted.
   const addsPods = groups.some(({ pods, replacesPods }) => pods.length < members && replacesPods);
   const addsVolumes = replacesVolumes || groups.some(({ claims }) => claims.length < members);
   if (addsPods) await checkNodes(context);
@@ -91,17 +97,23 @@ async function checkNodes({ kubectl, release }: Context): Promise<void> {
   const nodes = await kubectl.list('nodes').catch(ignoreFailure('forbidden'));
   if (nodes === undefined) return;
   const usable = nodes.filter((node) => canRun(node, release.pod));
-  const key = release.antiAffinityKey;
+  const topologyKey = release.antiAffinityKey;
   // Each member needs its own topology domain, such as a node or a zone.
-  const domains = usable.map(({ metadata }) => metadata.labels?.[String(key)] ?? metadata.name);
+  const domains = usable.map((node) => topologyDomain(node, topologyKey));
   const available = new Set(domains).size;
-  const needed = key ? release.members : 1;
+  const needed = topologyKey ? release.members : 1;
   if (available >= needed) return;
-  const unit = key?.endsWith('/zone') ? 'zone' : 'node';
+  const unit = topologyKey?.endsWith('/zone') ? 'zone' : 'node';
   throw new CommandError(
     `${release.name} needs ${counted(needed, unit)}, and the cluster has ${available} that can ` +
       'run its pods; add nodes, change placement, or use --force if an autoscaler adds them',
   );
+}
+
+/** The value of a node's topology label. Without that label, the node is a domain of its own. */
+function topologyDomain({ metadata }: Node, topologyKey: string | undefined): string {
+  if (topologyKey === undefined) return metadata.name;
+  return metadata.labels?.[topologyKey] ?? metadata.name;
 }
 
 function canRun(node: Node, { nodeSelector = {}, tolerations = [] }: PodSpec): boolean {
@@ -115,7 +127,7 @@ function canRun(node: Node, { nodeSelector = {}, tolerations = [] }: PodSpec): b
   return isNodeReady && isSelected && areTaintsTolerated;
 }
 
-/** A toleration without a key or an effect matches any. */
+/** A toleration without a key matches every key, and one without an effect every effect. */
 function tolerates({ key, operator, value = '', effect }: Toleration, taint: Taint): boolean {
   if (key && key !== taint.key) return false;
   if (effect && effect !== taint.effect) return false;
@@ -133,9 +145,10 @@ async function checkStorageClass({ kubectl, release }: Context): Promise<void> {
       : metadata.name === wanted;
   if (classes === undefined || classes.some(isWanted)) return;
   const names = objectNames(classes);
-  const fix = names
-    ? `set storage.persistentVolumeClaim.storageClassName to one of: ${names}`
-    : 'install a volume provisioner, or use storage.emptyDir';
+  const fix =
+    classes.length > 0
+      ? `set storage.persistentVolumeClaim.storageClassName to one of: ${names}`
+      : 'install a volume provisioner, or use storage.emptyDir';
   const missing = wanted === undefined ? 'default StorageClass' : `StorageClass ${wanted}`;
   throw new CommandError(`the cluster has no ${missing}; ${fix}`);
 }
@@ -146,16 +159,16 @@ async function checkStorageClass({ kubectl, release }: Context): Promise<void> {
  */
 async function checkMembers(context: Context, plan: Plan): Promise<void> {
   const { kubectl, release } = context;
-  // Each poll reads the pods together with the status.
+  // `waitForPreflight` passes on only the status, so each poll leaves the pods in this variable.
   let pods: Pod[] = [];
   const read = async () => {
     pods = await kubectl.list('pods', releaseSelector(release.name));
-    return currentStatus(context);
+    return readCurrentStatus(context);
   };
   await waitForPreflight(read, (problem, status) => mayProceedDespite(problem, status, pods, plan));
 }
 
-/** Whether the change may be the fix for a problem, or another check is responsible for it. */
+/** A problem does not stop the apply if the change may fix it, or if another check covers it. */
 function mayProceedDespite(
   { risk, subject }: Problem,
   status: ReleaseStatus,
@@ -163,9 +176,10 @@ function mayProceedDespite(
   plan: Plan,
 ): boolean {
   const { before } = plan.change;
-  // A member's problem is judged within its group, and any other across all groups.
+  // If the problem is about one member, look only at its group. Otherwise, look at all groups.
   const subjectGroup = status.members.find(({ name }) => name === subject)?.group;
-  const isInScope = ({ group }: { group?: string }) => !subjectGroup || group === subjectGroup;
+  const isInScope = ({ group }: { group?: string }) =>
+    subjectGroup === undefined || group === subjectGroup;
   const members = status.members.filter(isInScope);
   const pods = before.groups.filter(isInScope).flatMap((group) => group.filterPods(allPods));
   switch (risk) {
@@ -173,18 +187,20 @@ function mayProceedDespite(
       return false;
     case 'password':
     case 'address':
+      // The running pods have outdated values, which only a restart of all of them fixes.
       return restartsAll(plan);
     case 'member':
       return mayRepairMember(subject, members, pods);
     case 'failover': {
-      // A member that is down causes this problem too, and is judged by its own.
+      // If a member is down, this problem is only a symptom, and the case `member` decides.
       const hasMemberDown = pods.filter(isReady).length < members.length;
-      const cannotBeJudged =
-        before.descriptor.source !== undefined || !members.some(({ probed }) => probed);
-      return hasMemberDown || cannotBeJudged;
+      // A standby or a migration has no master to fail over from.
+      const hasSource = before.descriptor.source !== undefined;
+      const isStateUnknown = !members.some(({ probed }) => probed);
+      return hasMemberDown || hasSource || isStateUnknown;
     }
     default:
-      // `secretTasks` and `checkCopies` know whether the new pods need that Secret or that disk.
+      // A missing Secret is covered by `secretTasks`, and a failing disk by `checkDataSurvives`.
       return true;
   }
 }
@@ -196,16 +212,23 @@ function mayRepairMember(
   pods: readonly Pod[],
 ): boolean {
   const readyPods = pods.filter(isReady);
+  // Without a majority of ready members, there is an outage already.
   const isAlreadyDown = readyPods.length <= members.length / 2;
   if (isAlreadyDown) return true;
   const pod = pods.find(({ metadata }) => metadata.name === name);
   if (isReady(pod)) return false;
-  const hasFailedRevision = pod && !readyPods.map(podRevision).includes(podRevision(pod));
+  // If no ready pod runs the same revision, that revision is likely what this change fixes.
+  const hasFailedRevision =
+    pod !== undefined && !readyPods.map(podRevision).includes(podRevision(pod));
+  // A StatefulSet replaces its last pod first, so no second member goes down.
   const isReplacedFirst = name === members.at(-1)?.name;
   return hasFailedRevision || isReplacedFirst;
 }
 
-/** Removing members needs the StatefulSet, so without one, it must have been done already. */
+/**
+ * Checks a group whose pods have no StatefulSet, as after an interrupted resize. Members cannot be
+ * removed without the StatefulSet, so any that the change removes must be gone already.
+ */
 async function checkOrphans({ context, pods }: Group, { steps }: Plan): Promise<void> {
   if (!steps.some(({ id }) => id === 'scale-down')) return;
   const { name, memberNames } = context.release;
@@ -222,7 +245,7 @@ const dataLossError = (cause: string) =>
   new CommandError(`${cause}, so this change could lose data; repair it first, or use --force`, 2);
 
 /** Checks that a copy of the data outlives the pods that this change stops. */
-async function checkCopies({ context, pods, claims }: Group, change: Change): Promise<void> {
+async function checkDataSurvives({ context, pods, claims }: Group, change: Change): Promise<void> {
   const { before, after } = change;
   if (stopsAll(change)) {
     const terminating = claims.find(({ metadata }) => metadata.deletionTimestamp);
@@ -232,9 +255,9 @@ async function checkCopies({ context, pods, claims }: Group, change: Change): Pr
   if (before.members === 1 || !replacesPods(change)) return;
 
   // The rollout replaces the last member first, even if no other member is up. A replica that has
-  // lost its master counts as up: it is not ready, but still has the data.
+  // lost its master is not ready, but is treated as up, because it still has the data.
   const lastMember = after.memberNames.at(-1);
-  const podsUp = pods.filter((pod) => isReady(pod) || hasStarted(pod));
+  const podsUp = pods.filter((pod) => isReady(pod) || hasStartedServer(pod));
   const isOnlyLastUp = podsUp.length === 1 && podsUp[0].metadata.name === lastMember;
   if (!isOnlyLastUp) return;
   if (!before.isDurable)
@@ -246,7 +269,7 @@ async function checkCopies({ context, pods, claims }: Group, change: Change): Pr
 async function checkSnapshots(context: Context, { before }: Change): Promise<void> {
   // An append-only file needs no check: a master that cannot write it acknowledges nothing.
   if (before.conf.persistence !== 'rdb') return;
-  const status = await currentStatus(context).catch(() => undefined);
+  const status = await readCurrentStatus(context).catch(() => undefined);
   const failing = status?.members.find(({ persistenceFails }) => persistenceFails);
   if (failing) throw dataLossError(`${failing.name} cannot save its snapshots`);
 }
@@ -254,11 +277,11 @@ async function checkSnapshots(context: Context, { before }: Change): Promise<voi
 /** Checks permissions up front, so that a missing one doesn't surface halfway through. */
 export async function checkPermissions({ kubectl }: Context, tasks: readonly Task[]) {
   const permissions = [...new Set(tasks.flatMap((task) => task.needs ?? []))];
-  const answers = await Promise.all(
+  const isGranted = await Promise.all(
     permissions.map((permission) => isAllowed(kubectl, permission)),
   );
   const denied = permissions
-    .filter((_, index) => !answers[index])
+    .filter((_, index) => !isGranted[index])
     .map((permission) => permission.replace(' --subresource=', '/'));
   if (denied.length === 0) return;
   const { namespace } = kubectl.flags;

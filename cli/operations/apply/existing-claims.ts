@@ -10,8 +10,8 @@ import { type Context, prerequisite, type Task } from './task';
  * What the user must check before an install.
  *
  * @param objects the objects with the release's label, including its PVCs
- * @throws CommandError if the install would overwrite the data of an earlier install, start from
- * only some of its copies, or might not load it
+ * @throws CommandError if the data of an earlier install is at risk: this install would overwrite
+ * it, use only some of its PVCs, or might be unable to load it
  */
 export async function existingClaimTasks(
   context: Context,
@@ -22,10 +22,14 @@ export async function existingClaimTasks(
   return [...reuse, ...(await foreignClaimTasks(context))];
 }
 
-/** For the PVCs of an earlier install. Only `uninstall` records the settings that wrote them. */
+/**
+ * Checks that the release can start from the PVCs of an earlier install. `uninstall` records on
+ * each PVC the settings that wrote its data. If a PVC has no such record, the user must check.
+ */
 async function reuseTasks(context: Context, claims: readonly Claim[]): Promise<Task[]> {
   const { release, force } = context;
   checkNoDataIsLost(release, claims);
+  // For each PVC, the settings that differ; undefined if it has no record.
   const comparisons = claims.map((claim) => compareWithKeptData(release, claim));
   const mismatches = new Set(comparisons.flatMap((settings) => settings ?? []));
   if (mismatches.size > 0 && !force) throw await mismatchError(context, claims, [...mismatches]);
@@ -73,7 +77,7 @@ async function mismatchError(
   );
 }
 
-/** A StatefulSet finds its PVCs by name, so it also adopts those that a chart has left behind. */
+/** A StatefulSet finds its PVCs by name, so it also adopts those of an earlier Helm chart. */
 async function foreignClaimTasks({ kubectl, release }: Context): Promise<Task[]> {
   const all = await kubectl.list('persistentvolumeclaims');
   const used = release.groups.flatMap((group) => all.filter((claim) => group.usesClaim(claim)));

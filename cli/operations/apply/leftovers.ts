@@ -1,3 +1,5 @@
+// Deletes the objects that a release no longer has, which `kubectl apply` would leave behind.
+
 import {
   findCondition,
   isHashedConfigMap,
@@ -18,24 +20,25 @@ function isFinished(object: Pod | Job): boolean {
 /**
  * The tasks that prune objects no longer in the file, once the rollout has finished.
  *
- * @param left the objects that the last apply declared and this one does not. They never include
- * PVCs: `retentionWhenScaled` governs those of removed members
+ * @param leftBehind the objects that the last apply declared and this one does not. These are never
+ * PVCs, whose deletion depends on `retentionWhenScaled`
  * @param installed all objects of the release on the cluster
  */
 export function leftoverTasks(
   context: Context,
-  left: readonly KubeObject[],
+  leftBehind: readonly KubeObject[],
   installed: readonly KubeObject[],
 ): Task[] {
   const { release } = context;
-  // An object in another namespace may belong to another release of this name.
+  // An object in another namespace may belong to another release of this name, and an object with
+  // an owner is for that owner to delete.
   const mayDelete = ({ metadata }: KubeObject) =>
     metadata.namespace === release.namespace && metadata.ownerReferences === undefined;
   const isInFile = (object: KubeObject) =>
     release.objects.some(({ metadata }) => metadata.name === object.metadata.name);
   const isRunningJob = (object: KubeObject) => object.kind === 'Job' && !isFinished(object);
 
-  const objects = left
+  const objects = leftBehind
     .filter(mayDelete)
     .filter((object) => !isHashedConfigMap(object) && !isRunningJob(object));
   const configMaps = installed
@@ -67,7 +70,7 @@ function deleteConfigMapsTask(context: Context, configMaps: readonly KubeObject[
   };
 }
 
-/** A running backup may still need the scripts in an old ConfigMap. The next apply deletes that. */
+/** A running backup may still need an old ConfigMap, which is then left for the next apply. */
 async function deleteUnlessInUse(
   { kubectl, release }: Context,
   configMaps: readonly KubeObject[],
@@ -76,6 +79,7 @@ async function deleteUnlessInUse(
   const active = podsAndJobs.filter(
     (object) => !isFinished(object) && !object.metadata.deletionTimestamp,
   );
+  // Searching the JSON finds every kind of reference to a ConfigMap.
   const activeSpecs = JSON.stringify(active.map(({ spec }) => spec));
   const unused = configMaps.filter(({ metadata }) => !activeSpecs.includes(`"${metadata.name}"`));
   await kubectl.delete(unused.map(objectReference));

@@ -1,16 +1,16 @@
-// What an apply asks of, and does to, the running members.
+// Queries and commands that an apply sends to the running members.
 
 import { CommandError } from '../../errors';
 import { ignoreFailure, isReady, podRevision } from '../../kube';
 import { findRelease, Member, type Problem, pollHealth, type ReleaseStatus } from '../../release';
-import { EXEC, readStatus, selectTopology } from '../../topology';
+import { EXEC_PERMISSION, readStatus, selectTopology } from '../../topology';
 import type { Group } from './observation';
 import type { Context, Task } from './task';
 
 /** How long a ready member may take to be eligible for a failover, in seconds. */
 const SETTLE_SECONDS = 60;
 
-export const currentStatus = async ({ kubectl, release }: Context) =>
+export const readCurrentStatus = async ({ kubectl, release }: Context) =>
   readStatus(await findRelease(kubectl, release.name));
 
 export const findLostMember = ({ members }: ReleaseStatus) =>
@@ -27,7 +27,7 @@ export const findMaster = ({ release }: Context, status: ReleaseStatus) =>
 export async function waitUntilHealthy(context: Context): Promise<ReleaseStatus> {
   const status = await pollHealth(
     SETTLE_SECONDS,
-    () => currentStatus(context),
+    () => readCurrentStatus(context),
     (current) => findLostMember(current) !== undefined,
   );
   if (status.unhealthy === undefined) return status;
@@ -35,7 +35,8 @@ export async function waitUntilHealthy(context: Context): Promise<ReleaseStatus>
 }
 
 /**
- * The problems that `status` shows once the release has settled. Empty if the user may not look.
+ * The problems that `status` shows once the release has settled. Empty if the user may not
+ * run commands in pods.
  *
  * @param hasChanged whether to wait: a ready pod may not be eligible for a failover yet
  */
@@ -44,17 +45,20 @@ export async function readFinalProblems(
   hasChanged: boolean,
 ): Promise<readonly Problem[]> {
   const { kubectl, release } = context;
-  const mayExec = await kubectl.run(['auth', 'can-i', ...EXEC.split(' ')]).catch(ignoreFailure());
+  // `kubectl auth can-i` prints "yes", or fails.
+  const mayExec = await kubectl
+    .run(['auth', 'can-i', ...EXEC_PERMISSION.split(' ')])
+    .catch(ignoreFailure());
   if (!mayExec || release.replicas === 0) return [];
-  // A release with a source has no master, and so is never healthy.
+  // A standby or a migration has no master, so waiting would never find it healthy.
   const seconds = hasChanged && !release.descriptor.source ? SETTLE_SECONDS : 0;
-  return (await pollHealth(seconds, () => currentStatus(context))).problems;
+  return (await pollHealth(seconds, () => readCurrentStatus(context))).problems;
 }
 
 /**
  * Makes a member the master unless it already is, and waits until the release is healthy again.
  *
- * @param afterHandover replaces the old master's pod, as part of an update that is under way
+ * @param afterHandover runs once `to` is the master, to replace the pod of the old one
  */
 export async function makeMaster(
   context: Context,
@@ -65,9 +69,11 @@ export async function makeMaster(
   const topology = selectTopology(release.descriptor);
   // Check this before the health: after an interrupted scale-down, the master is already in place,
   // but the release looks unhealthy because of the removed members.
-  if (findMaster(context, await currentStatus(context)) === to) return afterHandover?.();
+  if (findMaster(context, await readCurrentStatus(context)) === to) return afterHandover?.();
   const status = await waitUntilHealthy(context);
-  const plan = topology.planSwitchover(status, to, force || afterHandover !== undefined);
+  // An update that is under way must go on, even if that takes a longer write pause.
+  const acceptsLongPause = force || afterHandover !== undefined;
+  const plan = topology.planSwitchover(status, to, acceptsLongPause);
   const installed = await findRelease(kubectl, release.name);
   const { problem } = await topology.switchOver(installed, { ...plan, afterHandover });
   if (problem) throw new CommandError(`${problem}; run this command again`);
@@ -75,7 +81,7 @@ export async function makeMaster(
 
 const connectTo = ({ kubectl }: Context, pod: string) => new Member(kubectl, pod, { seconds: 10 });
 
-/** Whether a member that stays is a master. Unlike the status, this needs no StatefulSet. */
+/** Whether one of the members in the file is a master. This works without a StatefulSet. */
 export async function hasMaster(context: Context): Promise<boolean> {
   const infos = context.release.memberNames.map((pod) =>
     connectTo(context, pod).info().catch(ignoreFailure()),
@@ -86,27 +92,30 @@ export async function hasMaster(context: Context): Promise<boolean> {
 const MIN_REPLICAS = 'min-replicas-to-write';
 
 /**
- * Restores `min-replicas-to-write` in pods that are not replaced. A scale-down lowers it first, so
- * after an abandoned one, a master that is cut off would keep accepting writes.
+ * Restores `min-replicas-to-write` in pods that are not replaced. A scale-down begins by lowering
+ * it. If the scale-down is then abandoned, the low value would let an isolated master accept
+ * writes.
  */
 export async function minReplicasTasks(group: Group): Promise<Task[]> {
   const { context, set, pods, replacesPods } = group;
   const { minReplicas, replicas } = context.release;
   if (set === undefined || replacesPods || minReplicas === 0) return [];
-  const staying = pods
+  const upToDatePods = pods
     .filter((pod) => isReady(pod) && podRevision(pod) === set.status?.updateRevision)
     .map(({ metadata }) => metadata.name);
-  const answers = await Promise.all(staying.map((pod) => hasLoweredMinReplicas(context, pod)));
-  const lowered = staying.filter((_, index) => answers[index]);
-  if (lowered.length === 0 || replicas === 0) return [];
+  const isLowered = await Promise.all(
+    upToDatePods.map((pod) => hasLoweredMinReplicas(context, pod)),
+  );
+  const loweredPods = upToDatePods.filter((_, index) => isLowered[index]);
+  if (loweredPods.length === 0 || replicas === 0) return [];
   return [
     {
-      text: `Set ${MIN_REPLICAS} back to ${minReplicas} in ${lowered.join(', ')}.`,
+      text: `Set ${MIN_REPLICAS} back to ${minReplicas} in ${loweredPods.join(', ')}.`,
       title: `Restoring ${MIN_REPLICAS}`,
-      needs: [EXEC],
+      needs: [EXEC_PERMISSION],
       run: async () => {
         await waitUntilHealthy(context);
-        for (const pod of lowered)
+        for (const pod of loweredPods)
           await connectTo(context, pod).configure(MIN_REPLICAS, minReplicas);
       },
     },

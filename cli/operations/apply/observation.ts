@@ -1,4 +1,4 @@
-// What an apply reads from the cluster, and plans its tasks from.
+// Reads the state of the cluster that an apply bases its tasks on.
 
 import { CommandError } from '../../errors';
 import {
@@ -19,7 +19,7 @@ import {
   compareWithRunning,
   differences,
   dryRun,
-  type Installed,
+  type GroupOnCluster,
   type Plan,
   readInstalled,
   splitByGroup,
@@ -36,12 +36,12 @@ export interface Observation {
   /** The release's Deployments, pods and PVCs. */
   readonly running: readonly KubeObject[];
   readonly changes: Changes;
-  /** What the table of changes says. Undefined for an install. */
+  /** The verdict and the steps from the table of changes. Undefined for an install. */
   readonly plan?: Plan;
   readonly groups: readonly Group[];
 }
 
-/** One replica group of the file, and what the cluster has of it. */
+/** One replica group (a StatefulSet, such as a shard), in the file and on the cluster. */
 export interface Group {
   /** The context whose `release` is this group. */
   readonly context: Context;
@@ -52,7 +52,7 @@ export interface Group {
   /** Undefined if the group is new. */
   readonly change?: Change;
   readonly pods: readonly Pod[];
-  /** The PVCs of the members that it has after the apply. */
+  /** The existing PVCs of the members that remain after the apply. */
   readonly claims: readonly Claim[];
   readonly replacesPods: boolean;
 }
@@ -71,11 +71,11 @@ export async function observe(
   const { manifests } = desired;
   const before = hasNamespace ? await readInstalled(kubectl, manifests) : [];
   const sets = filterKind(before, 'StatefulSet');
-  // The other tool could revert the apply.
-  const manager = sets.map(findManagingTool).find(Boolean);
-  if (manager)
+  // A tool such as Argo CD or Helm could revert the apply.
+  const managingTool = sets.map(findManagingTool).find(Boolean);
+  if (managingTool)
     throw new CommandError(
-      `${manager} manages ${release.name}, so make the change there; diff shows the steps that ` +
+      `${managingTool} manages ${release.name}, so make the change there; diff shows the steps that ` +
         'it needs',
       2,
     );
@@ -94,7 +94,7 @@ export async function observe(
 
 function observeGroup(
   context: Context,
-  { release, set, objects }: Installed,
+  { release, set, objects }: GroupOnCluster,
   plan: Plan | undefined,
   after: readonly KubeObject[],
 ): Group {
@@ -116,16 +116,18 @@ function observeGroup(
 
 /** Whether the apply replaces the pods of a group that is already installed. */
 export const replacesExistingPods = ({ groups }: Observation) =>
-  groups.some((group) => group.change && group.replacesPods);
+  groups.some((group) => group.change !== undefined && group.replacesPods);
 
 export const endsMigration = ({ plan }: Observation) =>
   plan?.steps.some(({ endsSource }) => endsSource === 'migration') ?? false;
 
 /** Whether applying the manifests again would change nothing. */
 export function isApplied(before: readonly KubeObject[], after: readonly KubeObject[]): boolean {
-  const { pods, objects, added, taken } = compare(before, after);
-  const hasChanges = pods.length > 0 || objects.length > 0 || added.length > 0 || taken.length > 0;
+  const { podEffects, objectEffects, added, takenOver } = compare(before, after);
+  const hasChanges =
+    podEffects.length > 0 || objectEffects.length > 0 || added.length > 0 || takenOver.length > 0;
   if (hasChanges) return false;
-  // A run may have been interrupted between its server-side and its client-side apply.
+  // Only a client-side apply records the last-applied configuration. An object that lacks it is
+  // from a run that was interrupted after its server-side apply.
   return pairObjects(filterDeclared(before), after).every((pair) => lastApplied(pair.before));
 }

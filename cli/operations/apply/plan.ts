@@ -1,18 +1,19 @@
+// Works out the tasks of an apply and their order. Nothing here changes the cluster.
+
 import { guide } from '../../command';
 import {
   type Claim,
   filterDeclared,
   hasReleaseLabel,
-  objectNames,
   objectReference,
   subtractObjects,
 } from '../../kube';
 import { releaseSelector } from '../../release';
 import { removedGroups, selectTopology } from '../../topology';
-import { type Changes, keptServiceFields } from '../diff';
+import { type Changes, findKeptServiceSettings } from '../diff';
 import type { Desired } from '../history';
 import { backupTasks } from './backups';
-import { checkGroups, checkKinds, checkPermissions } from './checks';
+import { checkCrds, checkGroups, checkPermissions } from './checks';
 import { existingClaimTasks } from './existing-claims';
 import { leftoverTasks } from './leftovers';
 import { minReplicasTasks } from './members';
@@ -25,18 +26,18 @@ import { canReplaceInOnePass, isUpToDate, snapshotTasks, updateTasks } from './u
 import { type VolumeTasks, volumeTasks } from './volumes';
 
 export interface ApplyPlan {
-  /** Its `plans` are empty if this is an install. */
+  /** For an install, `changes.plans` is empty. */
   readonly changes: Changes;
   /** Empty if the release is up to date or the change is impossible. */
   readonly tasks: readonly Task[];
-  /** The tasks that only check the result. The revision is finished without them. */
+  /** The tasks that check the result. They run after the history has recorded the success. */
   readonly verifications: readonly Task[];
-  /** How often the master changes, if replacing volumes makes that differ from a rolling update. */
+  /** How often the master changes. Set only if volumes are replaced. */
   readonly handovers?: number;
-  /** The names of the PVCs with the data that an install starts with. */
-  readonly reusedClaims?: string;
+  /** The existing PVCs whose data an install starts with. */
+  readonly reusedClaims: readonly Claim[];
   /** The names of the PVCs that outlive the members that this apply removes. */
-  readonly keptClaims?: readonly string[];
+  readonly keptClaims: readonly string[];
 }
 
 /**
@@ -51,18 +52,21 @@ export async function planApply(
   mayCreateNamespace: boolean,
 ): Promise<ApplyPlan> {
   const { kubectl, release } = context;
+  // Each variable that is named like an action, such as `createNamespace`, is a list of tasks. The
+  // list is empty if there is nothing to do.
   const [createNamespace, running] = await Promise.all([
     namespaceTasks(context, mayCreateNamespace),
     kubectl.list(
       ['deployments.apps', 'pods', 'persistentvolumeclaims'],
       releaseSelector(release.name),
     ),
-    checkKinds(kubectl, desired.manifests),
+    checkCrds(kubectl, desired.manifests),
   ]);
   const hasNamespace = createNamespace.length === 0;
   const observation = await observe(context, desired, running, hasNamespace);
   const { before, after, changes, plan, groups } = observation;
-  if (plan?.verdict === 'impossible') return { changes, tasks: [], verifications: [] };
+  if (plan?.verdict === 'impossible')
+    return { changes, tasks: [], verifications: [], reusedClaims: [], keptClaims: [] };
 
   const isInstall = plan === undefined;
   const checkExistingClaims = isInstall ? await existingClaimTasks(context, running) : [];
@@ -73,17 +77,20 @@ export async function planApply(
     volumeTasks(groups),
     Promise.all(groups.map(minReplicasTasks)),
   ]);
-  await checkGroups(context, groups, plan, volumes.replace.length > 0);
+  const replacesVolumes = volumes.replace.length > 0;
+  await checkGroups(context, groups, plan, replacesVolumes);
 
   const needsUpdate = !isUpToDate(context, observation);
+  // `updateTasks` includes the expansion of the volumes, which may also be all that is left to do.
   const update = needsUpdate ? updateTasks(context, observation, volumes) : volumes.expand;
   const waitForData = await waitForDataTasks(context, needsUpdate);
+  // If pods and volumes are replaced in one pass, `updateTasks` includes the replacement too.
   const replaceVolumes = canReplaceInOnePass(context, observation, volumes) ? [] : volumes.replace;
   const managed = before.filter(hasReleaseLabel);
   const tasks = [
     ...checkExistingClaims,
     ...takeoverTasks(observation),
-    ...keptServiceFields(before, desired.manifests).map(prerequisite),
+    ...findKeptServiceSettings(before, desired.manifests).map(prerequisite),
     ...createNamespace,
     ...createSecrets,
     ...createBackupClaims,
@@ -104,17 +111,17 @@ export async function planApply(
     tasks,
     verifications,
     handovers: countHandovers(context, observation, volumes),
-    reusedClaims: isInstall ? objectNames(claims) : undefined,
+    reusedClaims: isInstall ? claims : [],
     keptClaims: findKeptClaims(observation, claims),
   };
 }
 
 /** Asks the user to check the objects of another owner that the manifests replace. */
 function takeoverTasks(observation: Observation): Task[] {
-  const { taken } = observation.changes;
-  // The end of a migration is meant to replace them, and the release already has their data.
-  if (taken.length === 0 || endsMigration(observation)) return [];
-  const references = taken.map(objectReference).join(', ');
+  const { takenOver } = observation.changes;
+  // A migration is meant to end by replacing the objects of its source, whose data it has copied.
+  if (takenOver.length === 0 || endsMigration(observation)) return [];
+  const references = takenOver.map(objectReference).join(', ');
   return [
     prerequisite(
       `Check that nothing needs ${references}, which this replaces. Clients of such a Service ` +
@@ -124,13 +131,14 @@ function takeoverTasks(observation: Observation): Task[] {
   ];
 }
 
-/** The task that waits for a topology that moves data by itself once its pods are ready. */
+/** Once its pods are ready, a release may still move data, such as slots between shards. */
 async function waitForDataTasks(context: Context, needsUpdate: boolean): Promise<Task[]> {
   const { kubectl, release } = context;
   const topology = selectTopology(release.descriptor);
   if (topology.readPending === undefined || release.replicas === 0) return [];
   const readPending = async () => topology.readPending?.(kubectl, release.name);
-  if (!needsUpdate && (await readPending()) === undefined) return [];
+  const mustWait = needsUpdate || (await readPending()) !== undefined;
+  if (!mustWait) return [];
   return [
     {
       text: 'Wait until the data is in place.',
@@ -141,7 +149,7 @@ async function waitForDataTasks(context: Context, needsUpdate: boolean): Promise
   ];
 }
 
-/** Replacing the volumes takes one handover, in addition to those of a separate rolling update. */
+/** The master changes once to replace the volumes, and once per member in a separate rollout. */
 function countHandovers(
   context: Context,
   observation: Observation,
@@ -156,10 +164,11 @@ function countHandovers(
 /** The names of the PVCs that outlive the members that a change removes. */
 function findKeptClaims({ plan, running }: Observation, stillUsed: readonly Claim[]): string[] {
   if (plan === undefined) return [];
-  const removed = removedGroups(plan.change).map(({ group }) => group);
+  const removedNames = removedGroups(plan.change).map(({ group }) => group);
   return plan.change.before.groups.flatMap((oldGroup) => {
     const policy = oldGroup.statefulSet.spec.persistentVolumeClaimRetentionPolicy;
-    const retention = removed.includes(oldGroup.group) ? policy?.whenDeleted : policy?.whenScaled;
+    const isRemoved = removedNames.includes(oldGroup.group);
+    const retention = isRemoved ? policy?.whenDeleted : policy?.whenScaled;
     if (retention === 'Delete') return [];
     return oldGroup
       .filterClaims(running)

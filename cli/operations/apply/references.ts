@@ -12,7 +12,7 @@ function mountedClaims(object: KubeObject): string[] {
     .filter((name) => name !== undefined);
 }
 
-/** False also if the user may not look. */
+/** If the user may not read the object, this assumes that it exists. */
 async function isMissing({ kubectl }: Context, kind: Resource, name: string): Promise<boolean> {
   try {
     return (await kubectl.get(kind, name)) === undefined;
@@ -24,8 +24,10 @@ async function isMissing({ kubectl }: Context, kind: Resource, name: string): Pr
 
 async function filterMissing(context: Context, kind: Resource, names: readonly string[]) {
   const uniqueNames = [...new Set(names)];
-  const answers = await Promise.all(uniqueNames.map((name) => isMissing(context, kind, name)));
-  return uniqueNames.filter((_, index) => answers[index]);
+  const isMissingByIndex = await Promise.all(
+    uniqueNames.map((name) => isMissing(context, kind, name)),
+  );
+  return uniqueNames.filter((_, index) => isMissingByIndex[index]);
 }
 
 /** The task that creates the release's namespace, if that is missing. */
@@ -68,7 +70,7 @@ export async function referenceTasks(context: Context): Promise<Task[]> {
   return backupClaims.map((name) => backupClaimTask(context, name));
 }
 
-/** The required Secrets that the members do not use. `secretTasks` checks those that they do. */
+/** The Secrets that only other pods require. `secretTasks` checks those of the members. */
 function nonMemberSecrets({ pod, objects }: RenderedRelease): string[] {
   const memberSecrets = secretUses(pod).map(({ name }) => name);
   return objects
@@ -77,10 +79,13 @@ function nonMemberSecrets({ pod, objects }: RenderedRelease): string[] {
     .map(({ name }) => name);
 }
 
-/** An empty PVC suits new backups, but not a restore or a module. */
+/**
+ * Whether a new, empty PVC would do. It does if only the backup CronJob mounts it, but not if a
+ * restore or a module must read from it. The members' PVC template supplies its settings.
+ */
 function canCreateClaim({ claimTemplate, objects }: RenderedRelease, name: string): boolean {
-  const users = objects.filter((object) => mountedClaims(object).includes(name));
-  return claimTemplate !== undefined && users.every(({ kind }) => kind === 'CronJob');
+  const workloads = objects.filter((object) => mountedClaims(object).includes(name));
+  return claimTemplate !== undefined && workloads.every(({ kind }) => kind === 'CronJob');
 }
 
 /** The PVC is as large as a member's volume, which has room for several RDB files. */

@@ -18,7 +18,7 @@ export interface RolloutState {
   /** The pods of all groups. */
   readonly members: readonly Pod[];
   /** The unready members. Once all groups are done, the unready pods of the Deployments. */
-  readonly waiting: readonly Pod[];
+  readonly unreadyPods: readonly Pod[];
   readonly isDone: boolean;
   /** What an unfinished rollout waits for: `1 of 3 done, redis-1 syncing`. */
   readonly text: string;
@@ -42,25 +42,28 @@ export function inspectRollout(
   const members = groups.flatMap((group) => group.pods);
   const expectedNames = groups.flatMap((group) => group.expectedNames);
   const doneCount = groups.reduce((sum, group) => sum + group.doneCount, 0);
-  const count = `${doneCount} of ${expectedNames.length} done`;
+  const progress = `${doneCount} of ${expectedNames.length} done`;
   if (!groups.every((group) => group.isDone)) {
-    const waiting = members.filter((pod) => !isReady(pod));
-    const text = [count, ...describeUnready(expectedNames, members)].join(', ');
-    return { groups, members, waiting, isDone: false, text };
+    const unreadyPods = members.filter((pod) => !isReady(pod));
+    const text = [progress, ...describeUnready(expectedNames, members)].join(', ');
+    return { groups, members, unreadyPods, isDone: false, text };
   }
 
   const areDeploymentsUpdated = filterKind(objects, 'Deployment').every(
     (deployment) =>
       isObserved(deployment) && deployment.status.replicas === deployment.status.updatedReplicas,
   );
-  const waiting = filterKind(objects, 'Pod').filter(
-    (pod) => pod.metadata.ownerReferences?.[0]?.kind === 'ReplicaSet' && !isReady(pod),
+  const unreadyPods = filterKind(objects, 'Pod').filter(
+    (pod) => belongsToDeployment(pod) && !isReady(pod),
   );
   // A Deployment's pods only have to start: they may not be ready until there is a master.
-  const haveStarted = waiting.every(({ status }) => status.phase !== 'Pending');
+  const haveStarted = unreadyPods.every(({ status }) => status.phase !== 'Pending');
   const isDone = areDeploymentsUpdated && haveStarted;
-  return { groups, members, waiting, isDone, text: `${count}, waiting for the Deployment` };
+  return { groups, members, unreadyPods, isDone, text: `${progress}, waiting for the Deployment` };
 }
+
+const belongsToDeployment = ({ metadata }: Pod) =>
+  metadata.ownerReferences?.[0]?.kind === 'ReplicaSet';
 
 function inspectGroup(release: RenderedRelease, objects: readonly KubeObject[]): GroupState {
   const { group } = release;
@@ -80,7 +83,7 @@ function inspectGroup(release: RenderedRelease, objects: readonly KubeObject[]):
   return { set, pods, expectedNames, doneCount, isDone };
 }
 
-/** `redis-2 syncing`, or `2 pending` for members in the same state, to keep the line short. */
+/** Names one member (`redis-2 syncing`), but only counts several (`2 pending`). */
 function describeUnready(expectedNames: readonly string[], pods: readonly Pod[]): string[] {
   const namesByActivity = new Map<string, string[]>();
   for (const name of expectedNames) {

@@ -1,6 +1,7 @@
 // Waits for a rollout, and tells a slow one from one that will not finish by itself.
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { ContainerStatus } from 'kubernetes-types/core/v1';
 import { CommandError } from '../../errors';
 import {
   containerStatuses,
@@ -15,17 +16,25 @@ import { type ReleaseStatus, readWarning, releaseSelector } from '../../release'
 import type { Progress } from '../../terminal';
 import type { Pending } from '../../topology';
 import { isObserved } from '../diff';
-import { currentStatus, findLostMember } from './members';
+import { findLostMember, readCurrentStatus } from './members';
 import { inspectRollout, type RolloutState } from './rollout-state';
 import type { Context } from './task';
 
 const POLL_MILLISECONDS = 2000;
 
 /** How long to tolerate each symptom. Autoscalers and registries need some time. */
-const GRACE_SECONDS = { crashing: 0, cannotStart: 15, unschedulable: 60, halted: 90, blocked: 30 };
+const GRACE_SECONDS = {
+  crashing: 0,
+  cannotStart: 15,
+  unschedulable: 60,
+  /** The pod runs, but its server has not started. */
+  halted: 90,
+  /** The release reports that a person must act. */
+  blocked: 30,
+};
 type Symptom = keyof typeof GRACE_SECONDS;
 
-/** Why a container may be waiting, such as `ErrImagePull` or `CreateContainerConfigError`. */
+/** Why a container cannot start, such as `ErrImagePull` or `CreateContainerConfigError`. */
 const CANNOT_START = /^(ErrImage|ImagePullBackOff|InvalidImageName|CreateContainer)/;
 
 /** How often to read the status of a stalled rollout. */
@@ -37,7 +46,7 @@ export class StuckError extends CommandError {}
 /**
  * Waits until all pods of a release are up to date and ready.
  *
- * @param onlyPod the one pod to wait for
+ * @param onlyPod if set, returns as soon as this pod is ready
  * @throws StuckError with the cause
  */
 export async function watchRollout(
@@ -62,7 +71,7 @@ export async function watchRollout(
   }
 }
 
-/** Measures how long conditions have lasted. Each has a timer that starts when it is first read. */
+/** Measures how long conditions have lasted. The first `elapsedSeconds` call starts a timer. */
 class Timers {
   private readonly startTimes = new Map<string, number>();
 
@@ -85,22 +94,23 @@ class Timers {
 class RolloutMonitor {
   private readonly timers = new Timers();
   private readonly deletedPods = new Set<string>();
-  /** Why a pod, by its UID, has not started, if only an event says so. */
+  /** By pod UID, the Kubernetes event that explains why the pod has not started. */
   private readonly eventMessages = new Map<string, string | undefined>();
 
   public constructor(private readonly context: Context) {}
 
-  public describe({ text, waiting }: RolloutState): string {
-    const reason = waiting
+  public describe({ text, unreadyPods }: RolloutState): string {
+    const reason = unreadyPods
       .map((pod) => waitingMessage(pod) ?? this.eventMessages.get(pod.metadata.uid))
       .find(Boolean);
     return reason ? `${text}: ${reason}` : text;
   }
 
   /** Looks for the symptoms that the pods themselves show. */
-  public async checkPods({ groups, waiting }: RolloutState): Promise<void> {
+  public async checkPods({ groups, unreadyPods }: RolloutState): Promise<void> {
+    // Until the controller has seen the latest spec, it is not known which pods are outdated.
     if (!groups.every(({ set }) => isObserved(set))) return;
-    for (const pod of waiting) {
+    for (const pod of unreadyPods) {
       if (pod.metadata.deletionTimestamp) continue;
       const group = groups.find(({ pods }) => pods.includes(pod));
       const isOutdated = group && podRevision(pod) !== group.set.status?.updateRevision;
@@ -109,10 +119,13 @@ class RolloutMonitor {
     }
   }
 
-  /** Kubernetes can wait forever for a pod from an abandoned revision, which serves no traffic. */
+  /**
+   * A StatefulSet waits forever for a pod of an earlier, broken revision to become ready. Deleting
+   * such a pod is safe, because it has never served traffic.
+   */
   private async deleteIfNeverStarted(pod: Pod): Promise<void> {
     const { name, uid } = pod.metadata;
-    if (hasStarted(pod) || this.deletedPods.has(name)) return;
+    if (hasStartedServer(pod) || this.deletedPods.has(name)) return;
     if (this.timers.elapsedSeconds(uid) < GRACE_SECONDS.cannotStart) return;
     this.deletedPods.add(name);
     await this.context.kubectl.delete([`pod/${name}`], '--wait=false');
@@ -121,7 +134,7 @@ class RolloutMonitor {
   private async checkSymptom(pod: Pod): Promise<void> {
     const symptom = findSymptom(pod);
     if (symptom && this.outlastsGrace(pod, symptom))
-      throw stuckAt(pod, await currentStatus(this.context));
+      throw stuckPodError(pod, await readCurrentStatus(this.context));
   }
 
   private outlastsGrace(pod: Pod, symptom: Symptom): boolean {
@@ -130,29 +143,30 @@ class RolloutMonitor {
 
   /** While no member changes, reads the release's status now and then to look for a cause. */
   public async checkProgress(rollout: RolloutState): Promise<void> {
-    const { seconds } = this.context;
-    // Any progress gives this text a new value, and so starts a new timer.
+    const { timeoutSeconds } = this.context;
+    // The timer is named after the state of all members, so any progress starts a new timer.
     const readiness = rollout.members.map((pod) => `${pod.metadata.uid} ${isReady(pod)}`).join();
     const idleSeconds = this.timers.elapsedSeconds(readiness);
-    const hasTimedOut = idleSeconds >= seconds;
+    const hasTimedOut = idleSeconds >= timeoutSeconds;
     const sinceDiagnosis = this.timers.elapsedSeconds('diagnosis');
     const isDiagnosisDue = idleSeconds >= DIAGNOSE_SECONDS && sinceDiagnosis >= DIAGNOSE_SECONDS;
     if (!hasTimedOut && !isDiagnosisDue) return;
 
-    const status = await currentStatus(this.context);
+    const status = await readCurrentStatus(this.context);
     this.timers.restart('diagnosis');
-    await this.diagnoseRelease(rollout, status);
-    for (const pod of rollout.waiting) {
-      if (hasTimedOut || status.missingSecrets.length > 0) throw stuckAt(pod, status);
-      this.diagnosePod(pod, status);
+    await this.checkRelease(rollout, status);
+    for (const pod of rollout.unreadyPods) {
+      if (hasTimedOut || status.missingSecrets.length > 0) throw stuckPodError(pod, status);
+      this.rememberEvent(pod, status);
+      this.checkHalted(pod, status);
     }
     if (hasTimedOut)
       throw new StuckError(
-        `the rollout has made no progress for ${seconds} seconds: ${rollout.text}`,
+        `the rollout has made no progress for ${timeoutSeconds} seconds: ${rollout.text}`,
       );
   }
 
-  private async diagnoseRelease({ groups }: RolloutState, status: ReleaseStatus): Promise<void> {
+  private async checkRelease({ groups }: RolloutState, status: ReleaseStatus): Promise<void> {
     const lost = findLostMember(status);
     if (lost) throw new StuckError(`the rollout is stuck at ${lost.name}: ${lost.pod}`);
     if (status.waitsForBackup && status.restore?.state === 'failed')
@@ -164,43 +178,50 @@ class RolloutMonitor {
     if (warning) throw new StuckError(`the rollout is stuck: ${warning}`);
   }
 
-  private diagnosePod(pod: Pod, status: ReleaseStatus): void {
+  private rememberEvent(pod: Pod, status: ReleaseStatus): void {
     const { name, uid } = pod.metadata;
     const member = status.members.find((candidate) => candidate.name === name);
-    this.eventMessages.set(uid, member?.state === 'starting' ? member.logTail?.[0] : undefined);
-    // A server that is loading data can miss a single query, so only a lasting halt counts.
-    if (!isHalted(status, name)) this.timers.clear(symptomTimer(pod, 'halted'));
-    else if (this.outlastsGrace(pod, 'halted')) throw stuckAt(pod, status);
+    // A pod that is still starting has no log. Its `logTail` holds an event instead.
+    const eventMessage = member?.state === 'starting' ? member.logTail?.[0] : undefined;
+    this.eventMessages.set(uid, eventMessage);
+  }
+
+  private checkHalted(pod: Pod, status: ReleaseStatus): void {
+    // A server that is loading data can miss a single query, so only a lasting halt is an error.
+    if (!isHalted(status, pod.metadata.name)) this.timers.clear(symptomTimer(pod, 'halted'));
+    else if (this.outlastsGrace(pod, 'halted')) throw stuckPodError(pod, status);
   }
 }
 
 const symptomTimer = (pod: Pod, symptom: Symptom) => `${pod.metadata.uid} ${symptom}`;
 
-/** Whether a member has not started its server, although it has no pod or backup to wait for. */
-const isHalted = ({ members, waitsForBackup }: ReleaseStatus, member: string) =>
-  !waitsForBackup &&
-  members.every(({ state }) => state === 'running') &&
-  members.some(({ name, probed, role }) => name === member && probed && role === undefined);
+/** Whether a member has not started its server, although it has no reason to wait. */
+function isHalted({ members, waitsForBackup }: ReleaseStatus, name: string): boolean {
+  const waitsForPods = members.some(({ state }) => state !== 'running');
+  if (waitsForBackup || waitsForPods) return false;
+  const member = members.find((candidate) => candidate.name === name);
+  // The pod could be queried, but no server replied with a role.
+  return member?.probed === true && member.role === undefined;
+}
 
-export const hasStarted = (pod: Pod) =>
+export const hasStartedServer = (pod: Pod) =>
   containerStatuses(pod).some(({ name, started }) => name === 'redis' && started);
+
+const isCrashing = ({ ready, restartCount, state }: ContainerStatus) =>
+  !ready && restartCount >= 2 && !state?.running;
+
+const cannotStart = ({ state }: ContainerStatus) => CANNOT_START.test(state?.waiting?.reason ?? '');
 
 function findSymptom(pod: Pod): Symptom | undefined {
   const containers = containerStatuses(pod);
-  if (
-    containers.some(
-      ({ ready, restartCount, state }) => !ready && restartCount >= 2 && !state?.running,
-    )
-  )
-    return 'crashing';
-  if (containers.some(({ state }) => CANNOT_START.test(state?.waiting?.reason ?? '')))
-    return 'cannotStart';
+  if (containers.some(isCrashing)) return 'crashing';
+  if (containers.some(cannotStart)) return 'cannotStart';
   if (findCondition(pod, 'PodScheduled')?.status === 'False') return 'unschedulable';
   return undefined;
 }
 
-/** Reports the cause as `status` does. */
-function stuckAt(pod: Pod, { members, problems }: ReleaseStatus): StuckError {
+/** The error for a rollout that is stuck at a pod, with the cause that `status` would report. */
+function stuckPodError(pod: Pod, { members, problems }: ReleaseStatus): StuckError {
   const { name } = pod.metadata;
   const logTail = members.find((member) => member.name === name)?.logTail ?? [];
   const { state, pod: reason } = podState(pod);
@@ -211,16 +232,16 @@ function stuckAt(pod: Pod, { members, problems }: ReleaseStatus): StuckError {
 }
 
 /**
- * Waits for work that the release does by itself.
+ * Waits for work that the release does by itself, such as moving slots between shards.
  *
  * @throws StuckError if a person must act, or there is no progress
  */
 export async function watchPending(
-  { seconds }: Context,
+  { timeoutSeconds }: Context,
   read: () => Promise<Pending | undefined>,
   progress: Progress,
 ): Promise<void> {
-  // Work that keeps failing alternates between texts, so only a new text counts as progress.
+  // Work that fails and is retried repeats its status texts, so only a new text means progress.
   const seenTexts = new Set<string>();
   let lastProgressAt = Date.now();
   let lastUnblockedAt = Date.now();
@@ -234,8 +255,8 @@ export async function watchPending(
     if (!isBlocked) lastUnblockedAt = now;
     seenTexts.add(text);
     if (now - lastUnblockedAt >= GRACE_SECONDS.blocked * 1000) throw new StuckError(text);
-    if (now - lastProgressAt >= seconds * 1000)
-      throw new StuckError(`there has been no progress for ${seconds} seconds: ${text}`);
+    if (now - lastProgressAt >= timeoutSeconds * 1000)
+      throw new StuckError(`there has been no progress for ${timeoutSeconds} seconds: ${text}`);
     await sleep(POLL_MILLISECONDS);
   }
 }

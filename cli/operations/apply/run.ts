@@ -1,5 +1,9 @@
+// Applies one release: shows the plan, asks for confirmation, and runs the plan's tasks.
+
+import { isDeepStrictEqual } from 'node:util';
 import { cliCommand, kubectlLine } from '../../command';
 import { CommandError } from '../../errors';
+import { objectNames } from '../../kube';
 import { canRollBack, type Problem, type RenderedRelease } from '../../release';
 import type { Session } from '../../session';
 import { selectTopology } from '../../topology';
@@ -11,9 +15,9 @@ import { StuckError } from './rollout';
 import type { Target } from './targets';
 import type { Context, Task } from './task';
 
-export interface ApplySettings extends Pick<Context, 'seconds' | 'force'> {
+export interface ApplySettings extends Pick<Context, 'timeoutSeconds' | 'force'> {
   /** Whether the user has done the manual steps that must come first. */
-  readonly isChecked: boolean;
+  readonly hasDonePrerequisites: boolean;
   readonly createsNamespace: boolean;
   /** Shows the preview and the outcome. */
   print(text: string, problems?: readonly Problem[]): void;
@@ -36,28 +40,35 @@ export async function applyRelease(
 ): Promise<ApplyResult> {
   const { terminal } = session;
   const { name, namespace } = release;
-  const { seconds, force, print } = settings;
-  const context = { kubectl: session.kubectl.in(namespace), release, seconds, force };
+  const { timeoutSeconds, force, print } = settings;
+  const context = { kubectl: session.kubectl.in(namespace), release, timeoutSeconds, force };
   // A user who is prompted sees the namespace in the plan, and so would notice a typo.
   const mayCreateNamespace = settings.createsNamespace || session.mayAsk;
   const makePlan = () => planApply(context, desired, mayCreateNamespace);
 
   const plan = await terminal.step(`Comparing ${name} with the cluster`, makePlan);
-  const change = plan.changes.plans.at(0);
-  const isInstall = change === undefined;
-  const steps = listSteps(plan);
+  const changePlan = plan.changes.plans.at(0);
+  const isInstall = changePlan === undefined;
+  const steps = listTaskTexts(plan);
   const hasWork = steps.length > 0;
-  if (change?.verdict === 'impossible') {
+  if (changePlan?.verdict === 'impossible') {
     print(formatSummary(plan.changes));
     throw new CommandError(`this change to ${name} is not possible; nothing was changed`, 2);
   }
   if (hasWork) {
     print(formatPlan(plan));
-    const isConfirmed = await confirmPlan(context, plan, settings.isChecked, makePlan, session);
+    const isConfirmed = await confirmPlan(
+      context,
+      plan,
+      settings.hasDonePrerequisites,
+      makePlan,
+      session,
+    );
     if (!isConfirmed) return { name, namespace, result: 'dry run', steps, problems: [] };
   }
 
-  await runTasks(context, plan.tasks, session, isInstall ? adviseUninstall : adviseRevert);
+  const adviseUndo = isInstall ? adviseUninstall : adviseRevert;
+  await runTasks(context, plan.tasks, session, adviseUndo);
   if (!session.dryRun) await finishRevision(context.kubectl, name, desired);
   await runTasks(context, plan.verifications, session, adviseRevert);
   const problems = await terminal.step(`Checking ${name}`, () =>
@@ -65,26 +76,28 @@ export async function applyRelease(
   );
 
   print(`${name} in ${namespace} is ${describeState(hasWork, problems)}.`, problems);
-  if (plan.keptClaims?.length) print(formatKeptClaims(namespace, plan.keptClaims));
-  if (hasNewConnectionSettings(release, change)) print(formatConnection(release));
+  if (plan.keptClaims.length > 0) print(formatKeptClaims(namespace, plan.keptClaims));
+  if (hasNewConnectionSettings(release, changePlan)) print(formatConnection(release));
   if (!hasWork) return { name, namespace, result: 'unchanged', steps, problems };
   return { name, namespace, result: isInstall ? 'installed' : 'changed', steps, problems };
 }
 
 const listTasks = ({ tasks, verifications }: ApplyPlan) => [...tasks, ...verifications];
-const listSteps = (plan: ApplyPlan) => listTasks(plan).map(({ text }) => text);
+const listTaskTexts = (plan: ApplyPlan) => listTasks(plan).map(({ text }) => text);
 
 function formatPlan(plan: ApplyPlan): string {
   const { changes, handovers, reusedClaims } = plan;
   const tasks = listTasks(plan);
   const summary = formatSummary(changes);
   const paragraphs = [summary || 'The settings do not change.'];
-  if (reusedClaims) paragraphs.push(`The release starts with the data on ${reusedClaims}.`);
-  if (summary === '' || tasks.some(({ isRoutine }) => !isRoutine)) {
+  if (reusedClaims.length > 0)
+    paragraphs.push(`The release starts with the data on ${objectNames(reusedClaims)}.`);
+  const hasUnusualTask = tasks.some(({ isRoutine }) => !isRoutine);
+  if (summary === '' || hasUnusualTask) {
     const steps = tasks.map(describeTask).map(numberedStep);
     paragraphs.push(['Steps:', ...steps].join('\n'));
   }
-  const costs = changes.plans.map((change) => formatCost(change, handovers));
+  const costs = changes.plans.map((changePlan) => formatCost(changePlan, handovers));
   paragraphs.push(...costs.filter((cost) => cost !== ''));
   return `${paragraphs.join('\n\n')}\n`;
 }
@@ -104,11 +117,11 @@ function formatKeptClaims(namespace: string | undefined, claims: readonly string
   );
 }
 
-/** @param change undefined for an install */
-function hasNewConnectionSettings(release: RenderedRelease, change: Plan | undefined): boolean {
-  // Clients stay with the source of a migration or a standby.
+function hasNewConnectionSettings(release: RenderedRelease, changePlan: Plan | undefined): boolean {
+  // During a migration, and with a standby, clients still connect to the external server.
   if (release.descriptor.source) return false;
-  return change === undefined || change.steps.some(({ id }) => id === 'update-clients');
+  const isInstall = changePlan === undefined;
+  return isInstall || changePlan.steps.some(({ id }) => id === 'update-clients');
 }
 
 function formatConnection(release: RenderedRelease): string {
@@ -124,12 +137,13 @@ function formatConnection(release: RenderedRelease): string {
 async function confirmPlan(
   { release: { name, namespace } }: Context,
   plan: ApplyPlan,
-  isChecked: boolean,
+  hasDonePrerequisites: boolean,
   makePlan: () => Promise<ApplyPlan>,
   session: Session,
 ): Promise<boolean> {
   const hasPrerequisites = plan.tasks.some((task) => task.isPrerequisite);
-  if (hasPrerequisites && !isChecked && !session.dryRun) await confirmPrerequisites(session);
+  if (hasPrerequisites && !hasDonePrerequisites && !session.dryRun)
+    await confirmPrerequisites(session);
 
   const isInstall = plan.changes.plans.length === 0;
   const action = isInstall ? `Install ${name}` : `Change ${name}`;
@@ -138,7 +152,7 @@ async function confirmPlan(
 
   // The user may have taken a while to answer, and an earlier rollout may have moved on meanwhile.
   const latest = await session.terminal.step(`Checking ${name} again`, makePlan);
-  if (listSteps(latest).join() === listSteps(plan).join()) return true;
+  if (isDeepStrictEqual(listTaskTexts(latest), listTaskTexts(plan))) return true;
   throw new CommandError(
     `${name} now needs different steps, so nothing was changed; run this command again`,
     2,
@@ -151,12 +165,12 @@ async function confirmPrerequisites({ mayAsk, terminal }: Session): Promise<void
   throw new CommandError('nothing was changed; do the "Up to you" steps, then add --checked', 2);
 }
 
-/** @param adviseWayBack says how to undo the apply, if it gets stuck */
+/** @param adviseUndo says how to undo the apply, if it gets stuck */
 async function runTasks(
   context: Context,
   tasks: readonly Task[],
   { terminal }: Session,
-  adviseWayBack: (context: Context) => string | Promise<string>,
+  adviseUndo: (context: Context) => string | Promise<string>,
 ): Promise<void> {
   try {
     for (const task of tasks) {
@@ -165,10 +179,10 @@ async function runTasks(
     }
   } catch (error) {
     if (!(error instanceof StuckError)) throw error;
-    const wayBack = await adviseWayBack(context);
+    const undoAdvice = await adviseUndo(context);
     throw new CommandError(
       `${error.message}\nTo continue, fix the cause and run this command again.\n` +
-        `To go back: ${wayBack}`,
+        `To go back: ${undoAdvice}`,
     );
   }
 }

@@ -1,3 +1,5 @@
+// Checks the Secrets that the members use, and creates the passwords that are missing.
+
 import { RELEASE_LABEL } from '../../../lib/internal';
 import { guide, kubectlLine } from '../../command';
 import { CommandError } from '../../errors';
@@ -44,10 +46,10 @@ export async function secretTasks(
   if (secrets === undefined) return [];
 
   for (const copy of copies) checkCopy(copy, secrets);
-  if (!context.force) checkDistinct(release, secrets);
+  if (!context.force) checkPasswordsDiffer(release, secrets);
   const missing = release.secrets.filter((key) => !exists(key, secrets));
   for (const key of missing) checkCanGenerate(release, key);
-  for (const key of missing) checkUnused(release, key, pods, secrets);
+  for (const key of missing) checkNotInUse(release, key, pods, secrets);
 
   return secretNames(missing).map((name) => {
     const newKeys = missing
@@ -75,7 +77,7 @@ async function readSecrets(kubectl: Kubectl, keys: readonly SecretKey[]): Promis
   return new Map(await Promise.all(entries));
 }
 
-/** In Base64. */
+/** The value of a key on the cluster, in Base64. */
 const storedValue = ({ secret, key = '' }: SecretKey, secrets: Secrets) =>
   secrets.get(secret)?.data?.[key];
 
@@ -98,11 +100,12 @@ function checkCopy({ from, to }: PasswordCopy, secrets: Secrets): void {
     );
 }
 
-/** Usernames are no secret, so whoever has a shared password can log in as either user. */
-function checkDistinct({ passwords }: RenderedRelease, secrets: Secrets): void {
+/** If two users had the same password, each could log in as the other. */
+function checkPasswordsDiffer({ passwords }: RenderedRelease, secrets: Secrets): void {
   const owners = new Map<string, { user: string; key: SecretKey }>();
   for (const [user, mainKey] of passwords) {
-    if (user === 'members') continue; // another name for `default`
+    // The internal user `members` is meant to use the password of `default`.
+    if (user === 'members') continue;
     // During a rotation, a user has a second password.
     const secondKey = { ...mainKey, key: `${mainKey.key}-other` };
     for (const key of [mainKey, secondKey]) {
@@ -120,7 +123,7 @@ function checkDistinct({ passwords }: RenderedRelease, secrets: Secrets): void {
   }
 }
 
-/** Only passwords can be generated, and not for a migration, which must use its source's. */
+/** Only passwords can be generated. A migration must use those of the server that it copies. */
 function checkCanGenerate({ passwords, descriptor, namespace }: RenderedRelease, key: SecretKey) {
   const isPassword = [...passwords.values()].some((password) => isSameKey(password, key));
   if (isPassword && descriptor.source !== 'migration') return;
@@ -133,7 +136,7 @@ function checkCanGenerate({ passwords, descriptor, namespace }: RenderedRelease,
  * Checks that no running pod uses a key that is missing. A new password would lock out the next pod
  * that starts, and every client that restarts.
  */
-function checkUnused(
+function checkNotInUse(
   { namespace }: RenderedRelease,
   key: SecretKey,
   pods: readonly Pod[],
@@ -142,12 +145,19 @@ function checkUnused(
   for (const pod of pods) {
     const user = findUser(pod, key);
     if (user === undefined || pod.status.phase !== 'Running') continue;
-    const print = kubectlLine(namespace, ...printPasswordArguments(pod.metadata.name, user));
+    const printCommand = kubectlLine(namespace, ...printPasswordArguments(pod.metadata.name, user));
     const fromStdin = `--from-file=${key.key}=/dev/stdin`;
-    const create = kubectlLine(namespace, 'create', 'secret', 'generic', key.secret, fromStdin);
+    const createCommand = kubectlLine(
+      namespace,
+      'create',
+      'secret',
+      'generic',
+      key.secret,
+      fromStdin,
+    );
     const fix = secrets.get(key.secret)
-      ? `Put it back into the Secret. This prints it:\n  \`${print}\``
-      : `Copy it back from a pod:\n  \`${print} | ${create}\``;
+      ? `Put it back into the Secret. This prints it:\n  \`${printCommand}\``
+      : `Copy it back from a pod:\n  \`${printCommand} | ${createCommand}\``;
     throw new CommandError(
       `nothing was changed, because ${formatKey(key)} is gone, and the running pods still use ` +
         `that password. ${fix}\nHelp: ${guide('rotate-passwords/recover-a-password')}`,
@@ -180,7 +190,7 @@ function chooseValue(key: SecretKey, copies: readonly PasswordCopy[], secrets: S
   return { name: key.key, value: storedValue(from, secrets), origin };
 }
 
-/** Both `create` and `replace` fail if the Secret has been written since it was read. */
+/** Unlike `apply`, `create` and `replace` fail if someone has written the Secret meanwhile. */
 function writeSecretTask(
   { kubectl, release }: Context,
   name: string,

@@ -1,3 +1,5 @@
+// Keeps the source of a migration, such as a Helm chart's Redis, behind its NetworkPolicy.
+
 import { RELEASE_LABEL } from '../../../lib/internal';
 import { filterKind, hasReleaseLabel, type KubeObject, type Resources } from '../../kube';
 import type { Context, Task } from './task';
@@ -5,8 +7,8 @@ import type { Context, Task } from './task';
 type NetworkPolicy = Resources['networkpolicies.networking.k8s.io'];
 
 /**
- * The end of a migration overwrites the source's NetworkPolicy if it has the release's name. The
- * old pods still have all data, so a copy protects them until they are removed.
+ * The end of a migration overwrites the source's NetworkPolicy if that has the release's name. The
+ * source's pods still have all data, so a copy of the policy protects them until they are removed.
  *
  * @param installed the objects on the cluster that the manifests replace
  */
@@ -30,7 +32,7 @@ export function sourcePolicyTasks(
   });
 }
 
-/** A copy of a policy that does not select the pods of any release. */
+/** Copies a policy, and narrows its selector to the pods that belong to no release. */
 function copyForSource({ apiVersion, kind, metadata, spec }: NetworkPolicy, releaseName: string) {
   const notOfRelease = { key: RELEASE_LABEL, operator: 'DoesNotExist' };
   const matchExpressions = [...(spec.podSelector?.matchExpressions ?? []), notOfRelease];

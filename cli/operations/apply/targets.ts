@@ -43,7 +43,7 @@ export async function readTargets(file: string, { kubectl, terminal }: Session):
   }));
 }
 
-/** @throws CommandError if the release is in another namespace than the one that the user gave */
+/** @throws CommandError if the release's namespace differs from `--namespace` */
 function checkNamespace(kubectl: Kubectl, { namespace }: RenderedRelease): void {
   const given = kubectl.flags.namespace;
   if (given && namespace !== given)
@@ -51,8 +51,11 @@ function checkNamespace(kubectl: Kubectl, { namespace }: RenderedRelease): void 
 }
 
 /**
+ * A release without its own NetworkPolicy may rely on one that the user has added to the file.
+ * `apply` skips that object, so it must exist already.
+ *
  * @param skipped the file's objects that belong to no release
- * @throws CommandError if the release seems to rely on a skipped NetworkPolicy that does not exist
+ * @throws CommandError if such a NetworkPolicy does not exist
  */
 async function checkSkippedPolicies(
   kubectl: Kubectl,
@@ -78,8 +81,8 @@ async function checkSkippedPolicies(
 }
 
 /**
- * The manifests of one release. Its monitoring objects can be in another namespace, so it gets all
- * with its label, except those that a release of the same name has in its own namespace.
+ * The manifests of one release. They are selected by label in all namespaces, because monitoring
+ * objects can be in another one. That excludes the objects of a second release of the same name.
  */
 function selectManifests(
   release: RenderedRelease,
@@ -93,15 +96,17 @@ function selectManifests(
   });
 }
 
-/** The revision with this number. Without one, the last revision that worked before this state. */
+/** The revision to roll back to. By default, the last one that worked before the current state. */
 export async function chooseRollback(
   kubectl: Kubectl,
   name?: string,
-  number?: number,
+  revisionNumber?: number,
 ): Promise<Target> {
   const revisions = await findHistory(kubectl, name);
   const revision =
-    number === undefined ? await findPrevious(kubectl, revisions) : findRevision(revisions, number);
+    revisionNumber === undefined
+      ? await findPrevious(kubectl, revisions)
+      : findRevision(revisions, revisionNumber);
   const { manifests, file } = revision;
   return {
     release: listReleases(manifests)[0],
@@ -111,10 +116,10 @@ export async function chooseRollback(
 
 async function findPrevious(kubectl: Kubectl, revisions: readonly Revision[]): Promise<Revision> {
   const [newest, ...earlier] = [...revisions].reverse();
-  // An interrupted rollback continues, instead of going back to what it was leaving.
+  // If the last rollback was interrupted, finish it instead of undoing it.
   if (newest.rollbackTo !== undefined && !newest.isFinished) return newest;
   if (newest.isFinished) {
-    // The change to undo may have come from kubectl, which records nothing.
+    // A change made with kubectl is not in the history. The newest revision undoes it.
     const before = await readInstalled(kubectl, newest.manifests);
     const after = await dryRun(kubectl, before, newest.manifests);
     if (!isApplied(before, after)) return newest;

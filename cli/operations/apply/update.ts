@@ -20,7 +20,7 @@ import {
   restartsAll,
   type Step,
   type StepId,
-  sizeChange,
+  volumeGrowth,
 } from '../diff';
 import { hasMaster, makeMaster } from './members';
 import {
@@ -43,7 +43,7 @@ const SCALING_STEPS: readonly string[] = ['switchover', 'lower-min-replicas', 's
 /** The steps that run between the apply and the end of its rollout. */
 const STEPS_DURING_ROLLOUT: readonly string[] = ['restart-all', 'update-clients'];
 
-/** The steps whose tasks are planned from the cluster's objects, instead of from the table. */
+/** The steps whose tasks are planned from the cluster's objects, and not by `listDueSteps`. */
 const SEPARATELY_PLANNED_STEPS: readonly string[] = [
   'create-secrets',
   'copy-passwords',
@@ -59,17 +59,21 @@ const SEPARATELY_PLANNED_STEPS: readonly string[] = [
 /** The steps from the table of changes that still have to be done. */
 function listDueSteps({ release }: Context, observation: Observation): Step[] {
   const { plan, groups } = observation;
-  // A group without a StatefulSet is already scaled, as `checkOrphans` has made sure.
-  // The replicas count too: `kubectl rollout undo` restores the template, but keeps added members.
-  const mustScale = groups.some(
-    ({ set, replacesPods }) => set && (replacesPods || set.spec.replicas > release.members),
-  );
+  const mustScale = groups.some((group) => needsScaling(group, release.members));
   return (plan?.steps ?? []).filter(({ id, endsSource }) => {
     if (SCALING_STEPS.includes(id)) return mustScale;
-    // Once the StatefulSet has the new template, it is too late to end the replication.
+    // A migration or a standby can be ended only until the StatefulSet has the new template.
     if (endsSource) return replacesExistingPods(observation);
     return !SEPARATELY_PLANNED_STEPS.includes(id);
   });
+}
+
+/** Whether the steps that remove members, if the change has any, are still due for a group. */
+function needsScaling({ set, replacesPods }: Group, members: number): boolean {
+  // If the StatefulSet is missing, `checkOrphans` has made sure that the members are removed.
+  if (set === undefined) return false;
+  // A current template is not enough: `kubectl rollout undo` restores it, but keeps added members.
+  return replacesPods || set.spec.replicas > members;
 }
 
 /** Whether the manifests are applied and rolled out, and no step is left. */
@@ -112,7 +116,7 @@ export function updateTasks(
   const stepsBefore = steps.filter(({ id }) => !STEPS_DURING_ROLLOUT.includes(id));
   const stepsDuring = steps.filter(({ id }) => STEPS_DURING_ROLLOUT.includes(id));
   const resizedGroups = observation.groups.filter(
-    ({ set, newSet }) => set && sizeChange(set, newSet) !== 0,
+    ({ set, newSet }) => set && volumeGrowth(set, newSet) !== 0,
   );
 
   const tasks = stepsBefore.map((step) => stepTask(context, observation, step));
@@ -134,7 +138,8 @@ export function updateTasks(
 export function snapshotTasks(context: Context, observation: Observation): Task[] {
   const { plan, before, groups } = observation;
   const isPlanned = plan?.steps.some(({ id }) => id === 'delete-snapshots');
-  // After an interruption, only the old ConfigMaps, which are deleted last, show the old setting.
+  // If an earlier apply was interrupted after its rollout, the plan no longer has this step. An old
+  // ConfigMap then still shows that snapshots were on, because ConfigMaps are deleted last.
   const isLeftOver =
     context.release.conf.persistence === 'none' &&
     filterKind(before, 'ConfigMap')
@@ -144,7 +149,7 @@ export function snapshotTasks(context: Context, observation: Observation): Task[
   return groupTasks(context, observation, 'delete-snapshots', groups);
 }
 
-/** With this strategy, a pod gets the new template only when it is deleted. */
+/** With the strategy `OnDelete`, a pod gets the new template only when it is deleted. */
 function holdRollout(object: KubeObject): KubeObject {
   if (object.kind !== 'StatefulSet') return object;
   return { ...object, spec: { ...object.spec, updateStrategy: { type: 'OnDelete' } } };
@@ -156,7 +161,7 @@ function applyTask(
   manifests: readonly KubeObject[],
   text: string,
 ): Task {
-  const takesOverObjects = endsMigration(observation) || observation.changes.taken.length > 0;
+  const takesOverObjects = endsMigration(observation) || observation.changes.takenOver.length > 0;
   return {
     text,
     title: 'Applying the manifests',
@@ -203,8 +208,9 @@ function stepTask(context: Context, observation: Observation, step: Step): Task 
     title,
     needs,
     run: async (progress) => {
+      // With a master of its own, the release has already ended its migration or standby.
       if (endsSource && (await hasMaster(context))) return;
-      // Record first, or `rollback` would mistake an interrupted step for a change by kubectl.
+      // Record the change first. If this step is interrupted, `rollback` must know what it was for.
       await recordChange(context, observation);
       for (const action of actions) await perform(context, action, progress);
     },
@@ -212,16 +218,16 @@ function stepTask(context: Context, observation: Observation, step: Step): Task 
 }
 
 async function perform(context: Context, action: Action, progress: Progress): Promise<unknown> {
-  const { kubectl, seconds } = context;
+  const { kubectl, timeoutSeconds } = context;
   switch (action.kind) {
     case 'switchover':
       return makeMaster(context, action.to);
     case 'kubectl':
-      return kubectl.run(action.args, { seconds });
+      return kubectl.run(action.args, { seconds: timeoutSeconds });
     case 'wait':
       return watchPending(context, () => action.readPending(kubectl), progress);
     default:
-      // The other kinds occur only in the steps that are planned separately.
+      // The other kinds occur only in `SEPARATELY_PLANNED_STEPS`.
       return undefined;
   }
 }

@@ -1,10 +1,10 @@
-// Enlarges the members' PVCs: in place if their StorageClass can, and else by replacing them.
+// Enlarges the members' PVCs. If their StorageClass cannot expand them, they are replaced.
 
 import { CommandError } from '../../errors';
 import { type Claim, ignoreFailure, KubectlError, objectNames, parseQuantity } from '../../kube';
 import { claimName, requestedSize } from '../../release';
 import type { Progress } from '../../terminal';
-import { EXEC } from '../../topology';
+import { EXEC_PERMISSION } from '../../topology';
 import { resizePatch } from '../diff';
 import { findMaster, makeMaster, waitUntilHealthy } from './members';
 import type { Group } from './observation';
@@ -36,9 +36,9 @@ async function groupVolumeTasks({ context, claims }: Group): Promise<VolumeTasks
   const tooSmall = claims.filter(
     (claim) => claim.status?.phase === 'Bound' && parseQuantity(requestedSize(claim)) < size,
   );
-  const answers = await Promise.all(tooSmall.map((claim) => canExpand(context, claim)));
-  const toExpand = tooSmall.filter((_, index) => answers[index]);
-  const toReplace = tooSmall.filter((_, index) => !answers[index]);
+  const isExpandable = await Promise.all(tooSmall.map((claim) => canExpand(context, claim)));
+  const toExpand = tooSmall.filter((_, index) => isExpandable[index]);
+  const toReplace = tooSmall.filter((_, index) => !isExpandable[index]);
   if (toReplace.length > 0) await checkReplaceable(context, toReplace[0]);
   return {
     expand: toExpand.length > 0 ? [expandTask(context, toExpand)] : [],
@@ -54,10 +54,11 @@ function resize(context: Context, { metadata }: Claim, ...flags: string[]): Prom
   return context.kubectl.run(['patch', 'pvc', metadata.name, patch, ...flags]);
 }
 
-/** Asks with a server-side dry run, which works even if the user cannot read StorageClasses. */
+/** Tries a server-side dry run, which works even if the user cannot read StorageClasses. */
 async function canExpand(context: Context, claim: Claim): Promise<boolean> {
   try {
     await resize(context, claim, '--dry-run=server');
+    // A PVC that is being deleted must be replaced in any case.
     return !claim.metadata.deletionTimestamp;
   } catch (error) {
     // The message ends with "the storageclass that provisions the pvc must support resize".
@@ -103,7 +104,7 @@ function replaceTask(context: Context, claims: readonly Claim[]): Task {
       'expand them. One replica at a time loses its PVC and copies the data from the master, and ' +
       'only while all other members are in sync.',
     title: 'Replacing the volumes',
-    needs: [EXEC, 'delete pods', 'delete persistentvolumeclaims'],
+    needs: [EXEC_PERMISSION, 'delete pods', 'delete persistentvolumeclaims'],
     run: (progress) => replaceVolumes(context, claims, progress),
   };
 }
@@ -118,6 +119,7 @@ async function replaceVolumes(
   claims: readonly Claim[],
   progress: Progress,
 ): Promise<void> {
+  // The last member comes first, as in a rolling update.
   let remaining: MemberVolume[] = [];
   for (const pod of context.release.memberNames.reverse()) {
     const claim = claims.find(({ metadata }) => metadata.name === claimName(pod));
@@ -134,8 +136,9 @@ async function replaceVolumes(
 function chooseNextVolume(volumes: readonly MemberVolume[], master?: string): MemberVolume {
   // A PVC that an interrupted run deleted disappears with its pod, so it must go next.
   const terminating = volumes.find(({ claim }) => claim.metadata.deletionTimestamp);
-  const ofReplica = volumes.find(({ pod }) => pod !== master);
-  return terminating ?? ofReplica ?? volumes[0];
+  // The master comes last, so that it hands over only once.
+  const replicaVolume = volumes.find(({ pod }) => pod !== master);
+  return terminating ?? replicaVolume ?? volumes[0];
 }
 
 async function replaceVolume(
@@ -151,11 +154,11 @@ async function replaceVolume(
     await kubectl.delete([`persistentvolumeclaim/${name}`], '--wait=false');
     await kubectl.delete([`pod/${pod}`]);
   };
-  // The rollout may have finished what an interrupted run started.
+  // If an interrupted run has deleted the PVC, Kubernetes may have replaced it by now.
   const stillExists = (await kubectl.get('persistentvolumeclaims', name))?.metadata.uid === uid;
   if (stillExists && pod === master) {
-    // The master keeps its volume until it has handed over. Its pod is then still stopping, unless
-    // this machine is slow, in which case the new pod is replaced too.
+    // The master must keep its volume until it has handed over. The handover may itself delete the
+    // pod. If Kubernetes has already recreated the pod, it is deleted a second time.
     const [successor] = release.memberNames.filter((member) => member !== master);
     await makeMaster(context, successor, deleteClaimAndPod);
   } else if (stillExists) {

@@ -13,25 +13,27 @@ import {
   writeManifests,
 } from '../../kube';
 import { listSupportedKinds, releaseSelector } from '../../release';
-import { sizeChange, withImmutableFields } from './immutable';
+import { volumeGrowth, withImmutableFields } from './immutable';
 
 const SHOW_MANAGED_FIELDS = '--show-managed-fields';
 
 /**
- * These releases' live objects, plus other owners' objects with the same names.
+ * Reads the live objects of the releases in the manifests, and any objects of other owners that
+ * the manifests would overwrite.
  *
  * @throws CommandError if a manifest would replace an object that it must not take over
  */
 export async function readInstalled(kubectl: Kubectl, manifests: readonly KubeObject[]) {
   const kinds = await listSupportedKinds(kubectl);
-  // Outside a release's namespace, its label may belong to another release of the same name.
+  // Select by label only in a release's own namespace. In others, the label may belong to another
+  // release of the same name.
   const lists = firstStatefulSets(manifests).map((set) =>
     kubectl
       .in(set.metadata.namespace)
       .list(kinds, releaseSelector(String(releaseName(set))), SHOW_MANAGED_FIELDS),
   );
   const labeled: KubeObject[] = (await Promise.all(lists)).flat();
-  // Objects in other namespaces, and those of other owners, which kubectl finds by name.
+  // Look up the rest by name: objects in other namespaces, and those of other owners.
   const named = await kubectl
     .in(undefined)
     .send(subtractObjects(manifests, labeled), 'get', '--ignore-not-found', SHOW_MANAGED_FIELDS);
@@ -44,14 +46,14 @@ export async function readInstalled(kubectl: Kubectl, manifests: readonly KubeOb
 function checkOwner({ before, after }: Pair): void {
   const owner = releaseName(before);
   const { name } = before.metadata;
-  // Not even a migration can take over a chart's StatefulSet.
+  // A migration can take over the Services of a Helm chart, but never its StatefulSet.
   if (owner === undefined && before.kind === 'StatefulSet')
     throw new CommandError(
       `another tool created the StatefulSet ${name}; choose another name (import does so ` +
         `with --names new), and see ${guide('move-a-running-redis')}`,
       2,
     );
-  // Synth finds such a conflict only among the releases that it renders together.
+  // Synth also checks for name conflicts, but only among the releases that it renders together.
   if (owner !== undefined && owner !== releaseName(after))
     throw new CommandError(
       `the ${before.kind} ${name} belongs to the release ${owner}, and ${releaseName(after)} ` +
@@ -69,16 +71,17 @@ export async function dryRun(
   const pairs = pairObjects(installed, manifests);
   // If the API server rejects one change, kubectl prints no objects at all. So the dry run keeps
   // the installed values of immutable fields, and the result gets the new values back.
-  const accepted = manifests.map((manifest) => {
+  const acceptableManifests = manifests.map((manifest) => {
     const live = pairs.find(({ after }) => after === manifest)?.before;
     return withImmutableFields(manifest, live ?? manifest);
   });
-  // A resize recreates the StatefulSet. It then lacks the fields that an apply would keep, such as
-  // the annotation from `kubectl rollout restart`, and that alone replaces the pods.
+  // Resizing the volumes recreates the StatefulSet, so the dry run must replace it too. The new one
+  // lacks fields that an apply would keep, such as the annotation from `kubectl rollout restart`.
+  // Losing such a field replaces the pods, and the comparison has to show that.
   const replaced = pairs
-    .filter(({ before, after }) => sizeChange(before, after) !== 0)
+    .filter(({ before, after }) => volumeGrowth(before, after) !== 0)
     .map(({ before }) => before);
-  const stored = await writeManifests(kubectl.in(undefined), installed, accepted, {
+  const stored = await writeManifests(kubectl.in(undefined), installed, acceptableManifests, {
     isDryRun: true,
     replaced,
   });

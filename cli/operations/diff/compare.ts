@@ -1,6 +1,6 @@
-// `diff` compares manifests with an earlier file, or with the cluster. Besides the changes, it
-// finds the risks that the table of changes does not cover, such as a release that a GitOps sync
-// would delete.
+// The comparisons of `diff`: manifests with an earlier file, or with the cluster. Besides the
+// changes themselves, they find risks that depend on how the manifests are deployed, such as a
+// release that a GitOps sync would delete.
 
 import { guide } from '../../command';
 import {
@@ -26,8 +26,8 @@ import {
 import { readStatus, replacesPods } from '../../topology';
 import { dryRun, readInstalled } from './cluster';
 import { type Changes, compare, type Plan, restartsAll } from './plan';
-import { compareWithRunning, type Installed } from './running';
-import { keptServiceFields } from './takeover';
+import { compareWithRunning, type GroupOnCluster } from './running';
+import { findKeptServiceSettings } from './takeover';
 
 export interface Comparison {
   readonly changes: Changes;
@@ -37,7 +37,7 @@ export interface Comparison {
 
 export function diffFiles(before: readonly KubeObject[], after: readonly KubeObject[]): Comparison {
   const changes = compare(before, after);
-  return { changes, risks: [...removalRisks(changes), ...namespaceRisks(changes)] };
+  return { changes, risks: [...findRemovalRisks(changes), ...findNamespaceRisks(changes)] };
 }
 
 /** @param allowsNew whether the user has confirmed that a release that is not installed is new */
@@ -51,41 +51,52 @@ export async function diffCluster(
   const unsettled = await readUnsettledGroups(kubectl, before, after);
   const changes = await compareWithRunning(kubectl, unsettled, before, after);
 
-  const isNewRelease = ({ release: { statefulSet } }: Installed) =>
-    firstStatefulSets(after).includes(statefulSet) &&
-    !changes.plans.some(({ change }) => change.after.statefulSet === statefulSet);
-  const newReleases = unsettled.filter(isNewRelease);
-  const pruning = await pruningRisks(kubectl, before, after);
-  const lockouts = await Promise.all(changes.plans.map((plan) => lockoutRisks(kubectl, plan)));
-  const renames = allowsNew ? [] : await renameRisks(kubectl, newReleases, after);
+  const newReleases = unsettled.filter((group) => startsNewRelease(group, changes, after));
+  const pruning = await findPruningRisks(kubectl, before, after);
+  const lockouts = await Promise.all(changes.plans.map((plan) => findLockoutRisks(kubectl, plan)));
+  const renames = allowsNew ? [] : await findRenameRisks(kubectl, newReleases, after);
   const risks = [
-    ...removalRisks(changes),
+    ...findRemovalRisks(changes),
     ...pruning,
-    ...keptServiceFields(before, manifests),
-    ...newReleases.flatMap(reusedClaimRisks),
+    ...findKeptServiceSettings(before, manifests),
+    ...newReleases.flatMap(findReusedClaimRisks),
     ...lockouts.flat(),
     ...renames,
   ];
   return { changes, risks };
 }
 
-/** The groups whose StatefulSet does not show what is running: it is missing, or rolling out. */
+/** True only for the first group of a release that is not installed, so that it counts once. */
+function startsNewRelease(
+  { release: { statefulSet } }: GroupOnCluster,
+  { plans }: Changes,
+  after: readonly KubeObject[],
+): boolean {
+  const isFirstGroup = firstStatefulSets(after).includes(statefulSet);
+  const isInstalled = plans.some(({ change }) => change.after.statefulSet === statefulSet);
+  return isFirstGroup && !isInstalled;
+}
+
+/**
+ * Reads the pods and PVCs of each replica group whose StatefulSet is missing or rolling out. Such
+ * a StatefulSet does not show what is running.
+ */
 async function readUnsettledGroups(
   kubectl: Kubectl,
   before: readonly KubeObject[],
   after: readonly KubeObject[],
-): Promise<Installed[]> {
+): Promise<GroupOnCluster[]> {
   const liveSets = filterKind(before, 'StatefulSet');
-  const groups = filterKind(after, 'StatefulSet').map(async (manifest): Promise<Installed[]> => {
+  const groups = filterKind(after, 'StatefulSet').map(async (manifest) => {
     const set = pairObjects(liveSets, [manifest]).at(0)?.before;
-    if (set && isRolledOut(set)) return [];
+    if (set && isRolledOut(set)) return undefined;
     const release = new RenderedRelease(manifest, after);
     const objects = await kubectl
       .in(release.namespace)
       .list(['pods', 'persistentvolumeclaims'], releaseSelector(release.name));
-    return [{ release, set, objects }];
+    return { release, set, objects };
   });
-  return (await Promise.all(groups)).flat();
+  return (await Promise.all(groups)).filter((group) => group !== undefined);
 }
 
 function isRolledOut({ status }: StatefulSet): boolean {
@@ -95,8 +106,9 @@ function isRolledOut({ status }: StatefulSet): boolean {
 }
 
 /** The problems of a running release that would keep the first new pod from joining it. */
-async function lockoutRisks(kubectl: Kubectl, plan: Plan): Promise<string[]> {
+async function findLockoutRisks(kubectl: Kubectl, plan: Plan): Promise<string[]> {
   const { before } = plan.change;
+  // Only the API server sets `status`.
   const isOnCluster = before.statefulSet.status !== undefined;
   if (!replacesPods(plan.change) || !isOnCluster) return [];
   const installed = await findRelease(kubectl.in(before.namespace), before.name);
@@ -109,31 +121,35 @@ async function lockoutRisks(kubectl: Kubectl, plan: Plan): Promise<string[]> {
 function locksOutNewPods({ risk, subject }: Problem, plan: Plan): boolean {
   switch (risk) {
     case 'secret':
+      // A pod cannot start without a Secret that it uses.
       return plan.change.after.secrets.some(({ secret }) => secret === subject);
     case 'password':
     case 'address':
+      // The old pods have outdated values, which matters only while they run beside new pods.
       return !restartsAll(plan);
     default:
       return false;
   }
 }
 
-/** One StatefulSet for each release that only the first list has. */
-function releasesOnlyIn(objects: readonly KubeObject[], known: readonly KubeObject[]) {
-  const isKnown = (set: StatefulSet) =>
-    firstStatefulSets(known).some((other) => isSameRelease(other, set));
-  return firstStatefulSets(objects).filter((set) => !isKnown(set));
+/** One StatefulSet for each release in `objects` that is not also in `excluded`. */
+function releasesExcept(objects: readonly KubeObject[], excluded: readonly KubeObject[]) {
+  const excludedSets = firstStatefulSets(excluded);
+  const isExcluded = (set: StatefulSet) =>
+    excludedSets.some((excludedSet) => isSameRelease(excludedSet, set));
+  return firstStatefulSets(objects).filter((set) => !isExcluded(set));
 }
 
-function removalRisks({ left, plans }: Changes): string[] {
+function findRemovalRisks({ leftBehind, plans }: Changes): string[] {
+  // A release that has a plan is changed or renamed, not removed.
   const planned = plans.map(({ change }) => change.before.statefulSet);
-  return releasesOnlyIn(left, planned).map(
+  return releasesExcept(leftBehind, planned).map(
     (set) => `The release ${releaseName(set)} is removed. A sync with pruning deletes it.`,
   );
 }
 
-/** Manifests without a namespace may be installed in any, so the files can't rule out a move. */
-function namespaceRisks({ plans }: Changes): string[] {
+/** If only one of two files sets a namespace, the release may be moving to another one. */
+function findNamespaceRisks({ plans }: Changes): string[] {
   return plans.flatMap(({ change: { before, after } }) => {
     const namespaces = [before.namespace, after.namespace].filter(Boolean);
     if (namespaces.length !== 1) return [];
@@ -149,15 +165,18 @@ function namespaceRisks({ plans }: Changes): string[] {
 const findAllSets = (kubectl: Kubectl) =>
   findStatefulSets(kubectl.in(undefined), '--all-namespaces').catch(ignoreFailure('forbidden'));
 
-/** The StatefulSets of all releases in the same namespaces as these. */
+/** The StatefulSets of all releases in the same namespaces as `sets`. */
 async function findNeighboringSets(kubectl: Kubectl, sets: readonly StatefulSet[]) {
   const namespaces = new Set(sets.map(({ metadata }) => metadata.namespace));
   const lists = [...namespaces].map((namespace) => findStatefulSets(kubectl.in(namespace)));
   return (await Promise.all(lists)).flat();
 }
 
-/** The releases that are not in the file, but that a tool syncs together with one that is. */
-async function pruningRisks(
+/**
+ * Warns about the releases that a GitOps sync would delete: those that are not in the file, but
+ * share a sync unit (such as an Argo CD Application) with a release that is.
+ */
+async function findPruningRisks(
   kubectl: Kubectl,
   before: readonly KubeObject[],
   after: readonly KubeObject[],
@@ -166,7 +185,7 @@ async function pruningRisks(
   if (synced.length === 0) return [];
   const syncUnits = synced.map(findSyncUnit);
   const visible = (await findAllSets(kubectl)) ?? (await findNeighboringSets(kubectl, synced));
-  return releasesOnlyIn(visible, after)
+  return releasesExcept(visible, after)
     .filter((set) => syncUnits.includes(findSyncUnit(set)))
     .map(
       (set) =>
@@ -176,7 +195,7 @@ async function pruningRisks(
     );
 }
 
-function reusedClaimRisks({ release, objects }: Installed): string[] {
+function findReusedClaimRisks({ release, objects }: GroupOnCluster): string[] {
   const claims = release.filterAllClaims(objects);
   if (claims.length === 0) return [];
   return [
@@ -185,23 +204,27 @@ function reusedClaimRisks({ release, objects }: Installed): string[] {
   ];
 }
 
-/** Nothing links a renamed release to its old name, so any release outside the file may be it. */
-async function renameRisks(
+/**
+ * Warns that a new release may be a renamed one. Nothing records the old name, so every release on
+ * the cluster that is not in the file is a candidate.
+ */
+async function findRenameRisks(
   kubectl: Kubectl,
-  newReleases: readonly Installed[],
+  newReleases: readonly GroupOnCluster[],
   after: readonly KubeObject[],
 ): Promise<string[]> {
   if (newReleases.length === 0) return [];
   const allSets = await findAllSets(kubectl);
-  if (allSets === undefined) return newReleases.map(({ release }) => describeRename(release, ''));
+  // If the user may not list the releases, there may still be candidates.
+  if (allSets === undefined) return newReleases.map(({ release }) => describeRename(release));
 
-  const candidates = releasesOnlyIn(allSets, after);
+  const candidates = releasesExcept(allSets, after);
   if (candidates.length === 0) return [];
   const names = candidates.map((set) => `${set.metadata.namespace}/${releaseName(set)}`);
   const hint = ` (the cluster has ${names.join(', ')})`;
   return newReleases.map(({ release }) => describeRename(release, hint));
 }
 
-const describeRename = ({ name, namespace }: RenderedRelease, hint: string) =>
+const describeRename = ({ name, namespace }: RenderedRelease, hint = '') =>
   `${name} is not installed in ${namespace}, and would start empty. If it is a renamed or moved ` +
   `release${hint}, a sync with pruning deletes the old one. If it is new, add --allow-new.`;

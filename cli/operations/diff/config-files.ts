@@ -28,10 +28,11 @@ function describeConfigChanges(file: string, before?: string, after?: string): s
   return [];
 }
 
-/** `maxmemory 186mb -> 35mb` for a directive with a new value, else `- line` and `+ line`. */
+/** A setting with a new value becomes `maxmemory 186mb -> 35mb`. Other lines get `-` or `+`. */
 function describeLines(before: readonly string[], after: readonly string[]): string[] {
   const removed = before.filter((line) => !after.includes(line));
   const added = after.filter((line) => !before.includes(line));
+  // A setting that occurs several times, such as `save`, has no single old and new value.
   const hasNewValue = (line: string) =>
     withSameSetting(removed, line).length === 1 && withSameSetting(added, line).length === 1;
 

@@ -10,7 +10,7 @@ export interface Difference {
   readonly after: unknown;
 }
 
-/** The innermost values that differ. A list whose elements have no names counts as one value. */
+/** The innermost values that differ. A list of unnamed elements is compared as a whole. */
 export function differences(before: unknown, after: unknown, path = ''): Difference[] {
   // The API server returns null for some fields that are not set.
   if (isDeepStrictEqual(before ?? undefined, after ?? undefined)) return [];
@@ -40,8 +40,8 @@ function namedParts(value: unknown): Map<string, unknown> | undefined {
   return elements;
 }
 
-/** The path prefix that only leads to a pod or a container: `spec.template.spec.containers.` */
-const NESTING = /^(spec\.)?(jobTemplate\.spec\.)?(template\.)?(spec\.)?((initC|c)ontainers\.)?/;
+/** The start of a path, which the output omits for brevity: `spec.template.spec.containers.` */
+const PATH_PREFIX = /^(spec\.)?(jobTemplate\.spec\.)?(template\.)?(spec\.)?((initC|c)ontainers\.)?/;
 
 /** The value of an environment variable, `env.TZ.value`. Captures `env.TZ`. */
 const ENV_VALUE = /(\benv\.\w+)\.value$/;
@@ -54,7 +54,7 @@ const isShortScalar = (value: unknown) =>
 
 /** `redis.image: redis:8.4 -> redis:8.6`. Long values are left out. */
 export function describeDifference({ path, before, after }: Difference): string {
-  const field = path.replace(NESTING, '').replace(ENV_VALUE, '$1');
+  const field = path.replace(PATH_PREFIX, '').replace(ENV_VALUE, '$1');
   const oldValue = before ?? 'unset';
   const newValue = after ?? 'unset';
   if (isShortScalar(oldValue) && isShortScalar(newValue))

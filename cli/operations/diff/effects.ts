@@ -7,12 +7,14 @@ import { describeFileChanges } from './config-files';
 import { type Difference, describeDifference, differences } from './differences';
 import { immutableChanges, pickFields, withImmutableFields } from './immutable';
 
-/** A line of the output, and the lines below it. */
+/** One thing that an apply does. */
 export interface Effect {
-  readonly what: string;
+  /** `replaced: redis-0, redis-1` */
+  readonly summary: string;
+  /** The changed fields, one line each. */
   readonly details?: readonly string[];
-  /** The members whose pods it replaces. */
-  readonly replaces?: readonly string[];
+  /** Set only if this effect replaces the pods of members. */
+  readonly replacedMembers?: readonly string[];
 }
 
 const isWorkload = (object: KubeObject) =>
@@ -23,71 +25,76 @@ const isWorkload = (object: KubeObject) =>
  *
  * @param pairs all objects of the apply, among them the ConfigMaps that the pods mount
  */
-export function podEffects({ before, after }: Pair, pairs: readonly Pair[]): Effect[] {
+export function listPodEffects({ before, after }: Pair, pairs: readonly Pair[]): Effect[] {
   if (!isWorkload(before) || !isWorkload(after)) return [];
   const templateChanges = differences(before.spec.template, after.spec.template);
   const isReplaced = templateChanges.length > 0;
-  const details = describeAll(templateChanges, pairs);
-  const from = before.spec.replicas ?? 1;
-  const to = after.spec.replicas ?? 1;
+  const details = describeDifferences(templateChanges, pairs);
+  const oldCount = before.spec.replicas ?? 1;
+  const newCount = after.spec.replicas ?? 1;
 
   const effects: Effect[] = [];
   if (after.kind === 'Deployment') {
     const title = objectTitle(after);
-    if (isReplaced) effects.push({ what: `replaced: the pods of ${title}`, details });
-    if (from !== to) effects.push({ what: `scaled: ${title}, ${from} -> ${to}` });
+    if (isReplaced) effects.push({ summary: `replaced: the pods of ${title}`, details });
+    if (oldCount !== newCount)
+      effects.push({ summary: `scaled: ${title}, ${oldCount} -> ${newCount}` });
     return effects;
   }
   const { name } = after.metadata;
-  const kept = podNames(name, 0, Math.min(from, to));
-  const added = podNames(name, from, to);
-  const removed = podNames(name, to, from);
-  if (isReplaced && kept.length > 0) effects.push(replacement(kept, details));
-  if (added.length > 0) effects.push({ what: `added: ${added.join(', ')}` });
-  if (removed.length > 0) effects.push({ what: `removed: ${removed.join(', ')}` });
+  const kept = podNames(name, 0, Math.min(oldCount, newCount));
+  const added = podNames(name, oldCount, newCount);
+  const removed = podNames(name, newCount, oldCount);
+  if (isReplaced && kept.length > 0) effects.push(replacementEffect(kept, details));
+  if (added.length > 0) effects.push({ summary: `added: ${added.join(', ')}` });
+  if (removed.length > 0) effects.push({ summary: `removed: ${removed.join(', ')}` });
   return effects;
 }
 
-function replacement(members: readonly string[], details: Effect['details']): Effect {
-  return { what: `replaced: ${members.join(', ')}`, details, replaces: members };
+function replacementEffect(members: readonly string[], details: Effect['details']): Effect {
+  return { summary: `replaced: ${members.join(', ')}`, details, replacedMembers: members };
 }
 
-/** Lists the members that are replaced for the same reasons together. */
+/** Merges the effects that replace members for the same reasons, such as those of all shards. */
 export function joinReplacements(effects: readonly Effect[]): Effect[] {
   const joined: Effect[] = [];
   for (const effect of effects) {
-    if (effect.replaces === undefined) {
+    if (effect.replacedMembers === undefined) {
       joined.push(effect);
       continue;
     }
-    const hasSameReasons = ({ replaces, details }: Effect) =>
-      replaces !== undefined && isDeepStrictEqual(details, effect.details);
+    const hasSameReasons = ({ replacedMembers, details }: Effect) =>
+      replacedMembers !== undefined && isDeepStrictEqual(details, effect.details);
     if (joined.some(hasSameReasons)) continue;
-    const members = effects.filter(hasSameReasons).flatMap(({ replaces = [] }) => replaces);
-    joined.push(replacement(members, effect.details));
+    const members = effects
+      .filter(hasSameReasons)
+      .flatMap(({ replacedMembers = [] }) => replacedMembers);
+    joined.push(replacementEffect(members, effect.details));
   }
   return joined;
 }
 
 /** An object's changes that do not replace pods. */
-export function objectEffects(pair: Pair, pairs: readonly Pair[]): Effect[] {
+export function listObjectEffects(pair: Pair, pairs: readonly Pair[]): Effect[] {
   const { before, after } = pair;
-  const immutable = immutableChanges(pair).flatMap((change) => describeAll([change], pairs));
-  const mutableChanges = differences(
-    remainingFields(before),
-    remainingFields(withImmutableFields(after, before)),
+  const immutable = immutableChanges(pair).flatMap((change) =>
+    describeDifferences([change], pairs),
   );
-  // A versioned ConfigMap is reported with the pods that mount it.
+  const mutableChanges = differences(
+    comparedFields(before),
+    comparedFields(withImmutableFields(after, before)),
+  );
+  // A ConfigMap with a hash in its name is reported with the pods that mount it, and not here.
   const files = isHashedConfigMap(after) ? [] : describeConfigMap(pair);
-  const details = [...immutable, ...describeAll(mutableChanges, pairs), ...files];
-  return details.length === 0 ? [] : [{ what: objectTitle(after), details }];
+  const details = [...immutable, ...describeDifferences(mutableChanges, pairs), ...files];
+  return details.length === 0 ? [] : [{ summary: objectTitle(after), details }];
 }
 
-/** The fields that only repeat what the image, the files and other fields show. */
+/** The fields that change only together with others, and so would add nothing to the output. */
 const DERIVED_FIELDS = ['labels.app.kubernetes.io/version', DESCRIPTOR_ANNOTATION];
 
-/** One line per difference. A ConfigMap's new name is replaced with the changes to its files. */
-function describeAll(changes: readonly Difference[], pairs: readonly Pair[]): string[] {
+/** One line per difference. For a renamed ConfigMap, it shows the changes to its files instead. */
+function describeDifferences(changes: readonly Difference[], pairs: readonly Pair[]): string[] {
   const lines = changes
     .filter(({ path }) => !DERIVED_FIELDS.some((field) => path.endsWith(field)))
     .flatMap((change) => {
@@ -126,8 +133,11 @@ const isFromManifest = (key: string) => !TOOL_KEYS.some((pattern) => pattern.tes
 const omitFields = (fields: object, names: readonly string[]) =>
   pickFields(fields, (name) => !names.includes(name));
 
-/** An object without its pods and files, which are described separately, and its server state. */
-function remainingFields(object: KubeObject): object {
+/**
+ * The fields that `listObjectEffects` compares one by one. It leaves out what the API server sets,
+ * and what is described separately: the pod template, the replicas and a ConfigMap's files.
+ */
+function comparedFields(object: KubeObject): object {
   const fields = {
     ...omitFields(object, ['apiVersion', 'kind', 'metadata', 'status', 'data']),
     labels: pickFields(object.metadata.labels, isFromManifest),

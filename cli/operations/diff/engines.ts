@@ -17,15 +17,17 @@ export function losesCommands({ before, after }: Change): boolean {
   // Valkey began as Redis 7.2, so the versions of both families are comparable.
   const from = parseVersion(before);
   const to = parseVersion(after);
-  return to.major === from.major ? to.minor < from.minor : to.major < from.major;
+  if (to.major !== from.major) return to.major < from.major;
+  return to.minor < from.minor;
 }
 
 const isRedis8 = (release: RenderedRelease) =>
   release.engine.family === 'redis' && parseVersion(release).major >= 8;
 
 /**
- * Whether HINCRBYFLOAT writes can be lost, because older engines skip those of a Redis 8 master.
- * In an upgrade, a full sync repairs each such replica when its pod is replaced.
+ * Whether HINCRBYFLOAT writes can be lost. A replica with an older engine skips them if its master
+ * runs Redis 8. In an upgrade to Redis 8, that is harmless if the replica's new pod
+ * does a full sync.
  */
 export function losesHincrbyfloat(change: Change): boolean {
   if (!differs(change, isRedis8)) return false;

@@ -11,12 +11,17 @@ import { type Change, hasAuth, hasTls, type Topology } from '../../topology';
 /** The titles of the objects that would let clients reach pods that are less protected. */
 export function findExposures(change: Change): string[] {
   const { before, after, topology } = change;
-  const exposingOldPods = isLessProtected(before, after, topology) ? newlyOpened(change) : [];
-  const exposingNewPods = isLessProtected(after, before, topology) ? stillOpen(change) : [];
-  return [...exposingOldPods, ...exposingNewPods].map(objectTitle);
+  const addsProtection = isLessProtected(before, after, topology);
+  const removesProtection = isLessProtected(after, before, topology);
+  const objects: KubeObject[] = [];
+  // New clients could reach the old pods, which still lack the protection.
+  if (addsProtection) objects.push(...findNewlyOpened(change));
+  // Old clients could reach the new pods, which no longer have the protection.
+  if (removesProtection) objects.push(...findStillOpen(change));
+  return objects.map(objectTitle);
 }
 
-/** Whether a release has each protection. The order is the same for all releases of a topology. */
+/** One flag for each protection, such as a password or TLS. Two lists are compared by index. */
 const listProtections = (release: RenderedRelease, topology: Topology) => [
   hasAuth(release),
   hasTls(release),
@@ -36,18 +41,19 @@ function isLessProtected(
 }
 
 /** The objects whose addition, removal or change admits more clients. */
-function newlyOpened({ before, after, topology }: Change): KubeObject[] {
+function findNewlyOpened({ before, after, topology }: Change): KubeObject[] {
   const added = subtractObjects(after.objects, before.objects);
   const removed = subtractObjects(before.objects, after.objects);
-  const removedProtection = after.find('NetworkPolicy') ? [] : filterKind(removed, 'NetworkPolicy');
+  const hasPolicy = after.find('NetworkPolicy') !== undefined;
+  const removedPolicies = hasPolicy ? [] : filterKind(removed, 'NetworkPolicy');
   const widened = pairObjects(before.objects, after.objects)
     .filter((pair) => admitsMore(pair.after, pair.before, topology))
     .map((pair) => pair.after);
-  return [...added.filter(isExternalService), ...removedProtection, ...widened];
+  return [...added.filter(isExternalService), ...removedPolicies, ...widened];
 }
 
-/** The removed objects that admit more clients. They are deleted only after the rollout. */
-function stillOpen({ before, after, topology }: Change): KubeObject[] {
+/** The removed objects that admit more clients than the new ones. They outlast the rollout. */
+function findStillOpen({ before, after, topology }: Change): KubeObject[] {
   const policies = filterKind(after.objects, 'NetworkPolicy');
   const admitsMoreThanPolicies = (object: KubeObject) =>
     policies.length > 0 && policies.every((policy) => admitsMore(object, policy, topology));
@@ -60,9 +66,10 @@ function stillOpen({ before, after, topology }: Change): KubeObject[] {
 function admitsMore(object: KubeObject, reference: KubeObject, topology: Topology): boolean {
   if (isExternalService(object))
     return !isDeepStrictEqual(accessSettings(object), accessSettings(reference));
-  const knownPeers = allowedPeers(reference, topology);
-  const isKnown = (peer: NetworkPolicyPeer) => knownPeers.some((known) => covers(known, peer));
-  return !allowedPeers(object, topology).every(isKnown);
+  const referencePeers = allowedPeers(reference, topology);
+  const isCovered = (peer: NetworkPolicyPeer) =>
+    referencePeers.some((outer) => covers(outer, peer));
+  return !allowedPeers(object, topology).every(isCovered);
 }
 
 function isExternalService(object: KubeObject): boolean {
@@ -87,7 +94,7 @@ function accessSettings(object: KubeObject): object | undefined {
   return { type, externalIPs, loadBalancerClass, loadBalancerSourceRanges, annotations };
 }
 
-/** What a rule without `from` allows. */
+/** A rule without `from` allows any peer. */
 const ANY_PEER: NetworkPolicyPeer = {};
 
 /** The peers that a NetworkPolicy lets connect to the servers, except the release's own pods. */

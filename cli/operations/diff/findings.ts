@@ -1,16 +1,17 @@
-// Facts about a change, from which the table of changes chooses its rows and their steps.
+// Questions about a change to a release. The table of changes (table.ts) asks them to recognize
+// each kind of change, and its steps (steps.ts) to find the objects that they act on.
 
 import { filterKind, type KubeObject, pairObjects } from '../../kube';
 import { isSameKey, type RenderedRelease, type SecretKey } from '../../release';
 import type { Change } from '../../topology';
-import { immutableChanges, sizeChange } from './immutable';
+import { immutableChanges, volumeGrowth } from './immutable';
 
 /** The objects of one kind that exist both before and after a change. */
 const keptObjects = <Kind extends KubeObject['kind']>(change: Change, kind: Kind) =>
   pairObjects(filterKind(change.before.objects, kind), filterKind(change.after.objects, kind));
 
 /** The paths of the immutable fields that change in the objects of one kind. */
-const rejectedPaths = (change: Change, kind: KubeObject['kind']) =>
+const changedImmutablePaths = (change: Change, kind: KubeObject['kind']) =>
   keptObjects(change, kind)
     .flatMap(immutableChanges)
     .map(({ path }) => path);
@@ -18,20 +19,23 @@ const rejectedPaths = (change: Change, kind: KubeObject['kind']) =>
 const isInClaimTemplate = (path: string) => path.startsWith('volumeClaimTemplates');
 
 export const enlargesVolumes = ({ before, after }: Change) =>
-  sizeChange(before.statefulSet, after.statefulSet) > 0;
+  volumeGrowth(before.statefulSet, after.statefulSet) > 0;
 
 /** Whether the PVC template changes in any other way than to a larger size. */
 export function needsNewVolumes(change: Change): boolean {
   const isLargerSize = (path: string) =>
     path.endsWith('.requests.storage') && enlargesVolumes(change);
-  return rejectedPaths(change, 'StatefulSet').some(
+  return changedImmutablePaths(change, 'StatefulSet').some(
     (path) => isInClaimTemplate(path) && !isLargerSize(path),
   );
 }
 
 /** Whether a workload's selector changes, or another immutable field outside its PVC template. */
 export function changesSelector(change: Change): boolean {
-  const paths = [...rejectedPaths(change, 'StatefulSet'), ...rejectedPaths(change, 'Deployment')];
+  const paths = [
+    ...changedImmutablePaths(change, 'StatefulSet'),
+    ...changedImmutablePaths(change, 'Deployment'),
+  ];
   return paths.some((path) => !isInClaimTemplate(path));
 }
 
@@ -42,7 +46,7 @@ export const changedJobs = (change: Change) =>
     .map(({ after }) => after);
 
 /** The load balancers that must be recreated, because their class changes. */
-export const reclassedServices = (change: Change) =>
+export const servicesWithNewClass = (change: Change) =>
   keptObjects(change, 'Service')
     .filter(
       ({ before, after }) =>
@@ -65,12 +69,12 @@ interface PasswordMove {
   readonly to: SecretKey;
 }
 
-/** The existing users' passwords that move to another Secret or key. */
+/** The passwords of existing users that move to another Secret or key, in the same auth mode. */
 export function movedPasswords({ before, after }: Change): PasswordMove[] {
   if (before.descriptor.auth !== after.descriptor.auth) return [];
   const moves: PasswordMove[] = [];
   for (const [user, to] of after.passwords) {
-    // This user shares the password of `default`.
+    // The internal user `members` has no password of its own. It uses that of `default`.
     if (user === 'members') continue;
     const from = before.passwords.get(user);
     if (from !== undefined && !isSameKey(from, to)) moves.push({ from, to });
@@ -78,15 +82,15 @@ export function movedPasswords({ before, after }: Change): PasswordMove[] {
   return moves;
 }
 
-/** The users whose new key was another user's, and so still holds that user's password. */
-export function reusedPasswords(change: Change): string[] {
+/** The users who get a Secret key that still holds the password of its previous user. */
+export function usersWithReusedKey(change: Change): string[] {
   const vacatedKeys = movedPasswords(change).map(({ from }) => from);
   return [...change.after.passwords]
     .filter(([, key]) => includesKey(vacatedKeys, key))
     .map(([user]) => user);
 }
 
-/** The keys that only the new pods need, unless the cluster is known to have them. */
+/** The Secret keys that the new pods need, and that are not known to exist yet. */
 export function missingSecrets(change: Change): SecretKey[] {
   const { before, after, live } = change;
   const copied = movedPasswords(change).map(({ to }) => to);
@@ -97,7 +101,7 @@ export function missingSecrets(change: Change): SecretKey[] {
 const includesKey = (keys: readonly SecretKey[], wanted: SecretKey) =>
   keys.some((key) => isSameKey(key, wanted));
 
-/** The limits up to which a server stores a value compactly, with the default of all engines. */
+/** The directives that limit the size of compactly stored values, and their defaults. */
 const COMPACT_LIMITS = {
   'hash-max-listpack-entries': 512,
   'hash-max-listpack-value': 64,
@@ -113,9 +117,12 @@ function compactLimit({ conf }: RenderedRelease, directive: string): number | un
   return conf.number(directive, legacyName);
 }
 
-/** How many nodes at each end of a list stay uncompressed. The default, 0, means all of them. */
-const uncompressedDepth = ({ conf }: RenderedRelease) =>
-  conf.number('list-compress-depth') || Infinity;
+/** How many nodes at each end of a list stay uncompressed. */
+function uncompressedDepth({ conf }: RenderedRelease): number {
+  const depth = conf.number('list-compress-depth') ?? 0;
+  // A depth of 0 turns compression off.
+  return depth > 0 ? depth : Infinity;
+}
 
 /** The directives whose change makes the same data take more memory once a server reloads it. */
 export function lessCompactEncodings({ before, after }: Change): string[] {
@@ -130,8 +137,8 @@ export function lessCompactEncodings({ before, after }: Change): string[] {
 }
 
 /**
- * Whether a replaced replica continues from its snapshot, instead of copying all data from the
- * master. If its old pod could not apply a write of an updated master, that write stays lost.
+ * Whether a replica's new pod continues from its snapshot, instead of copying all data from the
+ * master. Without that full sync, nothing repairs the writes that its old pod has skipped.
  */
 export function skipsFullSync({ before, after }: Change): boolean {
   const usesAof = before.conf.persistence === 'aof' || after.conf.persistence === 'aof';
@@ -148,7 +155,7 @@ function disabledWriteCommands({ conf }: RenderedRelease): string[] {
     .filter((command) => command !== undefined);
 }
 
-/** The write commands that some members would accept, and that others could not replay. */
+/** The write commands that are disabled or enabled, if members could disagree on the data. */
 export function toggledCommands(change: Change): string[] {
   const disabledBefore = disabledWriteCommands(change.before);
   const disabledAfter = disabledWriteCommands(change.after);
@@ -167,8 +174,11 @@ function moduleFiles({ conf }: RenderedRelease): string[] {
   });
 }
 
-/** The file names of the modules that only the first release loads. */
-export function modulesOnlyIn(first: RenderedRelease, second: RenderedRelease): string[] {
+/** The file names of the modules that `first` loads, and `second` does not. */
+function modulesOnlyIn(first: RenderedRelease, second: RenderedRelease): string[] {
   const loadedBySecond = moduleFiles(second);
   return moduleFiles(first).filter((file) => !loadedBySecond.includes(file));
 }
+
+export const addedModules = ({ before, after }: Change) => modulesOnlyIn(after, before);
+export const removedModules = ({ before, after }: Change) => modulesOnlyIn(before, after);

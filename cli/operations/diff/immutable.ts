@@ -41,14 +41,14 @@ const mutableSpec = (object: KubeObject) =>
 const immutableSpec = (object: KubeObject) =>
   pickFields(specOf(object), (field) => isImmutable(object, field));
 
-/** NaN unless the object is a StatefulSet with a PVC template. */
+/** The size of each volume. NaN unless the object is a StatefulSet with a PVC template. */
 function volumeBytes(object: KubeObject): number {
   if (object.kind !== 'StatefulSet') return Number.NaN;
   return parseQuantity(requestedSize(object.spec.volumeClaimTemplates?.[0]));
 }
 
-/** By how many bytes a StatefulSet's volumes grow or shrink. Either needs a new StatefulSet. */
-export function sizeChange(before: KubeObject, after: KubeObject): number {
+/** By how many bytes a StatefulSet's volumes grow. Negative if they shrink, and 0 without PVCs. */
+export function volumeGrowth(before: KubeObject, after: KubeObject): number {
   const growth = volumeBytes(after) - volumeBytes(before);
   return Number.isNaN(growth) ? 0 : growth;
 }
@@ -66,14 +66,18 @@ export function immutableChanges({ before, after }: Pair): Difference[] {
   return compareImmutableFields(before, after).filter(({ path }) => !path.endsWith('.status'));
 }
 
-/** The API server adds defaults and labels to a Job, which are not changes. */
+/**
+ * The API server adds defaults and labels to a Job. So that they do not show up as changes, this
+ * compares with the last applied manifest, if kubectl has recorded one.
+ */
 function jobChanges(before: KubeObject, after: KubeObject): Difference[] {
   const record = lastApplied(before);
-  const applied: KubeObject = record ? JSON.parse(record) : before;
-  const changes = compareImmutableFields(applied, after);
-  const isFromServer = applied.metadata.uid !== undefined;
-  // Without the applied manifest, a removed field looks the same as one that the server has added.
-  return isFromServer ? changes.filter((change) => change.after !== undefined) : changes;
+  const baseline: KubeObject = record ? JSON.parse(record) : before;
+  const changes = compareImmutableFields(baseline, after);
+  const hasServerDefaults = baseline.metadata.uid !== undefined;
+  if (!hasServerDefaults) return changes;
+  // A field that the new manifest lacks may be one of those defaults, so ignore all removals.
+  return changes.filter((change) => change.after !== undefined);
 }
 
 function compareImmutableFields(before: KubeObject, after: KubeObject): Difference[] {

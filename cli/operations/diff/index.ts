@@ -1,7 +1,7 @@
 export * from './cluster';
 export * from './compare';
 export { differences } from './differences';
-export { sizeChange } from './immutable';
+export { volumeGrowth } from './immutable';
 export * from './manifest-file';
 export * from './plan';
 export * from './running';

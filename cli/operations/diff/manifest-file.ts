@@ -8,7 +8,7 @@ import { readInput } from '../../files';
 import { hasReleaseLabel, type KubeObject, objectTitle } from '../../kube';
 import { parseDocuments, readReleases, YamlFileError } from '../../release-file';
 
-/** How the YAML parser names such a file in its errors, and how large it may be. */
+/** How the YAML parser names a manifest file in its errors, and how large one may be. */
 const MANIFEST_FORMAT = {
   kind: 'a manifest file',
   empty: 'the file has no manifests',
@@ -21,7 +21,7 @@ const API_VERSION_LINE = /^apiVersion:|^\s*\{?\s*"apiVersion":/m;
 /** The files that `kubectl apply` reads from a directory. */
 const MANIFEST_EXTENSION = /\.(yaml|yml|json)$/;
 
-/** What cdk8s writes beside the manifests with `recordConstructMetadata`. */
+/** The file that cdk8s writes beside the manifests with `recordConstructMetadata`. */
 const CONSTRUCT_METADATA = 'construct-metadata.json';
 
 interface InputFile {
@@ -35,7 +35,7 @@ export interface Manifests {
   readonly manifests: KubeObject[];
   /** All other objects. */
   readonly others: KubeObject[];
-  /** For release files, the YAML of each release, in the order of the manifests. */
+  /** The YAML of each release, in the order of the manifests. Empty unless from release files. */
   readonly sources: string[];
   readonly warnings: string[];
 }
@@ -52,8 +52,10 @@ export function isDirectory(path: string): boolean {
  */
 export function readManifests(path: string, namespace: string | undefined): Manifests {
   const files = isDirectory(path) ? readDirectory(path) : [{ path, text: readInput(path) }];
-  if (files.some(hasManifests))
-    return { ...splitObjects(path, parseFiles(files), namespace), sources: [], warnings: [] };
+  if (files.some(hasManifests)) {
+    const objects = parseFiles(files);
+    return { ...splitObjects(path, objects, namespace), sources: [], warnings: [] };
+  }
 
   const app = new App();
   const releases = files.flatMap((file) => readReleases(file.text, file.path, app));
@@ -92,7 +94,7 @@ function readDirectory(directory: string): InputFile[] {
   return files;
 }
 
-/** In the order of their names, in which cdk8s puts a chart after those that it depends on. */
+/** Sorted by name, because cdk8s numbers the files so that a chart follows its dependencies. */
 function listFiles(directory: string): string[] {
   const entries = readdirSync(directory, { withFileTypes: true })
     .filter(({ name }) => !name.startsWith('.') && name !== 'node_modules')
@@ -116,36 +118,42 @@ function parseFiles(files: readonly InputFile[]): KubeObject[] {
   checkDeclaredOnce(parsed);
   const objects = parsed.flatMap((file) => file.objects);
   const isFilePerObject = parsed.every((file) => file.objects.length === 1);
-  return isFilePerObject ? restoreOrder(objects) : objects;
+  return isFilePerObject ? putWorkloadsLast(objects) : objects;
 }
 
 function parseObjects({ path, text }: InputFile): KubeObject[] {
   const objects = parseDocuments(text, MANIFEST_FORMAT).flatMap(
     ({ content, fault }): KubeObject[] => {
       if (fault) throw new YamlFileError([{ file: path, ...fault }]);
-      // An empty document has no content.
+      // `Object()` turns the null of an empty document into `{}`.
       const { kind, items } = Object(content);
       return kind === 'List' ? items : [content as KubeObject];
     },
   );
-  for (const object of objects.filter(hasReleaseLabel)) {
-    const { name } = object.metadata;
-    if (typeof object.kind !== 'string' || typeof name !== 'string')
-      throw new CommandError(`${path}: an object has no kind or no name`);
-    if (object.kind === 'StatefulSet' && object.spec?.replicas > 1000)
-      throw new CommandError(`${path}: ${name} has ${object.spec.replicas} replicas`);
-  }
+  for (const object of objects.filter(hasReleaseLabel)) checkWellFormed(path, object);
+  // Drop the empty documents.
   return objects.filter(Boolean);
 }
 
-/** @throws CommandError if two files declare an object of a release, as when one is outdated */
+/** Far more than any release has. A comparison lists every pod by name. */
+const MAX_REPLICAS = 1000;
+
+function checkWellFormed(path: string, object: KubeObject): void {
+  const { name } = object.metadata;
+  if (typeof object.kind !== 'string' || typeof name !== 'string')
+    throw new CommandError(`${path}: an object has no kind or no name`);
+  if (object.kind === 'StatefulSet' && object.spec?.replicas > MAX_REPLICAS)
+    throw new CommandError(`${path}: ${name} has ${object.spec.replicas} replicas`);
+}
+
+/** @throws CommandError if two files declare the same object of a release */
 function checkDeclaredOnce(files: readonly { path: string; objects: KubeObject[] }[]): void {
   const declaredIn = new Map<string, string>();
   for (const { path, objects } of files) {
     for (const object of objects.filter(hasReleaseLabel)) {
       const key = `${object.metadata.namespace} ${objectTitle(object)}`;
-      const earlierPath = declaredIn.get(key) ?? path;
-      if (earlierPath !== path)
+      const earlierPath = declaredIn.get(key);
+      if (earlierPath !== undefined && earlierPath !== path)
         throw new CommandError(
           `${earlierPath} and ${path} both have the ${objectTitle(object)}; delete the file ` +
             'that is outdated',
@@ -158,17 +166,17 @@ function checkDeclaredOnce(files: readonly { path: string; objects: KubeObject[]
 const WORKLOAD_KINDS = ['StatefulSet', 'Deployment', 'Job', 'CronJob'];
 
 /**
- * With a file for each object, the order of synth is lost. The workloads go last again, because a
- * container gets environment variables only for the Services that exist when it starts.
+ * Synth puts the workloads last, because a container gets environment variables only for the
+ * Services that exist when it starts. With one file per object, that order must be restored.
  */
-function restoreOrder(objects: readonly KubeObject[]): KubeObject[] {
+function putWorkloadsLast(objects: readonly KubeObject[]): KubeObject[] {
   const isWorkload = ({ kind }: KubeObject) => WORKLOAD_KINDS.includes(kind);
   const nameOf = (object: KubeObject) => String(object.metadata?.name);
   const byName = [...objects].sort((left, right) => compareNames(nameOf(left), nameOf(right)));
   return [...byName.filter((object) => !isWorkload(object)), ...byName.filter(isWorkload)];
 }
 
-/** Separates the objects of releases from all others. */
+/** Separates the objects of releases from all others, and gives them the default namespace. */
 function splitObjects(path: string, objects: readonly KubeObject[], namespace: string | undefined) {
   const manifests = objects.filter(hasReleaseLabel).map((object) => {
     const metadata = Object.assign({ namespace }, object.metadata);

@@ -1,9 +1,7 @@
 // Whether the data of a running release still fits after a change to its memory.
 
 import type { RenderedRelease } from '../../release';
-import { type Change, HEADROOM, type MemoryFit } from '../../topology';
-
-const maxmemory = ({ conf }: RenderedRelease) => conf.number('maxmemory') || Infinity;
+import { type Change, HEADROOM, type MemoryFit, maxmemory } from '../../topology';
 
 /** The size of the replication backlog, which a server allocates only once it has a replica. */
 function backlogSize({ conf, members }: RenderedRelease): number {
@@ -14,7 +12,6 @@ function backlogSize({ conf, members }: RenderedRelease): number {
 const backlogGrowth = ({ before, after }: Change) =>
   Math.max(backlogSize(after) - backlogSize(before), 0);
 
-/** Whether the data fits. A change that leaves it at least as much room counts as `unchanged`. */
 export function memoryFit(change: Change): MemoryFit {
   const { before, after, live } = change;
   // The backlog counts toward `maxmemory`, so a larger one displaces data as it fills.
@@ -26,7 +23,7 @@ export function memoryFit(change: Change): MemoryFit {
 
 const mebibytes = (size: number) => `${Math.round(size / 2 ** 20)} MiB`;
 
-/** The new limit, next to the memory in use if that is known, and to the old limit otherwise. */
+/** `90 MiB in use, maxmemory 128 MiB`. If the usage is unknown, `maxmemory 256 MiB -> 128 MiB`. */
 export function describeMemoryChange(change: Change): string {
   const { before, after, live } = change;
   const growth = backlogGrowth(change);

@@ -1,4 +1,6 @@
-// Looks up a change in the table of changes, for its verdict and its steps.
+// Plans a change to a release with the table of changes in table.ts. Each row of that table
+// describes one kind of change. The rows that match decide whether the change is possible (its
+// verdict), and which steps it needs.
 
 import {
   filterDeclared,
@@ -10,42 +12,47 @@ import {
   subtractObjects,
 } from '../../kube';
 import { listReleases, type RenderedRelease } from '../../release';
-import { type Change, type Row, selectTopology } from '../../topology';
-import { type Effect, joinReplacements, objectEffects, podEffects } from './effects';
+import { type Change, type LiveState, type Row, selectTopology } from '../../topology';
+import { type Effect, joinReplacements, listObjectEffects, listPodEffects } from './effects';
 import { joinSteps, listSteps, resolveSteps, type Step } from './steps';
 import { listRows } from './table';
 
 const WORST_FIRST = ['impossible', 'steps', 'rolls'] as const;
 
-/** `rolls` means that an apply with its rolling update is enough, and `steps` that it is not. */
+/**
+ * - `rolls`: an apply, with its rolling update, is enough.
+ * - `steps`: the change needs extra steps before or after the apply.
+ * - `impossible`: no steps make the change safe.
+ */
 export type Verdict = (typeof WORST_FIRST)[number];
 
-export function rowVerdict({ instead, steps }: Row): Verdict {
-  if (instead) return 'impossible';
-  return steps ? 'steps' : 'rolls';
+export function rowVerdict({ alternative, steps }: Row): Verdict {
+  // Only the row of an impossible change suggests an alternative.
+  if (alternative !== undefined) return 'impossible';
+  return steps === undefined ? 'rolls' : 'steps';
 }
 
-const rank = (verdict: Verdict) => WORST_FIRST.indexOf(verdict);
+/** For sorting, with the worst verdict first. */
+const compareVerdicts = (a: Verdict, b: Verdict) => WORST_FIRST.indexOf(a) - WORST_FIRST.indexOf(b);
 
-/** A row that applies to a change. */
-interface Match extends Row {
-  /** What the row's `describe` says about the change. */
+/** A row that matches a change. */
+export interface MatchedRow extends Row {
+  /** The specifics of this change, such as `3 -> 5`. */
   readonly detail?: string;
 }
 
-function matchRows(rows: readonly Row[], change: Change): Match[] {
+function matchRows(rows: readonly Row[], change: Change): MatchedRow[] {
   return rows
     .filter((row) => row.when?.(change))
     .map((row) => ({ ...row, detail: row.describe?.(change) }));
 }
 
-/** Each row once, worst first. */
-function joinRows(rows: readonly Match[]): Match[] {
-  const unique: Match[] = [];
+function uniqueRowsWorstFirst(rows: readonly MatchedRow[]): MatchedRow[] {
+  const unique: MatchedRow[] = [];
   for (const row of rows) {
     if (!unique.some(({ id }) => id === row.id)) unique.push(row);
   }
-  return unique.sort((a, b) => rank(rowVerdict(a)) - rank(rowVerdict(b)));
+  return unique.sort((a, b) => compareVerdicts(rowVerdict(a), rowVerdict(b)));
 }
 
 /** What it takes to make a change to one installed release. */
@@ -54,7 +61,7 @@ export interface Plan {
   /** The worst verdict of the rows. */
   readonly verdict: Verdict;
   /** Worst first. */
-  readonly rows: readonly Match[];
+  readonly rows: readonly MatchedRow[];
   /** Empty if the change is impossible. */
   readonly steps: readonly Step[];
 }
@@ -63,14 +70,17 @@ export const restartsAll = ({ steps }: Plan) => steps.some(({ id }) => id === 'r
 
 /** The effects of applying changed manifests to installed releases. */
 export interface Changes {
+  /** One for each release that is already installed. */
   readonly plans: readonly Plan[];
-  readonly pods: readonly Effect[];
-  readonly objects: readonly Effect[];
+  /** The pods that are replaced, added or removed. */
+  readonly podEffects: readonly Effect[];
+  /** The changes to existing objects that replace no pod. */
+  readonly objectEffects: readonly Effect[];
   readonly added: readonly KubeObject[];
   /** Objects of another owner, such as a Helm chart, that the manifests overwrite. */
-  readonly taken: readonly KubeObject[];
+  readonly takenOver: readonly KubeObject[];
   /** Objects that are no longer in the manifests, but that no step deletes. */
-  readonly left: readonly KubeObject[];
+  readonly leftBehind: readonly KubeObject[];
 }
 
 /**
@@ -81,6 +91,7 @@ export interface Changes {
  * @param after the manifests that will be applied
  */
 export function compare(installed: readonly KubeObject[], after: readonly KubeObject[]): Changes {
+  // Old ConfigMaps and the Jobs of a CronJob are on the cluster, but in no manifest.
   const before = filterDeclared(installed);
   const managed = before.filter(hasReleaseLabel);
   const foreign = subtractObjects(before, managed);
@@ -88,11 +99,11 @@ export function compare(installed: readonly KubeObject[], after: readonly KubeOb
   const plans = planReleases(managed, after);
   return {
     plans,
-    pods: joinReplacements(pairs.flatMap((pair) => podEffects(pair, pairs))),
-    objects: pairs.flatMap((pair) => objectEffects(pair, pairs)),
+    podEffects: joinReplacements(pairs.flatMap((pair) => listPodEffects(pair, pairs))),
+    objectEffects: pairs.flatMap((pair) => listObjectEffects(pair, pairs)),
     added: subtractObjects(after, before),
-    taken: pairObjects(foreign, after).map((pair) => pair.after),
-    left: subtractObjects(managed, after).filter((object) => !isDeletedByStep(object, plans)),
+    takenOver: pairObjects(foreign, after).map((pair) => pair.after),
+    leftBehind: subtractObjects(managed, after).filter((object) => !isDeletedByStep(object, plans)),
   };
 }
 
@@ -109,22 +120,43 @@ function isDeletedByStep(object: KubeObject, plans: readonly Plan[]): boolean {
 const findSameRelease = (releases: readonly RenderedRelease[], wanted: RenderedRelease) =>
   releases.find(({ statefulSet }) => isSameRelease(statefulSet, wanted.statefulSet));
 
+/** Manifests say nothing about the running release, such as how much memory it uses. */
+const UNKNOWN_LIVE_STATE: LiveState = {};
+
 /** The plan for each release that exists before and after. */
 function planReleases(before: readonly KubeObject[], after: readonly KubeObject[]): Plan[] {
   const oldReleases = listReleases(before);
   const newReleases = listReleases(after);
-  const removed = oldReleases.filter((release) => !findSameRelease(newReleases, release));
-  const added = newReleases.filter((release) => !findSameRelease(oldReleases, release));
-  return newReleases.flatMap((release) => {
-    // A release that is added while another one is removed counts as renamed.
-    const earlier = findSameRelease(oldReleases, release) ?? removed.at(added.indexOf(release));
-    if (earlier === undefined) return [];
-    const topology = selectTopology(release.descriptor);
-    return planChange({ before: earlier, after: release, topology, live: {} });
-  });
+  const renamedFrom = guessRenames(oldReleases, newReleases);
+  const plans: Plan[] = [];
+  for (const newRelease of newReleases) {
+    const oldRelease = findSameRelease(oldReleases, newRelease) ?? renamedFrom.get(newRelease);
+    if (oldRelease === undefined) continue;
+    const topology = selectTopology(newRelease.descriptor);
+    plans.push(
+      planChange({ before: oldRelease, after: newRelease, topology, live: UNKNOWN_LIVE_STATE }),
+    );
+  }
+  return plans;
 }
 
-/** One change for each replica group that exists before and after, or else the whole change. */
+/**
+ * Maps each added release to a removed one, in the order of the manifests. Nothing records a
+ * rename, so a release that appears while another one disappears is assumed to be the same.
+ */
+function guessRenames(
+  oldReleases: readonly RenderedRelease[],
+  newReleases: readonly RenderedRelease[],
+): Map<RenderedRelease, RenderedRelease | undefined> {
+  const removed = oldReleases.filter((release) => !findSameRelease(newReleases, release));
+  const added = newReleases.filter((release) => !findSameRelease(oldReleases, release));
+  return new Map(added.map((release, index) => [release, removed.at(index)]));
+}
+
+/**
+ * Splits the change to a release into one change for each replica group (a StatefulSet, such as a
+ * shard) that exists before and after. If there is no such group, returns the change unsplit.
+ */
 export function splitByGroup(change: Change): Change[] {
   const oldGroups = change.before.groups;
   const changes = change.after.groups.flatMap((after) =>
@@ -135,20 +167,23 @@ export function splitByGroup(change: Change): Change[] {
   return changes.length > 0 ? changes : [change];
 }
 
-/** The rows of changes that make the release a new one, so that no other row applies to it. */
-const REPLACEMENT_ROWS = ['name', 'kind'];
+/**
+ * With another name or kind, an apply installs a second release instead of changing the first.
+ * If one of these rows matches, all other rows are therefore irrelevant.
+ */
+const IDENTITY_ROW_IDS = ['name', 'kind'];
 
 export function planChange(change: Change): Plan {
   const table = listRows(change.topology);
-  const replacementRows = table.filter(({ id }) => REPLACEMENT_ROWS.includes(id));
-  const [replacement] = matchRows(replacementRows, change);
-  if (replacement) return { change, verdict: 'impossible', rows: [replacement], steps: [] };
+  const identityRows = table.filter(({ id }) => IDENTITY_ROW_IDS.includes(id));
+  const [identityChange] = matchRows(identityRows, change);
+  if (identityChange) return { change, verdict: 'impossible', rows: [identityChange], steps: [] };
 
   const groups = splitByGroup(change).map((groupChange) => ({
     change: groupChange,
     rows: matchRows(table, groupChange),
   }));
-  const rows = joinRows(groups.flatMap((group) => group.rows));
+  const rows = uniqueRowsWorstFirst(groups.flatMap((group) => group.rows));
   const verdict = rows.length > 0 ? rowVerdict(rows[0]) : 'rolls';
   if (verdict === 'impossible') return { change, verdict, rows, steps: [] };
 
@@ -159,18 +194,21 @@ export function planChange(change: Change): Plan {
   return { change, verdict, rows, steps: joinSteps(change.topology, steps) };
 }
 
-/** Orders plans by their verdicts, and then puts the one with more steps first. */
-const worstFirst = (a: Plan, b: Plan) =>
-  rank(a.verdict) - rank(b.verdict) || b.steps.length - a.steps.length;
+/** For sorting, with the worst verdict first. Of two equal verdicts, more steps come first. */
+function comparePlans(a: Plan, b: Plan): number {
+  if (a.verdict !== b.verdict) return compareVerdicts(a.verdict, b.verdict);
+  return b.steps.length - a.steps.length;
+}
 
-/** The plan for a release whose pods run several revisions, given the plan for each of them. */
+/** During a rollout, pods run several revisions, each with its own plan. This combines them. */
 export function mergePlans(plans: readonly Plan[]): Plan {
-  const sorted = [...plans].sort(worstFirst);
+  const sorted = [...plans].sort(comparePlans);
   const [worst] = sorted;
   if (worst.verdict === 'impossible') return worst;
   const allSteps = sorted.flatMap((plan) => plan.steps);
+  // Each step once, in execution order, from the worst plan that has it.
   const steps = listSteps(worst.change.topology)
     .map(([id]) => allSteps.find((step) => step.id === id))
     .filter((step) => step !== undefined);
-  return { ...worst, rows: joinRows(sorted.flatMap((plan) => plan.rows)), steps };
+  return { ...worst, rows: uniqueRowsWorstFirst(sorted.flatMap((plan) => plan.rows)), steps };
 }

@@ -1,5 +1,6 @@
-// Compares manifests with what actually runs. A StatefulSet shows only the intent of the last
-// apply, which would hide unfinished steps, and make reverting a stuck apply look like a downgrade.
+// Compares manifests with the pods and PVCs that actually exist. A StatefulSet shows only what the
+// last apply intended. Comparing with it would hide the steps that an interrupted apply has left,
+// and would make the revert of a stuck upgrade look like a downgrade.
 
 import {
   filterKind,
@@ -30,12 +31,12 @@ import { memoryFit } from './memory';
 import { type Changes, compare, mergePlans, type Plan, planChange, splitByGroup } from './plan';
 
 /** What is on the cluster for one replica group of a file. */
-export interface Installed {
+export interface GroupOnCluster {
   /** The group as defined in the file. */
   readonly release: RenderedRelease;
   /** Undefined before the first install, or if a run was interrupted while recreating it. */
   readonly set?: StatefulSet;
-  /** At least its pods and PVCs. */
+  /** Includes the group's pods and PVCs, and may include other objects. */
   readonly objects: readonly KubeObject[];
 }
 
@@ -54,14 +55,16 @@ export function isObserved(workload?: Workload): boolean {
  */
 export async function compareWithRunning(
   kubectl: Kubectl,
-  groups: readonly Installed[],
+  groups: readonly GroupOnCluster[],
   before: readonly KubeObject[],
   after: readonly KubeObject[],
 ): Promise<Changes> {
-  const setsByGroup = await Promise.all(groups.map((group) => runningSets(kubectl, group, after)));
+  const setsByGroup = await Promise.all(
+    groups.map((group) => reconstructSets(kubectl, group, after)),
+  );
   const comparisons = compareEachRevision(setsByGroup, before, after);
-  // The output describes the comparison with the most effects on pods.
-  const [largest] = comparisons.sort((a, b) => b.pods.length - a.pods.length);
+  // Only one comparison can be shown, so choose the one with the most effects on pods.
+  const [largest] = comparisons.sort((a, b) => b.podEffects.length - a.podEffects.length);
   const plans = await Promise.all(
     largest.plans.map((_, releaseIndex) => {
       const changes = comparisons.map((comparison) => comparison.plans[releaseIndex].change);
@@ -69,7 +72,7 @@ export async function compareWithRunning(
     }),
   );
   const repairs = groups.flatMap((group) => repairEffects(group, before, after));
-  return { ...largest, pods: [...repairs, ...largest.pods], plans };
+  return { ...largest, podEffects: [...repairs, ...largest.podEffects], plans };
 }
 
 /**
@@ -84,11 +87,12 @@ function compareEachRevision(
 ): Changes[] {
   const revisionCount = Math.max(1, ...setsByGroup.map((sets) => sets.length));
   return Array.from({ length: revisionCount }, (_, revision) => {
-    // A group with fewer revisions than the others takes part with its first one.
+    // If a group runs fewer revisions than the others, use its first revision again.
     const running = setsByGroup
       .filter((sets) => sets.length > 0)
       .map((sets) => sets[revision] ?? sets[0]);
-    return compare([...running, ...subtractObjects(before, running)], after);
+    const otherObjects = subtractObjects(before, running);
+    return compare([...running, ...otherObjects], after);
   });
 }
 
@@ -101,9 +105,9 @@ async function planForAllRevisions(kubectl: Kubectl, changes: readonly Change[])
   return mergePlans(await Promise.all(plans));
 }
 
-/** The pods that an unfinished update has left unready, and how they change now. */
+/** Reports the pods at which an earlier update is stuck, and what this apply changes in them. */
 function repairEffects(
-  { release, set, objects }: Installed,
+  { release, set, objects }: GroupOnCluster,
   before: readonly KubeObject[],
   after: readonly KubeObject[],
 ): Effect[] {
@@ -114,13 +118,15 @@ function repairEffects(
   const isUpdating =
     currentRevision !== updateRevision || pods.some((pod) => podRevision(pod) !== updateRevision);
   if (!isUpdating || stuck.length === 0) return [];
-  const what = `repaired: ${objectNames(stuck)}, where an earlier update is stuck`;
-  return compare(before, after)
-    .pods.filter(({ replaces }) => replaces?.includes(stuck[0].metadata.name))
-    .map(({ details }) => ({ what, details }));
+  const summary = `repaired: ${objectNames(stuck)}, where an earlier update is stuck`;
+  // The stuck pods run the StatefulSet's latest template, so compare with that.
+  const { podEffects } = compare(before, after);
+  return podEffects
+    .filter(({ replacedMembers }) => replacedMembers?.includes(stuck[0].metadata.name))
+    .map(({ details }) => ({ summary, details }));
 }
 
-/** Reads what the manifests leave open about a change, as far as the user's permissions allow. */
+/** Reads the facts that no manifest shows, as far as the user's permissions allow. */
 async function readLiveState(kubectl: Kubectl, change: Change): Promise<LiveState> {
   const usedMemory = await readUsedMemory(kubectl, change);
   const secrets = await filterExistingKeys(kubectl, missingSecrets(change));
@@ -128,7 +134,7 @@ async function readLiveState(kubectl: Kubectl, change: Change): Promise<LiveStat
   return { usedMemory, secrets, ...topologyState };
 }
 
-/** The memory in use in the fullest member, among the groups that are left with less. */
+/** The highest memory usage of a member, in the groups whose memory the change reduces. */
 async function readUsedMemory(kubectl: Kubectl, change: Change): Promise<number | undefined> {
   const pods = splitByGroup(change)
     .filter((groupChange) => memoryFit(groupChange) === 'unknown')
@@ -149,39 +155,47 @@ async function filterExistingKeys(kubectl: Kubectl, keys: readonly SecretKey[]) 
   for (const wanted of keys) {
     const storedKeys = await kubectl.secretKeys(wanted.secret).catch(ignoreFailure());
     if (!storedKeys) continue;
-    if (wanted.key === undefined || storedKeys.includes(wanted.key)) existing.push(wanted);
+    const isWholeSecret = wanted.key === undefined;
+    if (isWholeSecret || storedKeys.includes(wanted.key)) existing.push(wanted);
   }
   return existing;
 }
 
-/** For each running revision of a group, the StatefulSet that would describe it. */
-async function runningSets(
+/** Builds a StatefulSet for each revision that a group runs, from its actual pods and PVCs. */
+async function reconstructSets(
   kubectl: Kubectl,
-  installed: Installed,
+  installed: GroupOnCluster,
   after: readonly KubeObject[],
 ): Promise<StatefulSet[]> {
   const { release, set, objects } = installed;
   const pods = release.filterPods(objects);
   // If the cluster has no StatefulSet, the result of the dry run stands in for it.
-  const base =
-    set ?? pairObjects(filterKind(after, 'StatefulSet'), [release.statefulSet])[0].before;
+  const base = set ?? findDryRunResult(release, after);
   const claimTemplates = runningClaimTemplates(installed, base);
   const replicas = set?.spec.replicas ?? Math.max(pods.length, release.members);
-  const templates = await runningPodTemplates(kubectl.in(release.namespace), installed, pods);
+  const templates = await readRunningTemplates(kubectl.in(release.namespace), installed, pods);
   return templates.map((template) => {
+    // Without the StatefulSet, `claimTemplates` may come from the new manifests. A pod that defines
+    // the volume `data` itself uses an emptyDir, and so had no PVC template.
     const hasEmptyDir = template.spec.volumes?.some(({ name }) => name === 'data');
-    const volumeClaimTemplates = hasEmptyDir && !set ? undefined : claimTemplates;
+    const volumeClaimTemplates = set === undefined && hasEmptyDir ? undefined : claimTemplates;
     return { ...base, spec: { ...base.spec, replicas, template, volumeClaimTemplates } };
   });
 }
 
+function findDryRunResult(release: RenderedRelease, after: readonly KubeObject[]): StatefulSet {
+  const [{ before: result }] = pairObjects(filterKind(after, 'StatefulSet'), [release.statefulSet]);
+  return result;
+}
+
 /** The PVC templates, with the size of the smallest PVC, so that an unfinished expansion shows. */
-function runningClaimTemplates({ release, set, objects }: Installed, base: StatefulSet) {
+function runningClaimTemplates({ release, set, objects }: GroupOnCluster, base: StatefulSet) {
   const claims = release.filterClaims(objects);
   const usedClaims = claims.filter((claim) => release.usesClaim(claim));
-  // Without the StatefulSet, only the PVCs show that the file has dropped a PVC template.
-  const inferredTemplates =
-    !set && claims.length > 0 ? [{ ...claims[0], metadata: { name: 'data' } }] : undefined;
+  // If the StatefulSet is gone and the new manifests have no PVC template, only the PVCs show that
+  // there was one.
+  const canInfer = set === undefined && claims.length > 0;
+  const inferredTemplates = canInfer ? [{ ...claims[0], metadata: { name: 'data' } }] : undefined;
   const templates = base.spec.volumeClaimTemplates ?? inferredTemplates;
   return templates?.map((template) => {
     const sizes = [template, ...usedClaims].map(requestedSize);
@@ -191,30 +205,32 @@ function runningClaimTemplates({ release, set, objects }: Installed, base: State
   });
 }
 
-async function runningPodTemplates(
+/** The pod template of each running revision. If none is found, that of the StatefulSet. */
+async function readRunningTemplates(
   kubectl: Kubectl,
-  { release, set }: Installed,
+  { release, set }: GroupOnCluster,
   pods: readonly Pod[],
 ): Promise<PodTemplate[]> {
   const names = runningRevisionNames(pods, set);
-  const declared = set ? [set.spec.template] : [];
-  const isDeclared = (name?: string) => name === set?.status?.updateRevision && isObserved(set);
-  if (names.every(isDeclared)) return declared;
+  const latestTemplates = set ? [set.spec.template] : [];
+  const isLatest = (name?: string) => name === set?.status?.updateRevision && isObserved(set);
+  if (names.every(isLatest)) return latestTemplates;
   const revisions = await kubectl.list('controllerrevisions.apps', releaseSelector(release.name));
   const templates = revisions
     .filter(({ metadata }) => names.includes(metadata.name))
     .map(({ data }) => data.spec.template)
     // This drops the field `$patch`, which the template of a ControllerRevision also has.
     .map(({ metadata, spec }) => ({ metadata, spec }));
-  return templates.length > 0 ? templates : declared;
+  return templates.length > 0 ? templates : latestTemplates;
 }
 
 /** The names of the ControllerRevisions that have served, or still serve, the group's data. */
 function runningRevisionNames(pods: readonly Pod[], set?: StatefulSet): (string | undefined)[] {
   const currentRevision = set?.status?.currentRevision;
-  // A single-member release has no ready pod left if the new one cannot start.
-  const areAllPending = pods.length > 0 && pods.every(({ status }) => status.phase === 'Pending');
   const names = pods.filter((pod) => hasServed(pod, set)).map(podRevision);
+  // If the new pod of a single member cannot start, no pod of the previous revision is left. Its
+  // volume still has the data that this revision wrote.
+  const areAllPending = pods.length > 0 && pods.every(({ status }) => status.phase === 'Pending');
   return areAllPending && currentRevision ? [...names, currentRevision] : names;
 }
 
@@ -224,5 +240,6 @@ function hasServed(pod: Pod, set?: StatefulSet): boolean {
   if (pod.metadata.deletionTimestamp || pod.status.phase !== 'Running') return false;
   if (set === undefined) return true;
   const { currentRevision, updateRevision } = set.status ?? {};
-  return currentRevision !== updateRevision && podRevision(pod) === currentRevision;
+  const isUpdating = currentRevision !== updateRevision;
+  return isUpdating && podRevision(pod) === currentRevision;
 }

@@ -1,5 +1,5 @@
-// The steps that the rows of the table of changes can ask for. `diff` prints them, and `apply`
-// performs them.
+// The steps that a change to a release can need. The table of changes (table.ts) names them by
+// their IDs. `diff` prints them, and `apply` performs them.
 
 import { guide } from '../../command';
 import { filterKind, objectReference, podNames } from '../../kube';
@@ -7,15 +7,15 @@ import { claimName, type RenderedRelease, redisCliCommand, requestedSize } from 
 import {
   type Action,
   type Change,
-  EXEC,
+  EXEC_PERMISSION,
   execAction,
   kubectlAction,
   removedGroups,
   type StepType,
-  source,
+  sourceKind,
   type Topology,
 } from '../../topology';
-import { changedJobs, missingSecrets, movedPasswords, reclassedServices } from './findings';
+import { changedJobs, missingSecrets, movedPasswords, servicesWithNewClass } from './findings';
 
 /** One step of a change. A step without actions is manual. */
 export interface Step extends Omit<StepType, 'actions'> {
@@ -29,7 +29,7 @@ const removedMembers = ({ before, after }: Change) =>
 const deleteAction = (references: string[]) =>
   kubectlAction('delete', ...references, '--ignore-not-found');
 
-/** The patch that makes a PVC request a size. */
+/** The kubectl flag that patches the size of a PVC. */
 export const resizePatch = (storage?: string) =>
   `--patch=${JSON.stringify({ spec: { resources: { requests: { storage } } } })}`;
 
@@ -43,10 +43,11 @@ function selectAllMembers({ objects }: RenderedRelease): string {
 }
 
 function applyActions({ before, after }: Change): Action[] {
-  const endsMigration = source(before) === 'migration' && !source(after);
+  const endsMigration = sourceKind(before) === 'migration' && sourceKind(after) === undefined;
   if (!endsMigration) return [{ kind: 'apply' }];
-  // A client-side apply would merge the selectors of the Services that a migration takes over.
-  // It must still follow, to record the last-applied configuration for later removals.
+  // A migration takes over the Services of its source. A client-side apply would merge their old
+  // and new selectors, so a server-side apply comes first. The client-side apply then records the
+  // last-applied configuration, without which later applies could not remove fields.
   return [{ kind: 'apply', serverSide: true }, { kind: 'apply' }];
 }
 
@@ -71,7 +72,7 @@ function deleteGroupAction({ group, memberNames, objects }: RenderedRelease): Ac
   return deleteAction([...groupObjects.map(objectReference), ...claims]);
 }
 
-/** The steps that leave the release as it is, in execution order. */
+/** The steps that prepare for a change, before anything is applied, in execution order. */
 const PREPARATION = {
   backup: { text: 'Take a backup, unless the data is disposable.' },
   'check-memory': {
@@ -132,7 +133,7 @@ export const ROLLOUT = {
   switchover: {
     text: 'Make member 0 the master, unless it already is.',
     title: 'Moving the master to the first member',
-    needs: [EXEC, 'delete pods'],
+    needs: [EXEC_PERMISSION, 'delete pods'],
     actions: ({ before }) => [{ kind: 'switchover', to: `${before.group}-0` }],
   },
   'lower-min-replicas': {
@@ -140,8 +141,8 @@ export const ROLLOUT = {
       'Lower `min-replicas-to-write` on the remaining members, so that they keep accepting ' +
       'writes.',
     title: 'Lowering min-replicas-to-write',
-    needs: [EXEC],
-    // With -e, an error reply makes the command fail.
+    needs: [EXEC_PERMISSION],
+    // With -e, redis-cli exits with an error if the server replies with one.
     actions: ({ after: { memberNames, minReplicas } }) =>
       memberNames.map((pod) =>
         execAction(
@@ -199,7 +200,7 @@ export const ROLLOUT = {
     text: 'Delete the Service. Applying recreates it, with a new address.',
     title: 'Deleting the Service',
     needs: ['delete services'],
-    actions: (change) => [deleteAction(reclassedServices(change).map(objectReference))],
+    actions: (change) => [deleteAction(servicesWithNewClass(change).map(objectReference))],
   },
   apply: {
     text: 'Apply the manifests.',
@@ -225,7 +226,7 @@ export const ROLLOUT = {
       'Delete the leftover `dump.rdb` on each member. Otherwise, a restart of all pods would ' +
       'load outdated data.',
     title: 'Deleting the old snapshots',
-    needs: [EXEC],
+    needs: [EXEC_PERMISSION],
     actions: deleteSnapshotActions,
   },
   'delete-members': {
@@ -244,7 +245,7 @@ export type StepId = keyof typeof PREPARATION | keyof typeof ROLLOUT;
 export const listSteps = ({ changeSteps }: Topology): [string, StepType][] =>
   Object.entries({ ...PREPARATION, ...changeSteps, ...ROLLOUT });
 
-/** Resolves these steps for a change, deduplicated and in execution order. */
+/** The steps with these IDs, in execution order, except those that this change does not need. */
 export function resolveSteps(ids: readonly string[], change: Change): Step[] {
   const steps: Step[] = [];
   for (const [id, type] of listSteps(change.topology)) {

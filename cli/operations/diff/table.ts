@@ -1,7 +1,9 @@
 // The table of changes: what it takes to change each prop of an installed release. It drives
 // `diff`, `apply` and docs/reference/changes.md, and the tests apply its rows to real servers.
-// A change is impossible if its row has `instead`, and needs more than an apply if it has `steps`.
-// For any other row, a rolling update is enough.
+//
+// Each row describes one kind of change, and `when` recognizes it. A row with an `alternative` is
+// an impossible change. A row with `steps` (see steps.ts) needs more than an apply. For any other
+// row, a rolling update is enough.
 
 import { POD_SPEC_FIELDS } from '../../../lib/internal';
 import { guide } from '../../command';
@@ -11,32 +13,33 @@ import {
   type Change,
   CONTAINER_PROPS,
   differs,
+  FULL_RESTART_STEPS,
   hasAuth,
   hasTls,
-  keeps,
   PLACEMENT_PROPS,
-  RESTART,
   type Row,
   replacesPods,
-  source,
+  sourceKind,
+  staysOn,
   type Topology,
 } from '../../topology';
 import { describeEngines, losesCommands, losesHincrbyfloat, readsOldData } from './engines';
 import { findExposures } from './exposure';
 import {
+  addedModules,
   changedJobs,
   changesPrimaryIpFamily,
   changesSelector,
   enlargesVolumes,
   lessCompactEncodings,
   missingSecrets,
-  modulesOnlyIn,
   movedPasswords,
   needsNewVolumes,
-  reclassedServices,
-  reusedPasswords,
+  removedModules,
+  servicesWithNewClass,
   skipsFullSync,
   toggledCommands,
+  usersWithReusedKey,
 } from './findings';
 import { describeMemoryChange, memoryFit } from './memory';
 import type { StepId } from './steps';
@@ -47,7 +50,7 @@ const DEFAULT_SIZE_NOTE =
 
 const MEMORY_PROPS = ['maxmemory', 'development', 'resources.redis.{memoryLimit,memoryRequest}'];
 
-const databases = ({ conf }: RenderedRelease) => conf.number('databases') ?? 16;
+const databaseCount = ({ conf }: RenderedRelease) => conf.number('databases') ?? 16;
 const hasRestore = (release: RenderedRelease) => release.hasService(`${release.name}-restore`);
 const changesPersistence = (change: Change) => differs(change, ({ conf }) => conf.persistence);
 const describeMemberCounts = ({ before, after }: Change) => `${before.members} -> ${after.members}`;
@@ -60,7 +63,7 @@ const requiresAllReplicas = ({ members, minReplicas }: RenderedRelease) =>
 const changesClientAuthentication = ({ before, after }: Change, from: string, to: string) =>
   before.clientAuthentication === from && after.clientAuthentication === to;
 
-/** Whether a row that applies to the change asks for this step. */
+/** Whether any row that matches the change has this step. */
 const needsStep = (change: Change, step: StepId): boolean =>
   listRows(change.topology).some((row) => row.steps?.includes(step) && row.when?.(change));
 
@@ -69,7 +72,8 @@ const needsStep = (change: Change, step: StepId): boolean =>
  *
  * Once the append-only file is off, a new pod loads the dump.rdb of its last full sync, and replays
  * all writes since then from the master's backlog. If it lacks one of the databases, it applies
- * that database's writes to another one, including FLUSHDB.
+ * that database's writes to another one, including FLUSHDB. The step `drop-history` marks the
+ * changes that make old writes unsafe in this way.
  */
 function replaysWrongly(change: Change): boolean {
   const { before, after } = change;
@@ -78,16 +82,17 @@ function replaysWrongly(change: Change): boolean {
   return turnsAofOff && after.members > 1 && needsStep(change, 'drop-history');
 }
 
-/** The parts of a change that cannot share a rollout with each other. */
+/** Names the parts of a change that each need a rollout of their own. Two or more conflict. */
 function listExclusiveParts(change: Change): string[] {
   const { before, after } = change;
-  const isStopped = !keeps(change, ({ replicas }) => replicas);
-  const relaxesAntiAffinity = before.antiAffinityKey && !after.antiAffinityKey;
+  const isStopped = before.replicas === 0 || after.replicas === 0;
+  const relaxesAntiAffinity =
+    before.antiAffinityKey !== undefined && after.antiAffinityKey === undefined;
 
   const parts: string[] = [];
   if (after.members !== before.members) parts.push('members');
   if (changesPersistence(change)) parts.push('persistence');
-  if (differs(change, source)) parts.push('migration or standby');
+  if (differs(change, sourceKind)) parts.push('migration or standby');
   if (needsStep(change, 'restart-all')) parts.push('a restart of all pods');
   if (replaysWrongly(change)) parts.push('fewer databases or commands');
   if (changesPersistence(change) && isStopped) parts.push('a stopped release');
@@ -106,12 +111,16 @@ export function stopsAll(change: Change): boolean {
   const { before, after } = change;
   if (before.replicas === 0) return false;
   if (after.replicas === 0) return true;
-  // Only a JSON patch sets `maxUnavailable`. Any value but 1 may cover all pods.
+  // Only a JSON patch sets `maxUnavailable`. Assume that any value but 1 stops all pods.
   const maxUnavailable = after.statefulSet.spec.updateStrategy?.rollingUpdate?.maxUnavailable ?? 1;
   const replacesAllAtOnce = after.members === 1 || maxUnavailable !== 1;
   return (replacesPods(change) && replacesAllAtOnce) || needsStep(change, 'restart-all');
 }
 
+/**
+ * The rows that all topologies have. `dataTransfer` and `conversion` are the topology's advice on
+ * moving the data to another release, each written as the end of a sentence.
+ */
 const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   {
     id: 'settings',
@@ -129,7 +138,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'metrics.{enabled,port,image,tls,env,args,volumeMounts,readableKeys}',
       'tls.{fromSecret,certManager}.acceptRemoteCodeExecution',
     ],
-    why:
+    reason:
       'If the first new pod cannot be scheduled or does not start, the rollout stops there, and ' +
       'the other members keep serving.',
   },
@@ -155,7 +164,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'backup.scratchVolume.{size,storageClassName}',
       '{copy,verification}',
     ],
-    why:
+    reason:
       '`kubectl apply` does not delete objects that are no longer needed, so `diff` lists them ' +
       'for you to delete.',
   },
@@ -163,7 +172,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'all-replicas-required',
     title: 'Replace pods while the master requires all replicas',
     props: ['failover.minReplicasToWrite'],
-    why:
+    reason:
       'If `minReplicasToWrite` equals the number of Redis replicas (`members` minus one), the ' +
       'master rejects writes for as long as any pod is being replaced.',
     when: (change) =>
@@ -176,8 +185,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'password',
     title: 'Set a first password, or remove it',
     props: ['auth.none'],
-    steps: RESTART,
-    why:
+    steps: FULL_RESTART_STEPS,
+    reason:
       'Members with and without a password reject each other, so a rolling update stops at the ' +
       'first pod.',
     when: (change) => differs(change, hasAuth),
@@ -186,12 +195,12 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'acl',
     title: 'Switch between one password and ACL users',
     props: ['auth.acl'],
-    steps: RESTART,
-    why:
+    steps: FULL_RESTART_STEPS,
+    reason:
       'The change replaces the password that members use to log in to each other, so a rolling ' +
       'update stops at the first pod.',
     when: (change) =>
-      keeps(change, hasAuth) && differs(change, ({ descriptor }) => descriptor.auth),
+      staysOn(change, hasAuth) && differs(change, ({ descriptor }) => descriptor.auth),
   },
   {
     id: 'password-source',
@@ -202,7 +211,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'auth.acl.users.{secret,key}',
     ],
     steps: ['copy-passwords'],
-    why:
+    reason:
       'If the new key holds a different password, the new pods reject the old pods and your ' +
       'clients.',
     when: (change) => movedPasswords(change).length > 0,
@@ -211,21 +220,21 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'password-reuse',
     title: "Reuse one user's Secret key for another user",
     props: ['auth.acl.{secret,internalKey}', 'auth.acl.users.{secret,key}'],
-    why:
+    reason:
       "The key still holds the previous user's password. Both users would have the same " +
       'password, and each could log in as the other.',
-    instead:
+    alternative:
       "First move the previous user to a new Secret key. Then change that user's password: " +
       `${guide('rotate-passwords')}. After that, the other user can use the old key.`,
-    when: (change) => reusedPasswords(change).length > 0,
-    describe: (change) => reusedPasswords(change).join(', '),
+    when: (change) => usersWithReusedKey(change).length > 0,
+    describe: (change) => usersWithReusedKey(change).join(', '),
   },
   {
     id: 'new-secret',
     title: 'Use a new Secret key',
     props: ['auth.acl.users.name', '{proxy,metrics}.enabled', 'pod.{env,volumes}'],
     steps: ['create-secrets'],
-    why: 'A pod does not start until all its Secret keys exist.',
+    reason: 'A pod does not start until all its Secret keys exist.',
     background: 'A new user is one example. If the keys exist, a rolling update is enough.',
     when: (change) => missingSecrets(change).length > 0,
   },
@@ -233,17 +242,17 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'permissions',
     title: "Change a user's permissions, or remove a user",
     props: ['auth.acl.users.{name,access,keys,readableKeys,channels}'],
-    why: 'Each member enforces the new rules once its pod is replaced.',
+    reason: 'Each member enforces the new rules once its pod is replaced.',
   },
 
   {
     id: 'exposure',
     title: 'Change authentication or TLS together with network access',
     props: ['{auth,tls,networkPolicy,services,proxy}'],
-    why:
+    reason:
       'Network changes and pod changes do not take effect at the same time. In between, newly ' +
       'allowed clients could reach pods that require no password or TLS.',
-    instead:
+    alternative:
       'First apply the change that restricts access, and wait for its rollout. Then apply the ' +
       'other change.',
     when: (change) => findExposures(change).length > 0,
@@ -255,8 +264,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'tls',
     title: 'Turn TLS on or off',
     props: ['tls.none'],
-    steps: RESTART,
-    why:
+    steps: FULL_RESTART_STEPS,
+    reason:
       'Members with and without TLS cannot connect to each other, so a rolling update stops at ' +
       'the first pod.',
     when: (change) => differs(change, hasTls),
@@ -269,30 +278,30 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'tls.certManager.issuerRef',
     ],
     steps: ['check-ca', 'create-secrets'],
-    why: 'Members reject a certificate from a CA that they do not trust.',
+    reason: 'Members reject a certificate from a CA that they do not trust.',
     when: (change) =>
-      keeps(change, hasTls) && differs(change, (release) => release.certificateSource),
+      staysOn(change, hasTls) && differs(change, (release) => release.certificateSource),
   },
   {
     id: 'client-auth-optional',
     title: 'Change client authentication to optional, or from optional to none',
     props: ['tls.{fromSecret,certManager}.clientAuthentication'],
-    why: 'With `optional`, members accept connections with or without a client certificate.',
+    reason: 'With `optional`, members accept connections with or without a client certificate.',
   },
   {
     id: 'client-auth-required',
     title: 'Change client authentication from optional to required',
     props: ['tls.{fromSecret,certManager}.clientAuthentication'],
     steps: ['client-certificates'],
-    why: 'New pods reject clients without a certificate.',
+    reason: 'New pods reject clients without a certificate.',
     when: (change) => changesClientAuthentication(change, 'optional', 'yes'),
   },
   {
     id: 'client-auth-switch',
     title: 'Change client authentication between none and required',
     props: ['tls.{fromSecret,certManager}.clientAuthentication'],
-    steps: RESTART,
-    why:
+    steps: FULL_RESTART_STEPS,
+    reason:
       'Members that require a client certificate reject members that do not present one, so a ' +
       'rolling update cannot finish. To avoid downtime, roll out `optional` first, then the ' +
       'final value. You need the following steps only if you skip `optional`.',
@@ -306,22 +315,22 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'name',
     title: 'Rename a release, or move it to another namespace',
     props: ['name', 'namespace'],
-    why:
+    reason:
       'Applying creates a second, empty release. The data stays in the old release, which Argo ' +
       'CD or Flux may delete.',
-    instead: `Keep the old name and namespace, or ${dataTransfer}`,
+    alternative: `Keep the old name and namespace, or ${dataTransfer}`,
     when: ({ before, after }) => !isSameRelease(before.statefulSet, after.statefulSet),
   },
   {
     id: 'kind',
     title: 'Change the `kind` of a release',
     props: [],
-    why:
+    reason:
       'Applying creates new, empty members and sends the clients to them. The data stays with ' +
       'the old members, which Argo CD or Flux may delete.',
     background:
       'For a change to `RedisCluster`, see [its own section](#changes-to-a-rediscluster).',
-    instead: `Keep the old kind, or ${conversion}`,
+    alternative: `Keep the old kind, or ${conversion}`,
     when: (change) => differs(change, ({ descriptor }) => descriptor.topology),
   },
 
@@ -330,7 +339,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'memory-fits',
     title: 'Leave less memory for data, which still fits',
     props: MEMORY_PROPS,
-    why: 'Memory usage is at least 10% below the new `maxmemory`.',
+    reason: 'Memory usage is at least 10% below the new `maxmemory`.',
     background: 'A lower memory limit leaves less, and so does a larger replication backlog.',
     when: (change) => memoryFit(change) === 'fits',
     describe: describeMemoryChange,
@@ -340,7 +349,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     title: 'Leave less memory for data of unknown size',
     props: MEMORY_PROPS,
     steps: ['check-memory'],
-    why: 'The manifests do not show how much data there is, so you must check that it still fits.',
+    reason:
+      'The manifests do not show how much data there is, so you must check that it still fits.',
     when: (change) => memoryFit(change) === 'unknown',
     describe: describeMemoryChange,
   },
@@ -348,8 +358,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'memory-below-data',
     title: 'Leave less memory than the data needs',
     props: MEMORY_PROPS,
-    why: 'The new master rejects writes or evicts keys, or the new pods are OOM-killed.',
-    instead: 'Delete keys first, or choose a limit that leaves 10% of `maxmemory` free.',
+    reason: 'The new master rejects writes or evicts keys, or the new pods are OOM-killed.',
+    alternative: 'Delete keys first, or choose a limit that leaves 10% of `maxmemory` free.',
     when: (change) => memoryFit(change) === 'full',
     describe: describeMemoryChange,
   },
@@ -358,7 +368,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     title: 'Store values less compactly',
     props: ['redisConfig'],
     steps: ['check-growth'],
-    why:
+    reason:
       'If you lower a limit such as `hash-max-listpack-entries`, the same data can take several ' +
       'times more memory in the new pods. Above `maxmemory`, the new master evicts keys or ' +
       'rejects writes.',
@@ -369,46 +379,47 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'add-module',
     title: 'Add a module',
     props: ['modules', 'redisConfig'],
-    why: "Do not use the module's commands until the rollout has finished.",
-    when: ({ before, after }) => modulesOnlyIn(after, before).length > 0,
-    describe: ({ before, after }) => modulesOnlyIn(after, before).join(', '),
+    reason: "Do not use the module's commands until the rollout has finished.",
+    when: (change) => addedModules(change).length > 0,
+    describe: (change) => addedModules(change).join(', '),
   },
   {
     id: 'remove-module',
     title: 'Remove a module',
     props: ['modules', 'redisConfig'],
-    why:
+    reason:
       "A server without the module cannot load the module's data, and the manifests do not show " +
       'whether such data exists.',
-    instead: `Keep the module. Alternatively, delete the keys that use it, then ${dataTransfer}`,
-    when: ({ before, after }) => modulesOnlyIn(before, after).length > 0,
-    describe: ({ before, after }) => modulesOnlyIn(before, after).join(', '),
+    alternative: `Keep the module. Alternatively, delete the keys that use it, then ${dataTransfer}`,
+    when: (change) => removedModules(change).length > 0,
+    describe: (change) => removedModules(change).join(', '),
   },
   {
     id: 'fewer-databases',
     title: 'Lower `databases`',
     props: ['redisConfig'],
     steps: ['empty-databases', 'drop-history'],
-    why: 'A server cannot load data for a database that no longer exists.',
-    when: ({ before, after }) => databases(after) < databases(before),
-    describe: ({ before, after }) => `${databases(before)} -> ${databases(after)}`,
+    reason: 'A server cannot load data for a database that no longer exists.',
+    when: ({ before, after }) => databaseCount(after) < databaseCount(before),
+    describe: ({ before, after }) => `${databaseCount(before)} -> ${databaseCount(after)}`,
   },
   {
     id: 'more-databases',
     title: 'Raise `databases`, with only snapshots',
     props: ['redisConfig'],
     steps: ['avoid-databases'],
-    why:
+    reason:
       'A replica that still has the old setting puts writes for an added database into the wrong ' +
       'database. Without an append-only file, it keeps that wrong data after its pod is replaced.',
-    when: (change) => skipsFullSync(change) && databases(change.after) > databases(change.before),
+    when: (change) =>
+      skipsFullSync(change) && databaseCount(change.after) > databaseCount(change.before),
   },
   {
     id: 'disable-command',
     title: 'Disable a write command',
     props: ['redisConfig'],
     steps: ['stop-commands', 'drop-history'],
-    why:
+    reason:
       'A server cannot replay or replicate a disabled command, such as FLUSHALL. With only ' +
       'snapshots, enabling such a command again needs the same steps.',
     when: (change) => toggledCommands(change).length > 0,
@@ -418,7 +429,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'persistence',
     title: 'Turn persistence on, or switch between append-only file and snapshots',
     props: ['redisConfig'],
-    why: 'Each new pod copies the data from the master. Do not delete all pods meanwhile.',
+    reason: 'Each new pod copies the data from the master. Do not delete all pods meanwhile.',
     background: 'With only snapshots, recent writes are lost if all pods crash.',
     when: (change) =>
       changesPersistence(change) &&
@@ -430,7 +441,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     title: 'Turn persistence on or switch it, with one member',
     props: ['redisConfig'],
     steps: ['write-new-file'],
-    why:
+    reason:
       'The new pod expects the data in a file that the old pod does not write, so it would start ' +
       'without the data.',
     when: (change) =>
@@ -441,7 +452,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     title: 'Turn persistence off',
     props: ['redisConfig'],
     steps: ['backup', 'delete-snapshots'],
-    why:
+    reason:
       'The data survives the rollout, but from then on it is lost whenever all pods are down at ' +
       'once.',
     when: (change) => changesPersistence(change) && change.after.conf.persistence === 'none',
@@ -450,11 +461,11 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'volatile',
     title: 'Stop all pods of a release that has no persistent data',
     props: ['storage.emptyDir', 'redisConfig', 'members'],
-    why:
+    reason:
       'With an emptyDir or without persistence, the data exists only while a member runs. You ' +
       'lose the data if you scale to zero, or if a change replaces the only pod or needs a full ' +
       'restart.',
-    instead:
+    alternative:
       'If you can afford to lose the data, apply the manifests, then delete all pods and any ' +
       `PVCs. To keep the data, ${dataTransfer}`,
     when: (change) => stopsAll(change) && !change.after.isDurable,
@@ -463,8 +474,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'stop-deletes-volumes',
     title: 'Scale to zero with `retentionWhenScaled` set to delete',
     props: ['storage.persistentVolumeClaim.retentionWhenScaled'],
-    why: "Kubernetes deletes every member's PVC, and the data with it.",
-    instead: 'First remove `retentionWhenScaled` and apply the manifests. Then scale to zero.',
+    reason: "Kubernetes deletes every member's PVC, and the data with it.",
+    alternative: 'First remove `retentionWhenScaled` and apply the manifests. Then scale to zero.',
     when: ({ before, after }) =>
       before.replicas > 0 &&
       after.replicas === 0 &&
@@ -476,7 +487,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'engine',
     title: 'Change to an engine with the same data format',
     props: ['engine'],
-    why:
+    reason:
       'This covers patch versions, other images of the same version, and upgrades that keep the ' +
       `data format. See ${guide('engines')}.`,
   },
@@ -485,7 +496,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     title: 'Change to an engine that reads the data, but has fewer commands',
     props: ['engine'],
     steps: ['check-growth', 'stop-newer-commands', 'drop-history'],
-    why:
+    reason:
       'A replica skips writes that use an unknown command or option, so a failover loses those ' +
       'writes.',
     background:
@@ -500,7 +511,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     title: 'Move between Redis 8 and an older engine',
     props: ['engine'],
     steps: ['stop-hincrbyfloat', 'drop-history'],
-    why:
+    reason:
       'While the master runs Redis 8, replicas that run Redis 7, or Valkey 8.1 or older, skip ' +
       'HINCRBYFLOAT writes.',
     background:
@@ -513,7 +524,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'engine-upgrade',
     title: 'Upgrade to an engine with a newer data format',
     props: ['engine'],
-    why:
+    reason:
       'Take a backup first. Once the master runs the new engine there is no rollback, because ' +
       'the old engine cannot read the new format.',
     when: (change) => readsOldData(change) && !change.before.engine.canRead(change.after.engine),
@@ -523,11 +534,11 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'engine-unreadable',
     title: 'Change to an engine that cannot read the data',
     props: ['engine'],
-    why: 'The rollout would stop at the first pod.',
+    reason: 'The rollout would stop at the first pod.',
     background:
       'This applies to a downgrade to an older data format, ' +
       'and to a move from Redis 7.4 or newer to Valkey.',
-    instead:
+    alternative:
       `To change the engine, ${dataTransfer} ` +
       `To undo an upgrade, see ${guide('operate/roll-back')}.`,
     when: (change) => !readsOldData(change),
@@ -539,7 +550,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'more-members',
     title: 'Add members',
     props: ['members'],
-    why: 'The new members start first, then the old pods are replaced.',
+    reason: 'The new members start first, then the old pods are replaced.',
     background:
       'Writes can pause for several seconds. When you scale up from one member, leave room in ' +
       '`maxmemory` for the replication ' +
@@ -552,7 +563,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     title: 'Remove members',
     props: ['members'],
     steps: ['switchover', 'lower-min-replicas', 'scale-down', 'delete-members'],
-    why: 'The master must stop expecting the removed replicas first, or it would reject writes.',
+    reason: 'The master must stop expecting the removed replicas first, or it would reject writes.',
     background: 'Even with these steps, writes pause once for several seconds.',
     when: ({ before, after }) => after.members < before.members,
     describe: describeMemberCounts,
@@ -561,7 +572,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'combined',
     title: 'Combine changes that each need their own rollout',
     props: ['members', 'placement.antiAffinity', 'redisConfig', 'engine'],
-    why: 'These changes cannot be part of the same rollout.',
+    reason: 'These changes cannot be part of the same rollout.',
     background:
       'A rollout can do only one of the following: change `members`, change persistence, end a ' +
       'migration or standby, or restart all pods at once. A rollout that turns off the ' +
@@ -569,7 +580,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'engine with fewer commands. If new members need a relaxed anti-affinity, relax it in an ' +
       'earlier rollout. If the release is scaled to zero, start it before you change its ' +
       'persistence.',
-    instead: 'Make one change at a time, and wait for each rollout.',
+    alternative: 'Make one change at a time, and wait for each rollout.',
     when: (change) => listExclusiveParts(change).length > 1,
     describe: (change) => listExclusiveParts(change).join(', '),
   },
@@ -580,7 +591,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     title: 'Enlarge the volumes',
     props: ['storage.persistentVolumeClaim.size', ...MEMORY_PROPS],
     steps: ['expand-volumes', 'orphan-pods'],
-    why: 'The StatefulSet must be recreated, because its PVC template is immutable.',
+    reason: 'The StatefulSet must be recreated, because its PVC template is immutable.',
     background: DEFAULT_SIZE_NOTE,
     when: enlargesVolumes,
   },
@@ -592,19 +603,19 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'storage.emptyDir',
       ...MEMORY_PROPS,
     ],
-    why: 'The API server rejects these changes to a StatefulSet and to its PVCs.',
+    reason: 'The API server rejects these changes to a StatefulSet and to its PVCs.',
     background: DEFAULT_SIZE_NOTE,
-    instead: `Set the old value in \`storage\`, or ${dataTransfer}`,
+    alternative: `Set the old value in \`storage\`, or ${dataTransfer}`,
     when: needsNewVolumes,
   },
   {
     id: 'file-owner',
     title: 'Change the user ID of members that have PVCs',
     props: ['pod.securityContext.{runAsUser,assignedByPlatform}'],
-    why:
+    reason:
       'The files on the volumes belong to the old user, and the new one may not be able to write ' +
       'to them.',
-    instead: `Keep the old user, or ${dataTransfer}`,
+    alternative: `Keep the old user, or ${dataTransfer}`,
     when: (change) =>
       change.before.claimTemplate !== undefined &&
       differs(change, ({ pod }) => pod.securityContext?.runAsUser),
@@ -615,10 +626,10 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'add-restore',
     title: 'Add `restore` to an installed release',
     props: ['restore'],
-    why:
+    reason:
       'The `restore` setting only initializes a new release. An installed release would replace ' +
       'its pods and restore nothing.',
-    instead:
+    alternative:
       'Restore into a second release, or delete the StatefulSet and its PVCs first: ' +
       `${guide('back-up/restore-into-a-new-release')}.`,
     when: ({ before, after }) => hasRestore(after) && !hasRestore(before),
@@ -627,7 +638,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'remove-restore',
     title: 'Remove `restore`',
     props: ['restore'],
-    why: 'Do this once the restore has completed.',
+    reason: 'Do this once the restore has completed.',
     when: ({ before, after }) => hasRestore(before) && !hasRestore(after),
   },
 
@@ -646,7 +657,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'engine',
     ],
     steps: ['delete-jobs'],
-    why: 'The pod template of a Job is immutable.',
+    reason: 'The pod template of a Job is immutable.',
     background: 'Engine, authentication and TLS changes also alter the template.',
     when: (change) => changedJobs(change).length > 0,
     describe: (change) => objectNames(changedJobs(change)),
@@ -656,28 +667,28 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     title: 'Change the class of a load balancer',
     props: ['services.{client,master,replicas}.loadBalancerClass'],
     steps: ['delete-services', 'update-clients'],
-    why: 'The field is immutable while the Service is of type LoadBalancer.',
-    when: (change) => reclassedServices(change).length > 0,
+    reason: 'The field is immutable while the Service is of type LoadBalancer.',
+    when: (change) => servicesWithNewClass(change).length > 0,
   },
   {
     id: 'ip-family',
     title: 'Change the primary IP family',
     props: ['services.ipFamilies'],
-    why:
+    reason:
       'The primary family of a Service is immutable, and members connect to each other by ' +
       'their Service IPs.',
-    instead: `Add the new family as the secondary one, or ${dataTransfer}`,
+    alternative: `Add the new family as the secondary one, or ${dataTransfer}`,
     when: changesPrimaryIpFamily,
   },
   {
     id: 'missing-members',
     title: "Patch the number of replicas, or leave out a member's Service",
     props: [],
-    why:
+    reason:
       "Each member is configured with a fixed list of all members' Services, and a patch does " +
       'not update that list. You can only patch the StatefulSet to zero replicas, which stops ' +
       'the release.',
-    instead:
+    alternative:
       'To scale, change the `members` setting. Keep all objects of a release in one file, so ' +
       'that no Service is missing.',
     when: lacksMembers,
@@ -686,16 +697,17 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'selector',
     title: 'Change a selector, `serviceName` or `podManagementPolicy`',
     props: [],
-    why:
+    reason:
       'These fields are immutable. No setting changes them, but a JSON patch or a tool that adds ' +
       'labels can.',
-    instead: `Keep the old value, or ${dataTransfer}`,
+    alternative: `Keep the old value, or ${dataTransfer}`,
     when: changesSelector,
   },
 ];
 
-/** The table for the releases of a topology. */
-export const listRows = (topology: Topology): Row[] => [
-  ...sharedRows(topology).map((row) => ({ ...row, ...topology.revisedRows?.[row.id] })),
-  ...topology.changeRows,
-];
+/** The table for one topology: the shared rows with its overrides, followed by its own rows. */
+export function listRows(topology: Topology): Row[] {
+  const { revisedRows = {}, changeRows } = topology;
+  const shared = sharedRows(topology).map((row) => ({ ...row, ...revisedRows[row.id] }));
+  return [...shared, ...changeRows];
+}

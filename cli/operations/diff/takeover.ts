@@ -31,7 +31,7 @@ function listKeptSettings(live: ServiceSpec, manifest: ServiceSpec): string[] {
  *
  * @param manifests as in the file: the result of a dry run already includes those settings
  */
-export function keptServiceFields(
+export function findKeptServiceSettings(
   installed: readonly KubeObject[],
   manifests: readonly KubeObject[],
 ): string[] {

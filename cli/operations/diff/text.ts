@@ -7,11 +7,11 @@ import { wrapped } from '../../terminal';
 import { type Action, type Change, replacesPods } from '../../topology';
 import type { Effect } from './effects';
 import { isDirectory, type Manifests } from './manifest-file';
-import { type Changes, type Plan, restartsAll } from './plan';
+import { type Changes, type MatchedRow, type Plan, restartsAll, rowVerdict } from './plan';
 import type { Step } from './steps';
 import { stopsAll } from './table';
 
-/** The file with the new state, for the commands that apply it. */
+/** What the suggested commands need to know about the file with the new manifests. */
 interface Input {
   readonly file: string;
   readonly isReleaseFile: boolean;
@@ -30,14 +30,20 @@ export function describeInput(file: string, { manifests, others, sources }: Mani
   };
 }
 
-/** Wraps text, indenting its first line by `indent` and its later lines by `hanging`. */
-function indented(text: string, indent: number, hanging = indent): string {
-  const evenlyIndented = wrapped(text, 80, ' '.repeat(hanging));
-  return evenlyIndented.slice(hanging - indent);
+/** The number of spaces before the first line of a paragraph, and before its later lines. */
+interface Indent {
+  readonly first: number;
+  readonly later?: number;
+}
+
+function indented(text: string, { first, later = first }: Indent): string {
+  const evenlyIndented = wrapped(text, 80, ' '.repeat(later));
+  // Remove the surplus spaces from the first line.
+  return evenlyIndented.slice(later - first);
 }
 
 export const numberedStep = (text: string, index: number) =>
-  indented(`${index + 1}. ${text}`, 2, 5);
+  indented(`${index + 1}. ${text}`, { first: 2, later: 5 });
 
 /** Joins the paragraphs that are not empty. */
 const paragraphs = (...texts: string[]) => texts.filter(Boolean).join('\n\n');
@@ -47,25 +53,26 @@ const section = (title: string, lines: readonly string[]) =>
   lines.length === 0 ? '' : [title, ...lines].join('\n');
 
 const objectLines = (objects: readonly KubeObject[]) =>
-  objects.length === 0 ? [] : [indented(objects.map(objectTitle).join(', '), 2)];
+  objects.length === 0 ? [] : [indented(objects.map(objectTitle).join(', '), { first: 2 })];
 
-const effectLines = ({ what, details = [] }: Effect) => [
-  indented(what, 2, 6),
-  ...details.map((detail) => indented(detail, 4, 6)),
+const effectLines = ({ summary, details = [] }: Effect) => [
+  indented(summary, { first: 2, later: 6 }),
+  ...details.map((detail) => indented(detail, { first: 4, later: 6 })),
 ];
 
-const formatEffects = ({ pods, objects, added, taken }: Changes) =>
+const formatEffects = ({ podEffects, objectEffects, added, takenOver }: Changes) =>
   paragraphs(
-    section('Pods:', pods.flatMap(effectLines)),
-    section('Other changes:', objects.flatMap(effectLines)),
+    section('Pods:', podEffects.flatMap(effectLines)),
+    section('Other changes:', objectEffects.flatMap(effectLines)),
     section('New:', objectLines(added)),
-    section('Taken from another owner:', objectLines(taken)),
+    section('Taken from another owner:', objectLines(takenOver)),
   );
 
 /** Whether a plain apply is enough for every release. */
-export const onlyRolls = ({ plans }: Changes) => plans.every(({ verdict }) => verdict === 'rolls');
+export const isPlainApplyEnough = ({ plans }: Changes) =>
+  plans.every(({ verdict }) => verdict === 'rolls');
 
-/** What changes, for `apply`, which lists the cost and the steps itself. */
+/** The preview of `apply`: what changes, without the cost and the steps. */
 export const formatSummary = (changes: Changes): string =>
   paragraphs(formatEffects(changes), ...changes.plans.map(formatReasons));
 
@@ -73,15 +80,15 @@ export const formatSummary = (changes: Changes): string =>
 export const RESTART_SECONDS = 20;
 
 /**
- * What a change means for clients.
+ * The downtime or the write pauses that a change causes. Empty if the release is stopped.
  *
- * @param handovers how often the master may change; by default, once for each pod that it replaces
+ * @param handovers how often the master may change; by default, once for each replaced member
  */
 export function formatCost(plan: Plan, handovers?: number): string {
   const wasStopped = plan.change.before.replicas === 0;
   if (wasStopped) return '';
   const cost = describeCost(plan, handovers ?? countReplacedMembers(plan.change));
-  return indented(`Cost: ${cost}.`, 0, 6);
+  return indented(`Cost: ${cost}.`, { first: 0, later: 6 });
 }
 
 const countReplacedMembers = (change: Change) =>
@@ -96,7 +103,8 @@ function describeCost(plan: Plan, handovers: number): string {
   if (after.descriptor.source) return 'the members restart one at a time';
   const isScaled = before.members !== after.members;
   const requiresAllReplicas = after.minReplicas === after.members - 1;
-  return describePauses(handovers, isScaled || requiresAllReplicas);
+  const isLong = isScaled || requiresAllReplicas;
+  return describePauses(handovers, isLong);
 }
 
 export function describePauses(count: number, isLong = false): string {
@@ -113,7 +121,7 @@ const TAKEOVER_ADVICE =
 /**
  * The output of `diff`.
  *
- * @param risks paragraphs on data that the change could lose, beyond the verdicts
+ * @param risks warnings to print at the end, one paragraph each
  */
 export function formatDiff(changes: Changes, input: Input, risks: readonly string[]): string {
   const unfinishedUpdates = changes.plans
@@ -122,15 +130,16 @@ export function formatDiff(changes: Changes, input: Input, risks: readonly strin
   const text = paragraphs(
     ...unfinishedUpdates,
     formatChanges(changes, input, risks),
-    ...risks.map((risk) => indented(risk, 0)),
+    ...risks.map((risk) => indented(risk, { first: 0 })),
   );
   return `${text}\n`;
 }
 
 function formatChanges(changes: Changes, input: Input, risks: readonly string[]): string {
-  const takeoverAdvice = changes.taken.length > 0 ? `\n${indented(TAKEOVER_ADVICE, 2)}` : '';
+  const takeoverAdvice =
+    changes.takenOver.length > 0 ? `\n${indented(TAKEOVER_ADVICE, { first: 2 })}` : '';
   const effects = paragraphs(formatEffects(changes) + takeoverAdvice, formatLeftovers(changes));
-  if (effects === '' && onlyRolls(changes)) return 'No change for any release.';
+  if (effects === '' && isPlainApplyEnough(changes)) return 'No change for any release.';
   const verdicts = changes.plans.map((plan) =>
     paragraphs(formatReasons(plan), formatInstructions(plan, input, risks)),
   );
@@ -138,10 +147,10 @@ function formatChanges(changes: Changes, input: Input, risks: readonly string[])
   return paragraphs(effects, ...verdicts);
 }
 
-function formatLeftovers({ plans, left }: Changes): string {
+function formatLeftovers({ plans, leftBehind }: Changes): string {
   // Don't suggest deleting objects if the change is impossible.
   if (plans.some(({ verdict }) => verdict === 'impossible')) return '';
-  const commands = left.map(
+  const commands = leftBehind.map(
     (object) => `  ${kubectlLine(object.metadata.namespace, 'delete', objectReference(object))}`,
   );
   return section('Left behind, because an apply deletes nothing:', commands);
@@ -156,18 +165,21 @@ function isUpdating({ change }: Plan): boolean {
 const describeRelease = ({ name, namespace }: RenderedRelease) =>
   namespace === undefined ? name : `${name} in ${namespace}`;
 
-/** The rows that apply. Of an impossible change, only those that make it so. */
+/**
+ * Explains a verdict with the matching rows of the table of changes. For an impossible change, it
+ * shows only the rows that make it impossible.
+ */
 function formatReasons({ change, verdict, rows }: Plan): string {
   if (verdict !== 'impossible') return section('Note:', rows.flatMap(rowLines));
-  const obstacles = rows.filter(({ instead }) => instead);
+  const obstacles = rows.filter((row) => rowVerdict(row) === 'impossible');
   const title = `This change to ${describeRelease(change.before)} is not possible.`;
   return section(title, obstacles.flatMap(rowLines));
 }
 
-function rowLines({ title, detail, why, instead }: Plan['rows'][number]): string[] {
-  const heading = detail ? `${title} (${detail}):` : `${title}:`;
-  const explanation = instead ? `${why}\n${instead}` : why;
-  return [indented(heading, 2), indented(explanation, 4)];
+function rowLines({ title, detail, reason, alternative }: MatchedRow): string[] {
+  const heading = detail === undefined ? `${title}:` : `${title} (${detail}):`;
+  const explanation = alternative === undefined ? reason : `${reason}\n${alternative}`;
+  return [indented(heading, { first: 2 }), indented(explanation, { first: 4 })];
 }
 
 /** What the change costs, and how to make it. */
@@ -176,16 +188,16 @@ function formatInstructions(plan: Plan, input: Input, risks: readonly string[]):
   if (verdict === 'impossible') return '';
   const cost = formatCost(plan);
   const subject = describeRelease(change.before);
-  const apply = adviseApply(plan, input);
+  const applyCommand = formatApplyCommand(plan, input);
   if (verdict === 'rolls') {
     // Don't invite an apply that could lose data.
     if (risks.length > 0) return cost;
     const advice = `For ${subject}, kubectl apply or a GitOps sync is enough.`;
-    const alternative = apply === undefined ? '' : ` Or run:\n  ${apply}`;
+    const alternative = applyCommand === undefined ? '' : ` Or run:\n  ${applyCommand}`;
     return `${cost}\n${advice}${alternative}`.trim();
   }
   const stepLines = steps.flatMap((step, index) => formatStep(step, index, change.after, input));
-  const applyLines = apply === undefined ? [] : [`  ${apply}`];
+  const applyLines = applyCommand === undefined ? [] : [`  ${applyCommand}`];
   return paragraphs(
     cost,
     section(`For ${subject}, kubectl apply is not enough. Do this instead:`, stepLines),
@@ -202,10 +214,10 @@ function formatStep(step: Step, index: number, release: RenderedRelease, input: 
 }
 
 /** The `apply` command for the input. Undefined if another tool is known to manage the release. */
-function adviseApply({ change }: Plan, input: Input): string | undefined {
+function formatApplyCommand({ change }: Plan, input: Input): string | undefined {
   if (findManagingTool(change.before.statefulSet) !== undefined) return undefined;
   const namespace = input.spansNamespaces ? undefined : change.after.namespace;
-  // `apply` does not read standard input, which it needs for its questions.
+  // `apply` cannot read a file from standard input, which it needs for its prompts.
   return cliCommand(namespace, 'apply', input.file === '-' ? 'FILE' : input.file);
 }
 

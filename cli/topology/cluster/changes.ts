@@ -1,4 +1,5 @@
-// RedisCluster's part of the table of changes.
+// What RedisCluster adds to the table of changes (operations/diff/table.ts, which explains the
+// rows): its own rows and steps, and overrides for the rows that all topologies share.
 
 import { guide } from '../../command';
 import { parseQuantity } from '../../kube';
@@ -11,6 +12,7 @@ import {
   HEADROOM,
   kubectlAction,
   type MemoryFit,
+  maxmemory,
   replacesPods,
 } from '../change';
 import type { Change, Row, StepType } from '../topology';
@@ -25,23 +27,26 @@ import {
   totalShardCount,
 } from './scaling';
 
+/** Ends a sentence that advises how to move the data to another release. */
 export const dataTransfer = `restore a backup into a second release: ${guide('operate-shards/back-up-and-restore')}.`;
 
+/** Like `dataTransfer`, for data that comes from a release with Sentinel. */
 export const conversion = `restore a backup into a second release: ${guide('operate-shards/grow-from-sentinel')}.`;
+
+/** The users that only the release's own pods log in as. */
+const INTERNAL_USERS = ['default', 'replica', 'exporter'];
 
 export function describeConnection(release: RenderedRelease): string[][] {
   const { name, namespace, descriptor } = release;
   const tlsNote = descriptor.tls ? ', with TLS' : '';
   return [
     ['Cluster', `${name}.${namespace}.svc:6379${tlsNote}`],
-    ...describeLogins(release, ['default', 'replica', 'exporter']),
+    ...describeLogins(release, INTERNAL_USERS),
   ];
 }
 
 const describeShardCounts = ({ before, after }: Change) =>
   `${activeShardCount(before)} -> ${activeShardCount(after)}`;
-
-const maxmemory = ({ conf }: RenderedRelease) => conf.number('maxmemory') || Infinity;
 
 /** Whether the data of the draining shards fits into the remaining ones. */
 function drainFit(change: Change): MemoryFit {
@@ -55,7 +60,8 @@ function describeFullestShard({ after, live: { memoryAfterMove = 0 } }: Change):
   return `about ${size(memoryAfterMove)} in the fullest, maxmemory ${size(maxmemory(after))}`;
 }
 
-function scalesAndReplaces(change: Change): boolean {
+/** Whether slots move between shards while the pods or the volumes of the members change. */
+function movesSlotsDuringRollout(change: Change): boolean {
   const movesSlots = differs(change, activeShardCount) || removesSlots(change);
   const resizesVolumes = differs(change, ({ claimTemplate }) =>
     parseQuantity(requestedSize(claimTemplate)),
@@ -66,7 +72,8 @@ function scalesAndReplaces(change: Change): boolean {
 /** Whether the manager is missing, or its list of members does not match the StatefulSets. */
 function lacksShardsOrManager({ after }: Change): boolean {
   const listedMembers = managerVariable(after, 'MEMBERS')?.split(' ');
-  return listedMembers?.length !== totalShardCount(after) * after.members;
+  if (listedMembers === undefined) return true;
+  return listedMembers.length !== totalShardCount(after) * after.members;
 }
 
 export const changeSteps: { readonly [id: string]: StepType } = {
@@ -82,12 +89,14 @@ export const changeSteps: { readonly [id: string]: StepType } = {
     needs: ['patch deployments.apps'],
     actions: ({ after }) => {
       const manager = `deployment/${managerName(after.name)}`;
+      // Shards are numbered from 0, and the highest ones are removed.
+      const firstRemovedShard = totalShardCount(after);
       return [
         kubectlAction('set', 'env', manager, `SHARD_COUNT=${activeShardCount(after)}`),
         {
           kind: 'wait',
           args: ['rollout', 'status', manager],
-          readPending: (kubectl) => readUndrained(kubectl, after.name, totalShardCount(after)),
+          readPending: (kubectl) => readUndrained(kubectl, after.name, firstRemovedShard),
         },
       ];
     },
@@ -104,17 +113,17 @@ export const revisedRows: { readonly [id: string]: Partial<Row> } = {
   'fewer-members': {
     props: ['membersPerShard'],
     steps: ['scale-down', 'delete-members'],
-    why: 'Otherwise, Kubernetes stops a second member of each shard while it removes the first.',
+    reason: 'Otherwise, Kubernetes stops a second member of each shard while it removes the first.',
     background: 'A removed master hands over before it stops.',
   },
   'engine-unreadable': {
     background:
       'This applies to a downgrade to an older data format, and to a move between Redis and Valkey.',
-    instead:
+    alternative:
       'Keep the engine. To undo an upgrade, restore a backup from before it into a second release.',
   },
   'missing-members': {
-    instead:
+    alternative:
       'To scale, change `shards` or `membersPerShard`. Keep all objects of a release in one ' +
       'file, so that no Service is missing.',
   },
@@ -125,14 +134,14 @@ export const changeRows: readonly Row[] = [
     id: 'cluster-settings',
     title: 'Change the node timeout, slot coverage or the manager',
     props: ['failover.nodeTimeout', 'requireFullCoverage', `resources.manager.${CONTAINER_PROPS}`],
-    why: 'The old and new settings can coexist during the rollout.',
+    reason: 'The old and new settings can coexist during the rollout.',
   },
   {
     id: 'more-shards',
     keepsMembers: true,
     title: 'Add shards',
     props: ['shards', 'drainingShards'],
-    why:
+    reason:
       'The manager moves slots to the new shards, and is ready when it has finished. While a ' +
       'shard receives slots, it has no automatic failover.',
     when: (change) => activeShardCount(change.after) > activeShardCount(change.before),
@@ -143,7 +152,7 @@ export const changeRows: readonly Row[] = [
     keepsMembers: true,
     title: 'Drain shards into others that have room',
     props: ['shards', 'drainingShards'],
-    why:
+    reason:
       'The manager moves their slots to the remaining shards, and is ready when it has finished. ' +
       'While a shard receives slots, it has no automatic failover.',
     when: (change) => drainFit(change) === 'fits',
@@ -154,7 +163,8 @@ export const changeRows: readonly Row[] = [
     title: 'Drain shards with data of unknown size',
     props: ['shards', 'drainingShards'],
     steps: ['check-room'],
-    why: 'The manifests do not show how much data there is, so you must check that it still fits.',
+    reason:
+      'The manifests do not show how much data there is, so you must check that it still fits.',
     when: (change) => drainFit(change) === 'unknown',
     describe: describeShardCounts,
   },
@@ -162,8 +172,9 @@ export const changeRows: readonly Row[] = [
     id: 'drain-no-room',
     title: 'Drain shards into others that lack the memory',
     props: ['shards', 'drainingShards'],
-    why: 'The remaining shards would evict keys, or the manager would stop when they are nearly full.',
-    instead: 'First raise the memory of the members or delete keys. Or keep more shards.',
+    reason:
+      'The remaining shards would evict keys, or the manager would stop when they are nearly full.',
+    alternative: 'First raise the memory of the members or delete keys. Or keep more shards.',
     when: (change) => drainFit(change) === 'full',
     describe: describeFullestShard,
   },
@@ -172,7 +183,7 @@ export const changeRows: readonly Row[] = [
     title: 'Remove shards that own slots',
     props: ['shards', 'drainingShards'],
     steps: ['drain', 'delete-groups'],
-    why:
+    reason:
       '`cdk8s-redis-ha apply` drains them first, which keeps every key. With kubectl, Argo CD or ' +
       'Flux, you must drain them in a separate change: ' +
       `${guide('operate-shards/with-gitops')}.`,
@@ -185,7 +196,7 @@ export const changeRows: readonly Row[] = [
     keepsMembers: true,
     title: 'Remove drained shards',
     props: ['drainingShards'],
-    why:
+    reason:
       'Do this only once the manager is ready. `diff` checks that when it compares with the ' +
       'cluster.',
     when: (change) => removesShards(change) && !removesSlots(change),
@@ -194,28 +205,30 @@ export const changeRows: readonly Row[] = [
     id: 'scale-and-replace',
     title: 'Change the number of shards together with the members',
     props: ['shards', 'drainingShards'],
-    why:
+    reason:
       'A shard that is receiving slots has no failover, so it would be down while its master ' +
       'is replaced.',
-    instead:
+    alternative:
       'Make one change at a time, and wait for each to finish. To add memory during a drain, ' +
       'keep the leaving shards in `drainingShards`.',
-    when: scalesAndReplaces,
+    when: movesSlotsDuringRollout,
   },
   {
     id: 'much-fewer-members',
     title: 'Remove two members of each shard at once',
     props: ['membersPerShard'],
-    why: 'Both stop together, so the master could hand over to a member that is stopping.',
-    instead: 'Lower `membersPerShard` by one at a time.',
+    reason: 'Both stop together, so the master could hand over to a member that is stopping.',
+    alternative: 'Lower `membersPerShard` by one at a time.',
     when: ({ before, after }) => before.members - after.members > 1,
   },
   {
     id: 'missing-shards',
     title: "Leave out a shard's StatefulSet, or the manager",
     props: [],
-    why: 'The manager has a fixed list of all shards, and drains only the highest-numbered ones.',
-    instead: 'To scale, change the `shards` setting. Keep all objects of a release in one file.',
+    reason:
+      'The manager has a fixed list of all shards, and drains only the highest-numbered ones.',
+    alternative:
+      'To scale, change the `shards` setting. Keep all objects of a release in one file.',
     when: lacksShardsOrManager,
   },
 ];

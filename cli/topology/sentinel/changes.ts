@@ -1,4 +1,5 @@
-// Sentinel's part of the table of changes, including the proxy, migrations and standbys.
+// What Sentinel adds to the table of changes (operations/diff/table.ts, which explains the rows):
+// its own rows and steps, including those for the proxy, migrations and standbys.
 
 import { ORIGINATES_TLS_ANNOTATION } from '../../../lib/internal';
 import { guide } from '../../command';
@@ -7,14 +8,14 @@ import {
   CONTAINER_PROPS,
   describeLogins,
   differs,
-  EXEC,
+  EXEC_PERMISSION,
   execAction,
+  FULL_RESTART_STEPS,
   hasAuth,
   hasTls,
-  keeps,
   PLACEMENT_PROPS,
-  RESTART,
-  source,
+  sourceKind,
+  staysOn,
 } from '../change';
 import type { Row, StepType } from '../topology';
 import { SENTINEL_PORT } from './status';
@@ -36,20 +37,26 @@ const originatesTls = (release: RenderedRelease) =>
   findProxy(release)?.metadata.annotations?.[ORIGINATES_TLS_ANNOTATION] !== undefined;
 
 /**
- * Whether the proxy of one revision would let anyone into the members of another. That proxy relies
- * on the members to ask for a password, but they ask only for the certificate that it presents.
+ * Whether anyone could reach the members through the proxy, while the two run different revisions.
+ * That happens if the proxy expects the members to ask for a password, but they ask only for a
+ * client certificate, which the proxy presents on behalf of every client.
  */
-function proxyExposesMembers(ofProxy: RenderedRelease, ofMembers: RenderedRelease): boolean {
-  const reliesOnPassword = originatesTls(ofProxy) && hasAuth(ofProxy);
-  const requiresOnlyCertificate = !hasAuth(ofMembers) && ofMembers.clientAuthentication === 'yes';
+function proxyExposesMembers(
+  proxyRevision: RenderedRelease,
+  memberRevision: RenderedRelease,
+): boolean {
+  const reliesOnPassword = originatesTls(proxyRevision) && hasAuth(proxyRevision);
+  const requiresOnlyCertificate =
+    !hasAuth(memberRevision) && memberRevision.clientAuthentication === 'yes';
   return reliesOnPassword && requiresOnlyCertificate;
 }
 
-/** Whether Sentinel requires a password, and whether the proxy's clients need TLS too. */
-export const accessRequirements = (release: RenderedRelease) => [
-  hasAuth(release) && !hasPasswordlessDiscovery(release),
-  hasTls(release) && !originatesTls(release),
-];
+/** One flag for each protection of Sentinel and the proxy. `diff` notices when one changes. */
+export function accessRequirements(release: RenderedRelease): boolean[] {
+  const sentinelRequiresPassword = hasAuth(release) && !hasPasswordlessDiscovery(release);
+  const allClientsRequireTls = hasTls(release) && !originatesTls(release);
+  return [sentinelRequiresPassword, allClientsRequireTls];
+}
 
 /** The users that only the release's own pods log in as. */
 const INTERNAL_USERS = ['default', 'members', 'exporter', 'proxy'];
@@ -64,8 +71,10 @@ export function describeConnection(release: RenderedRelease): string[][] {
   ];
 }
 
+/** Ends a sentence that advises how to move the data to another release. */
 export const dataTransfer = `create a second release and copy the data: ${guide('copy-data')}.`;
 
+/** Like `dataTransfer`, for data that comes from a RedisCluster. */
 export const conversion =
   'move the data to a second release by hand, because no command takes it from a `RedisCluster` ' +
   `to a \`Redis\`: ${guide('operate-shards/go-back-to-sentinel')}.`;
@@ -81,14 +90,14 @@ export const changeSteps: { readonly [id: string]: StepType } = {
       'Make this release take over from the source, unless it already has. See ' +
       `${guide('move-a-running-redis')}.`,
     title: 'Taking over from the source',
-    needs: [EXEC],
+    needs: [EXEC_PERMISSION],
     endsSource: 'migration',
     actions: ({ before }) => [execAction(`${before.name}-0`, scriptCommand('take-over.sh'))],
   },
   promote: {
     text: `Promote the standby, unless you already have. See ${guide('keep-a-standby')}.`,
     title: 'Promoting the standby',
-    needs: [EXEC],
+    needs: [EXEC_PERMISSION],
     endsSource: 'standby',
     actions: ({ before }) => [execAction(`${before.name}-0`, scriptCommand('promote.sh'))],
   },
@@ -105,25 +114,26 @@ export const changeRows: readonly Row[] = [
       `resources.sentinel.${CONTAINER_PROPS}`,
       'metrics.{sentinel,sentinelPort}',
     ],
-    why: 'The old and new settings can coexist during the rollout.',
+    reason: 'The old and new settings can coexist during the rollout.',
   },
   {
     id: 'master-name',
     title: 'Change the master name',
     props: ['masterName'],
-    steps: RESTART,
-    why: 'The old Sentinels do not know the new name, so a rolling update stops at the first pod.',
+    steps: FULL_RESTART_STEPS,
+    reason:
+      'The old Sentinels do not know the new name, so a rolling update stops at the first pod.',
     when: (change) => differs(change, masterName),
   },
   {
     id: 'discovery',
     title: 'Turn passwordless discovery on or off',
     props: ['passwordlessDiscovery'],
-    steps: RESTART,
-    why:
+    steps: FULL_RESTART_STEPS,
+    reason:
       'The change replaces the user that members use to log in to Sentinel. Clients must also ' +
       'start or stop sending a password to Sentinel.',
-    when: (change) => keeps(change, hasAuth) && differs(change, hasPasswordlessDiscovery),
+    when: (change) => staysOn(change, hasAuth) && differs(change, hasPasswordlessDiscovery),
   },
   {
     id: 'proxy',
@@ -133,16 +143,16 @@ export const changeRows: readonly Row[] = [
       `proxy.resources.${CONTAINER_PROPS}`,
       `proxy.placement.${PLACEMENT_PROPS}`,
     ],
-    why: 'Clients reconnect when proxy pods are replaced.',
+    reason: 'Clients reconnect when proxy pods are replaced.',
   },
   {
     id: 'proxy-exposure',
     title: 'Change the password together with a proxy that has a client certificate',
     props: ['auth', 'proxy.tls'],
-    why:
+    reason:
       'Proxies and members are replaced independently. In between, anyone could use the proxy to ' +
       'reach members that require only a certificate.',
-    instead: 'Make one change at a time, and wait for each rollout.',
+    alternative: 'Make one change at a time, and wait for each rollout.',
     when: ({ before, after }) =>
       proxyExposesMembers(before, after) || proxyExposesMembers(after, before),
   },
@@ -151,41 +161,42 @@ export const changeRows: readonly Row[] = [
     title: "Change the proxy's TLS mode",
     props: ['proxy.tls'],
     steps: ['update-clients'],
-    why: 'Clients of the proxy must start or stop using TLS.',
+    reason: 'Clients of the proxy must start or stop using TLS.',
     when: (change) =>
-      keeps(change, hasTls) && keeps(change, findProxy) && differs(change, originatesTls),
+      staysOn(change, hasTls) && staysOn(change, findProxy) && differs(change, originatesTls),
   },
   {
     id: 'fewer-members-with-source',
     title: 'Remove members from a standby, or during a migration',
     props: ['members'],
-    why: 'A removed member may hold the newest data, or may already be the master.',
-    instead: 'End the standby or the migration first.',
-    when: ({ before, after }) => after.members < before.members && source(after) !== undefined,
+    reason: 'A removed member may hold the newest data, or may already be the master.',
+    alternative: 'End the standby or the migration first.',
+    when: ({ before, after }) => after.members < before.members && sourceKind(after) !== undefined,
   },
   {
     id: 'add-source',
     title: 'Add `migration` or `standby` to an installed release',
     props: ['{migration,standby}'],
-    why:
+    reason:
       'Only a new release can replicate from another server. An installed release already has ' +
       'its own master and data.',
-    instead:
+    alternative:
       'Create a second release, or delete the StatefulSet and its PVCs first: ' +
       `${guide('keep-a-standby/go-back')}.`,
-    when: ({ before, after }) => !source(before) && source(after) !== undefined,
+    when: ({ before, after }) =>
+      sourceKind(before) === undefined && sourceKind(after) !== undefined,
   },
   {
     id: 'other-source',
     title: 'Change the source of a migration or standby',
     props: ['{migration,standby}.from'],
     steps: ['check-source'],
-    why:
+    reason:
       'Each new pod replaces its data with the data of the new source server. If that is not a ' +
       'continuation of its data, each pod of a standby pauses until you resume it: ' +
       `${guide('keep-a-standby/resume-a-paused-standby')}.`,
     when: (change) =>
-      keeps(change, source) &&
+      staysOn(change, sourceKind) &&
       differs(change, ({ descriptor }) => [descriptor.source, descriptor.sourceAddress]),
   },
   {
@@ -193,22 +204,24 @@ export const changeRows: readonly Row[] = [
     title: 'Remove `migration`',
     props: ['migration'],
     steps: ['take-over'],
-    why: 'The release has no master until it takes over from the source.',
+    reason: 'The release has no master until it takes over from the source.',
     background:
       'If you have already removed `migration` without a takeover, undo that first: add the ' +
       'setting back, then delete the PVC of the pod that restarted, and the pod itself.',
-    when: ({ before, after }) => source(before) === 'migration' && !source(after),
+    when: ({ before, after }) =>
+      sourceKind(before) === 'migration' && sourceKind(after) === undefined,
   },
   {
     id: 'end-standby',
     title: 'Remove `standby`',
     props: ['standby'],
     steps: ['promote'],
-    why: 'A standby has no master until you promote it.',
+    reason: 'A standby has no master until you promote it.',
     background:
       'If you have already removed `standby` ' +
       'without a promotion, undo that first: add the setting back, then delete the PVC of the ' +
       'pod that restarted, and the pod itself.',
-    when: ({ before, after }) => source(before) === 'standby' && !source(after),
+    when: ({ before, after }) =>
+      sourceKind(before) === 'standby' && sourceKind(after) === undefined,
   },
 ];

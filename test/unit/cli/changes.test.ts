@@ -610,10 +610,13 @@ test.each<{ name: string; before: RedisProps; after: RedisProps }>([
   },
   { name: 'another backup schedule', before: backup('0 2 * * *'), after: backup('0 3 * * *') },
 ])('objects: $name rolls, and replaces no member', ({ before, after }) => {
-  const { plans, pods, objects, added } = compare(renderObjects(before), renderObjects(after));
+  const { plans, podEffects, objectEffects, added } = compare(
+    renderObjects(before),
+    renderObjects(after),
+  );
   expect(plans[0].verdict).toBe('rolls');
-  expect(pods).toEqual([]);
-  expect(objects.length + added.length).toBeGreaterThan(0);
+  expect(podEffects).toEqual([]);
+  expect(objectEffects.length + added.length).toBeGreaterThan(0);
 });
 
 test.each([
@@ -848,7 +851,13 @@ test('each release of a file has its own verdict', () => {
 });
 
 describe('what the API server adds to objects is no change', () => {
-  const NONE = { pods: [], objects: [], added: [], left: [], plans: [{ verdict: 'rolls' }] };
+  const NONE = {
+    podEffects: [],
+    objectEffects: [],
+    added: [],
+    leftBehind: [],
+    plans: [{ verdict: 'rolls' }],
+  };
 
   test('the ConfigMaps of earlier revisions', () => {
     const earlier = render({ redisConfig: { hz: 20 } }, 'redis', 'shop').configMap;
