@@ -4,7 +4,7 @@
  */
 export const DESCRIPTOR_ANNOTATION = 'cdk8s-redis-ha/descriptor';
 
-/** The descriptor format. Raise it when an older command line would misread a release. */
+/** The version of the descriptor's format. Raise it when an older CLI would misread a release. */
 export const DESCRIPTOR_VERSION = 1;
 
 /**
@@ -14,7 +14,7 @@ export const DESCRIPTOR_VERSION = 1;
  */
 export interface Descriptor {
   readonly version: number;
-  /** The same as the topology label. */
+  /** The value of the topology label, such as `sentinel`. */
   readonly topology: string;
   /**
    * The replica group of these pods. To find a release's other groups, list its StatefulSets. They
@@ -25,8 +25,8 @@ export interface Descriptor {
   /** How clients log in: not at all, with one shared password, or as ACL users. */
   readonly auth: 'none' | 'password' | 'users';
   readonly tls: boolean;
-  /** Why the members replicate from a server outside the release. Absent if they do not. */
+  /** Set if the members replicate from a server outside the release: the feature that does so. */
   readonly source?: 'migration' | 'standby';
-  /** Identifies that server: its hosts, its port and its master name, if it has one. */
+  /** The external server's address, as `host1,host2:port/masterName`. The name may be empty. */
   readonly sourceAddress?: string;
 }

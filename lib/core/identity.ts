@@ -41,7 +41,7 @@ export class ReleaseIdentity {
   /** The annotations of every object. */
   public readonly annotations: StringMap;
 
-  private readonly registry: string | undefined;
+  private readonly imageRegistry: string | undefined;
 
   /** @throws if the name or the namespace is invalid */
   public constructor(inputs: IdentityInputs) {
@@ -50,7 +50,7 @@ export class ReleaseIdentity {
     checkNamespace(inputs.namespace);
     this.namespace = inputs.namespace;
     this.topology = inputs.topology;
-    this.registry = inputs.imageRegistry;
+    this.imageRegistry = inputs.imageRegistry;
     this.selectorLabels = {
       'app.kubernetes.io/name': 'redis',
       'app.kubernetes.io/instance': this.name,
@@ -90,7 +90,7 @@ export class ReleaseIdentity {
 
   /** Applies the registry mirror, if any, to an image. */
   public mirroredImage(image: string): string {
-    return applyMirror(this.registry, image);
+    return applyMirror(this.imageRegistry, image);
   }
 
   /** The metadata for one of this release's objects. */
@@ -110,8 +110,8 @@ export class ReleaseIdentity {
 }
 
 /**
- * A chart's namespace has not been checked yet, and may be a cdk8s `Lazy`. That is refused, because
- * it would become `[object Object]` in a hostname.
+ * The namespace may come from the cdk8s chart instead of the props, so its type is still unchecked.
+ * A cdk8s `Lazy`, for example, would become `[object Object]` in a hostname.
  */
 function checkNamespace(namespace: unknown): void {
   if (namespace === undefined) return;

@@ -17,13 +17,19 @@ function groupsUpTo(count: number): string {
   return `((${GROUP}:){0,${count - 1}}${GROUP})?`;
 }
 
-/** Matches the first six groups with a `::` after at most `before` of them: `2001:db8::1:2:3:`. */
-function shortenedFirstSix(before: number): string {
-  const after = 5 - before;
-  return `${groupsUpTo(before)}::(${GROUP}:){${after}}`;
+/**
+ * Matches the first six groups when `::` replaces some of them: `2001:db8::1:2:3:`.
+ *
+ * @param maxGroupsBeforeGap how many groups may come before the `::`
+ */
+function shortenedFirstSix(maxGroupsBeforeGap: number): string {
+  // The `::` itself replaces at least one of the six.
+  const groupsAfterGap = 5 - maxGroupsBeforeGap;
+  return `${groupsUpTo(maxGroupsBeforeGap)}::(${GROUP}:){${groupsAfterGap}}`;
 }
 
 const SHORTENED_FIRST_SIX = [0, 1, 2, 3, 4, 5].map(shortenedFirstSix).join('|');
+/** The first six groups, either written in full or shortened with `::`. */
 const FIRST_SIX = `((${GROUP}:){6}|${SHORTENED_FIRST_SIX})`;
 /** The last two groups may be written as an IPv4 address. */
 const LAST_TWO = `(${GROUP}:${GROUP}|${IPV4})`;
@@ -31,6 +37,7 @@ const LAST_TWO = `(${GROUP}:${GROUP}|${IPV4})`;
 const ONE_GROUP_AFTER_GAP = `${groupsUpTo(6)}::${GROUP}`;
 /** `2001:db8::` */
 const NO_GROUP_AFTER_GAP = `${groupsUpTo(7)}::`;
+/** Any IPv6 address. */
 export const IPV6 = `(${FIRST_SIX}${LAST_TWO}|${ONE_GROUP_AFTER_GAP}|${NO_GROUP_AFTER_GAP})`;
 
 /**
@@ -45,7 +52,8 @@ export function isIP(text: string): 0 | 4 | 6 {
 
 /**
  * The IP version of a valid CIDR range, and the bits that all of its addresses share. For
- * `10.0.0.0/8`, that is `4:00001010`.
+ * `10.0.0.0/8`, that is `4:00001010`. The result for a subnet starts with the result for its
+ * network.
  */
 export function networkPrefix(cidr: string): string {
   const [address, prefixLength] = cidr.split('/');
@@ -74,6 +82,7 @@ function expandGroups(address: string): string[] {
   // `URL` converts an embedded IPv4 address to two groups.
   const normalized = new URL(`http://[${address}]`).hostname;
   const [beforeGap, afterGap = ''] = normalized.split('::');
+  // The groups on each side, without the colons and the brackets.
   const head = beforeGap.match(/\w+/g) ?? [];
   const tail = afterGap.match(/\w+/g) ?? [];
   const zeros = Array(8 - head.length - tail.length).fill('0');

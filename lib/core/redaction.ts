@@ -9,8 +9,8 @@ const MAX_OBJECT_KEYS = 20;
 const MAX_SEARCHED_LENGTH = 1000;
 
 /**
- * A directive that takes a password, up to the end of its name. The password may follow in the key
- * itself: of `redisConfig['requirepass hunter2']`, this matches `redisConfig['requirepass`.
+ * The path of a config directive that takes a password. Users may put the password in the key, as
+ * in `redisConfig['requirepass hunter2']`, so the match ends early: `redisConfig['requirepass`.
  */
 const SECRET_DIRECTIVE =
   /^\w+Config\[' *(?:\w+ +)??(?:requirepass|(?:master|primary)auth|user|[a-z-]+-pass)\b/i;
@@ -45,7 +45,7 @@ const PASSWORD_MASKS = [
 /**
  * Whether a prop's value must be kept out of a message altogether.
  *
- * @param sensitive whether the check that rejected the value considers it secret, if it knows
+ * @param sensitive whether the value is secret; if undefined, this is guessed from the prop's path
  */
 export function mayHoldPassword(prop: string, value: unknown, sensitive?: boolean): boolean {
   if (SECRET_DIRECTIVE.test(prop)) return true;
@@ -59,11 +59,13 @@ export function mayHoldPassword(prop: string, value: unknown, sensitive?: boolea
 /** A prop's path, without the passwords that its keys may contain. */
 export function redactProp(prop: string): string {
   const path = redactKeys(prop);
+  // A path may be longer than a value, but one beyond its own limit is cut as short as a value.
   return path.length > MAX_PROP_LENGTH ? truncate(path) : path;
 }
 
 function redactKeys(prop: string): string {
   const secretDirective = SECRET_DIRECTIVE.exec(prop);
+  // Drop whatever follows the directive's name, and close the key again.
   if (secretDirective) return `${secretDirective[0]}']`;
   return prop.replaceAll(QUOTED_KEY, (_, key) => `['${redactText(key)}']`);
 }

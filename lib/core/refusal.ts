@@ -35,10 +35,10 @@ export interface Refusal {
   readonly reserved?: boolean;
 }
 
-/** The placeholder of a string or a list: `${Token[TOKEN.12]}`, `#{Token[TOKEN.13]}`. */
+/** An AWS CDK token for a string or a list: `${Token[TOKEN.12]}`, `#{Token[TOKEN.13]}`. */
 const STRING_TOKEN = /[$#]\{Token\[[^\]]+\]\}/;
 
-/** The placeholder of a number is a huge negative number, such as -1.888154589708815e289. */
+/** An AWS CDK token for a number is a huge negative number, such as -1.888154589708815e289. */
 function isNumberToken(value: number): boolean {
   return value > -2e289 && value < -1e289;
 }
@@ -53,14 +53,14 @@ export function hasToken(value: unknown): boolean {
   return typeof value === 'string' && STRING_TOKEN.test(value);
 }
 
-/** Replaces a check's own message, which would describe only the token's placeholder. */
+/** The message for any rejected token. The usual message would describe only its placeholder. */
 const TOKEN_MESSAGE = {
   reason: 'an AWS CDK token is resolved at deployment, but this value is needed at synth',
   allowed: 'a literal value',
   fix: 'write the value itself, or share a constant with the construct that produces the token',
 };
 
-/** Kept apart from the errors, because logging an error would print the unredacted value. */
+/** A refusal is not a field of its error, or logging the error would print the unredacted value. */
 const refusalsByError = new WeakMap<object, Refusal>();
 
 /** Returns the refusal behind one of this library's errors; undefined for other errors. */
@@ -87,11 +87,15 @@ export function refusalText(refusal: Refusal): string {
   return `${redactedProp}: ${explanation}`;
 }
 
-/** Splits a refusal's message into the prop and the rest, both redacted. */
-export function refusalParts({ prop, reason, got, sensitive, allowed, fix }: Refusal): {
+interface RefusalParts {
   readonly redactedProp: string;
+  /** The rest of the message: `reason (got ..., allowed: ...); fix`. */
   readonly explanation: string;
-} {
+}
+
+/** Splits a refusal's message into the prop and the rest, both redacted. */
+export function refusalParts(refusal: Refusal): RefusalParts {
+  const { prop, reason, got, sensitive, allowed, fix } = refusal;
   const isSecret = mayHoldPassword(prop, got, sensitive);
   const shownValue = isSecret ? 'a value that is not shown' : describeValue(got);
   const shownFix = redactFix(fix, got, isSecret);
@@ -150,8 +154,8 @@ function explainRejectedNumber(
 
 /** A maximum in the billions would only distract, so it appears only if the value exceeds it. */
 function describeRange(value: number, minimum: number, maximum: number): string {
-  const showsMaximum = maximum <= MAX_INT32 / 2 || value > maximum;
-  if (showsMaximum) return `a whole number from ${minimum} to ${maximum}`;
+  const isHugeMaximum = maximum > MAX_INT32 / 2;
+  if (!isHugeMaximum || value > maximum) return `a whole number from ${minimum} to ${maximum}`;
   return `a whole number of at least ${minimum}`;
 }
 

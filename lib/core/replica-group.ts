@@ -8,7 +8,10 @@ export interface ReplicaGroup {
   readonly memberNames: readonly string[];
   /** The labels that select the group's pods. Immutable after installation. */
   readonly selectorLabels: StringMap;
-  /** Replaces the release's annotations on the StatefulSet, Services and PodDisruptionBudget. */
+  /**
+   * If set, the group's StatefulSet, Services and PodDisruptionBudget get these annotations instead
+   * of the release's.
+   */
   readonly annotations?: StringMap;
   /** The ports on which the members talk to each other, by port name. */
   readonly ports: { readonly [name: string]: number };

@@ -6,7 +6,7 @@ export interface TemplateValues {
   readonly [name: string]: string | number | boolean | TemplateValues[] | undefined;
 }
 
-/** An entry of a list that only some releases have. */
+/** A list entry, such as an alert, that is included or not depending on the template values. */
 export interface Conditional {
   /** The names of the values that must all be true. */
   readonly when?: string[];
@@ -16,7 +16,7 @@ export interface Conditional {
 
 /** A comment such as `{{! why }}` with its line break, or a backslash at the end of a line. */
 const COMMENT_OR_LINE_BREAK = /\{\{![\s\S]*?\}\}\n|\\\n/g;
-/** `{{#tls}}`, `{{^tls}}` or `{{/tls}}` on a line of its own, which leaves no empty line. */
+/** `{{#tls}}`, `{{^tls}}` or `{{/tls}}` on a line of its own. Captures all but the line break. */
 const TAG_ON_OWN_LINE = /^(\{\{[#^/][a-z0-9-]+\}\})\n/gm;
 /** `{{#tls}}text{{/tls}}`. Captures the sign (`#` or `^`), the name and the body. */
 const SECTION = /\{\{([#^])([a-z0-9-]+)\}\}([\s\S]*?)\{\{\/\2\}\}/;
@@ -31,12 +31,15 @@ const SECTION_OR_VALUE = new RegExp(`${SECTION.source}|${VALUE.source}`, 'g');
  * - `{{2 * name + 100}}` is a whole number. The operators are `+`, `*` and `/`, which rounds down.
  * - `{{#name}}...{{/name}}` appears if the value is true, or once for each entry of a list.
  * - `{{^name}}...{{/name}}` appears if the value is false.
- * - `{{! ... }}` is a comment on lines of its own, and a backslash at the end joins two lines.
+ * - `{{! ... }}` is a comment, on lines of its own.
+ * - A backslash at the end of a line joins it with the next line.
  *
  * @throws if the template has a name that the values lack
  */
 export function fillTemplate(template: string, values: TemplateValues): string {
-  const text = template.replaceAll(COMMENT_OR_LINE_BREAK, '').replaceAll(TAG_ON_OWN_LINE, '$1');
+  const withoutComments = template.replaceAll(COMMENT_OR_LINE_BREAK, '');
+  // A tag on a line of its own must not leave an empty line in the result.
+  const text = withoutComments.replaceAll(TAG_ON_OWN_LINE, '$1');
   return expand(text, values);
 }
 
@@ -83,7 +86,7 @@ function calculateSum(formula: string, values: TemplateValues): number {
   return sum;
 }
 
-/** Calculates a term such as `3 * timeout / 1000`. Its divisions follow its multiplications. */
+/** Calculates a term such as `3 * timeout / 1000`. All `*` must come before the first `/`. */
 function calculateTerm(term: string, values: TemplateValues): number {
   const [product, ...divisors] = term.split(' / ');
   let result = 1;

@@ -1,6 +1,6 @@
 import type { IConstruct } from 'constructs';
 
-/** Set this context key to `true` to print no warnings, in an app that reads `warnings` itself. */
+/** An app that reports a release's `warnings` itself sets this context key to `true`. */
 export const QUIET_CONTEXT = 'cdk8s-redis-ha:quiet';
 
 /** A release, with warnings about settings that are accepted but probably unintended or unsafe. */

@@ -25,15 +25,22 @@ export interface DashboardModel {
   readonly templating: { readonly list: Variable[] };
 }
 
+/** The label by which Grafana's dashboard sidecar finds the ConfigMaps to load. */
+const SIDECAR_LABELS = { grafana_dashboard: '1' };
+
 /** Builds the `<name>-dashboard` ConfigMap, labeled for the Grafana dashboard sidecar. */
 export function dashboardConfigMap(
   release: Release,
   props: DashboardProps,
   model: DashboardModel,
 ): ApiObjectProps {
-  const metadata = monitoringMetadata(release, 'metrics.dashboard', props, '-dashboard', {
-    grafana_dashboard: '1',
-  });
+  const metadata = monitoringMetadata(
+    release,
+    'metrics.dashboard',
+    props,
+    '-dashboard',
+    SIDECAR_LABELS,
+  );
   const { namespace, name } = release;
   const qualifiedName = namespace === undefined ? name : `${namespace}/${name}`;
   // Grafana requires unique dashboard UIDs.
@@ -54,17 +61,22 @@ export function dashboardConfigMap(
  * Returns the JSON of one release's dashboard.
  *
  * @param qualifiedName the release's `namespace/name`, for the title
- * @param selected the initial values of the dashboard's variables
+ * @param initialValues the initial values of the dashboard's variables
  */
 export function renderDashboard(
   model: DashboardModel,
   uid: string,
   qualifiedName: string,
-  selected: { readonly [variable: string]: string | undefined },
+  initialValues: { readonly [variable: string]: string | undefined },
 ): string {
-  const list = model.templating.list.map((variable) => {
-    const value = selected[variable.name];
+  const variables = model.templating.list.map((variable) => {
+    const value = initialValues[variable.name];
     return value === undefined ? variable : { ...variable, current: { text: value, value } };
   });
-  return JSON.stringify({ ...model, uid, title: `Redis ${qualifiedName}`, templating: { list } });
+  return JSON.stringify({
+    ...model,
+    uid,
+    title: `Redis ${qualifiedName}`,
+    templating: { list: variables },
+  });
 }

@@ -3,7 +3,7 @@
 import { checkNames, type Refusal, refuse } from '../core';
 import type { CommonMetricsProps } from './metrics-props';
 
-/** Reserved exporter flags. Each has a matching environment variable. */
+/** The exporter options that only the release may set. Each is both a flag and a variable. */
 const RESERVED_OPTIONS = [
   'config-command',
   'disable-scrape-endpoint',
@@ -36,13 +36,14 @@ const LOGIN_OPTIONS: OptionRule = {
 };
 
 /** A variable in a flag's name, as in `--$(NAME)=1`. Kubernetes could expand it to any option. */
-const VARIABLE_OPTIONS: OptionRule = {
+const VARIABLE_IN_FLAG_NAME: OptionRule = {
   pattern: /^[^=]*\$\(/,
   reason: 'a variable in an option name could override an option that the release sets',
   allowed: 'variables in the value only',
   fix: "write it like '--check-keys=$(KEYS)'",
 };
 
+/** A pattern for the name of any reserved option: `config-command|...|redis\.addr|...`. */
 const ANY_RESERVED_OPTION = RESERVED_OPTIONS.join('|').replaceAll('.', '\\.');
 const RESERVED_FLAG_LIST = RESERVED_OPTIONS.map((option) => `--${option}`).join(', ');
 
@@ -58,7 +59,7 @@ const RESERVED_FLAGS: OptionRule = {
 /** The rules for the names in `metrics.env`, and for `metrics.args`. */
 export const OPTION_RULES = {
   env: [LOGIN_OPTIONS],
-  args: [LOGIN_OPTIONS, VARIABLE_OPTIONS, RESERVED_FLAGS],
+  args: [LOGIN_OPTIONS, VARIABLE_IN_FLAG_NAME, RESERVED_FLAGS],
 };
 
 /** The environment variables of the reserved flags. */

@@ -45,7 +45,7 @@ export interface Exporter {
   /** The name of its port, which Prometheus uses as the `endpoint` label. */
   readonly endpoint: string;
   readonly port: number;
-  /** The prop that sets `port`. */
+  /** The path of the prop that sets `port`, for error messages. */
   readonly portProp: string;
   /** The port of the server that it reads from. */
   readonly serverPort: number;
@@ -117,6 +117,7 @@ function exporterMounts(
 function loginEnv(login: Login | undefined): k8s.EnvVar[] {
   if (login === undefined) return [];
   const password = envFromSecret('REDIS_PASSWORD', login.secret.name, login.secret.key);
+  // Without a username, the exporter logs in as `default`.
   if (login.user === 'default') return [password, DISABLE_CONFIG_GET];
   return [{ name: 'REDIS_USER', value: login.user }, password, DISABLE_CONFIG_GET];
 }

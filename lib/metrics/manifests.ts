@@ -19,23 +19,24 @@ export interface MonitoringManifests {
  * Builds the metrics Service, and the objects for `metrics.serviceMonitor`, `metrics.alerts` and
  * `metrics.dashboard`.
  *
- * @param service the metrics Service's settings; without them, there is no scraping or alerting
+ * @param serviceSettings for the metrics Service; if undefined, only the dashboard is returned
  * @param rules the topology's alerts
  * @param model the topology's dashboard
- * @throws if one of their props is invalid
+ * @throws if one of those three props is invalid
  */
 export function monitoringManifests(
   release: Release,
   metrics: MetricsSettings,
-  service: ServiceSettings | undefined,
+  serviceSettings: ServiceSettings | undefined,
   rules: AlertRules,
   model: DashboardModel,
 ): MonitoringManifests {
+  // Building an object also validates its props, so all are built before the early return.
   const monitor =
     metrics.serviceMonitor && serviceMonitor(release, metrics.serviceMonitor, metrics);
   const alerts = metrics.alerts && alertsObject(release, metrics.alerts, rules);
   const dashboard = metrics.dashboard && dashboardConfigMap(release, metrics.dashboard, model);
-  if (!metrics.enabled || service === undefined) return { dashboard };
+  if (!metrics.enabled || serviceSettings === undefined) return { dashboard };
   return {
     service: metricsService(
       release,
@@ -43,7 +44,7 @@ export function monitoringManifests(
       release.selectorLabels,
       metrics.exporters,
       metrics.usesHttps,
-      service,
+      serviceSettings,
     ),
     serviceMonitor: monitor,
     alerts,

@@ -15,6 +15,7 @@ export interface MetricsSettings extends ExporterSettings {
   readonly readableKeys?: string[];
   /** The exporters' ports; empty if metrics are disabled. */
   readonly ports: number[];
+  /** The scrape interval that the alerts assume. */
   readonly scrapeSeconds: number;
   readonly serviceMonitor?: ServiceMonitorProps;
   readonly alerts?: AlertsProps;
@@ -22,12 +23,15 @@ export interface MetricsSettings extends ExporterSettings {
 }
 
 const EXPORTER_IMAGE = defaultImage('exporter');
+const DEFAULT_SCRAPE_SECONDS = 30;
+const MAX_SCRAPE_SECONDS = 120;
 
 /**
  * Resolves the part of the `metrics` prop that every release has.
  *
- * @param encryption whether the release has a certificate
+ * @param encryption the release's TLS settings
  * @param otherExporters the exporters that run beside the Redis exporter
+ * @param exporterResources the prop `resources.exporter`, which is refused without metrics
  * @throws if a port is taken, or a flag or environment variable is reserved
  */
 export function resolveCommonMetrics(
@@ -35,13 +39,13 @@ export function resolveCommonMetrics(
   encryption: EncryptionSettings,
   props: CommonMetricsProps,
   otherExporters: Exporter[],
-  resources?: RedisContainerResources,
+  exporterResources?: RedisContainerResources,
 ): MetricsSettings {
   const serviceMonitor = ifEnabled(props.serviceMonitor);
   const alerts = ifEnabled(props.alerts);
   const image = release.mirroredImage(props.image ?? EXPORTER_IMAGE);
   const enabled = props.enabled ?? true;
-  if (!enabled && resources !== undefined)
+  if (!enabled && exporterResources !== undefined)
     refuse({
       prop: 'resources.exporter',
       reason: 'metrics are disabled, so there is no exporter',
@@ -49,10 +53,10 @@ export function resolveCommonMetrics(
       allowed: 'resources.exporter with metrics enabled',
       fix: 'enable metrics, or leave resources.exporter out',
     });
-  const usesHttps = resolveTls(props, encryption);
+  const usesHttps = resolveHttps(props, encryption);
   checkExporterOptions(props);
   const exporters = [redisExporter(release, props), ...otherExporters];
-  checkPorts(release, exporters);
+  checkPortsAreFree(release, exporters);
   const runningExporters = enabled ? exporters : [];
   return {
     enabled,
@@ -62,7 +66,7 @@ export function resolveCommonMetrics(
     authority: encryption.authority,
     readableKeys: enabled ? (props.readableKeys ?? []) : undefined,
     ports: runningExporters.map(({ port }) => port),
-    scrapeSeconds: scrapeSeconds(serviceMonitor, alerts),
+    scrapeSeconds: resolveScrapeSeconds(serviceMonitor, alerts),
     serviceMonitor,
     alerts,
     dashboard: ifEnabled(props.dashboard),
@@ -70,7 +74,7 @@ export function resolveCommonMetrics(
 }
 
 /** Whether the metrics are served over HTTPS. */
-function resolveTls({ tls }: CommonMetricsProps, encryption: EncryptionSettings): boolean {
+function resolveHttps({ tls }: CommonMetricsProps, encryption: EncryptionSettings): boolean {
   if (tls && !encryption.enabled)
     refuse({
       prop: 'metrics.tls',
@@ -95,27 +99,27 @@ function redisExporter(release: Release, props: CommonMetricsProps): Exporter {
   };
 }
 
-function checkPorts({ groups }: Release, exporters: Exporter[]): void {
-  const taken = new Set(groups.flatMap(({ ports }) => Object.values(ports)));
+function checkPortsAreFree({ groups }: Release, exporters: Exporter[]): void {
+  const usedPorts = new Set(groups.flatMap(({ ports }) => Object.values(ports)));
   for (const { port, portProp } of exporters) {
-    if (taken.has(port))
+    if (usedPorts.has(port))
       refuse({
         prop: portProp,
         reason: 'another container in the pod listens on this port',
         got: port,
-        allowed: `any port except ${[...taken].join(', ')}`,
+        allowed: `any port except ${[...usedPorts].join(', ')}`,
         fix: 'leave it out, or use another port',
       });
-    taken.add(port);
+    usedPorts.add(port);
   }
 }
 
 /** The scrape interval that the alerts assume. */
-function scrapeSeconds(serviceMonitor?: ServiceMonitorProps, alerts?: AlertsProps): number {
-  if (alerts === undefined) return 30;
+function resolveScrapeSeconds(serviceMonitor?: ServiceMonitorProps, alerts?: AlertsProps): number {
+  if (alerts === undefined) return DEFAULT_SCRAPE_SECONDS;
   const interval = alerts.scrapeInterval ?? scrapeInterval(serviceMonitor);
   const seconds = Math.ceil(parseDuration(interval) / 1000);
-  if (seconds <= 120) return seconds;
+  if (seconds <= MAX_SCRAPE_SECONDS) return seconds;
   return refuse({
     prop: 'metrics.serviceMonitor.interval',
     reason: 'too long for alerts, because Prometheus treats a sample as stale after five minutes',

@@ -38,7 +38,7 @@ export interface MonitoringObjectProps {
  * @param prop the path of the prop that creates the object, such as `metrics.alerts`
  * @param suffix what follows the release's name in the object's name
  * @param defaultLabels labels that the user can override
- * @throws if the namespace of the release is unknown and needed
+ * @throws if the object has a namespace of its own, but the release has none
  */
 export function monitoringMetadata(
   release: Release,
@@ -52,7 +52,8 @@ export function monitoringMetadata(
   const { namespace } = props;
   if (namespace === undefined || namespace === release.namespace) return { ...metadata, labels };
 
-  // The prefix keeps apart the objects of same-named releases from different namespaces.
+  // Two releases in different namespaces can have the same name, so an object outside the
+  // release's namespace gets that namespace as a prefix.
   const releaseNamespace = requireNamespace(
     release,
     `${prop}.namespace`,

@@ -57,8 +57,8 @@ export interface ServiceMonitorProps extends MonitoringObjectProps {
  * Builds the `<name>` ServiceMonitor. It selects the release's metrics Services, whose names become
  * the `job` label.
  *
- * @throws if the timeout is longer than the interval, or the namespace of the release is unknown
- * and needed
+ * @throws if the timeout is longer than the interval, or the ServiceMonitor has a namespace of its
+ * own but the release has none
  */
 export function serviceMonitor(
   release: Release,
@@ -69,21 +69,23 @@ export function serviceMonitor(
   const scrapeTimeout = resolveScrapeTimeout(props, interval);
   const metadata = monitoringMetadata(release, PROP, props);
   const isInOtherNamespace = props.namespace !== undefined && props.namespace !== release.namespace;
+  // By default, a ServiceMonitor looks for Services only in its own namespace.
+  const namespaceSelector = isInOtherNamespace
+    ? { matchNames: [release.namespace as string] }
+    : undefined;
   // Prometheus connects to pod IPs, which are not in the certificate, so it needs a name to verify.
   const tlsConfig = { serverName: release.hostName(release.name), ca: { secret: authority } };
-  const https = usesHttps && authority ? { scheme: 'https', tlsConfig } : undefined;
+  const httpsFields = usesHttps && authority ? { scheme: 'https', tlsConfig } : undefined;
   return ServiceMonitor.manifest({
     metadata,
     spec: {
-      namespaceSelector: isInOtherNamespace
-        ? { matchNames: [release.namespace as string] }
-        : undefined,
+      namespaceSelector,
       selector: { matchLabels: { [METRICS_LABEL]: release.name } },
       endpoints: exporters.map((exporter) => ({
         port: exporter.endpoint,
         interval,
         scrapeTimeout,
-        ...https,
+        ...httpsFields,
         honorLabels: props.honorLabels,
         relabelings: props.relabelings,
         metricRelabelings: metricRelabelings(exporter, props),

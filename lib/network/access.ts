@@ -11,8 +11,9 @@ import { invalidWorkloadRefusal, type PodAdditions, requireApiObject, Workload }
 /** Gives applications access to a release, whether it is defined in this app or another. */
 export abstract class Access<R extends Release> {
   /**
-   * @param destinations the pods that clients may connect to
-   * @param clients the clients in the release's NetworkPolicy; undefined if this app renders none
+   * @param destinations the release's pods that clients may connect to, and their ports
+   * @param clients the clients that the release's NetworkPolicy allows; undefined if the policy is
+   * disabled, or the release is defined in another app
    */
   protected constructor(
     protected readonly release: R,
@@ -36,18 +37,19 @@ export abstract class Access<R extends Release> {
    * Adds environment variables, an init container and network access to a workload.
    *
    * @param destinations the pods that the workload connects to
-   * @param egress whether the workload gets an egress policy; by default, if it is isolated
+   * @param needsEgressPolicy whether to add a NetworkPolicy for the workload's egress; by default,
+   * only for a cdk8s-plus workload with `isolate: true`
    */
   protected connectWorkload(
     construct: IConstruct,
     additions: PodAdditions,
     destinations: Destination[],
-    egress = isPlusIsolated(construct),
+    needsEgressPolicy = isPlusIsolated(construct),
   ): void {
     this.checkClient(construct);
     const workload = new Workload('connect', construct);
     workload.add(additions);
-    if (egress) allowEgress(workload, this.release, destinations);
+    if (needsEgressPolicy) allowEgress(workload, this.release, destinations);
     this.clients?.allowWorkload(this.release, workload);
   }
 
@@ -60,7 +62,8 @@ export abstract class Access<R extends Release> {
   /** Selects all pods that serve clients, for cdk8s-plus NetworkPolicies. */
   public networkPolicyPeer(): PlusPeer {
     const { selectorLabels, namespace } = this.release;
-    // The members' selector, with its one component replaced by a list of all that serve clients.
+    // Start from the members' labels, but let the component label match any destination, so that
+    // pods such as a proxy's are selected too.
     const { [COMPONENT_LABEL]: _memberComponent, ...matchLabels } = selectorLabels;
     const components = this.destinations.map(({ labels }) => labels[COMPONENT_LABEL]);
     const matchExpressions = [{ key: COMPONENT_LABEL, operator: 'In', values: components }];
@@ -68,8 +71,9 @@ export abstract class Access<R extends Release> {
   }
 
   /**
-   * Gives the release's construct a hidden `containers` property with the ports for clients. When
-   * cdk8s-plus allows traffic to a peer, it opens the ports that it finds there, or else all ports.
+   * Gives the release's construct a hidden `containers` property with the ports for clients.
+   * cdk8s-plus reads that property to decide which ports to open for a peer. Without it, cdk8s-plus
+   * would open all ports.
    */
   public exposePorts(construct: IConstruct): void {
     const ports = new Set(this.destinations.flatMap((destination) => destination.ports));
@@ -82,9 +86,11 @@ export abstract class Access<R extends Release> {
   }
 
   /**
-   * Selects the pods that get an ingress policy from cdk8s-plus in `connections.allowTo(redis)`.
+   * For `connections.allowTo(redis)`, cdk8s-plus adds an ingress policy to the destination's pods.
+   * This returns the cdk8s-plus `IPodSelector` for those pods.
    *
-   * @throws if that could be their only policy, which would cut the members off from each other
+   * @throws if the release may have no NetworkPolicy of its own. The policy from cdk8s-plus alone
+   * would cut the members off from each other.
    */
   public policyTarget({ node }: IConstruct): unknown {
     if (this.clients)
@@ -100,6 +106,7 @@ export abstract class Access<R extends Release> {
     });
   }
 
+  /** @throws if the workload is the release itself, or only one of the two has a namespace */
   private checkClient(construct: IConstruct): void {
     const { kind, name, metadata, node } = requireApiObject('connect', construct);
     const { release } = this;
@@ -116,7 +123,9 @@ export abstract class Access<R extends Release> {
         ),
       );
     if (this.clients) checkHasNamespace('connect', release, construct, metadata);
-    if (release.namespace !== undefined || metadata.namespace === undefined) return;
+    const onlyWorkloadHasNamespace =
+      metadata.namespace !== undefined && release.namespace === undefined;
+    if (!onlyWorkloadHasNamespace) return;
     refuse({
       prop: 'connect',
       reason:

@@ -1,5 +1,5 @@
-// cdk8s-plus has one package per Kubernetes version, so the library depends on none of them. This
-// file uses only the shapes that they share.
+// Reads and imitates the objects of cdk8s-plus, which is `Plus` in the names here. cdk8s-plus has
+// one package per Kubernetes version, so the library imports none and relies on their common shape.
 
 import type { IConstruct } from 'constructs';
 import type { k8s } from '../core';
@@ -51,7 +51,7 @@ export function plusPeer(construct: IConstruct): PlusPeer | undefined {
   return (construct as PlusConstruct).toNetworkPolicyPeerConfig?.();
 }
 
-/** Whether `Pods.select()` got labels or expressions. If they are empty, it selects all pods. */
+/** Whether `Pods.select()` was given labels or expressions, even empty ones. */
 export function hasPodCriteria(construct: IConstruct): boolean {
   const { labels, expressions, toNamespaceSelectorConfig } = construct as PlusConstruct;
   const isNamespaceSelector = toNamespaceSelectorConfig !== undefined;
@@ -59,12 +59,15 @@ export function hasPodCriteria(construct: IConstruct): boolean {
   return labels !== undefined || expressions !== undefined;
 }
 
-/** Whether this is `Namespaces.all()`, or a `Pods` construct with it as its namespaces. */
+/**
+ * Whether this is `Namespaces.all()`, or a `Pods` construct that selects in `Namespaces.all()`. The
+ * answer is meaningful only for a construct whose namespace selector is empty.
+ */
 export function isInAllNamespaces(construct: IConstruct): boolean {
   const plusConstruct = construct as PlusConstruct;
-  const { labels, expressions } = plusConstruct.namespaces ?? plusConstruct;
+  const namespaces = plusConstruct.namespaces ?? plusConstruct;
   // `Namespaces.all()` sets both fields, each to an empty value.
-  return labels !== undefined && expressions !== undefined;
+  return namespaces.labels !== undefined && namespaces.expressions !== undefined;
 }
 
 /** Whether this is a cdk8s-plus workload with `isolate: true`. */

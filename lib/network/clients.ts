@@ -14,7 +14,7 @@ interface ConnectedWorkload {
 
 /** The peers that may connect as clients. The NetworkPolicies read them at synth time. */
 export class Clients {
-  /** The peers from `allowFrom`; undefined as long as the default applies. */
+  /** The peers from `allowFrom`. While undefined, the release's whole namespace is allowed. */
   private allowed?: Peer[];
   private readonly connected: ConnectedWorkload[] = [];
 
@@ -24,20 +24,17 @@ export class Clients {
   }
 
   /**
-   * Adds peers, workloads and cdk8s-plus peers. As with the prop, they replace the default.
+   * Allows peers, workloads and cdk8s-plus peers. After the first call, the release's namespace is
+   * no longer allowed by default.
    *
    * @throws if a value is none of these, or its namespace is unknown
    */
   public allow(release: Release, peers: (Peer | IConstruct)[]): void {
-    const added = peers.flatMap((peer, index) => {
-      if (Construct.isConstruct(peer)) return constructPeers(release, peer);
-      checkType('Peer', `allowFrom[${index}]`, peer);
-      return [peer as Peer];
-    });
+    const added = peers.flatMap((peer, index) => toPeers(release, `allowFrom[${index}]`, peer));
     this.allowed = [...(this.allowed ?? []), ...added];
   }
 
-  /** Adds the pods of a workload passed to `connect()`, without replacing the default. */
+  /** Allows a workload passed to `connect()`. Unlike `allow()`, this keeps the default in place. */
   public allowWorkload(release: Release, workload: Workload): void {
     this.connected.push({
       peer: workloadPeer(release, workload),
@@ -45,19 +42,31 @@ export class Clients {
     });
   }
 
+  /** All peers that may connect. */
   public peers(): Peer[] {
-    if (this.allowed) return [...this.allowed, ...this.connected.map(({ peer }) => peer)];
+    if (this.allowed !== undefined)
+      return [...this.allowed, ...this.connected.map(({ peer }) => peer)];
     // The default is the release's whole namespace, where any pod can mount the Secret anyway.
     const elsewhere = this.connected.filter(({ isInReleaseNamespace }) => !isInReleaseNamespace);
     return [Peer.pods(), ...elsewhere.map(({ peer }) => peer)];
   }
 }
 
+/** Converts one argument of `allowFrom()` to peers. */
+function toPeers(release: Release, path: string, given: Peer | IConstruct): Peer[] {
+  if (Construct.isConstruct(given)) return peersOfConstruct(release, given);
+  checkType('Peer', path, given);
+  return [given as Peer];
+}
+
 /** Converts a cdk8s-plus peer or a workload to peers. */
-function constructPeers(release: Release, construct: IConstruct): Peer[] {
-  const plus = plusPeer(construct);
-  if (plus?.podSelector) return plusPodPeers(release, construct, plus.podSelector);
-  if (plus) return [Peer.of({ ipBlock: plus.ipBlock?._toKube() })];
+function peersOfConstruct(release: Release, construct: IConstruct): Peer[] {
+  const plusConfig = plusPeer(construct);
+  if (plusConfig !== undefined) {
+    const { podSelector, ipBlock } = plusConfig;
+    if (podSelector) return plusPodPeers(release, construct, podSelector);
+    return [Peer.of({ ipBlock: ipBlock?._toKube() })];
+  }
   const { metadata } = requireApiObject('allowFrom', construct);
   checkHasNamespace('allowFrom', release, construct, metadata);
   return [workloadPeer(release, new Workload('allowFrom', construct))];
@@ -70,13 +79,16 @@ function workloadPeer(release: Release, { object, selector }: Workload): Peer {
 /** Converts cdk8s-plus pods to peers. Their namespaces are given by name, by label, or by both. */
 function plusPodPeers(release: Release, construct: IConstruct, pods: PlusPods): Peer[] {
   const podSelector = pods.labelSelector._toKube();
+  // Empty criteria would select every pod, which is probably a mistake.
   if (isEmpty(podSelector) && hasPodCriteria(construct))
     refuseEmptySelector('allowFrom', 'use Pods.all()');
 
-  const names = pods.namespaces?.names;
+  const namespaceNames = pods.namespaces?.names;
   const namespaceSelector = pods.namespaces?.labelSelector?._toKube();
-  if (names !== undefined)
-    return names.map((name) => namedNamespacePeer(release, name, namespaceSelector, podSelector));
+  if (namespaceNames !== undefined)
+    return namespaceNames.map((name) =>
+      namedNamespacePeer(release, name, namespaceSelector, podSelector),
+    );
   if (namespaceSelector !== undefined) {
     if (isEmpty(namespaceSelector) && !isInAllNamespaces(construct))
       refuseEmptySelector('allowFrom', 'use Namespaces.all()');
@@ -105,14 +117,20 @@ function isEmpty(selector: k8s.LabelSelector): boolean {
   return Object.keys(selector).length === 0;
 }
 
-/** @throws if the release has a namespace and a client has none, so that it could be anywhere */
+/**
+ * Checks that the NetworkPolicy can tell in which namespace a client's pods are.
+ *
+ * @param method the public method that was called, for the message
+ * @param location the client's metadata, or its chart
+ * @throws if the release has a namespace and the client has none
+ */
 export function checkHasNamespace(
   method: string,
   release: Release,
   client: IConstruct,
-  { namespace }: { readonly namespace?: string },
+  location: { readonly namespace?: string },
 ): void {
-  if (namespace !== undefined || release.namespace === undefined) return;
+  if (location.namespace !== undefined || release.namespace === undefined) return;
   refuse({
     prop: method,
     reason:

@@ -45,7 +45,8 @@ export interface ConnectionSecretKey {
 /**
  * Wraps a Secret key so that cdk8s-plus accepts it.
  *
- * @param node the release's node. cdk8s-plus expects a construct, but the Secret is not in the app.
+ * @param node the release's node. cdk8s-plus expects a Secret to be a construct, but this one is
+ * not part of the app, so it borrows that node.
  */
 export function connectionSecret(node: Node, { name, key }: SecretReference): ConnectionSecretKey {
   return { secret: new ConnectionSecret(node, name), key };

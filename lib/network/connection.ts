@@ -33,7 +33,7 @@ export abstract class CommonConnection implements ICommonConnection {
     { node }: IConstruct,
     protected readonly release: Release,
     protected readonly security: SecuritySettings,
-    private readonly ids: UserIds,
+    private readonly userIds: UserIds,
   ) {
     this.serviceName = release.name;
     this.address = release.hostName(release.name);
@@ -43,7 +43,7 @@ export abstract class CommonConnection implements ICommonConnection {
     const { authority } = security.encryption;
     this.passwordSecret = account.secret && connectionSecret(node, account.secret);
     this.caSecret = authority && connectionSecret(node, authority);
-    this.tlsServerName = this.caSecret && this.address;
+    this.tlsServerName = authority === undefined ? undefined : this.address;
   }
 
   /** The init container that runs `script` until the release accepts writes. */
@@ -73,12 +73,12 @@ export abstract class CommonConnection implements ICommonConnection {
       image: this.release.image,
       command: ['sh', '-c', script],
       env: [...env, ...certificateEnv],
-      volumeMounts: certificate && [certificate],
+      volumeMounts: certificate ? [certificate] : undefined,
       resources: {
         requests: { cpu: k8s.Quantity.fromString('10m'), memory: k8s.Quantity.fromString('16Mi') },
         limits: { memory: k8s.Quantity.fromString('32Mi') },
       },
-      securityContext: applicationSecurityContext(this.ids),
+      securityContext: applicationSecurityContext(this.userIds),
     };
   }
 
@@ -93,7 +93,7 @@ export abstract class CommonConnection implements ICommonConnection {
     ];
   }
 
-  /** A user's name and password, by default the first user's. */
+  /** The account of an ACL user, by default the first. Without ACL users, the shared password. */
   protected account(user?: string): Account {
     const { users, secret } = this.security.credentials;
     const aclUser = selectUser('user', users, user);

@@ -7,7 +7,7 @@ import type { Workload } from './workload';
 
 export const COMPONENT_LABEL = 'app.kubernetes.io/component';
 
-/** The cluster's DNS server, where most distributions and OpenShift run it. */
+/** Allows queries to the cluster's DNS pods: in `kube-system`, or `openshift-dns` on OpenShift. */
 const TO_DNS: k8s.NetworkPolicyEgressRule = {
   to: [
     {
@@ -23,7 +23,7 @@ const TO_DNS: k8s.NetworkPolicyEgressRule = {
  * Allows egress from a workload to the release and DNS. Unrestricted pods must not get this policy,
  * because it would block all their other egress.
  *
- * @param destinations the members, and any other pods of the release that the workload connects to
+ * @param destinations the release's pods that the workload connects to, with the members first
  */
 export function allowEgress(
   workload: Workload,
@@ -34,9 +34,9 @@ export function allowEgress(
   const id = policyId(release, destinations);
   const hasPolicy = construct.node.tryFindChild(id) !== undefined;
   if (hasPolicy) return;
-  const namespace = selectNamespace(release.namespace, object.metadata);
+  const namespaceField = selectNamespace(release.namespace, object.metadata);
   const rules = destinations.map(({ labels, ports }) => ({
-    to: [{ ...namespace, podSelector: { matchLabels: labels } }],
+    to: [{ ...namespaceField, podSelector: { matchLabels: labels } }],
     ports: portRules(ports),
   }));
   const manifest = k8s.KubeNetworkPolicy.manifest({
@@ -48,15 +48,17 @@ export function allowEgress(
 
 /** The policy's construct ID, such as `egress-to.redis.shop` or `egress-to.redis.shop.proxy`. */
 function policyId(release: Release, destinations: Destination[]): string {
-  const [_members, ...otherPods] = destinations;
+  // The first destination is always the members, so only the others tell two policies apart.
+  const otherPods = destinations.slice(1);
   const otherComponents = otherPods.map(({ labels }) => labels[COMPONENT_LABEL]);
   const words = ['egress-to', release.name, release.namespace, ...otherComponents];
-  return words.filter(Boolean).join('.');
+  return words.filter((word) => word !== undefined).join('.');
 }
 
 /**
- * The policy's name, such as `deployment.web.egress-to.redis`. A name that cdk8s generates is only
- * the fallback: it is truncated, so it may not be unique with `disableResourceNameHashes`.
+ * The policy's name, such as `deployment.web.egress-to.redis`. If that is not a valid name, cdk8s
+ * generates the workload's part. That is only the fallback, because cdk8s truncates names, so
+ * they may not be unique with `disableResourceNameHashes`.
  */
 function policyName(workload: ApiObject, id: string): string {
   const readable = `${workload.kind.toLowerCase()}.${workload.name}.${id}`;

@@ -8,22 +8,23 @@ import { Peer } from './peer';
 export interface NetworkSettings {
   readonly enabled: boolean;
   readonly clients: Clients;
+  /** The peers that may read the metrics. */
   readonly scrapers: readonly Peer[];
   /** The release's own Jobs, which connect like clients and read metrics. */
   readonly jobs: readonly Peer[];
-  /** The user's rules, for all pods of the release. */
+  /** The rules from `networkPolicy.allowTo`, for all pods of the release. */
   readonly egress: readonly k8s.NetworkPolicyEgressRule[];
 }
 
 /**
  * Resolves the `networkPolicy` prop.
  *
- * @param jobs the pod labels of each Job of the release
+ * @param jobLabels the pod labels of each Job of the release
  * @throws if there are peers for metrics although metrics are disabled
  */
 export function resolveNetwork(
   hasMetrics: boolean,
-  jobs: StringMap[],
+  jobLabels: StringMap[],
   props: RedisNetworkPolicyProps = {},
 ): NetworkSettings {
   if (!hasMetrics && props.allowMetricsFrom !== undefined) {
@@ -41,15 +42,18 @@ export function resolveNetwork(
     enabled: props.enabled ?? true,
     clients: new Clients(props.allowFrom),
     scrapers: [...(props.allowMetricsFrom ?? [prometheus])],
-    jobs: jobs.map(podsWith),
+    jobs: jobLabels.map(podsWith),
     // The user's destinations are usually reached by name, so any rule also allows DNS.
     egress: userEgress.length > 0 ? [...userEgress, { ports: dnsPortRules() }] : [],
   };
 }
 
 function toEgressRule(rule: EgressRule): k8s.NetworkPolicyEgressRule {
-  const ports = [...portRules(rule.ports ?? []), ...portRules(rule.udpPorts ?? [], ['UDP'])];
-  return { to: rule.to.map((peer) => peer._toKube()), ports: ports.length > 0 ? ports : undefined };
+  const tcpPorts = portRules(rule.ports ?? []);
+  const udpPorts = portRules(rule.udpPorts ?? [], ['UDP']);
+  const ports = [...tcpPorts, ...udpPorts];
+  const to = rule.to.map((peer) => peer._toKube());
+  return { to, ports: ports.length > 0 ? ports : undefined };
 }
 
 /** Pods of the release, and the ports on which they accept connections. */
@@ -60,9 +64,9 @@ export interface Destination {
 
 /** The traffic that a server's pods need, besides that from clients. */
 export interface ServerTraffic {
-  /** The labels of the release's pods that connect to the server's client ports. */
+  /** The labels of the release's own pods, such as a proxy's, that use the client ports. */
   readonly internalClients: StringMap[];
-  /** The ports on which the server's pods connect to each other, unless they are in `internalClients`. */
+  /** The ports that the server's pods open to each other, if `internalClients` omits them. */
   readonly podToPodPorts?: number[];
   readonly metricsPorts: number[];
   readonly egress: k8s.NetworkPolicyEgressRule[];
@@ -95,7 +99,7 @@ export interface JobTraffic {
   readonly destinations: Destination[];
   /** Whether it also connects to arbitrary addresses, inside or outside the cluster. */
   readonly needsAllEgress?: boolean;
-  /** The ports that the members, and only they, may connect to. */
+  /** The ports that the Job listens on. Only the members may connect to them. */
   readonly ports?: number[];
 }
 
@@ -112,8 +116,8 @@ export function jobNetworkPolicy(
   { destinations, needsAllEgress, ports = [] }: JobTraffic,
 ): ApiObjectProps | undefined {
   const egress = destinations.map(egressTo);
-  // An empty list allows all ports. A policy matches a pod's port, but a URL gives only its
-  // Service's port. This also covers AWS STS and the node's credential endpoints.
+  // An empty list allows all ports. The port in a URL would not do: it may be a Service's port,
+  // while a policy matches the pod's. The Job may also need AWS STS or the node's credentials.
   if (needsAllEgress) egress.push({ ports: [] });
   const ingress = () => ingressFrom([podsWith(group.selectorLabels)], ports);
   return buildPolicy(network, metadata, labels, { ingress, egress });
@@ -134,7 +138,10 @@ export function egressAnywhere(ports: number[]): k8s.NetworkPolicyEgressRule {
   return { ports: [...portRules(ports), ...dnsPortRules()] };
 }
 
-/** One ingress rule, or none without peers or ports: in a rule, an empty list would allow all. */
+/**
+ * Returns a list with one ingress rule. Without peers or without ports, it returns no rule, because
+ * Kubernetes reads an empty list in a rule as "allow all".
+ */
 function ingressFrom(peers: readonly Peer[], ports: number[]): k8s.NetworkPolicyIngressRule[] {
   if (peers.length === 0 || ports.length === 0) return [];
   return [{ from: peers.map((peer) => peer._toKube()), ports: portRules(ports) }];
@@ -161,6 +168,7 @@ function buildPolicy(
       egress: [...rules.egress, ...network.egress],
     },
   });
+  // `manifest()` cannot convert a lazy value, so the ingress rules are converted and added here.
   const ingress = lazy(() => rules.ingress().map(k8s.toJson_NetworkPolicyIngressRule));
   return { ...manifest, spec: { ...manifest.spec, ingress } };
 }

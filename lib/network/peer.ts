@@ -25,7 +25,7 @@ export class Peer {
    */
   public static pods(labels?: { [key: string]: string }): Peer {
     checkArguments('Peer.pods', 'peer', { labels });
-    return new Peer({ podSelector: selector(labels) });
+    return new Peer({ podSelector: toLabelSelector(labels) });
   }
 
   /**
@@ -58,8 +58,8 @@ export class Peer {
   ): Peer {
     checkArguments('Peer.podsInNamespaces', 'peer', { namespaceLabels, labels });
     return new Peer({
-      namespaceSelector: selector(namespaceLabels),
-      podSelector: selector(labels),
+      namespaceSelector: toLabelSelector(namespaceLabels),
+      podSelector: toLabelSelector(labels),
     });
   }
 
@@ -74,7 +74,7 @@ export class Peer {
    */
   public static podsAnywhere(labels?: { [key: string]: string }): Peer {
     checkArguments('Peer.podsAnywhere', 'peer', { labels });
-    return new Peer({ namespaceSelector: {}, podSelector: selector(labels) });
+    return new Peer({ namespaceSelector: {}, podSelector: toLabelSelector(labels) });
   }
 
   /**
@@ -130,7 +130,12 @@ export function namespaceLabel(namespace: string): StringMap {
   return { 'kubernetes.io/metadata.name': namespace };
 }
 
-/** A peer's namespace selector, omitted if the policy is in the same namespace. */
+/**
+ * Returns the `namespaceSelector` field for a peer in `namespace`. The result is empty if that is
+ * unknown or is the policy's own namespace, which a peer selects by default.
+ *
+ * @param policy anything that is in the same namespace as the NetworkPolicy
+ */
 export function selectNamespace(
   namespace: string | undefined,
   policy: { readonly namespace?: string },
@@ -139,7 +144,7 @@ export function selectNamespace(
   return { namespaceSelector: { matchLabels: namespaceLabel(namespace) } };
 }
 
-function selector(labels?: StringMap): k8s.LabelSelector {
+function toLabelSelector(labels?: StringMap): k8s.LabelSelector {
   return labels === undefined ? {} : { matchLabels: { ...labels } };
 }
 
@@ -216,15 +221,15 @@ function isSmallerRangeWithin(inner: string, outer: string): boolean {
  * Refuses a selector without labels, which would allow everything. It is rarely meant that way: the
  * `matchLabels` of a cdk8s-plus Job, for example, are empty.
  *
- * @param selectAll what to write in order to select everything on purpose
+ * @param howToSelectAll what to write in order to select everything on purpose
  */
-export function refuseEmptySelector(prop: string, selectAll: string): never {
+export function refuseEmptySelector(prop: string, howToSelectAll: string): never {
   return refuse({
     prop,
     reason: 'an empty selector matches everything',
     got: {},
     allowed: 'at least one label',
-    fix: `add a label; to allow all of them, ${selectAll}`,
+    fix: `add a label; to allow all of them, ${howToSelectAll}`,
   });
 }
 
@@ -235,11 +240,13 @@ export function refuseEmptySelector(prop: string, selectAll: string): never {
 export function checkUnambiguousCidr(prop: string, cidr: string): void {
   if (hasToken(cidr)) return;
   const [address] = cidr.split('/');
-  // A prefix length of 128 keeps all bits of an address, in either IP version.
+  // `networkPrefix()` returns the leading bits as text. With /128, it returns all of them, for IPv4
+  // as well as IPv6.
   const addressBits = networkPrefix(`${address}/128`);
-  if (addressBits.startsWith(networkPrefix('::ffff:0:0/96')))
-    refuseAmbiguousCidr(prop, cidr, 'the address is IPv4-mapped');
-  const hostBits = addressBits.slice(networkPrefix(cidr).length);
+  const isIpv4Mapped = addressBits.startsWith(networkPrefix('::ffff:0:0/96'));
+  if (isIpv4Mapped) refuseAmbiguousCidr(prop, cidr, 'the address is IPv4-mapped');
+  const networkBits = networkPrefix(cidr);
+  const hostBits = addressBits.slice(networkBits.length);
   if (hostBits.includes('1'))
     refuseAmbiguousCidr(prop, cidr, 'the address has bits set beyond the prefix length');
 }

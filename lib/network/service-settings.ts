@@ -13,7 +13,7 @@ export interface ServiceSettings {
   readonly labels?: StringMap;
   readonly annotations?: StringMap;
   readonly spec: k8s.ServiceSpec;
-  /** The node port. */
+  /** Separate from `spec`, because Kubernetes sets it on a port rather than on the Service. */
   readonly nodePort?: number;
 }
 
@@ -33,14 +33,15 @@ export interface CommonServicesSettings {
  * Resolves the part of the `services` prop that every release has.
  *
  * @param portCount the number of ports of the client Service
- * @throws as `resolveClientService()` does
+ * @throws if `services.client` is invalid
  */
 export function resolveCommonServices(
   props: CommonServicesProps,
   portCount: number,
 ): CommonServicesSettings {
   const allFamilies = allFamiliesSpec(props);
-  // Servers identify a member by one address, so the Services that name members have one family.
+  // The servers know each member by a single IP address, so the headless Service and the
+  // per-member Services use only one IP family.
   const firstFamily = firstFamilySpec(props);
   return {
     ipFamilies: allFamilies.ipFamilies,
@@ -51,6 +52,7 @@ export function resolveCommonServices(
   };
 }
 
+/** The Service fields for all of the user's IP families. */
 function allFamiliesSpec({
   ipFamilies = [],
   ipFamilyPolicy,
@@ -60,6 +62,7 @@ function allFamiliesSpec({
   return { ipFamilies, ipFamilyPolicy: ipFamilyPolicy ?? defaultPolicy };
 }
 
+/** The Service fields for only the first of the user's IP families. */
 function firstFamilySpec({ ipFamilies = [] }: CommonServicesProps): k8s.ServiceSpec {
   if (ipFamilies.length === 0) return {};
   return { ipFamilies: [ipFamilies[0]], ipFamilyPolicy: IpFamilyPolicy.SINGLE_STACK };
@@ -68,7 +71,7 @@ function firstFamilySpec({ ipFamilies = [] }: CommonServicesProps): k8s.ServiceS
 /** The types of Services that can be reached from outside the cluster. */
 const EXTERNAL_TYPES: string[] = [RedisServiceType.NODE_PORT, RedisServiceType.LOAD_BALANCER];
 
-/** Warns about Services that offer a release without authentication to any outside address. */
+/** Returns a warning for each Service that lets any outside address in without authentication. */
 export function findOpenServiceWarnings(
   services: { readonly [name: string]: ServiceSettings | undefined },
   { credentials, encryption }: SecuritySettings,
@@ -103,7 +106,8 @@ const TYPE_SPECIFIC_FIELDS: { field: keyof RedisServiceProps; types: string[] }[
 /**
  * Resolves the prop `services.<name>` of a client-facing Service.
  *
- * @throws if a range is ambiguous, or a setting needs another type of Service
+ * @param portCount the number of ports of the Service
+ * @throws if a CIDR range is ambiguous, or a setting does not fit the Service's type or ports
  */
 export function resolveClientService(
   common: CommonServicesProps,

@@ -15,16 +15,16 @@ export function headlessService(
     clusterIp: 'None',
     publishNotReadyAddresses: true,
     selector: release.selectorLabels,
-    ports: clientPorts(ports),
+    ports: servicePorts(ports),
   };
   return buildService(release.metadata(release.headlessServiceName), spec, settings);
 }
 
 /**
- * Builds a Service for each member of a group, named after its pod. The cluster IP identifies the
- * member for the lifetime of the release, because the servers use only IP addresses and a pod's IP
- * changes when it is recreated. It publishes unready addresses, because members must connect to
- * each other to become ready.
+ * Builds a Service for each member of a group, named after its pod. The servers know each other
+ * only by IP address, and a pod's IP changes when it is recreated, so the Service's cluster IP is
+ * the member's permanent address. The Service includes the pod even while it is unready, because
+ * members must connect to each other to become ready.
  */
 export function memberServices(
   release: Release,
@@ -33,7 +33,7 @@ export function memberServices(
 ): ApiObjectProps[] {
   return group.memberNames.map((member) => {
     const selector = { ...group.selectorLabels, 'statefulset.kubernetes.io/pod-name': member };
-    const spec = { publishNotReadyAddresses: true, selector, ports: clientPorts(group.ports) };
+    const spec = { publishNotReadyAddresses: true, selector, ports: servicePorts(group.ports) };
     return buildService(release.metadata(member, group.annotations), spec, settings);
   });
 }
@@ -44,11 +44,11 @@ export function clientService(
   ports: NamedPorts,
   settings: ServiceSettings,
 ): ApiObjectProps {
-  const spec = { selector: release.selectorLabels, ports: clientPorts(ports) };
+  const spec = { selector: release.selectorLabels, ports: servicePorts(ports) };
   return buildService(release.metadata(release.name), spec, settings);
 }
 
-function clientPorts(ports: NamedPorts): k8s.ServicePort[] {
+function servicePorts(ports: NamedPorts): k8s.ServicePort[] {
   return Object.entries(ports).map(([name, port]) => servicePort(name, port));
 }
 
@@ -73,9 +73,9 @@ export function buildService(
 }
 
 /**
- * A Service port that forwards to the container port named `target`. Service meshes detect the
- * protocol from the name's prefix or from `appProtocol`. It is `tcp` rather than `redis`, because
- * their Redis filters handle only commands, and would break replication.
+ * A Service port that forwards to the container port named `target`. Service meshes read the
+ * protocol from `appProtocol` or from the name's prefix. We declare `tcp` rather than `redis`,
+ * because a mesh's Redis filter handles only commands, and would break replication.
  */
 export function servicePort(name: string, port: number, target = name): k8s.ServicePort {
   return {

@@ -1,5 +1,5 @@
-// Changes the user's own workloads for `connect()` and `allowFrom()`. They already exist by then,
-// so the changes are made at synth, by cdk8s resolvers.
+// Changes the user's own workloads for `connect()` and `allowFrom()`. A cdk8s object's spec cannot
+// be edited once it is constructed, so cdk8s resolvers make the changes at synth.
 
 import { ApiObject, App, Names, type ResolutionContext } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
@@ -43,7 +43,7 @@ interface PodTemplate {
 /** What `connect()` adds to a workload's pods. */
 export interface PodAdditions {
   readonly env: k8s.EnvVar[];
-  /** The names of the containers that get `env`; undefined for the default. */
+  /** The names of the containers that get `env`; by default, `defaultClientNames()`. */
   readonly containers?: string[];
   /** The init container that waits for the master. */
   readonly waitContainer: k8s.Container;
@@ -58,7 +58,8 @@ export class Workload {
 
   /**
    * @param method the public method that was called, for error messages
-   * @throws if the construct is not one object; at synth, if the object has no pods
+   * @throws if the construct is not a single Kubernetes object. If the object has no pods, synth
+   * fails later.
    */
   public constructor(
     private readonly method: string,
@@ -66,6 +67,7 @@ export class Workload {
   ) {
     this.object = requireApiObject(method, construct);
     this.templatePath = podTemplatePath(this.object.kind);
+    // cdk8s-plus gives each workload a unique pod label. Any other workload gets one from us.
     this.selector = plusPodSelector(construct) ?? { matchLabels: this.addClientLabel() };
     this.object.node.addValidation({ validate: () => this.validatePods() });
   }
@@ -76,8 +78,8 @@ export class Workload {
    * @throws at synth, if a container does not exist or already has one of the variables
    */
   public add(additions: PodAdditions): void {
-    // A class from `cdk8s import` converts its fields to their Kubernetes names after the resolvers
-    // have run. Any other object needs the additions in their final form.
+    // A class from `cdk8s import`, which has a static `manifest()`, converts its fields to their
+    // Kubernetes names after the resolvers have run. For any other object, we convert them here.
     const isImportedClass = 'manifest' in this.object.constructor;
     const converted = isImportedClass ? additions : toKubernetesNames(additions);
     this.changeAtSynth<PodSpec>([...this.templatePath, 'spec'], (spec) =>
@@ -87,15 +89,17 @@ export class Workload {
       this.object.node.addValidation({ validate: () => this.validateVolume(name) });
   }
 
+  /** Returns an error message if the pods lack the volume that the init container mounts. */
   private validateVolume(wanted: string): string[] {
     const volumes = (this.renderPodTemplate()?.spec?.volumes ?? []).map(({ name }) => name);
     if (volumes.includes(wanted)) return [];
+    const volumeList = volumes.join(', ');
     return [
       refusalText({
         prop: 'connect.certificate',
         reason: `${this.object.node.path} has no volume with this name`,
         got: wanted,
-        allowed: volumes.join(', ') || "one of the pod's volumes",
+        allowed: volumeList === '' ? "one of the pod's volumes" : volumeList,
         fix:
           'add a volume with the client certificate, ' +
           "and mount it in the application's container",
@@ -117,9 +121,8 @@ export class Workload {
   }
 
   /**
-   * Lazily changes a field of the user's object, using a resolver as `Lazy` does. It runs at synth
-   * time, so it sees containers added after `connect()`, and before JSON patches, so they see its
-   * result.
+   * Changes a field of the user's object at synth, with a cdk8s resolver. The change therefore
+   * covers containers that are added after `connect()`, and the user's JSON patches apply on top.
    */
   private changeAtSynth<T extends object>(path: string[], change: (value: T) => T): void {
     // cdk8s calls the resolvers again for a replaced value, so the result is marked as changed. The
@@ -140,7 +143,7 @@ export class Workload {
     return value;
   }
 
-  /** Checks that the object has pods, and that they still have the labels of `selector`. */
+  /** Returns error messages if the object has no pods, or they lost a label of `selector`. */
   private validatePods(): string[] {
     const { kind, node } = this.object;
     const template = this.renderPodTemplate();
@@ -223,8 +226,8 @@ function defaultClientNames(
 ): string[] {
   const initClients = initContainers.filter(({ command, restartPolicy }) => {
     const isSidecar = restartPolicy === 'Always';
-    const isWaitContainer = String(command) === String(waitContainer.command);
-    return !isSidecar && !isWaitContainer;
+    const isEarlierWaitContainer = String(command) === String(waitContainer.command);
+    return !isSidecar && !isEarlierWaitContainer;
   });
   return [...containers.slice(0, 1), ...initClients].map(({ name }) => name);
 }
@@ -244,16 +247,16 @@ function resolveList<T>(list?: T[]): T[] {
   return (resolveLazy(list) ?? []).map(resolveLazy);
 }
 
-/** The added variables come first, so that the existing ones can refer to them as `$(NAME)`. */
+/** Adds variables before a container's own, so that those can refer to them as `$(NAME)`. */
 function withEnv(container: Container, added: readonly Named[]): Container {
   const existing = resolveList(container.env);
   const addedNames = added.map(({ name }) => name);
-  const taken = existing.find(({ name }) => addedNames.includes(name));
-  if (taken === undefined) return { ...container, env: [...added, ...existing] };
+  const duplicate = existing.map(({ name }) => name).find((name) => addedNames.includes(name));
+  if (duplicate === undefined) return { ...container, env: [...added, ...existing] };
   return refuse({
     prop: 'connect',
-    reason: `the container ${container.name} already has the environment variable ${taken.name}`,
-    got: taken.name,
+    reason: `the container ${container.name} already has the environment variable ${duplicate}`,
+    got: duplicate,
     allowed: 'unique variable names',
     fix: "remove it, or call connect with a prefix for another release: { prefix: 'CACHE_' }",
   });
@@ -284,7 +287,7 @@ function unusedName(name: string, taken: string[]): string {
 /**
  * Returns the Kubernetes object behind a user's construct.
  *
- * @throws if the construct is not one object, or is part of a release
+ * @throws if the construct is not a single Kubernetes object, or is part of a release
  */
 export function requireApiObject(method: string, construct: IConstruct): ApiObject {
   if (Construct.isConstruct(construct) && isPartOfRelease(construct))
@@ -294,6 +297,7 @@ export function requireApiObject(method: string, construct: IConstruct): ApiObje
   try {
     return ApiObject.of(construct);
   } catch {
+    // A JavaScript caller can pass anything, not only a construct.
     const got = construct?.node?.path ?? construct;
     return refuse(
       invalidWorkloadRefusal(method, got, 'the construct is not a single Kubernetes object'),

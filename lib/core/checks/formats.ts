@@ -1,5 +1,6 @@
-// The limits that several props share. Go reads the patterns too, for the Helm chart, so they have
-// no lookaround. A limit without `allowed` or `fix` takes that of the limit before it.
+// Formats: named lists of limits that several props share. The Helm chart evaluates the patterns
+// in Go, which does not support lookaround. If a limit omits `allowed` or `fix`, it is copied from
+// the previous limit in the list. data/limit.ts describes the fields of a limit.
 
 import type { Limit } from '../../../data/limit';
 import { DESCRIPTOR_ANNOTATION } from '../descriptor';
@@ -25,7 +26,7 @@ type Format = readonly Partial<Limit>[];
 const DNS_LABEL = '^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$';
 /** Matches zero with any unit: `0`, `0.0Gi`, `0ms`. */
 const ZERO = '^[0.]+[a-zA-Z]*$';
-/** Matches a number below 1048576 without a unit: `512`, `1.5`, `1048575`. */
+/** Matches a number without a unit that is below 1048576 (1Mi): `512`, `1.5`, `1048575`. */
 const BELOW_A_MEBIBYTE =
   /^0*(\d{1,6}|10[0-3]\d{4}|104[0-7]\d{3}|1048[0-4]\d\d|10485[0-6]\d|104857[0-5])(\.\d+)?$/;
 
@@ -85,6 +86,7 @@ const RESERVED_KEYS = [
   'cdk8s-redis-ha/chart',
   DEFAULT_CONTAINER_ANNOTATION,
 ];
+/** The recommended Kubernetes labels that the library sets. */
 const STANDARD_LABELS = ['name', 'instance', 'component', 'version'].map(
   (name) => `app.kubernetes.io/${name}`,
 );
@@ -115,13 +117,14 @@ const nameFieldLimit = (kind: string) => ({
 });
 
 /**
- * The formats by name. A prop names one among its limits. A format with the name of a type, such
- * as `Size`, applies to every prop of that type.
+ * The formats by name. A prop uses one by naming it in its docstring. A format that is named after
+ * a type, such as `Size`, applies to every prop of that type automatically.
  */
 export const FORMATS: { readonly [name: string]: Format } = {
   // Unlike Kubernetes, this rejects the `m` suffix (millibytes), which is always a mistake.
   Size: [
     {
+      // Matches `512Mi`, `1.5G` and `1048576`.
       pattern: '^\\d+(\\.\\d+)?([kMGTP]|[KMGTP]i)?$',
       literal: true,
       reason: 'not a valid size',
@@ -257,11 +260,11 @@ export const FORMATS: { readonly [name: string]: Format } = {
       fix: 'write the port that the container listens on',
     },
   ],
-  // Environment variables. Before version 1.32, Kubernetes itself allows fewer characters.
+  // Environment variable names as Kubernetes 1.32 accepts them. Older versions are stricter.
   variables: [
     {
       field: 'name',
-      // The printable ASCII characters before and after `=`.
+      // Printable ASCII, except for `=`.
       pattern: '^[ -<>-~]+$',
       reason: 'not a valid variable name',
       allowed: 'names of one or more printable ASCII characters, without =',
@@ -362,6 +365,7 @@ export const FORMATS: { readonly [name: string]: Format } = {
   ],
   url: [
     {
+      // Matches `https://s3.example.com:9000` and `http://[2001:db8::7]`.
       pattern: '^https?://[\\w.:\\[\\]-]+$',
       reason: 'the Job would not find it',
       allowed: 'an http:// or https:// URL without a path',

@@ -15,6 +15,9 @@ import { hasToken, refuse } from '../refusal';
 import { resolveLimits } from './resolve-limits';
 import { baseType } from './type-notation';
 
+/** A limit on a field inside a struct. */
+type FieldLimit = Limit & { readonly field: string };
+
 /** The units of the types whose minimum and maximum are quantities, such as `16Mi`. */
 export const UNITS: { readonly [type: string]: Units } = {
   Size: SIZE_UNITS,
@@ -23,8 +26,10 @@ export const UNITS: { readonly [type: string]: Units } = {
 };
 
 /**
- * Checks a value that is known to have its type.
+ * Checks a value against its limits. Its type must have been checked already.
  *
+ * @param type the prop's type, such as `Size` or `string[]`
+ * @param declared the limits that the prop's docstring declares
  * @throws with the message of the first limit that the value breaks
  */
 export function checkLimits(
@@ -37,7 +42,7 @@ export function checkLimits(
     checkLimit(limit, baseType(type), path, value);
 }
 
-/** Checks a value that no prop declares, such as a derived name. */
+/** Checks any value, such as a derived name, against one of the named formats in formats.ts. */
 export function checkFormat(format: string, path: string, value: unknown): void {
   checkLimits('string', path, value, [format]);
 }
@@ -46,11 +51,17 @@ export function checkFormat(format: string, path: string, value: unknown): void 
 function checkLimit(limit: Limit, type: string, path: string, given: unknown): void {
   if (given === undefined) return;
   const value = unwrap(type, given);
-  const appliesToCollection = limit.nonEmpty && !limit.field;
+  // `nonEmpty` is about a list or map as a whole. All other limits are about what is in it.
+  const appliesToCollection = limit.nonEmpty === true && !hasFieldPath(limit);
   if (typeof value !== 'object' || appliesToCollection) checkValue(limit, type, path, value);
   else if (Array.isArray(value)) checkElements(limit, type, path, value);
-  else if (limit.field) checkField(limit, limit.field, type, path, value);
-  else checkEntries(limit, type, path, value);
+  else if (hasFieldPath(limit)) checkField(limit, type, path, value);
+  else checkMapEntries(limit, type, path, value);
+}
+
+/** Whether a limit is for a field inside the value. The path is empty once that is reached. */
+function hasFieldPath(limit: Limit): limit is FieldLimit {
+  return limit.field !== undefined && limit.field !== '';
 }
 
 function checkValue(limit: Limit, type: string, path: string, value: unknown): void {
@@ -65,13 +76,13 @@ function checkElements(limit: Limit, type: string, path: string, list: unknown[]
 }
 
 /** Goes one step down a field path such as `ports.containerPort`. */
-function checkField(limit: Limit, field: string, type: string, path: string, struct: unknown) {
-  const [name, ...rest] = field.split('.');
+function checkField(limit: FieldLimit, type: string, path: string, struct: unknown): void {
+  const [name, ...rest] = limit.field.split('.');
   const innerLimit = { ...limit, field: rest.join('.') };
   checkLimit(innerLimit, type, `${path}.${name}`, Object(struct)[name]);
 }
 
-function checkEntries(limit: Limit, type: string, path: string, map: unknown): void {
+function checkMapEntries(limit: Limit, type: string, path: string, map: unknown): void {
   for (const [key, value] of Object.entries(Object(map)))
     checkLimit(limit, type, `${path}['${key}']`, limit.keys ? key : value);
 }
@@ -96,12 +107,17 @@ function unwrap(type: string, value: unknown): unknown {
   }
 }
 
-/** @param units those of the value's type, if it is a quantity */
+/**
+ * Whether a value meets every condition of a limit.
+ *
+ * @param units the units of the value's type; undefined unless it is a quantity
+ */
 export function meetsLimit(limit: Limit, units: Units | undefined, value: unknown): boolean {
   if (limit.nonEmpty) return Object.keys(Object(value)).length > 0;
   const text = String(value);
   // An AWS CDK token is accepted unchecked where it is only copied into a manifest as a value.
-  if (hasToken(text) && !limit.literal && !limit.keys) return true;
+  const acceptsTokens = !limit.literal && !limit.keys;
+  if (acceptsTokens && hasToken(text)) return true;
   if (limit.whole && !Number.isInteger(value)) return false;
   if (limit.noneOf?.some((forbidden) => forbidden === value)) return false;
   return hasAllowedForm(limit, text) && isInRange(limit, units, value);

@@ -3,11 +3,12 @@ import { hasToken, refuse } from '../refusal';
 import { fieldPath } from './type-notation';
 
 /**
- * Searches the props for Secrets and PVCs that are given as constructs, and checks where they are.
+ * Searches the props for Secrets and PVCs that are given as constructs, and checks that they are
+ * in the release's namespace.
  *
  * @param namespace the release's namespace
  * @param path the path of `value` in the props
- * @throws if one is known to be in another namespace than the release
+ * @throws if such a construct is known to be in a different namespace
  */
 export function checkNamespaces(namespace: string | undefined, value: unknown, path = ''): void {
   if (namespace === undefined || typeof value !== 'object' || value === null) return;
@@ -22,13 +23,17 @@ export function checkNamespaces(namespace: string | undefined, value: unknown, p
   }
 }
 
-/** An object literal itself. A class like `Auth` keeps the arguments of its factory as `_given`. */
+/**
+ * Returns the fields that the user wrote. An object literal has them directly. An instance of one
+ * of our classes, such as `Auth`, keeps the arguments of its factory method in `_given`.
+ */
 function readUserInput(value: object): object {
   if (value.constructor === Object) return value;
   return Object(value)._given ?? {};
 }
 
 function checkConstruct(releaseNamespace: string, construct: IConstruct, path: string): void {
+  // A construct without a namespace is assumed to be applied together with the release.
   const namespace = Object(construct).metadata?.namespace ?? releaseNamespace;
   if (namespace === releaseNamespace) return;
   // The value of an AWS CDK token is unknown until deployment.

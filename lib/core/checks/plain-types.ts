@@ -12,7 +12,7 @@ export const PLAIN_TYPES: { readonly [type: string]: PlainType } = {
   string: {
     allowed: 'a string',
     accepts: (value) => typeof value === 'string',
-    fix: adviseString,
+    fix: suggestString,
   },
   boolean: {
     allowed: 'true or false',
@@ -39,7 +39,7 @@ export const PLAIN_TYPES: { readonly [type: string]: PlainType } = {
   Size: {
     allowed: 'a size with a unit',
     accepts: (value) => typeof value === 'string' || hasMethod(value, 'toKibibytes'),
-    fix: adviseSize,
+    fix: suggestSize,
   },
   Duration: {
     allowed: 'a duration with a unit',
@@ -64,16 +64,16 @@ export const PLAIN_TYPES: { readonly [type: string]: PlainType } = {
   Cpu: {
     allowed: 'a CPU quantity',
     accepts: (value) => isStringOrHasString(value, 'amount'),
-    fix: adviseCpu,
+    fix: suggestCpu,
   },
   Quantity: {
     allowed: 'a k8s.Quantity',
-    accepts: isValueWrapper,
+    accepts: isQuantityLike,
     fix: () => "write it like k8s.Quantity.fromString('1Gi')",
   },
   IntOrString: {
     allowed: 'a k8s.IntOrString',
-    accepts: isValueWrapper,
+    accepts: isQuantityLike,
     fix: () => 'write it like k8s.IntOrString.fromNumber(8080)',
   },
 };
@@ -86,7 +86,7 @@ export function hasMethod(value: unknown, name: string): boolean {
  * Whether a value has the shape of a `Quantity` or an `IntOrString`. `instanceof` would reject
  * those from an app's own `cdk8s import`, or from cdk8s-plus.
  */
-function isValueWrapper(wrapper: unknown): boolean {
+function isQuantityLike(wrapper: unknown): boolean {
   const { value } = Object(wrapper);
   return typeof value === 'string' || typeof value === 'number';
 }
@@ -97,31 +97,32 @@ function isStringOrHasString(value: unknown, field: string): boolean {
   return typeof value === 'string';
 }
 
-/** Whether a value is a name, or an object with a name that is not of another kind. */
+/** Whether a value is a name, or an object with a `name`. If it has a `kind`, that must match. */
 function isReferenceTo(kind: string, value: unknown): boolean {
   const givenKind = Object(value).kind ?? kind;
   return givenKind === kind && isStringOrHasString(value, 'name');
 }
 
-function adviseString(value: unknown): string {
+function suggestString(value: unknown): string {
   const isScalar = typeof value === 'number' || typeof value === 'boolean';
   // An unquoted 8.10 arrives as 8.1, so don't suggest a decimal number back to the user.
-  if (!isScalar || String(value).includes('.')) return 'write it in quotes';
+  const isDecimal = String(value).includes('.');
+  if (!isScalar || isDecimal) return 'write it in quotes';
   return `write it in quotes: '${value}'`;
 }
 
-function adviseSize(value: unknown): string {
-  if (isValueWrapper(value)) return adviseUnwrapping(value);
+function suggestSize(value: unknown): string {
+  if (isQuantityLike(value)) return suggestPlainString(value);
   return "quote it and add a unit, like '8Gi' or '512Mi'";
 }
 
-function adviseCpu(value: unknown): string {
-  if (isValueWrapper(value)) return adviseUnwrapping(value);
+function suggestCpu(value: unknown): string {
+  if (isQuantityLike(value)) return suggestPlainString(value);
   const example = typeof value === 'number' ? value : '250m';
   return `write it in quotes: '${example}'`;
 }
 
-function adviseUnwrapping(quantity: unknown): string {
+function suggestPlainString(quantity: unknown): string {
   const { value } = Object(quantity);
   return `write the string '${value}' instead of a Quantity`;
 }

@@ -8,21 +8,25 @@ import { baseType } from './type-notation';
 
 /** The limits of one prop. */
 export interface ResolvedLimits {
-  /** The names of the shared formats that apply: that of its type, then those that it declares. */
+  /** The names of the formats that apply: the format of the prop's type, then declared ones. */
   readonly formats: string[];
   /** The limits that only this prop has. */
   readonly own: Limit[];
-  /** The limits of the formats, then its own: the order in which they are checked. */
+  /** The limits of `formats`, followed by `own`. They are checked in this order. */
   readonly all: Limit[];
 }
 
+/**
+ * @param type the prop's type, such as `Size` or `string[]`
+ * @param declared the prop's declarations: names of formats, formats for one field, and limits
+ */
 export function resolveLimits(type: string, declared: readonly Declaration[] = []): ResolvedLimits {
   const formats: string[] = [];
   const inline: Partial<Limit>[] = [];
   if (Object.hasOwn(FORMATS, baseType(type))) formats.push(baseType(type));
   for (const declaration of declared) {
     if (typeof declaration === 'string') formats.push(declaration);
-    else if ('format' in declaration) inline.push(...applyToField(declaration));
+    else if ('format' in declaration) inline.push(...readFormatForField(declaration));
     else inline.push(declaration);
   }
   const own = completeLimits(inline);
@@ -35,13 +39,14 @@ export function readFormat(name: string): Limit[] {
   return completeLimits(FORMATS[name]);
 }
 
-function applyToField({ format, field }: { format: string; field: string }): Limit[] {
+function readFormatForField({ format, field }: { format: string; field: string }): Limit[] {
   return readFormat(format).map((limit) => ({ ...limit, field }));
 }
 
 /**
- * Fills in the messages: a limit without `allowed` or `fix` takes that of the limit before it. A
- * numeric minimum also implies a whole number of 32 bits, as the servers and Kubernetes require.
+ * Fills in the messages, and adds the implied limits. A missing `allowed` or `fix` is copied from
+ * the previous limit. A numeric minimum implies that the value is a whole number and, if there is
+ * no maximum, that it fits in 32 bits, as the servers and Kubernetes require.
  */
 function completeLimits(limits: readonly Partial<Limit>[]): Limit[] {
   const minimum = limits.find((limit) => limit.minimum !== undefined)?.minimum;
@@ -55,12 +60,10 @@ function completeLimits(limits: readonly Partial<Limit>[]): Limit[] {
     fix = limit.fix ?? fix;
     if (allowed === undefined) throw new Error(`add allowed to ${JSON.stringify(limit)}`);
     const complete = { ...limit, reason: limit.reason ?? defaultReason(limit), allowed, fix };
-    if (typeof limit.minimum !== 'number') {
-      completed.push(complete);
-      continue;
-    }
-    completed.push(wholeNumberLimit(complete), complete);
-    if (maximum === undefined) completed.push(...require32Bits(complete));
+    const hasNumericMinimum = typeof limit.minimum === 'number';
+    if (hasNumericMinimum) completed.push(wholeNumberLimit(complete));
+    completed.push(complete);
+    if (hasNumericMinimum && maximum === undefined) completed.push(int32Limit(complete));
   }
   return completed;
 }
@@ -69,9 +72,9 @@ function wholeNumberLimit({ field, allowed, fix }: Limit): Limit {
   return { field, whole: true, reason: 'must be a whole number', allowed, fix };
 }
 
-function require32Bits({ field, minimum, fix }: Limit): Limit[] {
-  const allowed = describeRange(minimum, MAX_INT32);
-  return completeLimits([{ field, maximum: MAX_INT32, allowed, fix }]);
+function int32Limit({ field, minimum, fix }: Limit): Limit {
+  const allowed = `a whole number from ${minimum} to ${MAX_INT32}`;
+  return { field, maximum: MAX_INT32, allowed, fix, reason: 'the number is too large' };
 }
 
 /** A bound is a number, or a quantity with its unit, such as `16Mi`. */

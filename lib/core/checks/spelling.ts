@@ -1,4 +1,4 @@
-/** Names that take more edits than this to match are not taken for a misspelling. */
+/** The most edits by which a misspelling can differ from the name that was meant. */
 const MAX_EDITS = 2;
 
 /**

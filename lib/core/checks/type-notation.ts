@@ -8,6 +8,8 @@ export type Fields = { readonly [name: string]: string };
 
 export const isList = (type: string) => type.endsWith('[]');
 export const isMap = (type: string) => type.endsWith('{}');
+/** A union of string literals, such as `'Always' | 'Never'`. */
+export const isUnion = (type: string) => type.startsWith("'");
 export const isRequired = (fieldType: string) => fieldType.endsWith('!');
 
 /** The type of a list's elements, or of a map's values. */
@@ -24,6 +26,7 @@ export function listFields(type: string): Fields {
   return STRUCTS[type] ?? K8S_FIELDS[type] ?? {};
 }
 
+/** Example values for the types that have no example in a docstring (`EXAMPLES`). */
 const PLAIN_EXAMPLES: { readonly [type: string]: string } = {
   number: '3',
   boolean: 'true',
@@ -34,7 +37,7 @@ const PLAIN_EXAMPLES: { readonly [type: string]: string } = {
   string: "'...'",
 };
 
-/** A value of a type in TypeScript, for error messages. A struct shows its required fields. */
+/** An example value as TypeScript code, for messages. A struct gets only its required fields. */
 export function exampleValue(type: string): string {
   if (isList(type)) return `[${exampleValue(elementType(type))}]`;
   if (isMap(type)) return `{ key: ${exampleValue(elementType(type))} }`;
@@ -56,7 +59,7 @@ export function exampleField(struct: string, name: string): string {
   return `${name}: ${value}`;
 }
 
-/** The path of a field, such as `pod.labels`. The props themselves have the empty path. */
+/** The path of a field, such as `pod.labels`. For a top-level prop, `parent` is empty. */
 export function fieldPath(parent: string, name: string): string {
   return parent === '' ? name : `${parent}.${name}`;
 }

@@ -13,6 +13,7 @@ import {
   isList,
   isMap,
   isRequired,
+  isUnion,
   listFields,
   valueType,
 } from './type-notation';
@@ -23,7 +24,7 @@ interface UncheckedObject {
   readonly [key: string]: unknown;
 }
 
-/** The refusal of a value that is none of an enum's members. The Helm chart uses it too. */
+/** The message for a value that is not in its enum or union. The Helm chart uses it too. */
 export const INVALID_CHOICE = {
   reason: 'not one of the choices',
   fix: 'use one of these, or leave it out',
@@ -41,7 +42,7 @@ export function checkType(type: string, path: string, value: unknown): void {
   if (type === 'any') return;
   if (isList(type)) checkList(elementType(type), path, value);
   else if (isMap(type)) checkMap(elementType(type), path, value);
-  else if (type.startsWith("'")) checkUnion(type, path, value);
+  else if (isUnion(type)) checkUnion(type, path, value);
   else if (Object.hasOwn(PLAIN_TYPES, type)) checkPlain(PLAIN_TYPES[type], path, value);
   else if (Object.hasOwn(ENUMS, type)) checkEnum(type, path, value);
   else if (Object.hasOwn(CLASSES, type)) checkInstance(type, path, value);
@@ -49,9 +50,10 @@ export function checkType(type: string, path: string, value: unknown): void {
 }
 
 /**
- * Checks the arguments of a factory, except for its `props`.
+ * Checks the arguments of a static factory method. A `props` argument goes to `checkType()`.
  *
- * @param factory such as `Peer.podsIn`
+ * @param factory the class and the method, such as `Peer.podsIn`
+ * @param given the arguments by parameter name
  */
 export function checkArguments(factory: string, path: string, given: UncheckedObject): void {
   const [className, method] = factory.split('.');
@@ -131,7 +133,7 @@ function checkMap(typeOfValues: string, path: string, map: unknown): void {
       fix: "write it like { key: 'value' }",
     });
   for (const [key, value] of Object.entries(map)) {
-    // cdk8s crashes on the first of these keys, and drops the second.
+    // cdk8s crashes on the key `constructor`, and drops `__proto__`.
     if (key === 'constructor' || key === '__proto__')
       refuse({
         prop: `${path}['${key}']`,
@@ -145,11 +147,13 @@ function checkMap(typeOfValues: string, path: string, map: unknown): void {
 }
 
 /**
- * Recognizes a class by its factory methods, because an app may have two copies of this package.
+ * Checks that a value is an instance of one of our classes, by looking for the class's factory
+ * methods. `instanceof` would fail in an app that has two copies of this package.
  */
 function checkInstance(type: string, path: string, value: unknown): void {
   const factories = Object.keys(CLASSES[type]);
-  if (factories.every((factory) => hasMethod(Object(value).constructor, factory))) return;
+  const valueClass = Object(value).constructor;
+  if (factories.every((factory) => hasMethod(valueClass, factory))) return;
   const calls = factories.map((factory) => `${type}.${factory}()`);
   refuse({
     prop: path,
@@ -161,9 +165,10 @@ function checkInstance(type: string, path: string, value: unknown): void {
 }
 
 function checkStruct(struct: string, path: string, value: unknown): void {
-  if (!isObject(value)) refuseAsStruct(struct, path, value);
+  if (!isObject(value)) refuseNonObject(struct, path, value);
   checkFieldsAreKnown(struct, path, value);
-  if (!isKubernetesStruct(struct) && value.enabled === false) checkHasNoSettings(path, value);
+  const isDisabledFeature = !isKubernetesStruct(struct) && value.enabled === false;
+  if (isDisabledFeature) checkHasNoSettings(path, value);
   for (const [name, type] of Object.entries(listFields(struct))) {
     const prop = fieldPath(path, name);
     if (value[name] !== undefined)
@@ -178,26 +183,29 @@ function checkStruct(struct: string, path: string, value: unknown): void {
   }
 }
 
-function refuseAsStruct(struct: string, path: string, value: unknown): never {
-  const meansEnabled = typeof value === 'boolean' && 'enabled' in listFields(struct);
+function refuseNonObject(struct: string, path: string, value: unknown): never {
+  // For example, `metrics: false` instead of `metrics: { enabled: false }`.
+  const isMeantAsEnabledField = typeof value === 'boolean' && 'enabled' in listFields(struct);
   return refuse({
     prop: path === '' ? 'props' : path,
     reason: 'must be an object',
     got: value,
     allowed: describeStruct(struct),
-    fix: meansEnabled ? `write { enabled: ${value} }` : `write it like ${exampleValue(struct)}`,
+    fix: isMeantAsEnabledField
+      ? `write { enabled: ${value} }`
+      : `write it like ${exampleValue(struct)}`,
   });
 }
 
 function checkFieldsAreKnown(struct: string, path: string, given: UncheckedObject): void {
   const fields = listFields(struct);
-  const unknown = Object.keys(given).find((name) => !Object.hasOwn(fields, name));
-  if (unknown === undefined) return;
+  const unknownField = Object.keys(given).find((name) => !Object.hasOwn(fields, name));
+  if (unknownField === undefined) return;
   // The cluster may have a field that is newer than our Kubernetes types.
-  const fallback = isKubernetesStruct(struct)
+  const defaultFix = isKubernetesStruct(struct)
     ? 'correct the name, or add the field with a JSON patch'
     : undefined;
-  refuse(describeUnknownField(fieldPath(path, unknown), unknown, fields, fallback));
+  refuse(describeUnknownField(fieldPath(path, unknownField), unknownField, fields, defaultFix));
 }
 
 /** Refuses the settings of a disabled feature, because the library would ignore them. */
@@ -215,6 +223,7 @@ function checkHasNoSettings(path: string, feature: UncheckedObject): void {
   }
 }
 
+/** `STRUCTS` lists only this library's own structs. */
 function isKubernetesStruct(struct: string): boolean {
   return !Object.hasOwn(STRUCTS, struct);
 }

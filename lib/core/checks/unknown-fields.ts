@@ -1,5 +1,6 @@
 // What to tell a user who writes a field that does not exist. Constructs, release files and the
-// Helm chart share these hints. They are written in TypeScript, and translated for YAML.
+// Helm chart share these hints. Their examples use TypeScript syntax, which the command line and
+// the chart's generator convert to YAML.
 
 import { STRUCTS } from '../../../data/props';
 import { IMAGES } from '../images';
@@ -8,8 +9,8 @@ import { closestMatch } from './spelling';
 import type { Fields } from './type-notation';
 
 /**
- * The hints for the most common mistakes. The props declare such a field with its hint as its type,
- * so that the TypeScript compiler prints the hint too.
+ * The hints for the most common mistakes. The props interfaces also declare each mistaken field,
+ * such as `replicas`, with the hint's text as its type, so that the compiler's error shows it too.
  */
 export const HINTS = {
   members: 'write members: 3, which counts the master and its replicas',
@@ -25,7 +26,7 @@ export const HINTS = {
 interface Synonym {
   /** What users write. */
   readonly names: readonly string[];
-  /** Our field. The hint applies to every struct that has it. */
+  /** Our name for the setting. The hint applies to every struct that has this field. */
   readonly field: string;
   readonly fix: string;
 }
@@ -33,7 +34,7 @@ interface Synonym {
 const SYNONYMS: readonly Synonym[] = [
   { names: ['replicas', 'replicaCount'], field: 'members', fix: HINTS.members },
   { names: ['password', 'existingSecret'], field: 'auth', fix: HINTS.auth },
-  // In YAML, `acl` is one of the keys of `auth`, so this is the hint for `auth.password`.
+  // For `auth.password` in YAML, where `auth` is a struct with the field `acl`.
   { names: ['password', 'existingSecret'], field: 'acl', fix: HINTS.auth },
   { names: ['persistence'], field: 'storage', fix: HINTS.storage },
   { names: ['requests', 'cpu'], field: 'redis', fix: HINTS.redisRequests },
@@ -49,7 +50,7 @@ const SYNONYMS: readonly Synonym[] = [
   { names: ['storageClass'], field: 'storageClassName', fix: 'write storageClassName' },
   { names: ['podLabels'], field: 'pod', fix: 'write pod.labels' },
   { names: ['podAnnotations'], field: 'pod', fix: 'write pod.annotations' },
-  // In YAML, users write these directly under `storage`.
+  // For `storage.size` and `storage.storageClass` in YAML, which belong one level deeper.
   {
     names: ['size'],
     field: 'persistentVolumeClaim',
@@ -63,20 +64,21 @@ const SYNONYMS: readonly Synonym[] = [
 ];
 
 /** The props that group settings which other charts have at the top level. */
-const GROUPS = ['placement', 'pod', 'failover'];
+const GROUP_PROPS = ['placement', 'pod', 'failover'];
 
-/** The hints that apply to a struct with these fields, by the name that a user wrongly writes. */
+/** Maps each wrong name that users may write in a struct with these fields to its hint. */
 export function listHints(fields: Fields): Map<string, string> {
   const hints = new Map<string, string>();
-  for (const group of GROUPS) {
-    const groupFields = STRUCTS[fields[group]] ?? {};
+  for (const group of GROUP_PROPS) {
+    const groupType = fields[group];
+    const groupFields = STRUCTS[groupType] ?? {};
     for (const name of Object.keys(groupFields)) hints.set(name, `write ${group}.${name}`);
   }
   for (const { names, field, fix } of SYNONYMS) {
     if (!Object.hasOwn(fields, field)) continue;
     for (const name of names) hints.set(name, fix);
   }
-  // A struct can have both, such as `name` and `secret`.
+  // A real field needs no hint: `name` is a synonym of `secret`, but some structs have both.
   for (const name of Object.keys(fields)) hints.delete(name);
   return hints;
 }
@@ -85,13 +87,14 @@ export function listHints(fields: Fields): Map<string, string> {
  * The refusal of an unknown field, which the library would otherwise ignore.
  *
  * @param path the path of the field, including its name
- * @param fallback the fix if nothing shows what the user meant
+ * @param fields the fields that the struct does have
+ * @param defaultFix the fix if there is neither a hint nor a field with a similar name
  */
 export function describeUnknownField(
   path: string,
   name: string,
   fields: Fields,
-  fallback = 'correct the name, or leave the field out',
+  defaultFix = 'correct the name, or leave the field out',
 ): Refusal {
   const problem = { prop: path, reason: 'unknown field', sensitive: false, got: name };
   const hint = listHints(fields).get(name);
@@ -99,6 +102,6 @@ export function describeUnknownField(
     return { ...problem, allowed: 'this setting under another name', fix: hint };
   const known = Object.keys(fields);
   const match = closestMatch(name, known);
-  const fix = match === undefined ? fallback : `write ${match}`;
+  const fix = match === undefined ? defaultFix : `write ${match}`;
   return { ...problem, allowed: known.join(', '), fix };
 }

@@ -13,5 +13,6 @@ export function createOptionalObject(
   id: string,
   manifest: ApiObjectProps | undefined,
 ): ApiObject | undefined {
-  return manifest && createObject(scope, id, manifest);
+  if (manifest === undefined) return undefined;
+  return createObject(scope, id, manifest);
 }

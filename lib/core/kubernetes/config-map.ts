@@ -12,18 +12,19 @@ import { ignoreLeftover, preventPruning } from './pruning';
 export const DISABLE_FLUX_SUBSTITUTION = { 'kustomize.toolkit.fluxcd.io/substitute': 'disabled' };
 
 /**
- * Checks the files of a `VersionedConfigMap`.
+ * Returns the files for a `VersionedConfigMap`, after checking that they are fully known at synth.
  *
- * @throws if one has an AWS CDK token: its value could change without changing the hash
+ * @throws if a file has an AWS CDK token, whose value could change without changing the name's hash
  */
 export function requireLiteralFiles(files: StringMap): StringMap {
   const fileWithToken = Object.entries(files).find(([, text]) => hasToken(text));
   if (fileWithToken === undefined) return files;
   const [name, text] = fileWithToken;
+  const wordWithToken = text.split(/\s/).find(hasToken);
   return refuse({
     prop: `configMap['${name}']`,
     reason: 'the content is not known at synth',
-    got: text.split(/\s/).find(hasToken),
+    got: wordWithToken,
     allowed: 'literal values',
     fix: 'write the value itself',
   });
@@ -46,8 +47,9 @@ export class VersionedConfigMap extends ApiObject {
     const props = { metadata: { ...metadata, annotations }, immutable: true, data };
     super(scope, id, escapeForHelm(scope, k8s.KubeConfigMap.manifest(props)));
 
-    // JSON patches can change the files, so the hash is taken from the rendered object. Rendering
-    // reads the name again; that inner call uses the unpatched files, which ends the recursion.
+    // The user's JSON patches can change the files, so the hash is taken from `toJson()`. But
+    // `toJson()` itself reads the name. To avoid endless recursion, that nested read gets the hash
+    // of the unpatched files.
     let isRendering = false;
     const getName = () => {
       if (isRendering) return appendHash(metadata.name, data);
@@ -58,7 +60,7 @@ export class VersionedConfigMap extends ApiObject {
         isRendering = false;
       }
     };
-    // Getters instead of a Lazy, because apps and cdk8s itself read both names as strings.
+    // `name` and `metadata.name` cannot be a cdk8s Lazy, because apps and cdk8s expect strings.
     Object.defineProperty(this, 'name', { get: getName });
     Object.defineProperty(this.metadata, 'name', { get: getName });
   }
@@ -70,6 +72,7 @@ function sortByName(files: StringMap): StringMap {
 }
 
 function appendHash(name: string | undefined, files: StringMap | undefined): string {
+  // Escaping for Helm must not change the name.
   const content = unescapeForHelm(JSON.stringify(files ?? {}));
   const hash = createHash('sha256').update(content).digest('hex').slice(0, 8);
   return `${name}-${hash}`;

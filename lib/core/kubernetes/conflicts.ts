@@ -1,5 +1,5 @@
-// Fails synth if a release and anything else in the app would overwrite each other: on the cluster,
-// or already in the output directory.
+// Fails synth if a release and something else in the app have the same name, so that one would
+// overwrite the other, either on the cluster or in the output directory.
 
 import { ApiObject, App, Chart, YamlOutputType } from 'cdk8s';
 import type { IConstruct } from 'constructs';
@@ -11,8 +11,12 @@ interface NamespacedName {
   readonly namespace: string | undefined;
 }
 
-/** The use of a name by a Kubernetes object, or by a release, whose labels contain its name. */
+/**
+ * A name, and the construct that uses it: a Kubernetes object or a whole release. The names of
+ * releases must be unique too, because their label selectors contain them.
+ */
 interface NameUse extends NamespacedName {
+  /** The object's kind, or `release`. */
   readonly kind: string;
   /** Undefined for a release. */
   readonly apiGroup?: string;
@@ -21,12 +25,14 @@ interface NameUse extends NamespacedName {
   readonly release: IConstruct | undefined;
 }
 
+/** The name and namespace of each release construct. */
 const releases = new WeakMap<IConstruct, NamespacedName>();
+/** The apps that already have the validation that looks for conflicts. */
 const validatedApps = new WeakSet<IConstruct>();
 
 /**
- * Has synth check a release for conflicts. Its constructor cannot: the app may add the other object
- * later, or remove ours to replace it.
+ * Registers a release to be checked for conflicts at synth. Checking in the release's constructor
+ * would be too early: the app may still add a conflicting object, or remove ours to replace it.
  */
 export function checkConflictsAtSynth(release: IConstruct, identity: NamespacedName): void {
   releases.set(release, identity);
@@ -42,7 +48,7 @@ export function isPartOfRelease(construct: IConstruct): boolean {
   return findRelease(construct) !== undefined;
 }
 
-/** A release without a namespace goes wherever kubectl puts it, so it may meet any other. */
+/** An undefined namespace can turn out to be any namespace, because kubectl chooses it. */
 export function mayShareNamespace(left: string | undefined, right: string | undefined): boolean {
   return left === undefined || right === undefined || left === right;
 }
@@ -51,7 +57,7 @@ function findRelease(construct: IConstruct): IConstruct | undefined {
   return construct.node.scopes.find((scope) => releases.has(scope));
 }
 
-/** Reports only the first conflict of each release, because one rename usually ends them all. */
+/** Reports only the first conflict of each release, because one rename usually fixes them all. */
 function findConflicts(root: IConstruct): Refusal[] {
   const usesByName = new Map<string, NameUse[]>();
   const conflicts = new Map<IConstruct, Refusal>();
@@ -60,7 +66,9 @@ function findConflicts(root: IConstruct): Refusal[] {
     const earlierUses = usesByName.get(key) ?? [];
     for (const earlier of earlierUses) {
       const release = use.release ?? earlier.release;
-      if (release === undefined || conflicts.has(release)) continue;
+      // A conflict between two of the user's own objects is not ours to report.
+      if (release === undefined) continue;
+      if (conflicts.has(release)) continue;
       const conflict = findNameConflict(earlier, use) ?? findFileConflict(earlier, use);
       if (conflict) conflicts.set(release, conflict);
     }
@@ -69,7 +77,7 @@ function findConflicts(root: IConstruct): Refusal[] {
   return [...conflicts.values()];
 }
 
-/** Each release comes before its objects. */
+/** Lists all releases and objects in the app. Each release comes before its own objects. */
 function listNameUses(root: IConstruct): NameUse[] {
   const uses: NameUse[] = [];
   for (const construct of root.node.findAll()) {
@@ -78,9 +86,10 @@ function listNameUses(root: IConstruct): NameUse[] {
       const { name, namespace } = identity;
       uses.push({ kind: 'release', name, namespace, construct, release: construct });
     }
-    // Such a ConfigMap's name is slow to compute, and can repeat only if the release's name does.
-    // Avoid instanceof, which cdk8s makes true for every ApiObject.
-    if (!ApiObject.isApiObject(construct) || construct.constructor === VersionedConfigMap) continue;
+    if (!ApiObject.isApiObject(construct)) continue;
+    // A VersionedConfigMap's name is slow to compute, and conflicts only if its release's name
+    // does. `instanceof` cannot detect one, because cdk8s makes it true for every ApiObject.
+    if (construct.constructor === VersionedConfigMap) continue;
     const { kind, apiGroup, name, metadata } = construct as ApiObject;
     const release = findRelease(construct);
     uses.push({ kind, apiGroup, name, namespace: metadata.namespace, construct, release });
@@ -88,36 +97,42 @@ function listNameUses(root: IConstruct): NameUse[] {
   return uses;
 }
 
-/** Whether two uses of one kind and name are, or may be, the same thing on the cluster. */
+/** Given two uses of the same kind and name, returns a refusal if they may share a namespace. */
 function findNameConflict(earlier: NameUse, later: NameUse): Refusal | undefined {
   if (earlier.apiGroup !== later.apiGroup) return undefined;
-  const another = `there is another ${later.kind} ${later.name}`;
-  const common = {
+  const duplicate = `there is another ${later.kind} ${later.name}`;
+  const sharedFields = {
     prop: 'name',
     got: [earlier.construct.node.path, later.construct.node.path],
     allowed: 'unique names per kind and namespace',
   };
   if (earlier.namespace === later.namespace)
     return {
-      ...common,
-      reason: `${another} in this namespace, and one would overwrite the other`,
+      ...sharedFields,
+      reason: `${duplicate} in this namespace, and one would overwrite the other`,
       fix: 'give one of them another name or namespace, or its own App for another cluster',
     };
-  const areBothReleases = earlier.release !== undefined && later.release !== undefined;
-  if (!areBothReleases || !mayShareNamespace(earlier.namespace, later.namespace)) return undefined;
+  // A conflict that is only possible, not certain, is reported only between two releases.
+  const bothBelongToReleases = earlier.release !== undefined && later.release !== undefined;
+  if (!bothBelongToReleases) return undefined;
+  if (!mayShareNamespace(earlier.namespace, later.namespace)) return undefined;
   const namespace = earlier.namespace ?? later.namespace;
   return {
-    ...common,
+    ...sharedFields,
     reason:
-      `${another}, and one of the two has no namespace, so it would overwrite the other if it ` +
+      `${duplicate}, and one of the two has no namespace, so it would overwrite the other if it ` +
       `is applied in ${namespace}`,
     fix: 'give both a namespace, or one of them another name',
   };
 }
 
-/** With a file for each object, cdk8s names it after the kind and the name, in any namespace. */
+/**
+ * Returns a refusal if two objects of the same kind and name would be written to the same file.
+ * When cdk8s writes one file per object, the file name does not include the namespace.
+ */
 function findFileConflict(earlier: NameUse, later: NameUse): Refusal | undefined {
-  if (releases.has(later.construct)) return undefined;
+  const isWholeRelease = releases.has(later.construct);
+  if (isWholeRelease) return undefined;
   const { yamlOutputType, outputFileExtension } = App.of(later.construct);
   const isSameChart = Chart.of(earlier.construct) === Chart.of(later.construct);
   const isSameFolder =

@@ -12,7 +12,7 @@ export function parseDuration(given: Duration | string): number {
 /**
  * Formats a duration in the largest unit that divides it evenly: `30s`.
  *
- * @param given a number is in milliseconds, and a string is returned as it is
+ * @param given a `Duration`, a number of milliseconds, or a string, which is returned unchanged
  */
 export function durationText(given: Duration | string | number): string {
   if (typeof given === 'string') return given;

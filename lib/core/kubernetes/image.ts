@@ -1,12 +1,17 @@
 // The grammar of image references, from the OCI distribution project (reference/reference.go).
 
-const LABEL = '[a-zA-Z0-9-]+';
-/** `localhost`, `docker.io` or `registry:5000`. A name without a dot or a port is a path. */
-const HOST = `(?:localhost|${LABEL}(?:\\.${LABEL})+|${LABEL}(?:\\.${LABEL})*:[0-9]+)`;
+/** One part of a hostname: `docker` in `docker.io`. */
+const HOST_LABEL = '[a-zA-Z0-9-]+';
+/** `docker.io` */
+const HOST_WITH_DOT = `${HOST_LABEL}(?:\\.${HOST_LABEL})+`;
+/** `registry:5000` */
+const HOST_WITH_PORT = `${HOST_LABEL}(?:\\.${HOST_LABEL})*:[0-9]+`;
+/** Apart from `localhost`, a name without a dot or a port is a path, not a host. */
+const HOST = `(?:localhost|${HOST_WITH_DOT}|${HOST_WITH_PORT})`;
 /** `redis` or `redis_exporter` */
-const WORD = '[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*';
+const PATH_SEGMENT = '[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*';
 /** `library/redis` */
-const PATH = `${WORD}(?:/${WORD})*`;
+const PATH = `${PATH_SEGMENT}(?:/${PATH_SEGMENT})*`;
 /** `8.2-alpine` */
 const TAG = '[a-zA-Z0-9_][a-zA-Z0-9._-]{0,127}';
 export const IMAGE_DIGEST = 'sha256:[0-9a-f]{64}';

@@ -8,8 +8,8 @@ export const DEFAULT_CONTAINER_ANNOTATION = 'kubectl.kubernetes.io/default-conta
 export const METRICS_LABEL = 'cdk8s-redis-ha/metrics-of';
 
 /**
- * The label with the release name. It keeps selectors from matching the pods of another chart named
- * `redis`, and the CLI uses it to find releases.
+ * The label with the release name. It keeps our selectors from matching the pods of a Helm chart
+ * that is also named `redis`. The CLI uses it to find releases.
  */
 export const RELEASE_LABEL = 'cdk8s-redis-ha/release';
 

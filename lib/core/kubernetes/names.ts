@@ -19,7 +19,10 @@ export function nameFromId(id: string): string {
   return id.replaceAll(WORD_BOUNDARY, '$1-$2').toLowerCase();
 }
 
-/** Whether a name is a lowercase DNS subdomain (RFC 1123) of at most 253 characters. */
+/**
+ * Whether a name is a lowercase DNS subdomain (RFC 1123) of at most 253 characters. A name with an
+ * AWS CDK token cannot be checked, and is accepted.
+ */
 export function isDnsName(name: string): boolean {
   if (hasToken(name)) return true;
   return new RegExp(`^${DNS_NAME}$`).test(name) && name.length <= MAX_DNS_NAME_LENGTH;
@@ -43,8 +46,9 @@ export function serviceName(release: string, suffix: string): string {
 }
 
 /**
- * Checks the names in a list that Kubernetes treats as a map. The API server accepts duplicate
- * environment variables and uses the last; it rejects other duplicates only at apply time.
+ * Checks that the names in a list, such as `env` or `volumes`, are unique. Kubernetes would
+ * silently use the last of two environment variables, and reject other duplicates only when
+ * they are applied.
  *
  * @param kind the kind of the elements, for example `variable`
  * @param reserved the names that the release uses itself
@@ -57,22 +61,22 @@ export function checkNames(
   reserved: readonly string[] = [],
 ): void {
   const names = list.map(({ name }) => name);
-  const taken = names.findIndex((name) => reserved.includes(name));
-  if (taken >= 0) {
+  const reservedIndex = names.findIndex((name) => reserved.includes(name));
+  if (reservedIndex >= 0) {
     refuse({
-      prop: `${prop}[${taken}].name`,
+      prop: `${prop}[${reservedIndex}].name`,
       reason: `the release already has a ${kind} with this name`,
-      got: names[taken],
+      got: names[reservedIndex],
       allowed: `any name except ${reserved.join(', ')}`,
       fix: `give the ${kind} another name`,
     });
   }
-  const repeated = indexOfDuplicate(names);
-  if (repeated < 0) return;
+  const duplicateIndex = indexOfDuplicate(names);
+  if (duplicateIndex < 0) return;
   refuse({
-    prop: `${prop}[${repeated}].name`,
+    prop: `${prop}[${duplicateIndex}].name`,
     reason: `another ${kind} has this name`,
-    got: names[repeated],
+    got: names[duplicateIndex],
     allowed: 'unique names',
     fix: 'rename or remove one of them',
   });

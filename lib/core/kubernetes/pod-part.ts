@@ -3,11 +3,11 @@ import type { StringMap } from './labels';
 
 /**
  * What a feature adds to the member pods, such as the password volume, the exporter or a user's
- * sidecar. The StatefulSet preserves the order of parts.
+ * sidecar. The pod gets the additions of all parts, in the order of the parts.
  */
 export interface PodPart {
   readonly initContainers?: k8s.Container[];
-  /** Containers besides the topology's own. */
+  /** Additional containers, next to the ones that run the servers. */
   readonly containers?: k8s.Container[];
   readonly volumes?: k8s.Volume[];
   /** Mounts for every container that runs the release's scripts. */

@@ -8,16 +8,16 @@ const SYNC_OPTIONS = 'argocd.argoproj.io/sync-options';
 const COMPARE_OPTIONS = 'argocd.argoproj.io/compare-options';
 
 /**
- * Keeps Argo CD from deleting the members' PVCs. When it tracks objects by label, it treats them as
- * its own once their StatefulSet is gone. Flux needs no annotation, because it deletes only what it
- * has applied. These are part of the claim template, which is immutable, so never change them.
+ * Keeps Argo CD from deleting the members' PVCs. With label-based tracking, Argo CD treats a PVC as
+ * its own once the StatefulSet is gone. Flux needs no annotation, because it deletes only what it
+ * has applied. Never change these annotations: they are part of the immutable claim template.
  */
 export const CLAIM_ANNOTATIONS: StringMap = {
   [SYNC_OPTIONS]: 'Prune=false,Delete=false',
   [COMPARE_OPTIONS]: 'IgnoreExtraneous',
 };
 
-/** Makes Argo CD and Flux keep an object that has left the manifests. */
+/** Makes Argo CD and Flux keep an object that was removed from the manifests. */
 export function preventPruning(annotations: StringMap = {}): StringMap {
   return {
     'kustomize.toolkit.fluxcd.io/prune': 'disabled',
@@ -25,7 +25,7 @@ export function preventPruning(annotations: StringMap = {}): StringMap {
   };
 }
 
-/** Makes Argo CD report Synced even though an object that has left the manifests still exists. */
+/** Makes Argo CD report Synced even if an object that was removed from the manifests remains. */
 export function ignoreLeftover(annotations: StringMap): StringMap {
   return addOption(annotations, COMPARE_OPTIONS, 'IgnoreExtraneous');
 }
@@ -33,7 +33,7 @@ export function ignoreLeftover(annotations: StringMap): StringMap {
 /** Adds an option to an annotation with a comma-separated list, unless the user has set it. */
 function addOption(annotations: StringMap, key: string, option: string): StringMap {
   const options = annotations[key];
-  if (!options) return { ...annotations, [key]: option };
+  if (options === undefined || options === '') return { ...annotations, [key]: option };
   const [optionName] = option.split('=');
   const isAlreadySet = new RegExp(`\\b${optionName}\\b`).test(options);
   if (isAlreadySet) return annotations;

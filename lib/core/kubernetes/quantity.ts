@@ -4,7 +4,7 @@ import { k8s } from './k8s';
 /** One mebibyte in bytes. */
 export const MEBIBYTE = 1024 * 1024;
 
-/** The factor of each suffix. */
+/** Maps each suffix to its value in the base unit, such as bytes or milliseconds. */
 export type Units = { readonly [suffix: string]: number };
 
 /** The bytes in each suffix of a Kubernetes quantity (apimachinery/pkg/api/resource/suffix.go). */
@@ -31,7 +31,7 @@ export function toBaseUnit(text: string, units: Units): number {
   return Number.parseFloat(text) * units[suffix];
 }
 
-/** The whole bytes of a valid size: `512Mi`, `1.5Gi`, `8G`, `1048576`. */
+/** The bytes, rounded down, of a valid size such as `512Mi`, `1.5Gi`, `8G`, `1048576`. */
 export function parseBytes(given: Size | string): number {
   return Math.floor(toBaseUnit(sizeText(given), SIZE_UNITS));
 }

@@ -5,9 +5,9 @@ function anySpelling(name: string): string {
   return `${name}|${name.toLowerCase()}|${name.toUpperCase()}`;
 }
 
-/** A schedule numbers the months from 1. */
+/** A pattern for each month's name. In a schedule, `Jan` equals 1. */
 const MONTH_NAMES = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ').map(anySpelling);
-/** A schedule numbers the weekdays from 0. */
+/** A pattern for each weekday's name. In a schedule, `Sun` equals 0. */
 const WEEKDAY_NAMES = 'Sun Mon Tue Wed Thu Fri Sat'.split(' ').map(anySpelling);
 
 /** 0 to 59 */
@@ -34,9 +34,10 @@ const FIVE_FIELDS = [MINUTE, HOUR, DAY, MONTH, WEEKDAY].map(fieldPattern).join('
 /** `@daily` or `@every 1h30m` */
 const MACRO = '@(hourly|daily|midnight|weekly|monthly|yearly|annually|every (\\d+[smh])+)';
 
+/** A whole schedule. */
 export const SCHEDULE = `^(${MACRO}|${FIVE_FIELDS})$`;
 
-/** The ways to write a number: 1 is also `01`, `Jan` and `Mon`. */
+/** Patterns for every way to write a number of at least 1: `1`, `01`, `Jan` and `Mon` for 1. */
 function patternsEqualTo(value: number): string[] {
   const patterns = [`0?${value}`];
   if (value <= MONTH_NAMES.length) patterns.push(MONTH_NAMES[value - 1]);
@@ -44,19 +45,25 @@ function patternsEqualTo(value: number): string[] {
   return patterns;
 }
 
-/** The ways to write all smaller numbers. For 23, one pattern for 0 to 19 and one for 20 to 22. */
+/** Patterns for every way to write any number that is less than `value`. */
 function patternsBelow(value: number): string[] {
   const tens = Math.floor(value / 10);
   const ones = value % 10;
   const patterns: string[] = [];
+  // For 23, this matches 0 to 19.
   if (tens > 0) patterns.push(`[0-${tens - 1}]?\\d`);
+  // For 23, this matches 20 to 22. The tens digit is optional, so that `4` matches as `04` does.
   if (ones > 0) patterns.push(`${tens}?[0-${ones - 1}]`);
+  // The names of the earlier months and weekdays.
   if (value <= MONTH_NAMES.length) patterns.push(...MONTH_NAMES.slice(0, value - 1));
   if (value < WEEKDAY_NAMES.length) patterns.push(...WEEKDAY_NAMES.slice(0, value));
   return patterns;
 }
 
-/** A pattern cannot compare two numbers, so this lists every start with the ends below it. */
+/**
+ * A regular expression cannot compare two numbers, so this builds one alternative for each possible
+ * start of a range: that number, a dash, and any smaller number.
+ */
 function reversedRanges(): string {
   const ranges: string[] = [];
   for (let start = 1; start <= 59; start++) {

@@ -1,7 +1,10 @@
 import type { Conditional, TemplateValues } from '../../core';
 import { REDIS_ENDPOINT } from '../monitoring-object';
 
-/** An alert and its conditions. Its texts are templates for `fillTemplate()`. */
+/**
+ * An alerting rule. Its texts are templates for `fillTemplate()`, and `when` and `unless` decide
+ * which releases get it.
+ */
 export interface Alert extends Conditional {
   /** The name, which is also the title of its section in docs/runbooks/alerts.md. */
   readonly name: string;
@@ -9,7 +12,7 @@ export interface Alert extends Conditional {
   readonly severity: 'critical' | 'warning';
   /** The PromQL expression. */
   readonly expression: string;
-  /** The rule's `for` duration: a number, or a template for one. */
+  /** How long the expression must hold before the alert fires: a number, or a template for one. */
   readonly seconds: number | `{{${string}}}`;
   /** What is wrong, in a few words. */
   readonly summary: string;
@@ -23,7 +26,7 @@ export interface AlertGroup {
   readonly alerts: Alert[];
 }
 
-/** A topology's alerts, and a release's values for their conditions and texts. */
+/** A topology's alerts, and the values that fill their templates for one release. */
 export interface AlertRules {
   readonly groups: AlertGroup[];
   readonly values: TemplateValues;

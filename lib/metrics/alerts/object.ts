@@ -3,7 +3,7 @@ import { PrometheusRule } from '../../../imports/monitoring.coreos.com';
 import { fillTemplate, k8s, type StringMap, selectEntries, type TemplateValues } from '../../core';
 import type { Release } from '../../server';
 import { monitoringMetadata, requireNamespace } from '../monitoring-object';
-import type { Alert, AlertRules } from './alert';
+import type { Alert, AlertGroup, AlertRules } from './alert';
 import { AlertFormat, type AlertsProps } from './alerts-props';
 import { runbookUrl } from './runbooks';
 
@@ -18,12 +18,18 @@ interface Rule {
   readonly annotations: StringMap;
 }
 
+interface RuleGroup {
+  readonly name: string;
+  readonly rules: Rule[];
+}
+
 /** What all rules of a release have in common. */
 interface RuleSettings {
   /** The release's `namespace/name`. */
   readonly qualifiedName: string;
   readonly labels: StringMap;
   readonly values: TemplateValues;
+  /** The user's template for runbook URLs. */
   readonly runbooks?: string;
 }
 
@@ -48,12 +54,8 @@ export function alertsObject(
     values: alertRules.values,
     runbooks: props.runbooks,
   };
-  const groups = alertRules.groups
-    .map(({ name, alerts }) => ({
-      name: `${settings.qualifiedName} ${name}`,
-      rules: selectEntries(alerts, settings.values).map((alert) => buildRule(alert, settings)),
-    }))
-    .filter(({ rules }) => rules.length > 0);
+  const allGroups = alertRules.groups.map((group) => buildGroup(group, settings));
+  const groups = allGroups.filter(({ rules }) => rules.length > 0);
 
   if (props.format === AlertFormat.CONFIG_MAP) {
     // The round trip through JSON drops the fields that are undefined.
@@ -67,6 +69,15 @@ export function alertsObject(
     metadata: monitoringMetadata(release, PROP, props),
     spec: { groups },
   });
+}
+
+/** Builds a group with the rules that apply to the release. */
+function buildGroup({ name, alerts }: AlertGroup, settings: RuleSettings): RuleGroup {
+  const applicableAlerts = selectEntries(alerts, settings.values);
+  return {
+    name: `${settings.qualifiedName} ${name}`,
+    rules: applicableAlerts.map((alert) => buildRule(alert, settings)),
+  };
 }
 
 function buildRule(alert: Alert, { qualifiedName, labels, values, runbooks }: RuleSettings): Rule {

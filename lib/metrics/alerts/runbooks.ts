@@ -11,8 +11,8 @@ interface Package {
 
 /**
  * An alert's runbook URL, by default its section in this version's docs/runbooks/alerts.md. The
- * publish workflow writes the repository URL into package.json. Without it, the result is only the
- * path within the repository.
+ * publish workflow writes the repository URL into package.json. If the URL is missing there, the
+ * result is only the path within the repository.
  *
  * @param template a URL with an `{alert}` placeholder
  */

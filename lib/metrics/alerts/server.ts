@@ -1,5 +1,6 @@
 // The alerts that every topology has. In their texts, `{{name}}` is filled in at synth from
 // values.ts, while `{{ $value }}`, with spaces, is filled in by Prometheus when the alert fires.
+// `when` and `unless` also name values from values.ts, and decide which releases get an alert.
 
 import { type Alert, FAILOVER_SECONDS, redisSeries as redis, serviceSeries } from './alert';
 
@@ -7,20 +8,21 @@ import { type Alert, FAILOVER_SECONDS, redisSeries as redis, serviceSeries } fro
 const exporters = serviceSeries('{{metrics-service}}');
 
 /** The value of one of the backup CronJob's metrics in kube-state-metrics. */
-function cronJob(metric: string): string {
+function cronJobMetric(metric: string): string {
   return `max(kube_cronjob_${metric}{namespace="{{namespace}}",cronjob="{{name}}-backup"})`;
 }
 
-/** The range of a rate, which is four scrapes: a rate needs two samples, and a scrape may fail. */
-const WINDOW = '{{4 * scrape-seconds}}s';
+/** The time range for `rate()`. Four scrapes give it two samples even if a scrape fails. */
+const RATE_WINDOW = '{{4 * scrape-seconds}}s';
 const WRITE_ERRORS = redis('redis_errors_total', 'err=~"MISCONF|NOREPLICAS|OOM"');
-const CLAIMS = '{namespace="{{namespace}}",persistentvolumeclaim=~"{{claims}}"}';
-const BACKUP_JOBS = 'namespace="{{namespace}}",job_name=~"{{name}}-backup-[0-9]+"';
+const CLAIM_SELECTOR = '{namespace="{{namespace}}",persistentvolumeclaim=~"{{claims}}"}';
+const BACKUP_JOB_MATCHERS = 'namespace="{{namespace}}",job_name=~"{{name}}-backup-[0-9]+"';
+const LAST_SUCCESS_TIME = cronJobMetric('status_last_successful_time');
 /** When the last backup succeeded or, if none has, when the CronJob was created. */
-const LAST_BACKUP = `(${cronJob('status_last_successful_time')} or ${cronJob('created')})`;
+const LAST_BACKUP_TIME = `(${LAST_SUCCESS_TIME} or ${cronJobMetric('created')})`;
 const TWO_WEEKS_IN_SECONDS = 14 * 24 * 3600;
 
-/** What the two variants of this alert share: one is for cert-manager, one for any other Secret. */
+/** The fields shared by two alerts below: one for cert-manager, and one for other certificates. */
 const CERTIFICATE_EXPIRES = {
   name: 'RedisCertificateExpires',
   severity: 'warning',
@@ -33,7 +35,7 @@ export const SERVER_ALERTS: Alert[] = [
   {
     name: 'RedisWritesRefused',
     severity: 'critical',
-    expression: `sum by (err) (rate(${WRITE_ERRORS}[${WINDOW}])) > 0`,
+    expression: `sum by (err) (rate(${WRITE_ERRORS}[${RATE_WINDOW}])) > 0`,
     // Longer than the window, so that a single burst of errors does not fire.
     seconds: '{{5 * scrape-seconds}}',
     summary: 'the master is rejecting writes with {{ $labels.err }}',
@@ -54,7 +56,7 @@ export const SERVER_ALERTS: Alert[] = [
     summary: '{{ $labels.pod }} cannot write its data to disk',
     description: 'If it crashes, it loses the unsaved writes. The usual cause is a full volume.',
   },
-  // Full memory is normal if the server may evict any key. Otherwise, writes can fail.
+  // A server that may evict any key normally runs with full memory, so it does not get this alert.
   {
     name: 'RedisMemoryNearLimit',
     unless: ['evicts-any-key'],
@@ -74,7 +76,8 @@ export const SERVER_ALERTS: Alert[] = [
     expression:
       `sum(increase(${redis('redis_evicted_keys_total')}[1h])) > ` +
       `max(sum by (pod) (${redis('redis_db_keys')}))` +
-      // The evictions are those of all replica groups, but the keys are those of the largest one.
+      // Evictions are summed over all replica groups, but the key count is that of the largest pod,
+      // so it is multiplied by the number of groups.
       '{{#several-groups}} * {{groups}}{{/several-groups}}',
     seconds: 600,
     summary: '{{ printf "%.0f" $value }} keys were evicted within an hour, more than are stored',
@@ -86,7 +89,7 @@ export const SERVER_ALERTS: Alert[] = [
     severity: 'warning',
     // At maxclients the server rejects the exporter too, so the alert must fire earlier.
     expression: [
-      `sum by (pod) (increase(${redis('redis_rejected_connections_total')}[${WINDOW}])) > 0`,
+      `sum by (pod) (increase(${redis('redis_rejected_connections_total')}[${RATE_WINDOW}])) > 0`,
       `max by (pod) (${redis('redis_connected_clients')} / ${redis('redis_max_clients')}) > 0.9`,
     ].join(' or '),
     seconds: 0,
@@ -99,8 +102,8 @@ export const SERVER_ALERTS: Alert[] = [
     when: ['claims'],
     severity: 'warning',
     expression:
-      `kubelet_volume_stats_available_bytes${CLAIMS} / ` +
-      `kubelet_volume_stats_capacity_bytes${CLAIMS} < 0.1`,
+      `kubelet_volume_stats_available_bytes${CLAIM_SELECTOR} / ` +
+      `kubelet_volume_stats_capacity_bytes${CLAIM_SELECTOR} < 0.1`,
     seconds: 900,
     summary:
       'the volume {{ $labels.persistentvolumeclaim }} has {{ $value | humanizePercentage }} left',
@@ -142,9 +145,10 @@ export const SERVER_ALERTS: Alert[] = [
   {
     name: 'RedisBackupFails',
     severity: 'warning',
+    // A Job that started after the last successful backup has failed.
     expression:
-      `max(kube_job_status_start_time{${BACKUP_JOBS}} and on (job_name) ` +
-      `kube_job_failed{${BACKUP_JOBS},condition="true"} == 1) > ${LAST_BACKUP}`,
+      `max(kube_job_status_start_time{${BACKUP_JOB_MATCHERS}} and on (job_name) ` +
+      `kube_job_failed{${BACKUP_JOB_MATCHERS},condition="true"} == 1) > ${LAST_BACKUP_TIME}`,
     seconds: 0,
     summary: 'the backup started at {{ $value | humanizeTimestamp }} failed',
     description:
@@ -162,9 +166,10 @@ export const SERVER_ALERTS: Alert[] = [
   {
     name: 'RedisBackupTooOld',
     severity: 'warning',
+    // The last scheduled run has not succeeded, or a run was missed, or the CronJob is suspended.
     expression:
-      `${cronJob('status_last_schedule_time')} > ${LAST_BACKUP} or ` +
-      `${cronJob('next_schedule_time')} < time() or ${cronJob('spec_suspend')} == 1`,
+      `${cronJobMetric('status_last_schedule_time')} > ${LAST_BACKUP_TIME} or ` +
+      `${cronJobMetric('next_schedule_time')} < time() or ${cronJobMetric('spec_suspend')} == 1`,
     seconds: 7200,
     summary: 'a backup is overdue',
     description: 'Its Job is failing, stuck or not starting, or the CronJob is suspended.',
@@ -188,7 +193,7 @@ export const FULL_SYNC_ALERT: Alert = {
   name: 'RedisFullSyncLoop',
   when: ['replicas'],
   severity: 'warning',
-  // A member without a persistent volume runs one full sync after each start.
+  // A few full syncs are normal: a member without a persistent volume needs one at each start.
   expression: `sum(increase(${redis('redis_replica_resyncs_full')}[1h])) > {{3 * members}}`,
   seconds: 0,
   summary: 'replicas needed {{ printf "%.0f" $value }} full syncs within an hour',

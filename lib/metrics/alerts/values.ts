@@ -20,6 +20,7 @@ export function sharedAlertValues(
   scrapeSeconds: number,
   { maxmemoryPolicy, hasClaims, security }: ServerAlertSettings,
 ): TemplateValues {
+  // A regular expression for the names of the members' PVCs, such as `data-redis-0`.
   const claimPattern = groups.map((group) => `data-${group.name}-[0-9]+`).join('|');
   return {
     name,
@@ -29,6 +30,7 @@ export function sharedAlertValues(
     members: groups.flatMap(({ memberNames }) => memberNames).length,
     groups: groups.length,
     'several-groups': groups.length > 1,
+    // `claims` and `certificate` serve both as texts and as conditions, which are false if unset.
     claims: hasClaims ? claimPattern : undefined,
     evicts: maxmemoryPolicy !== 'noeviction',
     'evicts-any-key': maxmemoryPolicy.startsWith('allkeys-'),
