@@ -1,4 +1,5 @@
-// What a command of the command line is, and how messages spell the commands that they advise.
+// The types and options that all commands share, and functions that format the command lines that
+// messages tell the user to run.
 
 import type { Options, Session } from './session';
 
@@ -29,16 +30,16 @@ export const cliCommand = (namespace: string | undefined, ...args: readonly stri
 /** The command that prints a page or a section of the documentation, for use in a sentence. */
 export const guide = (topic: string) => `\`${cliCommand(undefined, 'docs', topic)}\``;
 
-interface Described {
+interface CommandHelp {
   readonly name: string;
   /** One line in the list of commands, at most 60 characters. */
   readonly summary: string;
-  /** The command's help text. Empty lines separate paragraphs, which are wrapped anew. */
+  /** The command's help text. Empty lines separate paragraphs, which are wrapped to fit. */
   readonly description: string;
 }
 
 /** A command of `npx cdk8s-redis-ha`. */
-export interface Command extends Described {
+export interface Command extends CommandHelp {
   /** Descriptions, keyed by commander notation: `<required>`, `[optional]`, `[many...]`. */
   readonly arguments?: { readonly [notation: string]: string };
   /** Overrides the usage line generated from the arguments. */
@@ -46,11 +47,11 @@ export interface Command extends Described {
   /** Descriptions, keyed by commander notation: `-w, --watch`, `--to <pod>`. */
   readonly options?: { readonly [flags: string]: string | Option };
   /** Whether it changes the cluster: it takes --yes and --dry-run, and must call `confirm`. */
-  readonly changes?: boolean;
+  readonly changesCluster?: boolean;
   /** Whether it also takes its arguments as `-f FILE`, like kubectl and Helm. */
   readonly takesFiles?: boolean;
   /** Whether the arguments after `--` are passed to another program, as `options.rest`. */
-  readonly passesOn?: boolean;
+  readonly forwardsArguments?: boolean;
   /** Example command lines without the program name, keyed by purpose. */
   readonly examples: { readonly [purpose: string]: string };
   /** @throws CommandError for anything that the user can fix */
@@ -58,7 +59,7 @@ export interface Command extends Described {
 }
 
 /** A command that only has subcommands, such as `backup`. */
-export interface CommandGroup extends Described {
+export interface CommandGroup extends CommandHelp {
   readonly commands: readonly Command[];
 }
 
@@ -93,7 +94,10 @@ export const JSON_OPTION = {
 
 export const formatJson = (value: unknown) => `${JSON.stringify(value, undefined, 2)}\n`;
 
-/** Tells the optional arguments `[revision] [name]` apart. No release name begins with a digit. */
+/**
+ * Parses the arguments `[revision] [name]`, either of which may be omitted. A number is always the
+ * revision, because no release name begins with a digit.
+ */
 export function parseRevisionArguments(args: readonly string[]): {
   number?: number;
   name?: string;

@@ -1,9 +1,12 @@
+// Reads the input files of commands, and writes their output files without overwriting user data.
+
 import {
   readFileSync,
   readSync,
   realpathSync,
   renameSync,
   rmSync,
+  type Stats,
   statSync,
   writeFileSync,
 } from 'node:fs';
@@ -31,13 +34,14 @@ function readStandardInput(): Buffer {
       // Windows reports the end of a pipe as an error.
       if (code === 'EOF') return Buffer.concat(chunks);
       if (code !== 'EAGAIN') throw error;
-      // Any use of `process.stdin` makes a pipe non-blocking, so wait for the writer.
+      // EAGAIN means that the pipe has no data yet. It occurs because any use of `process.stdin`
+      // makes the pipe non-blocking.
       sleepSync(20);
     }
   }
 }
 
-/** Blocks the thread, by waiting for a change of memory that never comes. */
+/** Node has no synchronous sleep, so this waits with a timeout on memory that nothing changes. */
 function sleepSync(milliseconds: number): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
 }
@@ -46,32 +50,37 @@ export interface WriteOptions {
   /** The command's input files, which are never overwritten, even through a link. */
   readonly inputs?: readonly string[];
   /**
-   * Whether an existing file with this content is the command's earlier output.
+   * Whether an existing file with this content may be overwritten, as the command's earlier output.
    *
-   * @default - never
+   * @default - no file is overwritten
    */
-  readonly replaces?: (existing: string) => boolean;
+  readonly mayOverwrite?: (existing: string) => boolean;
   /** The permissions of a new file. */
   readonly mode?: number;
 }
 
 /** @throws CommandError if writing the file would destroy the user's work */
-export function checkOutput(file: string, { inputs = [], replaces }: WriteOptions = {}): void {
+export function checkOutput(file: string, { inputs = [], mayOverwrite }: WriteOptions = {}): void {
   const existing = statSync(file, { throwIfNoEntry: false });
   if (existing === undefined) {
     statSync(dirname(file)); // throws if the directory does not exist
     return;
   }
   if (existing.isDirectory()) throw new CommandError(`${file}: is a directory, not a file`);
+  // A device or an empty file has no content to lose.
   if (!existing.isFile() || existing.size === 0) return;
-  const isInput = inputs
-    .map((input) => statSync(input, { throwIfNoEntry: false }))
-    .some((input) => input?.ino === existing.ino && input.dev === existing.dev);
+  const isInput = inputs.some((input) => isSameFile(input, existing));
   if (isInput) throw new CommandError(`${file} is an input of this command; choose another file`);
-  if (!replaces?.(readFileSync(file, 'utf8')))
+  if (!mayOverwrite?.(readFileSync(file, 'utf8')))
     throw new CommandError(
       `${file} already exists and was not changed; delete it or choose another file`,
     );
+}
+
+/** Whether a path leads to the file with these stats, directly or through a link. */
+function isSameFile(path: string, file: Stats): boolean {
+  const stats = statSync(path, { throwIfNoEntry: false });
+  return stats !== undefined && stats.ino === file.ino && stats.dev === file.dev;
 }
 
 /** Writes a file atomically, after `checkOutput`. */

@@ -34,7 +34,7 @@ import { YamlFileError } from './release-file';
 import { type Options, Session } from './session';
 import { type Streams, Terminal, wrapped } from './terminal';
 
-const COMMANDS: { readonly [heading: string]: readonly (Command | CommandGroup)[] } = {
+const COMMANDS_BY_HEADING: { readonly [heading: string]: readonly (Command | CommandGroup)[] } = {
   'Write a release:': [init, importCommand, synth],
   'Change a release:': [apply, diff, rollback, rotatePassword, switchover, uninstall],
   'Protect and recover data:': [backup, restore, promote],
@@ -73,7 +73,7 @@ Exit codes:
  * Runs a command line.
  *
  * @param args the arguments after `cdk8s-redis-ha`
- * @param streams for prompts and progress; without them, progress becomes part of the result
+ * @param streams for prompts and progress; if omitted, that text is collected into the result
  */
 export async function run(args: readonly string[], streams?: Streams): Promise<CommandResult> {
   const stdout = new TextCollector();
@@ -99,8 +99,9 @@ class TextCollector extends Writable {
 async function parseAndRun(args: readonly string[], terminal: Terminal): Promise<CommandResult> {
   let result: CommandResult = {};
   const program = createProgram(terminal, async (command, operands, options) => {
-    // Commander drops the `--`, and appends the arguments after it to the operands.
-    const restCount = command.passesOn ? countAfterDoubleDash(args) : 0;
+    // Commander drops the `--`, and appends the arguments after it to the operands. Split them off
+    // again, because they are meant for another program.
+    const restCount = command.forwardsArguments ? countAfterDoubleDash(args) : 0;
     const commandArgs = operands.slice(0, operands.length - restCount);
     const rest = operands.slice(commandArgs.length);
     result = await command.run(commandArgs, { ...options, rest }, new Session(terminal, options));
@@ -114,6 +115,7 @@ function countAfterDoubleDash(args: readonly string[]): number {
   return index === -1 ? 0 : args.length - index - 1;
 }
 
+/** Runs the command that the user has chosen, once its arguments are parsed. */
 type Action = (command: Command, operands: string[], options: Options) => Promise<void>;
 
 function createProgram(terminal: Terminal, action: Action): Commander {
@@ -138,10 +140,11 @@ function createProgram(terminal: Terminal, action: Action): Commander {
       outputError: (text, write) => write(`${PROGRAM}: ${text}`),
     })
     .exitOverride();
-  for (const [heading, commands] of Object.entries(COMMANDS)) {
+  for (const [heading, commands] of Object.entries(COMMANDS_BY_HEADING)) {
     for (const command of commands) addCommand(program, command, action).helpGroup(heading);
   }
   addCompletionCommand(program);
+  // Commander emits this event for an unknown command.
   return program.on('command:*', ([typed]) => refuseCommand(typed));
 }
 
@@ -154,7 +157,9 @@ function addCompletionCommand(program: Commander): void {
 
 /** Suggests a command for an unknown one. Commander would suggest `uninstall` for `install`. */
 function refuseCommand(typed: string): never {
-  const names = Object.values(COMMANDS).flatMap((commands) => commands.map(({ name }) => name));
+  const names = Object.values(COMMANDS_BY_HEADING).flatMap((commands) =>
+    commands.map(({ name }) => name),
+  );
   const closest = closestMatch(typed, [...Object.keys(EQUIVALENTS), ...names]);
   const suggestion = closest === undefined ? '--help' : (EQUIVALENTS[closest] ?? closest);
   throw new CommandError(`there is no command ${typed}; try \`npx ${PROGRAM} ${suggestion}\``);
@@ -187,12 +192,12 @@ function configureCommand(parser: Commander, command: Command, action: Action): 
   for (const [flags, option] of Object.entries(command.options ?? {})) {
     parser.addOption(createOption(flags, option));
   }
-  if (command.changes) {
+  if (command.changesCluster) {
     parser
       .option('-y, --yes', 'do not ask for confirmation')
       .option('--dry-run', 'show what would be done, and change nothing');
   }
-  // The command gets each `-f FILE` as one more argument.
+  // Each `-f FILE` is collected here during parsing, and passed to the command as an argument.
   const files: string[] = [];
   if (command.takesFiles) {
     const option = new Option('-f, --filename <file>').hideHelp();
@@ -200,7 +205,7 @@ function configureCommand(parser: Commander, command: Command, action: Action): 
   }
   if (command.usage) parser.usage(command.usage);
   parser
-    .allowExcessArguments(command.passesOn === true)
+    .allowExcessArguments(command.forwardsArguments === true)
     .addHelpText('after', formatExamples(Object.entries(command.examples)))
     .action(() => action(command, [...parser.args, ...files], parser.optsWithGlobals()));
 }
@@ -241,7 +246,8 @@ const FILE_ERRORS: { readonly [code: string]: string } = {
 };
 
 function describeError({ code, path, message }: NodeJS.ErrnoException): string {
-  // Node's errors for files that can't be read or written have a code.
+  // A system error, such as for an unreadable file, has a code. Any other error is a bug.
   if (code === undefined) return `internal error, please report it: ${message}`;
-  return path !== undefined && code in FILE_ERRORS ? `${path}: ${FILE_ERRORS[code]}` : message;
+  if (path !== undefined && code in FILE_ERRORS) return `${path}: ${FILE_ERRORS[code]}`;
+  return message;
 }

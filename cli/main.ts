@@ -2,7 +2,7 @@
 import { run } from '.';
 import { stopKubectl } from './kube';
 
-const INTERRUPTED = 130;
+const INTERRUPTED_EXIT_CODE = 130;
 
 /** `release.yaml:12:3:` at the start of a line. */
 const FILE_POSITION = /^\S+:\d+:\d+:/gm;
@@ -14,20 +14,22 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code !== 'EPIPE') throw error;
 });
 
-// A spinner handles these signals without exiting, so exit here.
-for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(INTERRUPTED));
+// The progress spinner listens for these signals, which turns off Node's default of exiting.
+for (const signal of ['SIGINT', 'SIGTERM'])
+  process.on(signal, () => process.exit(INTERRUPTED_EXIT_CODE));
 
-// A spinner that reads Ctrl-C as a keypress exits with 0. So until the command has returned its own
-// exit code, an exit with 0 counts as an interruption.
-let exitCode = INTERRUPTED;
+// When the spinner reads Ctrl-C as a keypress, it exits the process with 0. That must not look like
+// a success, so an exit with 0 is replaced by the command's exit code, if it has returned one.
+let commandExitCode: number | undefined;
 process.on('exit', (code) => {
   stopKubectl();
-  process.exitCode = code || exitCode;
+  if (code === 0) process.exitCode = commandExitCode ?? INTERRUPTED_EXIT_CODE;
+  else process.exitCode = code;
 });
 
 run(process.argv.slice(2), process).then(({ output = '', stderr = '', code = 0 }) => {
   const hasColors = process.stderr.hasColors?.();
   process.stderr.write(hasColors ? stderr.replaceAll(FILE_POSITION, bold) : stderr);
   process.stdout.write(output);
-  exitCode = code;
+  commandExitCode = code;
 });

@@ -2,7 +2,7 @@ import { CommandError } from './errors';
 import { Kubectl } from './kube';
 import type { Terminal } from './terminal';
 
-const DRY_RUN = 'This was a dry run. To go ahead, run the command without --dry-run.';
+const DRY_RUN_MESSAGE = 'This was a dry run. To go ahead, run the command without --dry-run.';
 
 /** The parsed options by camelCase name, including the kubectl flags. */
 export interface Options {
@@ -12,9 +12,9 @@ export interface Options {
 interface Confirmation {
   /** The namespace to show, if it is not the one that kubectl uses by default. */
   readonly namespace?: string;
-  /** For a step that deletes data: what the user must type, instead of a yes. */
-  readonly typed?: string;
-  /** Whether Enter means yes, and a script needs no --yes. */
+  /** For a step that deletes data: the release name, which the user must type to confirm. */
+  readonly nameToType?: string;
+  /** If true, the default answer is yes, and without a terminal --yes is not required. */
   readonly isHarmless?: boolean;
 }
 
@@ -34,7 +34,7 @@ export class Session {
     this.dryRun = dryRun === true;
   }
 
-  /** Whether the user wants to be asked, and can be. */
+  /** Whether prompts are allowed: there is a terminal, and --yes was not given. */
   public get mayAsk(): boolean {
     return this.terminal.isInteractive && !this.yes;
   }
@@ -52,7 +52,7 @@ export class Session {
     const namespace = confirmation.namespace ?? target.namespace;
     terminal.info(`Cluster:    ${target.context}\nNamespace:  ${namespace}`);
     if (this.dryRun) {
-      terminal.info(DRY_RUN);
+      terminal.info(DRY_RUN_MESSAGE);
       return false;
     }
     if (this.yes || (confirmation.isHarmless && !terminal.isInteractive)) {
@@ -64,11 +64,11 @@ export class Session {
     return true;
   }
 
-  private async ask(action: string, { typed, isHarmless }: Confirmation): Promise<boolean> {
-    if (typed === undefined) return this.terminal.agrees(`${action}?`, isHarmless);
-    const answer = await this.terminal.text(
-      `${action}? Type the release name (${typed}) to confirm.`,
+  private async ask(action: string, { nameToType, isHarmless }: Confirmation): Promise<boolean> {
+    if (nameToType === undefined) return this.terminal.agrees(`${action}?`, isHarmless);
+    const answer = await this.terminal.askForText(
+      `${action}? Type the release name (${nameToType}) to confirm.`,
     );
-    return answer.trim() === typed;
+    return answer.trim() === nameToType;
   }
 }

@@ -14,6 +14,7 @@ export interface Streams {
   readonly stderr: Writable & Tty;
 }
 
+/** Reports what the current step is doing. */
 export type Progress = (text: string) => void;
 
 /** Shows the steps of an operation. */
@@ -57,7 +58,7 @@ export class Terminal {
    * Shows a spinner while the work runs. Steps do not nest, and the work must not print or ask.
    *
    * @param work can report its progress as often as it likes; only changes are shown
-   * @param interrupted what a Ctrl-C during this step means
+   * @param interrupted the message to show if the user presses Ctrl-C during this step
    */
   public async step<T>(
     title: string,
@@ -92,7 +93,7 @@ export class Terminal {
     interrupted: string,
   ): Promise<T> {
     const spinner = clack.spinner({
-      ...this.io,
+      ...this.promptOptions,
       indicator: 'timer',
       cancelMessage: interrupted,
       errorMessage: interrupted,
@@ -117,12 +118,16 @@ export class Terminal {
 
   /** Asks a yes-or-no question. */
   public agrees(question: string, initialValue = false): Promise<boolean> {
-    return this.ask<boolean>(() => clack.confirm({ ...this.io, message: question, initialValue }));
+    return this.ask<boolean>(() =>
+      clack.confirm({ ...this.promptOptions, message: question, initialValue }),
+    );
   }
 
   /** Asks for a line of text. */
-  public async text(question: string): Promise<string> {
-    return (await this.ask<string>(() => clack.text({ ...this.io, message: question }))) ?? '';
+  public async askForText(question: string): Promise<string> {
+    return (
+      (await this.ask<string>(() => clack.text({ ...this.promptOptions, message: question }))) ?? ''
+    );
   }
 
   /** Lets the user pick a value by its label. */
@@ -130,14 +135,14 @@ export class Terminal {
     question: string,
     choices: readonly { readonly label: string; readonly value: T }[],
   ): Promise<T> {
-    const options = choices.map(({ label }, value) => ({ label, value }));
+    const options = choices.map(({ label }, index) => ({ label, value: index }));
     const index = await this.ask<number>(() =>
-      clack.select({ ...this.io, message: question, options }),
+      clack.select({ ...this.promptOptions, message: question, options }),
     );
     return choices[index].value;
   }
 
-  private get io() {
+  private get promptOptions() {
     return { input: this.streams.stdin, output: this.streams.stderr, withGuide: false };
   }
 
@@ -154,24 +159,32 @@ function truncate(text: string, width: number): string {
   return text.length > width ? `${text.slice(0, width - 1)}…` : text;
 }
 
-/** Breaks long lines at spaces. A continued line keeps its indentation. */
+/**
+ * Breaks long lines at spaces. A continued line keeps its indentation.
+ *
+ * @param prefix starts every line of the result
+ */
 export function wrapped(text: string, columns: number, prefix = ''): string {
   return text
     .split('\n')
-    .flatMap((line) => {
-      if (prefix.length + line.length <= columns) return [prefix + line];
-      const indent = prefix + line.slice(0, line.length - line.trimStart().length);
-      return wrap(line.trimStart(), columns - indent.length).map((part) => indent + part);
-    })
+    .flatMap((line) => wrapLine(line, columns, prefix))
     .join('\n');
 }
 
-/** Aligns rows under the first one, and leaves out columns that are empty. */
+function wrapLine(line: string, columns: number, prefix: string): string[] {
+  if (prefix.length + line.length <= columns) return [prefix + line];
+  const content = line.trimStart();
+  const indent = prefix + line.slice(0, line.length - content.length);
+  return wrap(content, columns - indent.length).map((part) => indent + part);
+}
+
+/** Formats rows as aligned lines. The first row has the titles. Empty columns are left out. */
 export function table(rows: readonly (readonly string[])[]): string[] {
   const [titles, ...body] = rows;
-  const columns = [...titles.keys()]
-    .filter((index) => body.some((row) => row[index] !== ''))
-    .map((index) => ({ index, width: Math.max(...rows.map((row) => row[index].length)) }));
+  const hasContent = (index: number) => body.some((row) => row[index] !== '');
+  const widthOf = (index: number) => Math.max(...rows.map((row) => row[index].length));
+  const shownIndexes = [...titles.keys()].filter(hasContent);
+  const columns = shownIndexes.map((index) => ({ index, width: widthOf(index) }));
   return rows.map((row) => {
     const cells = columns.map(({ index, width }) => row[index].padEnd(width));
     return cells.join('  ').trimEnd();
@@ -180,7 +193,7 @@ export function table(rows: readonly (readonly string[])[]): string[] {
 
 const SIZE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
 
-/** For example `1.5 MiB`. */
+/** Formats a size, such as `1.5 MiB`. */
 export function size(bytes: number): string {
   let value = bytes;
   let unit = 0;
@@ -194,7 +207,7 @@ export function size(bytes: number): string {
 
 const SECONDS_PER_UNIT = { day: 86_400, hour: 3600, minute: 60 };
 
-/** For example `3 hours`. It uses the largest unit that fits at least twice. */
+/** Formats a duration, such as `3 hours`, in the largest unit that fits at least twice. */
 export function duration(seconds: number): string {
   for (const [unit, length] of Object.entries(SECONDS_PER_UNIT)) {
     if (seconds >= 2 * length) return counted(Math.floor(seconds / length), unit);
@@ -202,7 +215,7 @@ export function duration(seconds: number): string {
   return counted(Math.max(0, Math.floor(seconds)), 'second');
 }
 
-/** For example `1 key` and `7 keys`. */
+/** Formats a count with its noun, such as `1 key` or `7 keys`. */
 export function counted(count: number, noun: string): string {
   return count === 1 ? `1 ${noun}` : `${count} ${noun}s`;
 }

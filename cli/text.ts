@@ -1,10 +1,10 @@
 /** Control and format characters, such as ESC or a right-to-left override, and line separators. */
 const UNPRINTABLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;
 
-/** A run of characters up to a space, where a space between backticks does not count. */
+/** A word. A code span such as `kubectl get pods` is one word, including its spaces. */
 const WORD = /(?:`[^`]*`|[^ ])+/g;
 
-/** Escapes the characters with which text from outside could control a terminal. */
+/** Escapes control characters, so that untrusted text cannot control the terminal. */
 export function printable(text: string): string {
   return text.replaceAll(UNPRINTABLE, (character) => {
     const hex = character.codePointAt(0)?.toString(16).padStart(4, '0');
@@ -16,9 +16,10 @@ export function printable(text: string): string {
 export function wrap(text: string, width: number): string[] {
   const lines: string[] = [];
   for (const word of text.match(WORD) ?? []) {
-    const last = lines.at(-1);
-    if (last === undefined || last.length + 1 + word.length > width) lines.push(word);
-    else lines[lines.length - 1] = `${last} ${word}`;
+    const lastLine = lines.at(-1);
+    const fitsOnLastLine = lastLine !== undefined && lastLine.length + 1 + word.length <= width;
+    if (fitsOnLastLine) lines[lines.length - 1] = `${lastLine} ${word}`;
+    else lines.push(word);
   }
   return lines;
 }

@@ -1,13 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** Polls once a second until the check returns a value. Returns undefined on timeout. */
+/**
+ * Calls `poll` once a second until it returns anything but undefined or false, and returns that.
+ * Returns undefined on timeout.
+ */
 export async function waitFor<T>(
   seconds: number,
-  check: () => Promise<T | undefined | false>,
+  poll: () => Promise<T | undefined | false>,
 ): Promise<T | undefined> {
   const deadline = Date.now() + seconds * 1000;
   for (;;) {
-    const result = await check();
+    const result = await poll();
     if (result !== undefined && result !== false) return result;
     if (Date.now() >= deadline) return undefined;
     await sleep(1000);
@@ -16,7 +19,7 @@ export async function waitFor<T>(
 
 const BATCH_SIZE = 10;
 
-/** Like `Promise.all`, for work that starts kubectl: hundreds at once would exhaust the memory. */
+/** Maps a few items at a time, because hundreds of kubectl processes would exhaust the memory. */
 export async function mapInBatches<T, R>(
   items: readonly T[],
   work: (item: T) => Promise<R>,

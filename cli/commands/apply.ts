@@ -13,7 +13,7 @@ import { wrapped } from '../terminal';
 
 const TIMEOUT_SECONDS = 900;
 
-/** The options that `rollback` has too. */
+/** The options that `apply` and `rollback` share. */
 export const APPLY_OPTIONS = {
   '--checked': 'confirm that you have done the steps that the preview marks "Up to you"',
   '--timeout <seconds>': `give up after this long without progress (default: ${TIMEOUT_SECONDS})`,
@@ -42,7 +42,7 @@ export const apply: Command = {
     '--create-namespace': 'create a missing namespace (not implied by --yes)',
     ...APPLY_OPTIONS,
   },
-  changes: true,
+  changesCluster: true,
   examples: {
     'Install a release, or change it after editing the file': 'apply release.yaml -n shop',
     'Show the changes and their steps': 'apply release.yaml -n shop --dry-run',
@@ -80,11 +80,16 @@ export async function applyAll(
   return hasProblems ? { ...result, code: 2 } : result;
 }
 
-/** What became of each release, when the one after the last result has failed. */
+/**
+ * Lists each release with its outcome, after one of them has failed.
+ *
+ * @param results those of the releases before the one that failed
+ */
 function describeOutcomes(targets: readonly Target[], results: readonly ApplyResult[]): string {
+  const failedIndex = results.length;
   const outcomes = targets.map(({ release }, index) => {
-    if (index < results.length) return `${release.name} ${results[index].result}`;
-    if (index === results.length) return `${release.name} failed`;
+    if (index < failedIndex) return `${release.name} ${results[index].result}`;
+    if (index === failedIndex) return `${release.name} failed`;
     return `${release.name} skipped`;
   });
   return outcomes.join(', ');
@@ -102,7 +107,7 @@ function parseSettings(options: Options, { terminal }: Session): ApplySettings {
     print: (text, problems = []) => {
       // With --output, standard output is for the JSON.
       if (options.output) return terminal.info(text);
-      // Problems wrap themselves, and keep their commands on one line.
+      // `formatProblems` does its own wrapping, so that a suggested command stays on one line.
       const { columns } = terminal;
       const ending = problems.length > 0 ? formatProblems(problems, columns) : '\n';
       terminal.print(wrapped(text, columns) + ending);

@@ -7,7 +7,7 @@ import {
   RELEASE_ARGUMENT,
 } from '../command';
 import {
-  checkNew,
+  checkFileIsNew,
   createBackup,
   downloadCurrent,
   downloadStored,
@@ -35,12 +35,13 @@ prune old backups. If a backup is already running, wait for it instead.`,
       'so that pruning of old backups resumes',
     ...JSON_OPTION,
   },
-  changes: true,
+  changesCluster: true,
   examples: { 'Back up before a risky change': 'backup create -n shop' },
   run: async ([name], { acceptFewerKeys, output }, session) => {
     const release = await findRelease(session.kubectl, name);
     const result = await createBackup(release, acceptFewerKeys === true, session);
-    if (result === undefined) return output ? { output: formatJson({ dryRun: true }) } : {};
+    const isDryRun = result === undefined;
+    if (isDryRun) return output ? { output: formatJson({ dryRun: true }) } : {};
     const { backup, lastGood } = result;
     if (backup.suspect)
       session.terminal.warn(
@@ -64,12 +65,13 @@ pod reads the backup bucket or PVC, so you need no direct access to that storage
   run: async ([name], { all, output }, { kubectl, terminal }) => {
     const release = await findRelease(kubectl, name);
     const backups = await listBackups(release, terminal);
-    const shown = backups.filter(({ own }) => own || all);
+    const shown = all ? backups : backups.filter(({ own }) => own);
     if (output) return { output: formatJson(shown) };
-    const hidden = backups.length - shown.length;
-    const create = cliCommand(release.namespace, 'backup', 'create', release.name);
-    if (shown.length === 0) terminal.info(`No backups yet: run \`${create}\`.`);
-    if (hidden > 0) terminal.info(`--all shows ${counted(hidden, 'other file')} in the store.`);
+    const hiddenCount = backups.length - shown.length;
+    const createCommand = cliCommand(release.namespace, 'backup', 'create', release.name);
+    if (shown.length === 0) terminal.info(`No backups yet: run \`${createCommand}\`.`);
+    if (hiddenCount > 0)
+      terminal.info(`--all shows ${counted(hiddenCount, 'other file')} in the store.`);
     const rows = shown.map(({ id, keys, bytes, suspect }) => [
       id,
       String(keys ?? '?'),
@@ -98,24 +100,24 @@ The backup of a RedisCluster is a tar archive, with an RDB file for each shard a
     'Download the current data of the release named orders': 'backup download orders -n shop',
   },
   run: async (args, { to, output }, { kubectl, terminal }) => {
-    const { wanted, name } = parseDownloadArguments(args);
+    const { backupName, name } = parseDownloadArguments(args);
     const file = to as string | undefined;
-    if (file !== undefined) checkNew(file);
+    if (file !== undefined) checkFileIsNew(file);
     const release = await findRelease(kubectl, name);
-    const saved = await (wanted === undefined
+    const saved = await (backupName === undefined
       ? downloadCurrent(release, terminal, file)
-      : downloadStored(release, wanted, terminal, file));
+      : downloadStored(release, backupName, terminal, file));
     printBackupNote(release, terminal);
     const text = `Saved ${saved.file} (${size(saved.bytes)}) from ${saved.from}.\n`;
     return { output: output ? formatJson(saved) : text };
   },
 };
 
-/** Tells the optional arguments `[backup] [name]` apart. */
-function parseDownloadArguments(args: readonly string[]): { wanted?: string; name?: string } {
+/** Parses the arguments `[backup] [name]`, either of which may be omitted. */
+function parseDownloadArguments(args: readonly string[]): { backupName?: string; name?: string } {
   const [first, second] = args;
-  if (args.length === 2) return { wanted: first, name: second };
-  return isBackupName(first ?? '') ? { wanted: first } : { name: first };
+  if (args.length === 2) return { backupName: first, name: second };
+  return isBackupName(first ?? '') ? { backupName: first } : { name: first };
 }
 
 /** Creates, lists and downloads backups. */

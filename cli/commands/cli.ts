@@ -24,7 +24,7 @@ reaches only one server, so SCAN, DBSIZE, FLUSHALL and the like need --shard or 
     '--shard <number>': 'the shard, in a release that has several',
     '--all-masters': 'run the command on the master of each shard, one after another',
   },
-  passesOn: true,
+  forwardsArguments: true,
   examples: {
     'Open a prompt': 'cli -n shop',
     'Run one command': 'cli -n shop -- SET greeting hello',
@@ -32,18 +32,18 @@ reaches only one server, so SCAN, DBSIZE, FLUSHALL and the like need --shard or 
     'List the keys of all shards': 'cli -n shop --all-masters -- --scan',
     'Log in as one of your users': 'cli -n shop -- --user orders --askpass',
   },
-  run: async ([name, ...excess], options, { kubectl, terminal }) => {
+  run: async ([name, ...extraArgs], options, { kubectl, terminal }) => {
     // A release name is never in uppercase, but a command such as PING often is.
     const looksLikeCommand = /^[A-Z]+$/.test(name ?? '');
-    if (excess.length > 0 || looksLikeCommand)
+    if (extraArgs.length > 0 || looksLikeCommand)
       throw new CommandError('put -- before the command, as in: cli -- GET greeting');
-    const words = options.rest as string[];
+    const clientArgs = options.rest as string[];
     const { replica, shard, allMasters } = options;
     if (allMasters && (replica || shard !== undefined))
       throw new CommandError('--all-masters cannot be combined with --replica or --shard');
     const release = await findRelease(kubectl, name);
-    if (allMasters) return { code: await runOnMasters(release, words, terminal) };
+    if (allMasters) return { code: await runOnMasters(release, clientArgs, terminal) };
     const target = { group: selectShard(release, shard), wantsReplica: replica === true };
-    return { code: await runClient(release, words, target, terminal) };
+    return { code: await runClient(release, clientArgs, target, terminal) };
   },
 };

@@ -36,16 +36,16 @@ export const diff: Command = {
     if (files.length < 1 || files.length > 2) throw new CommandError('diff needs one or two files');
     const inputs = files.map((file) => ({ file, ...readManifests(file, kubectl.flags.namespace) }));
     terminal.warn(...inputs.flatMap(({ warnings }) => warnings));
-    const [first, second] = inputs.map(({ manifests }) => manifests);
-    const newest = inputs[inputs.length - 1];
+    const oldInput = inputs.length === 2 ? inputs[0] : undefined;
+    const newInput = inputs[inputs.length - 1];
     try {
-      const { changes, risks } = second
-        ? diffFiles(first, second)
-        : await diffCluster(kubectl, first, allowNew === true);
+      const { changes, risks } = oldInput
+        ? diffFiles(oldInput.manifests, newInput.manifests)
+        : await diffCluster(kubectl, newInput.manifests, allowNew === true);
       const isSafe =
         isPlainApplyEnough(changes) && changes.takenOver.length === 0 && risks.length === 0;
       return {
-        output: formatDiff(changes, describeInput(newest.file, newest), risks),
+        output: formatDiff(changes, describeInput(newInput.file, newInput), risks),
         code: isSafe ? 0 : 2,
       };
     } catch (error) {

@@ -5,7 +5,7 @@ import {
   parseRevisionArguments,
   RELEASE_ARGUMENT,
 } from '../command';
-import { findHistory, findRevision, formatRevision } from '../operations/history';
+import { findHistory, findRevision, formatRevision, type Revision } from '../operations/history';
 import { table } from '../terminal';
 
 /** Lists a release's revisions, or prints one. */
@@ -31,13 +31,17 @@ one. They are kept in the cluster, without any Secret, until uninstall --delete-
       const withoutManifests = revisions.map(({ manifests: _manifests, ...rest }) => rest);
       return { output: formatJson(withoutManifests) };
     }
-    const rows = revisions.map(({ number, time, isFinished, summary }) => [
-      String(number),
-      time.slice(0, 16).replace('T', ' '), // 2026-12-24 02:00
-      isFinished ? 'applied' : 'unfinished',
-      summary,
-    ]);
-    const lines = table([['REVISION', 'TIME (UTC)', 'STATE', 'CHANGE'], ...rows]);
-    return { output: `${lines.join('\n')}\n` };
+    return { output: formatHistory(revisions) };
   },
 };
+
+function formatHistory(revisions: readonly Revision[]): string {
+  const rows = revisions.map(({ number, time, isFinished, summary }) => [
+    String(number),
+    time.slice(0, 16).replace('T', ' '), // 2026-12-24 02:00
+    isFinished ? 'applied' : 'unfinished',
+    summary,
+  ]);
+  const lines = table([['REVISION', 'TIME (UTC)', 'STATE', 'CHANGE'], ...rows]);
+  return `${lines.join('\n')}\n`;
+}

@@ -89,7 +89,7 @@ async function readSource(files: readonly string[], options: Options): Promise<H
   if (options.helm === undefined && files.length > 0)
     return readFiles(files.map((file) => ({ name: basename(file), text: readInput(file) })));
   if (options.helm !== undefined && files.length === 0) {
-    // An umbrella chart's own values configure its subchart too.
+    // With --at, Redis is a subchart, and the default values of its parent chart configure it too.
     const hasParentValues = options.at !== undefined;
     const name = String(options.helm);
     const release = await readHelmRelease(name, options as HelmFlags, hasParentValues);
@@ -98,7 +98,7 @@ async function readSource(files: readonly string[], options: Options): Promise<H
   throw new CommandError('import needs either --helm RELEASE or values files');
 }
 
-/** Writes the files that --output and --report name. If either is refused, it writes neither. */
+/** Writes the files that --output and --report name. It checks both before it writes one. */
 function writeFiles(
   { text, report }: { text: string; report: string },
   inputs: readonly string[],
@@ -106,14 +106,14 @@ function writeFiles(
 ): void {
   const releaseFile = options.output as string | undefined;
   const reportFile = options.report as string | undefined;
-  // The report may replace an earlier one, but nothing that looks like values or code.
+  // The report may overwrite an earlier report, but no file that is named like values or code.
   const looksLikeSource = /\.(ya?ml|json|ts)$/.test(reportFile ?? '');
   const reportOptions = {
-    inputs: [...inputs, releaseFile ?? '-'],
-    replaces: () => !looksLikeSource,
+    inputs: [...inputs, releaseFile ?? '-'], // `-` stands for standard output
+    mayOverwrite: () => !looksLikeSource,
   };
   if (reportFile !== undefined) checkOutput(reportFile, reportOptions);
   if (releaseFile !== undefined)
-    writeOutput(releaseFile, text, { inputs, replaces: (existing) => existing === text });
+    writeOutput(releaseFile, text, { inputs, mayOverwrite: (existing) => existing === text });
   if (reportFile !== undefined) writeOutput(reportFile, report, reportOptions);
 }

@@ -4,7 +4,7 @@ import { IMAGES } from '../../lib/internal';
 import type { Command } from '../command';
 import { writeOutput } from '../files';
 
-const SCHEMA = 'node_modules/cdk8s-redis-ha/release.schema.json';
+const SCHEMA_PATH = 'node_modules/cdk8s-redis-ha/release.schema.json';
 
 /** Writes a starter release file. */
 export const init: Command = {
@@ -15,7 +15,7 @@ export const init: Command = {
   examples: { 'Write release.yaml for the shop namespace': 'init -n shop' },
   run: async ([file = 'release.yaml'], { namespace }) => {
     const schemaComment = `# yaml-language-server: $schema=${findSchema(file)}`;
-    const text = namespace ? withNamespace(RELEASE, String(namespace)) : RELEASE;
+    const text = namespace ? withNamespace(STARTER_FILE, String(namespace)) : STARTER_FILE;
     writeOutput(file, `${schemaComment}\n${text}`);
     return { stderr: `Wrote ${file}. Next: npx cdk8s-redis-ha apply ${file}\n` };
   },
@@ -27,20 +27,20 @@ function withNamespace(text: string, namespace: string): string {
 }
 
 /**
- * Looks for the installed schema in the file's directory and its parents. Returns a path relative
- * to that directory, as editors resolve it.
+ * Looks for the installed schema in the file's directory and its parents. The result is relative
+ * to the file's directory, because that is where editors resolve it from.
  */
 function findSchema(file: string): string {
   const folder = dirname(resolve(file));
-  for (let project = folder; ; project = dirname(project)) {
-    const schema = join(project, SCHEMA);
+  for (let ancestor = folder; ; ancestor = dirname(ancestor)) {
+    const schema = join(ancestor, SCHEMA_PATH);
     if (existsSync(schema)) return relative(folder, schema).replaceAll('\\', '/');
-    const isRoot = dirname(project) === project;
-    if (isRoot) return SCHEMA;
+    const isRoot = dirname(ancestor) === ancestor;
+    if (isRoot) return SCHEMA_PATH;
   }
 }
 
-const RELEASE = `# A highly available Redis. Commented settings show the defaults.
+const STARTER_FILE = `# A highly available Redis. Commented settings show the defaults.
 name: redis
 # namespace: shop
 

@@ -25,7 +25,7 @@ export const promote: Command = {
     '--two-masters': 'promote a standby even if its primary still has a master',
     ...JSON_OPTION,
   },
-  changes: true,
+  changesCluster: true,
   examples: {
     'Compare the data of the members, and pick a member': 'promote -n shop',
     'Keep the data of redis-2': 'promote -n shop --to redis-2',
@@ -49,7 +49,7 @@ export const promote: Command = {
     terminal.info([...formatCopies(copies), ...notes].join('\n'));
     const pod = next ?? (await askForPod(candidates, session));
     const action = `Make ${pod} the master, and overwrite all other copies`;
-    const confirmation = { namespace: release.namespace, typed: release.name };
+    const confirmation = { namespace: release.namespace, nameToType: release.name };
     if (!(await session.confirm(action, confirmation))) return {};
 
     const nextStep = await topology.promote(release, status, { ...options, to: pod }, terminal);

@@ -24,15 +24,15 @@ names and addresses, so review it before you share it.`,
     const folder = `${release.name}-report-${time}`;
     const file = String(output ?? `${folder}.tar.gz`);
     checkOutput(file);
-    const { files, missing } = await terminal.step('Collecting', (progress) =>
+    const { files, missingCount } = await terminal.step('Collecting', (progress) =>
       collectReport(release, progress),
     );
     const entries = new Map<string, string>();
     for (const [path, text] of files) entries.set(`${folder}/${path}`, text);
     writeOutput(file, await createArchive(entries));
-    if (missing > 0)
+    if (missingCount > 0)
       terminal.warn(
-        `${counted(missing, 'part')} could not be read: see missing.txt in the archive.`,
+        `${counted(missingCount, 'part')} could not be read: see missing.txt in the archive.`,
       );
     return { output: `${file}\n` };
   },

@@ -30,7 +30,7 @@ has lost all its volumes, it also gets its slots back; "empty" does that without
     '--shard <numbers>': 'restore only this shard, or these: 1,2',
     ...JSON_OPTION,
   },
-  changes: true,
+  changesCluster: true,
   examples: {
     'Undo a FLUSHALL': 'restore latest -n shop',
     'Restore an older backup': 'restore 2026-12-24T02-00-10Z -n shop',
@@ -38,17 +38,18 @@ has lost all its volumes, it also gets its slots back; "empty" does that without
     'Move the data of the release redis into shards': 'restore latest cache --from redis -n shop',
     'Bring back a lost shard': 'restore latest cache --shard 1 -n shop',
   },
-  run: async ([wanted, name], { saveTo, shard, from, output }, session) => {
+  run: async ([backupName, name], { saveTo, shard, from, output }, session) => {
     const release = await findRelease(session.kubectl, name);
     const options = {
       saveTo: saveTo as string | undefined,
       shards: shard as string | undefined,
       from: from === undefined ? undefined : await findRelease(session.kubectl, from as string),
     };
-    const result = await restoreRelease(release, wanted, options, session);
+    const result = await restoreRelease(release, backupName, options, session);
     if (output) return { output: formatJson(result) };
     const { dryRun, keys, backup, saved } = result;
     if (dryRun) return {};
+    // There is no backup if the user has restored "empty".
     if (backup === undefined)
       return { output: 'The release serves again, without the lost keys.\n' };
     const restored = `Restored ${counted(keys, 'key')} from ${backup}.\n`;

@@ -15,7 +15,7 @@ loss of data, use restore.`,
     ...RELEASE_ARGUMENT,
   },
   options: APPLY_OPTIONS,
-  changes: true,
+  changesCluster: true,
   examples: {
     'Undo a bad upgrade': 'rollback -n shop',
     'Go back to revision 3': 'rollback 3 -n shop',

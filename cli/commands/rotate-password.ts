@@ -1,5 +1,5 @@
 import { type Command, formatJson, JSON_OPTION } from '../command';
-import { rotate } from '../operations/rotation';
+import { type RotationResult, runRotation } from '../operations/rotation';
 import { formatProblems } from '../operations/status';
 import { findRelease } from '../release';
 import { wrapped } from '../terminal';
@@ -20,7 +20,7 @@ If it is interrupted, run it again to continue.`,
     '--force': 'go ahead despite a problem that status shows, or pods with the old password',
     ...JSON_OPTION,
   },
-  changes: true,
+  changesCluster: true,
   examples: {
     'Add a new password': 'rotate-password -n shop',
     'Revoke the old one, once all applications have restarted': 'rotate-password -n shop --finish',
@@ -29,18 +29,24 @@ If it is interrupted, run it again to continue.`,
   run: async ([user], { finish, force, release: name, output }, session) => {
     const release = await findRelease(session.kubectl, name as string | undefined);
     const options = { user, finish: finish === true, force: force === true };
-    const result = await rotate(release, options, session);
-    if (result === undefined) return output ? { output: formatJson({ dryRun: true }) } : {};
-    const { secret, key, clients, next, problems } = result;
-    const code = problems.length > 0 ? 2 : 0;
+    const result = await runRotation(release, options, session);
+    const isDryRun = result === undefined;
+    if (isDryRun) return output ? { output: formatJson({ dryRun: true }) } : {};
+    const code = result.problems.length > 0 ? 2 : 0;
     if (output) return { output: formatJson(result), code };
-    const knownClients = clients.length > 0 ? ` These pods do: ${clients.join(', ')}.` : '';
-    const text = next
-      ? `Both passwords work now. The new one is in the Secret ${secret}, key ${key}.\n` +
-        `1. Update any copy of it, and restart the applications that use it.${knownClients}\n` +
-        `2. Revoke the old password:\n   \`${next}\``
-      : `The only valid password is the one in the Secret ${secret}, key ${key}.`;
     const { columns } = session.terminal;
-    return { output: `${wrapped(text, columns)}\n${formatProblems(problems, columns)}`, code };
+    const text = wrapped(describeResult(result), columns);
+    return { output: `${text}\n${formatProblems(result.problems, columns)}`, code };
   },
 };
+
+function describeResult({ secret, key, clients, next: finishCommand }: RotationResult): string {
+  if (finishCommand === undefined)
+    return `The only valid password is the one in the Secret ${secret}, key ${key}.`;
+  const knownClients = clients.length > 0 ? ` These pods do: ${clients.join(', ')}.` : '';
+  return (
+    `Both passwords work now. The new one is in the Secret ${secret}, key ${key}.\n` +
+    `1. Update any copy of it, and restart the applications that use it.${knownClients}\n` +
+    `2. Revoke the old password:\n   \`${finishCommand}\``
+  );
+}

@@ -10,8 +10,8 @@ import { CommandError } from '../errors';
 import {
   formatOverview,
   formatStatus,
+  readReleaseStatus,
   type StatusReading,
-  takeReading,
 } from '../operations/status';
 import { findRelease, findReleases, hasNothingToReport } from '../release';
 import type { Options, Session } from '../session';
@@ -55,7 +55,7 @@ async function showRelease(
   { kubectl, terminal }: Session,
 ): Promise<CommandResult> {
   const [{ context }, release] = await Promise.all([kubectl.target(), findRelease(kubectl, name)]);
-  const reading = await takeReading(release);
+  const reading = await readReleaseStatus(release);
   const code = exitCode([reading]);
   if (output) return { output: formatJson({ context, ...reading.status }), code };
   return { output: formatStatus(reading, context, terminal.columns), code };
@@ -73,7 +73,8 @@ async function showAllReleases(
   ]);
   const readings: StatusReading[] = [];
   for (const release of releases) {
-    if (name === undefined || release.name === name) readings.push(await takeReading(release));
+    if (name === undefined || release.name === name)
+      readings.push(await readReleaseStatus(release));
   }
   const code = exitCode(readings);
   if (output) {

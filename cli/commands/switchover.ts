@@ -30,7 +30,7 @@ not while slots are moving. After an election in that shard, the command first w
     '--force': 'go ahead despite such a problem, and accept a longer write pause',
     ...JSON_OPTION,
   },
-  changes: true,
+  changesCluster: true,
   examples: {
     'Make redis-2 the master': 'switchover -n shop --to redis-2',
     'Move the master of shard 1': 'switchover -n shop --shard 1',
@@ -44,19 +44,22 @@ not while slots are moving. After an election in that shard, the command first w
     const plan = topology.planSwitchover(status, to as string | undefined, force === true, group);
 
     const isMove = plan.from !== plan.to;
-    const shouldProceed = isMove ? await confirmMove(release, plan, session) : !session.dryRun;
-    if (!shouldProceed) {
-      if (output) return { output: formatJson({ master: plan.from, next: plan.to, dryRun: true }) };
-      return { output: isMove ? '' : describeNoMove(plan) };
+    const dryRunJson = formatJson({ master: plan.from, next: plan.to, dryRun: true });
+    if (isMove) {
+      const isConfirmed = await confirmMove(release, plan, session);
+      if (!isConfirmed) return { output: output ? dryRunJson : '' };
+    } else if (session.dryRun) {
+      return { output: output ? dryRunJson : describeNoMove(plan) };
     }
 
+    // Even if nothing has to move, this waits until the release is healthy.
     const result = await topology.switchOver(release, plan, terminal);
-    const { problem, problems } = result;
-    if (problem !== undefined) terminal.warn(`${problem}.`);
-    const code = problem === undefined && problems.length === 0 ? 0 : 2;
+    const { problem: switchoverProblem, problems: statusProblems } = result;
+    if (switchoverProblem !== undefined) terminal.warn(`${switchoverProblem}.`);
+    const code = switchoverProblem === undefined && statusProblems.length === 0 ? 0 : 2;
     if (output) return { output: formatJson(result), code };
     return {
-      output: describeResult(plan, result) + formatProblems(problems, terminal.columns),
+      output: describeResult(plan, result) + formatProblems(statusProblems, terminal.columns),
       code,
     };
   },

@@ -2,7 +2,7 @@ import { dirname } from 'node:path';
 import type { Command } from '../command';
 import { CommandError } from '../errors';
 import { writeOutput } from '../files';
-import { releaseFiles, renderReleaseFiles } from '../operations/synth';
+import { listReleaseFiles, renderReleaseFiles } from '../operations/synth';
 
 const looksLikeManifests = (text: string) => /^apiVersion:/m.test(text);
 
@@ -19,12 +19,12 @@ export const synth: Command = {
   run: async (files, { output }, { terminal }) => {
     if (files.length === 0)
       throw new CommandError('synth needs a release file; npx cdk8s-redis-ha init creates one');
-    const inputs = files.flatMap(releaseFiles);
+    const inputs = files.flatMap(listReleaseFiles);
     const outputFolder = output === undefined ? '.' : dirname(String(output));
     const { manifests, warnings } = renderReleaseFiles(inputs, outputFolder);
     terminal.warn(...warnings);
     if (output === undefined) return { output: manifests };
-    writeOutput(String(output), manifests, { inputs, replaces: looksLikeManifests });
+    writeOutput(String(output), manifests, { inputs, mayOverwrite: looksLikeManifests });
     return {};
   },
 };

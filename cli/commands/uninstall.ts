@@ -21,13 +21,13 @@ TLS Secret that cert-manager issued for the release. It never deletes backups, S
 created, or Secrets that another workload in the namespace uses.`,
   arguments: RELEASE_ARGUMENT,
   options: { '--delete-data': 'also delete the data and generated Secrets', ...JSON_OPTION },
-  changes: true,
+  changesCluster: true,
   examples: {
     'Remove the release, and keep its data': 'uninstall -n shop',
     'See what a complete removal would delete': 'uninstall -n shop --delete-data --dry-run',
   },
-  run: async ([given], { deleteData, output }, session) => {
-    const result = await uninstallRelease(given, deleteData === true, session);
+  run: async ([requestedName], { deleteData, output }, session) => {
+    const result = await uninstallRelease(requestedName, deleteData === true, session);
     const { name, deleted, kept, outcome } = result;
     if (output) return { output: formatJson({ deleted, kept, dryRun: session.dryRun }) };
 

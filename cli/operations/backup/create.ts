@@ -25,68 +25,73 @@ import {
 import type { Session } from '../../session';
 import type { Progress } from '../../terminal';
 import { waitFor } from '../../wait';
-import { backupCronJob, NO_BACKUPS, toStoredBackup } from './store';
+import { getBackupCronJob, NO_BACKUPS_HINT, toStoredBackup } from './store';
 
 /** upload.sh accepts a backup with fewer keys if its Job name has this prefix. */
 const ACCEPT_FEWER_KEYS_PREFIX = 'accept-fewer-keys';
 /** How long a Job may go without a running container. */
 const STUCK_SECONDS = 120;
 
-/** Runs the backup Job, or waits for the one that is running. A dry run returns nothing. */
+/** Runs the backup Job, or waits for the one that is running. Returns undefined for a dry run. */
 export async function createBackup(
   release: InstalledRelease,
   acceptFewerKeys: boolean,
   session: Session,
 ) {
-  const cronJob = (await backupCronJob(release, NO_BACKUPS)).metadata.name;
-  // Check the permission before asking.
-  await release.kubectl.run([...startCommand(cronJob, `${cronJob}-check`), '--dry-run=server']);
-  const confirmation = { ...release, isHarmless: !acceptFewerKeys };
+  const cronJob = (await getBackupCronJob(release, NO_BACKUPS_HINT)).metadata.name;
+  // Check the permission to create a Job before asking for confirmation.
+  await release.kubectl.run([...createJobArgs(cronJob, `${cronJob}-check`), '--dry-run=server']);
+  const confirmation = { namespace: release.namespace, isHarmless: !acceptFewerKeys };
   if (!(await session.confirm(`Back up ${release.name}`, confirmation))) return undefined;
   return session.terminal.step('Backing up', (progress) =>
     takeBackup(release, progress, acceptFewerKeys),
   );
 }
 
-const startCommand = (cronJob: string, job: string) => [
+const createJobArgs = (cronJob: string, job: string) => [
   'create',
   'job',
   job,
   `--from=cronjob/${cronJob}`,
 ];
 
-/** @throws CommandError if the backup fails or does not start */
+/**
+ * Returns the new backup, and as `lastGood` the name of the last one that had not lost most keys.
+ *
+ * @throws CommandError if the backup fails or does not start
+ */
 export async function takeBackup(
   release: InstalledRelease,
   progress: Progress,
   acceptFewerKeys = false,
 ) {
   const { kubectl } = release;
-  const cronJob = await backupCronJob(release, NO_BACKUPS);
+  const cronJob = await getBackupCronJob(release, NO_BACKUPS_HINT);
   const objects = await kubectl.list(['jobs.batch', 'pods'], release.selector);
   const blocked = findBlockedJobs(objects, cronJob);
   await kubectl.delete(blocked.map(objectReference));
 
   const prefix = acceptFewerKeys ? ACCEPT_FEWER_KEYS_PREFIX : cronJob.metadata.name;
-  const running = listUnfinished(objects).find(
+  const runningJob = listUnfinishedBackupJobs(objects).find(
     (job) => job.metadata.name.startsWith(`${prefix}-`) && !blocked.includes(job),
   );
-  const job = running?.metadata.name ?? `${prefix}-${Date.now().toString(36)}`;
-  if (running) progress('waiting for the backup that is already running');
-  else await kubectl.run(startCommand(cronJob.metadata.name, job));
-  const { file, bytes, lastGood = '' } = await waitForResult(kubectl, job, progress);
+  const jobName = runningJob?.metadata.name ?? `${prefix}-${Date.now().toString(36)}`;
+  if (runningJob) progress('waiting for the backup that is already running');
+  else await kubectl.run(createJobArgs(cronJob.metadata.name, jobName));
+  const { file, bytes, lastGood = '' } = await waitForResult(kubectl, jobName, progress);
   const backup = toStoredBackup(release, parseBackupName(file)?.series, file, bytes);
   return { backup, lastGood: parseBackupName(lastGood)?.id };
 }
 
-const listUnfinished = (objects: readonly KubeObject[]) =>
+const listUnfinishedBackupJobs = (objects: readonly KubeObject[]) =>
   listNewestFirst('backup', filterKind(objects, 'Job')).filter(
     (job) => jobStatus(job, []).state === 'under way',
   );
 
 /**
- * The backup Jobs that have outdated settings and are not running, as with an image that does not
- * exist. Until its deadline, such a Job keeps the CronJob from starting another one.
+ * The unfinished backup Jobs that are not running and whose settings the CronJob no longer has,
+ * such as an image name with a typo. Until it times out, such a Job keeps the CronJob from starting
+ * another one.
  *
  * @param objects the release's Jobs and pods
  */
@@ -95,9 +100,9 @@ export function findBlockedJobs(objects: readonly KubeObject[], cronJob: CronJob
     filterKind(objects, 'Pod')
       .filter((pod) => pod.metadata.labels?.['job-name'] === metadata.name)
       .some((pod) => containerStatuses(pod).some(({ state }) => state?.running));
-  const { spec } = cronJob.spec.jobTemplate.spec.template;
-  return listUnfinished(objects).filter(
-    (job) => !isDeepStrictEqual(job.spec.template.spec, spec) && !isRunning(job),
+  const currentPodSpec = cronJob.spec.jobTemplate.spec.template.spec;
+  return listUnfinishedBackupJobs(objects).filter(
+    (job) => !isDeepStrictEqual(job.spec.template.spec, currentPodSpec) && !isRunning(job),
   );
 }
 
@@ -122,13 +127,14 @@ async function waitForResult(
       return undefined;
     }
 
-    const waiting = describeWait(pods[0]);
+    const waitReason = describeWait(pods[0]);
     if (Date.now() - lastActiveAt > STUCK_SECONDS * 1000)
       throw new CommandError(
-        `the Job ${name} has not started (${waiting}); fix the cause, and run this command again`,
+        `the Job ${name} has not started (${waitReason}); ` +
+          'fix the cause, and run this command again',
       );
-    // Any other reason than the pod's wait is why an earlier attempt failed.
-    if (reason === waiting) progress(reason);
+    // The Job's reason says either why its pod is waiting, or why an earlier attempt failed.
+    if (reason === waitReason) progress(reason);
     else if (reason) progress(`retrying after: ${reason}`);
     return undefined;
   });
@@ -144,7 +150,7 @@ async function readJob(kubectl: Kubectl, name: string): Promise<{ job: Job; pods
   return { job, pods: oldestFirst.reverse() };
 }
 
-/** Undefined if no container is running. */
+/** What the backup pod is doing. Undefined if no container is running. */
 function describeActivity(pod: Pod | undefined): string | undefined {
   const container = containerStatuses(pod).find(({ state }) => state?.running);
   if (container === undefined) return undefined;

@@ -6,27 +6,32 @@ import type { Writable } from 'node:stream';
 import type { InstalledRelease } from '../../release';
 import type { Steps } from '../../terminal';
 import { selectTopology } from '../../topology';
-import { checkNew, saveData, saveDump, timestamp } from './dump';
+import { checkFileIsNew, saveData, saveDump, timestamp } from './dump';
 import { Helpers } from './helper';
-import { chooseBackup, NO_BACKUPS, Store, type StoredBackup } from './store';
+import { chooseBackup, NO_BACKUPS_HINT, Store, type StoredBackup } from './store';
 
 export function listBackups(
   release: InstalledRelease,
   steps: Steps,
 ): Promise<readonly StoredBackup[]> {
   return Helpers.during(release, async (helpers) => {
-    const store = await Store.open(helpers, NO_BACKUPS, steps);
+    const store = await Store.open(helpers, NO_BACKUPS_HINT, steps);
     return store.backups;
   });
 }
 
-export async function downloadCurrent(release: InstalledRelease, steps: Steps, to?: string) {
+export async function downloadCurrent(
+  release: InstalledRelease,
+  steps: Steps,
+  outputFile?: string,
+) {
   const topology = selectTopology(release.descriptor);
   const sources = topology.backupSources(await topology.readStatus(release));
-  const file = to ?? `${release.name}-${timestamp()}.${topology.backupExtension}`;
+  const file = outputFile ?? `${release.name}-${timestamp()}.${topology.backupExtension}`;
   const bytes = await steps.step('Downloading', (progress) =>
     saveData(release, sources, file, progress),
   );
+  // The snapshots of several shards may not fit together, and then the file is useless.
   await topology.checkSnapshots?.(release, sources).catch((error) => {
     rmSync(file);
     throw error;
@@ -36,16 +41,18 @@ export async function downloadCurrent(release: InstalledRelease, steps: Steps, t
 
 export function downloadStored(
   release: InstalledRelease,
-  wanted: string,
+  backupName: string,
   steps: Steps,
-  to?: string,
+  outputFile?: string,
 ) {
   return Helpers.during(release, async (helpers) => {
-    const store = await Store.open(helpers, `omit ${wanted} to save its current data`, steps);
-    const backup = await chooseBackup(store.backups, wanted);
+    const noBackupsHint = `omit ${backupName} to save its current data`;
+    const store = await Store.open(helpers, noBackupsHint, steps);
+    const backup = await chooseBackup(store.backups, backupName);
+    // A backup of another release keeps its full name, which says where it comes from.
     const shortName = `${release.name}-${backup.id}${extname(backup.file)}`;
-    const file = to ?? (backup.own ? shortName : backup.file);
-    checkNew(file);
+    const file = outputFile ?? (backup.own ? shortName : backup.file);
+    checkFileIsNew(file);
     const transfer = async (output: Writable) => {
       await store.read(backup, output);
       return backup.bytes;

@@ -35,14 +35,14 @@ export function timestamp(): string {
 }
 
 /** @throws CommandError if the file exists, and Node's error if its directory does not */
-export function checkNew(file: string): void {
+export function checkFileIsNew(file: string): void {
   statSync(dirname(file));
   if (existsSync(file))
     throw new CommandError(`${file} already exists and was not changed; choose another file`);
 }
 
 /** A pass-through stream that reports progress every two seconds. */
-export function metered(progress: Progress, total?: number): PassThrough {
+export function createProgressStream(progress: Progress, total?: number): PassThrough {
   let bytes = 0;
   let reportedAt = Date.now();
   return new PassThrough({
@@ -72,8 +72,8 @@ async function withTemporaryFile<T>(path: string, work: () => Promise<T>): Promi
 const randomSuffix = () => randomBytes(3).toString('hex');
 
 /**
- * Writes a backup to a stream, and returns the size that it must have. Without a size, it must be
- * an RDB file, whose end shows whether it is complete.
+ * Writes a backup to a stream, and returns its expected size, by which the copy is checked. For an
+ * RDB file it may return undefined, because the file's last bytes show whether it is complete.
  */
 type Transfer = (output: Writable) => Promise<number | undefined>;
 
@@ -81,8 +81,8 @@ type Transfer = (output: Writable) => Promise<number | undefined>;
  * Writes a backup that only the user can read. It is renamed into place once it is complete and
  * synced, and never overwrites a file.
  *
- * @param total its size for the progress display, if that is known beforehand
- * @returns its size
+ * @param total the size to show in the progress display, if it is known beforehand
+ * @returns the size of the file
  */
 export function saveDump(
   file: string,
@@ -94,15 +94,15 @@ export function saveDump(
   return withTemporaryFile(partial, async () => {
     const handle = await open(partial, 'wx+', 0o600);
     try {
-      const meter = metered(progress, total);
-      const writing = pipeline(meter, createWriteStream(partial, { flags: 'r+' }));
-      const [, expectedBytes] = await Promise.all([writing, transfer(meter)]);
-      const bytes = await measureBackup(handle, expectedBytes);
+      const progressStream = createProgressStream(progress, total);
+      const writing = pipeline(progressStream, createWriteStream(partial, { flags: 'r+' }));
+      const [, expectedBytes] = await Promise.all([writing, transfer(progressStream)]);
+      const bytes = await findBackupLength(handle, expectedBytes);
       if (bytes === undefined)
         throw new CommandError('the transfer failed, so no file was written; try again');
-      await handle.truncate(bytes);
+      await handle.truncate(bytes); // cuts off any EOF marker
       await handle.sync();
-      checkNew(file);
+      checkFileIsNew(file);
       renameSync(partial, file);
       return bytes;
     } finally {
@@ -112,7 +112,10 @@ export function saveDump(
 }
 
 /** The length of the backup in a file, without any EOF marker. Undefined if it is incomplete. */
-async function measureBackup(handle: FileHandle, expected?: number): Promise<number | undefined> {
+async function findBackupLength(
+  handle: FileHandle,
+  expected?: number,
+): Promise<number | undefined> {
   const { size: received } = await handle.stat();
   if (expected !== undefined) return received === expected ? received : undefined;
 
@@ -125,7 +128,10 @@ async function measureBackup(handle: FileHandle, expected?: number): Promise<num
   return endsWithTrailer ? received : undefined;
 }
 
-/** Saves the current data: one member's as an RDB file, or the parts of it as an archive. */
+/**
+ * Saves the current data: as an RDB file if one member has all of it, and otherwise as a tar
+ * archive with an RDB file for each shard.
+ */
 export function saveData(
   release: InstalledRelease,
   sources: readonly BackupSource[],
@@ -140,6 +146,7 @@ export function saveData(
   return withTemporaryFile(partFile, () => saveDump(file, transfer, progress));
 }
 
+/** A member that has only a part of the data, such as one shard. */
 type PartSource = BackupSource & { readonly part: ArchivePart };
 
 const isPartSource = (source: BackupSource): source is PartSource => source.part !== undefined;
@@ -152,7 +159,8 @@ async function writeArchive(
   output: Writable,
 ): Promise<number> {
   const archive = pack();
-  // The archive is filled while it is being read, so a failure reaches the pipeline through it.
+  // Not awaited, because the archive is filled while the pipeline below reads it. If filling fails,
+  // destroying the archive makes the pipeline fail with that error.
   addParts(archive, release, sources, partFile).catch((error) => archive.destroy(error));
   let bytes = 0;
   async function* countedChunks() {

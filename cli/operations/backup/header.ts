@@ -1,4 +1,4 @@
-// Reads what the start of a backup says about it. A backup is an RDB file, or a tar archive with an
+// Reads the metadata at the start of a backup. A backup is an RDB file, or a tar archive with an
 // index and several RDB files.
 
 import { extract } from 'tar-stream';
@@ -12,11 +12,11 @@ const TAR_HEADER_BYTES = 512;
 /** @throws CommandError for an archive that is not a backup */
 export async function parseHeader(name: string, start: Buffer): Promise<BackupHeader> {
   if (!isTar(start)) return parseRdb(start);
-  const [index, dump] = await readFirstFiles(start).catch((error) => {
+  const [index, firstRdbFile] = await readFirstFiles(start).catch((error) => {
     throw new CommandError(`${name} is a damaged archive: ${error.message}`);
   });
   const parts = parseIndex(name, index);
-  const header = parseRdb(dump?.content ?? Buffer.alloc(0));
+  const header = parseRdb(firstRdbFile?.content ?? Buffer.alloc(0));
   const memory = Math.max(header.memory ?? 0, ...parts.map((part) => part.memory));
   return { ...header, memory, parts };
 }
@@ -24,7 +24,7 @@ export async function parseHeader(name: string, start: Buffer): Promise<BackupHe
 /** A tar archive has this magic word at offset 257. */
 const isTar = (start: Buffer) => start.toString('latin1', 257, 262) === 'ustar';
 
-/** The first two files of a tar archive, as far as its start has them. */
+/** The first two files of a tar archive. Their content is cut off where `start` ends. */
 async function readFirstFiles(start: Buffer) {
   const files: { path: string; content: Buffer }[] = [];
   for await (const entry of extract().end(start)) {
@@ -45,6 +45,7 @@ function parseRdb(start: Buffer): BackupHeader {
   const family = field('valkey-ver') ? 'valkey' : 'redis';
   // Only the numbers: `8.2.0` of `8.2.0-rc1`.
   const version = field(`${family}-ver`)?.match(/^[\d.]+/)?.[0];
+  // A missing field gives NaN, which `||` turns into undefined.
   return {
     time: Number(field('ctime')) * 1000 || undefined,
     memory: Number(field('used-mem')) || undefined,
@@ -61,7 +62,10 @@ function readAuxField(head: Buffer, name: string): string | undefined {
   return readValue(head.subarray(offset + prefix.length));
 }
 
-/** The size of an integer value, by its first byte. Any lower byte is the length of a string. */
+/**
+ * The first byte of a value says how it is encoded. These bytes start an integer of the given size.
+ * A byte below 0xc0 is the length of a string.
+ */
 const INTEGER_BYTES = new Map([
   [0xc0, 1],
   [0xc1, 2],

@@ -13,16 +13,15 @@ import type { InstalledRelease } from '../../release';
 import type { HelperServer } from '../../topology';
 import { selects } from './selector';
 
+/** Describes a helper pod, which is modeled on one of the release's pods. */
 export interface HelperPlan {
-  /**
-   * The release's pod template from which it inherits identity, placement and security settings.
-   */
+  /** The pod template from which the helper inherits identity, placement and security settings. */
   readonly template: PodTemplate;
-  /** The container from which it inherits its image, environment and mounts. */
+  /** The name of the container from which the helper inherits its image, environment and mounts. */
   readonly container: string;
-  /** The volume that becomes an emptyDir. */
+  /** The name of the volume that is replaced with an emptyDir, as scratch space. */
   readonly scratch: string;
-  /** Set if it stands in for a member, and so runs the init containers. */
+  /** Set if the helper runs a server like a member's. It then also runs the init containers. */
   readonly server?: HelperServer;
 }
 
@@ -34,8 +33,9 @@ const LEASE_MOUNT = { name: 'helper-lease', mountPath: '/run/lease' };
 export const LEASE_FILE = `${LEASE_MOUNT.mountPath}/renewed`;
 
 /**
- * Removes the lease file every five minutes, and exits once that has not been created again. It
- * fails, so `status` doesn't mistake it for a backup.
+ * Keeps the helper running for as long as its lease is renewed. Every five minutes it removes the
+ * lease file, and it exits if the file is already missing. It always exits with 1, so that `status`
+ * does not mistake the helper for a successful backup.
  */
 const IDLE_SCRIPT = `trap 'exit 1' TERM
 while sleep 300 & wait $! && rm ${LEASE_FILE}; do :; done
@@ -73,13 +73,14 @@ function podSpec({ template, container, scratch, server }: HelperPlan) {
     initContainers = [],
     volumes,
     affinity,
-    topologySpreadConstraints: _notSpread,
-    readinessGates: _notGated,
+    // These two are named only to leave them out of `inherited`.
+    topologySpreadConstraints: _topologySpreadConstraints,
+    readinessGates: _readinessGates,
     ...inherited
   } = template.spec;
-  const model = containers.find(({ name }) => name === container) as Container;
-  const helper = idleContainer(model, server);
-  // Init containers may provide modules. Those with a restart policy are sidecars.
+  const templateContainer = containers.find(({ name }) => name === container) as Container;
+  const helper = idleContainer(templateContainer, server);
+  // Init containers may provide modules. Sidecars, which have a restart policy, are left out.
   const keptInitContainers = server
     ? initContainers.filter(({ restartPolicy }) => !restartPolicy)
     : [];
@@ -96,8 +97,15 @@ function podSpec({ template, container, scratch, server }: HelperPlan) {
 
 type Quantities = { readonly [resource: string]: string };
 
-function idleContainer(model: Container, server: HelperServer | undefined) {
-  const { image, imagePullPolicy, env, envFrom, securityContext, resources = {} } = model;
+function idleContainer(templateContainer: Container, server: HelperServer | undefined) {
+  const {
+    image,
+    imagePullPolicy,
+    env,
+    envFrom,
+    securityContext,
+    resources = {},
+  } = templateContainer;
   const cpuAndMemory = ({ cpu, memory }: Quantities = {}) => ({
     cpu,
     memory: server?.memory ?? memory,
@@ -114,11 +122,14 @@ function idleContainer(model: Container, server: HelperServer | undefined) {
       requests: cpuAndMemory(resources.requests),
       limits: cpuAndMemory(resources.limits),
     },
-    volumeMounts: [...(model.volumeMounts ?? []), LEASE_MOUNT],
+    volumeMounts: [...(templateContainer.volumeMounts ?? []), LEASE_MOUNT],
   };
 }
 
-/** The scratch volume, and any that the template does not define, are emptyDirs. */
+/**
+ * The volumes that these containers mount. Each is taken from the template, except that the scratch
+ * volume and any that the template lacks become emptyDirs.
+ */
 function mountedVolumes(
   containers: readonly Container[],
   templateVolumes: PodSpec['volumes'],
@@ -133,9 +144,9 @@ function mountedVolumes(
 }
 
 /**
- * Allows the connections between the members and the helper, in each direction in which a policy
- * restricts the members. That policy may be the user's. Adding a policy to members that have none
- * would cut them off from each other.
+ * The NetworkPolicies that allow connections between the members and the helper. There is one for
+ * each direction that an existing policy, ours or the user's, already restricts. In any other
+ * direction, a new policy would block all other traffic of the members.
  */
 export function helperPolicies(
   release: InstalledRelease,

@@ -1,3 +1,6 @@
+// Starts and deletes helpers: temporary pods that read the backup store or test-load a backup.
+// A helper has a lease that this program renews, and exits by itself once the renewals stop.
+
 import { randomBytes } from 'node:crypto';
 import { CommandError } from '../../errors';
 import {
@@ -23,19 +26,23 @@ import {
 export interface Helper {
   readonly pod: string;
   readonly address: string;
-  /** Deletes it before the command ends. */
+  /** Deletes the pod now, instead of when the command ends. */
   stop(): Promise<void>;
-  /** Lets it outlive an interrupted command by a few minutes, until its lease expires. */
+  /** Lets the pod outlive an interrupted command by a few minutes, until its lease expires. */
   detach(): void;
 }
 
-const START_SECONDS = 300;
-/** A working kubelet acknowledges a pod at once, before it pulls images or mounts volumes. */
-const KUBELET_SECONDS = 30;
+const START_TIMEOUT_SECONDS = 300;
+/**
+ * How long a node may take to acknowledge a new pod. A working kubelet does so at once, before it
+ * pulls images or mounts volumes.
+ */
+const NODE_TIMEOUT_SECONDS = 30;
 const LEASE_RENEWAL_SECONDS = 60;
 
 /** A command's helper pods. They are deleted however the command ends, even if its machine dies. */
 export class Helpers {
+  /** The `stop` function of each helper that still exists. */
   private readonly stops = new Set<Helper['stop']>();
 
   private constructor(public readonly release: InstalledRelease) {}
@@ -46,7 +53,11 @@ export class Helpers {
     work: (helpers: Helpers) => Promise<T>,
   ): Promise<T> {
     const helpers = new Helpers(release);
-    return work(helpers).finally(() => Promise.all([...helpers.stops].map((stop) => stop())));
+    try {
+      return await work(helpers);
+    } finally {
+      await Promise.all([...helpers.stops].map((stop) => stop()));
+    }
   }
 
   /** @throws CommandError if the pod does not start */
@@ -57,7 +68,8 @@ export class Helpers {
     const create = (object: object) =>
       kubectl.json<Job>(['create', '--filename=-'], { input: JSON.stringify(object) });
 
-    let renewal: NodeJS.Timeout | undefined;
+    // Register the cleanup first, so that no interruption can leave the Job behind.
+    let renewalTimer: NodeJS.Timeout | undefined;
     const cancelExitCleanup = kubectl.runAtExit(
       'delete',
       `job/${name}`,
@@ -66,7 +78,8 @@ export class Helpers {
     );
     const stop = async () => {
       this.stops.delete(stop);
-      clearInterval(renewal);
+      clearInterval(renewalTimer);
+      // A failure is ignored, because the helper also exits once its lease expires.
       await kubectl.delete([`job/${name}`], '--wait=false').catch(ignoreFailure());
       cancelExitCleanup();
     };
@@ -79,11 +92,12 @@ export class Helpers {
     }
 
     const { metadata, status } = await waitUntilRunning(kubectl, name, progress);
-    const renew = () =>
+    // A failure is ignored, because the lease lasts for several renewals.
+    const renewLease = () =>
       kubectl
         .exec(metadata.name, ['touch', LEASE_FILE], { container: 'helper' })
         .catch(ignoreFailure());
-    renewal = setInterval(renew, LEASE_RENEWAL_SECONDS * 1000).unref();
+    renewalTimer = setInterval(renewLease, LEASE_RENEWAL_SECONDS * 1000).unref();
     return { pod: metadata.name, address: String(status.podIP), stop, detach: cancelExitCleanup };
   }
 }
@@ -93,7 +107,7 @@ const startError = (reason: string) => new CommandError(`the helper pod did not 
 async function waitUntilRunning(kubectl: Kubectl, job: string, progress: Progress): Promise<Pod> {
   let reason = 'waiting for the helper pod';
   let nodeSilentSince: number | undefined;
-  const runningPod = await waitFor(START_SECONDS, async () => {
+  const runningPod = await waitFor(START_TIMEOUT_SECONDS, async () => {
     const pod = (await kubectl.list('pods', `--selector=${HELPER_LABEL}=${job}`)).at(0);
     if (pod && isRunning(pod)) return pod;
     if (pod === undefined) await checkPodCreation(kubectl, job);
@@ -101,7 +115,7 @@ async function waitUntilRunning(kubectl: Kubectl, job: string, progress: Progres
     const node = findUnstartedPodNode(pod);
     if (node) {
       nodeSilentSince ??= Date.now();
-      if (Date.now() - nodeSilentSince > KUBELET_SECONDS * 1000)
+      if (Date.now() - nodeSilentSince > NODE_TIMEOUT_SECONDS * 1000)
         throw new CommandError(`the helper pod's node ${node} is not responding; try again`);
     }
     reason = waitingMessage(pod) ?? reason;

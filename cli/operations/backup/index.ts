@@ -1,5 +1,5 @@
 export { createBackup, findBlockedJobs, takeBackup } from './create';
 export { downloadCurrent, downloadStored, listBackups } from './download';
-export { checkNew } from './dump';
+export { checkFileIsNew } from './dump';
 export { restoreRelease } from './restore';
 export { isBackupName } from './store';

@@ -24,7 +24,10 @@ export const aofBaseError = (name: string) =>
       guide('troubleshooting/undo-a-flushall-from-the-append-only-file'),
   );
 
-/** Undefined if there is no such file, and the argument can be the name of a stored backup. */
+/**
+ * Opens a backup on this machine. If the file does not exist, it returns undefined for a name that
+ * could be a stored backup's, and throws for any other name.
+ */
 export async function openLocalBackup(file: string): Promise<ReadableBackup | undefined> {
   // A stray local file must not shadow the latest backup. Use ./latest to name such a file.
   if (file === 'latest') return undefined;
@@ -33,7 +36,8 @@ export async function openLocalBackup(file: string): Promise<ReadableBackup | un
   if (stats === undefined) return undefined;
   if (!stats.isFile() || stats.size === 0) throw new CommandError(`${file} is not an RDB file`);
   accessSync(file, constants.R_OK);
-  // A replica may reuse its master's snapshot as the base, which then has no mark in its header.
+  // The header usually marks the base of an append-only file. But a replica may reuse its master's
+  // snapshot as the base, and then only the file name tells.
   if (file.endsWith('.base.rdb')) throw aofBaseError(file);
 
   const start = await buffer(createReadStream(file, { end: HEADER_BYTES }));
@@ -45,18 +49,18 @@ export async function openLocalBackup(file: string): Promise<ReadableBackup | un
   };
 }
 
-/** @param helpers those of the release whose store has the backup */
+/** @param helpers starts the helper pod, for the release whose store has the backup */
 export async function openStoredBackup(
-  wanted: string,
+  backupName: string,
   helpers: Helpers,
   session: Session,
 ): Promise<ReadableBackup> {
-  const hint =
-    wanted === 'latest'
+  const noBackupsHint =
+    backupName === 'latest'
       ? 'specify a local RDB file instead, such as one from backup download'
-      : `there is no local file ${wanted} either`;
-  const store = await Store.open(helpers, hint, session.terminal);
-  const backup = await chooseBackup(store.backups, wanted, session);
+      : `there is no local file ${backupName} either`;
+  const store = await Store.open(helpers, noBackupsHint, session.terminal);
+  const backup = await chooseBackup(store.backups, backupName, session);
 
   const headerStream = new PassThrough();
   const [start] = await Promise.all([
@@ -69,7 +73,7 @@ export async function openStoredBackup(
     bytes: backup.bytes,
     read: async (output, signal) => {
       await store.read(backup, output, signal);
-      // The helper may have mounted a volume that a scheduled backup needs.
+      // Stop the helper early, because it may have mounted a volume that a scheduled backup needs.
       await store.helper.stop();
     },
   };

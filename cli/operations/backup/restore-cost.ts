@@ -11,7 +11,7 @@ const OVERHEAD_SECONDS = 5;
 const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
 
 /**
- * @param backup undefined if the restore gives up data that is lost
+ * @param backup undefined for `restore empty`, which brings back a lost shard without its keys
  * @param keys the number of keys in the backup
  * @param savedTo the file for the current data; undefined if there is none to save
  */
@@ -28,7 +28,7 @@ export function describeRestoreCost(
     '',
   ];
   if (savedTo) {
-    const downtime = duration(estimateSeconds(plan, backup, keys));
+    const downtime = duration(estimateDowntimeSeconds(plan, backup, keys));
     lines.push(
       'Every write since the backup was taken is discarded.',
       `${plan.blockedOperations} stop for about ${downtime}, or longer on a slow connection to the cluster.`,
@@ -50,7 +50,7 @@ function describeBackup(backup: BackupFile | undefined, keys: number): string {
   return `${content}, taken ${duration(ageSeconds)} ago`;
 }
 
-function estimateSeconds(
+function estimateDowntimeSeconds(
   { masters, keysPerSecond = Infinity }: RestorePlan,
   backup: BackupFile | undefined,
   keys: number,

@@ -1,6 +1,6 @@
-// Replaces the data of a running release. A helper pod loads the backup, and the topology brings
-// the data from there to the members. No pod restarts, and no field of a manifest changes, so a
-// GitOps tool has nothing to revert.
+// Replaces the data of a running release. A helper pod loads the backup, and the data is copied
+// from there to the members, in a way that depends on the topology. No pod restarts, and no field
+// of a manifest changes, so a GitOps tool has nothing to revert.
 
 import { accessSync, constants } from 'node:fs';
 import { dirname } from 'node:path';
@@ -10,7 +10,7 @@ import { checkProbed, type InstalledRelease, pollHealth, type ReleaseStatus } fr
 import type { Session } from '../../session';
 import type { Progress, Terminal } from '../../terminal';
 import { type RestorePlan, type RestoreScope, selectShard, selectTopology } from '../../topology';
-import { checkNew, saveData, timestamp } from './dump';
+import { checkFileIsNew, saveData, timestamp } from './dump';
 import { Helpers } from './helper';
 import {
   aofBaseError,
@@ -19,18 +19,18 @@ import {
   type ReadableBackup,
 } from './readable-backup';
 import { describeRestoreCost } from './restore-cost';
-import { whileSuspended } from './schedule';
+import { withBackupsSuspended } from './schedule';
 import { testLoad } from './test-load';
 
 /** How long to wait for the members to be in sync. */
 const SETTLE_SECONDS = 60;
-/** The argument that, in place of a backup, gives up data that is lost. */
+/** Given instead of a backup's name, it brings back a lost shard without its keys. */
 const EMPTY = 'empty';
 
 export interface RestoreOptions {
-  /** The new file for the data that it replaces. */
+  /** The new file in which the current data is saved before it is replaced. */
   readonly saveTo?: string;
-  /** The option --shard: numbers, with commas. */
+  /** The value of --shard, such as `1,2`. */
   readonly shards?: string;
   /** The release whose store has the backup, if it is another one. */
   readonly from?: InstalledRelease;
@@ -45,7 +45,7 @@ export interface RestoreResult {
 }
 
 /** A restore whose arguments have been checked. */
-interface Request extends Pick<RestoreOptions, 'shards'> {
+interface RestoreRequest extends Pick<RestoreOptions, 'shards'> {
   readonly release: InstalledRelease;
   readonly scope: RestoreScope;
   readonly saveTo: string;
@@ -53,10 +53,10 @@ interface Request extends Pick<RestoreOptions, 'shards'> {
   readonly session: Session;
 }
 
-/** @param wanted a stored backup, a local file, or `empty` */
+/** @param backupName a stored backup, a local file, or `empty` */
 export async function restoreRelease(
   release: InstalledRelease,
-  wanted: string,
+  backupName: string,
   options: RestoreOptions,
   session: Session,
 ): Promise<RestoreResult> {
@@ -64,31 +64,38 @@ export async function restoreRelease(
   const { backupExtension } = selectTopology(release.descriptor);
   const saveTo =
     options.saveTo ?? `${release.name}-before-restore-${timestamp()}.${backupExtension}`;
-  checkNew(saveTo);
+  checkFileIsNew(saveTo);
   accessSync(dirname(saveTo), constants.W_OK);
-  const scope = shards
-    ?.split(',')
-    .map((shard) => selectShard(release, shard)?.statefulSet.metadata.name)
-    .filter((group) => group !== undefined);
-  const localBackup = wanted === EMPTY ? undefined : await openLocalBackup(wanted);
-  const isStored = wanted !== EMPTY && localBackup === undefined;
+  const scope = parseScope(release, shards);
+  const localBackup = backupName === EMPTY ? undefined : await openLocalBackup(backupName);
+  const isStored = backupName !== EMPTY && localBackup === undefined;
   if (from && !isStored)
-    throw new CommandError(`${wanted} is not a stored backup of ${from.name}; omit --from`);
+    throw new CommandError(`${backupName} is not a stored backup of ${from.name}; omit --from`);
 
   const initialStatus = await waitUntilRestorable(release, scope, session.terminal);
   const request = { release, scope, shards, saveTo, initialStatus, session };
   return Helpers.during(release, (helpers) => {
     if (!isStored) return restore(request, localBackup, helpers);
+    // The store may belong to another release, so the helper that reads it is managed separately.
     return Helpers.during(from ?? release, async (storeHelpers) => {
-      const storedBackup = await openStoredBackup(wanted, storeHelpers, session);
+      const storedBackup = await openStoredBackup(backupName, storeHelpers, session);
       return restore(request, storedBackup, helpers);
     });
   });
 }
 
-/** @param backup undefined to give up data that is lost */
+/** The names of the StatefulSets of the shards that --shard lists. Undefined without --shard. */
+function parseScope(release: InstalledRelease, shards: string | undefined): RestoreScope {
+  if (shards === undefined) return undefined;
+  return shards
+    .split(',')
+    .map((shard) => selectShard(release, shard)?.statefulSet.metadata.name)
+    .filter((name) => name !== undefined);
+}
+
+/** @param backup undefined for `restore empty` */
 async function restore(
-  request: Request,
+  request: RestoreRequest,
   backup: ReadableBackup | undefined,
   helpers: Helpers,
 ): Promise<RestoreResult> {
@@ -102,31 +109,38 @@ async function restore(
     testLoad(backup, testedPlan, helpers, progress),
   );
 
-  // Both the test load and the question can take a while, so the plan is made again after each.
+  // The release can change during the test load and while the user is asked to confirm, so the plan
+  // is made again after each of them.
   const afterLoad = await planAgain(request, backup, testedPlan);
-  const saved = testedPlan.sources.length > 0 ? saveTo : undefined;
-  const result = { backup: backup?.name, keys, saved, dryRun: session.dryRun };
-  terminal.info(describeRestoreCost(afterLoad.plan, backup, keys, saved));
+  const hasDataToSave = testedPlan.sources.length > 0;
+  const savedTo = hasDataToSave ? saveTo : undefined;
+  const result = { backup: backup?.name, keys, saved: savedTo, dryRun: session.dryRun };
+  terminal.info(describeRestoreCost(afterLoad.plan, backup, keys, savedTo));
   const action = `Replace ${testedPlan.subject}`;
-  if (!(await session.confirm(action, { ...release, typed: release.name }))) return result;
+  const confirmation = { namespace: release.namespace, nameToType: release.name };
+  if (!(await session.confirm(action, confirmation))) return result;
   const { status, plan } = session.yes ? afterLoad : await planAgain(request, backup, testedPlan);
 
   const save = async (progress: Progress) => {
-    if (saved) await saveData(release, plan.sources, saved, progress);
+    if (savedTo) await saveData(release, plan.sources, savedTo, progress);
     // From here on, the helper must outlive an interrupted command. Without it, a master that has
     // begun to sync from it would stay a replica until a timeout.
     helper.detach();
   };
-  await whileSuspended(release, status, () =>
-    plan.replace({ helper, save, savedTo: saved }, terminal),
+  await withBackupsSuspended(release, status, () =>
+    plan.replace({ helper, save, savedTo }, terminal),
   );
-  printNextSteps(request, status, saved);
+  printNextSteps(request, status, savedTo);
   return result;
 }
 
-/** @throws CommandError if the test load no longer fits the release */
+/**
+ * Plans the restore from the release's current status.
+ *
+ * @throws CommandError if the keys are no longer distributed as they were for the test load
+ */
 async function planAgain(
-  { release, scope, session }: Request,
+  { release, scope, session }: RestoreRequest,
   backup: ReadableBackup | undefined,
   testedPlan: RestorePlan,
 ): Promise<{ status: ReleaseStatus; plan: RestorePlan }> {
@@ -137,11 +151,15 @@ async function planAgain(
   return { status, plan };
 }
 
-function printNextSteps(request: Request, status: ReleaseStatus, saved: string | undefined): void {
+function printNextSteps(
+  request: RestoreRequest,
+  status: ReleaseStatus,
+  savedTo: string | undefined,
+): void {
   const { release, shards, session } = request;
-  if (saved) {
+  if (savedTo) {
     const flags = shards ? [`--shard=${shards}`] : [];
-    const undo = cliCommand(release.namespace, 'restore', saved, release.name, ...flags);
+    const undo = cliCommand(release.namespace, 'restore', savedTo, release.name, ...flags);
     session.terminal.info(`To undo this restore: \`${undo}\``);
   }
   if (status.backups) {
@@ -154,9 +172,10 @@ const missingMemberError = (reason: string) =>
   new CommandError(`a restore needs every member, and ${reason}`);
 
 /**
- * Waits until the release is healthy, as after an interrupted restore.
+ * Waits until the release is healthy, which can take a moment after an interrupted restore.
  *
- * @throws CommandError if a member is missing: it might be promoted, with the old data
+ * @throws CommandError if a member is missing, because it could later become the master and bring
+ *   back the old data
  */
 async function waitUntilRestorable(
   release: InstalledRelease,
@@ -185,12 +204,13 @@ async function readRestoreStatus(
   const topology = selectTopology(release.descriptor);
   const status = await topology.readStatus(release);
   const hasTimedOut = status.readErrors.some(({ failure }) => failure === 'timeout');
+  // Members that time out may only be busy, so that is a reason to wait rather than to fail.
   if (!hasTimedOut) checkProbed(status);
   const unhealthy = topology.findRestoreObstacle(status, scope);
   const down = status.members.find(({ state }) => state !== 'running');
   if (down) throw missingMemberError(`${down.name} is unavailable (${down.pod})`);
-  // The helper has the new pod template, so its test load proves nothing for an older master. A
-  // master that fails to load the data is left empty.
+  // During an update, the helper gets the new pod template while a master may still have the old
+  // one. The test load could then pass although that master fails to load, and is left empty.
   if (status.update)
     throw new CommandError('an update is under way; finish it or roll it back before a restore');
   return { ...status, unhealthy };

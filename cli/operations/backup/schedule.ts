@@ -2,16 +2,16 @@ import { ignoreFailure } from '../../kube';
 import { type InstalledRelease, RESTORED_ANNOTATION, type ReleaseStatus } from '../../release';
 
 /**
- * On the CronJob while a restore has suspended it. If that restore is killed, the next one can tell
- * from this that it was not the user who suspended the backups.
+ * Marks a CronJob that a restore has suspended. If that restore is killed, the next one knows from
+ * the mark that the user did not suspend the backups, and resumes them.
  */
 const SUSPENDED_ANNOTATION = 'cdk8s-redis-ha/suspended-for-restore';
 
 /**
- * Suspends the scheduled backups during a restore, so that none catches the release halfway. Does
- * nothing without a CronJob, or without the permission to patch it.
+ * Runs a restore while the scheduled backups are suspended, so that no backup copies half-restored
+ * data. Without a CronJob, or without the permission to patch it, it only runs the restore.
  */
-export async function whileSuspended(
+export async function withBackupsSuspended(
   { kubectl, name }: InstalledRelease,
   { backups }: ReleaseStatus,
   restore: () => Promise<void>,
@@ -28,6 +28,7 @@ export async function whileSuspended(
     cronJob.spec.suspend === true && !cronJob.metadata.annotations?.[SUSPENDED_ANNOTATION];
   const suspend = patchCommand({ [SUSPENDED_ANNOTATION]: 'true' }, { suspend: true });
   const resume = patchCommand({ [SUSPENDED_ANNOTATION]: null }, { suspend: isSuspendedByUser });
+  // Records the latest backup, so that `status` can say that it is from before the restore.
   const markRestored = patchCommand({ [RESTORED_ANNOTATION]: backups?.result?.file ?? null });
 
   const cancelResumeAtExit = kubectl.runAtExit(...resume);

@@ -7,11 +7,11 @@ export function selects(selector: k8s.LabelSelector, labels: Labels): boolean {
   const { matchLabels = {}, matchExpressions = [] } = selector;
   return (
     Object.entries(matchLabels).every(([key, value]) => labels[key] === value) &&
-    matchExpressions.every((requirement) => meets(labels, requirement))
+    matchExpressions.every((requirement) => meetsRequirement(labels, requirement))
   );
 }
 
-function meets(labels: Labels, requirement: k8s.LabelSelectorRequirement): boolean {
+function meetsRequirement(labels: Labels, requirement: k8s.LabelSelectorRequirement): boolean {
   const { key, operator, values = [] } = requirement;
   switch (operator) {
     case 'In':

@@ -1,3 +1,5 @@
+// Lists and reads the backups in a release's store: the bucket or PVC that its CronJob uploads to.
+
 import type { Writable } from 'node:stream';
 import { CommandError } from '../../errors';
 import { rewordFailure } from '../../kube';
@@ -10,18 +12,18 @@ import type { Helper, Helpers } from './helper';
 /** A file in the store, as `backup list --output json` prints it. */
 export interface StoredBackup {
   /**
-   * The name for `restore` and `backup download`: the timestamp of this release's backups, or else
-   * the filename.
+   * The name for `restore` and `backup download`. For a backup of this release, it is the
+   * timestamp. For any other file, it is the filename.
    */
   readonly id: string;
   readonly file: string;
   readonly bytes: number;
   /**
-   * Whether this release created it, in this namespace and cluster. An earlier release of the same
-   * name and another kind is another release.
+   * Whether this release created it, in this namespace and cluster. It is false for the backups of
+   * an earlier release that had the same name but another topology.
    */
   readonly own: boolean;
-  /** In ISO 8601. Like `keys`, undefined for a file that no release created. */
+  /** In ISO 8601. `time` and `keys` come from the filename, so other files have neither. */
   readonly time?: string;
   readonly keys?: number;
   /** Whether it has less than half the keys of the last good backup. */
@@ -33,11 +35,12 @@ const LIST_SCRIPT = `. ${CONFIG_DIR}/store.sh
 echo "$NAMESPACE.$RELEASE.$(cluster_id)"
 rclone lsf --files-only --format sp --contimeout 10s --low-level-retries 2 "$STORE"`;
 
-/** A backup in that output, with its size: `1048576;dump.rdb`. */
+/** A line in the output of LIST_SCRIPT with a backup's size and name: `1048576;dump.rdb`. */
 const LISTED_BACKUP = /^(\d+);(.+\.(?:rdb|tar))$/;
 
 /** The advice for a release that has no backups set up. */
-export const NO_BACKUPS = 'add "backup" to its release file, or save its data with backup download';
+export const NO_BACKUPS_HINT =
+  'add "backup" to its release file, or save its data with backup download';
 
 /** Part of a timestamp: the `4T0` in `2026-12-24T02-00-10Z`. */
 const TIMESTAMP_PART = /\dT\d/;
@@ -47,10 +50,10 @@ export const isBackupName = (word: string) =>
   word === 'latest' || word.includes('.') || TIMESTAMP_PART.test(word);
 
 /** @throws CommandError if the release has no backups set up */
-export async function backupCronJob(release: InstalledRelease, hint: string) {
+export async function getBackupCronJob(release: InstalledRelease, noBackupsHint: string) {
   const cronJob = await release.kubectl.get('cronjobs.batch', `${release.name}-backup`);
   if (cronJob === undefined)
-    throw new CommandError(`${release.name} has no backups set up; ${hint}`);
+    throw new CommandError(`${release.name} has no backups set up; ${noBackupsHint}`);
   return cronJob;
 }
 
@@ -63,10 +66,10 @@ export class Store {
     public readonly backups: readonly StoredBackup[],
   ) {}
 
-  /** @param hint what to do if the release has no backups */
-  public static async open(helpers: Helpers, hint: string, steps: Steps): Promise<Store> {
+  /** @param noBackupsHint what to do if the release has no backups */
+  public static async open(helpers: Helpers, noBackupsHint: string, steps: Steps): Promise<Store> {
     const { release } = helpers;
-    const cronJob = await backupCronJob(release, hint);
+    const cronJob = await getBackupCronJob(release, noBackupsHint);
     return steps.step('Reading the store', async (progress) => {
       const { template } = cronJob.spec.jobTemplate.spec;
       const plan = { template, container: 'upload', scratch: 'backup' };
@@ -91,18 +94,18 @@ export class Store {
 
 /** Parses the output of LIST_SCRIPT. Newest first. */
 function parseListing(release: InstalledRelease, listing: string): StoredBackup[] {
-  const [series, ...lines] = listing.trim().split('\n');
+  const [ownPrefix, ...lines] = listing.trim().split('\n');
   return lines
     .map((line) => LISTED_BACKUP.exec(line))
     .filter((match) => match !== null)
-    .map(([, bytes, file]) => toStoredBackup(release, series, file, Number(bytes)))
+    .map(([, bytes, file]) => toStoredBackup(release, ownPrefix, file, Number(bytes)))
     .sort((a, b) => (b.time ?? '').localeCompare(a.time ?? ''));
 }
 
-/** @param ownSeries the prefix of the names of this release's backups */
+/** @param ownPrefix the prefix of the names of this release's backups */
 export function toStoredBackup(
   { descriptor }: InstalledRelease,
-  ownSeries: string | undefined,
+  ownPrefix: string | undefined,
   file: string,
   bytes: number,
 ): StoredBackup {
@@ -110,23 +113,26 @@ export function toStoredBackup(
   if (name === undefined) return { id: file, file, bytes, own: false, suspect: false };
   const { backupExtension } = selectTopology(descriptor);
   const { series, id, time, keys, suspect } = name;
-  const own = series === ownSeries && file.endsWith(`.${backupExtension}`);
+  const own = series === ownPrefix && file.endsWith(`.${backupExtension}`);
   return { id: own ? id : file, file, bytes, own, time, keys, suspect };
 }
 
 /**
- * @param session to ask whether `latest` means the data before or after a loss
- * @throws CommandError if there is no such backup, or `latest` could be the wrong data
+ * Finds a backup by its name, or `latest`. If the latest backup has lost most keys, the user must
+ * choose between it and the last good one.
+ *
+ * @param session for asking the user to choose
+ * @throws CommandError if there is no such backup, or if the user must choose and cannot be asked
  */
 export async function chooseBackup(
   backups: readonly StoredBackup[],
-  wanted: string,
+  backupName: string,
   session?: Session,
 ): Promise<StoredBackup> {
-  if (wanted === 'latest') return chooseLatest(backups, session);
-  const found = backups.find(({ id, file }) => wanted === id || wanted === file);
+  if (backupName === 'latest') return chooseLatest(backups, session);
+  const found = backups.find(({ id, file }) => backupName === id || backupName === file);
   if (found) return found;
-  throw new CommandError(`the store has no backup ${wanted}; see backup list`);
+  throw new CommandError(`the store has no backup ${backupName}; see backup list`);
 }
 
 async function chooseLatest(

@@ -5,15 +5,15 @@ import { KubectlError, rewordFailure } from '../../kube';
 import { parseFields } from '../../release';
 import { type Progress, size } from '../../terminal';
 import type { RestorePlan } from '../../topology';
-import { metered } from './dump';
+import { createProgressStream } from './dump';
 import type { Helper, Helpers } from './helper';
 import type { ReadableBackup } from './readable-backup';
 
 /** The exit code after a SIGKILL, as for exceeding the memory limit. */
-const KILLED = 137;
+const KILLED_EXIT_CODE = 137;
 
 export interface TestLoad {
-  /** It keeps running with the data. */
+  /** The helper pod, which keeps running with the loaded data. */
   readonly helper: Helper;
   readonly keys: number;
 }
@@ -33,10 +33,10 @@ export async function testLoad(
   const plan = { template, container: 'redis', scratch: 'data', server };
   const helper = await helpers.start(plan, progress);
   const prefix = backup ? `nothing was changed: cannot load ${backup.name}` : 'nothing was changed';
-  const refusal = (reason: string) => `${prefix}: ${reason}`;
+  const describeFailure = (reason: string) => `${prefix}: ${reason}`;
 
   progress('loading');
-  const input = metered(progress, backup?.bytes);
+  const input = createProgressStream(progress, backup?.bytes);
   const abort = new AbortController();
   const options = { container: 'helper', input, seconds: Infinity, signal: abort.signal };
   const loading = kubectl.exec(helper.pod, loadCommand, options);
@@ -45,20 +45,22 @@ export async function testLoad(
     // If one side has failed, this stops the other.
     .finally(() => abort.abort())
     .catch((error) => {
-      const wasKilled = error instanceof KubectlError && error.podExitCode === KILLED;
-      if (wasKilled) throw new CommandError(refusal("it exceeds the release's memory limit"));
-      return rewordFailure(refusal)(error);
+      const wasKilled = error instanceof KubectlError && error.podExitCode === KILLED_EXIT_CODE;
+      if (wasKilled)
+        throw new CommandError(describeFailure("it exceeds the release's memory limit"));
+      return rewordFailure(describeFailure)(error);
     });
 
   const fields = parseFields(output);
   const keys = Number(fields.keys);
   const memory = Number(fields.used_memory);
   if (Number.isNaN(keys) || Number.isNaN(memory))
-    throw new CommandError(refusal('the helper did not respond'));
-  const limit = masters[0]?.memory?.limit;
-  if (limit && memory > limit)
+    throw new CommandError(describeFailure('the helper did not respond'));
+  // A maxmemory of 0 means no limit.
+  const limit = masters[0]?.memory?.limit ?? 0;
+  if (limit > 0 && memory > limit)
     throw new CommandError(
-      refusal(
+      describeFailure(
         `a master needs ${size(memory)} and maxmemory is ${size(limit)}; raise the memory limit`,
       ),
     );

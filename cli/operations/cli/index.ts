@@ -9,7 +9,7 @@ import { selectTopology } from '../../topology';
 import { mapInBatches } from '../../wait';
 
 interface Target {
-  /** Undefined for any group. */
+  /** The shard to connect to. Undefined if any will do, or if the release has no shards. */
   readonly group?: InstalledGroup;
   readonly wantsReplica: boolean;
 }
@@ -17,20 +17,21 @@ interface Target {
 /** Runs redis-cli in a member, on the user's terminal or pipes. Returns its exit code. */
 export async function runClient(
   release: InstalledRelease,
-  words: readonly string[],
+  clientArgs: readonly string[],
   target: Target,
   terminal: Terminal,
 ): Promise<number> {
   const { group, wantsReplica } = target;
   const topology = selectTopology(release.descriptor);
-  if (!group) topology.checkUntargetedCommand?.(words);
+  if (!group) topology.checkUntargetedCommand?.(clientArgs);
   const caveat = group ? undefined : topology.untargetedPromptWarning;
   const pod = await chooseMember(release, target);
-  // A replica would redirect every command, even a write, to a master.
+  // These options make redis-cli follow redirects. On a replica, that would send every command,
+  // even a write, to a master.
   const options = wantsReplica ? [] : topology.clientOptions;
-  const hasCommand = words.length > 0;
-  if (!hasCommand && !terminal.streams.stdin?.isTTY)
-    return runPipedCommands(release, pod, options, terminal);
+  const hasCommand = clientArgs.length > 0;
+  const isInputPiped = !terminal.streams.stdin?.isTTY;
+  if (!hasCommand && isInputPiped) return runPipedCommands(release, pod, options, terminal);
 
   if (!hasCommand) {
     const { context } = await release.kubectl.target();
@@ -38,17 +39,21 @@ export async function runClient(
     terminal.info(`${pod}, ${role}, in the namespace ${release.namespace} of ${context}`);
     if (caveat) terminal.info(caveat);
   }
-  const flags = streamFlags(words, terminal);
-  const command = redisCliCommand(...options, '-e', ...words);
+  const flags = streamFlags(clientArgs, terminal);
+  // With -e, redis-cli exits with 1 after an error reply.
+  const command = redisCliCommand(...options, '-e', ...clientArgs);
   return release.kubectl.attach(['exec', pod, '--container=redis', ...flags, '--', ...command]);
 }
 
 /** The flags with which `kubectl exec` passes on the user's input. */
-function streamFlags(words: readonly string[], { streams: { stdin, stdout } }: Terminal): string[] {
+function streamFlags(
+  clientArgs: readonly string[],
+  { streams: { stdin, stdout } }: Terminal,
+): string[] {
   if (stdin?.isTTY && stdout.isTTY) return ['--stdin', '--tty'];
   // Options such as -x and --pipe read the input. A plain command must not consume it, because it
   // may be the input of an enclosing shell loop.
-  const mayReadInput = words.length === 0 || words[0].startsWith('-');
+  const mayReadInput = clientArgs.length === 0 || clientArgs[0].startsWith('-');
   return mayReadInput ? ['--stdin'] : [];
 }
 
@@ -73,33 +78,38 @@ async function runPipedCommands(
 }
 
 /**
- * Runs a command on each group's master, and on none if a group has no master. It follows no
- * redirect, which would repeat a write. Returns 1 after an error reply.
+ * Runs a command on the master of each shard. If any shard has no master, nothing runs. Redirects
+ * are not followed, because a write would then run twice on one master.
+ *
+ * @returns 1 after an error reply, otherwise 0
  */
 export async function runOnMasters(
   release: InstalledRelease,
-  words: readonly string[],
+  clientArgs: readonly string[],
   terminal: Terminal,
 ): Promise<number> {
-  if (words.length === 0)
+  if (clientArgs.length === 0)
     throw new CommandError('--all-masters needs a command, as in: cli --all-masters -- DBSIZE');
   const masters = await mapInBatches(release.groups, (group) =>
     chooseMember(release, { group, wantsReplica: false }),
   );
   const { stdin } = terminal.streams;
+  // With -x, redis-cli reads its last argument from standard input. Each master needs a copy.
   const options = {
-    input: stdin && words.includes('-x') ? await buffer(stdin) : undefined,
+    input: stdin && clientArgs.includes('-x') ? await buffer(stdin) : undefined,
     onLine: (line: string) => terminal.print(`${line}\n`),
     seconds: Number.POSITIVE_INFINITY,
   };
   let exitCode = 0;
   for (const pod of masters) {
     terminal.info(`${pod}:`);
-    await release.kubectl.exec(pod, redisCliCommand('-e', ...words), options).catch((error) => {
-      if (!(error instanceof KubectlError)) throw error;
-      terminal.warn(error.message);
-      exitCode = 1;
-    });
+    await release.kubectl
+      .exec(pod, redisCliCommand('-e', ...clientArgs), options)
+      .catch((error) => {
+        if (!(error instanceof KubectlError)) throw error;
+        terminal.warn(error.message);
+        exitCode = 1;
+      });
   }
   return exitCode;
 }
@@ -109,11 +119,12 @@ export async function runOnMasters(
  * its node has failed, and a client attached to it would hang.
  */
 async function chooseMember(release: InstalledRelease, { group, wantsReplica }: Target) {
-  // For any master, a few groups are enough to ask.
+  // If the master of any group will do, it is enough to ask the members of the first few.
   const candidates = group?.pods ?? release.groups.slice(0, 3).flatMap(({ pods }) => pods);
   const name = group?.statefulSet.metadata.name ?? release.name;
   const topology = selectTopology(release.descriptor);
-  const running = (await release.kubectl.list('pods', release.selector)).filter(
+  const pods = await release.kubectl.list('pods', release.selector);
+  const running = pods.filter(
     (pod) => candidates.includes(pod.metadata.name) && podState(pod).state === 'running',
   );
   const abort = new AbortController();
@@ -140,12 +151,15 @@ async function chooseMember(release: InstalledRelease, { group, wantsReplica }: 
 /** A member has responded, but cannot serve a client in the wanted role. */
 class WrongRoleError extends Error {}
 
-/** Throws if the user may not ask the members, or if none has responded. */
+/** Throws if the user lacks the permission to query the members, or if no member responded. */
 function checkAnyResponded(errors: readonly Error[]): void {
   const failures = errors.filter((error) => !(error instanceof WrongRoleError));
   if (failures.length === 0) return;
-  const [first] = failures;
-  if (first instanceof KubectlError && first.failure === 'forbidden') throw first;
+  const [firstFailure] = failures;
+  if (firstFailure instanceof KubectlError && firstFailure.failure === 'forbidden')
+    throw firstFailure;
   if (failures.length === errors.length)
-    throw new CommandError(`no member is responding (${first.message}); run status to see why`);
+    throw new CommandError(
+      `no member is responding (${firstFailure.message}); run status to see why`,
+    );
 }

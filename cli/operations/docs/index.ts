@@ -42,21 +42,22 @@ export function readTopic(topic: string): string {
   const page = PAGES[name];
   const text = anchor === undefined ? page.text : findSection(page.text, anchor);
   if (text === undefined) throw notFound;
-  const plainText = unfold(text).replaceAll(ANCHOR_OR_IMAGE_LINE, '');
+  const plainText = replaceDetailsTags(text).replaceAll(ANCHOR_OR_IMAGE_LINE, '');
   return replaceLinks(plainText, page.path).trimEnd();
 }
 
 /** A terminal cannot fold a section, so `<details><summary>Title</summary>` becomes `Title:`. */
-function unfold(text: string): string {
+function replaceDetailsTags(text: string): string {
   return text
     .replaceAll(/<details>\s*<summary>(.*)<\/summary>/g, '$1:')
     .replaceAll(/\n\n *<\/details>/g, '');
 }
 
-/** Replaces each relative link with its label, and the command that shows its target, if any. */
+/** Replaces each relative link with its label. A link to a bundled page also gets its command. */
 function replaceLinks(text: string, pagePath: string): string {
   return text.replaceAll(RELATIVE_LINK, (_link, label: string, file: string, anchor?: string) => {
-    const path = file ? posix.join(posix.dirname(pagePath), file) : pagePath;
+    const isSamePage = file === '';
+    const path = isSamePage ? pagePath : posix.join(posix.dirname(pagePath), file);
     const page = Object.keys(PAGES).find((name) => PAGES[name].path === path);
     if (page === undefined) return label;
     const topic = anchor ? `${page}/${anchor}` : page;

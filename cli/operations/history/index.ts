@@ -1,5 +1,5 @@
-// The revisions that `apply` has installed. Each is a ConfigMap, without the release label: it is
-// not one of the release's objects, and outlives an uninstall, as the data does.
+// The revisions that `apply` has installed. Each is stored in a ConfigMap. These ConfigMaps lack
+// the release label, so that an uninstall keeps them together with the data.
 
 import { stringify } from 'yaml';
 import { CommandError } from '../../errors';
@@ -14,12 +14,12 @@ import { HISTORY_LABEL } from '../../release';
 
 const KEPT_REVISIONS = 10;
 
-/** A state to apply. */
+/** The desired state of a release: what `apply` is asked to install. */
 export interface Desired {
   readonly manifests: readonly KubeObject[];
-  /** The release file that they were rendered from, if there was one. */
+  /** The text of the release file that the manifests were rendered from, if there was one. */
   readonly file?: string;
-  /** The revision that they come from, in a rollback. */
+  /** In a rollback, the number of the revision that the manifests come from. */
   readonly rollbackTo?: number;
 }
 
@@ -32,11 +32,11 @@ export interface Revision extends Desired {
   readonly isFinished: boolean;
   /** What it changed, in a line. */
   readonly summary: string;
-  /** Its ConfigMap, as kubectl takes it. */
+  /** Its ConfigMap as a kubectl argument, in the form `kind/name`. */
   readonly object: string;
 }
 
-/** Oldest first. Without a name, those of all releases in the namespace. */
+/** Lists the revisions of a release, or by default of all in the namespace. Oldest first. */
 export async function listRevisions(kubectl: Kubectl, release?: string): Promise<Revision[]> {
   const label = release === undefined ? HISTORY_LABEL : `${HISTORY_LABEL}=${release}`;
   const configMaps = await kubectl.list('configmaps', `--selector=${label}`);
@@ -51,7 +51,7 @@ function parseRevision(configMap: Resources['configmaps']): Revision {
     time: metadata.creationTimestamp,
     isFinished: data.finished === 'true',
     summary: data.summary,
-    rollbackTo: Number(data.rollbackTo) || undefined,
+    rollbackTo: Number(data.rollbackTo) || undefined, // NaN unless it was a rollback
     file: data['release.yaml'],
     manifests: JSON.parse(data['manifests.json']),
     object: objectReference(configMap),
@@ -61,8 +61,8 @@ function parseRevision(configMap: Resources['configmaps']): Revision {
 /**
  * The revisions of a release, even of one that is uninstalled.
  *
- * @param release undefined for the only one in the namespace
- * @throws CommandError if there is none
+ * @param release its name; may be omitted if only one release in the namespace has revisions
+ * @throws CommandError if there are no revisions, or if they belong to several releases
  */
 export async function findHistory(kubectl: Kubectl, release?: string): Promise<Revision[]> {
   const revisions = await listRevisions(kubectl, release);
@@ -87,11 +87,16 @@ export function findRevision(revisions: readonly Revision[], number: number): Re
   throw new CommandError(`there is no revision ${number}; the history has ${known}`);
 }
 
-/** What `apply` takes to install a revision again. */
-export const formatRevision = ({ file, manifests }: Revision) =>
-  file ?? manifests.map((manifest) => stringify(manifest, { lineWidth: 0 })).join('---\n');
+/** The revision as input for `apply`: its release file, or its manifests if it has no file. */
+export function formatRevision({ file, manifests }: Revision): string {
+  if (file !== undefined) return file;
+  return manifests.map((manifest) => stringify(manifest, { lineWidth: 0 })).join('---\n');
+}
 
-/** Leaves out Secrets, which are among the manifests if a user has given them the release label. */
+/**
+ * The manifests as JSON, without Secrets, which must not end up in a ConfigMap. The manifests have
+ * a Secret if the user has given it the release label.
+ */
 const serialize = ({ manifests }: Desired) =>
   JSON.stringify(manifests.filter(({ kind }) => kind !== 'Secret'));
 
@@ -120,8 +125,8 @@ export async function recordRevision(
 }
 
 /**
- * Marks the newest revision as finished, if it has these manifests. Only then do old ones go, so
- * that failed attempts never push out the last revision that worked.
+ * Marks the newest revision as finished, if it has the desired manifests. Old revisions are deleted
+ * only here, so that failed attempts never push out the last revision that worked.
  */
 export async function finishRevision(kubectl: Kubectl, release: string, desired: Desired) {
   const revisions = await listRevisions(kubectl, release);

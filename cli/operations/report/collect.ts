@@ -24,11 +24,16 @@ import {
 import type { Progress } from '../../terminal';
 import { selectTopology, type Topology } from '../../topology';
 import { formatStatus } from '../status';
-import { isOwnContainer, Redaction } from './redaction';
+import { isLibraryContainer, Redaction } from './redaction';
 
 const LOG_LINES = 5000;
+/** The width of status.txt. */
+const STATUS_COLUMNS = 100;
 
-/** The release is usually broken, so anything unreadable is noted and skipped. */
+/**
+ * Returns the text of each file by its path, and the number of parts that could not be read. A
+ * report is usually about a broken release, so such parts are skipped and listed in missing.txt.
+ */
 export async function collectReport(release: InstalledRelease, progress: Progress) {
   const { kubectl, selector } = release;
   const topology = selectTopology(release.descriptor);
@@ -49,15 +54,18 @@ export async function collectReport(release: InstalledRelease, progress: Progres
   const redaction = new Redaction(await readSecretValues(kubectl, objects, errors), topology);
 
   const files = new Map<string, string>();
-  const toYaml = (value: object) => stringify(redaction.value(value), { lineWidth: 0 });
+  const toYaml = (value: object) => stringify(redaction.redactObject(value), { lineWidth: 0 });
   const names = [...objects.map(({ metadata }) => metadata.name), ...release.pods];
   files.set('versions.yaml', formatVersions(versions));
   files.set('objects.yaml', objects.map(toYaml).join('---\n'));
   files.set('events.yaml', toYaml(summarizeEvents(events, names)));
   if (status !== undefined) {
-    const redacted = redaction.value(withoutLogs(status));
+    const redacted = redaction.redactObject(withoutLogs(status));
     files.set('status.json', formatJson(redacted));
-    files.set('status.txt', formatStatus({ status: redacted, topology }, undefined, 100));
+    files.set(
+      'status.txt',
+      formatStatus({ status: redacted, topology }, undefined, STATUS_COLUMNS),
+    );
   }
 
   for (const pod of filterKind(objects, 'Pod')) {
@@ -65,14 +73,14 @@ export async function collectReport(release: InstalledRelease, progress: Progres
     const reads = listPodFiles(pod, topology).map(async ({ name, args }) => {
       const path = `${pod.metadata.name}/${name}`;
       const text = await errors.attempt(path, kubectl.run(args, { seconds: 20 }));
-      if (text !== undefined) files.set(path, redaction.log(text));
+      if (text !== undefined) files.set(path, redaction.redactLog(text));
     });
     await Promise.all(reads);
   }
 
   const missing = errors.list.map(({ subject, message }) => `${subject}: ${message}\n`);
-  if (missing.length > 0) files.set('missing.txt', redaction.log(missing.join('')));
-  return { files, missing: missing.length };
+  if (missing.length > 0) files.set('missing.txt', redaction.redactLog(missing.join('')));
+  return { files, missingCount: missing.length };
 }
 
 /** The values in all Secrets that these objects use, so that they can be masked. */
@@ -122,7 +130,10 @@ function summarizeEvents(
     .sort((a, b) => String(a.time).localeCompare(String(b.time)));
 }
 
-/** The report has the library's logs in their own files, and must not have those of a sidecar. */
+/**
+ * Removes the log excerpts from a status, because they may come from a user's sidecar. The logs of
+ * the library's own containers are in separate files of the report.
+ */
 function withoutLogs(status: ReleaseStatus): ReleaseStatus {
   const members = status.members.map(({ logTail: _, ...member }) => member);
   const problems = status.problems.map(({ logTail: _, ...problem }) => problem);
@@ -137,7 +148,7 @@ interface PodFile {
 
 function listPodFiles(pod: Pod, topology: Topology): PodFile[] {
   return containerStatuses(pod)
-    .filter(({ name }) => isOwnContainer(name, pod, topology))
+    .filter(({ name }) => isLibraryContainer(name, pod, topology))
     .flatMap((container) => [
       ...listLogFiles(pod.metadata.name, container),
       ...listReplyFiles(pod.metadata.name, container, topology),
@@ -151,14 +162,14 @@ function listLogFiles(pod: string, { name, restartCount }: ContainerStatus): Pod
   return restartCount > 0 ? [current, previous] : [current];
 }
 
-/** The replies to INFO and the topology's commands, if the container runs a server. */
+/** A file for the reply to each diagnostic command, such as INFO, if a server is running. */
 function listReplyFiles(
   pod: string,
   { name, state }: ContainerStatus,
   topology: Topology,
 ): PodFile[] {
   const port = topology.servers[name];
-  if (!port || !state?.running) return [];
+  if (port === undefined || !state?.running) return [];
   const topologyCommands = name === 'redis' ? topology.reportCommands : {};
   const commands = { [`${name}.info`]: ['INFO', 'all'], ...topologyCommands };
   const client = ['exec', pod, `--container=${name}`, '--', ...redisCliCommand('-p', String(port))];

@@ -1,3 +1,3 @@
 export { createArchive } from './archive';
 export { collectReport } from './collect';
-export { isOwnContainer } from './redaction';
+export { isLibraryContainer } from './redaction';

@@ -10,10 +10,11 @@ const JOB_COMPONENTS = ['verification', 'backup', 'restore', 'copy'];
 const JOB_CONTAINERS = [...JOB_COMPONENTS, 'upload', 'download'];
 
 /**
- * Whether a container of a pod or workload is the library's. Any other is the user's, and its spec
- * and log may contain anything. A sidecar of a member may have the name of a Job's container.
+ * Whether this library defines a container of a pod or workload. Any other container is the user's,
+ * and its spec and log may contain anything. The name alone does not tell, because a user may add a
+ * sidecar named `upload`, for example, to the members.
  */
-export function isOwnContainer(
+export function isLibraryContainer(
   name: string,
   { metadata }: Partial<KubeObject>,
   topology: Topology,
@@ -28,8 +29,12 @@ export function isOwnContainer(
  * `------ CURRENT CLIENT INFO ------`.
  */
 const SENSITIVE_SECTION_START = '^------ (\\w+ CLIENT INFO|REGISTERS|DUMPING CODE|CONFIG DEBUG)';
-/** The next section, `=== REDIS BUG REPORT END`, or the end of the text. */
+/**
+ * What ends a section: the next section, `=== REDIS BUG REPORT END`, or the end of the text. The
+ * last is written `$(?![^])`, because `$` alone matches at the end of every line.
+ */
 const SECTION_END = '^------ |^=== \\w+ BUG REPORT END|$(?![^])';
+/** A sensitive section of a crash report. `[^]` matches any character, even a line break. */
 const CRASH_DATA = new RegExp(`${SENSITIVE_SECTION_START}[^]*?(?=${SECTION_END})`, 'gm');
 
 /** The phrases after which a server's log quotes a command or a key: `argv[1]: "user:42"`. */
@@ -42,6 +47,7 @@ const QUOTING_PHRASES = [
   'after processing the command',
   `\\b(?:key|stream)(?= ['"])`,
 ];
+/** One of those phrases, and the rest of its line. */
 const QUOTED_DATA = new RegExp(`(${QUOTING_PHRASES.join('|')}).*`, 'gi');
 
 /**
@@ -62,11 +68,11 @@ const EXPORTER_DEBUG = /(level(?:=|":")(?:debug|trace)"?,? ?"?msg).*/g;
 
 /**
  * The copy Job's list of keys that differ: `DIFFERENT in database 0: string "user:42" (value)`.
- * A termination message may lack the line's beginning.
+ * It matches by the end of the line, because a termination message may start in mid-line.
  */
 const DIFFERENT_KEYS = /^.*" \((type here: [^)]*|value|expiry time)\).*/gm;
 
-/** The fields that can quote a log: a termination message, and what the status makes of it. */
+/** The fields of pods and of a release's status that can contain lines from a container's log. */
 const QUOTING_FIELDS = ['message', 'reason', 'what'];
 
 const CONTAINER_FIELDS = ['containers', 'initContainers', 'ephemeralContainers'];
@@ -84,7 +90,7 @@ function listEncodings(text: string): string[] {
 
 /** Masks the values of the release's Secrets in any text, and whatever looks like a credential. */
 export class Redaction {
-  /** Longest first, so that masking one does not leave the rest of another that contains it. */
+  /** Longest first: if one secret contains another, the longer one must be masked as a whole. */
   private readonly secrets: string[];
 
   public constructor(
@@ -99,7 +105,7 @@ export class Redaction {
   }
 
   /** Masks credentials. */
-  public text(text: string): string {
+  private redactCredentials(text: string): string {
     let masked = text;
     for (const secret of this.secrets) masked = masked.replaceAll(secret, MASK);
     return masked
@@ -108,8 +114,8 @@ export class Redaction {
   }
 
   /** Masks credentials, and the data that a log can quote. */
-  public log(text: string): string {
-    return this.text(
+  public redactLog(text: string): string {
+    return this.redactCredentials(
       text
         .replaceAll(CRASH_DATA, `${MASK}\n`)
         .replaceAll(DIFFERENT_KEYS, `DIFFERENT keys: ${MASK}`)
@@ -119,33 +125,40 @@ export class Redaction {
   }
 
   /** Returns a redacted copy of any JSON value. */
-  public value<T extends object>(root: T): T {
+  public redactObject<T extends object>(root: T): T {
     return JSON.parse(JSON.stringify(root), (field, value) => this.redactField(root, field, value));
   }
 
-  /** Called for every field at any depth of `root`, innermost first. Undefined removes it. */
+  /**
+   * The reviver for `JSON.parse`, which calls it for every field of `root`, innermost first.
+   *
+   * @returns the new value, or undefined to remove the field
+   */
   private redactField(root: object, field: string, value: unknown): unknown {
-    const isOwn = ({ name }: { name: string }) => isOwnContainer(name, root, this.topology);
+    const isFromLibrary = ({ name }: { name: string }) =>
+      isLibraryContainer(name, root, this.topology);
     if (field === 'managedFields') return undefined;
     if (field === 'annotations') return maskValues(value as object);
     if (CONTAINER_FIELDS.includes(field))
       return (value as Container[]).map((container) =>
-        isOwn(container) ? redactOwnContainer(container) : summarizeContainer(container),
+        isFromLibrary(container)
+          ? redactLibraryContainer(container)
+          : summarizeContainer(container),
       );
     if (CONTAINER_STATUS_FIELDS.includes(field))
       return (value as ContainerStatus[]).map((status) =>
-        isOwn(status) ? status : summarizeStatus(status),
+        isFromLibrary(status) ? status : summarizeStatus(status),
       );
     if (typeof value !== 'string') return value;
-    return QUOTING_FIELDS.includes(field) ? this.log(value) : this.text(value);
+    return QUOTING_FIELDS.includes(field) ? this.redactLog(value) : this.redactCredentials(value);
   }
 }
 
 const maskValues = (fields: object) =>
   Object.fromEntries(Object.keys(fields).map((name) => [name, MASK]));
 
-/** Users add variables to the library's containers too, and arguments to the exporter. */
-function redactOwnContainer(container: Container): Container {
+/** Masks what users can add to the library's containers: variables, and exporter arguments. */
+function redactLibraryContainer(container: Container): Container {
   const { name, env, args } = container;
   return {
     ...container,

@@ -12,10 +12,10 @@ import type { InstalledRelease } from '../../release';
 import type { Progress } from '../../terminal';
 import type { Password } from './password';
 
-/** Whether a pod uses the password's key, and has a container that started before its change. */
+/** Whether a pod reads the password from the Secret, and started before the Secret changed. */
 function hasOldPassword(pod: Pod, { location: { secret, key }, changedAt }: Password): boolean {
   if (pod.metadata.deletionTimestamp) return false;
-  // A use without keys is one of the whole Secret.
+  // An empty list of keys means that the pod uses the whole Secret.
   const usesKey = secretUses(pod.spec).some(
     ({ name, keys }) => name === secret && (keys.length === 0 || keys.includes(key)),
   );
@@ -36,17 +36,20 @@ export async function findOldClients({ kubectl, name }: InstalledRelease, passwo
     .map(({ metadata }) => metadata.name);
 }
 
-/** Restarts the release's Deployments, if they log in with the password. */
-export async function restartOwnClients(
+/** A Deployment owns its pods through a ReplicaSet. */
+const belongsToDeployment = ({ metadata }: Pod) =>
+  metadata.ownerReferences?.[0]?.kind === 'ReplicaSet';
+
+/** Restarts the release's Deployments, such as its proxy, if they still use the old password. */
+export async function restartDeployments(
   { kubectl, selector }: InstalledRelease,
   password: Password,
   progress: Progress,
 ): Promise<void> {
   const objects = await kubectl.list(['deployments.apps', 'pods'], selector);
-  const isOutdated = filterKind(objects, 'Pod').some(
-    (pod) =>
-      pod.metadata.ownerReferences?.[0]?.kind === 'ReplicaSet' && hasOldPassword(pod, password),
-  );
+  const isOutdated = filterKind(objects, 'Pod')
+    .filter(belongsToDeployment)
+    .some((pod) => hasOldPassword(pod, password));
   if (!isOutdated) return;
   for (const deployment of filterKind(objects, 'Deployment')) {
     progress(`restarting ${deployment.metadata.name}`);

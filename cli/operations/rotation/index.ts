@@ -1,17 +1,20 @@
-// A password changes in three steps, and each lasts until all members have restarted with it:
+// Changes a password without locking out clients. During a rotation, the Secret has a second key
+// next to the password's key. Each of the three steps writes the Secret, and then restarts the
+// members that need the change:
 //
 //   step     KEY   KEY-other
 //   add      old   new         the servers accept both
-//   swap     new   old         whoever starts now logs in with the new one
-//   revoke   new
+//   swap     new   old         a client that starts now logs in with the new one
+//   revoke   new               the servers accept only the new one
 //
-// The Secret and the pods show how far a rotation has come, so there is no journal.
+// An interrupted rotation can continue, because the Secret and the pods show how far it has come.
 
 import { cliCommand, guide } from '../../command';
 import { CommandError } from '../../errors';
 import {
   checkProbed,
   type InstalledRelease,
+  type Problem,
   type ReleaseStatus,
   RenderedRelease,
   waitForPreflight,
@@ -19,8 +22,8 @@ import {
 import type { Session } from '../../session';
 import type { Progress, Terminal } from '../../terminal';
 import { describePauses, RESTART_SECONDS } from '../diff';
-import { findOldClients, restartOwnClients } from './clients';
-import { currentStatus, listOutdated, updateMembers } from './members';
+import { findOldClients, restartDeployments } from './clients';
+import { listOutdatedMembers, readCurrentStatus, restartOutdatedMembers } from './members';
 import { Password } from './password';
 
 export interface RotationOptions {
@@ -30,12 +33,25 @@ export interface RotationOptions {
   readonly force: boolean;
 }
 
-/** Starts, continues or finishes a rotation. Returns nothing for a dry run. */
-export async function rotate(
+/** As `rotate-password --output json` prints it. */
+export interface RotationResult {
+  readonly user: string;
+  /** The Secret and the key that hold the password. */
+  readonly secret: string;
+  readonly key: string;
+  /** The application pods that may still log in with the old password. */
+  readonly clients: readonly string[];
+  /** The command that finishes the rotation. Undefined once it is finished. */
+  readonly next?: string;
+  readonly problems: readonly Problem[];
+}
+
+/** Starts, continues or finishes a rotation. Returns undefined for a dry run. */
+export async function runRotation(
   installed: InstalledRelease,
   options: RotationOptions,
   session: Session,
-) {
+): Promise<RotationResult | undefined> {
   const { finish, force } = options;
   const { terminal } = session;
   const { kubectl, name, namespace, selector, groups } = installed;
@@ -43,14 +59,13 @@ export async function rotate(
   const release = new RenderedRelease(groups[0].statefulSet, configMaps);
   const user = chooseUser(release, options.user);
   checkRotatable(release, force);
-  const status = await checkMembers(installed, force, terminal);
+  const status = await waitUntilRestartable(installed, force, terminal);
 
   const password = await Password.read(kubectl, release, user);
   if (finish) await checkCanFinish(installed, password, force);
-  const hasOutdatedMembers = (await listOutdated(installed, password)).length > 0;
-  const isUnderWay = password.step !== 'revoke';
+  const hasOutdatedMembers = (await listOutdatedMembers(installed, password)).length > 0;
   const result = { user, ...password.location, clients: [], next: undefined };
-  const isAlreadyFinished = finish && !isUnderWay && !hasOutdatedMembers;
+  const isAlreadyFinished = finish && !password.isRotating && !hasOutdatedMembers;
   if (isAlreadyFinished) return { ...result, problems: status.problems };
 
   const owner = release.descriptor.auth === 'password' ? name : `the user ${user}`;
@@ -63,33 +78,33 @@ export async function rotate(
     if (!(await session.confirm(`Revoke the old password of ${owner}`, installed)))
       return undefined;
     await revokeOldPassword(installed, password, terminal);
-    const { problems } = await currentStatus(installed);
+    const { problems } = await readCurrentStatus(installed);
     return { ...result, problems };
   }
 
-  if (isUnderWay) terminal.info('This continues an earlier rotation.');
+  if (password.isRotating) terminal.info('This continues an earlier rotation.');
   terminal.info(
     `The old password of ${owner} stays valid until you run this command with --finish.\n${cost}`,
   );
   if (!(await session.confirm(`Give ${owner} a new password`, installed))) return undefined;
   const swapped = await introduceNewPassword(installed, password, terminal);
   const clients = await findOldClients(installed, swapped);
-  const { problems } = await currentStatus(installed);
+  const { problems } = await readCurrentStatus(installed);
   const next = cliCommand(namespace, 'rotate-password', user, '--release', name, '--finish');
   return { ...result, clients, next, problems };
 }
 
-/** Takes the steps `add` and `swap`, or what is left of them. */
+/** Performs the steps `add` and `swap`, skipping what an earlier run has done. */
 async function introduceNewPassword(
   installed: InstalledRelease,
   current: Password,
   terminal: Terminal,
 ): Promise<Password> {
   let password = current;
-  if (password.step === 'revoke') password = await password.add();
+  if (!password.isRotating) password = await password.add();
   if (password.step === 'add') {
     await terminal.step('Making the members accept both passwords', (progress) =>
-      updateMembers(installed, password, progress),
+      restartOutdatedMembers(installed, password, progress),
     );
     password = await password.swap();
   }
@@ -99,7 +114,7 @@ async function introduceNewPassword(
   return password;
 }
 
-/** Takes the step `revoke`, or what is left of it. */
+/** Performs the step `revoke`, skipping what an earlier run has done. */
 async function revokeOldPassword(
   installed: InstalledRelease,
   current: Password,
@@ -114,29 +129,35 @@ async function revokeOldPassword(
     password = await password.revoke();
   }
   await terminal.step('Revoking the old password', (progress) =>
-    updateMembers(installed, password, progress),
+    restartOutdatedMembers(installed, password, progress),
   );
 }
 
 /** Restarts the release's pods that still log in with the old password. */
 async function completeSwap(installed: InstalledRelease, password: Password, progress: Progress) {
-  await updateMembers(installed, password, progress);
-  await restartOwnClients(installed, password, progress);
+  await restartOutdatedMembers(installed, password, progress);
+  await restartDeployments(installed, password, progress);
 }
 
-function chooseUser({ name, descriptor, passwords }: RenderedRelease, given?: string): string {
+function chooseUser(
+  { name, descriptor, passwords }: RenderedRelease,
+  requestedUser?: string,
+): string {
   if (descriptor.auth === 'none')
     throw new CommandError(`${name} has no password; to add one, set "auth" and apply the change`);
   const defaultUser = descriptor.auth === 'password' ? 'default' : undefined;
-  const user = given ?? defaultUser;
+  const user = requestedUser ?? defaultUser;
   if (user !== undefined && passwords.has(user)) return user;
   // `members` is another name for `default`.
   const users = [...passwords.keys()].filter((candidate) => candidate !== 'members');
   const advice = `specify one of the users ${users.join(', ')}`;
-  throw new CommandError(given ? `${name} has no user ${given}; ${advice}` : advice);
+  throw new CommandError(
+    requestedUser ? `${name} has no user ${requestedUser}; ${advice}` : advice,
+  );
 }
 
 function checkRotatable({ name, descriptor, members, isDurable }: RenderedRelease, force: boolean) {
+  // A release with a source replicates from servers outside it, as a standby does.
   if (descriptor.source)
     throw new CommandError(
       `${name} is a ${descriptor.source}, and must have the passwords of its source; see ` +
@@ -149,16 +170,17 @@ function checkRotatable({ name, descriptor, members, isDurable }: RenderedReleas
     );
 }
 
-/** Checks that the members can be restarted, and returns their status. */
-async function checkMembers(
+/** Waits until it is safe to restart the members, and returns their status. */
+async function waitUntilRestartable(
   installed: InstalledRelease,
   force: boolean,
   terminal: Terminal,
 ): Promise<ReleaseStatus> {
-  const read = () => currentStatus(installed);
+  const read = () => readCurrentStatus(installed);
   const status = await terminal.step(`Checking ${installed.name}`, async () => {
     checkProbed(await read());
-    return waitForPreflight(read, () => force);
+    const shouldIgnoreBlocker = () => force;
+    return waitForPreflight(read, shouldIgnoreBlocker);
   });
   if (status.update && !force)
     throw new CommandError('an update is under way; finish it or roll it back first', 2);
@@ -169,7 +191,7 @@ async function checkMembers(
 async function checkCanFinish(installed: InstalledRelease, password: Password, force: boolean) {
   if (password.step === 'add')
     throw new CommandError('the new password is not in use yet; run this without --finish first');
-  if (password.step === 'revoke' || force) return;
+  if (!password.isRotating || force) return;
   const clients = await findOldClients(installed, password);
   if (clients.length === 0) return;
   throw new CommandError(
@@ -182,10 +204,10 @@ async function checkCanFinish(installed: InstalledRelease, password: Password, f
 
 /** How often this run restarts each member. */
 function countRestarts(password: Password, hasOutdatedMembers: boolean, finish: boolean): number {
-  // The members may still have to restart for the step that the Secret has already taken.
+  // The members may still have to restart for the step that was last written to the Secret.
   const forCurrentStep = hasOutdatedMembers ? 1 : 0;
   // The swap needs a restart only if the members log in with this password themselves.
-  const forSwap = password.isInternal ? 1 : 0;
+  const forSwap = password.isUsedByMembers ? 1 : 0;
   switch (password.step) {
     case 'add':
       return forCurrentStep + forSwap;

@@ -15,28 +15,30 @@ import { mapInBatches } from '../../wait';
 import type { Password } from './password';
 
 /** How long a restarted member may take to be in sync again. */
-const RETURN_SECONDS = 3600;
+const SYNC_TIMEOUT_SECONDS = 3600;
 /** More than one, because a kubelet may give a new pod the old Secret from its cache. */
 const MAX_RESTARTS_PER_MEMBER = 3;
 
 /** Prints the hashes of the passwords that a member has for the user $1. */
-const HASH_PASSWORDS = `for file in "$PASSWORDS/$1" "$PASSWORDS/$1.other"; do
+const HASH_PASSWORDS_SCRIPT = `for file in "$PASSWORDS/$1" "$PASSWORDS/$1.other"; do
   head -n 1 "$file" 2> /dev/null | tr -d '\\n' | sha256sum | cut -c 1-64
 done`;
 
-export const currentStatus = async ({ kubectl, name }: InstalledRelease) =>
+export const readCurrentStatus = async ({ kubectl, name }: InstalledRelease) =>
   readStatus(await findRelease(kubectl, name));
 
 /** The members that started with other passwords than the Secret has now. */
-export async function listOutdated({ kubectl, pods }: InstalledRelease, password: Password) {
-  const command = shellCommand(HASH_PASSWORDS, 'sh', password.user);
+export async function listOutdatedMembers({ kubectl, pods }: InstalledRelease, password: Password) {
+  const command = shellCommand(HASH_PASSWORDS_SCRIPT, 'sh', password.user);
   const outputs = await mapInBatches(pods, (pod) => kubectl.exec(pod, command));
-  return pods.filter((_, index) => !matchesSecret(outputs[index].trim().split('\n'), password));
+  const hashesByPod = outputs.map((output) => output.trim().split('\n'));
+  return pods.filter((_, index) => !matchesSecret(hashesByPod[index], password));
 }
 
 function matchesSecret(memberHashes: readonly string[], password: Password): boolean {
-  // The order matters only if the members log in with the password, because they use the first one.
-  if (password.isInternal) return isDeepStrictEqual(memberHashes, password.hashes);
+  // A member accepts both passwords, but logs in with the first. So the order matters only for the
+  // password that the members use themselves.
+  if (password.isUsedByMembers) return isDeepStrictEqual(memberHashes, password.hashes);
   return isDeepStrictEqual([...memberHashes].sort(), [...password.hashes].sort());
 }
 
@@ -46,15 +48,15 @@ function matchesSecret(memberHashes: readonly string[], password: Password): boo
  *
  * @throws CommandError if the release does not become healthy again
  */
-export async function updateMembers(
+export async function restartOutdatedMembers(
   release: InstalledRelease,
   password: Password,
   progress: Progress,
 ): Promise<void> {
-  const read = () => currentStatus(release);
+  const read = () => readCurrentStatus(release);
   const maxRounds = MAX_RESTARTS_PER_MEMBER * release.groups[0].pods.length;
   for (let round = 0; round < maxRounds; round++) {
-    const { members, unhealthy } = await pollHealth(RETURN_SECONDS, read, (status) =>
+    const { members, unhealthy } = await pollHealth(SYNC_TIMEOUT_SECONDS, read, (status) =>
       status.members.some(({ stuck }) => stuck),
     );
     if (unhealthy)
@@ -62,7 +64,7 @@ export async function updateMembers(
         `cannot continue, because ${unhealthy}; see status, then run this again`,
         2,
       );
-    const outdated = await listOutdated(release, password);
+    const outdated = await listOutdatedMembers(release, password);
     const next = chooseNextPods(release, outdated, members);
     if (next.length === 0) return;
     progress(`restarting ${next.join(', ')}`);

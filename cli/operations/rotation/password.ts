@@ -5,26 +5,32 @@ import { CommandError } from '../../errors';
 import type { Kubectl, Resources } from '../../kube';
 import { findManagingTool, isSameKey, type RenderedRelease, randomPassword } from '../../release';
 
-/** On the Secret: the keys whose second password is the new one, separated by commas. */
-const ADDED_ANNOTATION = 'cdk8s-redis-ha/added-passwords';
+/**
+ * Lists the Secret's keys, separated by commas, that are at the step `add` of a rotation: their
+ * second password is the new one. After the step `swap`, it is the old one.
+ */
+const ADDED_KEYS_ANNOTATION = 'cdk8s-redis-ha/added-passwords';
 
 type Secret = Resources['secrets'];
 
 /** A user's passwords, in Base64. */
 interface PasswordValues {
+  /** The one to log in with. */
   readonly first?: string;
+  /** The one that the servers also accept during a rotation. */
   readonly second?: string;
   readonly isSecondNew?: boolean;
 }
 
-/** The tool that would undo a change to the Secret. */
+/** The controller or tool that manages the Secret, and so would undo a change to it. */
 function findWriter({ metadata }: Secret): string | undefined {
   const { ownerReferences, labels, annotations } = metadata;
-  if (ownerReferences?.length) return ownerReferences[0].kind;
+  const owner = ownerReferences?.at(0);
+  if (owner) return owner.kind;
   const manager = findManagingTool({ metadata });
-  // The chart generates passwords in a hook, which Flux labels but never reconciles.
-  const isGenerated = labels?.[RELEASE_LABEL] && annotations?.['helm.sh/hook'];
-  return manager === 'Flux' && isGenerated ? undefined : manager;
+  // Our Helm chart generates its Secret in a hook. Flux labels such a Secret, but never reverts it.
+  const isFromChartHook = labels?.[RELEASE_LABEL] && annotations?.['helm.sh/hook'];
+  return manager === 'Flux' && isFromChartHook ? undefined : manager;
 }
 
 /** The SHA-256 of a password's first line, which is all that the servers use. */
@@ -44,7 +50,7 @@ export class Password {
     private readonly key: string,
     public readonly user: string,
     /** Whether the members log in to each other with it. */
-    public readonly isInternal: boolean,
+    public readonly isUsedByMembers: boolean,
   ) {}
 
   /** @throws CommandError if another tool writes the Secret, and so would undo the change */
@@ -53,24 +59,30 @@ export class Password {
     const secret = await kubectl.get('secrets', location.secret, '--show-managed-fields');
     if (secret?.data?.[String(location.key)] === undefined)
       throw new CommandError(`the Secret ${location.secret} has no key ${location.key}`);
-    const owner = findWriter(secret);
-    if (owner)
+    const writer = findWriter(secret);
+    if (writer !== undefined)
       throw new CommandError(
-        `${owner} writes the Secret ${location.secret}, so change the password at its source; ` +
+        `${writer} writes the Secret ${location.secret}, so change the password at its source; ` +
           `see ${guide('rotate-passwords/rotate-a-synced-secret')}`,
         2,
       );
-    const isInternal = isSameKey(location, passwords.get('default') ?? location);
-    return new Password(kubectl, secret, String(location.key), user, isInternal);
+    // The members log in as the user `default`.
+    const isUsedByMembers = isSameKey(location, passwords.get('default') ?? location);
+    return new Password(kubectl, secret, String(location.key), user, isUsedByMembers);
   }
 
   public get location() {
     return { secret: this.secret.metadata.name, key: this.key };
   }
 
-  /** The last step that the Secret has taken. Outside a rotation, that is `revoke`. */
+  /** Whether a rotation has started, and the old password is not revoked yet. */
+  public get isRotating(): boolean {
+    return this.second !== undefined;
+  }
+
+  /** The last step that was written to the Secret. Outside a rotation, that is `revoke`. */
   public get step(): 'add' | 'swap' | 'revoke' {
-    if (this.second === undefined) return 'revoke';
+    if (!this.isRotating) return 'revoke';
     return this.addedKeys.includes(this.key) ? 'add' : 'swap';
   }
 
@@ -81,7 +93,7 @@ export class Password {
     return times.sort().at(-1) ?? '';
   }
 
-  /** The hashes of both passwords. A missing password counts as empty. */
+  /** The hashes of both passwords. A missing one has the hash of the empty string. */
   public get hashes(): string[] {
     return [hashPassword(this.first), hashPassword(this.second)];
   }
@@ -114,7 +126,7 @@ export class Password {
   }
 
   private get addedKeys(): string[] {
-    return this.secret.metadata.annotations?.[ADDED_ANNOTATION]?.split(',') ?? [];
+    return this.secret.metadata.annotations?.[ADDED_KEYS_ANNOTATION]?.split(',') ?? [];
   }
 
   /** Fails if the Secret has been written since it was read. */
@@ -124,7 +136,7 @@ export class Password {
     const addedKeys = isSecondNew ? [...otherAddedKeys, key] : otherAddedKeys;
     const annotations = {
       ...secret.metadata.annotations,
-      [ADDED_ANNOTATION]: addedKeys.join(',') || undefined,
+      [ADDED_KEYS_ANNOTATION]: addedKeys.join(',') || undefined, // removed once it is empty
     };
     const next = {
       ...secret,
@@ -132,6 +144,6 @@ export class Password {
       data: { ...secret.data, [key]: first, [this.secondKey]: second },
     };
     const [stored] = await kubectl.send([next], 'replace', '--show-managed-fields');
-    return new Password(kubectl, stored as Secret, key, this.user, this.isInternal);
+    return new Password(kubectl, stored as Secret, key, this.user, this.isUsedByMembers);
   }
 }

@@ -4,7 +4,7 @@ import type { StatusReading } from './text';
 
 export * from './text';
 
-export async function takeReading(release: InstalledRelease): Promise<StatusReading> {
+export async function readReleaseStatus(release: InstalledRelease): Promise<StatusReading> {
   const topology = selectTopology(release.descriptor);
   return { topology, status: await topology.readStatus(release) };
 }

@@ -15,12 +15,15 @@ import {
 import { counted, duration, size, table, wrapped } from '../../terminal';
 import type { SummaryLine, Topology } from '../../topology';
 
-/** A status, and the topology that has read it. */
+/** A status, with the release's topology, which knows how to summarize it. */
 export interface StatusReading {
   readonly status: ReleaseStatus;
   readonly topology: Topology;
 }
 
+const TITLE_WIDTH = 13;
+
+/** Returns a member's cell in one column of the table. */
 type Column = (member: MemberStatus) => string | number | undefined;
 
 const MEMBER_COLUMNS: { readonly [title: string]: Column } = {
@@ -36,7 +39,11 @@ const MEMBER_COLUMNS: { readonly [title: string]: Column } = {
   ZONE: ({ zone }) => zone,
 };
 
-/** Formats a release's status for a terminal of this width. */
+/**
+ * Formats a release's status for a terminal of this width.
+ *
+ * @param context the kubeconfig context, which is shown as the name of the cluster
+ */
 export function formatStatus(
   { status, topology }: StatusReading,
   context: string | undefined,
@@ -46,7 +53,7 @@ export function formatStatus(
   const summary = topology.summarize(status);
   const lines: string[] = [];
   for (const [title, text] of listSummaryLines(status, summary, context)) {
-    if (text) lines.push(withPrefix(title.padEnd(13), text, columns));
+    if (text) lines.push(withPrefix(title.padEnd(TITLE_WIDTH), text, columns));
   }
   lines.push('', ...splitTable(summary.table ?? memberTable(status), columns));
   if (problems.length > 0) lines.push(formatProblems(problems, columns).trimEnd());
@@ -60,6 +67,7 @@ export function formatStatus(
   return `${lines.join('\n')}\n`;
 }
 
+/** The lines above the table, each a title and a text. One without a text is not shown. */
 function listSummaryLines(
   status: ReleaseStatus,
   { roles, features }: ReturnType<Topology['summarize']>,
@@ -98,7 +106,7 @@ function bulletList(title: string, items: readonly string[], columns: number): s
   return ['', title, ...items.map((item) => withPrefix('- ', item, columns))];
 }
 
-/** Each problem with what to type next. Empty if there is none. */
+/** Lists the problems, each with the command to run next. Empty if there is none. */
 export function formatProblems(problems: readonly Problem[], columns: number): string {
   if (problems.length === 0) return '';
   const lines: string[] = [];
@@ -136,21 +144,22 @@ function formatReadyCount({ members }: ReleaseStatus): string {
 
 function formatVerdict(status: ReleaseStatus): string {
   if (status.problems.length > 0) return counted(status.problems.length, 'problem');
-  if (!hasNothingToReport(status))
-    return status.update || status.underWay ? 'updating' : 'not seen';
+  if (status.update || status.underWay) return 'updating';
+  // With no problem and no update, all that is left to report is that something was unreadable.
+  if (!hasNothingToReport(status)) return 'not seen';
   return status.warnings.length > 0 ? counted(status.warnings.length, 'warning') : 'well';
 }
 
 /** A table that is too wide continues below, with its first column repeated. */
 function splitTable(rows: readonly string[][], width: number): string[] {
-  const formatFirst = (count: number) => table(rows.map((row) => row.slice(0, count)));
+  const formatFirstColumns = (count: number) => table(rows.map((row) => row.slice(0, count)));
   const fits = (lines: readonly string[]) => lines.every((line) => line.length <= width);
   const columnCount = rows[0].length;
   let shownCount = columnCount;
-  while (shownCount > 2 && !fits(formatFirst(shownCount))) shownCount--;
-  if (shownCount === columnCount) return formatFirst(columnCount);
-  const rest = rows.map((row) => [row[0], ...row.slice(shownCount)]);
-  return [...formatFirst(shownCount), '', ...splitTable(rest, width)];
+  while (shownCount > 2 && !fits(formatFirstColumns(shownCount))) shownCount--;
+  if (shownCount === columnCount) return formatFirstColumns(columnCount);
+  const remainingTable = rows.map((row) => [row[0], ...row.slice(shownCount)]);
+  return [...formatFirstColumns(shownCount), '', ...splitTable(remainingTable, width)];
 }
 
 function formatRelease({ name, namespace, engine }: ReleaseStatus): string {
@@ -163,13 +172,14 @@ function formatUpdate({ updated, total, stuckAt }: NonNullable<ReleaseStatus['up
   return stuckAt ? `${progress}, stuck at ${stuckAt}` : progress;
 }
 
-/** Provisioners of local directories ignore the requested size, so `df` shows the node's disk. */
 function formatStorage({ volumeSize, members }: ReleaseStatus): string | undefined {
   if (volumeSize === undefined) return undefined;
-  const isLarger = members.some(
+  // Provisioners of local directories ignore the requested size, so a member reports the size of
+  // its node's whole disk.
+  const hasLargerDisk = members.some(
     ({ volume }) => volume && volume.limit > 2 * parseQuantity(volumeSize),
   );
-  const note = isLarger ? ', on larger disks that other volumes may share' : '';
+  const note = hasLargerDisk ? ', on larger disks that other volumes may share' : '';
   return `${volumeSize} per member${note}`;
 }
 
@@ -186,10 +196,10 @@ function formatBackups(backups: Backups): string {
   return backups.job?.state === 'under way' ? `${last}; a new one is under way` : last;
 }
 
-function formatLastBackup({ last, result, isBeforeRestore }: Backups): string {
-  if (last === undefined) return 'none taken yet';
+function formatLastBackup({ last: takenAt, result, isBeforeRestore }: Backups): string {
+  if (takenAt === undefined) return 'none taken yet';
   const name = parseBackupName(result?.file ?? '')?.id;
-  const ageSeconds = (Date.now() - Date.parse(last)) / 1000;
+  const ageSeconds = (Date.now() - Date.parse(takenAt)) / 1000;
   const parts: string[] = [];
   if (name) parts.push(name);
   parts.push(`${duration(ageSeconds)} ago`);
@@ -201,9 +211,10 @@ function formatLastBackup({ last, result, isBeforeRestore }: Backups): string {
 const colored = (color: 'green' | 'red', text: string) =>
   process.stdout.isTTY ? styleText(color, text) : text;
 
-function formatRole({ state, pod, role, connected }: MemberStatus): string {
+/** A member's role, or if it has none, the state of its pod. */
+function formatRole({ state, pod: podStatus, role, connected }: MemberStatus): string {
   if (role !== undefined) return connected === false ? `${role}, not connected` : role;
   if (state === 'running') return 'unknown';
-  // The reason can be a whole sentence, which is listed under the problems instead.
-  return pod.length > 30 ? 'not running' : pod;
+  // The pod's status can be a whole sentence, which is listed under the problems instead.
+  return podStatus.length > 30 ? 'not running' : podStatus;
 }

@@ -9,7 +9,7 @@ import { type FileRelease, type Problem, readReleases, YamlFileError } from '../
 const isReleaseFile = (name: string) => /\.ya?ml$/.test(name) && !/\.k8s\.ya?ml$/.test(name);
 
 /** The file itself, or the release files in a folder. */
-export function releaseFiles(path: string): string[] {
+export function listReleaseFiles(path: string): string[] {
   if (path === '-' || !statSync(path).isDirectory()) return [path];
   const files = readdirSync(path).filter(isReleaseFile);
   if (files.length === 0)
@@ -18,7 +18,10 @@ export function releaseFiles(path: string): string[] {
 }
 
 /**
- * @param outdir the output directory; manifests for a Helm chart's templates are escaped
+ * Renders release files to one YAML text with all their manifests.
+ *
+ * @param outdir where the manifests will be saved. If that is the templates folder of a Helm chart,
+ *   they are escaped for Helm.
  * @throws YamlFileError with the problems of all files
  */
 export function renderReleaseFiles(files: readonly string[], outdir: string) {

@@ -25,31 +25,40 @@ import {
 
 /** @throws CommandError if the data would not outlive the release */
 export function checkKeepsData(name: string, objects: readonly KubeObject[]): void {
-  const sets = filterKind(objects, 'StatefulSet');
+  const statefulSets = filterKind(objects, 'StatefulSet');
   const claims = filterKind(objects, 'PersistentVolumeClaim');
   const specs = listMemberSpecs(objects);
   if (specs.length === 0) return;
-  const refusal = (cause: string) =>
+  const dataLossError = (cause: string) =>
     new CommandError(
       `the data of ${name} would be lost, because ${cause}; add --delete-data to accept that`,
     );
 
-  if (specs.some(hasEphemeralData)) throw refusal('it has no PVCs');
-  if (specs.some((spec) => hasNoPersistence(spec, objects))) throw refusal('persistence is off');
-  if (sets.some(deletesItsClaims)) throw refusal('its retentionWhenDeleted is Delete');
+  if (specs.some(hasEphemeralData)) throw dataLossError('it has no PVCs');
+  if (specs.some((spec) => hasNoPersistence(spec, objects)))
+    throw dataLossError('persistence is off');
+  if (statefulSets.some(deletesItsClaims))
+    throw dataLossError('its retentionWhenDeleted is Delete');
   const terminating = claims.find(({ metadata }) => metadata.deletionTimestamp);
-  if (terminating) throw refusal(`the PVC ${terminating.metadata.name} is being deleted`);
-  // Kubernetes applies a new retention policy only to the PVCs of existing pods.
-  const owned = claims.find((claim) => isOfMember(claim, sets) && isOwnedByStatefulSet(claim));
+  if (terminating) throw dataLossError(`the PVC ${terminating.metadata.name} is being deleted`);
+  // A PVC that a StatefulSet owns is deleted with it. When the retention policy changes to Retain,
+  // Kubernetes removes that owner only from the PVCs whose pods exist.
+  const owned = claims.find(
+    (claim) => belongsToMember(claim, statefulSets) && isOwnedByStatefulSet(claim),
+  );
   if (owned)
-    throw refusal(
+    throw dataLossError(
       `the PVC ${owned.metadata.name} keeps its old retentionWhenDeleted until you start its pod`,
     );
 }
 
-/** Includes the pods: after an interrupted apply, they differ from the StatefulSet or have none. */
+/**
+ * The pod specs of the StatefulSets, and of their pods. After an interrupted apply, a pod may
+ * differ from its StatefulSet, or have no StatefulSet at all.
+ */
 function listMemberSpecs(objects: readonly KubeObject[]): PodSpec[] {
   const templates = filterKind(objects, 'StatefulSet').map(({ spec }) => spec.template);
+  // Only the pods of a StatefulSet have a revision.
   const pods = filterKind(objects, 'Pod').filter(
     (pod) => podRevision(pod) && !pod.metadata.deletionTimestamp,
   );
@@ -67,8 +76,8 @@ function hasNoPersistence(spec: PodSpec, objects: readonly KubeObject[]): boolea
 const deletesItsClaims = ({ spec }: StatefulSet) =>
   spec.persistentVolumeClaimRetentionPolicy?.whenDeleted === 'Delete';
 
-function isOfMember(claim: Claim, sets: readonly StatefulSet[]): boolean {
-  const members = sets.flatMap((set) =>
+function belongsToMember(claim: Claim, statefulSets: readonly StatefulSet[]): boolean {
+  const members = statefulSets.flatMap((set) =>
     podNames(set.metadata.name, 0, readDescriptor(set).group.members),
   );
   return members.some((pod) => claimName(pod) === claim.metadata.name);
@@ -78,8 +87,9 @@ const isOwnedByStatefulSet = ({ metadata: { ownerReferences = [] } }: Claim) =>
   ownerReferences.some(({ kind }) => kind === 'StatefulSet');
 
 /**
- * Annotates the PVCs with the settings that wrote them, so that a reinstall can check its own.
- * During an update, the pods have no common settings, so any earlier record is removed instead.
+ * Records on the PVCs the settings with which their data was written, so that a reinstall can check
+ * that it is compatible. During an update, the pods differ in their settings, so any earlier record
+ * is removed instead.
  */
 export async function recordDataSettings(
   kubectl: Kubectl,

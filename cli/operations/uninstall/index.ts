@@ -22,7 +22,7 @@ import type { Progress } from '../../terminal';
 import { selectTopology } from '../../topology';
 import { waitFor } from '../../wait';
 import { checkKeepsData, recordDataSettings } from './data';
-import { issuedSecrets, planRemoval, type Removal } from './removal';
+import { listIssuedSecrets, planRemoval, type Removal } from './removal';
 
 export interface UninstallResult {
   readonly name: string;
@@ -32,18 +32,18 @@ export interface UninstallResult {
   readonly outcome: 'absent' | 'planned' | 'uninstalled';
 }
 
-/** @param given the release's name; undefined for the only one in the namespace */
+/** @param requestedName may be omitted if the namespace has only one release */
 export async function uninstallRelease(
-  given: string | undefined,
+  requestedName: string | undefined,
   deleteData: boolean,
   session: Session,
 ): Promise<UninstallResult> {
   const { terminal } = session;
-  const { name, objects } = await findRemainingObjects(session.kubectl, given);
+  const { name, objects } = await findRemainingObjects(session.kubectl, requestedName);
   const { namespace } = objects[0].metadata;
   const kubectl = session.kubectl.in(namespace);
-  const sets = filterKind(objects, 'StatefulSet');
-  for (const set of sets) checkMayUninstall(name, set);
+  const statefulSets = filterKind(objects, 'StatefulSet');
+  for (const set of statefulSets) checkMayUninstall(name, set);
   if (!deleteData) checkKeepsData(name, objects);
 
   const removal = await planRemoval(kubectl, name, objects, deleteData);
@@ -58,21 +58,23 @@ export async function uninstallRelease(
   const isConfirmed = deleteData
     ? await session.confirm(`Uninstall ${name} and delete its data for good`, {
         namespace,
-        typed: name,
+        nameToType: name,
       })
     : await session.confirm(`Uninstall ${name}`, { namespace });
   if (!isConfirmed) return { name, deleted, kept, outcome: 'planned' };
 
   if (!deleteData) {
-    for (const set of sets) await recordDataSettings(kubectl, set, objects);
+    for (const set of statefulSets) await recordDataSettings(kubectl, set, objects);
   }
   await labelIssuedSecrets(kubectl, name, objects);
   await terminal.step('Stopping the pods', async (progress) => {
-    // A release that has only Secrets left can't be found again, so they don't go last.
+    // The Secrets must not be deleted last: if the command were interrupted just before that, the
+    // next run would not find the release, because it does not search Secrets.
     await kubectl.delete([...producers, ...secrets], '--wait=false');
-    await waitForPodsToStop(kubectl, name, sets[0], progress);
+    await waitForPodsToStop(kubectl, name, statefulSets[0], progress);
   });
-  // Pods need their Services to stop cleanly, and their NetworkPolicies while they run.
+  // These are deleted only now, because the pods need their Services and NetworkPolicies until they
+  // have stopped.
   await terminal.step('Deleting the other objects', () =>
     kubectl.delete([...others, ...revisions, ...claims]),
   );
@@ -80,18 +82,22 @@ export async function uninstallRelease(
 }
 
 /** Finds a release by any of its objects, because an earlier run may have deleted the others. */
-async function findRemainingObjects(kubectl: Kubectl, given: string | undefined) {
+async function findRemainingObjects(kubectl: Kubectl, requestedName: string | undefined) {
   const kinds = [...(await listSupportedKinds(kubectl)), 'pods', 'persistentvolumeclaims'] as const;
-  const all = await kubectl.list(kinds, `--selector=${RELEASE_LABEL}`, '--show-managed-fields');
-  const allNames = [...new Set(all.map(releaseName))];
-  const names = allNames.filter((name) => given === undefined || name === given);
+  const allObjects = await kubectl.list(
+    kinds,
+    `--selector=${RELEASE_LABEL}`,
+    '--show-managed-fields',
+  );
+  const allNames = [...new Set(allObjects.map(releaseName))];
+  const names = allNames.filter((name) => requestedName === undefined || name === requestedName);
   if (names.length > 1)
     throw new CommandError(
       `the namespace has objects of several releases; specify one of ${names.join(', ')}`,
     );
   // If nothing matches, `findRelease` throws the usual error for a release that does not exist.
-  const name = names[0] ?? (await findRelease(kubectl, given)).name;
-  return { name, objects: all.filter((object) => releaseName(object) === name) };
+  const name = names[0] ?? (await findRelease(kubectl, requestedName)).name;
+  return { name, objects: allObjects.filter((object) => releaseName(object) === name) };
 }
 
 function checkMayUninstall(name: string, set: StatefulSet): void {
@@ -101,13 +107,17 @@ function checkMayUninstall(name: string, set: StatefulSet): void {
       `${manager} manages ${name}; remove the release there. For what remains, see ` +
         guide('gitops/what-is-never-pruned'),
     );
-  // This throws for a release that is newer than this program, and so may keep its data elsewhere.
+  // Called only because it throws for a release that is newer than this program. Such a release may
+  // keep its data in objects that this program does not know.
   selectTopology(readDescriptor(set));
 }
 
-/** Once the Certificate is gone, a later --delete-data can find its Secret only by label. */
+/**
+ * Labels the Secrets that cert-manager has issued. Once their Certificates are deleted, the label
+ * is the only way for a later --delete-data to find them.
+ */
 async function labelIssuedSecrets(kubectl: Kubectl, name: string, objects: readonly KubeObject[]) {
-  for (const secret of issuedSecrets(objects))
+  for (const secret of listIssuedSecrets(objects))
     await kubectl
       .run(['label', `secret/${secret}`, `${RELEASE_LABEL}=${name}`, '--overwrite'])
       .catch(ignoreFailure('forbidden', 'not found'));

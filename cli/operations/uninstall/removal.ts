@@ -25,9 +25,9 @@ const WORKLOADS = [
   'cronjobs.batch',
 ] as const;
 
-/** The objects to delete, as kubectl takes them, and those to keep. */
+/** The objects to delete and those to keep, each in the form `service/redis`. */
 export interface Removal {
-  /** The objects that create pods or Secrets, and so go first. */
+  /** The objects that create pods or Secrets, which are deleted first. */
   readonly producers: readonly string[];
   /** The other objects of the manifests. */
   readonly others: readonly string[];
@@ -40,11 +40,11 @@ export interface Removal {
 /** A PVC or a Secret. */
 interface DataObject {
   readonly object: string;
-  /** Why even --delete-data keeps it. */
-  readonly reason?: string;
+  /** Why even --delete-data keeps it. Undefined if --delete-data deletes it. */
+  readonly keepReason?: string;
 }
 
-/** @param objects all that have the release's label */
+/** @param objects all objects that have the release's label */
 export async function planRemoval(
   kubectl: Kubectl,
   name: string,
@@ -64,7 +64,7 @@ export async function planRemoval(
   const secrets = await listSecrets(kubectl, name, objects);
   const revisions = deleteData ? await listRevisions(kubectl, name) : [];
 
-  const isDeleted = ({ reason }: DataObject) => deleteData && reason === undefined;
+  const isDeleted = ({ keepReason }: DataObject) => deleteData && keepReason === undefined;
   return {
     producers: producers.map(qualifiedName),
     others: others.map(qualifiedName),
@@ -73,7 +73,10 @@ export async function planRemoval(
     secrets: secrets.filter(isDeleted).map(({ object }) => object),
     kept: [...claims, ...secrets]
       .filter((dataObject) => !isDeleted(dataObject))
-      .map(({ object, reason }) => ({ object, reason: reason ?? 'only --delete-data deletes it' })),
+      .map(({ object, keepReason }) => ({
+        object,
+        reason: keepReason ?? 'only --delete-data deletes it',
+      })),
   };
 }
 
@@ -100,26 +103,28 @@ function listClaims(name: string, objects: readonly KubeObject[]): DataObject[] 
   return [...new Set([...labeled, ...mounted])].map((claim) => {
     const object = `persistentvolumeclaim/${claim}`;
     if (labeled.includes(claim) && memberClaimName.test(claim)) return { object };
-    return { object, reason: "it is not a member's volume, and may hold backups" };
+    return { object, keepReason: "it is not a member's volume, and may hold backups" };
   });
 }
 
 /** The names of the Secrets that cert-manager writes for the release's Certificates. */
-export const issuedSecrets = (objects: readonly KubeObject[]): string[] =>
+export const listIssuedSecrets = (objects: readonly KubeObject[]): string[] =>
   filterKind(objects, 'Certificate').map(({ spec }) => spec.secretName);
 
 /** Finds the name in a line such as `secret/redis-auth`. */
 const SECRET_NAME = /(?<=^secret\/).+/gm;
 
 /**
- * A release's Secrets. Only those that were generated for it and that nothing else uses can be
- * deleted: the user's own may hold other keys, or have readers that no pod spec shows.
+ * The Secrets that the release uses or that were generated for it. Only a generated Secret that no
+ * other workload uses may be deleted. A Secret that the user created may hold other keys, or be
+ * read by a program through the API.
  */
 async function listSecrets(
   kubectl: Kubectl,
   name: string,
   objects: readonly KubeObject[],
 ): Promise<DataObject[]> {
+  // Each result is undefined if the user lacks the permission to list it.
   const [labeledOutput, workloads] = await Promise.all([
     kubectl
       .run(['get', 'secrets', releaseSelector(name), '--output=name'])
@@ -127,22 +132,22 @@ async function listSecrets(
     kubectl.list(WORKLOADS).catch(ignoreFailure('forbidden')),
   ]);
   const labeled = labeledOutput?.match(SECRET_NAME) ?? [];
-  const generated = [...labeled, ...issuedSecrets(objects)];
+  const generated = [...labeled, ...listIssuedSecrets(objects)];
   const used = listPodTemplates(objects)
     .flatMap((spec) => secretUses(spec))
     .map((use) => use.name);
 
   return [...new Set([...generated, ...used])].map((secret) => {
     const object = `secret/${secret}`;
-    if (labeledOutput === undefined) return { object, reason: 'you cannot list Secrets' };
+    if (labeledOutput === undefined) return { object, keepReason: 'you cannot list Secrets' };
     if (!generated.includes(secret))
-      return { object, reason: 'apply did not create it for this release' };
+      return { object, keepReason: 'apply did not create it for this release' };
     if (workloads === undefined)
-      return { object, reason: 'you cannot list the workloads that could use it' };
-    const otherUser = workloads.find(
+      return { object, keepReason: 'you cannot list the workloads that could use it' };
+    const otherWorkload = workloads.find(
       (workload) => releaseName(workload) !== name && usesSecret(workload, secret),
     );
-    if (otherUser) return { object, reason: `${qualifiedName(otherUser)} uses it` };
+    if (otherWorkload) return { object, keepReason: `${qualifiedName(otherWorkload)} uses it` };
     return { object };
   });
 }

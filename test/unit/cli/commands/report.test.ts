@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { run } from '../../../../cli';
 import { allContainers, findPodSpec } from '../../../../cli/kube/secrets';
-import { isOwnContainer } from '../../../../cli/operations/report';
+import { isLibraryContainer } from '../../../../cli/operations/report';
 import { sentinel } from '../../../../cli/topology/sentinel';
 import { BackupStore } from '../../../../lib';
 import { render } from '../../../support';
@@ -126,7 +126,9 @@ test("knows the library's containers", () => {
     restore: { from: store },
   };
   const unknown = render(props).objects.flatMap((each) =>
-    allContainers(findPodSpec(each)).filter(({ name }) => !isOwnContainer(name, each, sentinel)),
+    allContainers(findPodSpec(each)).filter(
+      ({ name }) => !isLibraryContainer(name, each, sentinel),
+    ),
   );
   expect(unknown).toEqual([]);
 });
