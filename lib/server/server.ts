@@ -3,7 +3,7 @@ import type { CommonRedisProps } from './common-props';
 import {
   resolveMaxmemoryPolicy,
   resolveSettings,
-  type ServerProps,
+  type ServerInputs,
   type ServerSettings,
 } from './configuration';
 import { engineWarning, moduleFiles, type RedisModule } from './engine';
@@ -19,16 +19,16 @@ import {
 import type { Release } from './release';
 import {
   checkKnownVulnerability,
+  noAccessWarnings,
   type SecuritySettings,
   validateCommandRules,
-  warnOfUsersWithoutKeys,
 } from './security';
 
 /**
- * The props that a server is resolved from. Those below are not in `CommonRedisProps`, because each
- * topology documents its own constraints for them.
+ * The props that configure a member. Each topology declares the props that this adds to
+ * `CommonRedisProps` itself, because it documents its own constraints for them.
  */
-interface MemberProps extends CommonRedisProps, Pick<ServerProps, 'redisConfig'> {
+interface MemberProps extends CommonRedisProps, Pick<ServerInputs, 'redisConfig'> {
   readonly storage?: RedisStorage;
   readonly resources?: ResourcesProps;
   readonly modules?: RedisModule[];
@@ -51,7 +51,7 @@ export function resolveServer(
   release: Release,
   props: MemberProps,
   { credentials, encryption }: SecuritySettings,
-  topology: Pick<ServerProps, 'reserved' | 'receivesFullSyncs'>,
+  topology: Pick<ServerInputs, 'reserved' | 'receivesFullSyncs'>,
 ): ResolvedServer {
   const { engine } = release;
   const { maxmemory, development } = props;
@@ -66,7 +66,8 @@ export function resolveServer(
   });
   const storage = resolveStorage(props.storage, settings.defaultVolume);
   const resources = resolveResources(props.resources, settings.memoryLimit, development);
-  const warnings = warnOfUsersWithoutKeys(credentials.users);
+
+  const warnings = noAccessWarnings(credentials.users);
   const versionWarning = engineWarning(engine);
   if (versionWarning !== undefined) warnings.push(versionWarning);
   warnings.push(...settings.warnings);
@@ -74,7 +75,7 @@ export function resolveServer(
   return { settings, storage, resources, warnings };
 }
 
-/** The descriptor of a group's pods. */
+/** Builds the descriptor: the pod annotation that tells the command line what a release is. */
 export function describeGroup(
   { topology, engine }: Release,
   { name, memberNames }: ReplicaGroup,

@@ -154,7 +154,7 @@ function readDataFiles(config: Tree, hasReplicas: boolean): DataFiles {
   return {
     appendOnly: config.appendonly !== false,
     snapshots: config.save !== '""',
-    copies: hasReplicas,
+    receivesFullSyncs: hasReplicas,
     rewrites: {
       percentage: Number(config['auto-aof-rewrite-percentage']) || undefined,
       minSize: parseDirectiveSize(config['auto-aof-rewrite-min-size']),

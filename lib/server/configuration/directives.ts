@@ -1,3 +1,5 @@
+// Parses the directives that users write in props, such as `redisConfig: { hz: 20 }`.
+
 import { indexOfDuplicate, refuse } from '../../core';
 
 /** One config file line: a directive name and its arguments in redis.conf syntax. */
@@ -21,18 +23,21 @@ export interface UserDirective extends Directive {
   readonly value: string;
   /** The arguments without quotes. There is at least one. */
   readonly args: string[];
-  /** What it sets: its name, and for a repeatable directive its first argument. */
+  /**
+   * Identifies what the directive sets. This is its name, followed by the first argument if the
+   * directive is repeatable: `hz`, or `client-output-buffer-limit pubsub`.
+   */
   readonly setting: string;
 }
 
 /** The directives that may occur once for each first argument. */
 const REPEATABLE = ['client-output-buffer-limit', 'loadmodule', 'rename-command'];
 
-/** Everything below the space character, and DEL. */
+/** Matches an ASCII control character, such as a line break: all below the space, and DEL. */
 const CONTROL_CHARACTER = /[^ -~\u0080-\u{10ffff}]/u;
-/** `@MASTER@` */
+/** A word that the scripts replace when a member starts, such as `@MASTER@`. */
 const SCRIPT_PLACEHOLDER = /@[A-Z_]+@/;
-/** `slowlog-max-len` or `search.timeout` */
+/** A name such as `slowlog-max-len` or `search.timeout`. */
 const DIRECTIVE_NAME = /^[a-zA-Z][a-zA-Z0-9._-]*$/;
 
 /** `"a \"b\""`, followed by a space or the end. Captures the text between the quotes. */
@@ -112,7 +117,7 @@ function readSegment(text: string): { value: string; sourceLength: number } | un
   return { value: unquoted, sourceLength: unquoted.length };
 }
 
-/** @param code what follows the backslash: `x41` or `n` */
+/** Decodes what follows a backslash: `x41` is the letter A, and `n` is a line break. */
 function decodeEscape(code: string): string {
   const isHexadecimal = code.length === 3;
   if (isHexadecimal) return String.fromCharCode(Number.parseInt(code.slice(1), 16));
@@ -129,8 +134,8 @@ function decodeEscape(code: string): string {
  */
 export function parseDirective(prop: string, key: string, value: string): UserDirective {
   checkCharacters(prop, key, value);
-  const [spelling, ...wordsInKey] = key.trim().split(/ +/);
-  if (!DIRECTIVE_NAME.test(spelling)) {
+  const [writtenName, ...argumentsInKey] = key.trim().split(/ +/);
+  if (!DIRECTIVE_NAME.test(writtenName)) {
     refuse({
       prop,
       reason: 'the key is not a valid directive name',
@@ -141,10 +146,10 @@ export function parseDirective(prop: string, key: string, value: string): UserDi
       fix: "write it like 'slowlog-max-len' or 'client-output-buffer-limit pubsub'",
     });
   }
-  const name = canonicalName(spelling);
-  const text = joinArguments(name, wordsInKey, value.trim());
+  const name = canonicalName(writtenName);
+  const text = joinArguments(name, argumentsInKey, value.trim());
   const args = splitArguments(text);
-  if (!args) {
+  if (args === undefined) {
     refuse({
       prop,
       reason: 'unbalanced quotes, so the server would not start',
@@ -180,19 +185,19 @@ function checkCharacters(prop: string, key: string, value: string): void {
 }
 
 /** Joins the arguments that follow the name in the key with those in the value. */
-function joinArguments(name: string, wordsInKey: string[], value: string): string {
-  if (value !== '') return [...wordsInKey, value].join(' ');
-  // An empty value is an empty argument only if the key lacks one: `save: ''` becomes `save ""`,
-  // and `'rename-command KEYS': ''` becomes `rename-command KEYS ""`.
+function joinArguments(name: string, argumentsInKey: string[], value: string): string {
+  if (value !== '') return [...argumentsInKey, value].join(' ');
+  // The value is empty. If the directive still needs an argument, that is the empty string:
+  // `save: ''` becomes `save ""`, and `'rename-command KEYS': ''` becomes `rename-command KEYS ""`.
   const requiredArguments = name === 'rename-command' ? 2 : 1;
-  if (wordsInKey.length >= requiredArguments) return wordsInKey.join(' ');
-  return [...wordsInKey, '""'].join(' ');
+  if (argumentsInKey.length >= requiredArguments) return argumentsInKey.join(' ');
+  return [...argumentsInKey, '""'].join(' ');
 }
 
 function settingName(name: string, firstArgument: string): string {
   if (!REPEATABLE.includes(name)) return name;
-  const subject = firstArgument.toLowerCase();
-  const currentSpelling = subject === 'slave' ? 'replica' : subject;
+  const lowercase = firstArgument.toLowerCase();
+  const currentSpelling = lowercase === 'slave' ? 'replica' : lowercase;
   return `${name} ${currentSpelling}`;
 }
 
@@ -202,9 +207,9 @@ function settingName(name: string, firstArgument: string): string {
  * @throws if two keys are spellings of the same directive
  */
 export function checkNoDuplicateDirectives(directives: UserDirective[]): void {
-  const repeated = indexOfDuplicate(directives.map(({ setting }) => setting));
-  if (repeated < 0) return;
-  const { prop, value, setting } = directives[repeated];
+  const repeatedIndex = indexOfDuplicate(directives.map(({ setting }) => setting));
+  if (repeatedIndex < 0) return;
+  const { prop, value, setting } = directives[repeatedIndex];
   refuse({
     prop,
     reason: `another key, spelled differently, also sets ${setting}`,
@@ -216,7 +221,7 @@ export function checkNoDuplicateDirectives(directives: UserDirective[]): void {
 
 /**
  * Normalizes a directive name. Redis 5+ accepts `slave` for `replica`, Valkey 8+ accepts `primary`
- * for `master`, and all versions accept `lua-time-limit`.
+ * for `master`, and all versions accept `lua-time-limit` for `busy-reply-threshold`.
  */
 export function canonicalName(name: string): string {
   const lower = name.toLowerCase();

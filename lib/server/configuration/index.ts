@@ -12,8 +12,8 @@ export {
   clientMemory,
   memoryNeeded,
   memoryPlan,
+  roundDownToMebibytes,
   smallestMaxmemory,
-  wholeMebibytes,
 } from './memory';
 export { checkNotReserved, RESERVED_DIRECTIVES, type Reservation } from './reserved';
 export * from './settings';

@@ -29,7 +29,7 @@ export enum MaxmemoryPolicy {
 }
 
 /**
- * Checks an eviction policy against the engine.
+ * Resolves the `maxmemoryPolicy` prop.
  *
  * @throws if the engine does not have the policy
  */
@@ -38,6 +38,7 @@ export function resolveMaxmemoryPolicy(
   policy = MaxmemoryPolicy.NOEVICTION,
 ): MaxmemoryPolicy {
   const { lines } = closestLines(engine);
+  // The recorded type of the directive lists its values: `enum noeviction allkeys-lru ...`.
   const isSupported = lines.every((line) =>
     line.directives.get('maxmemory-policy')?.includes(policy),
   );

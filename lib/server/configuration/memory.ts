@@ -1,12 +1,14 @@
 // How much memory the `redis` container needs for a given `maxmemory`.
 //
-// The backlog counts as used memory, so `maxmemory` includes it. Replica output buffers share the
-// backlog's memory; any excess does not count as used memory. Exceeding the limit gets the
-// container OOM-killed, so the plan is:
+// `maxmemory` limits what the server reports as used memory, which includes the replication
+// backlog. A replica's output buffer shares the backlog's memory, but any part of it beyond the
+// backlog comes on top of `maxmemory`. A container that exceeds its limit is OOM-killed, so the
+// limit must cover all of this:
 //
 // limit = server + (replica buffer - backlog) + 1.1 x maxmemory + copy-on-write
 //
 // - server: the binary and scripts; 16 MiB plus an eighth of maxmemory, at most 64 MiB.
+// - 1.1: allows for fragmentation.
 // - backlog: a tenth of maxmemory (2 to 32 MiB), or a twentieth if that is more; at most 512 MiB.
 // - replica buffer: the largest of maxmemory (up to 32 MiB), half of it (up to 256 MiB), and a
 //   quarter of it.
@@ -28,8 +30,8 @@ export interface MemorySettings {
 /** The minimum room for data. With less, almost every write would fail or evict a key. */
 const SMALLEST_DATA = 10 * MEBIBYTE;
 /** An empty server's used memory: 1 MiB on every engine, plus 1 MiB for 50 clients. */
-export const SERVER_USE = 2 * MEBIBYTE;
-const SMALLEST_BACKLOG = 2 * MEBIBYTE;
+export const EMPTY_SERVER_MEMORY = 2 * MEBIBYTE;
+export const SMALLEST_BACKLOG = 2 * MEBIBYTE;
 const LARGEST_BACKLOG = 512 * MEBIBYTE;
 /** Resident memory per byte of used memory. */
 const FRAGMENTATION = 1.1;
@@ -55,34 +57,38 @@ export function memoryPlan({ backlog, replicaBuffer }: Buffers, maxmemory: numbe
 
 /** The smallest maxmemory that leaves room for data. */
 export function smallestMaxmemory({ backlog = SMALLEST_BACKLOG }: Buffers): number {
-  return SMALLEST_DATA + SERVER_USE + roundUp(backlog, MEBIBYTE);
+  return SMALLEST_DATA + EMPTY_SERVER_MEMORY + roundUp(backlog, MEBIBYTE);
 }
 
 /** The total memory that a plan needs, in bytes. */
 export function memoryNeeded(memory: MemorySettings): number {
-  const { server, beyondBacklog, data, copyOnWrite } = memoryUsage(memory);
-  const total = server + beyondBacklog + data + copyOnWrite;
-  // Floating-point error would cost a mebibyte wherever a plan fits its limit exactly. The factors
-  // (1/8, 1.1 and 1.1/4) are all multiples of 1/40, so rounding to fortieths gives the exact total.
+  const { server, bufferBeyondBacklog, data, copyOnWrite } = memoryUsage(memory);
+  const total = server + bufferBeyondBacklog + data + copyOnWrite;
+  // A floating-point error could round the total up, and reject a plan that fits its limit exactly.
+  // The factors (1/8, 1.1 and 1.1/4) are all multiples of 1/40, so rounding to the nearest fortieth
+  // removes the error.
   const exactTotal = Math.round(total * 40) / 40;
   return Math.ceil(exactTotal);
 }
 
 /**
- * `maxmemory-clients`: the total for all client buffers, which also caps the size of a value or
- * reply. Up to 48 MiB comes out of the plan's server share. Large releases get a sixteenth of
- * maxmemory, out of the fragmentation allowance.
+ * The value of `maxmemory-clients`: the total for all client buffers, which also caps the size of a
+ * value or a reply. It has no term of its own in the formula at the top of this file. The `server`
+ * term covers up to 48 MiB, and the allowance for fragmentation covers a sixteenth of maxmemory.
  */
 export function clientMemory(maxmemory: number): number {
-  const share = Math.min(maxmemory / 8, 48 * MEBIBYTE);
-  return wholeMebibytes(Math.max(8 * MEBIBYTE, share, maxmemory / 16));
+  const minimum = 8 * MEBIBYTE;
+  const coveredByServer = Math.min(maxmemory / 8, 48 * MEBIBYTE);
+  const coveredByFragmentation = maxmemory / 16;
+  return roundDownToMebibytes(Math.max(minimum, coveredByServer, coveredByFragmentation));
 }
 
 /** The terms of the formula at the top of this file, in bytes. */
 export interface MemoryUsage {
   readonly server: number;
   /** The part of a replica's output buffer that exceeds the backlog. */
-  readonly beyondBacklog: number;
+  readonly bufferBeyondBacklog: number;
+  /** `maxmemory` with its fragmentation. */
   readonly data: number;
   readonly copyOnWrite: number;
 }
@@ -93,28 +99,28 @@ export function memoryUsage({ maxmemory, backlog, replicaBuffer }: MemorySetting
     server: Math.min(16 * MEBIBYTE + maxmemory / 8, 64 * MEBIBYTE),
     // The server raises a buffer limit below the backlog to the size of the backlog (networking.c,
     // checkClientOutputBufferLimits).
-    beyondBacklog: Math.max(replicaBuffer - backlog, 0),
+    bufferBeyondBacklog: Math.max(replicaBuffer - backlog, 0),
     data,
     copyOnWrite: Math.max(COPY_ON_WRITE_SHARE * data, Math.min(data, 64 * MEBIBYTE)),
   };
 }
 
 function defaultBacklog(maxmemory: number): number {
-  const tenth = Math.min(maxmemory / 10, 32 * MEBIBYTE);
+  const cappedTenth = Math.min(maxmemory / 10, 32 * MEBIBYTE);
   const twentieth = maxmemory / 20;
-  const share = wholeMebibytes(Math.max(tenth, twentieth));
+  const share = roundDownToMebibytes(Math.max(cappedTenth, twentieth));
   return Math.min(Math.max(share, SMALLEST_BACKLOG), LARGEST_BACKLOG);
 }
 
 function defaultReplicaBuffer(maxmemory: number): number {
-  const all = Math.min(maxmemory, 32 * MEBIBYTE);
-  const half = Math.min(maxmemory / 2, 256 * MEBIBYTE);
+  const cappedWhole = Math.min(maxmemory, 32 * MEBIBYTE);
+  const cappedHalf = Math.min(maxmemory / 2, 256 * MEBIBYTE);
   const quarter = maxmemory / 4;
-  return wholeMebibytes(Math.max(all, half, quarter));
+  return roundDownToMebibytes(Math.max(cappedWhole, cappedHalf, quarter));
 }
 
 /** Rounds bytes down to a multiple of 1 MiB. */
-export function wholeMebibytes(bytes: number): number {
+export function roundDownToMebibytes(bytes: number): number {
   return Math.floor(bytes / MEBIBYTE) * MEBIBYTE;
 }
 

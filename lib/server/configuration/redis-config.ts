@@ -18,7 +18,7 @@ export function loadedModules(directives: UserDirective[]): string[] {
 }
 
 /**
- * Parses `redisConfig`.
+ * Parses and validates `redisConfig`.
  *
  * @throws if the server would reject a directive, the release sets it, or it occurs twice
  */
@@ -32,7 +32,10 @@ export function parseRedisConfig(
   );
   for (const directive of directives) checkNotReserved(directive, reserved);
   checkNoDuplicateDirectives(directives);
-  const withModules = { ...server, modules: [...server.modules, ...loadedModules(directives)] };
+  const serverWithAllModules = {
+    ...server,
+    modules: [...server.modules, ...loadedModules(directives)],
+  };
   const warnings: string[] = [];
   for (const directive of directives) {
     switch (directive.name) {
@@ -43,12 +46,16 @@ export function parseRedisConfig(
         checkModule(server, directive);
         break;
       default:
-        warnings.push(...validateDirective(withModules, directive), ...validateSafety(directive));
+        warnings.push(
+          ...validateDirective(serverWithAllModules, directive),
+          ...validateSafety(directive),
+        );
     }
   }
   return { directives, warnings };
 }
 
+/** Checks a `loadmodule` directive against the files that the `modules` prop already loads. */
 function checkModule({ modules }: Server, { prop, args }: UserDirective): void {
   const [file] = args;
   const allowed = 'unique module paths';

@@ -11,7 +11,7 @@ export interface Reservation {
   readonly fix?: string;
 }
 
-/** What every topology reserves. Each one adds its own. */
+/** The directives that are reserved in every topology. Each topology reserves some more. */
 export const RESERVED_DIRECTIVES: readonly Reservation[] = [
   { names: ['port'], reason: 'Services and probes use the default port' },
   { names: ['bind', 'bind-source-addr'], reason: 'a member uses every address of its pod' },
@@ -76,7 +76,7 @@ export const RESERVED_DIRECTIVES: readonly Reservation[] = [
 ];
 
 /**
- * Checks that a directive is the user's to set.
+ * Checks that the user may set a directive.
  *
  * @throws with the reason and the prop to use instead
  */
@@ -87,7 +87,7 @@ export function checkNotReserved(
   const reservation = reservations.find(({ names }) =>
     names.some((pattern) => matchesName(pattern, name)),
   );
-  if (!reservation) return;
+  if (reservation === undefined) return;
   refuse({
     prop,
     reason: `the release sets this directive, because ${reservation.reason}`,

@@ -6,11 +6,11 @@ import type { Buffers } from './memory';
 import { loadedModules, parseRedisConfig } from './redis-config';
 import type { Reservation } from './reserved';
 import { type GivenSizes, planSizes, type Sizes } from './sizes';
-import { bufferSize, redisBytes } from './values';
-import { defaultRewrites, type Rewrites } from './volume';
+import { parseBufferSize, parseRedisSize } from './values';
+import { defaultRewriteThresholds, type RewriteThresholds } from './volume';
 
 /** The inputs to the server settings. */
-export interface ServerProps extends Server {
+export interface ServerInputs extends Server {
   /** The directives that the topology does not let users set. */
   readonly reserved: readonly Reservation[];
   readonly sizes: GivenSizes;
@@ -22,7 +22,8 @@ export interface ServerProps extends Server {
 
 /** The validated server settings, with defaults applied. */
 export interface ServerSettings extends Sizes {
-  readonly rewrites: Rewrites;
+  /** The default thresholds for an AOF rewrite. `addedDirectives` may override them. */
+  readonly rewrites: RewriteThresholds;
   readonly maxmemoryPolicy: string;
   /** Whether the append-only file is enabled. */
   readonly appendOnly: boolean;
@@ -40,30 +41,32 @@ export interface ServerSettings extends Sizes {
  *
  * @throws if the memory or the volume is too small, or the release refuses a directive
  */
-export function resolveSettings(inputs: ServerProps): ServerSettings {
+export function resolveSettings(inputs: ServerInputs): ServerSettings {
   const { directives, warnings } = parseRedisConfig(
     inputs.redisConfig ?? {},
     inputs,
     inputs.reserved,
   );
   const appendOnly = firstArgument(directives, 'appendonly') !== 'no';
-  // Snapshots are off if `save` is unset or empty.
-  const snapshots = Boolean(firstArgument(directives, 'save'));
+  const savePoints = firstArgument(directives, 'save') ?? '';
+  const snapshots = savePoints !== '';
   const sizes = planSizes(inputs.sizes, givenBuffers(directives), {
     appendOnly,
     snapshots,
-    copies: inputs.receivesFullSyncs,
-    rewrites: appendOnly ? givenRewrites(directives) : {},
+    receivesFullSyncs: inputs.receivesFullSyncs,
+    rewrites: appendOnly ? givenRewriteThresholds(directives) : {},
   });
-  checkHeartbeat(directives);
-  if (!appendOnly && !snapshots) checkSyncFiles(directives);
+
+  checkTimeoutExceedsPingPeriod(directives);
+  if (!appendOnly && !snapshots) checkSyncFilesDeleted(directives);
   const modules = [...inputs.modules, ...loadedModules(directives)];
   const hasModules = modules.length > 0 || hasBuiltInModules(inputs.engine);
-  if (appendOnly && hasModules) checkPreamble(directives);
+  if (appendOnly && hasModules) checkRdbPreambleEnabled(directives);
+
   const moduleDirectives = inputs.modules.map((file) => ({ name: 'loadmodule', text: file }));
   return {
     ...sizes,
-    rewrites: defaultRewrites(sizes.memory.maxmemory),
+    rewrites: defaultRewriteThresholds(sizes.memory.maxmemory),
     maxmemoryPolicy: inputs.maxmemoryPolicy,
     appendOnly,
     snapshots,
@@ -82,19 +85,20 @@ function firstArgument(directives: UserDirective[], name: string): string | unde
   return directives.find((directive) => directive.name === name)?.args[0].toLowerCase();
 }
 
+/** The buffer sizes that the user has set in `redisConfig`. */
 function givenBuffers(directives: UserDirective[]): Buffers {
   const backlog = directives.find(({ name }) => name === 'repl-backlog-size');
-  const replica = directives.find(
+  const replicaLimit = directives.find(
     ({ setting }) => setting === 'client-output-buffer-limit replica',
   );
   return {
-    backlog: backlog && bufferSize(backlog.prop, backlog.args[0]),
+    backlog: backlog && parseBufferSize(backlog.prop, backlog.args[0]),
     // The hard limit follows the client class: `replica 256mb 64mb 60`.
-    replicaBuffer: replica && bufferSize(replica.prop, replica.args[1]),
+    replicaBuffer: replicaLimit && parseBufferSize(replicaLimit.prop, replicaLimit.args[1]),
   };
 }
 
-function givenRewrites(directives: UserDirective[]): Partial<Rewrites> {
+function givenRewriteThresholds(directives: UserDirective[]): Partial<RewriteThresholds> {
   const percentage = firstArgument(directives, 'auto-aof-rewrite-percentage');
   const minSize = firstArgument(directives, 'auto-aof-rewrite-min-size');
   if (percentage === '0') {
@@ -107,8 +111,8 @@ function givenRewrites(directives: UserDirective[]): Partial<Rewrites> {
     });
   }
   return {
-    percentage: percentage ? Number(percentage) : undefined,
-    minSize: minSize ? Number(redisBytes(minSize)) : undefined,
+    percentage: percentage === undefined ? undefined : Number(percentage),
+    minSize: minSize === undefined ? undefined : Number(parseRedisSize(minSize)),
   };
 }
 
@@ -116,12 +120,12 @@ function givenRewrites(directives: UserDirective[]): Partial<Rewrites> {
  * An idle master sends only pings, and a replica drops a link that is silent for `repl-timeout`.
  * The defaults below are those of lib/server/scripts/redis.conf.
  */
-function checkHeartbeat(directives: UserDirective[]): void {
+function checkTimeoutExceedsPingPeriod(directives: UserDirective[]): void {
   const givenTimeout = firstArgument(directives, 'repl-timeout');
   const timeout = givenTimeout ?? '15';
   const period = firstArgument(directives, 'repl-ping-replica-period') ?? '5';
   if (Number(timeout) > Number(period)) return;
-  const givenDirective = givenTimeout ? 'repl-timeout' : 'repl-ping-replica-period';
+  const givenDirective = givenTimeout === undefined ? 'repl-ping-replica-period' : 'repl-timeout';
   refuse({
     prop: `redisConfig['${givenDirective}']`,
     reason: 'replicas would keep disconnecting from an idle master',
@@ -131,8 +135,8 @@ function checkHeartbeat(directives: UserDirective[]): void {
   });
 }
 
-/** Without persistence, nothing updates the file that a full sync leaves on the volume. */
-function checkSyncFiles(directives: UserDirective[]): void {
+/** A full sync leaves a file on the volume. Without persistence, it would never be updated. */
+function checkSyncFilesDeleted(directives: UserDirective[]): void {
   if (firstArgument(directives, 'rdb-del-sync-files') !== 'no') return;
   refuse({
     prop: "redisConfig['rdb-del-sync-files']",
@@ -149,7 +153,7 @@ function checkSyncFiles(directives: UserDirective[]): void {
  * what modules keep outside of keys, such as index definitions, and the vector sets that are built
  * into Redis 8. Without the preamble, a single vector set crashes every rewrite.
  */
-function checkPreamble(directives: UserDirective[]): void {
+function checkRdbPreambleEnabled(directives: UserDirective[]): void {
   if (firstArgument(directives, 'aof-use-rdb-preamble') !== 'no') return;
   refuse({
     prop: "redisConfig['aof-use-rdb-preamble']",

@@ -1,3 +1,6 @@
+// The memory limit, `maxmemory` and the volume size depend on each other. This file derives those
+// that the user has not set from the others.
+
 import type { Size } from 'cdk8s';
 import { formatBytes, formatExactBytes, MEBIBYTE, refuse } from '../../core';
 import {
@@ -9,7 +12,7 @@ import {
   smallestMaxmemory,
 } from './memory';
 import { findLargestSize, planForLimit } from './memory-limit';
-import { type DataFiles, volumeContent, volumeNeeded } from './volume';
+import { type DataFiles, describeDataFiles, volumeNeeded } from './volume';
 
 const GIBIBYTE = 1024 * MEBIBYTE;
 const DEFAULTS = { memoryLimit: GIBIBYTE, volume: 8 * GIBIBYTE };
@@ -43,9 +46,12 @@ export interface Sizes {
 }
 
 /**
- * Derives the unset sizes from the others. The limit grows with `maxmemory`, the buffers and the
- * request. `maxmemory` follows the limit, or else shrinks to fit the volume. The default volume
- * grows with `maxmemory`.
+ * Derives each size that the user has not set:
+ *
+ * - The memory limit grows from its default to cover `maxmemory`, the buffers and the request.
+ * - `maxmemory` is the largest that fits the memory limit. If the user has sized only the volume,
+ *   it also shrinks to fit that.
+ * - The volume grows from its default to hold the data files.
  *
  * @throws if the sizes that the user has set do not fit together
  */
@@ -76,27 +82,30 @@ function chooseMemoryPlan(
   if (maxmemory !== undefined) {
     return planForLimit({ ...buffers, limit: Number.POSITIVE_INFINITY, maxmemory });
   }
-  // Like a limit, a request above the default is an explicit ask for memory, so don't silently
-  // shrink maxmemory to fit the volume.
+  // A user who requests more than the default limit wants that memory used, so maxmemory does not
+  // shrink to fit the volume.
   if (memoryRequest > defaultLimit) return planForSoftLimit(memoryRequest, buffers);
 
   const plan = planForSoftLimit(defaultLimit, buffers);
   if (volume === undefined || fitsVolume(plan.maxmemory, volume, files)) return plan;
-  // If nothing fits, the refusal that follows asks for a volume that holds the smallest plan.
-  const shrunk = largestMaxmemoryFor(volume, buffers, files) ?? smallestMaxmemory(buffers);
-  return memoryPlan(buffers, shrunk);
+  // If no maxmemory fits the volume, return the smallest plan. planSizes() then refuses the volume,
+  // and names the size that this plan needs.
+  const reducedMaxmemory =
+    largestMaxmemoryFor(volume, buffers, files) ?? smallestMaxmemory(buffers);
+  return memoryPlan(buffers, reducedMaxmemory);
 }
 
 /**
- * The plan for a limit that the user has not set. If the user's buffers are larger than the default
- * ones, the plan exceeds the limit rather than leave less room for data.
+ * Plans the memory for a soft limit: one that the user has not set, and that may therefore be
+ * raised. If the user has enlarged the buffers, the plan exceeds the soft limit, so that the data
+ * gets as much room as with the default buffers.
  */
 function planForSoftLimit(limit: number, buffers: Buffers): MemorySettings {
-  const withDefaultBuffers = planForLimit({ limit });
-  const roomForData = withDefaultBuffers.maxmemory - withDefaultBuffers.backlog;
-  const backlog = roundUp(buffers.backlog ?? withDefaultBuffers.backlog, MEBIBYTE);
-  const withSameRoom = memoryPlan(buffers, roomForData + backlog);
-  if (memoryNeeded(withSameRoom) > limit) return withSameRoom;
+  const defaultPlan = planForLimit({ limit });
+  const roomForData = defaultPlan.maxmemory - defaultPlan.backlog;
+  const backlog = roundUp(buffers.backlog ?? defaultPlan.backlog, MEBIBYTE);
+  const planWithSameRoom = memoryPlan(buffers, roomForData + backlog);
+  if (memoryNeeded(planWithSameRoom) > limit) return planWithSameRoom;
   return planForLimit({ ...buffers, limit });
 }
 
@@ -108,8 +117,8 @@ function deriveMemoryLimit(given: GivenSizes, plan: MemorySettings, defaultLimit
 }
 
 /**
- * Doubles the default size until the data files fit. A claim template is immutable, and with such
- * large steps most changes of the memory settings leave it as it is.
+ * Doubles the default size until the data files fit. The size cannot change after installation.
+ * With such large steps, most changes to the memory settings result in the same size.
  */
 function deriveVolumeSize(plan: MemorySettings, files: DataFiles, defaultSize: number): number {
   const needed = volumeNeeded(plan.maxmemory, files);
@@ -126,7 +135,7 @@ function fitsVolume(maxmemory: number, volume: GivenVolume, files: DataFiles): b
   return volumeNeeded(maxmemory, files) <= volume.size;
 }
 
-/** Undefined if the volume is too small for any maxmemory. */
+/** The largest maxmemory whose data files fit a volume; undefined if there is none. */
 function largestMaxmemoryFor(
   volume: GivenVolume,
   buffers: Buffers,
@@ -146,12 +155,13 @@ function refuseVolume(
   const needed = volumeNeeded(maxmemory, files);
   const suggestedSize = needed > GIBIBYTE ? roundUp(needed, GIBIBYTE) : needed;
   const fixes = [`raise the size to ${formatBytes(suggestedSize)}`];
-  const fitting = largestMaxmemoryFor(volume, buffers, files);
-  if (fitting !== undefined) fixes.push(`set maxmemory to at most ${fitting / MEBIBYTE}Mi`);
+  const largestMaxmemory = largestMaxmemoryFor(volume, buffers, files);
+  if (largestMaxmemory !== undefined)
+    fixes.push(`set maxmemory to at most ${largestMaxmemory / MEBIBYTE}Mi`);
   return refuse({
     prop: volume.prop,
     reason:
-      `the volume is too small for ${volumeContent(files)}, and a full ` +
+      `the volume is too small for ${describeDataFiles(files)}, and a full ` +
       'volume makes a member fail',
     got: formatExactBytes(volume.size),
     allowed: `at least ${formatBytes(needed)}, for a maxmemory of ${formatBytes(maxmemory)}`,

@@ -3,7 +3,7 @@
 import { refuse } from '../../core';
 import { closestLines, type Server, unverifiedWarning, validateName } from '../engine';
 import { splitArguments, type UserDirective } from './directives';
-import { redisBytes } from './values';
+import { parseRedisSize } from './values';
 
 /** The arguments that a directive accepts. */
 export interface ValueType {
@@ -12,9 +12,10 @@ export interface ValueType {
   readonly accepts: (args: string[]) => boolean;
 }
 
-const UNITS = 'in bytes or with a unit (k, kb, m, mb, g, gb)';
+const UNITS_HINT = 'in bytes or with a unit (k, kb, m, mb, g, gb)';
+/** The largest 64-bit integer, which is the server's maximum for a value without a real one. */
 const NO_MAXIMUM = 2n ** 63n - 1n;
-const LARGEST_INT = 2n ** 31n - 1n;
+const MAX_INT32 = 2n ** 31n - 1n;
 
 /** The type of a directive that takes exactly one argument. */
 function oneArgument(allowed: string, accepts: (arg: string) => boolean): ValueType {
@@ -32,13 +33,13 @@ function unquoteList(args: string[]): string[] {
   return splitArguments(args[0]) ?? args;
 }
 
-export function integerType(minimum: bigint, maximum = LARGEST_INT): ValueType {
+export function integerType(minimum: bigint, maximum = MAX_INT32): ValueType {
   const allowed = `a whole number ${describeRange(minimum, maximum)}, without a unit`;
   return oneArgument(allowed, (arg) => isInteger(arg, minimum, maximum));
 }
 
 function sizeType(minimum: bigint, maximum: bigint): ValueType {
-  const allowed = `a size ${describeRange(minimum, maximum)}, ${UNITS}`;
+  const allowed = `a size ${describeRange(minimum, maximum)}, ${UNITS_HINT}`;
   return oneArgument(allowed, (arg) => isSize(arg, minimum, maximum));
 }
 
@@ -52,7 +53,7 @@ function flagsType(flags: string): ValueType {
 }
 
 const SIZE_OR_PERCENT_TYPE = oneArgument(
-  `a size ${UNITS}, or a percentage up to 100%`,
+  `a size ${UNITS_HINT}, or a percentage up to 100%`,
   (arg) => isSize(arg) || isPercentage(arg),
 );
 
@@ -67,11 +68,11 @@ function describeRange(minimum: bigint, maximum: bigint): string {
 
 /** `0`, `15` or `-15`, but not `015` or `+15`. */
 const INTEGER = /^(0|-?[1-9]\d*)$/;
-/** `99` or `99.9` */
+/** A number such as `99` or `99.9`. */
 const DECIMAL = /^\d+(\.\d+)?$/;
 /** `C`, `C.UTF-8`, `C.utf8`, `POSIX` or the empty string. */
 const LOCALE = /^(C|C\.utf-?8|C\.UTF-?8|POSIX|)$/;
-/** `{title}` */
+/** A variable in `proc-title-template`, such as `{title}`. */
 const TITLE_VARIABLE = /\{(title|listen-addr|server-mode|port|tls-port|unixsocket|config-file)\}/g;
 const CLIENT_CLASSES = ['normal', 'replica', 'slave', 'pubsub'];
 
@@ -82,7 +83,7 @@ function isInteger(text: string, minimum: bigint, maximum: bigint): boolean {
 }
 
 function isSize(text: string, minimum = 0n, maximum = NO_MAXIMUM): boolean {
-  const bytes = redisBytes(text);
+  const bytes = parseRedisSize(text);
   return bytes !== undefined && bytes >= minimum && bytes <= maximum;
 }
 
@@ -94,11 +95,12 @@ function isPercentile(text: string): boolean {
   return DECIMAL.test(text) && Number(text) <= 100;
 }
 
+/** Whether the arguments are pairs of seconds and changes: `3600 1 300 100`. */
 function areSavePoints(args: string[]): boolean {
   if (args.length % 2 !== 0) return false;
   for (let index = 0; index < args.length; index += 2) {
     const [seconds, changes] = args.slice(index, index + 2);
-    if (!isInteger(seconds, 1n, LARGEST_INT) || !isInteger(changes, 0n, LARGEST_INT)) return false;
+    if (!isInteger(seconds, 1n, MAX_INT32) || !isInteger(changes, 0n, MAX_INT32)) return false;
   }
   return true;
 }
@@ -110,7 +112,7 @@ function isOutputBufferLimit(args: string[]): boolean {
     CLIENT_CLASSES.includes(clientClass.toLowerCase()) &&
     isSize(hardLimit) &&
     isSize(softLimit) &&
-    isInteger(seconds, 0n, LARGEST_INT)
+    isInteger(seconds, 0n, MAX_INT32)
   );
 }
 
@@ -119,7 +121,7 @@ function isTitleTemplate(text: string): boolean {
   return text.trim() !== '' && !hasUnknownVariable;
 }
 
-/** Directives with a syntax of their own, which the recorded types don't cover. */
+/** The types of directives with a syntax of their own, which is more than a number or a word. */
 const SPECIAL_TYPES = new Map<string, ValueType>(
   Object.entries({
     save: argumentList(
@@ -189,14 +191,16 @@ export function validateDirective(server: Server, directive: UserDirective): str
     name,
     listKnown: (line) => line.directives.keys(),
   });
-  // An engine between two recorded release lines has two types, which may disagree.
+  // Types were not recorded for every release line. An engine between two recorded lines is checked
+  // against both, and they may disagree.
   const { lines } = closestLines(server.engine);
   const types = lines
     .map((line) => line.directives.get(name))
     .filter((recorded) => recorded !== undefined)
     .map((recorded) => parseType(name, recorded));
-  if (types.every((type) => type.accepts(args))) return warnings;
-  if (!types.some((type) => type.accepts(args))) refuseValue(server, directive, types[0]);
+  const acceptingTypes = types.filter((type) => type.accepts(args));
+  if (acceptingTypes.length === types.length) return warnings;
+  if (acceptingTypes.length === 0) refuseValue(server, directive, types[0]);
   return [...warnings, unverifiedWarning(server, prop, 'this value')];
 }
 

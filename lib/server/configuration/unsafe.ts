@@ -1,48 +1,50 @@
+// Values of directives that the server accepts, but that are dangerous in a release.
+
 import { refuse } from '../../core';
 import type { UserDirective } from './directives';
 
-/** A value that the server accepts, and that would break the release or undo a protection. */
-interface UnsafeValue {
-  readonly matches: (value: string) => boolean;
+/** Refuses the values of one directive that would break the release or undo a protection. */
+interface SafetyRule {
+  readonly isUnsafe: (value: string) => boolean;
   readonly reason: string;
   readonly allowed: string;
   readonly fix?: string;
 }
 
-const UNSAFE_VALUES = new Map<string, UnsafeValue>(
-  Object.entries<UnsafeValue>({
+const SAFETY_RULES = new Map<string, SafetyRule>(
+  Object.entries<SafetyRule>({
     'acl-pubsub-default': {
-      matches: (value) => value === 'allchannels',
+      isUnsafe: (value) => value === 'allchannels',
       reason: 'every user could publish on every channel, including those of the release itself',
       allowed: 'resetchannels',
       fix: "leave it out, and set channels: ['*'] on the users that need it",
     },
     'aof-disable-auto-gc': {
-      matches: (value) => value === 'yes',
+      isUnsafe: (value) => value === 'yes',
       reason: 'old append-only files would never be deleted, and would fill the volume',
       allowed: 'no',
     },
     'aof-load-corrupt-tail-max-size': {
-      matches: (value) => !isZero(value),
+      isUnsafe: (value) => !isZero(value),
       reason:
         'a master with a corrupted file would start without its last writes, and overwrite the ' +
         'intact copies on its replicas',
       allowed: '0',
     },
     'replica-ignore-maxmemory': {
-      matches: (value) => value === 'no',
+      isUnsafe: (value) => value === 'no',
       reason:
         'a full replica would drop writes and still count as in sync, so a failover would lose ' +
         'them',
       allowed: 'yes',
     },
     'import-mode': {
-      matches: (value) => value === 'yes',
+      isUnsafe: (value) => value === 'yes',
       reason: 'a server in import mode cannot become a replica, so a failover would not finish',
       allowed: 'no',
     },
     maxclients: {
-      matches: (value) => Number(value) < 32,
+      isUnsafe: (value) => Number(value) < 32,
       reason: 'the members and the probes need connections too',
       allowed: 'at least 32',
     },
@@ -59,7 +61,7 @@ const RISKY_FEATURES = new Map([
 ]);
 
 /**
- * Checks a well-typed directive for unsafe values.
+ * Checks that a directive's value is safe. The value must already be known to have the right type.
  *
  * @returns a warning if it disables a safeguard
  * @throws if the value would break the release or widen the rights of its users
@@ -71,9 +73,9 @@ export function validateSafety({ prop, name, args }: UserDirective): string[] {
   if (name === 'maxmemory-clients' && isZero(value)) {
     return [`${prop}: without this limit, clients can get the container OOM-killed`];
   }
-  const unsafe = UNSAFE_VALUES.get(name);
-  if (unsafe === undefined || !unsafe.matches(value)) return [];
-  const { reason, allowed, fix = 'leave it out' } = unsafe;
+  const rule = SAFETY_RULES.get(name);
+  if (rule === undefined || !rule.isUnsafe(value)) return [];
+  const { reason, allowed, fix = 'leave it out' } = rule;
   return refuse({ prop, reason, got: args[0], allowed, fix });
 }
 

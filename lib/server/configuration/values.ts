@@ -17,7 +17,7 @@ const SIZE = /^(\d+)(b|[kmg]b?)?$/;
  * Parses a size in redis.conf syntax, where `1mb` is 1024 x 1024 bytes and `1m` is 1000 x 1000.
  * Returns undefined if the text is not a size.
  */
-export function redisBytes(text: string): bigint | undefined {
+export function parseRedisSize(text: string): bigint | undefined {
   const match = SIZE.exec(text.toLowerCase());
   if (match === null) return undefined;
   const [, digits, unit = 'b'] = match;
@@ -29,8 +29,8 @@ export function redisBytes(text: string): bigint | undefined {
  *
  * @throws if the size is 0 (unlimited) or too large
  */
-export function bufferSize(prop: string, text: string): number {
-  const bytes = Number(redisBytes(text));
+export function parseBufferSize(prop: string, text: string): number {
+  const bytes = Number(parseRedisSize(text));
   if (bytes > 0 && Number.isSafeInteger(bytes)) return bytes;
   return refuse({
     prop,

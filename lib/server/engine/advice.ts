@@ -1,6 +1,8 @@
+// Which engine version to use: the default, and the upgrade to suggest for an outdated one.
+
 import { IMAGES } from '../../core';
 import { Engine } from './engine';
-import { newestLine, securePatchLevel, secureVersion } from './versions';
+import { formatLine, newestLine, securePatchLevel, secureVersion } from './versions';
 
 /** The default engine: the Redis line with extended support. */
 export function defaultEngine(): Engine {
@@ -9,8 +11,9 @@ export function defaultEngine(): Engine {
 
 /** The synth warning for an unknown, end-of-life or unpatched version. */
 export function engineWarning(engine: Engine): string | undefined {
-  const { family, version, _newestKnown: newestKnown } = engine;
-  if (newestKnown !== undefined) {
+  const { family, version } = engine;
+  if (engine._isNewerThanKnown) {
+    const newestKnown = formatLine(newestLine(family));
     return (
       `${family} ${version} is newer than ${family} ${newestKnown}, the newest version that ` +
       'this library knows; check that it exists'
@@ -23,7 +26,11 @@ export function engineWarning(engine: Engine): string | undefined {
   return `${family} ${version} ${problems.join(', and ')}; upgrade to ${suggestUpgrade(engine)}`;
 }
 
-/** The code for a supported, patched engine that can read this engine's data. */
+/**
+ * Suggests a supported, patched engine that can read the given engine's data.
+ *
+ * @returns what the user should write, such as `Engine.redis('8.2.11')`
+ */
 export function suggestUpgrade(engine: Engine): string {
   return `Engine.${engine.family}('${upgradeVersion(engine)}')`;
 }
@@ -31,29 +38,34 @@ export function suggestUpgrade(engine: Engine): string {
 function upgradeVersion(engine: Engine): string {
   const { family } = engine;
   const defaultVersion = IMAGES[family].tag;
-  const familyDefault = Engine[family](defaultVersion);
+  const familyDefault =
+    family === 'redis' ? Engine.redis(defaultVersion) : Engine.valkey(defaultVersion);
 
-  // Stay on a line that is still supported. On the default line, the default version is the newest.
-  const patch = missingSecurityPatch(engine);
+  // Prefer a patch release of the same line, as long as that line is supported. The default line
+  // needs no such lookup, because the default version is its newest patch release.
+  const patchedVersion = missingSecurityPatch(engine);
   const isOnDefaultLine = engine._line === familyDefault._line;
-  if (patch !== undefined && !isEndOfLife(engine) && !isOnDefaultLine) return patch;
+  if (patchedVersion !== undefined && !isEndOfLife(engine) && !isOnDefaultLine) {
+    return patchedVersion;
+  }
 
   if (familyDefault.canRead(engine)) return defaultVersion;
   return secureVersion(newestLine(family));
 }
 
 function isEndOfLife(engine: Engine): boolean {
-  const support = engine._line?.support;
-  if (support === undefined) return false;
-  if (support === 'ended') return true;
-  const today = new Date().toISOString().slice(0, 10);
-  return support < today;
+  const supportEnd = engine._line?.support;
+  if (supportEnd === undefined) return false;
+  if (supportEnd === 'ended') return true;
+  // Dates in the form 2026-11-25 can be compared as strings.
+  const [today] = new Date().toISOString().split('T');
+  return supportEnd < today;
 }
 
 function describeEndOfLife(engine: Engine): string {
-  const support = engine._line?.support;
-  if (support === 'ended') return 'reached end of life and gets no security fixes';
-  return `reached end of life on ${support} and gets no security fixes`;
+  const supportEnd = engine._line?.support;
+  if (supportEnd === 'ended') return 'reached end of life and gets no security fixes';
+  return `reached end of life on ${supportEnd} and gets no security fixes`;
 }
 
 function isVulnerable(engine: Engine): boolean {

@@ -1,10 +1,10 @@
-// The directives and commands that each release line supports, such as Redis 8.2. They were
-// recorded from real servers ("probed"), but not for every line, so an engine is checked against
-// the probed lines closest to it.
+// The directives and commands that each release line, such as Redis 8.2, supports. They were
+// recorded from real servers, but not for every line, so an engine is checked against the recorded
+// lines closest to it.
 
 import { SERVERS } from '../../../data/servers';
 import type { Engine } from './engine';
-import { isOlder, parseVersion, type Version } from './versions';
+import { compareLines, parseVersion, type Version } from './versions';
 
 /** What a real server of one release line accepts. */
 export interface Capabilities {
@@ -19,37 +19,44 @@ export interface Capabilities {
   readonly dangerous: ReadonlyMap<string, string>;
 }
 
-/** The probed release lines closest to an engine. */
+/** The recorded release lines closest to an engine. */
 export interface ClosestLines {
-  /** The engine's own line, or else its neighbors, or else the newest line. */
+  /**
+   * The engine's own line if it was recorded. Otherwise, the recorded lines just before and just
+   * after it, as far as they exist. The older one comes first.
+   */
   readonly lines: Capabilities[];
-  /** Whether the engine is newer than all probed lines, and so may have names that they lack. */
-  readonly newer: boolean;
+  /** Whether the engine is newer than all recorded lines, and so may have names that they lack. */
+  readonly isNewerThanRecorded: boolean;
 }
 
-/** Names such as `redis-8.2`. */
-const PROBED_LINES = [...new Set(SERVERS.flatMap(({ lines }) => splitWords(lines)))];
+/** The names of all recorded lines, such as `redis-8.2`. */
+const RECORDED_LINES = [...new Set(SERVERS.flatMap(({ lines }) => splitWords(lines)))];
 
 /** Valkey 7.2 was forked from this line and has the same directives and commands. */
 const FORKED_LINE = 'redis-7.2';
 
-/** The probed lines against which an engine's directives and commands are checked. */
+/** The recorded lines against which an engine's directives and commands are checked. */
 export function closestLines(engine: Engine): ClosestLines {
   const version = parseVersion(engine.version);
-  const history = probedHistory(engine.family);
-  const atOrBefore = history.filter((line) => !isOlder(version, versionOf(line))).at(-1);
-  const atOrAfter = history.find((line) => !isOlder(versionOf(line), version));
+  const recorded = recordedLinesOf(engine.family);
+  const atOrBefore = recorded.filter((line) => compareLines(versionOf(line), version) <= 0).at(-1);
+  const atOrAfter = recorded.find((line) => compareLines(versionOf(line), version) >= 0);
 
+  // If the engine's own line was recorded, both are that line.
   const closest = new Set<string>();
   if (atOrBefore !== undefined) closest.add(atOrBefore);
   if (atOrAfter !== undefined) closest.add(atOrAfter);
-  return { lines: [...closest].map(cachedCapabilities), newer: atOrAfter === undefined };
+  return {
+    lines: [...closest].map(cachedCapabilities),
+    isNewerThanRecorded: atOrAfter === undefined,
+  };
 }
 
-/** The probed lines of a family, from the oldest to the newest. */
-function probedHistory(family: string): string[] {
-  const lines = PROBED_LINES.filter((line) => line.startsWith(family) || line === FORKED_LINE);
-  return lines.sort((a, b) => (isOlder(versionOf(a), versionOf(b)) ? -1 : 1));
+/** The recorded lines of a family, from the oldest to the newest. */
+function recordedLinesOf(family: string): string[] {
+  const lines = RECORDED_LINES.filter((line) => line.startsWith(family) || line === FORKED_LINE);
+  return lines.sort((a, b) => compareLines(versionOf(a), versionOf(b)));
 }
 
 function versionOf(line: string): Version {
@@ -65,15 +72,18 @@ function cachedCapabilities(line: string): Capabilities {
   return capabilities;
 }
 
-/** Each row of the table holds what several lines have in common, so a line has many rows. */
+/**
+ * Collects the capabilities of a line. To avoid repetition, each entry of `SERVERS` holds what
+ * several lines have in common, so this merges all entries that list the line.
+ */
 function readCapabilities(line: string): Capabilities {
-  const rows = SERVERS.filter(({ lines }) => splitWords(lines).includes(line));
+  const entries = SERVERS.filter(({ lines }) => splitWords(lines).includes(line));
   return {
-    directives: new Map(rows.flatMap((row) => Object.entries(row.directives ?? {}))),
-    commands: new Set(rows.flatMap((row) => splitWords(row.commands))),
-    moduleCommands: new Set(rows.flatMap((row) => splitWords(row.moduleCommands))),
-    categories: new Set(rows.flatMap((row) => splitWords(row.categories))),
-    dangerous: new Map(rows.flatMap((row) => Object.entries(row.dangerous ?? {}))),
+    directives: new Map(entries.flatMap((entry) => Object.entries(entry.directives ?? {}))),
+    commands: new Set(entries.flatMap((entry) => splitWords(entry.commands))),
+    moduleCommands: new Set(entries.flatMap((entry) => splitWords(entry.moduleCommands))),
+    categories: new Set(entries.flatMap((entry) => splitWords(entry.categories))),
+    dangerous: new Map(entries.flatMap((entry) => Object.entries(entry.dangerous ?? {}))),
   };
 }
 

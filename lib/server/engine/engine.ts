@@ -2,12 +2,16 @@ import { checkType, refuse } from '../../core';
 import { officialImage, SUGGESTED_ENGINES } from './official-image';
 import {
   canReadFormat,
+  compareLines,
   type EngineFeature,
   type EngineLine,
   familyLines,
+  findLine,
+  formatLine,
+  isNewer,
   isOlder,
   type KnownVulnerability,
-  NEWEST_OF_REDIS_IN_VALKEY,
+  NEWEST_REDIS_FORMAT_VALKEY_READS,
   newestLine,
   parseVersion,
   VERSIONED_DIRECTIVES,
@@ -114,7 +118,7 @@ export class Engine {
   /** The name of the command-line client in the image. */
   public readonly cli: string;
 
-  private readonly parsed: Version;
+  private readonly parsedVersion: Version;
 
   private constructor(props: EngineProps) {
     checkType('EngineProps', 'engine', props);
@@ -123,7 +127,7 @@ export class Engine {
     this.version = props.version;
     this.server = `${props.family}-server`;
     this.cli = `${props.family}-cli`;
-    this.parsed = parseVersion(props.version);
+    this.parsedVersion = parseVersion(props.version);
     checkNotTooOld(props.family, props.version);
   }
 
@@ -143,14 +147,14 @@ export class Engine {
   public _supportsDirective(directive: string): boolean {
     const feature = VERSIONED_DIRECTIVES[directive];
     const isInAllVersions = feature === undefined;
-    return isInAllVersions || this.has(feature);
+    return isInAllVersions || this.hasFeature(feature);
   }
 
   /** The RDB format that the server writes, as a file header such as `REDIS0011`. */
   private get writtenFormat(): string {
-    const isKnown = this._newestKnown === undefined;
-    if (isKnown) return this.closestLine.writes;
-    // Assume the highest possible format: this server reads all others, and no known one reads it.
+    if (!this._isNewerThanKnown) return this.lineAtOrBefore.format;
+    // Assume the highest possible format number. This server then reads all data of its family,
+    // and no known server reads this server's data.
     return this.family === 'redis' ? 'REDIS9999' : 'VALKEY999';
   }
 
@@ -158,7 +162,8 @@ export class Engine {
   private get readableFormats(): string[] {
     const written = this.writtenFormat;
     if (written.startsWith('REDIS')) return [written];
-    return [NEWEST_OF_REDIS_IN_VALKEY, written];
+    // A Valkey version with a format of its own still reads the older Redis formats.
+    return [NEWEST_REDIS_FORMAT_VALKEY_READS, written];
   }
 
   /**
@@ -168,17 +173,17 @@ export class Engine {
    * @internal
    */
   public get _knownVulnerability(): KnownVulnerability | undefined {
-    if (this._newestKnown !== undefined || this.hasVulnerabilityFix) return undefined;
-    const fixed = familyLines(this.family)
+    if (this._isNewerThanKnown || this.hasVulnerabilityFix) return undefined;
+    const fixedVersions = familyLines(this.family)
       .filter((line) => line.fixedIn !== undefined)
-      .map((line) => `${line.major}.${line.minor}.${line.fixedIn}`);
-    return { ...VULNERABILITIES[this.family], fixed };
+      .map((line) => `${formatLine(line)}.${line.fixedIn}`);
+    return { ...VULNERABILITIES[this.family], fixedVersions };
   }
 
   private get hasVulnerabilityFix(): boolean {
     const fixedIn = this._line?.fixedIn;
     if (fixedIn === undefined) return false;
-    const { patch } = this.parsed;
+    const { patch } = this.parsedVersion;
     return patch === undefined || patch >= fixedIn;
   }
 
@@ -188,8 +193,7 @@ export class Engine {
    * @internal
    */
   public get _line(): EngineLine | undefined {
-    const { major, minor } = this.parsed;
-    return familyLines(this.family).find((line) => line.major === major && line.minor === minor);
+    return findLine(this.family, this.parsedVersion);
   }
 
   /**
@@ -198,7 +202,7 @@ export class Engine {
    * @internal
    */
   public get _patch(): number | undefined {
-    return this.parsed.patch;
+    return this.parsedVersion.patch;
   }
 
   /**
@@ -207,7 +211,7 @@ export class Engine {
    * @internal
    */
   public get _hasModules(): boolean {
-    return this.has({ family: 'redis', from: { major: 8, minor: 0 } });
+    return this.hasFeature({ family: 'redis', from: { major: 8, minor: 0 } });
   }
 
   /**
@@ -217,30 +221,30 @@ export class Engine {
    */
   public get _migratesSlotsAtomically(): boolean {
     return (
-      this.has({ family: 'redis', from: { major: 8, minor: 4 } }) ||
-      this.has({ family: 'valkey', from: { major: 9, minor: 0 } })
+      this.hasFeature({ family: 'redis', from: { major: 8, minor: 4 } }) ||
+      this.hasFeature({ family: 'valkey', from: { major: 9, minor: 0 } })
     );
   }
 
   /**
-   * The newest version that this library knows, if this version is newer.
+   * Whether this version is newer than every line of its family that this library knows.
    *
    * @internal
    */
-  public get _newestKnown(): string | undefined {
-    const newest = newestLine(this.family);
-    return isOlder(newest, this.parsed) ? `${newest.major}.${newest.minor}` : undefined;
+  public get _isNewerThanKnown(): boolean {
+    return isNewer(this.parsedVersion, newestLine(this.family));
   }
 
-  private has({ family, from, before }: EngineFeature): boolean {
-    if (family !== this.family || isOlder(this.parsed, from)) return false;
-    return before === undefined || isOlder(this.parsed, before);
+  private hasFeature({ family, from, before }: EngineFeature): boolean {
+    if (family !== this.family || isOlder(this.parsedVersion, from)) return false;
+    return before === undefined || isOlder(this.parsedVersion, before);
   }
 
   /** The newest known line that is not newer than this version. */
-  private get closestLine(): EngineLine {
-    const lines = familyLines(this.family).filter((line) => !isOlder(this.parsed, line));
-    return lines[lines.length - 1];
+  private get lineAtOrBefore(): EngineLine {
+    const lines = familyLines(this.family);
+    const candidates = lines.filter((line) => compareLines(line, this.parsedVersion) <= 0);
+    return candidates[candidates.length - 1];
   }
 }
 
@@ -252,7 +256,7 @@ function checkNotTooOld(family: string, version: string): void {
     reason: `${family} ${version} is too old: it cannot wait for its replicas when it stops`,
     got: version,
     allowed:
-      `${family} ${oldest.major}.${oldest.minor} or newer, as major.minor with an optional ` +
+      `${family} ${formatLine(oldest)} or newer, as major.minor with an optional ` +
       'patch level and suffix',
     fix: `use ${SUGGESTED_ENGINES[family]}`,
   });

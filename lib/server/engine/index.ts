@@ -2,5 +2,5 @@ export { defaultEngine, engineWarning, suggestUpgrade } from './advice';
 export { closestLines } from './capabilities';
 export { Engine, EngineFamily, type EngineProps } from './engine';
 export { type Server, unverifiedWarning, validateName } from './known-names';
-export { isFileOf, moduleFiles, RedisModule } from './modules';
+export { isModuleFile, moduleFiles, RedisModule } from './modules';
 export { newestVersion } from './newest-version';

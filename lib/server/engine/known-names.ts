@@ -1,7 +1,10 @@
+// A server does not start if its config file names a directive, a command or an ACL category that
+// it does not know. This file catches such names at synth.
+
 import { closestMatch, refuse } from '../../core';
 import { type Capabilities, closestLines } from './capabilities';
 import type { Engine } from './engine';
-import { mayDefine } from './modules';
+import { modulesMayDefine } from './modules';
 
 /** The server that reads a config file. */
 export interface Server {
@@ -12,6 +15,7 @@ export interface Server {
 
 /** A name that the server must know in order to start. */
 export interface RequiredName {
+  /** The prop in which the user wrote the name. */
   readonly prop: string;
   readonly kind: 'directive' | 'command' | 'ACL category';
   readonly name: string;
@@ -27,21 +31,22 @@ export interface RequiredName {
  */
 export function validateName(server: Server, required: RequiredName): string[] {
   const { prop, kind, name, listKnown } = required;
-  const { lines, newer } = closestLines(server.engine);
+  const { lines, isNewerThanRecorded } = closestLines(server.engine);
   const namesByLine = lines.map((line) => [...listKnown(line)]);
-  if (namesByLine.every((names) => names.includes(name))) return [];
+  const isKnownToAllLines = namesByLine.every((names) => names.includes(name));
+  if (isKnownToAllLines) return [];
 
   const knownNames = namesByLine.flat();
   const isKnownToSomeLine = knownNames.includes(name);
-  // A module's names contain a dot, and can resemble built-in ones without being a typo: `ft.info`.
+  // A name from a module contains a dot. Don't take `ft.info` for a misspelling of `info`.
   const isModuleName = name.includes('.');
   if (!isKnownToSomeLine && !isModuleName) {
     const intended = closestMatch(name, knownNames);
     if (intended !== undefined) refuseUnknown(server, required, `write ${intended}`);
   }
 
-  if (mayDefine(server.modules, name)) return [];
-  const mayBeNewBuiltIn = newer && !isModuleName;
+  if (modulesMayDefine(server.modules, name)) return [];
+  const mayBeNewBuiltIn = isNewerThanRecorded && !isModuleName;
   if (isKnownToSomeLine || mayBeNewBuiltIn) {
     return [unverifiedWarning(server, prop, `the ${kind} ${name}`)];
   }
@@ -59,9 +64,9 @@ function refuseUnknown({ engine }: Server, { prop, kind, name }: RequiredName, f
 }
 
 /** The warning about a name or a value that the engine may or may not accept. */
-export function unverifiedWarning({ engine }: Server, prop: string, what: string): string {
+export function unverifiedWarning({ engine }: Server, prop: string, subject: string): string {
   return (
-    `${prop}: cannot verify that ${engine.family} ${engine.version} supports ${what}; if it ` +
+    `${prop}: cannot verify that ${engine.family} ${engine.version} supports ${subject}; if it ` +
     'does not, the pods will not start'
   );
 }

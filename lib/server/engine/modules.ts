@@ -47,16 +47,16 @@ export const MODULE_PREFIXES: { readonly [module in RedisModule]: RegExp } = {
 };
 
 /** Whether one of these module files may define a directive, a command or an ACL category. */
-export function mayDefine(files: readonly string[], name: string): boolean {
+export function modulesMayDefine(files: readonly string[], name: string): boolean {
   return files.some((file) => {
-    const official = Object.values(RedisModule).find((module) => isFileOf(module, file));
+    const officialModule = Object.values(RedisModule).find((module) => isModuleFile(module, file));
     // Nothing is known about a third-party module, so it may define any name.
-    if (official === undefined) return true;
-    return MODULE_PREFIXES[official].test(name);
+    if (officialModule === undefined) return true;
+    return MODULE_PREFIXES[officialModule].test(name);
   });
 }
 
 /** Whether a path names an official module's file. */
-export function isFileOf(module: RedisModule, file: string): boolean {
+export function isModuleFile(module: RedisModule, file: string): boolean {
   return file.endsWith(`/${module}.so`);
 }

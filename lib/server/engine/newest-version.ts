@@ -1,11 +1,11 @@
 import { familyLines, secureVersion } from './versions';
 
 /**
- * The newest known version that a short image tag can mean, in full. It reads the data of all
- * older versions of its family.
+ * Expands a short image tag to the newest known version that it can stand for, such as `7.2` to
+ * `7.2.16`. That version can read the data of every older version that the tag may have meant.
  *
  * @param tag for example `8` or `7.2`; empty for any version
- * @returns the tag itself if no maintained version matches it
+ * @returns the tag itself if no line with security fixes matches it
  */
 export function newestVersion(family: string, tag: string): string {
   const versions = familyLines(family)

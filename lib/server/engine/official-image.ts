@@ -1,5 +1,14 @@
 import { checkArguments, IMAGES, refuse } from '../../core';
-import { familyLines, isOlder, newestLine, parseVersion, type Version } from './versions';
+import {
+  familyLines,
+  findLine,
+  formatLine,
+  isNewer,
+  isOlder,
+  newestLine,
+  parseVersion,
+  type Version,
+} from './versions';
 
 /** The engine that errors and warnings suggest for each family. */
 export const SUGGESTED_ENGINES: { readonly [family: string]: string } = {
@@ -10,7 +19,7 @@ export const SUGGESTED_ENGINES: { readonly [family: string]: string } = {
 /**
  * The official image of a server.
  *
- * @param tag a version with an optional suffix
+ * @param tag a version with an optional suffix: `8.2` or `8.2.11-alpine`
  * @throws if the image has no such tag, or the digest is invalid
  */
 export function officialImage(
@@ -35,18 +44,19 @@ export function officialImage(
   return digest === undefined ? image : `${image}@${digest}`;
 }
 
-/** Rejects a version that was never released, often one from the other family. */
+/** Rejects a version that was never released, such as Redis 8.1, which exists only for Valkey. */
 function checkReleased(family: string, version: Version): void {
-  const { major, minor } = version;
   const lines = familyLines(family);
-  // The `Engine` constructor refuses an older version, and a newer one gets only a warning.
-  if (isOlder(version, lines[0]) || isOlder(newestLine(family), version)) return;
-  if (lines.some((line) => line.major === major && line.minor === minor)) return;
-  const released = lines.map((line) => `${line.major}.${line.minor}`);
+  // Only the gaps between known lines matter here. The `Engine` constructor refuses a version
+  // before the oldest line, and a version after the newest line gets only a warning.
+  const [oldestLine] = lines;
+  if (isOlder(version, oldestLine) || isNewer(version, newestLine(family))) return;
+  if (findLine(family, version) !== undefined) return;
+  const released = lines.map(formatLine);
   refuse({
     prop: 'engine.version',
-    reason: `there is no ${family} ${major}.${minor}, so there is no image`,
-    got: `${major}.${minor}`,
+    reason: `there is no ${family} ${formatLine(version)}, so there is no image`,
+    got: formatLine(version),
     allowed: `${released.join(', ')} and newer`,
     fix: `use ${SUGGESTED_ENGINES[family]}`,
   });

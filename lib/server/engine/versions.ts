@@ -7,9 +7,9 @@
  *   reads no VALKEY format.
  * - Vulnerabilities: Redis has CVE-2026-81934, a use-after-free in the list of TLS connections with
  *   pending data that allows remote code execution. The CVE record lists the fixed releases; 7.0
- *   and 8.0 have none. Valkey has CVE-2026-56684 in the same list, exploitable by an authenticated
- *   client (GHSA-53mc-f3m3-99vh; fixed in the releases of 21 July 2026, before the first 9.2
- *   release candidate in September).
+ *   and 8.0 have none. Valkey has CVE-2026-56684 in the same TLS code, exploitable by an
+ *   authenticated client (GHSA-53mc-f3m3-99vh; fixed in the releases of 21 July 2026, before the
+ *   first 9.2 release candidate in September).
  * - Support: Redis publishes dates for its extended lines (redis/docs#3518), and supports a
  *   standard line until six months after the next one (redis/docs#3725): 8.6 was released on 10
  *   February 2026, and 8.8 on 25 May. SECURITY.md in redis/redis lists 8.0 as unsupported since
@@ -33,9 +33,9 @@ export interface EngineLine {
   readonly family: string;
   readonly major: number;
   readonly minor: number;
-  /** The header of the RDB files that it writes. */
-  readonly writes: string;
-  /** The first patch level without the known vulnerability; undefined if the line has no fix. */
+  /** The data format that it writes, as the header of an RDB file: `REDIS0011`. */
+  readonly format: string;
+  /** The first patch level without the TLS vulnerability; undefined if the line has no fix. */
   readonly fixedIn?: number;
   /**
    * The last known patch level with security fixes.
@@ -43,11 +43,11 @@ export interface EngineLine {
    * @default - `fixedIn`
    */
   readonly securePatch?: number;
-  /** The last day of support, or `ended`; undefined if no source states it. */
+  /** The last day of support, or `ended` if it has passed; undefined if no source states it. */
   readonly support?: string;
 }
 
-/** The TLS vulnerability in all versions before `fixedIn`. */
+/** Each family's TLS vulnerability. A line has it in all patch levels before its `fixedIn`. */
 export const VULNERABILITIES: {
   readonly [family: string]: { readonly name: string; readonly problem: string };
 } = {
@@ -66,49 +66,50 @@ export interface KnownVulnerability {
   readonly name: string;
   readonly problem: string;
   /** The first fixed version of each line that has a fix. */
-  readonly fixed: string[];
+  readonly fixedVersions: string[];
 }
 
 /** The newest Redis data format that Valkey reads. */
-export const NEWEST_OF_REDIS_IN_VALKEY = 'REDIS0011';
+export const NEWEST_REDIS_FORMAT_VALKEY_READS = 'REDIS0011';
 
 /**
- * The supported lines of each family, from the oldest to the newest. A master's graceful shutdown
- * relies on shutdown-timeout, which Redis 7.0 added. Valkey's first version is 7.2.
+ * The lines that this library supports, from the oldest to the newest of each family. They start at
+ * Redis 7.0, which added the `shutdown-timeout` that a master's graceful shutdown relies on, and at
+ * Valkey's first version, 7.2.
  */
 export const LINES: readonly EngineLine[] = [
-  { family: 'redis', major: 7, minor: 0, writes: 'REDIS0010', support: 'ended' },
-  { family: 'redis', major: 7, minor: 2, writes: 'REDIS0011', fixedIn: 16, support: '2029-12-01' },
-  { family: 'redis', major: 7, minor: 4, writes: 'REDIS0012', fixedIn: 11, support: '2029-12-01' },
-  { family: 'redis', major: 8, minor: 0, writes: 'REDIS0012', support: 'ended' },
+  { family: 'redis', major: 7, minor: 0, format: 'REDIS0010', support: 'ended' },
+  { family: 'redis', major: 7, minor: 2, format: 'REDIS0011', fixedIn: 16, support: '2029-12-01' },
+  { family: 'redis', major: 7, minor: 4, format: 'REDIS0012', fixedIn: 11, support: '2029-12-01' },
+  { family: 'redis', major: 8, minor: 0, format: 'REDIS0012', support: 'ended' },
   {
     family: 'redis',
     major: 8,
     minor: 2,
-    writes: 'REDIS0012',
+    format: 'REDIS0012',
     fixedIn: 9,
     securePatch: 10,
     support: '2030-09-01',
   },
-  { family: 'redis', major: 8, minor: 4, writes: 'REDIS0012', fixedIn: 6, support: '2026-08-10' },
+  { family: 'redis', major: 8, minor: 4, format: 'REDIS0012', fixedIn: 6, support: '2026-08-10' },
   {
     family: 'redis',
     major: 8,
     minor: 6,
-    writes: 'REDIS0013',
+    format: 'REDIS0013',
     fixedIn: 6,
     securePatch: 7,
     support: '2026-11-25',
   },
-  { family: 'redis', major: 8, minor: 8, writes: 'REDIS0014', fixedIn: 2, securePatch: 3 },
-  { family: 'redis', major: 8, minor: 10, writes: 'REDIS0015', fixedIn: 1, securePatch: 2 },
-  { family: 'redis', major: 8, minor: 12, writes: 'REDIS0016', fixedIn: 0 },
-  { family: 'valkey', major: 7, minor: 2, writes: 'REDIS0011', fixedIn: 14, support: '2029-04-16' },
-  { family: 'valkey', major: 8, minor: 0, writes: 'REDIS0011', fixedIn: 10, support: '2027-09-15' },
-  { family: 'valkey', major: 8, minor: 1, writes: 'REDIS0011', fixedIn: 9, support: '2030-03-31' },
-  { family: 'valkey', major: 9, minor: 0, writes: 'VALKEY080', fixedIn: 5, support: '2028-10-21' },
-  { family: 'valkey', major: 9, minor: 1, writes: 'VALKEY080', fixedIn: 1 },
-  { family: 'valkey', major: 9, minor: 2, writes: 'VALKEY081', fixedIn: 0, securePatch: 2 },
+  { family: 'redis', major: 8, minor: 8, format: 'REDIS0014', fixedIn: 2, securePatch: 3 },
+  { family: 'redis', major: 8, minor: 10, format: 'REDIS0015', fixedIn: 1, securePatch: 2 },
+  { family: 'redis', major: 8, minor: 12, format: 'REDIS0016', fixedIn: 0 },
+  { family: 'valkey', major: 7, minor: 2, format: 'REDIS0011', fixedIn: 14, support: '2029-04-16' },
+  { family: 'valkey', major: 8, minor: 0, format: 'REDIS0011', fixedIn: 10, support: '2027-09-15' },
+  { family: 'valkey', major: 8, minor: 1, format: 'REDIS0011', fixedIn: 9, support: '2030-03-31' },
+  { family: 'valkey', major: 9, minor: 0, format: 'VALKEY080', fixedIn: 5, support: '2028-10-21' },
+  { family: 'valkey', major: 9, minor: 1, format: 'VALKEY080', fixedIn: 1 },
+  { family: 'valkey', major: 9, minor: 2, format: 'VALKEY081', fixedIn: 0, securePatch: 2 },
 ];
 
 /** A feature that a family has from version `from` up to, but excluding, `before`. */
@@ -121,9 +122,9 @@ export interface EngineFeature {
 /**
  * Directives in the release's `redis.conf` that exist only in these versions.
  *
- * Both make a replica run its full sync over a second connection, where it announces its
- * pod IP instead of the configured address. The master then lists a replica that does not exist.
- * The release disables the feature in versions that may lack the fix:
+ * Both enable a feature with a bug: a replica runs its full sync over a second connection, where it
+ * announces its pod IP instead of the configured address. The master then lists a replica that does
+ * not exist. The release disables the feature in versions that may have the bug:
  * - Redis: on by default (src/config.c 8.0.2); redis#14728, fixed by redis#14729 (January 2026). An
  *   `8.x` image tag does not show whether it has the fix.
  * - Valkey: valkey#2338, fixed by valkey#2846 in 9.1.
@@ -155,7 +156,7 @@ export function securePatchLevel(line: EngineLine): number | undefined {
 
 /** The full version with all known security fixes, for a line that has them: `8.2.10`. */
 export function secureVersion(line: EngineLine): string {
-  return `${line.major}.${line.minor}.${securePatchLevel(line)}`;
+  return `${formatLine(line)}.${securePatchLevel(line)}`;
 }
 
 /** Parses a valid version, such as `8.2`, `8.2.11` or `8.2.11-alpine`. */
@@ -165,10 +166,30 @@ export function parseVersion(text: string): Version {
   return { major, minor, patch };
 }
 
+/** Formats a version without its patch level: `8.2`. */
+export function formatLine({ major, minor }: Version): string {
+  return `${major}.${minor}`;
+}
+
+/** Negative if `a` is on an older line than `b`, 0 if on the same line, and otherwise positive. */
+export function compareLines(a: Version, b: Version): number {
+  if (a.major !== b.major) return a.major - b.major;
+  return a.minor - b.minor;
+}
+
 /** Whether a version belongs to an older line than another. Patch levels are ignored. */
 export function isOlder(version: Version, than: Version): boolean {
-  if (version.major !== than.major) return version.major < than.major;
-  return version.minor < than.minor;
+  return compareLines(version, than) < 0;
+}
+
+/** Whether a version belongs to a newer line than another. Patch levels are ignored. */
+export function isNewer(version: Version, than: Version): boolean {
+  return compareLines(version, than) > 0;
+}
+
+/** The line that a version belongs to; undefined if this library does not know the line. */
+export function findLine(family: string, version: Version): EngineLine | undefined {
+  return familyLines(family).find((line) => compareLines(line, version) === 0);
 }
 
 /**

@@ -16,13 +16,13 @@ export const CONFIG_MOUNT: k8s.VolumeMount = {
 
 const DATA_MOUNT: k8s.VolumeMount = { name: DATA_VOLUME, mountPath: '/data' };
 
-/** An environment variable reference that Kubernetes expands to a Service's cluster IP. */
+/** A reference that Kubernetes expands to a Service's cluster IP: `$(REDIS_0_SERVICE_HOST)`. */
 export function serviceAddress(service: string): string {
   const variablePrefix = service.toUpperCase().replaceAll('-', '_');
   return `$(${variablePrefix}_SERVICE_HOST)`;
 }
 
-/** What the scripts need to know about the pod. */
+/** The variables that tell the scripts the pod's name, and the addresses of all members. */
 export function identityEnv({ memberNames }: ReplicaGroup): k8s.EnvVar[] {
   return [
     envFromField('POD_NAME', 'metadata.name'),
@@ -35,16 +35,16 @@ export interface ContainerInputs {
   readonly release: Release;
   readonly group: ReplicaGroup;
   readonly pod: PodSettings;
-  /** The additions from other features, then the user's. */
+  /** What features such as TLS and metrics add to the pod, followed by the user's additions. */
   readonly parts: readonly PodPart[];
 }
 
 /** Builds the `redis` container, without the resources, probes and hooks that a topology adds. */
 export function redisContainer(inputs: ContainerInputs): k8s.Container {
   const { release, parts } = inputs;
-  const { env = [], volumeMounts = [], ...base } = scriptContainer(inputs, 'redis', 'init.sh');
+  const { env = [], volumeMounts = [], ...container } = scriptContainer(inputs, 'redis', 'init.sh');
   return {
-    ...base,
+    ...container,
     ports: [{ name: 'tcp-redis', containerPort: release.redisPort }],
     env: [...env, ...parts.flatMap((part) => part.redisEnv ?? [])],
     volumeMounts: [...volumeMounts, ...parts.flatMap((part) => part.redisMounts ?? [])],
@@ -55,15 +55,15 @@ export function redisContainer(inputs: ContainerInputs): k8s.Container {
  * Builds a container that runs one of the release's scripts on the engine's image. The script
  * replaces the image's entrypoint, which in Redis 8 adds modules to the command line (redis#14178).
  *
- * @param script the script to run, unless a part replaces it
+ * @param defaultScript the script to run, unless a `PodPart` names another for this container
  */
 export function scriptContainer(
   { release, group, pod, parts }: ContainerInputs,
   name: string,
-  script: string,
+  defaultScript: string,
 ): k8s.Container {
-  const replacement = parts.map((part) => part.scripts?.[name]).find(Boolean);
-  const scriptToRun = replacement ?? script;
+  const partWithScript = parts.find((part) => part.scripts?.[name] !== undefined);
+  const scriptToRun = partWithScript?.scripts?.[name] ?? defaultScript;
   return {
     name,
     image: release.image,
@@ -78,6 +78,7 @@ export function scriptContainer(
 function memberMounts(parts: readonly PodPart[], container: string): k8s.VolumeMount[] {
   // Each container has its own in-memory directory for its config file and the passwords that it
   // started with.
-  const run = { name: 'run', mountPath: '/run/redis', subPath: container };
-  return [CONFIG_MOUNT, DATA_MOUNT, run, ...parts.flatMap((part) => part.memberMounts ?? [])];
+  const runMount = { name: 'run', mountPath: '/run/redis', subPath: container };
+  const addedMounts = parts.flatMap((part) => part.memberMounts ?? []);
+  return [CONFIG_MOUNT, DATA_MOUNT, runMount, ...addedMounts];
 }

@@ -1,10 +1,12 @@
+// The environment variables, volumes and containers that the user adds to the member pods.
+//
+// This file repeats checks that Kubernetes makes for a pod, because before 1.34 the API server does
+// not validate the pod template of a StatefulSet. It accepts an invalid template, and the rollout
+// then deletes a member that it cannot recreate.
+
 import { checkNames, type k8s, type PodPart, refuse } from '../../core';
 import type { RedisPodProps } from './pod-props';
 import { restrictedContext } from './security-context';
-
-// Before Kubernetes 1.34, the API server does not validate the pod template of a StatefulSet. It
-// accepts an invalid one, and the rollout deletes a member that it then cannot recreate. That is
-// why this folder repeats checks that Kubernetes makes for a pod.
 
 /**
  * Resolves the user's environment variables, volumes, mounts and containers. A container without a
@@ -23,11 +25,11 @@ export function resolveExtras(
   const sidecars = (props.sidecars ?? []).map(withSecurityContext);
   checkNames('pod.env', 'variable', props.env ?? []);
   checkNames('pod.volumes', 'volume', volumes);
-  checkSources(volumes);
+  checkVolumeSources(volumes);
   checkNames('pod.initContainers', 'container', initContainers, reserved.names);
   checkNames('pod.sidecars', 'container', sidecars, reserved.names);
   checkSidecarNames(sidecars, initContainers);
-  checkPorts(listenedPorts(sidecars, initContainers), reserved.ports);
+  checkPorts(listeningPorts(sidecars, initContainers), reserved.ports);
   checkImages('pod.initContainers', initContainers);
   checkImages('pod.sidecars', sidecars);
   return {
@@ -45,12 +47,12 @@ function withSecurityContext(container: k8s.Container): k8s.Container {
 
 function checkSidecarNames(sidecars: k8s.Container[], initContainers: k8s.Container[]): void {
   const initNames = initContainers.map(({ name }) => name);
-  const repeated = sidecars.findIndex(({ name }) => initNames.includes(name));
-  if (repeated < 0) return;
+  const index = sidecars.findIndex(({ name }) => initNames.includes(name));
+  if (index < 0) return;
   refuse({
-    prop: `pod.sidecars[${repeated}].name`,
+    prop: `pod.sidecars[${index}].name`,
     reason: 'an init container already has this name',
-    got: sidecars[repeated].name,
+    got: sidecars[index].name,
     allowed: 'unique names',
     fix: 'rename one of them',
   });
@@ -76,13 +78,13 @@ interface UserPort {
 }
 
 /** The ports that the user's containers listen on while the member runs. */
-function listenedPorts(sidecars: k8s.Container[], initContainers: k8s.Container[]): UserPort[] {
+function listeningPorts(sidecars: k8s.Container[], initContainers: k8s.Container[]): UserPort[] {
   const ports: UserPort[] = [];
   for (const [index, container] of sidecars.entries()) {
     ports.push(...containerPorts(`pod.sidecars[${index}]`, container));
   }
   for (const [index, container] of initContainers.entries()) {
-    // Any other init container exits before the member starts.
+    // Only a native sidecar keeps running. Other init containers exit before the member starts.
     const isNativeSidecar = container.restartPolicy === 'Always';
     if (isNativeSidecar) ports.push(...containerPorts(`pod.initContainers[${index}]`, container));
   }
@@ -98,26 +100,26 @@ function containerPorts(prop: string, container: k8s.Container): UserPort[] {
 }
 
 function checkPorts(userPorts: UserPort[], reservedPorts: number[]): void {
-  const taken = reservedPorts.map((port) => `${port} (TCP)`);
+  const portsInUse = reservedPorts.map((port) => `${port} (TCP)`);
   for (const { prop, port, protocol } of userPorts) {
     const portAndProtocol = `${port} (${protocol})`;
-    if (taken.includes(portAndProtocol)) {
+    if (portsInUse.includes(portAndProtocol)) {
       refuse({
         prop,
         reason:
           "another container in the pod listens on this port, and a pod's containers share one " +
           'IP address',
         got: port,
-        allowed: `any port except ${taken.join(', ')}`,
+        allowed: `any port except ${portsInUse.join(', ')}`,
         fix: 'make the container listen on another port',
       });
     }
-    taken.push(portAndProtocol);
+    portsInUse.push(portAndProtocol);
   }
 }
 
-/** Rejects a volume with several sources. One without a source is valid and becomes an emptyDir. */
-function checkSources(volumes: k8s.Volume[]): void {
+/** Rejects a volume with several sources. A volume without any is a valid emptyDir. */
+function checkVolumeSources(volumes: k8s.Volume[]): void {
   const index = volumes.findIndex((volume) => sourcesOf(volume).length > 1);
   if (index < 0) return;
   refuse({

@@ -16,16 +16,20 @@ export function givenSizes(
   };
 }
 
-/** The data volume with the tightest size limit that the user has set for it, if any. */
+/**
+ * The size that the user allows the data volume, and the prop that sets it. If two props limit the
+ * size, the smaller one applies. Undefined if the size is unlimited.
+ */
 function givenVolume(
   storage: RedisStorage,
   redis: RedisContainerResources,
 ): GivenVolume | undefined {
   const { size, inMemory, claimTemplate } = storage._volume();
-  // An emptyDir volume on disk counts as ephemeral storage, so that limit applies to it too.
-  const isEphemeral = !inMemory && !claimTemplate;
-  const ephemeralLimit = isEphemeral ? optionalBytes(redis.ephemeralStorageLimit) : undefined;
-  if (ephemeralLimit !== undefined && ephemeralLimit < (size ?? Number.POSITIVE_INFINITY)) {
+  // An emptyDir volume on disk counts as ephemeral storage, so `ephemeralStorageLimit` applies too.
+  const isEmptyDirOnDisk = claimTemplate === undefined && !inMemory;
+  const ephemeralLimit = isEmptyDirOnDisk ? optionalBytes(redis.ephemeralStorageLimit) : undefined;
+  const volumeLimit = size ?? Number.POSITIVE_INFINITY;
+  if (ephemeralLimit !== undefined && ephemeralLimit < volumeLimit) {
     return { prop: 'resources.redis.ephemeralStorageLimit', size: ephemeralLimit, inMemory };
   }
   if (size === undefined) return undefined;

@@ -20,7 +20,7 @@ const BASE_VOLUMES = ['config', 'data', 'run'];
 /**
  * Checks all of the user's mounts and devices. In the user's own containers, any path is allowed.
  *
- * @param parts the parts of the pod, with their volumes
+ * @param parts what features and the user add to the pod, including volumes
  * @throws if a path is taken, or the pod lacks one of the volumes
  */
 export function checkMounts(
@@ -29,29 +29,37 @@ export function checkMounts(
   exporterMounts?: k8s.VolumeMount[],
 ): void {
   const addedVolumes = parts.flatMap((part) => part.volumes ?? []).map(({ name }) => name);
-  const volumes = [...BASE_VOLUMES, ...addedVolumes];
-  checkAddedMounts('pod.volumeMounts', volumes, pod.volumeMounts);
-  checkAddedMounts('metrics.volumeMounts', volumes, exporterMounts);
-  checkUserContainers('pod.initContainers', volumes, pod.initContainers);
-  checkUserContainers('pod.sidecars', volumes, pod.sidecars);
+  const volumeNames = [...BASE_VOLUMES, ...addedVolumes];
+  checkAddedMounts('pod.volumeMounts', volumeNames, pod.volumeMounts);
+  checkAddedMounts('metrics.volumeMounts', volumeNames, exporterMounts);
+  checkUserContainers('pod.initContainers', volumeNames, pod.initContainers);
+  checkUserContainers('pod.sidecars', volumeNames, pod.sidecars);
 }
 
 /** Checks the mounts that the user adds to one of the release's containers. */
-function checkAddedMounts(prop: string, volumes: string[], mounts: k8s.VolumeMount[] = []): void {
+function checkAddedMounts(
+  prop: string,
+  volumeNames: string[],
+  mounts: k8s.VolumeMount[] = [],
+): void {
   const paths = mounts.map((mount) => normalizePath(mount.mountPath));
   checkPathsNotReserved(prop, paths);
   checkPathsUnique(prop, paths);
-  checkVolumesExist(prop, volumes, mounts);
+  checkVolumesExist(prop, volumeNames, mounts);
 }
 
 function checkUserContainers(
   prop: string,
-  volumes: string[],
+  volumeNames: string[],
   containers: k8s.Container[] = [],
 ): void {
   for (const [index, container] of containers.entries()) {
-    checkVolumesExist(`${prop}[${index}].volumeMounts`, volumes, container.volumeMounts ?? []);
-    checkVolumesExist(`${prop}[${index}].volumeDevices`, volumes, container.volumeDevices ?? []);
+    checkVolumesExist(`${prop}[${index}].volumeMounts`, volumeNames, container.volumeMounts ?? []);
+    checkVolumesExist(
+      `${prop}[${index}].volumeDevices`,
+      volumeNames,
+      container.volumeDevices ?? [],
+    );
   }
 }
 
@@ -61,44 +69,47 @@ function normalizePath(path: string): string {
   return absolute === '/' ? absolute : absolute.replace(/\/$/, '');
 }
 
-/** A mount below a reserved path hides files there too: at /data/appendonlydir, all data. */
+/**
+ * Paths below a reserved path are reserved too, because a mount there hides the release's files.
+ * For example, a mount at /data/appendonlydir would hide all data.
+ */
 function isReserved(path: string): boolean {
   return RESERVED_PATHS.some((reserved) => path === reserved || path.startsWith(`${reserved}/`));
 }
 
 function checkPathsNotReserved(prop: string, paths: string[]): void {
-  const taken = paths.findIndex(isReserved);
-  if (taken < 0) return;
+  const index = paths.findIndex(isReserved);
+  if (index < 0) return;
   const directories = RESERVED_PATHS.filter((path) => path !== '/');
   refuse({
-    prop: `${prop}[${taken}].mountPath`,
+    prop: `${prop}[${index}].mountPath`,
     reason: 'the release mounts a volume at this path or above it',
-    got: paths[taken],
+    got: paths[index],
     allowed: `any path outside ${directories.join(', ')}, except /`,
     fix: 'mount the volume at another path',
   });
 }
 
 function checkPathsUnique(prop: string, paths: string[]): void {
-  const repeated = indexOfDuplicate(paths);
-  if (repeated < 0) return;
+  const index = indexOfDuplicate(paths);
+  if (index < 0) return;
   refuse({
-    prop: `${prop}[${repeated}].mountPath`,
+    prop: `${prop}[${index}].mountPath`,
     reason: 'another mount has this path',
-    got: paths[repeated],
+    got: paths[index],
     allowed: 'unique mount paths',
     fix: 'mount one of the volumes at another path',
   });
 }
 
-function checkVolumesExist(prop: string, volumes: string[], mounts: { name: string }[]): void {
-  const missing = mounts.findIndex((mount) => !volumes.includes(mount.name));
-  if (missing < 0) return;
+function checkVolumesExist(prop: string, volumeNames: string[], mounts: { name: string }[]): void {
+  const index = mounts.findIndex((mount) => !volumeNames.includes(mount.name));
+  if (index < 0) return;
   refuse({
-    prop: `${prop}[${missing}].name`,
+    prop: `${prop}[${index}].name`,
     reason: 'the pod has no volume with this name',
-    got: mounts[missing].name,
-    allowed: volumes.join(', '),
+    got: mounts[index].name,
+    allowed: volumeNames.join(', '),
     fix: 'add the volume to pod.volumes, or mount one that the pod has',
   });
 }

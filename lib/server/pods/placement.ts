@@ -101,7 +101,7 @@ export type PlacementSettings = Pick<
 
 /** The pods to schedule: a release's members or its proxies. */
 export interface PodGroup {
-  /** The path of the prop, as the user writes it. */
+  /** The path of the placement prop, for error messages: `placement` or `proxy.placement`. */
   readonly path: string;
   readonly selectorLabels: StringMap;
   /** The number of pods. One pod needs no anti-affinity and no spread constraint. */
@@ -109,8 +109,8 @@ export interface PodGroup {
   /** The default anti-affinity. */
   readonly antiAffinity: AntiAffinity;
   /**
-   * Counts only pods with the same values for these labels, so that a rollout's old pods don't skew
-   * the spread of the new ones.
+   * The zone spread counts only pods that have the same values for these labels, so that a
+   * rollout's old pods don't skew the spread of the new ones.
    */
   readonly matchLabelKeys?: string[];
 }
@@ -161,7 +161,7 @@ function resolveAffinity(group: PodGroup, props: PlacementProps): k8s.Affinity |
   }
   if (rule === AntiAffinity.NONE) return props.affinity;
   // A single pod gets a rule only if the user asks for one.
-  if (group.size === 1 && !props.antiAffinity) return props.affinity;
+  if (group.size === 1 && props.antiAffinity === undefined) return props.affinity;
   return { ...props.affinity, podAntiAffinity: podAntiAffinity(group, rule) };
 }
 
@@ -196,7 +196,7 @@ function spreadAcrossZones(
 ): k8s.TopologySpreadConstraint[] {
   if (zoneSpread === ZoneSpread.NONE) return [];
   // A single pod gets a constraint only if the user asks for one.
-  if (group.size === 1 && !zoneSpread) return [];
+  if (group.size === 1 && zoneSpread === undefined) return [];
   return [
     {
       maxSkew: 1,
@@ -216,15 +216,16 @@ function checkConstraintsUnique(
   const pairs = [...zoneConstraints, ...userConstraints].map(
     (constraint) => `${constraint.topologyKey} ${constraint.whenUnsatisfiable}`,
   );
-  const repeated = indexOfDuplicate(pairs);
-  if (repeated < 0) return;
-  const userIndex = repeated - zoneConstraints.length;
+  const repeatedIndex = indexOfDuplicate(pairs);
+  if (repeatedIndex < 0) return;
+  // The constraint for zones comes first, so the repetition is always one of the user's.
+  const userIndex = repeatedIndex - zoneConstraints.length;
   refuse({
     prop: `${group.path}.topologySpreadConstraints[${userIndex}]`,
     reason:
       'another constraint has the same topologyKey and whenUnsatisfiable, which Kubernetes ' +
       'does not accept',
-    got: pairs[repeated],
+    got: pairs[repeatedIndex],
     allowed: 'unique pairs of topologyKey and whenUnsatisfiable',
     fix:
       "remove one of them, or set zoneSpread to ZoneSpread.NONE to replace the release's " +

@@ -8,6 +8,7 @@ export interface PodSettings {
   readonly annotations: StringMap;
   readonly imagePullPolicy?: string;
   readonly imagePullSecrets: string[];
+  /** The props that are copied to the pod spec unchanged, such as `serviceAccountName`. */
   readonly specFields: Pick<k8s.PodSpec, (typeof POD_SPEC_FIELDS)[number]>;
   readonly ids: UserIds;
   /** Applies only to member pods. */
@@ -20,7 +21,7 @@ export interface PodSettings {
  * @throws if the user IDs conflict
  */
 export function resolvePod(props: RedisPodProps = {}): PodSettings {
-  const gracePeriod = parseDuration(props.terminationGracePeriod ?? '60s');
+  const gracePeriodMs = parseDuration(props.terminationGracePeriod ?? '60s');
   return {
     labels: props.labels ?? {},
     annotations: props.annotations ?? {},
@@ -28,7 +29,7 @@ export function resolvePod(props: RedisPodProps = {}): PodSettings {
     imagePullSecrets: (props.imagePullSecrets ?? []).map(secretName),
     specFields: Object.fromEntries(POD_SPEC_FIELDS.map((name) => [name, props[name]])),
     ids: resolveUserIds('pod.securityContext', props.securityContext),
-    terminationGracePeriodSeconds: Math.ceil(gracePeriod / 1000),
+    terminationGracePeriodSeconds: Math.ceil(gracePeriodMs / 1000),
   };
 }
 
@@ -40,7 +41,7 @@ export function podSpec(
   return {
     ...specFields,
     automountServiceAccountToken: false,
-    // Provides the environment variables with the Services' cluster IPs.
+    // The scripts read the Services' cluster IPs from the variables that this enables.
     enableServiceLinks: true,
     securityContext: podSecurityContext(ids),
     imagePullSecrets:

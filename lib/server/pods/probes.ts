@@ -10,30 +10,30 @@ export interface Probes {
 }
 
 const TIMEOUT_SECONDS = 5;
+const SECONDS_PER_DAY = 86_400;
+/** Each exec probe costs about 15 ms of CPU time, so probes run infrequently. */
 const LIVENESS_PERIOD_SECONDS = 30;
-
-// Each exec probe costs about 15 ms of CPU time, so they run infrequently.
 
 /**
  * The Redis probes. The startup probe succeeds once the member is the master, or a replica with its
  * data on disk. That can take hours with a large dataset, or while there is no master. After that,
  * the member is ready while it is the master or in sync.
  *
- * @param downAfter the milliseconds after which a silent master is replaced
+ * @param downAfterMs the milliseconds after which a silent master is replaced
  */
 export function redisProbes(
   release: Release,
   encryption: EncryptionSettings,
-  downAfter: number,
+  downAfterMs: number,
 ): Probes {
   return {
     startupProbe: execProbe(['sh', '/etc/redis/ready.sh'], {
       periodSeconds: 1,
-      failureThreshold: 86_400,
+      failureThreshold: SECONDS_PER_DAY,
     }),
     livenessProbe: pingProbe(release, encryption, release.redisPort, {
       periodSeconds: LIVENESS_PERIOD_SECONDS,
-      failureThreshold: livenessFailureThreshold(downAfter),
+      failureThreshold: livenessFailureThreshold(downAfterMs),
     }),
     readinessProbe: execProbe(['sh', '/etc/redis/ready.sh'], {
       periodSeconds: 20,
@@ -43,11 +43,12 @@ export function redisProbes(
 }
 
 /**
- * The failed probes after which a hung server is killed. That takes at least a minute, and happens
- * at least 30 seconds after a failover has replaced the server.
+ * How many liveness probes must fail before a hung server is killed. The first and the last of them
+ * are at least a minute apart, and the last comes at least 30 seconds after the failover is due.
  */
-function livenessFailureThreshold(downAfter: number): number {
-  const probesUntilFailover = Math.ceil(downAfter / (LIVENESS_PERIOD_SECONDS * 1000));
+function livenessFailureThreshold(downAfterMs: number): number {
+  const probesUntilFailover = Math.ceil(downAfterMs / (LIVENESS_PERIOD_SECONDS * 1000));
+  // One more probe because the first can fail right when the server hangs, and one as a margin.
   return Math.max(3, probesUntilFailover + 2);
 }
 

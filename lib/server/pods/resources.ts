@@ -130,6 +130,7 @@ export interface ResourceSettings {
 /** A container's default requests and limit. */
 export interface ResourceDefaults {
   readonly cpuRequest: string;
+  /** @default - the memory limit */
   readonly memoryRequest?: string;
   readonly memoryLimit: string;
 }
@@ -163,7 +164,7 @@ export function resolveResources(
   };
 }
 
-/** A container's memory limit: the user's, or else the larger of the default and the request. */
+/** A container's memory limit. If the user has set none, the default or a larger request. */
 export function effectiveMemoryLimit(
   defaults: ResourceDefaults,
   { memoryLimit, memoryRequest }: RedisContainerResources = {},
@@ -177,6 +178,7 @@ export function effectiveMemoryLimit(
 /**
  * The requests and limits of one container.
  *
+ * @param path the path of the prop, for error messages: `resources.redis`
  * @throws if a request is larger than its limit
  */
 export function resourceRequirements(
@@ -247,7 +249,7 @@ interface RequestInputs<Amount> {
 }
 
 /**
- * The user's request, or else the default capped at the limit.
+ * Returns the user's request. If there is none, returns the default, but no more than the limit.
  *
  * @throws if the user's request is larger than the limit
  */
@@ -255,10 +257,12 @@ function resolveRequest<Amount extends Size | string>(
   inputs: RequestInputs<Amount>,
 ): Amount | undefined {
   const { prop, request, defaultRequest, limit, parse } = inputs;
-  const wanted = request ?? defaultRequest;
-  if (wanted === undefined || limit === undefined) return wanted;
-  if (parse(wanted) <= parse(limit)) return wanted;
-  if (request === undefined) return limit;
+  if (limit === undefined) return request ?? defaultRequest;
+  if (request === undefined) {
+    if (defaultRequest === undefined) return undefined;
+    return parse(defaultRequest) <= parse(limit) ? defaultRequest : limit;
+  }
+  if (parse(request) <= parse(limit)) return request;
   return refuse({
     prop,
     reason: 'the request is larger than the limit',

@@ -49,8 +49,8 @@ export function podSecurityContext(ids: UserIds): k8s.PodSecurityContext {
   return {
     ...ids,
     runAsNonRoot: true,
-    // Change file ownership only if the volume root's group differs, because it takes minutes on
-    // large volumes.
+    // Changing the ownership of all files takes minutes on a large volume, so do it only if the
+    // volume's root has the wrong group.
     fsGroupChangePolicy: 'OnRootMismatch',
     seccompProfile: { type: 'RuntimeDefault' },
   };
@@ -90,7 +90,7 @@ export function applicationSecurityContext({
  * Resolves the user and group IDs.
  *
  * @param path the path of the prop
- * @throws if an id is set although the platform assigns the ids
+ * @throws if an ID is set although the platform assigns the IDs
  */
 export function resolveUserIds(path: string, props: SecurityContextProps = {}): UserIds {
   if (props.assignedByPlatform) {

@@ -15,7 +15,7 @@ export interface MemberSettings extends ContainerInputs {
   readonly descriptor: Descriptor;
   readonly storage: StorageSettings;
   readonly placement: PlacementSettings;
-  /** The topology's containers, `redis` first. Those of the parts follow them. */
+  /** The topology's containers, `redis` first. The containers in `parts` are added after these. */
   readonly containers: k8s.Container[];
 }
 
@@ -35,7 +35,7 @@ export function statefulSet(members: MemberSettings, configMapName: string): Api
       // Without `partition`, an evicted pod can return at the old revision, whose ConfigMap may
       // have been deleted.
       updateStrategy: { type: 'RollingUpdate', rollingUpdate: { partition: 0 } },
-      // Every other member must have found the restarted member before the next one stops.
+      // Gives the other members time to find a restarted member before the rollout stops the next.
       minReadySeconds: 10,
       revisionHistoryLimit: 3,
       template: podTemplate(members, configMapName),

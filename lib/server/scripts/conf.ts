@@ -10,9 +10,9 @@ interface ConfOptions {
   /**
    * Whether the server version supports a directive.
    *
-   * @default - it supports all
+   * @default - every directive is supported
    */
-  readonly knows?: (directive: string) => boolean;
+  readonly isSupported?: (directive: string) => boolean;
   /** The user's directives. They come last, because a server uses the last value. */
   readonly added?: Directive[];
 }
@@ -24,20 +24,29 @@ interface ConfOptions {
 export function fillConf(
   template: string,
   values: TemplateValues,
-  { knows = () => true, added = [] }: ConfOptions = {},
+  { isSupported = () => true, added = [] }: ConfOptions = {},
 ): string {
-  const templateParagraphs = template.trimEnd().split('\n\n');
-  const filledParagraphs = templateParagraphs.map((paragraph) =>
-    paragraph
-      .split('\n')
-      .filter((line) => knows(directiveName(line)) && hasAllValues(line, values))
-      .map((line) => fillTemplate(line, values)),
-  );
+  const filledParagraphs = template
+    .trimEnd()
+    .split('\n\n')
+    .map((paragraph) => fillParagraph(paragraph, values, isSupported));
   const addedParagraph = [ADDED_COMMENT, ...added.map(({ name, text }) => `${name} ${text}`)];
   const paragraphs = [...filledParagraphs, addedParagraph]
     .filter(hasDirective)
     .map((lines) => lines.join('\n'));
   return `${paragraphs.join('\n\n')}\n`;
+}
+
+/** Fills each line, and omits those that lack a value or that the server does not support. */
+function fillParagraph(
+  paragraph: string,
+  values: TemplateValues,
+  isSupported: (directive: string) => boolean,
+): string[] {
+  return paragraph
+    .split('\n')
+    .filter((line) => isSupported(directiveName(line)) && hasAllValues(line, values))
+    .map((line) => fillTemplate(line, values));
 }
 
 function directiveName(line: string): string {

@@ -1,3 +1,5 @@
+// The files in the members' ConfigMap that are the same for every topology.
+
 import {
   type Conditional,
   fillTemplate,
@@ -13,7 +15,7 @@ import type { SecuritySettings } from '../security';
 export interface RuntimeSettings {
   readonly settings: ServerSettings;
   readonly security: SecuritySettings;
-  /** Whether the data outlives the pods. */
+  /** Whether the data volume outlives the pods. */
   readonly persistent: boolean;
 }
 
@@ -23,7 +25,10 @@ export interface RuntimeSettings {
  */
 export const LIBRARY_FILES = ['library.sh', 'topology.sh', 'timing.sh', 'release.env'];
 
-/** A file that the members' ConfigMap carries unchanged. */
+/**
+ * A file that is copied to the members' ConfigMap unchanged. `when` and `unless` list the features
+ * that a release must have, or must lack, to get the file.
+ */
 export interface FixedFile extends Conditional {
   /** Its name in the ConfigMap. */
   readonly name: string;
@@ -33,7 +38,7 @@ export interface FixedFile extends Conditional {
   readonly isHelper?: boolean;
 }
 
-/** The scripts that the members of every topology carry. */
+/** The scripts that are the same for every topology. */
 export const SHARED_SCRIPTS: FixedFile[] = [
   { name: 'library.sh' },
   { name: 'startup.sh' },
@@ -55,13 +60,14 @@ export function readFiles(folder: string, files: FixedFile[]): StringMap {
 
 /** The shared scripts that a release uses. */
 export function sharedScripts({ appendOnly }: ServerSettings): StringMap {
-  return readFiles('server/scripts', selectEntries(SHARED_SCRIPTS, { 'append-only': appendOnly }));
+  const scripts = selectEntries(SHARED_SCRIPTS, { 'append-only': appendOnly });
+  return readFiles('server/scripts', scripts);
 }
 
 /**
  * Renders the part of `release.env` that the shared scripts and the Jobs read.
  *
- * @param cliOptions the options with which the scripts call the CLI
+ * @param cliOptions the options with which the scripts call redis-cli or valkey-cli
  */
 export function renderSharedEnv(
   { engine }: Release,

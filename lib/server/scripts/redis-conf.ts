@@ -1,14 +1,14 @@
 import { MEBIBYTE, type TemplateValues, textFile } from '../../core';
-import { clientMemory, type ServerSettings, wholeMebibytes } from '../configuration';
+import { clientMemory, roundDownToMebibytes, type ServerSettings } from '../configuration';
 import type { Release } from '../release';
 import type { EncryptionSettings } from '../security';
 import { fillConf } from './conf';
 
 /** How a master and its replicas depend on each other. */
 export interface ReplicationSettings {
-  /** The replicas that a master needs in order to take writes, or 0. */
+  /** How many replicas a master needs in order to accept writes; 0 if it needs none. */
   readonly minReplicasToWrite: number;
-  /** How recently each of those must have answered. */
+  /** How recently a replica must have answered to count toward `minReplicasToWrite`. */
   readonly minReplicasMaxLagSeconds: number;
 }
 
@@ -39,16 +39,16 @@ export function renderRedisConf(
     ...minReplicasValues(replication),
     backlog: hasReplicas ? formatSize(memory.backlog) : undefined,
     'replica-buffer': hasReplicas ? formatSize(replicaBuffer) : undefined,
-    'replica-buffer-soft': formatSize(wholeMebibytes(replicaBuffer / 2)),
+    'replica-buffer-soft': formatSize(roundDownToMebibytes(replicaBuffer / 2)),
     'delete-copies': savesData ? undefined : 'yes',
   };
   return fillConf(textFile('server/scripts', 'redis.conf'), values, {
-    knows: (name) => release.engine._supportsDirective(name),
+    isSupported: (name) => release.engine._supportsDirective(name),
     added: addedDirectives,
   });
 }
 
-/** Empty if a master accepts writes without any replica. */
+/** The `min-replicas-*` values; empty if a master accepts writes without any replica. */
 function minReplicasValues(replication: ReplicationSettings | undefined): TemplateValues {
   if (replication === undefined || replication.minReplicasToWrite === 0) return {};
   return {

@@ -1,6 +1,6 @@
 import { checkArguments } from '../../core';
 
-/** Commands, each with its ACL categories. */
+/** Maps each command to its ACL categories, such as `@write @slow`. */
 export interface CommandCategories {
   readonly [command: string]: string;
 }
@@ -22,23 +22,25 @@ export const BYPASSING_COMMANDS: CommandCategories = {
 
 /**
  * Commands in `@dangerous` that common frameworks need: BullMQ and its dashboards list workers, and
- * Rails and others sort. SORT can read other keys only if the user may read all keys.
+ * Rails and others use SORT. Its BY and GET options, which read other keys, work only for a user
+ * that may read all keys.
  */
 export const FRAMEWORK_COMMANDS = ['+client|list', '+sort', '+sort_ro'];
 
-/** Not in `@dangerous`, although a debugging session blocks the server for all clients. */
-const NO_DEBUGGER = '-script|debug';
+/** SCRIPT DEBUG blocks the server for all clients, but is not in `@dangerous`. */
+const DENY_SCRIPT_DEBUG = '-script|debug';
 
 /** The rules that allow SCRIPT DEBUG without naming it. */
-const RULES_WITH_DEBUGGER = ['+@all', '+@scripting', '+@slow', '+script'];
+const RULES_IMPLYING_SCRIPT_DEBUG = ['+@all', '+@scripting', '+@slow', '+script'];
 
+/** The ACL categories of the XREADGROUP command. */
 export const XREADGROUP_CATEGORIES = '@write @stream @slow @blocking';
 
 /** A user's ACL permissions. */
 export interface AclRights {
   /** The command rules, in ACL syntax. */
   readonly rules: string[];
-  /** The rules as the user listed them, with `AclAccess.commands()`. */
+  /** The rules that were passed to `AclAccess.commands()`; empty for any other access. */
   readonly listed: string[];
   /** Whether the user may only read keys. */
   readonly readsOnly: boolean;
@@ -70,7 +72,7 @@ export class AclAccess {
    */
   public static readWrite(): AclAccess {
     return new AclAccess({
-      rules: ['+@all', '-@admin', '-@dangerous', NO_DEBUGGER, ...FRAMEWORK_COMMANDS],
+      rules: ['+@all', '-@admin', '-@dangerous', DENY_SCRIPT_DEBUG, ...FRAMEWORK_COMMANDS],
       rulesForAllKeys: ['+flushdb'],
       rulesForSomeKeys: Object.keys(BYPASSING_COMMANDS).map((command) => `-${command}`),
     });
@@ -116,8 +118,9 @@ export class AclAccess {
   public static commands(rules: string[]): AclAccess {
     checkArguments('AclAccess.commands', 'access', { rules });
     const allRules = ['-@all', ...rules];
-    const impliesDebugger = rules.some((rule) => RULES_WITH_DEBUGGER.includes(rule));
-    if (impliesDebugger && !rules.includes('+script|debug')) allRules.push(NO_DEBUGGER);
+    const impliesScriptDebug = rules.some((rule) => RULES_IMPLYING_SCRIPT_DEBUG.includes(rule));
+    const namesScriptDebug = rules.includes('+script|debug');
+    if (impliesScriptDebug && !namesScriptDebug) allRules.push(DENY_SCRIPT_DEBUG);
     return new AclAccess({ rules: allRules, listed: [...rules] });
   }
 

@@ -39,18 +39,23 @@ export function parentCommand(command: string): string {
  *
  * @param categories the command's categories: `@write @stream`
  */
-export function allowingRule(
+export function findAllowingRule(
   rules: string[],
   command: string,
   categories: string,
 ): string | undefined {
-  const names = [command, parentCommand(command), '@all', ...categories.split(' ')];
-  const applicable = rules.filter((rule) => names.includes(rule.slice(1)));
-  const last = applicable.at(-1);
-  return last?.startsWith('+') ? last : undefined;
+  const targets = [command, parentCommand(command), '@all', ...categories.split(' ')];
+  const applicableRules = rules.filter((rule) => targets.includes(ruleTarget(rule)));
+  const decidingRule = applicableRules.at(-1);
+  return decidingRule?.startsWith('+') ? decidingRule : undefined;
+}
+
+/** A command rule without its sign: `get` for `+get`, and `@read` for `-@read`. */
+function ruleTarget(commandRule: string): string {
+  return commandRule.slice(1);
 }
 
 /** Whether a command rule is about a whole category: `+@read` or `-@dangerous`. */
 export function isCategoryRule(commandRule: string): boolean {
-  return commandRule[1] === '@';
+  return ruleTarget(commandRule).startsWith('@');
 }

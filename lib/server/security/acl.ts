@@ -1,3 +1,5 @@
+// Resolves and checks the application users of `Auth.acl()`.
+
 import { indexOfDuplicate, refuse, secretName } from '../../core';
 import { AclAccess, type AclRights } from './access';
 import type { AclProps, AclUserProps } from './acl-props';
@@ -16,15 +18,15 @@ export interface ApplicationUser {
   readonly isUnrestricted: boolean;
   /** The key rules in ACL syntax: `~order:*` to read and write, `%R~stock:*` to read only. */
   readonly keyRules: string[];
-  /** The channel patterns as the user listed them. */
+  /** The channel patterns, as written in the `channels` prop. */
   readonly channels: string[];
   /** The command rules in ACL syntax: `+@all`, `-flushall`. */
   readonly commandRules: string[];
-  /** The rules as the user listed them, with `AclAccess.commands()`. */
+  /** The rules that were passed to `AclAccess.commands()`; empty for any other access. */
   readonly listedRules: string[];
 }
 
-const DEFAULT_USER: AclUserProps = {
+const DEFAULT_APPLICATION_USER: AclUserProps = {
   name: 'app',
   key: 'redis-password',
   keys: ['*'],
@@ -34,20 +36,21 @@ const DEFAULT_USER: AclUserProps = {
 /**
  * Resolves the application users.
  *
- * @param internal the key with the release's own password. Its Secret is the users' default.
+ * @param internalPassword the Secret key with the release's own password. By default, the users'
+ * passwords are in the same Secret.
  * @throws if a name is repeated, or a key or a pattern is unsafe
  */
 export function resolveApplicationUsers(
   props: AclProps,
-  internal: SecretReference,
+  internalPassword: SecretReference,
 ): ApplicationUser[] {
-  const given = props.users ?? [DEFAULT_USER];
-  checkNamesUnique(given.map(({ name }) => name));
-  const users = given.map((user, index) =>
-    resolveUser(`auth.users[${index}]`, user, internal.name),
+  const userProps = props.users ?? [DEFAULT_APPLICATION_USER];
+  checkNamesUnique(userProps.map(({ name }) => name));
+  const users = userProps.map((user, index) =>
+    resolveUser(`auth.users[${index}]`, user, internalPassword.name),
   );
   const secretKeys = users.map(({ secret }) => secret);
-  checkSecretKeys(internal, secretKeys);
+  checkSecretKeys(internalPassword, secretKeys);
   return users;
 }
 
@@ -71,7 +74,8 @@ function resolveUser(path: string, user: AclUserProps, defaultSecret: string): A
 }
 
 /**
- * Finds a user by name, by default the first. Returns undefined without ACL users.
+ * Returns the user with the given name. Without a name, returns the first user, or undefined if the
+ * release has no ACL users.
  *
  * @param prop the prop that names the user
  * @throws if there is no user of that name
@@ -79,28 +83,28 @@ function resolveUser(path: string, user: AclUserProps, defaultSecret: string): A
 export function selectUser(
   prop: string,
   users: ApplicationUser[],
-  wanted: string | undefined,
+  userName: string | undefined,
 ): ApplicationUser | undefined {
-  if (wanted === undefined) return users[0];
-  const user = users.find(({ name }) => name === wanted);
+  if (userName === undefined) return users[0];
+  const user = users.find(({ name }) => name === userName);
   if (user !== undefined) return user;
   const names = users.map(({ name }) => name);
   return refuse({
     prop,
     reason: 'the release has no such user',
-    got: wanted,
+    got: userName,
     allowed: names.length > 0 ? names.join(', ') : 'none: without Auth.acl() there are no users',
     fix: 'name a user defined in auth, or leave it out',
   });
 }
 
 function checkNamesUnique(names: string[]): void {
-  const repeated = indexOfDuplicate(names);
-  if (repeated < 0) return;
+  const index = indexOfDuplicate(names);
+  if (index < 0) return;
   refuse({
-    prop: `auth.users[${repeated}].name`,
+    prop: `auth.users[${index}].name`,
     reason: 'another user in the list has this name',
-    got: names[repeated],
+    got: names[index],
     allowed: 'unique names',
     fix: 'rename or remove one of them',
   });
@@ -139,7 +143,10 @@ function checkNoPatterns(path: string, user: AclUserProps, reason: string): void
   }
 }
 
-/** ACL patterns only add permissions, so a read-only pattern is no exception to a writable one. */
+/**
+ * Rejects a read-only pattern that a writable pattern covers. ACL patterns only add permissions, so
+ * those keys would still be writable.
+ */
 function checkNotWritable(prop: string, readableKeys: string[], writableKeys: string[]): void {
   for (const [index, readable] of readableKeys.entries()) {
     const writable = writableKeys.find((pattern) => globCovers(pattern, readable));
@@ -155,10 +162,10 @@ function checkNotWritable(prop: string, readableKeys: string[], writableKeys: st
 }
 
 /**
- * Warns about users that can log in but access nothing, which is rarely intended. In Python, a dict
- * with misspelled fields produces such a user.
+ * A warning for each user that can log in but access nothing, which is rarely intended. In Python,
+ * a dict with misspelled fields produces such a user.
  */
-export function warnOfUsersWithoutKeys(users: readonly ApplicationUser[]): string[] {
+export function noAccessWarnings(users: readonly ApplicationUser[]): string[] {
   return users
     .filter(hasNothingToAccess)
     .map(

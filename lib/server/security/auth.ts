@@ -37,6 +37,7 @@ interface PasswordSource {
   /** Undefined for the Secret named after the release. */
   readonly secretName?: string;
   readonly key: string;
+  /** Undefined if everyone shares one password. */
   readonly acl?: AclProps;
 }
 
@@ -105,7 +106,8 @@ export class Auth {
     /** Undefined without authentication. */
     private readonly source?: PasswordSource,
     /**
-     * The factory's arguments, in which `checkNamespaces()` looks for Secrets.
+     * The arguments of the static method that created this object. The release checks that any
+     * Secret among them is in its own namespace.
      *
      * @internal
      */
@@ -131,13 +133,13 @@ export class Auth {
   }
 }
 
-/** One password for everyone: applications, members and components. */
+/** One password for everyone: applications, members, and components such as the exporter. */
 function sharedCredentials(
   secret: SecretReference,
   internalUser: string,
   components: string[],
 ): CredentialSettings {
-  const passwords = internalPasswords(secret, internalUser);
+  const passwords = passwordsOfInternalUsers(secret, internalUser);
   const login = { user: internalUser, secret };
   return {
     mode: 'password',
@@ -146,44 +148,44 @@ function sharedCredentials(
     internalPassword: secret,
     passwords,
     logins: Object.fromEntries(components.map((component) => [component, login])),
-    podPart: passwordPart(passwords),
+    podPart: passwordPodPart(passwords),
   };
 }
 
 /** A user and a password for each application and each component. */
 function aclCredentials(
   acl: AclProps,
-  internal: SecretReference,
+  internalPassword: SecretReference,
   internalUser: string,
   components: string[],
 ): CredentialSettings {
-  const users = resolveApplicationUsers(acl, internal);
+  const users = resolveApplicationUsers(acl, internalPassword);
   const componentLogins = components.map((component) => ({
     user: component,
-    secret: { name: internal.name, key: `${component}-password` },
+    secret: { name: internalPassword.name, key: `${component}-password` },
   }));
   const passwords = [
-    ...internalPasswords(internal, internalUser),
+    ...passwordsOfInternalUsers(internalPassword, internalUser),
     ...componentLogins,
     ...users.map(({ name, secret }) => ({ user: name, secret })),
   ];
   return {
     mode: 'users',
     users,
-    internalPassword: internal,
+    internalPassword,
     passwords,
     logins: Object.fromEntries(componentLogins.map((login) => [login.user, login])),
-    podPart: passwordPart(passwords),
+    podPart: passwordPodPart(passwords),
   };
 }
 
-/** The `default` user and the members' user, who share a password and may be the same. */
-function internalPasswords(secret: SecretReference, internalUser: string): Password[] {
+/** The `default` user and the members' user share one password. They may be the same user. */
+function passwordsOfInternalUsers(secret: SecretReference, internalUser: string): Password[] {
   const users = new Set(['default', internalUser]);
   return [...users].map((user) => ({ user, secret }));
 }
 
-function passwordPart(passwords: Password[]): PodPart {
+function passwordPodPart(passwords: Password[]): PodPart {
   return { volumes: [passwordVolume(passwords)], memberMounts: [PASSWORD_MOUNT] };
 }
 
@@ -222,16 +224,16 @@ export interface CredentialSettings {
 /**
  * Resolves the `auth` prop.
  *
- * @param exporterKeys the keys that the exporter may read
+ * @param exporterKeys the patterns of the Redis keys that the exporter may read
  * @throws if the exporter is limited to some keys but has no user of its own
  */
 export function resolveCredentials(
   release: Release,
   auth: Auth = Auth.fromSecret(),
-  internal: InternalUsers = {},
+  internalUsers: InternalUsers = {},
   exporterKeys: string[] = [],
 ): CredentialSettings {
-  const credentials = auth._credentials(release, internal);
+  const credentials = auth._credentials(release, internalUsers);
   if (exporterKeys.length > 0 && credentials.mode !== 'users') {
     refuse({
       prop: 'metrics.readableKeys',

@@ -99,15 +99,13 @@ const DEFAULT_CLUSTER_DOMAIN = 'cluster.local';
  */
 export function checkCertificate(props: CertManagerProps): void {
   checkType('CertManagerProps', 'tls', props);
+  const { renewBefore } = props;
   const duration = props.duration ?? DEFAULT_DURATION;
-  if (
-    props.renewBefore !== undefined &&
-    parseDuration(props.renewBefore) >= parseDuration(duration)
-  ) {
+  if (renewBefore !== undefined && parseDuration(renewBefore) >= parseDuration(duration)) {
     refuse({
       prop: 'tls.renewBefore',
       reason: 'cert-manager would renew the certificate continuously',
-      got: durationText(props.renewBefore),
+      got: durationText(renewBefore),
       allowed: `less than the duration, ${durationText(duration)}`,
       fix: 'leave it out to renew the certificate after two thirds of the duration',
     });
@@ -115,15 +113,15 @@ export function checkCertificate(props: CertManagerProps): void {
 }
 
 /** Builds the `<name>-tls` Certificate. cert-manager creates a Secret of the same name. */
-export function certificate(
+export function buildCertificate(
   release: Release,
   props: CertManagerProps,
-  services: string[],
+  extraServices: string[],
 ): ApiObjectProps {
   const name = release.certificateName;
   const clusterDomain = props.clusterDomain ?? DEFAULT_CLUSTER_DOMAIN;
   const dnsNames = [
-    ...releaseDnsNames(release, clusterDomain, services),
+    ...releaseDnsNames(release, clusterDomain, extraServices),
     ...(props.dnsNames ?? []),
   ];
   const ipAddresses = ['127.0.0.1', ...(props.ipAddresses ?? [])];
@@ -152,7 +150,7 @@ export function certificate(
 function releaseDnsNames(
   release: Release,
   clusterDomain: string,
-  moreServices: string[],
+  extraServices: string[],
 ): string[] {
   const { groups, headlessServiceName } = release;
   const memberNames = groups.flatMap((group) => group.memberNames);
@@ -161,7 +159,7 @@ function releaseDnsNames(
     ...memberNames,
     headlessServiceName,
     release.metricsServiceName,
-    ...moreServices,
+    ...extraServices,
   ];
   const pods = memberNames.map((pod) => `${pod}.${headlessServiceName}`);
   const hosts = [...services, ...pods];

@@ -3,8 +3,8 @@
 import { closestLines, type Server, validateName } from '../engine';
 import { FRAMEWORK_COMMANDS } from './access';
 import type { ApplicationUser } from './acl';
-import { allowingRule, isCategoryRule } from './acl-syntax';
-import { warnOfKeyPatternBypasses } from './key-pattern-bypasses';
+import { findAllowingRule, isCategoryRule } from './acl-syntax';
+import { keyPatternBypassWarnings } from './key-pattern-bypasses';
 import { CONNECTION_COMMANDS } from './rules';
 
 /**
@@ -13,7 +13,7 @@ import { CONNECTION_COMMANDS } from './rules';
  */
 const TAKEOVER_COMMANDS = ['config|get', 'config|set', 'acl|setuser', 'replicaof', 'slaveof'];
 
-/** The dangerous commands that readers recognize as a problem: `flushall`, `keys`, `config|set`. */
+/** The best-known dangerous commands, which a warning lists first: `flushall`, `config|set`. */
 const WELL_KNOWN_COMMAND = /^(flush|keys$|config\|[gs]et)/;
 
 const MAX_COMMANDS_IN_WARNING = 8;
@@ -32,16 +32,19 @@ export function validateCommandRules(server: Server, users: readonly Application
   for (const [userIndex, user] of users.entries()) {
     for (const [ruleIndex, rule] of user.listedRules.entries()) {
       const prop = `auth.users[${userIndex}].access.rules[${ruleIndex}]`;
-      warnings.push(...checkRuleKnown(server, prop, rule));
+      warnings.push(...validateRuleName(server, prop, rule));
     }
-    warnings.push(...warnOfKeyPatternBypasses(server, user));
+    warnings.push(...keyPatternBypassWarnings(server, user));
     const { deliberate, implied } = findDangerousCommands(server, user.listedRules);
-    warnings.push(...warnOfTakeover(user.name, deliberate), ...warnOfImplied(user.name, implied));
+    warnings.push(
+      ...takeoverWarnings(user.name, deliberate),
+      ...impliedCommandWarnings(user.name, implied),
+    );
   }
   return warnings;
 }
 
-function checkRuleKnown(server: Server, prop: string, rule: string): string[] {
+function validateRuleName(server: Server, prop: string, rule: string): string[] {
   if (isCategoryRule(rule)) {
     return validateName(server, {
       prop,
@@ -72,7 +75,7 @@ function findDangerousCommands({ engine }: Server, rules: string[]): DangerousCo
   const deliberate: string[] = [];
   const implied: string[] = [];
   for (const [command, categories] of newestLine.dangerous) {
-    const rule = allowingRule(rules, command, categories);
+    const rule = findAllowingRule(rules, command, categories);
     if (rule === undefined || isAllowedByDefault(command)) continue;
     const isDeliberate = !isCategoryRule(rule) || rule === '+@admin' || rule === '+@dangerous';
     if (isDeliberate) deliberate.push(command);
@@ -92,26 +95,27 @@ function wellKnownFirst(commands: string[]): string[] {
   return [...wellKnown, ...others];
 }
 
-function warnOfTakeover(user: string, commands: string[]): string[] {
-  const takeover = commands.filter((command) => TAKEOVER_COMMANDS.includes(command));
-  if (takeover.length === 0) return [];
+function takeoverWarnings(userName: string, commands: string[]): string[] {
+  const takeoverCommands = commands.filter((command) => TAKEOVER_COMMANDS.includes(command));
+  if (takeoverCommands.length === 0) return [];
   return [
-    `the user ${user} can gain full access with ${takeover.join(', ')}, by reading the ` +
-      "release's own password or by setting one; deny these commands unless you trust it " +
+    `the user ${userName} can gain full access with ${takeoverCommands.join(', ')}, by reading ` +
+      "the release's own password or by setting one; deny these commands unless you trust it " +
       'with all data',
   ];
 }
 
-function warnOfImplied(user: string, commands: string[]): string[] {
+function impliedCommandWarnings(userName: string, commands: string[]): string[] {
   if (commands.length === 0) return [];
   return [
-    `categories give the user ${user} dangerous commands: ${abbreviate(commands)}; ` +
+    `categories give the user ${userName} dangerous commands: ${abbreviate(commands)}; ` +
       "add '-@dangerous' after the categories, then list the commands it needs",
   ];
 }
 
+/** Lists the first few commands, and counts the rest: `keys, flushall and 3 more`. */
 function abbreviate(commands: string[]): string {
   const shown = commands.slice(0, MAX_COMMANDS_IN_WARNING).join(', ');
-  const omitted = commands.length - MAX_COMMANDS_IN_WARNING;
-  return omitted > 0 ? `${shown} and ${omitted} more` : shown;
+  const omittedCount = commands.length - MAX_COMMANDS_IN_WARNING;
+  return omittedCount > 0 ? `${shown} and ${omittedCount} more` : shown;
 }

@@ -9,8 +9,8 @@ export function matchesEverything(pattern: string): boolean {
 }
 
 /**
- * Whether a pattern matches everything that a narrower one matches. Recognizes only equal patterns,
- * and a literal prefix followed by `*`.
+ * Whether a pattern matches everything that a narrower one matches. It detects only two cases: the
+ * patterns are equal, or `pattern` is a literal prefix followed by `*`.
  */
 export function globCovers(pattern: string, narrower: string): boolean {
   if (pattern === narrower) return true;
@@ -23,11 +23,13 @@ export function globCovers(pattern: string, narrower: string): boolean {
  * of the pattern, and a range may be reversed. Runs in O(pattern x text).
  */
 export function globMatches(pattern: string, text: string): boolean {
-  // Every position in the text where the pattern so far can end, in ascending order.
+  // After a `*`, the pattern read so far can match prefixes of the text of several lengths. These
+  // are the positions where those prefixes end, in ascending order.
   let positions = [0];
   let index = 0;
   while (index < pattern.length && positions.length > 0) {
     if (pattern[index] === '*') {
+      // `*` extends the shortest prefix by any number of characters.
       positions = integersBetween(positions[0], text.length);
       index += 1;
     } else {

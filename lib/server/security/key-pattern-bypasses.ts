@@ -1,16 +1,16 @@
 // Some commands reach keys outside an ACL user's key patterns. These functions warn if a user gets
 // such a command without having asked for it by name.
 
-import { isFileOf, RedisModule, type Server } from '../engine';
+import { isModuleFile, RedisModule, type Server } from '../engine';
 import { BYPASSING_COMMANDS, type CommandCategories, XREADGROUP_CATEGORIES } from './access';
 import type { ApplicationUser } from './acl';
-import { allowingRule, isCategoryRule, isReadWriteRule, keyPattern } from './acl-syntax';
+import { findAllowingRule, isCategoryRule, isReadWriteRule, keyPattern } from './acl-syntax';
 import { matchesEverything } from './glob';
 
 /**
- * The search module declares no keys for these commands. FT.ADD and FT.DEL take any key as a
- * document. An index may have any prefix, and dropping it, or the expiry of a temporary one,
- * deletes its documents.
+ * Key patterns apply only to the keys that a command declares, and the search module declares none
+ * for these commands. FT.ADD and FT.DEL accept any key as a document. An index can cover any keys,
+ * and they are deleted when the index is dropped, or when a temporary index expires.
  */
 const SEARCH_COMMANDS: CommandCategories = {
   'ft.add': '@write @search',
@@ -36,7 +36,7 @@ const MISPARSED_COMMANDS: CommandCategories = {
   xreadgroup: XREADGROUP_CATEGORIES,
 };
 
-/** The options of `MISPARSED_COMMANDS`. */
+/** The options of `MISPARSED_COMMANDS`, which a key can be mistaken for. */
 export const OPTION_WORDS = [
   'by',
   'get',
@@ -50,21 +50,21 @@ export const OPTION_WORDS = [
 ];
 
 /** Warns about commands that get around a user's key patterns, unless its rules name them. */
-export function warnOfKeyPatternBypasses(server: Server, user: ApplicationUser): string[] {
+export function keyPatternBypassWarnings(server: Server, user: ApplicationUser): string[] {
   const writesAllKeys = user.keyRules
     .filter(isReadWriteRule)
     .map(keyPattern)
     .some(matchesEverything);
   if (writesAllKeys) return [];
   return [
-    ...warnOfUnconfinedCommands(user),
-    ...warnOfSearchCommands(server, user),
-    ...warnOfMultiKeyCommands(server, user),
-    ...warnOfMisparsedCommands(user),
+    ...coreCommandWarnings(user),
+    ...searchCommandWarnings(server, user),
+    ...multiKeyCommandWarnings(server, user),
+    ...misparsedCommandWarnings(user),
   ];
 }
 
-function warnOfUnconfinedCommands(user: ApplicationUser): string[] {
+function coreCommandWarnings(user: ApplicationUser): string[] {
   const commands = impliedCommands(user, BYPASSING_COMMANDS);
   if (commands.length === 0) return [];
   return [
@@ -73,7 +73,7 @@ function warnOfUnconfinedCommands(user: ApplicationUser): string[] {
   ];
 }
 
-function warnOfSearchCommands(server: Server, user: ApplicationUser): string[] {
+function searchCommandWarnings(server: Server, user: ApplicationUser): string[] {
   if (!loadsModule(server, RedisModule.SEARCH)) return [];
   if (impliedCommands(user, SEARCH_COMMANDS).length === 0) return [];
   return [
@@ -83,8 +83,9 @@ function warnOfSearchCommands(server: Server, user: ApplicationUser): string[] {
   ];
 }
 
-function warnOfMultiKeyCommands(server: Server, user: ApplicationUser): string[] {
-  // Without any keys, the check of the first key fails. With all keys, there is nothing to gain.
+function multiKeyCommandWarnings(server: Server, user: ApplicationUser): string[] {
+  // A user without key patterns is already stopped at the first key. A user that may read all keys
+  // has no restriction to get around.
   const patterns = user.keyRules.map(keyPattern);
   if (patterns.length === 0 || patterns.some(matchesEverything)) return [];
 
@@ -103,7 +104,7 @@ function warnOfMultiKeyCommands(server: Server, user: ApplicationUser): string[]
   ];
 }
 
-function warnOfMisparsedCommands(user: ApplicationUser): string[] {
+function misparsedCommandWarnings(user: ApplicationUser): string[] {
   const commands = impliedCommands(user, MISPARSED_COMMANDS);
   if (commands.length === 0) return [];
   // A pattern for all keys restricts nothing that a user could get around.
@@ -124,17 +125,18 @@ function canMatchOption(pattern: string): boolean {
   return OPTION_WORDS.some((option) => option.startsWith(fixedPrefix));
 }
 
-/** Those of the candidates that the user may run, but did not list by name. */
+/** The candidates that the user may run although `AclAccess.commands()` does not name them. */
 function impliedCommands(user: ApplicationUser, candidates: CommandCategories): string[] {
   return Object.keys(candidates).filter((command) => {
-    const rule = allowingRule(user.commandRules, command, candidates[command]);
+    const rule = findAllowingRule(user.commandRules, command, candidates[command]);
     if (rule === undefined) return false;
-    return isCategoryRule(rule) || !user.listedRules.includes(rule);
+    const isAllowedByName = !isCategoryRule(rule) && user.listedRules.includes(rule);
+    return !isAllowedByName;
   });
 }
 
 function loadsModule({ modules }: Server, module: RedisModule): boolean {
-  return modules.some((file) => isFileOf(module, file));
+  return modules.some((file) => isModuleFile(module, file));
 }
 
 /** The rules that deny the commands, as the user would write them: `'-sort', '-xreadgroup'`. */

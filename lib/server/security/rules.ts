@@ -4,7 +4,7 @@ import { closestLines, type Engine } from '../engine';
 import { XREADGROUP_CATEGORIES } from './access';
 import type { ApplicationUser } from './acl';
 import {
-  allowingRule,
+  findAllowingRule,
   isCategoryRule,
   isReadOnlyRule,
   isReadWriteRule,
@@ -38,7 +38,8 @@ export function clientInfoCommands(engine: Engine): string[] {
 /**
  * The ACL rules of an application user, without the password, which the scripts add.
  *
- * @param allChannels the patterns that the channel pattern `*` stands for
+ * @param allChannels the patterns that replace `*` in the user's channels. They leave out the
+ * channels that failover depends on.
  */
 export function applicationRules(
   engine: Engine,
@@ -59,25 +60,28 @@ export function applicationRules(
   ].join(' ');
 }
 
-/** A user may deny a connection command on purpose: `-select` confines it to database 0. */
+/** Rules may deny a connection command on purpose: `-select` confines a user to database 0. */
 function isDeniedByName(command: string, rules: string[]): boolean {
   return rules.includes(`-${command}`) || rules.includes(`-${parentCommand(command)}`);
 }
 
 /**
- * Limits XREADGROUP to the user's writable keys. It takes messages away from a consumer group's
- * other consumers, but the servers require only read permission for it. A user whose rules allow it
- * by name keeps it for all keys.
+ * Limits XREADGROUP to the user's writable keys. The command takes messages away from the other
+ * consumers of a group, yet servers require only read permission for it. There is no such limit if
+ * the rules allow XREADGROUP by name.
  */
 function xreadgroupRules(keyRules: string[], commandRules: string[]): string[] {
-  const rule = allowingRule(commandRules, 'xreadgroup', XREADGROUP_CATEGORIES);
-  if (rule === undefined || !isCategoryRule(rule)) return [];
-  if (!keyRules.some(isReadOnlyRule)) return [];
+  const rule = findAllowingRule(commandRules, 'xreadgroup', XREADGROUP_CATEGORIES);
+  const isAllowedByCategory = rule !== undefined && isCategoryRule(rule);
+  const hasReadOnlyKeys = keyRules.some(isReadOnlyRule);
+  if (!isAllowedByCategory || !hasReadOnlyKeys) return [];
   // Rules in parentheses are a selector: a second, independent set of permissions. A pattern that
   // ends in a parenthesis would close the selector early, so it is left out.
-  const writable = keyRules.filter((keyRule) => isReadWriteRule(keyRule) && !keyRule.endsWith(')'));
-  if (writable.length === 0) return ['-xreadgroup'];
-  return ['-xreadgroup', `(${writable.join(' ')} +xreadgroup)`];
+  const writableRules = keyRules.filter(
+    (keyRule) => isReadWriteRule(keyRule) && !keyRule.endsWith(')'),
+  );
+  if (writableRules.length === 0) return ['-xreadgroup'];
+  return ['-xreadgroup', `(${writableRules.join(' ')} +xreadgroup)`];
 }
 
 /** The ACL rules of the exporter's user, which may read the given keys. */

@@ -6,77 +6,78 @@ import { indexOfDuplicate, refuse } from '../../core';
 import type { SecretReference } from './secret-reference';
 
 /** The keys with the passwords of the exporter and the proxy, in the release's Secret. */
-const HELPER_KEYS = ['exporter-password', 'proxy-password'];
+const COMPONENT_KEYS = ['exporter-password', 'proxy-password'];
 
-const USE_OWN_KEY = "give the user its own key, like '<name>-password', or its own Secret";
+const SEPARATE_KEY_FIX = "give the user its own key, like '<name>-password', or its own Secret";
 
 /**
  * Checks the Secret keys that hold the passwords.
  *
- * @param internal the key with the release's own password
- * @param users the key of each application user
+ * @param internalKey the key with the release's own password
+ * @param userKeys the key of each application user
  * @throws if one key would hold a password of two users
  */
-export function checkSecretKeys(internal: SecretReference, users: SecretReference[]): void {
-  checkNotHelperKey('auth.internalKey', internal, internal.name);
-  for (const [index, user] of users.entries()) {
-    checkNotHelperKey(`auth.users[${index}].key`, user, internal.name);
+export function checkSecretKeys(internalKey: SecretReference, userKeys: SecretReference[]): void {
+  checkNotComponentKey('auth.internalKey', internalKey, internalKey.name);
+  for (const [index, userKey] of userKeys.entries()) {
+    checkNotComponentKey(`auth.users[${index}].key`, userKey, internalKey.name);
   }
-  checkNotInternalKey(internal, users);
-  checkKeysUnique(users);
-  checkNotSecondKey(users);
+  checkNotInternalKey(internalKey, userKeys);
+  checkKeysUnique(userKeys);
+  checkNotSecondKey(userKeys);
 }
 
-function checkNotHelperKey(prop: string, given: SecretReference, releaseSecret: string): void {
-  const helpers = HELPER_KEYS.map((key) => ({ name: releaseSecret, key }));
-  if (!helpers.some((helper) => sharePassword(given, helper))) return;
+function checkNotComponentKey(prop: string, given: SecretReference, releaseSecret: string): void {
+  const componentKeys = COMPONENT_KEYS.map((key) => ({ name: releaseSecret, key }));
+  if (!componentKeys.some((componentKey) => sharePassword(given, componentKey))) return;
+  const keyNames = COMPONENT_KEYS.join(', ');
   refuse({
     prop,
     reason: "this is the exporter's or the proxy's password, so it would get these permissions too",
     got: given.key,
-    allowed: `in the same Secret, any key except ${HELPER_KEYS.join(', ')} and their -other keys`,
+    allowed: `in the same Secret, any key except ${keyNames} and their -other keys`,
     fix: 'choose another key',
   });
 }
 
-function checkNotInternalKey(internal: SecretReference, users: SecretReference[]): void {
-  const index = users.findIndex((user) => sharePassword(user, internal));
+function checkNotInternalKey(internalKey: SecretReference, userKeys: SecretReference[]): void {
+  const index = userKeys.findIndex((userKey) => sharePassword(userKey, internalKey));
   if (index < 0) return;
   refuse({
     prop: `auth.users[${index}].key`,
     reason: "this is the release's own password, so the application could run any command",
-    got: users[index].key,
+    got: userKeys[index].key,
     allowed:
-      `in the same Secret, any key except ${internal.key}, ${internal.key}-other, and a key with ` +
-      `${internal.key} as its -other key`,
-    fix: USE_OWN_KEY,
+      `in the same Secret, any key except ${internalKey.key}, ${internalKey.key}-other, and a ` +
+      `key with ${internalKey.key} as its -other key`,
+    fix: SEPARATE_KEY_FIX,
   });
 }
 
-function checkKeysUnique(users: SecretReference[]): void {
-  const index = indexOfDuplicate(users.map(({ name, key }) => `${name}/${key}`));
+function checkKeysUnique(userKeys: SecretReference[]): void {
+  const index = indexOfDuplicate(userKeys.map(({ name, key }) => `${name}/${key}`));
   if (index < 0) return;
   refuse({
     prop: `auth.users[${index}].key`,
     reason: "this key holds another user's password, so each could log in as the other",
-    got: users[index].key,
+    got: userKeys[index].key,
     allowed: 'a different key or Secret for each user',
-    fix: USE_OWN_KEY,
+    fix: SEPARATE_KEY_FIX,
   });
 }
 
-function checkNotSecondKey(users: SecretReference[]): void {
-  const secondKeys = users.map(secondKey);
-  const index = users.findIndex((user) => secondKeys.some((key) => isSameKey(key, user)));
+function checkNotSecondKey(userKeys: SecretReference[]): void {
+  const secondKeys = userKeys.map(secondKey);
+  const index = userKeys.findIndex((userKey) => secondKeys.some((key) => isSameKey(key, userKey)));
   if (index < 0) return;
   refuse({
     prop: `auth.users[${index}].key`,
     reason:
       "this key holds another user's second password, so one password would be valid for both " +
       'users',
-    got: users[index].key,
+    got: userKeys[index].key,
     allowed: "in the same Secret, any key except another user's -other key",
-    fix: USE_OWN_KEY,
+    fix: SEPARATE_KEY_FIX,
   });
 }
 

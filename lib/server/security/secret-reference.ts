@@ -1,4 +1,4 @@
-/** A resolved key of a Secret in the release's namespace. */
+/** One key of a Secret in the release's namespace. */
 export interface SecretReference {
   readonly name: string;
   readonly key: string;

@@ -9,7 +9,7 @@ import {
   secretName,
 } from '../../core';
 import type { Release } from '../release';
-import { type CertManagerProps, certificate, checkCertificate } from './certificate';
+import { buildCertificate, type CertManagerProps, checkCertificate } from './certificate';
 import type { SecretReference } from './secret-reference';
 import { ClientAuthentication, type TlsProps } from './tls-props';
 
@@ -57,6 +57,7 @@ const DEFAULT_KEYS: CertificateKeys = {
 /** Where the certificate comes from: an existing Secret, or cert-manager. */
 interface CertificateSource {
   readonly keys: CertificateKeys;
+  /** Undefined with cert-manager, whose Secret is named after the Certificate. */
   readonly secretName?: string;
   readonly certManager?: CertManagerProps;
 }
@@ -132,7 +133,8 @@ export class Tls {
     /** Undefined without TLS. */
     private readonly source?: CertificateSource,
     /**
-     * The factory's arguments, in which `checkNamespaces()` looks for Secrets.
+     * The arguments of the static method that created this object. The release checks that any
+     * Secret among them is in its own namespace.
      *
      * @internal
      */
@@ -144,7 +146,7 @@ export class Tls {
    *
    * @internal
    */
-  public _encryption(release: Release, services: string[]): EncryptionSettings {
+  public _encryption(release: Release, extraServices: string[]): EncryptionSettings {
     const { props, source } = this;
     const clientAuthentication = props.clientAuthentication ?? ClientAuthentication.NONE;
     const acceptsRemoteCodeExecution = props.acceptRemoteCodeExecution ?? false;
@@ -163,7 +165,7 @@ export class Tls {
       clientAuthentication,
       acceptsRemoteCodeExecution,
       authority: { name, key: keys.ca },
-      certificate: certManager && certificate(release, certManager, services),
+      certificate: certManager && buildCertificate(release, certManager, extraServices),
       podPart: {
         volumes: [{ name: 'tls', secret: { secretName: name, items, defaultMode: 0o440 } }],
         memberMounts: [TLS_MOUNT],
@@ -185,21 +187,21 @@ export interface EncryptionSettings {
   readonly certificate?: ApiObjectProps;
   /** The volume with the certificate, and its mount. */
   readonly podPart: PodPart;
-  /** The mount for another container; undefined without TLS. */
+  /** The certificate's mount, for containers such as the exporter; undefined without TLS. */
   readonly mount?: k8s.VolumeMount;
 }
 
 /**
  * Resolves the `tls` prop.
  *
- * @param services the names of Services besides those of the members
+ * @param extraServices the Services that the certificate must cover besides those of the members
  */
 export function resolveEncryption(
   release: Release,
   tls: Tls = Tls.none(),
-  services: string[] = [],
+  extraServices: string[] = [],
 ): EncryptionSettings {
-  return tls._encryption(release, services);
+  return tls._encryption(release, extraServices);
 }
 
 /** The redis-cli options for connecting to a member; empty without TLS. */

@@ -9,17 +9,19 @@ export interface Password {
 
 /**
  * Builds the `auth` volume: one file per user, named after the user and readable only by the pod's
- * group. Pods wait until these keys exist. `<user>.other` holds the optional second password.
+ * group. Pods wait until these keys exist. `<user>.other` holds the optional second password,
+ * which is valid alongside the first during a rotation.
  */
 export function passwordVolume(passwords: Password[]): k8s.Volume {
   const secretNames = [...new Set(passwords.map(({ secret }) => secret.name))];
-  const required = secretNames.map((name) => ({
+  const firstPasswords = secretNames.map((name) => ({
     secret: { name, items: passwordFiles(passwords, name) },
   }));
-  const optional = secretNames.map((name) => ({
+  const secondPasswords = secretNames.map((name) => ({
     secret: { name, items: passwordFiles(passwords, name).map(secondPasswordFile), optional: true },
   }));
-  return { name: 'auth', projected: { defaultMode: 0o440, sources: [...required, ...optional] } };
+  const sources = [...firstPasswords, ...secondPasswords];
+  return { name: 'auth', projected: { defaultMode: 0o440, sources } };
 }
 
 /** The files for the passwords in one Secret. */

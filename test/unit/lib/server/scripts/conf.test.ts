@@ -25,7 +25,7 @@ it('leaves out lines without a value, and comments without a line', () => {
 
 it('leaves out directives that the server does not know', () => {
   expect(
-    fillConf(template, { port: 6379, backlog: 1 }, { knows: (name) => name !== 'backlog' }),
+    fillConf(template, { port: 6379, backlog: 1 }, { isSupported: (name) => name !== 'backlog' }),
   ).not.toContain('replicas.');
 });
 
