@@ -1,20 +1,21 @@
 import type { InputName, Mode } from './charts';
-import { hasCredentials, listPasswords } from './credentials';
+import { containsCredentials, listPasswords } from './credentials';
 import type { Entry, Subject } from './entry';
 import { findSettings, SAME_BY_DEFAULT, type Setting } from './settings';
-import { isInSection, type Path, put, type Tree, toPath, valueAt } from './tree';
+import { isInSection, type Path, setValueAt, type Tree, toPath, valueAt } from './tree';
 
 /**
- * A release file under construction, and the outcome for each key of the values. The functions in
- * `props/` read settings from it, set props, and say why they leave a setting out.
+ * The state of one import: the release file so far, and the report's entries, which say what became
+ * of each key of the chart's values. The functions in `props/` read settings from it, set props,
+ * and report the settings that they leave out.
  *
- * A method that takes an undefined subject records no outcome, so callers can pass it a setting
- * that the values may not have.
+ * The methods accept `undefined` in place of a setting, and then add no entry. Callers can thus
+ * pass the result of `read()` without checking it.
  */
 export class Conversion {
   /** The content of the release file. */
   public readonly release: { [prop: string]: unknown } = {};
-  /** The settings that are not empty and not in a disabled section, in the table's order. */
+  /** The settings that are not empty and not in a disabled section, in order of precedence. */
   public readonly settings: readonly Setting[];
   /** What the user must do before applying the release. */
   public readonly steps: string[] = [];
@@ -32,12 +33,12 @@ export class Conversion {
     this.passwords = listPasswords(values);
   }
 
-  /** Whether the chart has a key for an input, set or not. */
+  /** Whether the chart has a key for an input, even if the values do not set it. */
   public hasInput(input: InputName): boolean {
     return Object.values(this.mode.keys).includes(input);
   }
 
-  /** Reads the settings of some inputs. A setting that nothing reads is reported as dangerous. */
+  /** Returns the inputs' settings, and marks them as read. `finish()` warns of unread ones. */
   public readAll(...inputs: InputName[]): Setting[] {
     const settings = inputs.flatMap((input) => this.settings.filter(({ rule }) => rule === input));
     for (const setting of settings) this.settingsRead.add(setting);
@@ -53,14 +54,17 @@ export class Conversion {
 
   /** Records that a setting has no effect, because another one decides the same prop. */
   public reportOverridden(loser: Setting, winner: Setting): void {
-    // A chart applies both `master.x` and `replica.x`, each to its own pods, so one of them is lost
-    // in a release. Of any other two keys, the chart too uses only one.
-    const isForOtherRole = withoutRole(loser.key) === withoutRole(winner.key);
-    if (JSON.stringify(loser.value) === JSON.stringify(winner.value))
+    const hasSameValue = JSON.stringify(loser.value) === JSON.stringify(winner.value);
+    // A chart applies both `master.x` and `replica.x`, each to its own pods, so a release loses one
+    // of them. For any other pair of keys, the chart itself uses only one, and nothing is lost.
+    const differsOnlyInRole = withoutRole(loser.key) === withoutRole(winner.key);
+    if (hasSameValue) {
       this.ignore(loser, `the value is the same as ${winner.key}`);
-    else if (isForOtherRole && !loser.isChartDefault)
+    } else if (differsOnlyInRole && !loser.isChartDefault) {
       this.warn(loser, `all members get the value of ${winner.key}`);
-    else this.ignore(loser, `${winner.key} takes precedence`);
+    } else {
+      this.ignore(loser, `${winner.key} takes precedence`);
+    }
   }
 
   /** The current value of a prop. */
@@ -68,14 +72,14 @@ export class Conversion {
     return valueAt(this.release, prop);
   }
 
-  /** Sets a prop, and records the keys that it comes from. */
+  /** Sets a prop, and reports the keys that it comes from as converted. Undefined removes it. */
   public set(prop: Path | string, value: unknown, ...sources: (Subject | undefined)[]): void {
     const path = toPath(prop);
-    put(this.release, path, value);
+    setValueAt(this.release, path, value);
     for (const source of sources) this.record(source, { outcome: 'converted', prop: path });
   }
 
-  /** Sets a prop to keep a behavior of the chart that no key decides. */
+  /** Sets a prop to keep a default behavior of the chart, which the values do not mention. */
   public setDefault(prop: Path | string, value: unknown): void {
     this.set(prop, value, { key: '', isChartDefault: true });
   }
@@ -88,11 +92,11 @@ export class Conversion {
   }
 
   /** Removes a prop that the chart would not have used. The keys that set it become harmless. */
-  public drop(prop: string, why: string): void {
-    put(this.release, toPath(prop), undefined);
+  public drop(prop: string, reason: string): void {
+    setValueAt(this.release, toPath(prop), undefined);
     this.entries = this.entries.map((entry) => {
       const isDropped = entry.prop !== undefined && isInSection(entry.prop.join('.'), prop);
-      return isDropped ? { ...entry, outcome: 'harmless', prop: undefined, why } : entry;
+      return isDropped ? { ...entry, outcome: 'harmless', prop: undefined, reason } : entry;
     });
   }
 
@@ -100,33 +104,33 @@ export class Conversion {
   public adjust(prop: string, value: string | number | undefined, reason: string): void {
     const before = this.get(prop) ?? 'none';
     const after = value ?? 'the default';
-    put(this.release, toPath(prop), value);
-    // Such an entry would put the comment "As in the chart" on the new value.
+    setValueAt(this.release, toPath(prop), value);
+    // The file marks a chart's default with "As in the chart", which is untrue of the new value.
     const isFromChartDefault = (entry: Entry) =>
       entry.isChartDefault && entry.prop?.join('.') === prop;
     this.entries = this.entries.filter((entry) => !isFromChartDefault(entry));
-    const why = `${after} instead of ${before}, because ${reason}`;
-    this.record({ key: prop }, { outcome: 'adjusted', why });
+    const change = `${after} instead of ${before}, because ${reason}`;
+    this.record({ key: prop }, { outcome: 'adjusted', reason: change });
   }
 
   /** Leaves out a setting that had an effect in the chart, and tells the user. */
-  public omit(subject: Subject, why: string): void {
-    this.record(subject, { outcome: 'adjusted', why });
+  public omit(subject: Subject, reason: string): void {
+    this.record(subject, { outcome: 'adjusted', reason });
   }
 
   /** Leaves out a setting as harmless. Only the verbose report lists it. */
-  public ignore(subject: Subject | undefined, why: string): void {
-    this.record(subject, { outcome: 'harmless', why });
+  public ignore(subject: Subject | undefined, reason: string): void {
+    this.record(subject, { outcome: 'harmless', reason });
   }
 
   /** Reports a setting as dangerous, so that the user must resolve or accept it. */
-  public warn(subject: Subject | undefined, why: string): void {
-    this.record(subject, { outcome: 'dangerous', why });
+  public warn(subject: Subject | undefined, reason: string): void {
+    this.record(subject, { outcome: 'dangerous', reason });
   }
 
   /** Whether a named part of a setting, such as a variable or a directive, contains a password. */
   public containsPassword(name: string, value: unknown): boolean {
-    return hasCredentials(value, this.passwords, name);
+    return containsCredentials(value, this.passwords, name);
   }
 
   /** Reports that a part of a setting is not copied, because it contains a password. */
@@ -134,17 +138,17 @@ export class Conversion {
     this.warn({ key, part }, 'this contains a password, and is not copied: use a Secret');
   }
 
-  /** Gives an outcome to each of the user's keys that has none yet, and returns all entries. */
+  /** Adds an entry for each of the user's keys that has none yet, and returns all entries. */
   public finish(): Entry[] {
     for (const setting of this.settings) {
-      if (setting.isChartDefault || this.hasOutcome(setting.key)) continue;
+      if (setting.isChartDefault || this.hasEntry(setting.key)) continue;
       if (this.settingsRead.has(setting)) this.ignore(setting, SAME_BY_DEFAULT);
       else this.warn(setting, 'import does not convert this key with these values');
     }
     return withoutDuplicates(this.entries);
   }
 
-  private hasOutcome(key: string): boolean {
+  private hasEntry(key: string): boolean {
     return this.entries.some((entry) => entry.key === key && !entry.isChartDefault);
   }
 
@@ -160,7 +164,7 @@ function withoutRole(key: string): string {
   return key.replace(/^\w+\./, '');
 }
 
-/** Compares the elements by their content. */
+/** Two elements are duplicates if they have the same JSON. */
 function withoutDuplicates<T>(elements: readonly T[]): T[] {
   const byContent = new Map(elements.map((element) => [JSON.stringify(element), element]));
   return [...byContent.values()];

@@ -25,26 +25,32 @@ const LITERAL_CREDENTIALS = [
   /(requirepass|masterauth|\bAUTH)\s+["']?[^\s"'$%{-]/,
 ];
 
-/** A shorter password, such as `redis`, would also be found in harmless text. */
+/** A shorter password, such as `redis`, is not searched for: harmless text contains it too. */
 const MIN_PASSWORD_LENGTH = 8;
-/** These are long enough, but they are also common names for the key of a Secret. */
+/** Passwords that are not searched for, because they are also common keys of a Secret. */
 const COMMON_WORDS = ['password', 'redis-password'];
 
 /**
- * Whether a value contains a password, judging by its name or its syntax.
+ * Whether a value contains a password, judging by its name, its syntax or the known passwords.
  *
  * @param passwords the passwords that the values set elsewhere
+ * @param name the name of the variable, flag or directive that has the value
  */
-export function hasCredentials(value: unknown, passwords: readonly string[], name = ''): boolean {
+export function containsCredentials(
+  value: unknown,
+  passwords: readonly string[],
+  name = '',
+): boolean {
   if (Array.isArray(value)) {
-    if (value.some((element) => hasCredentials(element, passwords))) return true;
+    if (value.some((element) => containsCredentials(element, passwords))) return true;
     // In a command, a flag and its password can be separate elements.
-    return hasCredentials(value.join(' '), passwords);
+    return containsCredentials(value.join(' '), passwords);
   }
   if (isTree(value)) {
-    const isVariable = 'value' in value;
-    if (isVariable) return hasCredentials(value.value, passwords, String(value.name));
-    return Object.values(value).some((field) => hasCredentials(field, passwords));
+    // An environment variable is a map with a `name` and a `value`.
+    const isEnvVariable = 'value' in value;
+    if (isEnvVariable) return containsCredentials(value.value, passwords, String(value.name));
+    return Object.values(value).some((field) => containsCredentials(field, passwords));
   }
   const text = String(value);
   const hasSecretName = SECRET_NAMES.some((pattern) => pattern.test(name));

@@ -1,6 +1,6 @@
 import type { Path } from './tree';
 
-/** A key of the chart's values, or a part of its value. */
+/** What a report entry is about: a key of the chart's values, or a part of that key's value. */
 export interface Subject {
   readonly key: string;
   /** A part of the value with its own outcome, such as a redis.conf directive. */
@@ -26,6 +26,6 @@ export interface Entry extends Subject {
   readonly outcome: Outcome;
   /** The prop that a converted key sets. */
   readonly prop?: Path;
-  /** The reason, and what to do instead. */
-  readonly why?: string;
+  /** Why the key has this outcome and, if it is dangerous, what to do. */
+  readonly reason?: string;
 }

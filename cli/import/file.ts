@@ -7,7 +7,7 @@ import type { Entry } from './entry';
 import { isInSection, type Path, type Tree } from './tree';
 
 /** The prop order of the reference documentation. */
-const ORDER = [
+const PROP_ORDER = [
   'kind',
   'name',
   'namespace',
@@ -17,8 +17,8 @@ const ORDER = [
   ...Object.keys(STRUCTS.RedisClusterProps),
 ];
 
-/** Why a user might remove a line that keeps a chart's default, for a prop or a group of props. */
-const ADVICE = Object.entries({
+/** The comment above a prop that keeps a chart's default: what removing the prop would change. */
+const ADVICE_BY_PROP = {
   members: 'A single server has no failover. For that, set members: 3 and proxy: {}.',
   'auth.none': 'Without this setting, clients need a password.',
   'storage.emptyDir': 'The data is lost with its pod. Without this setting, it is on a PVC.',
@@ -29,11 +29,12 @@ const ADVICE = Object.entries({
   'placement.antiAffinity': 'Two members may share a node. Without this setting, they may not.',
   proxy: 'Clients without Sentinel support find the master at <name>-master.',
   networkPolicy: 'Without this setting, only pods in the namespace may connect.',
-});
+};
 
 /** Sorts a release's props into reference order. */
 export function sortProps(release: Tree): Tree {
-  const sorted = Object.entries(release).sort(([a], [b]) => ORDER.indexOf(a) - ORDER.indexOf(b));
+  const position = (prop: string) => PROP_ORDER.indexOf(prop);
+  const sorted = Object.entries(release).sort(([a], [b]) => position(a) - position(b));
   return Object.fromEntries(sorted);
 }
 
@@ -59,7 +60,8 @@ export function formatReleaseFile(
 function findKeyNode(document: yaml.Document, prop: Path): yaml.Scalar | undefined {
   const parent = document.getIn(prop.slice(0, -1), true);
   if (!yaml.isMap(parent)) return undefined;
-  const key = parent.items.find((pair) => String(pair.key) === prop.at(-1))?.key;
+  const name = prop.at(-1);
+  const key = parent.items.find((pair) => String(pair.key) === name)?.key;
   return yaml.isScalar(key) ? key : undefined;
 }
 
@@ -70,8 +72,9 @@ function formatDefaultComment(prop: Path): string {
   return lines.map((line) => ` ${line}`).join('\n');
 }
 
+/** The advice for a prop or for a section that contains it; empty if there is none. */
 function findAdvice(prop: Path): string {
-  for (const [section, advice] of ADVICE) {
+  for (const [section, advice] of Object.entries(ADVICE_BY_PROP)) {
     if (isInSection(prop.join('.'), section)) return advice;
   }
   return '';

@@ -4,25 +4,29 @@
 import { elementType, LEFT_OUT, TYPES, words } from '../../data/chart';
 import { isTree, type Path, type Tree, toList, toTree, valueAt } from './tree';
 
-/** The settings of a release that our Helm chart does not have. */
-export function listNotInChart(release: Tree): string[] {
+/** The props of a release that our Helm chart does not support. */
+export function listPropsNotInChart(release: Tree): string[] {
+  // Only a RedisCluster has a `kind`, and our chart cannot install one.
   if (release.kind !== undefined) return [`kind: ${release.kind}`];
   return [...new Set(listLeftOutFields('RedisProps', release, []))];
 }
 
-/** The dotted paths of the fields that the chart lacks, in a struct or in a list of structs. */
+/** The dotted paths of the fields that our chart lacks, in a struct or in a list of structs. */
 function listLeftOutFields(type: string, value: unknown, parentPath: Path): string[] {
   const structs = toList(value).filter(isTree);
-  return structs.flatMap(Object.entries).flatMap(([field, fieldValue]) => {
+  const unsupportedFields = words(LEFT_OUT[type]);
+  const paths: string[] = [];
+  for (const [field, fieldValue] of structs.flatMap(Object.entries)) {
     const path = [...parentPath, field];
-    if (words(LEFT_OUT[type]).includes(field)) return [path.join('.')];
     const fieldType = TYPES[type]?.[field];
-    if (typeof fieldType !== 'string') return [];
-    return listLeftOutFields(elementType(fieldType), fieldValue, path);
-  });
+    if (unsupportedFields.includes(field)) paths.push(path.join('.'));
+    else if (typeof fieldType === 'string')
+      paths.push(...listLeftOutFields(elementType(fieldType), fieldValue, path));
+  }
+  return paths;
 }
 
-/** A message for each setting that the chart has, but refuses together with `adopt`. */
+/** A message for each setting that our chart has, but refuses together with `adopt`. */
 export function listAdoptObstacles(release: Tree): string[] {
   const { appendonly, save } = toTree(release.redisConfig);
   const obstacles: string[] = [];

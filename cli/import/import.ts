@@ -1,10 +1,13 @@
+// Converts a Helm release of another Redis or Valkey chart to a release file, and collects what the
+// report tells the user about it.
+
 import { refuse } from '../../lib/internal';
 import { guide } from '../command';
 import { CHARTS, type Chart, type Mode } from './charts';
 import { Conversion } from './conversion';
 import type { Entry } from './entry';
 import { formatReleaseFile } from './file';
-import { formatAdoptValues, listAdoptObstacles, listNotInChart } from './helm-values';
+import { formatAdoptValues, listAdoptObstacles, listPropsNotInChart } from './helm-values';
 import { convertProps } from './props';
 import { identifyChart, selectValues } from './selection';
 import type { HelmRelease } from './source';
@@ -14,8 +17,8 @@ import {
   describeServerCheck,
   KEEP_PARENT_CHART,
   listSubchartChecks,
+  RUN_UPGRADE,
   SUGGEST_ADOPT,
-  UPGRADE,
 } from './steps';
 import type { Path, Tree } from './tree';
 import { trySynth } from './trial-synth';
@@ -24,7 +27,7 @@ export interface ImportOptions {
   /**
    * The chart and its version: `bitnami/redis@20.1.0` or `redis-20.1.0`.
    *
-   * @default - the chart that the Helm release states
+   * @default - the chart that the Helm release names
    */
   readonly chart?: string;
   /**
@@ -45,7 +48,7 @@ export interface ImportOptions {
    * @default false
    */
   readonly adopt?: boolean;
-  /** @default - the namespace that the Helm release states, if any */
+  /** @default - the namespace of the Helm release, if it is known */
   readonly namespace?: string;
   /**
    * The dangerous keys that the user accepts.
@@ -61,23 +64,25 @@ export interface ImportedRelease {
   readonly origin: string;
   /** The content of the release file. */
   readonly release: Tree;
-  /** The text of the release file, or with `adopt` of the values file. */
+  /** The text of the release file. With `adopt`, the text of a values file for our Helm chart. */
   readonly file: string;
+  /** What became of each key of the values. */
   readonly entries: readonly Entry[];
   /** What synth says is wrong with the release file, each with its fix. */
   readonly refusals: readonly string[];
   /** The settings that keep our Helm chart from installing the release. */
   readonly notInChart: readonly string[];
-  /** What the user must do before applying the release. Further lines of a step are commands. */
+  /** What the user must do before applying. Each step is one line, followed by any commands. */
   readonly steps: readonly string[];
 }
 
-const UNREAD_SOURCE =
+const UNREAD_KEY_WARNING =
   "import does not read this, and it may change the chart's values or manifests: pass such " +
   'values as files, and repeat such changes in the release file';
 
 /**
- * Converts a Helm release. A value that synth refuses stays, unless it has one safe replacement.
+ * Converts a Helm release. A value that synth would refuse is replaced only if there is exactly one
+ * safe replacement. Otherwise it stays in the file, and the result lists the refusal.
  *
  * @throws if the chart is unknown or ambiguous, or its sharded mode is not supported
  */
@@ -87,24 +92,24 @@ export function importRelease(source: HelmRelease, options: ImportOptions = {}):
   const keepNames = options.keepNames ?? (adopt || !isSubchart);
   const values = selectValues(source.values, at);
   const { chart, version, range } = identifyChart(values, {
-    option: options.chart,
-    stated: source.chart,
+    chartOption: options.chart,
+    statedChart: source.chart,
     isSubchart,
   });
   if (adopt) checkAdoptable(chart, keepNames);
 
   const mode = chart.selectMode(range, values);
   const conversion = new Conversion(isSubchart ? withSubchartKeys(mode) : mode, values);
-  for (const key of source.unread ?? []) conversion.warn({ key }, UNREAD_SOURCE);
+  for (const key of source.unreadKeys ?? []) conversion.warn({ key }, UNREAD_KEY_WARNING);
   if (isSubchart) {
     conversion.steps.push(...listSubchartChecks(source, at, values));
     if (!adopt) conversion.steps.push(KEEP_PARENT_CHART);
   }
   const section = at?.split('.') ?? [];
   convertProps(conversion, chart, {
-    release: source.name,
+    helmRelease: source.name,
     namespace: options.namespace ?? source.namespace,
-    section: section.at(-1),
+    subchartKey: section.at(-1),
     keepNames,
     adopt,
   });
@@ -113,7 +118,7 @@ export function importRelease(source: HelmRelease, options: ImportOptions = {}):
   const entries = conversion.finish().map((entry) => markIfAccepted(entry, accepted));
   const origin = `${chart.name} ${version} (${mode.name})`;
   const file = formatReleaseFile(release, entries, origin);
-  const draft = { origin, release, file, entries, steps, notInChart: listNotInChart(release) };
+  const draft = { origin, release, file, entries, steps, notInChart: listPropsNotInChart(release) };
   if (adopt) return finishAdoptValues(draft, chart, section);
   return finishReleaseFile(draft, chart, describeMove(mode, keepNames));
 }
@@ -124,7 +129,7 @@ type Draft = Omit<ImportedRelease, 'refusals'>;
 /** @param moveStep the step that says how to move the data */
 function finishReleaseFile(draft: Draft, chart: Chart, moveStep: string): ImportedRelease {
   const { release, notInChart } = draft;
-  const { refusals, steps } = checkDraft(draft, chart);
+  const { refusals, steps } = synthDraft(draft, chart);
   if (notInChart.length > 0)
     return { ...draft, refusals, steps: [describeNotInChart(notInChart), ...steps, moveStep] };
   const canAdopt = chart.isAdoptable && listAdoptObstacles(release).length === 0;
@@ -135,21 +140,21 @@ function finishReleaseFile(draft: Draft, chart: Chart, moveStep: string): Import
 /** @param section the path of the subchart's section; empty if the chart is not a subchart */
 function finishAdoptValues(draft: Draft, chart: Chart, section: Path): ImportedRelease {
   const { release, file, notInChart } = draft;
-  // In the values, each key of the section takes a line above the release. The same number of blank
-  // lines makes the line numbers in synth's refusals fit the values.
+  // Synth reads the release file, but the user sees the values file, which begins with one line for
+  // each key of the section. As many blank lines give the refusals the line numbers of that file.
   const shiftedFile = '\n'.repeat(section.length) + file;
-  const { refusals, steps } = checkDraft({ ...draft, file: shiftedFile }, chart);
+  const { refusals, steps } = synthDraft({ ...draft, file: shiftedFile }, chart);
   const chartRefusals = notInChart.length > 0 ? [describeNotInChart(notInChart)] : [];
   return {
     ...draft,
     file: formatAdoptValues(file, section),
     refusals: [...refusals, ...chartRefusals, ...listAdoptObstacles(release)],
-    steps: [...steps, UPGRADE],
+    steps: [...steps, RUN_UPGRADE],
   };
 }
 
-/** Runs synth on the draft. Returns its refusals, and the steps with what synth found added. */
-function checkDraft(draft: Draft, chart: Chart): Pick<ImportedRelease, 'refusals' | 'steps'> {
+/** Runs synth on the draft. Returns the refusals, and the steps, including synth's warnings. */
+function synthDraft(draft: Draft, chart: Chart): Pick<ImportedRelease, 'refusals' | 'steps'> {
   const { refusals, warnings, roomForData } = trySynth(draft.file);
   const steps = [
     ...warnings.map((text) => `Warning: ${text}`),
@@ -162,17 +167,21 @@ function checkDraft(draft: Draft, chart: Chart): Pick<ImportedRelease, 'refusals
 /** @throws unless our Helm chart can take this chart's place */
 function checkAdoptable(chart: Chart, keepNames: boolean): void {
   const adoptable = CHARTS.filter(({ isAdoptable }) => isAdoptable).map(({ name }) => name);
-  const refusal = {
+  const sharedFields = {
     prop: '--adopt',
     allowed: `${adoptable.join(' or ')}, with the old names`,
     fix: `leave it out, and follow ${guide('move-from-a-chart')}`,
   };
-  if (!keepNames) refuse({ ...refusal, reason: 'a swap keeps the names', got: '--names new' });
+  if (!keepNames) refuse({ ...sharedFields, reason: 'a swap keeps the names', got: '--names new' });
   if (!chart.isAdoptable)
-    refuse({ ...refusal, reason: "our chart cannot take over this chart's data", got: chart.name });
+    refuse({
+      ...sharedFields,
+      reason: "our chart cannot take over this chart's data",
+      got: chart.name,
+    });
 }
 
-/** Adds the keys that a subchart's section has besides the chart's own. */
+/** Adds rules for `enabled` and `global`, which Helm allows in any subchart's section. */
 function withSubchartKeys(mode: Mode): Mode {
   const rule = { harmless: 'this key is for the parent chart, or for other subcharts' };
   return { ...mode, keys: { ...mode.keys, enabled: rule, global: rule } };

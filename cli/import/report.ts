@@ -13,9 +13,9 @@ export function needsDecision({ refusals, entries }: ImportedRelease): boolean {
 }
 
 /**
- * Formats the decisions that the user must make.
+ * Formats the report. By default, it lists only what needs the user's attention.
  *
- * @param isVerbose whether to list all other keys too
+ * @param isVerbose whether to list the keys that need no attention too
  */
 export function formatReport(imported: ImportedRelease, isVerbose = false): string {
   const { origin, release, entries, refusals, steps } = imported;
@@ -49,7 +49,7 @@ function formatDetails(entries: readonly Entry[]): string[] {
   ];
 }
 
-/** The entries with an outcome. A chart's default is listed only if it is dangerous. */
+/** The entries that have the given outcome. A chart's default is listed only if it is dangerous. */
 function selectEntries(entries: readonly Entry[], outcome: Outcome): Entry[] {
   const matching = entries.filter((entry) => entry.outcome === outcome);
   if (outcome === 'dangerous') return matching;
@@ -72,10 +72,10 @@ function formatItem(item: string): string[] {
 
 /** Formats one list item for each reason, with all the keys that share it. */
 function formatByReason(entries: readonly Entry[]): string[] {
-  const reasons = [...new Set(entries.map(({ why }) => why))];
-  return reasons.flatMap((why) => {
-    const keys = entries.filter((entry) => entry.why === why).map(formatKey);
-    return formatItem(printable(`${keys.join(', ')}: ${why}`));
+  const reasons = [...new Set(entries.map(({ reason }) => reason))];
+  return reasons.flatMap((reason) => {
+    const keys = entries.filter((entry) => entry.reason === reason).map(formatKey);
+    return formatItem(printable(`${keys.join(', ')}: ${reason}`));
   });
 }
 

@@ -12,12 +12,12 @@ export interface SelectedChart {
   readonly range: VersionRange;
 }
 
-/** What says which chart the values are for. */
+/** What is known about the chart, apart from the values. */
 export interface ChartHints {
   /** The value of `--chart`. */
-  readonly option?: string;
-  /** The chart that the Helm release states. */
-  readonly stated?: StatedChart;
+  readonly chartOption?: string;
+  /** The chart that Helm, Flux or Argo CD names for the release. */
+  readonly statedChart?: StatedChart;
   /** Whether the values are a section of an umbrella chart's values. */
   readonly isSubchart: boolean;
 }
@@ -48,7 +48,9 @@ export function selectValues(values: Tree, at?: string): Tree {
     });
   if (at === undefined) return values;
   const section = valueAt(values, at);
-  if (!isTree(section) && section !== null)
+  // YAML reads a section without any keys, `redis:`, as null.
+  const isSection = isTree(section) || section === null;
+  if (!isSection)
     refuse({
       prop: '--at',
       reason: 'the values have no such section',
@@ -63,19 +65,19 @@ export function selectValues(values: Tree, at?: string): Tree {
 
 /** @throws unless the hints name one supported chart and its version, and the values fit it */
 export function identifyChart(values: Tree, hints: ChartHints): SelectedChart {
-  const { option, isSubchart } = hints;
+  const { chartOption, isSubchart } = hints;
   // An umbrella chart's name and version say nothing about its subchart.
-  const stated = isSubchart ? undefined : hints.stated;
-  const wanted = option === undefined ? stated : parseChartOption(option, stated);
-  refuseSharding(values, wanted?.name);
-  const selected = selectChart(wanted ?? { origins: [] });
+  const stated = isSubchart ? undefined : hints.statedChart;
+  const requested = chartOption === undefined ? stated : parseChartOption(chartOption, stated);
+  checkShardingIsSupported(values, requested?.name);
+  const selected = selectChart(requested ?? { origins: [] });
   const mayBeUmbrella = !isSubchart && stated?.name !== selected.chart.helmName;
-  if (mayBeUmbrella) refuseUmbrella(values, selected.chart);
+  if (mayBeUmbrella) checkIsNotUmbrella(values, selected.chart);
   return selected;
 }
 
 /** @throws if the values have a section that is named like the chart, as for a subchart */
-function refuseUmbrella(values: Tree, { helmName }: Chart): void {
+function checkIsNotUmbrella(values: Tree, { helmName }: Chart): void {
   if (isTree(values[helmName]))
     refuse({
       prop: 'values',
@@ -87,18 +89,19 @@ function refuseUmbrella(values: Tree, { helmName }: Chart): void {
 }
 
 /** @throws if the chart or its values are for Redis Cluster, unless import knows that chart */
-function refuseSharding(values: Tree, chart = ''): void {
+function checkShardingIsSupported(values: Tree, chartName = ''): void {
   const { name, helmName } = BITNAMI_REDIS_CLUSTER;
   const isSharded =
-    isClusterName(chart) ||
+    isClusterName(chartName) ||
     isClusterName(String(valueAt(values, 'image.repository'))) ||
     valueAt(values, 'cluster.nodes') !== undefined ||
     values.architecture === 'cluster';
-  if (isSharded && chart !== name && chart !== helmName)
+  const isSupportedChart = chartName === name || chartName === helmName;
+  if (isSharded && !isSupportedChart)
     refuse({
       prop: '--chart',
       reason: 'the values are for Redis Cluster, which import reads from only one chart',
-      got: chart || undefined,
+      got: chartName === '' ? undefined : chartName,
       allowed: name,
       fix:
         `pass --chart ${name}@VERSION if that is your chart, or write a release file with ` +
@@ -110,7 +113,7 @@ function isClusterName(name: string): boolean {
   return name.includes('redis-cluster') || name.includes('valkey-cluster');
 }
 
-/** Parses `--chart`. If the Helm release states the same chart, it supplies what is missing. */
+/** Parses `--chart`. If `stated` is the same chart, it supplies what the option lacks. */
 function parseChartOption(option: string, stated?: StatedChart): StatedChart {
   const [, name, version] = NAME_AND_VERSION.exec(option) ?? [];
   const nameWithoutRepository = name.split('/').at(-1);
@@ -119,7 +122,7 @@ function parseChartOption(option: string, stated?: StatedChart): StatedChart {
   return { name, version: version ?? stated.version, origins: stated.origins };
 }
 
-/** @throws unless exactly one supported chart, and its full version, is stated */
+/** @throws unless the name means exactly one supported chart, and the version has three numbers */
 function selectChart({ name, version = '', origins }: StatedChart): SelectedChart {
   const candidates = CHARTS.filter((chart) => name === chart.name || name === chart.helmName);
   if (candidates.length === 0)
@@ -148,19 +151,21 @@ function selectChart({ name, version = '', origins }: StatedChart): SelectedChar
       allowed: candidates.map((candidate) => `${candidate.name}@${fullVersion}`).join(', '),
       fix: 'pass the one that you installed as --chart',
     });
-  // One range always matches, because a chart's last one begins at 0.
+  // One range always matches, because a chart's oldest range begins at version 0.
   const range = chart.ranges.find(({ since }) => isAtLeast(fullVersion, since)) as VersionRange;
   return { chart, version: fullVersion, range };
 }
 
-/** Tells charts with the same name apart, by their publisher or else by the version. */
+/** Picks one of several charts with the same name: first by publisher, then by version. */
 function disambiguate(
   charts: readonly Chart[],
   version: string,
   origins: readonly string[],
 ): Chart | undefined {
   if (charts.length === 1) return charts[0];
-  const byPublisher = charts.filter((chart) => origins.some((origin) => chart.origin.test(origin)));
+  const matchesPublisher = ({ publisher }: Chart) =>
+    origins.some((origin) => publisher.test(origin));
+  const byPublisher = charts.filter(matchesPublisher);
   if (byPublisher.length === 1) return byPublisher[0];
   const byVersion = charts.filter(
     ({ uniqueSince }) => uniqueSince !== undefined && isAtLeast(version, uniqueSince),

@@ -1,5 +1,6 @@
-// The first step of an import: matches the values against the chart's table of keys, adds the
-// chart's defaults, and sets aside what has no effect.
+// The first step of an import. Each supported chart has a table with a rule for each of its keys
+// (see charts/rule.ts). This file matches the values against that table, adds the chart's defaults,
+// and sets aside the keys that have no effect.
 
 import { isHarmless, isSwitch, type Keys, type Mode, type Rule } from './charts';
 import type { Entry } from './entry';
@@ -15,7 +16,7 @@ import {
   type Tree,
 } from './tree';
 
-/** A key of a chart's table, with its value from the values or from the chart's defaults. */
+/** A key of a chart, its rule, and its value, which is either the user's or the chart's default. */
 export interface Setting {
   readonly key: string;
   readonly rule: Rule;
@@ -28,23 +29,23 @@ const UNKNOWN_KEY =
   'import does not know this key in this version of the chart: check its spelling and level';
 const RESTATED_DEFAULT = "a value that restates the chart's default counts as unset";
 
-/** The inputs for which a blank value is off, instead of the chart's default. */
-const OFF_IF_BLANK: readonly Rule[] = ['policy', 'openPolicy', 'openMetrics'];
+/** For these inputs, a blank value means false. For all others, it selects the chart's default. */
+const OFF_IF_BLANK: readonly Rule[] = ['policyEnabled', 'allowAnyClient', 'allowAnyScraper'];
 
-/** Returns the settings that have an effect, in the table's order, and entries for the rest. */
+/** Returns the settings that have an effect, in the table's order, and entries for the others. */
 export function findSettings(mode: Mode, values: Tree): { settings: Setting[]; entries: Entry[] } {
   const { valuesByKey, entries } = groupByKey(mode, values);
   const candidates = Object.keys(mode.keys).flatMap((key) => settingsOfKey(mode, key, valuesByKey));
-  const offToggles = candidates.filter(disablesSection);
+  const disabledToggles = candidates.filter(disablesSection);
   const settings: Setting[] = [];
   for (const setting of candidates) {
     const { key, isChartDefault } = setting;
-    const offToggle = offToggles.find((toggle) => controls(toggle.key, key));
+    const disabledToggle = disabledToggles.find((toggle) => isControlledBy(key, toggle.key));
     if (isEmpty(setting.value)) {
-      entries.push({ key, isChartDefault, outcome: 'harmless', why: SAME_BY_DEFAULT });
-    } else if (offToggle) {
-      const why = `${offToggle.key} is not true`;
-      entries.push({ key, isChartDefault, outcome: 'harmless', why });
+      entries.push({ key, isChartDefault, outcome: 'harmless', reason: SAME_BY_DEFAULT });
+    } else if (disabledToggle) {
+      const reason = `${disabledToggle.key} is not true`;
+      entries.push({ key, isChartDefault, outcome: 'harmless', reason });
     } else {
       settings.push(setting);
     }
@@ -52,7 +53,11 @@ export function findSettings(mode: Mode, values: Tree): { settings: Setting[]; e
   return { settings, entries };
 }
 
-/** Assigns each leaf to the longest key of the table that covers it, and reports the others. */
+/**
+ * Assigns each leaf of the values to the most specific key of the table that contains it: the leaf
+ * `podLabels.team` belongs to `podLabels`. A leaf that is unknown, or that only repeats a default,
+ * gets a report entry instead.
+ */
 function groupByKey(
   mode: Mode,
   values: Tree,
@@ -62,12 +67,14 @@ function groupByKey(
   for (const leaf of leaves(values)) {
     const { path, value } = leaf;
     const prefixes = listPrefixes(path);
-    const key = prefixes.filter((prefix) => Object.hasOwn(mode.keys, prefix)).at(-1);
+    const knownPrefixes = prefixes.filter((prefix) => Object.hasOwn(mode.keys, prefix));
+    const key = knownPrefixes.at(-1);
+    const leafKey = prefixes.at(-1);
     if (key === undefined) {
-      if (!isEmpty(value)) entries.push(reportUnknownKey(mode.keys, path));
+      if (!isEmpty(value)) entries.push(unknownKeyEntry(mode.keys, path));
     } else if (!isHarmless(mode.keys[key]) && isBoilerplate(mode, leaf)) {
-      entries.push({ key: path.join('.'), outcome: 'adjusted', why: RESTATED_DEFAULT });
-    } else if (key === prefixes.at(-1)) {
+      entries.push({ key: path.join('.'), outcome: 'adjusted', reason: RESTATED_DEFAULT });
+    } else if (key === leafKey) {
       valuesByKey.set(key, value);
     } else {
       const pathBelowKey = path.slice(prefixes.indexOf(key) + 1);
@@ -84,12 +91,12 @@ function listPrefixes(path: Path): string[] {
   return escaped.map((_, index) => escaped.slice(0, index + 1).join('.'));
 }
 
-/** Names the outermost unknown key, so that a misspelled section is reported only once. */
-function reportUnknownKey(keys: Keys, path: Path): Entry {
+/** The entry names the outermost unknown key, so that a misspelled section appears only once. */
+function unknownKeyEntry(keys: Keys, path: Path): Entry {
   const isKnownSection = (prefix: string) =>
     Object.keys(keys).some((key) => key.startsWith(`${prefix}.`));
   const outermost = listPrefixes(path).find((prefix) => !isKnownSection(prefix));
-  return { key: outermost ?? path.join('.'), outcome: 'dangerous', why: UNKNOWN_KEY };
+  return { key: outermost ?? path.join('.'), outcome: 'dangerous', reason: UNKNOWN_KEY };
 }
 
 /** Whether a leaf only repeats one of the defaults in `Mode.boilerplate`. */
@@ -101,7 +108,7 @@ function isBoilerplate({ boilerplate = {} }: Mode, { path, value }: Leaf): boole
   });
 }
 
-/** Up to two settings: what the chart's default contributes, and then the user's value. */
+/** Up to two settings: what is left of the chart's default, and then the user's value. */
 function settingsOfKey(
   mode: Mode,
   key: string,
@@ -111,8 +118,10 @@ function settingsOfKey(
   const isGiven = valuesByKey.has(key);
   const meansOff = isGiven && OFF_IF_BLANK.includes(rule) && isEmpty(valuesByKey.get(key));
   const value = meansOff ? false : valuesByKey.get(key);
+  // A switch is off unless the chart has another default for it.
   const implicitDefault = isSwitch(rule) ? false : undefined;
-  const fromChart = remainingDefault(rule, mode.defaults[key] ?? implicitDefault, value);
+  const chartDefault = mode.defaults[key] ?? implicitDefault;
+  const fromChart = remainingDefault(rule, chartDefault, value);
 
   const settings: Setting[] = [];
   if (fromChart !== undefined) settings.push({ key, rule, value: fromChart, isChartDefault: true });
@@ -126,6 +135,7 @@ function remainingDefault(rule: Rule, chartDefault: unknown, value: unknown): un
   // A blank configuration removes the chart's directives.
   if (isBlank && rule === 'redisConf') return undefined;
   if (isBlank || value === undefined) return chartDefault;
+  // Helm merges two maps key by key. Any other value replaces the whole default.
   if (!isTree(chartDefault) || !isTree(value)) return undefined;
   const remaining = Object.entries(chartDefault).filter(([key]) => !Object.hasOwn(value, key));
   return Object.fromEntries(remaining);
@@ -133,13 +143,13 @@ function remainingDefault(rule: Rule, chartDefault: unknown, value: unknown): un
 
 /** Whether a setting is an `enabled: false` that makes the chart skip the rest of its section. */
 function disablesSection({ key, rule, value }: Setting): boolean {
-  // Without persistence or a password, a chart still reads other keys of those sections.
+  // A chart reads some keys of these two sections even if they are disabled.
   if (rule === 'persistence' || rule === 'auth') return false;
   return key.endsWith('.enabled') && !isEmpty(value) && !isOn(value);
 }
 
 /** `metrics.enabled` controls every other key that begins with `metrics.`. */
-function controls(toggle: string, key: string): boolean {
+function isControlledBy(key: string, toggle: string): boolean {
   const sectionPrefix = toggle.replace(/enabled$/, '');
   return key !== toggle && key.startsWith(sectionPrefix);
 }

@@ -10,7 +10,7 @@ export interface ValuesFile {
   readonly text: string;
 }
 
-/** A chart, as Helm or a resource states it. */
+/** The chart that Helm, a Flux HelmRelease or an Argo CD Application names for a release. */
 export interface StatedChart {
   readonly name?: string;
   readonly version?: string;
@@ -24,8 +24,8 @@ export interface HelmRelease {
   readonly chart?: StatedChart;
   readonly name?: string;
   readonly namespace?: string;
-  /** The keys of a resource that supply further values, or change the chart's manifests. */
-  readonly unread?: readonly string[];
+  /** The keys of a Flux or Argo CD file that affect the release, but that import does not read. */
+  readonly unreadKeys?: readonly string[];
   /** Whether the values include the defaults of an umbrella chart. */
   readonly hasParentValues?: boolean;
 }
@@ -38,9 +38,10 @@ export interface HelmRelease {
 export function readFiles(files: readonly ValuesFile[]): HelmRelease {
   const releases = files.map(readFile);
   return {
+    // The chart, the name and the namespace.
     ...merge(...releases),
     values: merge(...releases.map(({ values }) => values)),
-    unread: releases.flatMap(({ unread = [] }) => unread),
+    unreadKeys: releases.flatMap(({ unreadKeys = [] }) => unreadKeys),
   };
 }
 
@@ -58,9 +59,10 @@ function readFile(file: ValuesFile): HelmRelease {
       fix: 'use --helm RELEASE, or put the values in a file of their own',
     });
   const [release] = releases;
-  const { unread = [] } = release;
+  const { unreadKeys = [] } = release;
+  // A policy in the same file may select the chart's pods, so the user must review it too.
   const policyKinds = documents.map(({ kind }) => String(kind)).filter(isPolicyKind);
-  return { ...release, unread: [...unread, ...policyKinds] };
+  return { ...release, unreadKeys: [...unreadKeys, ...policyKinds] };
 }
 
 function parseFile({ name, text }: ValuesFile): Tree[] {
@@ -76,8 +78,10 @@ function parseFile({ name, text }: ValuesFile): Tree[] {
 
 /** Whether a document is a Kubernetes object, a kustomization or a Helmfile, and not values. */
 function isManifest({ kind, apiVersion, spec, helmCharts, releases }: Tree): boolean {
-  if (kind && (apiVersion || spec)) return true;
-  return Array.isArray(helmCharts ?? releases);
+  const isKubernetesObject = Boolean(kind && (apiVersion || spec));
+  // A kustomization lists `helmCharts`, and a Helmfile lists `releases`.
+  const listsCharts = Array.isArray(helmCharts ?? releases);
+  return isKubernetesObject || listsCharts;
 }
 
 function readManifest(document: Tree): HelmRelease[] {
@@ -92,7 +96,7 @@ function isPolicyKind(kind: string): boolean {
 }
 
 /** The keys of a HelmRelease that supply further values, or change the chart's manifests. */
-const FLUX_UNREAD = [
+const FLUX_UNREAD_KEYS = [
   'spec.valuesFrom',
   'spec.chart.spec.valuesFile',
   'spec.chart.spec.valuesFiles',
@@ -110,7 +114,7 @@ function readFlux(document: Tree): HelmRelease {
     },
     name: textAt(document, 'spec.releaseName') ?? defaultFluxReleaseName(document),
     namespace: textAt(document, 'spec.targetNamespace') ?? textAt(document, 'metadata.namespace'),
-    unread: FLUX_UNREAD.filter((key) => !isEmpty(valueAt(document, key))),
+    unreadKeys: FLUX_UNREAD_KEYS.filter((key) => !isEmpty(valueAt(document, key))),
   };
 }
 
@@ -122,22 +126,27 @@ function defaultFluxReleaseName(document: Tree): string | undefined {
 }
 
 /** The keys of an Application's source that supply further values, or change the manifests. */
-const ARGO_UNREAD = ['helm.valueFiles', 'helm.fileParameters', 'plugin', 'kustomize'];
+const ARGO_UNREAD_KEYS = ['helm.valueFiles', 'helm.fileParameters', 'plugin', 'kustomize'];
 
 /** One Helm release for each source of the Application that is a Helm chart. */
 function readArgo(application: Tree): HelmRelease[] {
   const sources = valueAt(application, 'spec.sources') ?? [valueAt(application, 'spec.source')];
   return treesIn(sources)
-    .filter(({ chart, helm }) => chart ?? helm)
+    .filter(isHelmSource)
     .map((source) => readArgoSource(application, source));
+}
+
+/** A chart from a Helm repository has `chart`. One from Git is recognized by its `helm` options. */
+function isHelmSource({ chart, helm }: Tree): boolean {
+  return Boolean(chart ?? helm);
 }
 
 function readArgoSource(application: Tree, source: Tree): HelmRelease {
   const parameters = treesIn(valueAt(source, 'helm.parameters'));
-  const unread = ARGO_UNREAD.filter((key) => !isEmpty(valueAt(source, key)));
+  const unreadKeys = ARGO_UNREAD_KEYS.filter((key) => !isEmpty(valueAt(source, key)));
   // `readParameter` does not understand an index, as in `tolerations[0].key`.
   const setsListElement = parameters.some(({ name }) => String(name).includes('['));
-  if (setsListElement) unread.push('helm.parameters');
+  if (setsListElement) unreadKeys.push('helm.parameters');
   return {
     values: merge(readArgoValues(source), ...parameters.map(readParameter)),
     chart: {
@@ -147,14 +156,16 @@ function readArgoSource(application: Tree, source: Tree): HelmRelease {
     },
     name: textAt(source, 'helm.releaseName') ?? textAt(application, 'metadata.name'),
     namespace: textAt(application, 'spec.destination.namespace'),
-    unread,
+    unreadKeys,
   };
 }
 
 /** Argo CD ignores `values` if `valuesObject` is set. */
 function readArgoValues(source: Tree): unknown {
+  const valuesObject = valueAt(source, 'helm.valuesObject');
+  if (valuesObject !== undefined && valuesObject !== null) return valuesObject;
   const text = textAt(source, 'helm.values') ?? '';
-  return valueAt(source, 'helm.valuesObject') ?? merge(...parseFile({ name: 'helm.values', text }));
+  return merge(...parseFile({ name: 'helm.values', text }));
 }
 
 /** A dot without a backslash before it: only the first one in `podLabels.example\.com/team`. */

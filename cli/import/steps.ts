@@ -8,7 +8,8 @@ import { isOn, type Tree } from './tree';
 
 export const SUGGEST_ADOPT =
   'To keep the names and the data in one `helm upgrade`, import with --adopt.';
-export const UPGRADE = `Upgrade to our chart with these values: follow ${guide('move-your-data')}.`;
+const ADOPT_GUIDE = guide('move-your-data');
+export const RUN_UPGRADE = `Upgrade to our chart with these values: follow ${ADOPT_GUIDE}.`;
 export const KEEP_PARENT_CHART =
   'Do not uninstall the parent chart. After the move, disable the subchart: Helm then deletes ' +
   'its Services and its Secret.';
@@ -38,8 +39,11 @@ export function describeNotInChart(settings: readonly string[]): string {
 }
 
 /**
- * Asks for what the values cannot tell: the version of the running server, and the size of its
- * data. A chart without maxmemory stores data until it is OOM-killed, but a release has a limit.
+ * The step that asks the user to check what the values do not say: the version of the running
+ * server, and the size of its data. A chart without maxmemory stores data until it is OOM-killed,
+ * but a release has a limit.
+ *
+ * @param roomForData how much data the release can hold, such as `690Mi`
  */
 export function describeServerCheck(
   { family }: Chart,
@@ -54,13 +58,13 @@ export function describeServerCheck(
 }
 
 /** Says how to move the data into the new release, and which of the chart's objects it affects. */
-export function describeMove({ name, hasSameStatefulSet }: Mode, keepNames: boolean): string {
+export function describeMove(mode: Mode, keepNames: boolean): string {
   const advice =
-    name === 'cluster'
+    mode.name === 'cluster'
       ? `Moving the data needs downtime: follow ${guide('operate-shards')}.`
       : `Follow ${guide('move-from-a-chart')}.`;
   if (!keepNames) return `The release starts empty. ${advice}`;
-  if (hasSameStatefulSet)
+  if (mode.hasSameStatefulSetName)
     return (
       "The release starts empty, and has the name of the chart's StatefulSet: to run both, " +
       `import with --names new. ${advice}`

@@ -23,7 +23,7 @@ export function treesIn(list: unknown): Tree[] {
   return Array.isArray(list) ? list.filter(isTree) : [];
 }
 
-/** A list as it is, and any other value as a list of one. */
+/** Wraps a value in a list, unless it is one already. */
 export function toList(value: unknown): unknown[] {
   return Array.isArray(value) ? value : [value];
 }
@@ -37,6 +37,7 @@ export function leaves(tree: Tree, parentPath: Path = []): Leaf[] {
   });
 }
 
+/** Splits a dotted path such as `tls.enabled` into its keys. */
 export function toPath(path: Path | string): Path {
   return typeof path === 'string' ? path.split('.') : path;
 }
@@ -56,7 +57,7 @@ export function valueAt(root: unknown, path: Path | string): unknown {
   return value;
 }
 
-/** A map as it is, and an empty map for any other value. */
+/** Returns the value if it is a map, and an empty map otherwise. */
 export function toTree(value: unknown): Tree {
   return isTree(value) ? value : {};
 }
@@ -88,20 +89,25 @@ export function isEmpty(value: unknown): boolean {
   return typeof value === 'object' && Object.keys(value).length === 0;
 }
 
-/** Whether a toggle is on. As in Helm, a placeholder such as `$AUTH` counts as on. */
+/** Whether a toggle is on: anything but empty, false, no, off or 0. Even `$AUTH` is on. */
 export function isOn(value: unknown): boolean {
   return !isEmpty(value) && !/^(false|no|off|0)$/i.test(String(value));
 }
 
-/** Sets the value at a path. Undefined removes it, along with any maps left empty. */
-export function put(tree: { [key: string]: unknown }, [key, ...rest]: Path, value: unknown): void {
+/**
+ * Modifies `tree` so that it has a value at a path. An undefined value removes the key, and any
+ * parent map that this leaves empty. Nested maps are copied, because they may belong to the input.
+ */
+export function setValueAt(tree: { [key: string]: unknown }, path: Path, value: unknown): void {
+  const [key, ...rest] = path;
+  const isRemoval = value === undefined;
   if (rest.length === 0) {
-    if (value === undefined) delete tree[key];
+    if (isRemoval) delete tree[key];
     else tree[key] = value;
     return;
   }
   const child = { ...toTree(tree[key]) };
-  put(child, rest, value);
-  if (value === undefined && isEmpty(child)) delete tree[key];
+  setValueAt(child, rest, value);
+  if (isRemoval && isEmpty(child)) delete tree[key];
   else tree[key] = child;
 }

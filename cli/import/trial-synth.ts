@@ -35,6 +35,6 @@ function findRoomForData(app: App): string | undefined {
 
 function findDirectiveSize(manifestsJson: string, directive: string): number | undefined {
   // A line of the rendered redis.conf, after a line break that JSON has escaped: \nmaxmemory 700mb
-  const line = new RegExp(String.raw`\\n${directive} (\w+)`);
-  return parseDirectiveSize(line.exec(manifestsJson)?.[1]);
+  const linePattern = new RegExp(String.raw`\\n${directive} (\w+)`);
+  return parseDirectiveSize(linePattern.exec(manifestsJson)?.[1]);
 }

@@ -12,18 +12,18 @@ const MAX_WIDTH = 100;
 /** A key that needs no quotes: `memoryLimit`, but not `maxmemory-policy`. */
 const IDENTIFIER = /^[a-zA-Z_]\w*$/;
 
-/** The names that the app imports from the library. Each function adds the ones that it writes. */
+/** The names that the app imports from the library. A formatter adds each name that it uses. */
 type Imports = Set<string>;
 
 /** Generates a TypeScript app for the releases in a release file. */
 export function formatTypescript(releases: readonly Tree[]): string {
   const imports: Imports = new Set();
   const statements = releases.map((release, index) => {
-    const number = index + 1;
-    const variable = number === 1 ? 'chart' : `chart${number}`;
+    const position = index + 1;
+    const variable = position === 1 ? 'chart' : `chart${position}`;
     const { name = 'redis' } = release;
     // Releases in different namespaces can have the same name.
-    const chartId = releases.length === 1 ? name : `${number}-${name}`;
+    const chartId = releases.length === 1 ? name : `${position}-${name}`;
     return formatRelease(release, { variable, id: chartId }, imports);
   });
   const importedNames = [...imports].sort().join(', ');
@@ -51,7 +51,7 @@ function formatRelease(
 new ${kind}(${chart.variable}, ${formatScalar(name)}, ${releaseProps});`;
 }
 
-/** @param type as in `data/props.ts`, where `[]` marks a list and `{}` a map */
+/** @param type the type's name in `data/props.ts`, which ends in `[]` for a list, `{}` for a map */
 function formatValue(type: string, value: unknown, imports: Imports): string {
   if (Array.isArray(value)) {
     const elementType = type.replace(/\[\]$/, '');
@@ -83,7 +83,7 @@ function formatStructOrMap(type: string, value: Tree, imports: Imports): string 
   return formatObject(properties);
 }
 
-/** A release file may have a member's name or its value. Any other value is written as it is. */
+/** Formats the enum member with this name or value. An unknown one is written as a scalar. */
 function formatEnumMember(type: string, value: unknown, imports: Imports): string {
   imports.add(type);
   const text = String(value);
@@ -98,6 +98,7 @@ function formatFactoryCall(type: string, value: Tree, imports: Imports): string 
   imports.add(type);
   const [factory] = Object.keys(value);
   const args = formatArguments(CLASSES[type][factory], value[factory], imports);
+  // Optional arguments at the end are left out.
   while (args.at(-1) === 'undefined') args.pop();
   return `${type}.${factory}(${args.join(', ')})`;
 }
@@ -111,6 +112,7 @@ function formatArguments(
   const types = Object.values(parameters).map(withoutRequiredMark);
   const isBlank = given === null || (isTree(given) && isEmpty(given));
   if (types.length === 0 || isBlank) return [];
+  // A file gives either the first argument alone, or a map from parameter names to arguments.
   const isFirstArgument = !isTree(given) || !hasParameterNames(parameters, given);
   if (isFirstArgument) return [formatValue(types[0], given, imports)];
   return toPositional(parameters, given).map((argument, index) =>
@@ -141,7 +143,7 @@ function formatOnePerLine(elements: readonly string[]): string {
 /** Formats a number, a boolean, or a string in single quotes. */
 function formatScalar(value: unknown): string {
   if (typeof value !== 'string') return String(value);
-  // JSON has the same escapes, except that it is for double quotes.
+  // JSON has the same escapes as TypeScript, but escapes double quotes instead of single ones.
   const jsonEscaped = JSON.stringify(value).slice(1, -1);
   const escaped = jsonEscaped.replaceAll('\\"', '"').replaceAll("'", "\\'");
   return `'${escaped}'`;

@@ -24,7 +24,7 @@ export interface YamlDocument {
    * valid YAML.
    */
   readonly content?: unknown;
-  /** Where it begins and ends in the file's text. */
+  /** Where the document begins and ends in the file's text. */
   readonly range?: readonly [start: number, end: number];
   /** The document's first error. */
   readonly fault?: Fault;
@@ -37,20 +37,20 @@ export interface FileOptions {
   /** What the file is, for error messages: `a values file`. */
   readonly kind: string;
   /** The error message for an empty file; undefined if the file may be empty. */
-  readonly empty?: string;
+  readonly emptyMessage?: string;
   /** The maximum length in characters. */
-  readonly limit?: number;
+  readonly maxLength?: number;
 }
 
 const RELEASE_FILE: FileOptions = {
   kind: 'a release file',
-  empty: "the file has no release; the smallest one is 'name: redis'",
+  emptyMessage: "the file has no release; the smallest one is 'name: redis'",
 };
 
 /** Kubernetes stores no object above 1.5 MB, and the parser takes seconds for 10 MB. */
-const DEFAULT_LIMIT = 1_000_000;
+const DEFAULT_MAX_LENGTH = 1_000_000;
 
-/** The parser reads only plain data. `toPlainContent` merges maps and finds repeated keys. */
+/** No custom tags. Merge keys and repeated keys are left to `toPlainContent`. */
 const PARSER_OPTIONS = {
   prettyErrors: false,
   schema: 'core',
@@ -59,7 +59,7 @@ const PARSER_OPTIONS = {
   uniqueKeys: false,
 };
 
-/** The parser's errors whose messages quote nothing of the text. */
+/** The parser's errors whose messages are safe to show, because they do not quote the file. */
 const SAFE_ERROR_CODES: readonly yaml.ErrorCode[] = [
   'TAB_AS_INDENT',
   'BAD_INDENT',
@@ -78,15 +78,16 @@ interface Source {
   readonly lines: LineCounter;
   /** Whether the file has `{{`, and so may be a template that was not rendered. */
   readonly mayBeTemplate: boolean;
+  /** The advice to give for such a template. */
   readonly templateMessage: string;
 }
 
 /** Parses a YAML file's documents. Empty ones are skipped. */
 export function parseDocuments(text: string, options: FileOptions = RELEASE_FILE): YamlDocument[] {
-  const { kind, empty, limit = DEFAULT_LIMIT } = options;
-  if (text.length > limit) {
-    const message = `${kind} is limited to ${limit} characters, but this one has ${text.length}`;
-    return [unreadableDocument(message)];
+  const { kind, emptyMessage, maxLength = DEFAULT_MAX_LENGTH } = options;
+  if (text.length > maxLength) {
+    const limit = `${kind} is limited to ${maxLength} characters`;
+    return [unreadableDocument(`${limit}, but this one has ${text.length}`)];
   }
   const lines = new yaml.LineCounter();
   let parsedDocuments: Document.Parsed[];
@@ -105,7 +106,8 @@ export function parseDocuments(text: string, options: FileOptions = RELEASE_FILE
   const documents = parsedDocuments
     .map((parsed) => toDocument(parsed, source))
     .filter(({ content }) => content !== null);
-  if (documents.length === 0 && empty !== undefined) return [unreadableDocument(empty)];
+  if (documents.length === 0 && emptyMessage !== undefined)
+    return [unreadableDocument(emptyMessage)];
   return documents;
 }
 

@@ -11,28 +11,33 @@ export type Kind = keyof typeof KINDS;
 /** An instance of one of those constructs. */
 export type Release = InstanceType<(typeof KINDS)[Kind]>;
 
-const NAMES = Object.keys(KINDS) as Kind[];
+const KIND_NAMES = Object.keys(KINDS) as Kind[];
 
 /** The types of a kind's props. */
 export function propTypes(kind: Kind): Types {
   return STRUCTS[`${kind}Props`];
 }
 
-/** @throws if there is no such kind */
-export function checkKind(kind: unknown = 'Redis'): Kind {
-  const known = NAMES.find((name) => name === kind);
-  if (known) return known;
+/**
+ * Returns a file's `kind`, which is `Redis` by default.
+ *
+ * @throws if there is no such kind
+ */
+export function parseKind(kind: unknown = 'Redis'): Kind {
+  const known = KIND_NAMES.find((name) => name === kind);
+  if (known !== undefined) return known;
   return refuse({
     prop: 'kind',
     reason: 'not one of the choices',
     got: kind,
-    allowed: NAMES.join(', '),
+    allowed: KIND_NAMES.join(', '),
     fix: 'write Redis for one master or RedisCluster for shards, whichever engine you use',
   });
 }
 
-/** @throws if only the other kind has this prop */
-export function refuseOtherKind(kind: Kind, prop: string, got: unknown): void {
+/** @throws if the prop belongs only to the other kind, such as `shards` in a `Redis` */
+export function checkPropSuitsKind(kind: Kind, prop: string, got: unknown): void {
+  // The library has its own list of the `Redis` props that a `RedisCluster` does not support.
   if (kind === 'RedisCluster') refuseUnsupported({ [prop]: got });
   else if (Object.hasOwn(propTypes('RedisCluster'), prop))
     refuse({

@@ -11,7 +11,7 @@ const INNERMOST_CALL = /\b([A-Z]\w*)\.([a-z]\w*)\(([^()]*)\)/g;
 const ENUM_MEMBER = /\b([A-Z]\w*[a-z])\.([A-Z][A-Z\d_]+)\b/g;
 
 /**
- * Translates the TypeScript examples in a message to release file notation, and leaves its words.
+ * Translates the TypeScript examples in a message to the notation of a release file.
  * `RedisStorage.emptyDir({ sizeLimit: '8Gi' })` becomes `{ emptyDir: { sizeLimit: '8Gi' } }`, and
  * `PullPolicy.NEVER` becomes `Never`.
  */
@@ -41,12 +41,13 @@ function replaceEnumMembers(text: string): string {
 }
 
 /**
- * The preferred spelling of each enum member in a file: the Kubernetes or Redis value
- * (`allkeys-lru`), or the member name if the value is a different word (`NONE` is `no`). Both are
- * accepted.
+ * Maps the name of each member of an enum to the way a file should spell it. That is the member's
+ * value, such as `allkeys-lru`, if every value is just its name in another case. If any value is a
+ * different word, as `no` is for `NONE`, it is the name. Files may use either spelling.
  */
 export function spellings(type: string): ReadonlyMap<string, string> {
-  const members: [string, string][] = Object.entries(Object(library)[type] ?? {});
+  const enums = library as unknown as { readonly [type: string]: Record<string, string> };
+  const members = Object.entries(enums[type] ?? {});
   const valuesMatchNames = members.every(([name, value]) => normalize(name) === normalize(value));
   return new Map(members.map(([name, value]) => [name, valuesMatchNames ? value : name]));
 }

@@ -23,23 +23,29 @@ export function withoutRequiredMark(type: string): string {
 /** Whether a map's keys name the factory's parameters. If not, the map is the first argument. */
 export function hasParameterNames(parameters: Types, given: PlainMap): boolean {
   const [firstType, ...otherTypes] = Object.values(parameters).map(withoutRequiredMark);
-  // A map of labels can have any keys, even the name of a parameter, but its values are not maps.
-  if (firstType.endsWith('{}'))
+  // If the first parameter is a map of labels, a label may have the name of a parameter. The values
+  // tell the two apart: a label is a string, whereas each named argument is a map.
+  const takesLabels = firstType.endsWith('{}');
+  if (takesLabels)
     return Object.entries(given).every(
       ([name, value]) => Object.hasOwn(parameters, name) && isMap(value),
     );
+  // If the only parameter is a struct, the map holds the fields of that struct.
   const takesOneStruct =
     otherTypes.length === 0 && (firstType in STRUCTS || firstType in K8S_FIELDS);
   return !takesOneStruct;
 }
 
-/** The keys of a map of named arguments. The fields of `props` sit beside the other parameters. */
+/**
+ * The keys that a map of named arguments may have, with their types. A parameter named `props` is
+ * flattened: a file has its fields next to the other parameters.
+ */
 export function namedArgumentTypes({ props, ...otherParameters }: Types): Types {
   if (props === undefined) return otherParameters;
   return { ...otherParameters, ...STRUCTS[withoutRequiredMark(props)] };
 }
 
-/** Puts named arguments in order. Those that are not parameters are the fields of `props`. */
+/** Puts named arguments in order. Keys that name no parameter are collected into `props`. */
 export function toPositional(parameters: Types, given: PlainMap): unknown[] {
   const propsFields = Object.entries(given).filter(([name]) => !Object.hasOwn(parameters, name));
   const props = propsFields.length > 0 ? Object.fromEntries(propsFields) : undefined;

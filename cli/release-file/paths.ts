@@ -7,7 +7,10 @@ import { isMap, type PlainMap } from './plain';
 
 /** A prop's location in a release file. */
 export interface FilePath {
-  /** The path of the prop, or of the value that stands for it, or of its first missing key. */
+  /**
+   * The prop's path. It ends early at the first key that the file lacks, or at a shorthand such as
+   * `engine.redis` for `engine.redis.version`.
+   */
   readonly path: string;
   /** Whether the file has that path. If not, the refusal is about a default. */
   readonly isSet: boolean;
@@ -56,15 +59,16 @@ export function findFilePath(prop: string, content: unknown, factories: Factorie
   for (const [index, step] of steps.entries()) {
     const factory = factories.get(location.path);
     const isAtFactory = factory !== undefined;
-    if (isAtFactory && !hasChild(location, step)) location = enter(location, factory, prop);
+    // The library's path skips the factory's key, so step into that first.
+    if (isAtFactory && !hasChild(location, step)) location = childLocation(location, factory, prop);
     if (hasChild(location, step)) {
-      location = enter(location, step, prop);
+      location = childLocation(location, step, prop);
       continue;
     }
-    // A file may give a factory's first argument without its name, and then lacks this one step.
+    // A file may omit the name of a factory's first argument. Skip the step that is that name.
     if (isAtFactory && hasChild(location, steps[index + 1])) continue;
     if (isMap(location.value)) return { path: childPath(location, step, prop), isSet: false };
-    // This is a scalar or a list that stands for the whole rest of the path.
+    // The value is a scalar or a list, which is a shorthand for the rest of the path.
     break;
   }
   return { path: location.path, isSet: true };
@@ -75,11 +79,11 @@ function hasChild({ value }: Location, step: string | undefined): boolean {
   return Object.hasOwn(value, step);
 }
 
-function enter(parent: Location, step: string, prop: string): Location {
+function childLocation(parent: Location, step: string, prop: string): Location {
   return { path: childPath(parent, step, prop), value: (parent.value as PlainMap)[step] };
 }
 
-/** @param prop the library's path. A key that it has in quotes keeps them. */
+/** @param prop the library's whole path. If that quotes the step, so does the result. */
 function childPath({ path, value }: Location, step: string, prop: string): string {
   if (Array.isArray(value)) return `${path}[${step}]`;
   const quoted = `['${step}']`;

@@ -26,7 +26,7 @@ export class YamlFault extends Error {
 const MAX_DEPTH = 64;
 /** How many characters aliases may add. A few nested aliases can otherwise fill the memory. */
 const MAX_COPIED_SIZE = 2_000_000;
-/** The characters that each copied node counts for, in addition to the text of a scalar. */
+/** What each copied node adds to the copied size, in addition to the text of a scalar. */
 const NODE_SIZE = 10;
 
 /**
@@ -42,14 +42,17 @@ export function toPlainContent(root: ParsedNode | null, templateMessage: string)
 /** How a node was reached. */
 interface Context {
   readonly depth: number;
-  /** Whether the way to the node led through an alias. */
+  /** Whether the node is being copied, because an alias refers to it or to one of its parents. */
   readonly isCopy: boolean;
 }
 
 class Converter {
   /** The latest node with each anchor. A document may define an anchor again. */
   private readonly anchors = new Map<string, ParsedNode>();
-  /** What each alias meant at its own position. In a later copy, it must still mean that. */
+  /**
+   * The node that each alias first resolved to. If the alias is copied after its anchor has been
+   * defined again, it must still resolve to that node.
+   */
   private readonly aliasTargets = new Map<Alias, ParsedNode>();
   private copiedSize = 0;
 
@@ -57,7 +60,7 @@ class Converter {
 
   public convert(node: ParsedNode | null, context: Context): unknown {
     if (node === null) return null;
-    this.checkLimits(node, context);
+    this.countAgainstLimits(node, context);
     if (yaml.isAlias(node)) return this.convert(this.resolve(node), { ...context, isCopy: true });
     if (node.anchor !== undefined && !context.isCopy) this.anchors.set(node.anchor, node);
     if (yaml.isScalar(node)) return node.value;
@@ -66,7 +69,8 @@ class Converter {
     return this.convertMap(node, childContext);
   }
 
-  private checkLimits(node: ParsedNode, { depth, isCopy }: Context): void {
+  /** Adds a copied node to the copied size, and throws if the size or the depth is too great. */
+  private countAgainstLimits(node: ParsedNode, { depth, isCopy }: Context): void {
     const [start, end] = rangeOf(node);
     const textSize = yaml.isScalar(node) ? end - start : 0;
     if (isCopy) this.copiedSize += NODE_SIZE + textSize;
@@ -89,20 +93,21 @@ class Converter {
   private convertMap(map: YAMLMap.Parsed, childContext: Context): PlainMap {
     const entries = new Map<string, unknown>();
     // A key may override one that `<<` brought in, but not one that the map itself has.
-    const ownKeys = new Set<string>();
+    const explicitKeys = new Set<string>();
     for (const pair of map.items) {
       const [offset] = rangeOf(pair.key);
       const key = this.convert(pair.key, childContext);
       const value = this.convert(pair.value, childContext);
-      if (typeof key === 'object' && key !== null)
-        throw new YamlFault(offset, this.templateMessage);
+      // YAML reads the template `{{ name }}` as a map whose key is a map.
+      const isCollectionKey = typeof key === 'object' && key !== null;
+      if (isCollectionKey) throw new YamlFault(offset, this.templateMessage);
       const name = String(key ?? '');
       if (name === '<<') {
         mergeInto(entries, value, offset);
         continue;
       }
-      if (ownKeys.has(name)) throw repeatedKeyFault(name, offset);
-      ownKeys.add(name);
+      if (explicitKeys.has(name)) throw repeatedKeyFault(name, offset);
+      explicitKeys.add(name);
       entries.set(name, value);
     }
     return Object.fromEntries(entries);

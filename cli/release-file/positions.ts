@@ -9,18 +9,17 @@ interface Child {
 }
 
 /**
- * Finds where in the text the key or list element at `path` begins. If it does not exist, the
- * nearest parent counts.
+ * Finds where in the text the key or list element at `path` begins. If the document lacks it,
+ * returns the offset of its nearest parent; undefined if not even the first key exists.
  */
 export function findOffset(document: Document.Parsed, path: string): number | undefined {
-  let found: Child | undefined;
+  let current: Child = { node: document.contents };
   for (const step of splitPath(path)) {
-    const parent = found === undefined ? document.contents : found.node;
-    const child = findChild(document, parent, step);
+    const child = findChild(document, current.node, step);
     if (child === undefined) break;
-    found = child;
+    current = child;
   }
-  return found?.offset;
+  return current.offset;
 }
 
 function findChild(

@@ -1,8 +1,11 @@
+// Reads a release file: creates a construct for each YAML document, and reports every error with
+// its position in the file.
+
 import { App, Chart } from 'cdk8s';
 import { QUIET_CONTEXT, type Refusal, refusalParts, refuse } from '../../lib/internal';
-import { checkNamesAreFree } from './conflicts';
+import { claimNames } from './conflicts';
 import { type Fault, parseDocuments, type YamlDocument } from './documents';
-import { checkKind, KINDS, type Release } from './kinds';
+import { KINDS, parseKind, type Release } from './kinds';
 import { inYaml } from './notation';
 import { type Factories, type FilePath, findFilePath, splitPath, withFilePaths } from './paths';
 import { isMap, type PlainMap } from './plain';
@@ -43,7 +46,7 @@ function formatProblem({ file, line, column, text }: Problem): string {
  * @param text the content of the file
  * @param file the name of the file, for messages
  * @param app the app that the releases become part of
- * @throws YamlFileError with what is wrong with each field, or else with each release
+ * @throws YamlFileError with the errors of all documents
  */
 export function readReleases(text: string, file: string, app: App = new App()): FileRelease[] {
   const faults: Fault[] = [];
@@ -69,41 +72,47 @@ function readDocument(
   const toFaults = (refusals: readonly Refusal[]) =>
     refusals.map((refusal) => toFault(refusal, document, reader.factories));
 
-  const fields = reader.attempt(() => reader.readRelease(checkIsRelease(document.content)));
+  const fields = reader.attempt(() => reader.readRelease(asReleaseMap(document.content)));
   if (fields === undefined || reader.refusals.length > 0)
     return { faults: toFaults(reader.refusals) };
   try {
     return { release: createRelease(app, fields) };
   } catch (error) {
-    return { faults: toFaults(withOtherRefusedDirectives(toRefusal(error), fields)) };
+    const refusals = withOtherRefusedDirectives(toRefusal(error), fields);
+    return { faults: toFaults(refusals) };
   }
 }
 
-/** Words a refusal in the notation of the file, and finds its position there. */
+/** Rewrites a refusal in the notation of the file, and finds its position there. */
 function toFault(refusal: Refusal, document: YamlDocument, factories: Factories): Fault {
   const filePath = findFilePath(refusal.prop, document.content, factories);
   const { redactedProp, explanation } = refusalParts({ ...refusal, prop: filePath.path });
   const subject = describeSubject(redactedProp, filePath);
-  const text = `${subject}: ${withFilePaths(inYaml(explanation), factories)}`;
+  const explanationForFile = withFilePaths(inYaml(explanation), factories);
+  const text = `${subject}: ${explanationForFile}`;
   // A key can contain control characters, such as newlines and terminal escape sequences.
   return { ...document.findPosition(filePath.path), text: text.replaceAll(/\p{Cc}/gu, ' ') };
 }
 
-/** @param where the path, with any password in it redacted */
-function describeSubject(where: string, { path, isSet }: FilePath): string {
+/** @param redactedProp the path, with any password in it redacted */
+function describeSubject(redactedProp: string, { path, isSet }: FilePath): string {
   if (path === '') return 'the release';
-  return isSet ? where : `${where} (not set)`;
+  return isSet ? redactedProp : `${redactedProp} (not set)`;
 }
 
 /**
- * Keys that the common Redis charts have, and that no user would guess for a release file, such as
+ * Keys that give away a Helm chart's values, because nobody would try them in a release file:
  * `architecture`, `commonLabels` and `fullnameOverride`.
  */
 const CHART_KEY =
   /^(architecture|global|master|primary|replica|haproxy|common[A-Z]\w+|\w+Override)$/;
 
-/** @throws if the document is some other kind of file, such as Helm values or a manifest */
-function checkIsRelease(content: unknown): PlainMap {
+/**
+ * Returns the content of a document as the fields of a release.
+ *
+ * @throws if it is some other kind of file, such as Helm values or a manifest
+ */
+function asReleaseMap(content: unknown): PlainMap {
   const allowed = 'a map with the fields of a release';
   if (!isMap(content))
     return refuse({
@@ -145,8 +154,9 @@ function withOtherRefusedDirectives(first: Refusal, fields: PlainMap): Refusal[]
     const refusal = findFirstRefusal(remaining);
     if (refusal === undefined) break;
     remaining = withoutRefusedDirective(remaining, refusal);
-    // A refusal of anything but a directive may just be a side effect of the removed ones.
-    if (remaining !== undefined) refusals.push(refusal);
+    // Any other refusal may just be a side effect of removing directives, so it is not reported.
+    const isAboutDirective = remaining !== undefined;
+    if (isAboutDirective) refusals.push(refusal);
   }
   return refusals;
 }
@@ -171,10 +181,11 @@ function withoutRefusedDirective(fields: PlainMap, refusal: Refusal): PlainMap |
 function createRelease(app: App, fields: PlainMap): FileRelease {
   const { kind, namespace, ...props } = fields as PlainMap & { readonly namespace?: string };
   const chart = new Chart(app, `release ${app.node.children.length}`, { namespace });
+  // The caller shows the warnings, so the construct must not print them.
   chart.node.setContext(QUIET_CONTEXT, true);
-  const ReleaseClass = KINDS[checkKind(kind)];
+  const ReleaseClass = KINDS[parseKind(kind)];
   const redis = new ReleaseClass(chart, 'redis', props);
-  checkNamesAreFree(app, redis);
+  claimNames(app, redis);
   const warnings = redis.warnings.map((text) => `${redis.name}: ${inYaml(text)}`);
   return { namespace, props, redis, warnings };
 }

@@ -4,7 +4,7 @@
 import { CLASSES, ENUMS, EXAMPLES, K8S_FIELDS, K8S_SPELLINGS, STRUCTS } from '../../data/props';
 import * as library from '../../lib';
 import { checkType, describeUnknownField, type Refusal, refuse } from '../../lib/internal';
-import { checkKind, propTypes, refuseOtherKind } from './kinds';
+import { checkPropSuitsKind, parseKind, propTypes } from './kinds';
 import {
   hasParameterNames,
   isRequired,
@@ -28,13 +28,13 @@ const YAML_KEYS = new Map(Object.entries(K8S_SPELLINGS).map(([yamlKey, name]) =>
 /** The name of an interface or a class, such as `ISecret`, as opposed to `string` or `any`. */
 const OBJECT_TYPE = /^[A-Z]\w*$/;
 
-/** Reads one release, and continues after an error to find the rest. */
+/** Reads the fields of one release. It collects refusals, so that one run reports all of them. */
 export class Reader {
   public readonly refusals: Refusal[] = [];
   /** The factory used at each path in the file. The library's own paths omit it. */
   public readonly factories = new Map<string, string>();
 
-  /** Returns the result of some work, or records its refusal and returns undefined. */
+  /** Runs `work`. Returns undefined if it is refused, or skipped after too many refusals. */
   public attempt<T>(work: () => T): T | undefined {
     if (this.refusals.length >= MAX_REFUSALS) return undefined;
     try {
@@ -47,9 +47,10 @@ export class Reader {
 
   /** Returns the props of a release, and its kind. */
   public readRelease(given: PlainMap): PlainMap {
-    const kind = checkKind(given.kind);
+    const kind = parseKind(given.kind);
     const types = { kind: 'string', ...propTypes(kind) };
-    return this.readFields(types, given, '', (key) => refuseOtherKind(kind, key, given[key]));
+    const explainUnknownKey = (key: string) => checkPropSuitsKind(kind, key, given[key]);
+    return this.readFields(types, given, '', explainUnknownKey);
   }
 
   private readValue(type: string, given: unknown, path: string): unknown {
@@ -68,14 +69,15 @@ export class Reader {
   private convert(type: string, given: unknown, path: string): unknown {
     if (type.endsWith('[]') && Array.isArray(given)) return this.readList(type, given, path);
     if (type.endsWith('{}') && isMap(given)) return this.readMap(type, given, path);
+    // cdk8s wraps the values of these two types in an object.
     if (type === 'Quantity' || type === 'IntOrString')
-      return { value: checkStringOrNumber(given, path) };
+      return { value: asStringOrNumber(given, path) };
     if (Object.hasOwn(ENUMS, type)) return toEnumValue(type, given);
     if (!isMap(given)) return given;
     const fields = STRUCTS[type] ?? K8S_FIELDS[type];
     if (fields !== undefined) return this.readFields(fields, given, path);
-    // Where TypeScript takes an object or a string, such as a Secret or a size, a file must have
-    // the string.
+    // Some props take an object or a string in TypeScript, such as a Secret or its name. A file can
+    // have only the string, so this refuses the map.
     if (OBJECT_TYPE.test(type)) checkType('string', path, given);
     return given;
   }
@@ -124,8 +126,10 @@ export class Reader {
     this.factories.set(path, factory);
     const refusalsBefore = this.refusals.length;
     const args = this.readArguments(CLASSES[type][factory], value, `${path}.${factory}`);
-    // At the maximum, `attempt` has skipped the arguments.
-    if (this.refusals.length > refusalsBefore || refusalsBefore >= MAX_REFUSALS) return undefined;
+    const wasArgumentRefused = this.refusals.length > refusalsBefore;
+    // `attempt` reads nothing more once it has collected the maximum number of refusals.
+    const wereArgumentsSkipped = refusalsBefore >= MAX_REFUSALS;
+    if (wasArgumentRefused || wereArgumentsSkipped) return undefined;
     try {
       return LIBRARY_CLASSES[type][factory](...args);
     } catch (error) {
@@ -157,7 +161,8 @@ export class Reader {
       (name) => isRequired(parameters[name]) && !Object.hasOwn(given, name),
     );
     // A misspelled key has already been refused as unknown, and needs no second message.
-    if (missing !== undefined && this.refusals.length === refusalsBefore)
+    const wasFieldRefused = this.refusals.length > refusalsBefore;
+    if (missing !== undefined && !wasFieldRefused)
       refuse({
         prop: `${path}.${missing}`,
         reason: 'a required field is missing',
@@ -178,7 +183,8 @@ function selectFactory(
   const entries = isMap(given) ? Object.entries(given) : [];
   for (const [key] of entries) {
     if (factories.includes(key)) continue;
-    refuseUnknownKey(path, key, Object.fromEntries(factories.map((name) => [name, type])));
+    const allowedKeys = Object.fromEntries(factories.map((name) => [name, type]));
+    refuseUnknownKey(path, key, allowedKeys);
   }
   if (entries.length !== 1)
     refuse({
@@ -201,8 +207,8 @@ function selectFactory(
 }
 
 /**
- * A factory does not know where its result goes, so its refusals begin with a word of its own. This
- * replaces that word with the real path: `peer.cidr` becomes `networkPolicy.allowFrom[0].cidr`.
+ * A factory does not know which prop it is called for, so its refusals use a placeholder such as
+ * `peer`. This puts the real path there: `peer.cidr` becomes `networkPolicy.allowFrom[0].cidr`.
  */
 function locateFactoryProp(prop: string, path: string, factory: string): string {
   return prop.includes('.') ? prop.replace(/^\w+/, path) : `${path}.${factory}`;
@@ -214,7 +220,7 @@ function toEnumValue(type: string, given: unknown): unknown {
   return isMemberName ? ENUMS[type][given] : given;
 }
 
-function checkStringOrNumber(given: unknown, path: string): unknown {
+function asStringOrNumber(given: unknown, path: string): unknown {
   if (typeof given === 'string' || Number.isFinite(given)) return given;
   const allowed = 'a string or a number';
   const fix = 'write it as in a Kubernetes manifest';

@@ -66,9 +66,9 @@ function fromValues(text: string, options: ImportOptions): Result {
       ...imported.entries
         .filter(({ outcome }) => outcome === 'dangerous')
         .map(
-          ({ key, why, isChartDefault }): Problem => ({
+          ({ key, reason, isChartDefault }): Problem => ({
             severity: 'warning',
-            text: `${key} is dangerous: ${why}`,
+            text: `${key} is dangerous: ${reason}`,
             ...(isChartDefault ? {} : document.findPosition(section + key)),
           }),
         ),

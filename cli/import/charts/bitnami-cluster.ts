@@ -1,7 +1,7 @@
 // Bitnami's Redis Cluster chart, the only chart with shards that import reads.
 
 import { isInSection } from '../tree';
-import { BEFORE_14, BOILERPLATE, POD, SINCE_14 } from './bitnami-keys';
+import { BOILERPLATE, KEYS_BEFORE_14, KEYS_SINCE_14, POD } from './bitnami-keys';
 import type { Chart } from './chart';
 import * as common from './common';
 import { MONITOR_LABELS } from './metrics';
@@ -9,14 +9,14 @@ import {
   dangerous,
   directive,
   harmless,
+  ignoreSections,
   type Keys,
   sameRule,
   seconds,
   underKey,
-  withoutSections,
 } from './rule';
 
-/** Takes the rules for some keys, separated by white space, and for the keys below them. */
+/** The part of a table for some keys and all keys below them. White space separates the keys. */
 function pick(table: Keys, keys: string): Keys {
   const sections = keys.split(/\s+/);
   const isPicked = (key: string) => sections.some((section) => isInSection(key, section));
@@ -28,18 +28,18 @@ const NO_EXTERNAL_ACCESS = dangerous(
 );
 
 /** The keys of the pod that this chart has at the top level, and not under `redis`. */
-const TOP_LEVEL = 'podSecurityContext containerSecurityContext persistence';
+const TOP_LEVEL_POD_KEYS = 'podSecurityContext containerSecurityContext persistence';
 
 /** The chart began as a copy of bitnami/redis before 14, and took some of its later keys. */
 const KEYS: Keys = {
   ...common.RELEASE,
   ...pick(
-    SINCE_14,
+    KEYS_SINCE_14,
     `global image tls networkPolicy metrics namespaceOverride kubeVersion common extraDeploy
      diagnosticMode serviceBindings podSecurityPolicy rbac volumePermissions pdb`,
   ),
   ...pick(
-    BEFORE_14,
+    KEYS_BEFORE_14,
     `usePassword password existingSecret existingSecretPasswordKey podDisruptionBudget sysctlImage
      metrics.priorityClassName`,
   ),
@@ -49,12 +49,12 @@ const KEYS: Keys = {
     'networkPolicy.ingressNSMatchLabels networkPolicy.ingressNSPodMatchLabels',
     dangerous("the chart's versions combine these differently: set networkPolicy.allowFrom"),
   ),
-  ...pick(POD, TOP_LEVEL),
+  ...pick(POD, TOP_LEVEL_POD_KEYS),
   ...common.RETENTION,
   ...underKey('redis', {
-    ...withoutSections(
+    ...ignoreSections(
       POD,
-      `${TOP_LEVEL} disableCommands extraFlags`,
+      `${TOP_LEVEL_POD_KEYS} disableCommands extraFlags`,
       'the chart does not read this under redis',
     ),
     defaultConfigOverride: 'earlyConf',
@@ -70,8 +70,8 @@ const KEYS: Keys = {
     ...sameRule('init update', harmless("the release's manager creates and scales the cluster")),
     externalAccess: NO_EXTERNAL_ACCESS,
   }),
-  updateJob: common.NO_HELPER,
-  service: common.PATCH,
+  updateJob: common.NO_SUCH_CONTAINER,
+  service: common.NEEDS_PATCH,
   'service.type': NO_EXTERNAL_ACCESS,
   ...sameRule('service.port service.ports', 'port'),
   'metrics.serviceMonitor.labels': MONITOR_LABELS,
@@ -92,18 +92,22 @@ const DEFAULTS = {
   'networkPolicy.metrics.allowExternal': true,
   'tls.authClients': true,
 };
-const DEFAULTS_9_4 = { ...DEFAULTS, 'networkPolicy.enabled': true };
+const DEFAULTS_SINCE_9_4 = { ...DEFAULTS, 'networkPolicy.enabled': true };
 
 export const BITNAMI_REDIS_CLUSTER: Chart = {
   name: 'bitnami/redis-cluster',
   helmName: 'redis-cluster',
-  origin: /bitnami/i,
+  publisher: /bitnami/i,
   family: 'redis',
   secretKey: 'redis-password',
   hasCustomImages: true,
   ranges: [
-    { since: '10', keys: KEYS, defaults: { ...DEFAULTS_9_4, 'redis.resourcesPreset': 'nano' } },
-    { since: '9.4', keys: KEYS, defaults: DEFAULTS_9_4 },
+    {
+      since: '10',
+      keys: KEYS,
+      defaults: { ...DEFAULTS_SINCE_9_4, 'redis.resourcesPreset': 'nano' },
+    },
+    { since: '9.4', keys: KEYS, defaults: DEFAULTS_SINCE_9_4 },
     { since: '7', keys: KEYS, defaults: DEFAULTS },
     // In these versions, values.yaml has allowExternal only in a comment, so it is off.
     { since: '0', keys: KEYS, defaults: { ...DEFAULTS, 'networkPolicy.allowExternal': false } },
@@ -112,6 +116,6 @@ export const BITNAMI_REDIS_CLUSTER: Chart = {
     ...range,
     name: 'cluster',
     boilerplate: BOILERPLATE,
-    renamed: { '-N': '-shardS-M' },
+    renamedSuffixes: { '-N': '-shardS-M' },
   }),
 };

@@ -4,25 +4,25 @@ import * as common from './common';
 import { METRICS, MONITOR_LABELS } from './metrics';
 import { dangerous, harmless, type Keys, list, sameRule, seconds, text, underKey } from './rule';
 
-/** The defaults that count as unset: see `Mode.boilerplate`. */
+/** The chart's defaults that import ignores if the values repeat them. */
 export const BOILERPLATE = {
-  ...common.imageIds(1001),
+  ...common.defaultUserIds(1001),
   terminationGracePeriodSeconds: 30,
   downAfterMilliseconds: 60000,
   failoverTimeout: 180000,
 };
 
-/** The server pod's keys, which the chart repeats for each role. */
+/** The server pod's keys, which the chart repeats under each role: `master` and `replica`. */
 export const POD: Keys = {
   ...common.POD,
   ...common.CONTAINER_SECURITY,
   ...sameRule('podSecurityContext.enabled containerSecurityContext.enabled', 'securityContext'),
-  resourcesPreset: 'preset',
+  resourcesPreset: 'resourcesPreset',
   ...underKey('persistence', {
     ...common.VOLUME,
     ...common.EMPTY_DIR,
     ...sameRule('path subPathExpr', common.DATA_PATH),
-    ...sameRule('selector matchLabels matchExpressions volumes', common.PATCH),
+    ...sameRule('selector matchLabels matchExpressions volumes', common.NEEDS_PATCH),
     dataSource: common.EXISTING_VOLUME,
   }),
   disableCommands: 'disabledCommands',
@@ -34,27 +34,27 @@ export const POD: Keys = {
   ...sameRule('containerPorts port', 'port'),
   podAntiAffinityPreset: 'antiAffinity',
   ...sameRule('podAffinityPreset nodeAffinityPreset', dangerous('set placement.affinity')),
-  spreadConstraints: 'spread',
+  spreadConstraints: 'topologySpread',
   hostAliases: list('pod.hostAliases'),
-  ...sameRule('schedulerName dnsPolicy dnsConfig', common.PATCH),
+  ...sameRule('schedulerName dnsPolicy dnsConfig', common.NEEDS_PATCH),
   ...sameRule(
     `updateStrategy minReadySeconds podManagementPolicy revisionHistoryLimit shareProcessNamespace
      kind enableServiceLinks statefulset.updateStrategy statefulset.rollingUpdatePartition`,
     common.MANAGED,
   ),
   statefulset: common.LABELS,
-  ...sameRule('automountServiceAccountToken serviceAccount', common.NO_API),
+  ...sameRule('automountServiceAccountToken serviceAccount', common.NO_API_ACCESS),
   sidecars: list('pod.sidecars'),
   initContainers: list('pod.initContainers'),
   autoscaling: dangerous('a release has a fixed number of members'),
   pdb: common.DISRUPTION_BUDGET,
 };
 
-/** The StatefulSet's keys. They are under `sentinel` if that is enabled, and else under a role. */
+/** The StatefulSet's keys. With Sentinel they are under `sentinel`, otherwise under each role. */
 export const WORKLOAD: Keys = {
   ...common.RETENTION,
   terminationGracePeriodSeconds: seconds('pod.terminationGracePeriod'),
-  extraPodSpec: common.PATCH,
+  extraPodSpec: common.NEEDS_PATCH,
   annotations: common.LABELS,
 };
 
@@ -73,15 +73,15 @@ const SENTINEL: Keys = {
   persistence: harmless("Sentinel stores its state on the member's volume"),
   ...sameRule('resourcesPreset enableServiceLinks', common.MANAGED),
   ...sameRule('podSecurityContext containerSecurityContext', common.RESTRICTED),
-  ...sameRule('extraEnvVars extraEnvVarsCM extraEnvVarsSecret', common.PATCH),
+  ...sameRule('extraEnvVars extraEnvVarsCM extraEnvVarsSecret', common.NEEDS_PATCH),
   extraVolumes: list('pod.volumes'),
-  ...common.service('service', 'client'),
+  ...common.serviceKeys('service', 'client'),
   ...sameRule('service.createMaster masterService.enabled', common.PROXY),
-  ...common.service('masterService', 'master'),
+  ...common.serviceKeys('masterService', 'master'),
   externalAccess: common.EXTERNAL_ACCESS,
 };
 
-/** The keys that all versions have. `selectMode` adds those of the roles. */
+/** The keys that all versions have. bitnami-modes.ts adds the sections of the two roles. */
 const SHARED: Keys = {
   ...common.RELEASE,
   ...sameRule('kubeVersion global.security image.debug common', common.MANAGED),
@@ -93,17 +93,18 @@ const SHARED: Keys = {
   'tls.dhParamsFilename': common.DH_PARAMS,
   ...common.POLICY,
   ...underKey('networkPolicy.metrics', {
-    allowExternal: 'openMetrics',
+    allowExternal: 'allowAnyScraper',
     ingressNSMatchLabels: 'metricsNamespaces',
     ingressNSPodMatchLabels: 'metricsPods',
   }),
   ...underKey('sentinel', SENTINEL),
   ...METRICS,
-  ...sameRule('podSecurityPolicy rbac', common.NO_API),
-  volumePermissions: common.NO_HELPER,
+  ...sameRule('podSecurityPolicy rbac', common.NO_API_ACCESS),
+  volumePermissions: common.NO_SUCH_CONTAINER,
 };
 
-export const SINCE_14: Keys = {
+/** Version 14 of the chart renamed many keys. */
+export const KEYS_SINCE_14: Keys = {
   ...SHARED,
   'global.compatibility.openshift.adaptSecurityContext': common.OPENSHIFT,
   namespaceOverride: text('namespace'),
@@ -121,7 +122,7 @@ export const SINCE_14: Keys = {
     dangerous:
       'the release reads its password only from a Secret, not from a file that Vault or a CSI ' +
       'driver injects: sync the password to a Secret',
-    ifOff: true,
+    isDangerousWhenOff: true,
   },
   'auth.acl.users': 'aclUsers',
   'auth.acl.userSecret': 'aclSecret',
@@ -131,12 +132,12 @@ export const SINCE_14: Keys = {
   existingConfigmap: common.EXTERNAL_CONFIG,
   'global.defaultStorageClass': 'storageClass',
   pdb: common.DISRUPTION_BUDGET,
-  ...sameRule('kubectl sysctl', common.NO_HELPER),
+  ...sameRule('kubectl sysctl', common.NO_SUCH_CONTAINER),
   'sysctl.enabled': common.SYSCTL,
   useExternalDNS: common.EXTERNAL_ACCESS,
 };
 
-export const BEFORE_14: Keys = {
+export const KEYS_BEFORE_14: Keys = {
   ...SHARED,
   usePassword: 'auth',
   'sentinel.usePassword': 'sentinelAuth',
@@ -152,12 +153,12 @@ export const BEFORE_14: Keys = {
   ...sameRule('securityContext.enabled containerSecurityContext.enabled', 'securityContext'),
   'securityContext.fsGroup': common.RUN_AS_GROUP,
   'securityContext.runAsUser': common.RUN_AS_USER,
-  'securityContext.sysctls': common.PATCH,
+  'securityContext.sysctls': common.NEEDS_PATCH,
   securityContext: common.RESTRICTED,
   'persistence.existingClaim': common.EXISTING_VOLUME,
   podDisruptionBudget: common.DISRUPTION_BUDGET,
   'sysctlImage.enabled': common.SYSCTL,
-  sysctlImage: common.NO_HELPER,
+  sysctlImage: common.NO_SUCH_CONTAINER,
   'metrics.priorityClassName': common.MANAGED,
   'metrics.serviceMonitor.selector': MONITOR_LABELS,
 };

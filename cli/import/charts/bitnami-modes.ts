@@ -8,25 +8,25 @@ import * as common from './common';
 import {
   dangerous,
   harmless,
+  ignoreSections,
   type Keys,
   type Rule,
   sameRule,
   switches,
   underKey,
-  withoutSections,
 } from './rule';
 
-/** The names that differ between the charts and their versions. */
+/** The names that differ between Bitnami's Redis and Valkey charts, and between their versions. */
 export interface Dialect {
-  /** The sections of the two roles. */
+  /** The keys of the two roles' sections. */
   readonly master: string;
   readonly replica: string;
   /** The key for the number of replicas. */
-  readonly replicaCount: string;
+  readonly replicaCountKey: string;
   /** The keys for the number of masters, within their section and separated by spaces. */
-  readonly masterCount: string;
+  readonly masterCountKeys: string;
   /** The key for a role's directives, within its section. */
-  readonly conf: string;
+  readonly configKey: string;
   /** The keys of the master's section that the chart reads even with Sentinel. */
   readonly masterKeysWithSentinel?: Keys;
   /** The suffix of the master's Service, unless it is `-master` as in a release. */
@@ -38,16 +38,16 @@ export interface Dialect {
 export const REDIS: Dialect = {
   master: 'master',
   replica: 'replica',
-  replicaCount: 'replica.replicaCount',
-  masterCount: 'count',
-  conf: 'configuration',
+  replicaCountKey: 'replica.replicaCount',
+  masterCountKeys: 'count',
+  configKey: 'configuration',
 };
 
 export const REDIS_BEFORE_14: Dialect = {
   ...REDIS,
   replica: 'slave',
-  replicaCount: 'cluster.slaveCount',
-  conf: 'configmap',
+  replicaCountKey: 'cluster.slaveCount',
+  configKey: 'configmap',
   masterKeysWithSentinel: {
     'master.disableCommands': 'disabledCommands',
     'master.configmap': dangerous('move these directives to configmap, and import again'),
@@ -58,7 +58,7 @@ export const REDIS_BEFORE_14: Dialect = {
 export const VALKEY: Dialect = {
   ...REDIS,
   master: 'primary',
-  masterCount: 'count replicaCount',
+  masterCountKeys: 'count replicaCount',
   masterSuffix: '-primary',
 };
 
@@ -74,8 +74,8 @@ const ROLE_DEFAULTS: Tree = {
   'service.enabled': true,
 };
 
-/** How the keys of a role that decide whether its data survives begin. */
-const DURABILITY_KEYS = [
+/** The prefixes of a role's keys that decide whether its data survives. */
+const DURABILITY_KEY_PREFIXES = [
   'persistence.enabled',
   'persistence.size',
   'persistence.storageClass',
@@ -91,31 +91,34 @@ export function selectMode(range: VersionRange, dialect: Dialect, values: Tree):
   return hasSentinel ? sentinelMode(range, dialect) : modeWithoutSentinel(range, dialect, values);
 }
 
-/** Version 14 replaced `cluster.enabled` with `architecture`. */
+/** Before version 14, the key for replication was `cluster.enabled`. Now it is `architecture`. */
 function isReplicationOff(values: Tree): boolean {
-  return values.architecture === 'standalone' || !isOn(valueAt(values, 'cluster.enabled') ?? true);
+  const isClusterEnabled = isOn(valueAt(values, 'cluster.enabled') ?? true);
+  return values.architecture === 'standalone' || !isClusterEnabled;
 }
 
 /** With Sentinel, the replicas' section configures all pods. */
 function sentinelMode(range: VersionRange, dialect: Dialect): Mode {
-  const { master, replica, replicaCount, conf } = dialect;
-  const unread = harmless(`with Sentinel, the chart reads this under sentinel or ${replica}`);
+  const { master, replica, replicaCountKey, configKey } = dialect;
+  const unreadWithSentinel = harmless(
+    `with Sentinel, the chart reads this under sentinel or ${replica}`,
+  );
   const keysReadUnderSentinel = ['service', ...Object.keys(WORKLOAD)].join(' ');
   return {
     ...range,
     name: 'Sentinel',
     boilerplate: BOILERPLATE,
     keys: {
-      // The chart prefers this class to a role's, and the first key in the table wins.
+      // This key comes first to take precedence over a role's storage class, as in the chart.
       'global.storageClass': 'storageClass',
       ...underKey(replica, {
         ...POD,
         // With Sentinel, the server reads this before the common configuration.
-        [conf]: 'earlyConf',
-        ...sameRule(keysReadUnderSentinel, unread),
+        [configKey]: 'earlyConf',
+        ...sameRule(keysReadUnderSentinel, unreadWithSentinel),
       }),
-      [replicaCount]: 'members',
-      [master]: unread,
+      [replicaCountKey]: 'members',
+      [master]: unreadWithSentinel,
       ...dialect.masterKeysWithSentinel,
       ...range.keys,
     },
@@ -125,23 +128,23 @@ function sentinelMode(range: VersionRange, dialect: Dialect): Mode {
       [`${replica}.persistence.size`]: '8Gi',
       'sentinel.persistentVolumeClaimRetentionPolicy.enabled': false,
     },
-    renamed: { '-node-N': '-N', ...renameSuffix(dialect.masterSuffix, '-master') },
+    renamedSuffixes: { '-node-N': '-N', ...renameSuffix(dialect.masterSuffix, '-master') },
   };
 }
 
-/** Without Sentinel, each role has its own section. The proxy's Services replace the chart's. */
+/** Without Sentinel, each role has its own section, and clients need the release's proxy. */
 function modeWithoutSentinel(range: VersionRange, dialect: Dialect, values: Tree): Mode {
-  const { master, replica, replicaCount, masterSuffix, replicasSuffix } = dialect;
-  const isStandalone = isReplicationOff(values) || String(valueAt(values, replicaCount)) === '0';
+  const { master, replica, replicaCountKey, masterSuffix, replicasSuffix } = dialect;
+  const isStandalone = isReplicationOff(values) || String(valueAt(values, replicaCountKey)) === '0';
   const keys: Keys = {
     'global.storageClass': 'storageClass',
     ...underKey(master, {
       'service.enabled': isStandalone ? switches('services.master') : common.PROXY,
       ...roleKeys(dialect, 'master'),
-      ...sameRule(dialect.masterCount, common.MANAGED),
+      ...sameRule(dialect.masterCountKeys, common.MANAGED),
     }),
     ...underKey(replica, replicaKeys(dialect, values)),
-    [replicaCount]: 'replicas',
+    [replicaCountKey]: 'replicas',
     ...range.keys,
   };
   const shared = {
@@ -149,7 +152,7 @@ function modeWithoutSentinel(range: VersionRange, dialect: Dialect, values: Tree
     boilerplate: {
       ...BOILERPLATE,
       'replica.replicaCount': 3,
-      // These would contradict what the user chose for the other role.
+      // If these defaults were kept, they would conflict with the user's values for the master.
       'replica.persistence.size': '8Gi',
       'replica.resourcesPreset': 'nano',
       'replica.disableCommands': FLUSH_COMMANDS,
@@ -157,21 +160,21 @@ function modeWithoutSentinel(range: VersionRange, dialect: Dialect, values: Tree
     },
     defaults: defaultsWithoutSentinel(range, dialect),
   };
-  const renamed = { [`-${master}-N`]: '-N', ...renameSuffix(masterSuffix, '-master') };
-  const why = 'the chart does not run these pods';
+  const renamedSuffixes = { [`-${master}-N`]: '-N', ...renameSuffix(masterSuffix, '-master') };
+  const reason = 'the chart does not run these pods';
   if (isStandalone)
     return {
       ...shared,
       name: 'standalone',
-      keys: withoutSections(keys, `sentinel auth.sentinel ${replica} ${replicaCount}`, why),
+      keys: ignoreSections(keys, `sentinel auth.sentinel ${replica} ${replicaCountKey}`, reason),
       masterSuffix,
-      renamed,
+      renamedSuffixes,
     };
   return {
     ...shared,
     name: 'replication',
-    keys: withoutSections(keys, 'sentinel auth.sentinel', why),
-    renamed: { ...renamed, ...renameSuffix(replicasSuffix, '-replicas') },
+    keys: ignoreSections(keys, 'sentinel auth.sentinel', reason),
+    renamedSuffixes: { ...renamedSuffixes, ...renameSuffix(replicasSuffix, '-replicas') },
   };
 }
 
@@ -179,36 +182,47 @@ function modeWithoutSentinel(range: VersionRange, dialect: Dialect, values: Tree
 function defaultsWithoutSentinel({ defaults }: VersionRange, { master, replica }: Dialect): Tree {
   const result = { ...defaults };
   for (const [key, value] of Object.entries(ROLE_DEFAULTS)) result[`${master}.${key}`] = value;
+  // `defaults` has the preset under the replicas' section, where Sentinel mode reads it. Move it.
   result[`${master}.resourcesPreset`] = defaults[`${replica}.resourcesPreset`];
   result[`${replica}.resourcesPreset`] = undefined;
   return result;
 }
 
-function roleKeys({ conf }: Dialect, service: 'master' | 'replicas'): Keys {
-  return { ...POD, ...WORKLOAD, [conf]: 'memberConf', ...common.service('service', service) };
+function roleKeys({ configKey }: Dialect, service: 'master' | 'replicas'): Keys {
+  return {
+    ...POD,
+    ...WORKLOAD,
+    [configKey]: 'memberConf',
+    ...common.serviceKeys('service', service),
+  };
 }
 
-/** Any member of a release can be the master, so the master's settings for data apply to all. */
+/** Any member of a release can be the master, so all get the master's durability settings. */
 function replicaKeys(dialect: Dialect, values: Tree): Keys {
   const keys = { ...roleKeys(dialect, 'replicas') };
   for (const key of Object.keys(keys)) {
-    if (DURABILITY_KEYS.some((start) => key.startsWith(start)))
+    if (DURABILITY_KEY_PREFIXES.some((prefix) => key.startsWith(prefix)))
       keys[key] = replicaDurabilityRule(key, dialect, values);
   }
   return keys;
 }
 
-/** Leaves out a replica's setting for its data, which is dangerous if the master's differs. */
+/** A replica's durability key is never converted. It is dangerous if the master's value differs. */
 function replicaDurabilityRule(key: string, { master, replica }: Dialect, values: Tree): Rule {
-  const why = `any member can be the master, so all get the value under ${master}`;
+  const reason = `any member can be the master, so all get the value under ${master}`;
   const replicaValue = valueAt(values, `${replica}.${key}`);
   const masterValue = valueAt(values, `${master}.${key}`) ?? ROLE_DEFAULTS[key];
+  // `Retain` is the default of both keys under `persistentVolumeClaimRetentionPolicy`.
   const isDefault = isEmpty(replicaValue) || replicaValue === 'Retain';
-  if (isDefault || String(replicaValue) === String(masterValue)) return harmless(why);
-  return { dangerous: why, ifOff: !isOn(replicaValue) };
+  if (isDefault || String(replicaValue) === String(masterValue)) return harmless(reason);
+  // The values differ, so the key is dangerous whether the replica's is on or off.
+  return { dangerous: reason, isDangerousWhenOff: !isOn(replicaValue) };
 }
 
-/** An entry for `Mode.renamed`; none if the chart already has the release's suffix. */
-function renameSuffix(chartSuffix: string | undefined, releaseSuffix: string): Mode['renamed'] {
+/** An entry for `Mode.renamedSuffixes`; none if the chart already has the release's suffix. */
+function renameSuffix(
+  chartSuffix: string | undefined,
+  releaseSuffix: string,
+): Mode['renamedSuffixes'] {
   return chartSuffix === undefined ? {} : { [chartSuffix]: releaseSuffix };
 }

@@ -1,6 +1,6 @@
 // Bitnami's Redis and Valkey charts: their versions, and the defaults of each.
 
-import { BEFORE_14, SINCE_14 } from './bitnami-keys';
+import { KEYS_BEFORE_14, KEYS_SINCE_14 } from './bitnami-keys';
 import { REDIS, REDIS_BEFORE_14, selectMode, VALKEY } from './bitnami-modes';
 import type { Chart } from './chart';
 import { harmless, type Keys } from './rule';
@@ -13,41 +13,47 @@ const DEFAULTS = {
   'networkPolicy.metrics.allowExternal': true,
   'tls.authClients': true,
 };
-const DEFAULTS_14 = {
+const DEFAULTS_SINCE_14 = {
   ...DEFAULTS,
   commonConfiguration: APPEND_ONLY,
   'auth.acl.enabled': false,
   'networkPolicy.allowExternal': true,
   'replica.podAntiAffinityPreset': 'soft',
 };
-const DEFAULTS_18_11 = { ...DEFAULTS_14, 'networkPolicy.enabled': true };
-const DEFAULTS_19 = { ...DEFAULTS_18_11, 'replica.resourcesPreset': 'nano' };
+const DEFAULTS_SINCE_18_11 = { ...DEFAULTS_SINCE_14, 'networkPolicy.enabled': true };
+const DEFAULTS_SINCE_19 = { ...DEFAULTS_SINCE_18_11, 'replica.resourcesPreset': 'nano' };
 
 export const BITNAMI_REDIS: Chart = {
   name: 'bitnami/redis',
   helmName: 'redis',
-  origin: /bitnami/i,
+  publisher: /bitnami/i,
   uniqueSince: '10',
   family: 'redis',
   secretKey: 'redis-password',
   isAdoptable: true,
   hasCustomImages: true,
   ranges: [
-    // From here on, the default image is Redis 8.2 or later, whose data Valkey cannot read.
-    { since: '23', keys: SINCE_14, defaults: DEFAULTS_19 },
-    { since: '19', keys: SINCE_14, defaults: DEFAULTS_19, hasOlderServer: true },
-    { since: '18.11', keys: SINCE_14, defaults: DEFAULTS_18_11, hasOlderServer: true },
-    { since: '14', keys: SINCE_14, defaults: DEFAULTS_14, hasOlderServer: true },
+    // Since version 23, the default image is Redis 8.2 or later, whose data Valkey cannot read.
+    { since: '23', keys: KEYS_SINCE_14, defaults: DEFAULTS_SINCE_19 },
+    { since: '19', keys: KEYS_SINCE_14, defaults: DEFAULTS_SINCE_19, defaultEngineReadsData: true },
+    {
+      since: '18.11',
+      keys: KEYS_SINCE_14,
+      defaults: DEFAULTS_SINCE_18_11,
+      defaultEngineReadsData: true,
+    },
+    { since: '14', keys: KEYS_SINCE_14, defaults: DEFAULTS_SINCE_14, defaultEngineReadsData: true },
     {
       since: '0',
-      keys: BEFORE_14,
+      keys: KEYS_BEFORE_14,
       // In these versions, values.yaml has allowExternal only in a comment, so it is off.
       defaults: { ...DEFAULTS, configmap: APPEND_ONLY, 'networkPolicy.allowExternal': false },
-      hasOlderServer: true,
+      defaultEngineReadsData: true,
     },
   ],
   selectMode(range, values) {
-    const dialect = range.since === '0' ? REDIS_BEFORE_14 : REDIS;
+    const isBefore14 = range.since === '0';
+    const dialect = isBefore14 ? REDIS_BEFORE_14 : REDIS;
     return selectMode(range, dialect, values);
   },
 };
@@ -61,7 +67,7 @@ function renameMasterToPrimary(keys: Keys): Keys {
 export const BITNAMI_VALKEY: Chart = {
   name: 'bitnami/valkey',
   helmName: 'valkey',
-  origin: /bitnami/i,
+  publisher: /bitnami/i,
   family: 'valkey',
   secretKey: 'valkey-password',
   isAdoptable: true,
@@ -70,13 +76,13 @@ export const BITNAMI_VALKEY: Chart = {
     {
       since: '0',
       keys: {
-        ...SINCE_14,
-        ...renameMasterToPrimary(SINCE_14),
+        ...KEYS_SINCE_14,
+        ...renameMasterToPrimary(KEYS_SINCE_14),
         'global.valkey.password': 'password',
         'sentinel.masterSet': harmless('the chart reads sentinel.primarySet'),
       },
       defaults: {
-        ...DEFAULTS_19,
+        ...DEFAULTS_SINCE_19,
         'sentinel.primarySet': 'myprimary',
         'auth.existingSecretPasswordKey': 'valkey-password',
       },

@@ -7,8 +7,8 @@ export interface Chart {
   readonly name: string;
   /** The name in Chart.yaml, which `helm list` shows and the object names contain. */
   readonly helmName: string;
-  /** Finds the publisher's name in the chart's repository, home page or source address. */
-  readonly origin: RegExp;
+  /** Matches the publisher's name in the chart's repository, home page or source address. */
+  readonly publisher: RegExp;
   /** From this version on, no other chart has the same `helmName`. */
   readonly uniqueSince?: string;
   readonly family: 'redis' | 'valkey';
@@ -20,20 +20,20 @@ export interface Chart {
   readonly hasCustomImages?: boolean;
   /** Whether our Helm chart can take its place, and its data, with `adopt`. */
   readonly isAdoptable?: boolean;
-  /** How the chart's NetworkPolicy differs from Bitnami's. */
+  /** How the chart's NetworkPolicy differs from the usual one, which is Bitnami's. */
   readonly policy?: PolicyTraits;
-  /** The chart's version ranges, newest first. The last one begins at 0. */
+  /** The chart's version ranges, newest first. The oldest range begins at version 0. */
   readonly ranges: readonly VersionRange[];
-  /** Adapts a range to the mode that the values select. */
+  /** Returns the keys and defaults for the mode that the values select, such as standalone. */
   selectMode(range: VersionRange, values: Tree): Mode;
 }
 
 export interface PolicyTraits {
   /** Whether a rule without ports opens only the server and Sentinel, rather than every port. */
   readonly hasDefaultPorts?: boolean;
-  /** Whether a closed policy admits the whole namespace, rather than pods with the client label. */
+  /** Whether `allowExternal: false` admits the namespace, rather than pods with a client label. */
   readonly admitsNamespace?: boolean;
-  /** Whether the chart ignores pod labels without namespace labels. */
+  /** Whether the chart ignores the clients' pod labels unless their namespace labels are set. */
   readonly needsNamespaceLabels?: boolean;
 }
 
@@ -45,22 +45,26 @@ export interface VersionRange {
   /** The chart's defaults that the clients, the data or the scheduling of pods depend on. */
   readonly defaults: Tree;
   /** Whether the chart's default image is old enough for our default engine to read its data. */
-  readonly hasOlderServer?: boolean;
+  readonly defaultEngineReadsData?: boolean;
 }
 
 /** What a chart reads and creates in one of its modes. */
 export interface Mode extends VersionRange {
   readonly name: 'standalone' | 'replication' | 'Sentinel' | 'cluster';
-  /** For each name that clients use and that changes: the chart's suffix, and the release's. */
-  readonly renamed: { readonly [suffix: string]: string };
   /**
-   * Defaults of the chart that count as unset where the values repeat them, by the end of their
-   * keys. They are rarely a choice: users copy the chart's values.yaml, and Helm stores a
-   * subchart's defaults together with its parent's values.
+   * The names that change for clients, as a map from the chart's suffix to the release's. With
+   * `{ '-haproxy': '-master' }`, redis-haproxy becomes redis-master. `N` stands for a pod's number.
+   */
+  readonly renamedSuffixes: { readonly [suffix: string]: string };
+  /**
+   * Defaults of the chart that import ignores if the values repeat them. Such values are rarely a
+   * choice: users copy the chart's values.yaml, and Helm stores a subchart's defaults together with
+   * its parent's values. Each key here matches every key that ends with it, so `runAsUser` also
+   * matches `containerSecurityContext.runAsUser`.
    */
   readonly boilerplate?: Tree;
-  /** The suffix of the single server's Service, unless it is `-master`. */
+  /** In standalone mode, the suffix of the server's Service; undefined if it is `-master`. */
   readonly masterSuffix?: string;
-  /** Whether the chart's StatefulSet has no name suffix, like a release's. */
-  readonly hasSameStatefulSet?: boolean;
+  /** Whether the chart's StatefulSet has no suffix, and so has the same name as a release's. */
+  readonly hasSameStatefulSetName?: boolean;
 }

@@ -10,12 +10,12 @@ import {
   enumValue,
   enumValues,
   harmless,
+  ignoreSections,
   type Keys,
   sameRule,
   seconds,
   text,
   underKey,
-  withoutSections,
 } from './rule';
 
 const SENTINEL: Keys = {
@@ -26,11 +26,11 @@ const SENTINEL: Keys = {
   monitorTarget: common.EXTERNAL_MASTER,
   'service.port': 'port',
   'service.type': common.EXTERNAL_ACCESS,
-  service: common.PATCH,
+  service: common.NEEDS_PATCH,
   ...sameRule('discoveryTimeout redisShutdownWaitFailover preStop', common.DONE_BY_SCRIPTS),
   ...sameRule('masterService.enabled masterProxy.enabled', common.PROXY),
-  ...common.service('masterService', 'master'),
-  ...common.service('masterProxy', 'master'),
+  ...common.serviceKeys('masterService', 'master'),
+  ...common.serviceKeys('masterProxy', 'master'),
   ...sameRule(
     `masterService.checkInterval masterService.image masterService.resources masterService.verbose
      masterService.affinity masterProxy.image masterProxy.resources`,
@@ -54,7 +54,7 @@ const KEYS: Keys = {
     common.MANAGED,
   ),
   ipFamily: dangerous('set services.ipFamilies'),
-  ...common.service('service', 'client'),
+  ...common.serviceKeys('service', 'client'),
   ...sameRule('service.targetPort tls.port', 'port'),
   'service.ipFamilies': enumValues('services.ipFamilies'),
   'service.ipFamilyPolicy': enumValue('services.ipFamilyPolicy'),
@@ -75,23 +75,23 @@ const KEYS: Keys = {
     mountPath: common.DATA_PATH,
   }),
   ...common.RETENTION,
-  ...sameRule('volumePermissions initContainer', common.NO_HELPER),
+  ...sameRule('volumePermissions initContainer', common.NO_SUCH_CONTAINER),
   ...common.POD,
   ...common.CONTAINER_SECURITY,
   terminationGracePeriodSeconds: seconds('pod.terminationGracePeriod'),
   ...sameRule('extraEnvVars extraEnv', 'env'),
-  extraPorts: common.PATCH,
+  extraPorts: common.NEEDS_PATCH,
   ...sameRule('externalMaster externalReplica', common.EXTERNAL_MASTER),
   ...underKey('sentinel', SENTINEL),
   ...METRICS,
   'metrics.serviceMonitor.selector': MONITOR_LABELS,
-  'networkPolicy.enabled': 'policy',
-  'networkPolicy.allowExternal': 'openPolicy',
+  'networkPolicy.enabled': 'policyEnabled',
+  'networkPolicy.allowExternal': 'allowAnyClient',
   'networkPolicy.extraIngress': 'ingress',
   'networkPolicy.egressEnabled': common.NO_EGRESS,
   'networkPolicy.extraEgress': common.EGRESS,
-  // An `implied` key is not in the chart. Its default describes what the chart always does.
-  'implied.openMetrics': 'openMetrics',
+  // The chart has no `implied` keys. They exist so that `DEFAULTS` can state what it always does.
+  'implied.openMetrics': 'allowAnyScraper',
   extraObjects: common.OTHER_OBJECTS,
   customScripts: common.CUSTOM_COMMAND,
   ingress: common.EXTERNAL_ACCESS,
@@ -110,8 +110,9 @@ const DEFAULTS = {
   'implied.proxy': true,
 };
 
+/** The chart's defaults that import ignores if the values repeat them. */
 const BOILERPLATE = {
-  ...common.imageIds(999),
+  ...common.defaultUserIds(999),
   terminationGracePeriodSeconds: 30,
   downAfterMilliseconds: 1500,
   failoverTimeout: 15000,
@@ -119,32 +120,37 @@ const BOILERPLATE = {
 
 /** The chart runs a single server unless `architecture` asks for replicas. */
 function selectMode(range: VersionRange, values: Tree): Mode {
-  const shared = { ...range, boilerplate: BOILERPLATE, hasSameStatefulSet: true };
+  const shared = { ...range, boilerplate: BOILERPLATE, hasSameStatefulSetName: true };
   if (values.architecture !== 'replication') {
     const keys = keysWithoutSentinel(range, 'sentinel auth.sentinel replicaCount');
-    return { ...shared, name: 'standalone', keys, renamed: {} };
+    return { ...shared, name: 'standalone', keys, renamedSuffixes: {} };
   }
   if (isOn(valueAt(values, 'sentinel.enabled')))
-    return { ...shared, name: 'Sentinel', renamed: { '-sentinel': '' } };
+    return { ...shared, name: 'Sentinel', renamedSuffixes: { '-sentinel': '' } };
   // The chart's clients do not know Sentinel, so they need the proxy to find the master.
   const keys = {
     ...keysWithoutSentinel(range, 'sentinel auth.sentinel'),
     'implied.proxy': common.PROXY,
   };
-  return { ...shared, name: 'replication', keys, renamed: {} };
+  return { ...shared, name: 'replication', keys, renamedSuffixes: {} };
 }
 
+/**
+ * Without Sentinel, the chart's Service leads to the master, so its keys go to `services.master`.
+ *
+ * @param unreadSections the sections that the chart does not read, separated by spaces
+ */
 function keysWithoutSentinel(range: VersionRange, unreadSections: string): Keys {
   return {
-    ...withoutSections(range.keys, unreadSections, 'the chart does not run these pods'),
-    ...common.service('service', 'master'),
+    ...ignoreSections(range.keys, unreadSections, 'the chart does not run these pods'),
+    ...common.serviceKeys('service', 'master'),
   };
 }
 
 export const CLOUDPIRATES_REDIS: Chart = {
   name: 'cloudpirates/redis',
   helmName: 'redis',
-  origin: /cloudpirates/i,
+  publisher: /cloudpirates/i,
   family: 'redis',
   secretKey: 'redis-password',
   policy: { admitsNamespace: true },
@@ -177,8 +183,8 @@ export const CLOUDPIRATES_VALKEY: Chart = {
   ],
   selectMode(range, values) {
     if (valueAt(values, 'config.maxMemory')) return selectMode(range, values);
-    const unread = harmless('the chart reads this key only together with config.maxMemory');
-    const keys = { ...range.keys, 'config.maxMemoryPolicy': unread };
+    const unreadRule = harmless('the chart reads this key only together with config.maxMemory');
+    const keys = { ...range.keys, 'config.maxMemoryPolicy': unreadRule };
     return selectMode({ ...range, keys }, values);
   },
 };

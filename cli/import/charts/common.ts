@@ -1,4 +1,5 @@
-// The rules and sections that several charts have.
+// The rules that several charts share, and the tables for the sections that they have in common.
+// A table maps a chart's key to the rule that says how import handles it: see rule.ts.
 
 import type { Tree } from '../tree';
 import {
@@ -21,9 +22,9 @@ import {
 // Reasons why leaving out a key loses nothing.
 export const SELECTS_MODE = harmless('this key selects what the chart reads');
 export const HOSTNAMES = harmless('the members use IP addresses, which never change');
-export const NO_API = harmless("none of the release's pods uses the Kubernetes API");
+export const NO_API_ACCESS = harmless("none of the release's pods uses the Kubernetes API");
 export const RESTRICTED = harmless('every container meets the restricted Pod Security Standard');
-export const NO_HELPER = harmless('the release has no such container');
+export const NO_SUCH_CONTAINER = harmless('the release has no such container');
 export const MANAGED = harmless('the release manages this setting');
 export const DONE_BY_SCRIPTS = harmless("the release's scripts do this themselves");
 export const PASSWORD_FILES = harmless('passwords are always mounted as files');
@@ -50,11 +51,14 @@ export const EGRESS = dangerous('set networkPolicy.allowTo');
 export const LABELS = dangerous('set labels and annotations, which apply to every object');
 export const SYSCTL = dangerous('set the kernel parameters on the nodes');
 export const OTHER_OBJECTS = dangerous('keep these objects in a separate file');
-export const PATCH = dangerous('no prop has this: import --as typescript, and add a JSON patch');
+export const NEEDS_PATCH = dangerous(
+  'no prop has this: import --as typescript, and add a JSON patch',
+);
 
 const USE_PROXY = 'for outside clients, set proxy and services.master.type';
 export const EXTERNAL_ACCESS = dangerous(USE_PROXY);
 
+// Rules that set a prop.
 export const PROXY = switches('proxy');
 export const MOUNTS = list(
   'pod.volumeMounts',
@@ -64,7 +68,7 @@ export const RUN_AS_USER = number('pod.securityContext.runAsUser');
 export const RUN_AS_GROUP = number('pod.securityContext.runAsGroup');
 
 /** The default security context of a chart whose image has this user and group ID. */
-export function imageIds(id: number): Tree {
+export function defaultUserIds(id: number): Tree {
   return { runAsUser: id, runAsGroup: id, fsGroup: id };
 }
 
@@ -87,7 +91,7 @@ export const RELEASE: Keys = {
   'image.repository': 'imageRepository',
   'image.tag': 'imageTag',
   'image.pullPolicy': text('pod.imagePullPolicy'),
-  serviceAccount: NO_API,
+  serviceAccount: NO_API_ACCESS,
 };
 
 export const PLACEMENT: Keys = {
@@ -95,7 +99,7 @@ export const PLACEMENT: Keys = {
   nodeSelector: stringMap('placement.nodeSelector'),
   tolerations: list('placement.tolerations'),
   affinity: 'affinity',
-  topologySpreadConstraints: 'spread',
+  topologySpreadConstraints: 'topologySpread',
 };
 
 /** The keys of the server's pod. */
@@ -108,7 +112,7 @@ export const POD: Keys = {
   extraVolumes: list('pod.volumes'),
   extraVolumeMounts: MOUNTS,
   'podSecurityContext.fsGroup': RUN_AS_GROUP,
-  'podSecurityContext.sysctls': PATCH,
+  'podSecurityContext.sysctls': NEEDS_PATCH,
   podSecurityContext: RESTRICTED,
 };
 
@@ -129,7 +133,7 @@ export const VOLUME: Keys = {
   storageClass: 'storageClass',
   accessModes: ACCESS_MODES,
   subPath: DATA_PATH,
-  ...sameRule('labels annotations', PATCH),
+  ...sameRule('labels annotations', NEEDS_PATCH),
   existingClaim: EXISTING_VOLUME,
 };
 
@@ -155,7 +159,7 @@ export const AUTH = underKey('auth', {
 
 export const TLS = underKey('tls', {
   enabled: switches('tls'),
-  authClients: 'tlsClients',
+  authClients: 'tlsRequireClientCert',
   existingSecret: text('tls.fromSecret.secret'),
   certFilename: text('tls.fromSecret.certificateKey'),
   certKeyFilename: text('tls.fromSecret.privateKeyKey'),
@@ -163,8 +167,8 @@ export const TLS = underKey('tls', {
 });
 
 export const POLICY = underKey('networkPolicy', {
-  enabled: 'policy',
-  allowExternal: 'openPolicy',
+  enabled: 'policyEnabled',
+  allowExternal: 'allowAnyClient',
   ingressNSMatchLabels: 'clientNamespaces',
   ingressNSPodMatchLabels: 'clientPods',
   extraIngress: 'ingress',
@@ -181,7 +185,7 @@ export const SENTINEL: Keys = {
   downAfterMilliseconds: milliseconds('failover.downAfter'),
   failoverTimeout: milliseconds('failover.timeout'),
   parallelSyncs: number('sentinelConfig.sentinel parallel-syncs'),
-  extraVolumeMounts: PATCH,
+  extraVolumeMounts: NEEDS_PATCH,
   ...resources('resources.sentinel'),
   ...PROBES,
 };
@@ -189,10 +193,11 @@ export const SENTINEL: Keys = {
 /**
  * The keys of one of the chart's Services.
  *
+ * @param key the chart's key for the Service
  * @param role the release's Service that takes its place. For a chart without Sentinel, that is
  *   `master`, because a load balancer for `client` would also expose the release's Sentinels.
  */
-export function service(key: string, role: 'client' | 'master' | 'replicas'): Keys {
+export function serviceKeys(key: string, role: 'client' | 'master' | 'replicas'): Keys {
   const prop = `services.${role}`;
   const hasSentinelPort = role === 'client';
   const caution = `this also exposes Sentinel, whose addresses are internal: ${USE_PROXY}`;
@@ -203,7 +208,7 @@ export function service(key: string, role: 'client' | 'master' | 'replicas'): Ke
       labels: stringMap(`${prop}.labels`),
       ...sameRule(
         'nodePort nodePorts.redis nodePorts.valkey',
-        hasSentinelPort ? PATCH : number(`${prop}.nodePort`),
+        hasSentinelPort ? NEEDS_PATCH : number(`${prop}.nodePort`),
       ),
       loadBalancerClass: text(`${prop}.loadBalancerClass`),
       loadBalancerSourceRanges: list(`${prop}.loadBalancerSourceRanges`),
@@ -211,7 +216,8 @@ export function service(key: string, role: 'client' | 'master' | 'replicas'): Ke
       ...sameRule('port ports', 'port'),
       portNames: MANAGED,
     }),
-    [key]: PATCH,
+    // Any other key of the Service.
+    [key]: NEEDS_PATCH,
   };
 }
 
@@ -220,7 +226,7 @@ export const HAPROXY: Keys = {
   enabled: PROXY,
   replicas: number('proxy.replicas'),
   ...resources('proxy.resources'),
-  ...service('service', 'master'),
+  ...serviceKeys('service', 'master'),
   priorityClassName: text('proxy.placement.priorityClassName'),
   nodeSelector: stringMap('proxy.placement.nodeSelector'),
   tolerations: list('proxy.placement.tolerations'),

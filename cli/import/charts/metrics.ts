@@ -1,6 +1,6 @@
 // The rules for the exporter, the ServiceMonitor and the PrometheusRule, which most charts share.
 
-import { MANAGED, PATCH, PROBES } from './common';
+import { MANAGED, NEEDS_PATCH, PROBES } from './common';
 import {
   dangerous,
   flag,
@@ -16,7 +16,7 @@ import {
   underKey,
 } from './rule';
 
-/** The PrometheusRule keys. The charts ship no alerts, only a slot for the user's. */
+/** The PrometheusRule keys. The charts have no alerts of their own: `rules` holds the user's. */
 export const ALERTS = underKey('prometheusRule', {
   enabled: switches('metrics.alerts'),
   namespace: text('metrics.alerts.namespace'),
@@ -35,6 +35,7 @@ export const ENDPOINT: Keys = {
 
 export const MONITOR_LABELS = stringMap('metrics.serviceMonitor.labels');
 
+/** The keys of a ServiceMonitor or a PodMonitor. */
 export const MONITOR: Keys = {
   enabled: switches('metrics.serviceMonitor'),
   namespace: text('metrics.serviceMonitor.namespace'),
@@ -46,7 +47,7 @@ export const MONITOR: Keys = {
   ...sameRule('port additionalEndpoints', harmless('the ServiceMonitor finds every exporter')),
   ...sameRule(
     'annotations namespaceSelector podTargetLabels tlsConfig sampleLimit targetLimit',
-    PATCH,
+    NEEDS_PATCH,
   ),
 };
 
@@ -59,14 +60,14 @@ export const EXPORTER: Keys = {
   ...sameRule('port containerPorts.http', number('metrics.port')),
   ...resources('resources.exporter'),
   extraVolumeMounts: list('metrics.volumeMounts'),
-  command: PATCH,
+  command: NEEDS_PATCH,
 };
 
-/** Bitnami's `metrics` keys, which also cover most of the other charts'. */
+/** Bitnami's `metrics` section. Most other charts use the same keys. */
 export const METRICS = underKey('metrics', {
   enabled: switches('metrics'),
   ...EXPORTER,
-  'service.annotations': PATCH,
+  'service.annotations': NEEDS_PATCH,
   podLabels: stringMap('pod.labels'),
   podAnnotations: stringMap('pod.annotations'),
   extraEnvVars: 'exporterEnv',

@@ -24,7 +24,7 @@ const HAPROXY: Keys = {
   ...sameRule('servicePort containerPort', 'port'),
   readOnly: harmless('the Service <name>-replicas serves reads, on port 6379'),
   additionalAffinities: common.HAPROXY.affinity,
-  'networkPolicy.enabled': 'proxyPolicy',
+  'networkPolicy.enabled': 'proxyPolicyEnabled',
   'networkPolicy.ingressRules': 'ingress',
   tls: dangerous('the proxy does not terminate TLS: set tls, which the proxy passes through'),
   ...sameRule('customConfig extraConfig', dangerous('the release generates haproxy.cfg')),
@@ -33,7 +33,7 @@ const HAPROXY: Keys = {
      deploymentStrategy IPv6 labels annotations podAnnotations metrics networkPolicy`,
     common.MANAGED,
   ),
-  ...sameRule('serviceAccount serviceAccountName', common.NO_API),
+  ...sameRule('serviceAccount serviceAccountName', common.NO_API_ACCESS),
 };
 
 /** The keys that the server's section and Sentinel's both have. */
@@ -70,7 +70,7 @@ const SENTINEL: Keys = {
   ...sameRule('password existingSecret authKey', 'sentinelPassword'),
   ...resources('resources.sentinel'),
   bind: dangerous('a member listens on every address of its pod: set networkPolicy'),
-  extraVolumeMounts: common.PATCH,
+  extraVolumeMounts: common.NEEDS_PATCH,
 };
 
 const EXPORTER: Keys = {
@@ -121,22 +121,25 @@ const KEYS: Keys = {
   ...common.PLACEMENT,
   hardAntiAffinity: 'antiAffinity',
   additionalAffinities: 'affinity',
-  ...sameRule('schedulerName securityContext.sysctls', common.PATCH),
+  ...sameRule('schedulerName securityContext.sysctls', common.NEEDS_PATCH),
   labels: stringMap('pod.labels'),
   extraLabels: stringMap('labels'),
   ...sameRule('serviceLabels configmap.labels networkPolicy', common.LABELS),
   'securityContext.runAsUser': common.RUN_AS_USER,
   ...sameRule('securityContext.runAsGroup securityContext.fsGroup', common.RUN_AS_GROUP),
   ...sameRule('securityContext containerSecurityContext', common.RESTRICTED),
-  'networkPolicy.enabled': 'policy',
+  'networkPolicy.enabled': 'policyEnabled',
   'networkPolicy.ingressRules': 'ingress',
   'networkPolicy.egressRules': common.EGRESS,
   podDisruptionBudget: common.DISRUPTION_BUDGET,
   podManagementPolicy: common.MANAGED,
   ro_replicas: dangerous('every member can become master'),
-  ...sameRule('serviceAccount rbac', common.NO_API),
+  ...sameRule('serviceAccount rbac', common.NO_API_ACCESS),
   sysctlImage: common.SYSCTL,
-  ...sameRule('configmapTest init splitBrainDetection hostPath.chown restore', common.NO_HELPER),
+  ...sameRule(
+    'configmapTest init splitBrainDetection hostPath.chown restore',
+    common.NO_SUCH_CONTAINER,
+  ),
   ...sameRule(
     'restore.s3.source restore.ssh.source restore.redis.source',
     dangerous('the release starts empty: set restore'),
@@ -148,13 +151,14 @@ const KEYS: Keys = {
 };
 
 /** The keys of 2.x, where Sentinels had their own pods. */
-const BEFORE_3: Keys = {
+const KEYS_BEFORE_3: Keys = {
   ...KEYS,
   'replicas.servers': 'members',
   ...sameRule(
     'replicas.sentinels podAntiAffinity.sentinel',
     harmless('each member has a Sentinel'),
   ),
+  // The first argument is the release's prop, and the second is the chart's key.
   ...resources('resources.redis', 'resources.server'),
   ...resources('resources.sentinel', 'resources.sentinel'),
   'podAntiAffinity.server': 'antiAffinity',
@@ -180,8 +184,9 @@ const DEFAULTS = {
   'tls.keyFile': 'redis.key',
 };
 
+/** The chart's defaults that import ignores if the values repeat them. */
 const BOILERPLATE = {
-  ...common.imageIds(1000),
+  ...common.defaultUserIds(1000),
   'maxmemory-policy': 'volatile-lru',
   'min-replicas-max-lag': 5,
   'min-replicas-to-write': 1,
@@ -194,19 +199,19 @@ const BOILERPLATE = {
 export const REDIS_HA: Chart = {
   name: 'redis-ha',
   helmName: 'redis-ha',
-  origin: /dandydeveloper/i,
+  publisher: /dandydeveloper/i,
   family: 'redis',
   secretKey: 'auth',
   policy: { hasDefaultPorts: true },
   ranges: [
     { since: '3', keys: KEYS, defaults: DEFAULTS },
-    { since: '0', keys: BEFORE_3, defaults: DEFAULTS },
+    { since: '0', keys: KEYS_BEFORE_3, defaults: DEFAULTS },
   ],
   selectMode(range, values) {
     const keys = valueAt(values, 'redis.customConfig')
       ? { ...range.keys, 'redis.config': harmless('redis.customConfig replaces it') }
       : range.keys;
-    const renamed = { '-announce-N': '-N', '-haproxy': '-master' };
-    return { ...range, name: 'Sentinel', boilerplate: BOILERPLATE, keys, renamed };
+    const renamedSuffixes = { '-announce-N': '-N', '-haproxy': '-master' };
+    return { ...range, name: 'Sentinel', boilerplate: BOILERPLATE, keys, renamedSuffixes };
   },
 };

@@ -32,12 +32,12 @@ export interface Directive {
   readonly directive: string;
 }
 
-/** The value enables a prop, and is false by default. */
+/** The key is a toggle, off by default, that enables the prop named in `switches`. */
 export interface Switch {
   readonly switches: string;
 }
 
-/** The key is not converted, and nothing is lost, for this reason. */
+/** The key is not converted, and nothing is lost. The text says why. */
 export interface Harmless {
   readonly harmless: string;
 }
@@ -46,7 +46,7 @@ export interface Harmless {
 export interface Dangerous {
   readonly dangerous: string;
   /** Whether the key is dangerous when it is off, rather than when it is on. */
-  readonly ifOff?: boolean;
+  readonly isDangerousWhenOff?: boolean;
 }
 
 /**
@@ -54,45 +54,80 @@ export interface Dangerous {
  * the key by this name, because its prop depends on other keys too.
  */
 export type InputName =
+  // Names. `name` is the chart's `fullnameOverride`.
   | 'name'
   | 'nameOverride'
+  // Counts. `members` includes the master, `replicas` does not, and `nodes` is for all shards.
   | 'members'
   | 'replicas'
   | 'nodes'
   | 'replicasPerShard'
-  | `image${'Registry' | 'Repository' | 'Tag' | 'Digest'}`
+  // The server's image.
+  | 'imageRegistry'
+  | 'imageRepository'
+  | 'imageTag'
+  | 'imageDigest'
   | 'pullSecrets'
+  // Passwords. `sentinelAuth` makes Sentinel ask for the server's password, whereas
+  // `sentinelPasswordEnabled` gives it a password of its own.
   | 'auth'
   | 'password'
-  | `sentinel${'Auth' | 'Password' | 'PasswordEnabled' | 'TlsPort' | 'TlsAuthClients' | 'Conf'}`
-  | `acl${'Users' | 'UserMap' | 'File' | 'Secret'}`
-  | `tls${'Generated' | 'Clients' | 'AuthClients' | 'Port'}`
-  | 'persistence'
-  | 'storageClass'
-  | 'preset'
-  // The five sources of directives, in the order in which the server reads them.
+  | 'sentinelAuth'
+  | 'sentinelPassword'
+  | 'sentinelPasswordEnabled'
+  // ACL users as a list, a map or the text of an ACL file, and the Secret with their passwords.
+  | 'aclUsers'
+  | 'aclUserMap'
+  | 'aclFile'
+  | 'aclSecret'
+  // TLS. `tlsRequireClientCert` is a boolean, whereas the `AuthClients` inputs are "yes" or "no".
+  | 'tlsGenerated'
+  | 'tlsRequireClientCert'
+  | 'tlsAuthClients'
+  | 'tlsPort'
+  | 'sentinelTlsAuthClients'
+  | 'sentinelTlsPort'
+  // The five sources of the server's directives, in the order in which it reads them.
   | 'earlyConf'
   | 'redisConf'
   | 'memberConf'
   | 'flags'
   | 'disabledCommands'
+  // Sentinel's directives.
+  | 'sentinelConf'
+  // The pods and their volumes.
+  | 'persistence'
+  | 'storageClass'
+  | 'resourcesPreset'
   | 'affinity'
   | 'antiAffinity'
-  | 'spread'
+  | 'topologySpread'
   | 'securityContext'
   | 'env'
-  | `exporter${'Registry' | 'Repository' | 'Tag' | 'Env' | 'Arguments'}`
-  | 'policy'
-  | 'proxyPolicy'
-  | 'openPolicy'
-  | 'openMetrics'
-  | `${'client' | 'metrics'}${'Namespaces' | 'Pods'}`
+  // The metrics exporter.
+  | 'exporterRegistry'
+  | 'exporterRepository'
+  | 'exporterTag'
+  | 'exporterEnv'
+  | 'exporterArguments'
+  // The NetworkPolicy: whether it exists, and whom it admits.
+  | 'policyEnabled'
+  | 'proxyPolicyEnabled'
+  | 'allowAnyClient'
+  | 'allowAnyScraper'
+  | 'clientNamespaces'
+  | 'clientPods'
+  | 'metricsNamespaces'
+  | 'metricsPods'
   | 'ingress'
+  // Any port of a server, a Sentinel or a Service.
   | 'port';
 
 /**
  * A chart's rules by key. A key also covers any keys under it that have no rule of their own. If a
  * key ends in `.enabled` and is false, the other keys of its section have no effect.
+ *
+ * If two keys set the same prop or input, the one that comes first in the table wins.
  */
 export interface Keys {
   readonly [key: string]: Rule;
@@ -118,7 +153,7 @@ export function isDangerous(rule: Rule): rule is Dangerous {
   return typeof rule === 'object' && 'dangerous' in rule;
 }
 
-/** Returns the function that makes the rules for props of one type, as in `text('masterName')`. */
+/** Makes a shorthand for `Copied` rules of one type: `text('masterName')` copies to that prop. */
 function copied(type: Copied['type']): (prop: string, caution?: string) => Rule {
   return (prop, caution) => ({ prop, type, caution });
 }
@@ -137,10 +172,10 @@ export const enumValue = copied('enumValue');
 export const enumValues = copied('enumValues');
 export const directive = (name: string): Rule => ({ directive: name });
 export const switches = (prop: string): Rule => ({ switches: prop });
-export const harmless = (why: string): Rule => ({ harmless: why });
-export const dangerous = (why: string): Rule => ({ dangerous: why });
+export const harmless = (reason: string): Rule => ({ harmless: reason });
+export const dangerous = (reason: string): Rule => ({ dangerous: reason });
 
-/** The same rule for several keys, which white space separates. */
+/** Gives several keys the same rule. The keys are separated by white space: `'command args'`. */
 export function sameRule(keys: string, rule: Rule): Keys {
   return Object.fromEntries(keys.split(/\s+/).map((key) => [key, rule]));
 }
@@ -150,18 +185,23 @@ export function underKey(parent: string, keys: Keys): Keys {
   return Object.fromEntries(Object.entries(keys).map(([key, rule]) => [`${parent}.${key}`, rule]));
 }
 
-/** Marks whole sections as harmless, because the chart does not read them. Spaces separate them. */
-export function withoutSections(keys: Keys, sections: string, why: string): Keys {
+/**
+ * Replaces all rules in some sections with a harmless one, because the chart does not read them.
+ *
+ * @param sections the keys of the sections, separated by spaces
+ */
+export function ignoreSections(keys: Keys, sections: string, reason: string): Keys {
   const names = sections.split(' ');
   const isKept = (key: string) => !names.some((name) => key.startsWith(`${name}.`));
   const keptKeys = Object.fromEntries(Object.entries(keys).filter(([key]) => isKept(key)));
-  return { ...keptKeys, ...sameRule(sections, harmless(why)) };
+  return { ...keptKeys, ...sameRule(sections, harmless(reason)) };
 }
 
 /**
- * The requests and limits under a `resources` key.
+ * The rules for the requests and limits of a container.
  *
  * @param container the prop with the container's resources, such as `resources.redis`
+ * @param key the chart's key for them
  */
 export function resources(container: string, key = 'resources'): Keys {
   const quantities = (suffix: 'Request' | 'Limit'): Keys => ({

@@ -8,6 +8,7 @@ import {
   dangerous,
   directive,
   harmless,
+  ignoreSections,
   type Keys,
   list,
   sameRule,
@@ -15,7 +16,6 @@ import {
   stringMap,
   text,
   underKey,
-  withoutSections,
 } from './rule';
 
 const SENTINEL: Keys = {
@@ -69,12 +69,12 @@ const SHARED: Keys = {
   ...common.RELEASE,
   imagePullSecrets: 'pullSecrets',
   ...common.POD,
-  workloadAnnotations: common.PATCH,
+  workloadAnnotations: common.NEEDS_PATCH,
   runtimeClassName: text('pod.runtimeClassName'),
   ...sameRule('securityContext.runAsUser podSecurityContext.runAsUser', common.RUN_AS_USER),
   'podSecurityContext.runAsGroup': common.RUN_AS_GROUP,
   securityContext: common.RESTRICTED,
-  initResources: common.NO_HELPER,
+  initResources: common.NO_SUCH_CONTAINER,
   extraInitContainers: list('pod.initContainers'),
   extraContainers: list('pod.sidecars'),
   extraObjects: common.OTHER_OBJECTS,
@@ -96,31 +96,31 @@ const SHARED: Keys = {
     serverKey: text('tls.fromSecret.privateKeyKey'),
     caPublicKey: text('tls.fromSecret.caKey'),
     dhParamKey: common.DH_PARAMS,
-    requireClientCertificate: 'tlsClients',
+    requireClientCertificate: 'tlsRequireClientCert',
   }),
   ...sameRule('networkPolicy.labels networkPolicy.annotations', common.LABELS),
   ...METRICS,
   ...underKey('metrics', EXTRA_METRICS),
-  ...common.service('service', 'client'),
+  ...common.serviceKeys('service', 'client'),
   ...underKey('replica', {
     ...sameRule('enabled service.enabled', common.SELECTS_MODE),
     ...sameRule('replicationUser disklessSync', common.MANAGED),
     minReplicasToWrite: directive('min-replicas-to-write'),
     minReplicasMaxLag: directive('min-replicas-max-lag'),
     ...common.RETENTION,
-    ...common.service('service', 'replicas'),
+    ...common.serviceKeys('service', 'replicas'),
   }),
   ...underKey('sentinel', SENTINEL),
   ...underKey('haproxy', common.HAPROXY),
-  // These are not in the chart. Their defaults describe what it does, whatever the values say.
+  // The chart has no `implied` keys. They exist so that a default can state what it does anyway.
   'implied.antiAffinity': 'antiAffinity',
-  'implied.policy': 'policy',
-  'implied.openMetrics': 'openMetrics',
+  'implied.policy': 'policyEnabled',
+  'implied.openMetrics': 'allowAnyScraper',
 };
 
 const ALWAYS_RETAINED = harmless('the PVCs are retained when the release is deleted');
 
-const SINCE_1: Keys = {
+const KEYS_SINCE_1: Keys = {
   ...SHARED,
   'replica.replicas': 'members',
   extraConfig: 'redisConf',
@@ -134,7 +134,7 @@ const SINCE_1: Keys = {
   ...common.POLICY,
 };
 
-const BEFORE_1: Keys = {
+const KEYS_BEFORE_1: Keys = {
   ...SHARED,
   'replica.replicas': 'replicas',
   ...underKey('replica.sentinel', SENTINEL),
@@ -147,7 +147,7 @@ const BEFORE_1: Keys = {
     className: 'storageClass',
     accessModes: common.ACCESS_MODES,
     ...sameRule('subPath volumeName', common.DATA_PATH),
-    ...sameRule('labels annotations', common.PATCH),
+    ...sameRule('labels annotations', common.NEEDS_PATCH),
     ...sameRule('persistentVolumeClaimName hostPath', common.EXISTING_VOLUME),
     keepPvc: ALWAYS_RETAINED,
   }),
@@ -172,14 +172,16 @@ function selectMode(range: VersionRange, values: Tree): Mode {
   const base = withImpliedPolicy(range, values);
   if (!isEnabled(values, 'replica')) return standaloneMode(base);
   const replicated = withReplicas(base, values);
-  // Before 1.0, Sentinel's section can be in either of two places.
+  // Before 1.0, Sentinel's section is `replica.sentinel` or `sentinel`. The first one wins.
   if (isBefore1(range) && isEnabled(values, 'replica.sentinel'))
-    return sentinelMode(withoutUnread(replicated, 'sentinel'), 'replica.sentinel', values);
+    return sentinelMode(ignoreUnread(replicated, 'sentinel'), 'replica.sentinel', values);
   if (!isEnabled(values, 'sentinel')) return replicationMode(replicated);
-  const current = isBefore1(range) ? withoutUnread(replicated, 'replica.sentinel') : replicated;
-  return sentinelMode(current, 'sentinel', values);
+  if (isBefore1(range))
+    return sentinelMode(ignoreUnread(replicated, 'replica.sentinel'), 'sentinel', values);
+  return sentinelMode(replicated, 'sentinel', values);
 }
 
+/** Whether a range is that of the chart's 0.x versions. */
 function isBefore1({ since }: VersionRange): boolean {
   return since === '0';
 }
@@ -189,9 +191,9 @@ function isEnabled(values: Tree, section: string): boolean {
 }
 
 /** @param sections the sections that the chart does not read, separated by spaces */
-function withoutUnread(range: VersionRange, sections: string): VersionRange {
-  const why = 'the chart does not read this key in this mode';
-  return { ...range, keys: withoutSections(range.keys, sections, why) };
+function ignoreUnread(range: VersionRange, sections: string): VersionRange {
+  const reason = 'the chart does not read this key in this mode';
+  return { ...range, keys: ignoreSections(range.keys, sections, reason) };
 }
 
 /** Before 1.0, there is no `networkPolicy.enabled`: any key in that section creates the policy. */
@@ -211,9 +213,9 @@ function restrictsIngress(policy: unknown): boolean {
 /** The keys and defaults that both modes with replicas share. */
 function withReplicas(range: VersionRange, values: Tree): VersionRange {
   let result = range;
-  if (isBefore1(range)) result = withoutUnread(result, 'dataStorage');
+  if (isBefore1(range)) result = ignoreUnread(result, 'dataStorage');
   if (!isOn(valueAt(values, 'replica.minReplicasToWrite')))
-    result = withoutUnread(result, 'replica.minReplicasMaxLag');
+    result = ignoreUnread(result, 'replica.minReplicasMaxLag');
   return { ...result, defaults: { ...range.defaults, 'implied.antiAffinity': 'soft' } };
 }
 
@@ -222,11 +224,11 @@ function standaloneMode(range: VersionRange): Mode {
     ...range,
     name: 'standalone',
     keys: {
-      ...withoutUnread(range, 'replica sentinel haproxy').keys,
-      ...common.service('service', 'master'),
+      ...ignoreUnread(range, 'replica sentinel haproxy').keys,
+      ...common.serviceKeys('service', 'master'),
     },
     defaults: { ...range.defaults, 'dataStorage.enabled': false, 'persistence.enabled': false },
-    renamed: {},
+    renamedSuffixes: {},
   };
 }
 
@@ -235,15 +237,15 @@ function sentinelMode(range: VersionRange, section: string, values: Tree): Mode 
   return {
     ...range,
     name: 'Sentinel',
-    hasSameStatefulSet: true,
+    hasSameStatefulSetName: true,
     defaults: {
       ...range.defaults,
       [`${section}.masterSet`]: 'mymaster',
       [`${section}.downAfterMilliseconds`]: 5000,
-      // Sentinel always has its own password, which may come from a Secret.
+      // Sentinel always has its own password, even if the values lack one. `true` stands for it.
       [`${section}.password`]: true,
     },
-    renamed: {
+    renamedSuffixes: {
       '-sentinel': '',
       '-haproxy': '-master',
       '-read': isEnabled(values, 'haproxy') ? '-replicas' : '',
@@ -256,24 +258,24 @@ function replicationMode(range: VersionRange): Mode {
   return {
     ...range,
     name: 'replication',
-    hasSameStatefulSet: true,
+    hasSameStatefulSetName: true,
     keys: {
-      ...withoutUnread(range, 'replica.sentinel sentinel haproxy').keys,
-      ...common.service('service', 'master'),
+      ...ignoreUnread(range, 'replica.sentinel sentinel haproxy').keys,
+      ...common.serviceKeys('service', 'master'),
       'implied.proxy': common.PROXY,
       'replica.enabled': dangerous(
         'the Service <name> now points to all members: send writes to <name>-master',
       ),
     },
     defaults: { ...range.defaults, 'implied.proxy': true },
-    renamed: { '': '-master', '-read': '-replicas' },
+    renamedSuffixes: { '': '-master', '-read': '-replicas' },
   };
 }
 
 export const VALKEY: Chart = {
   name: 'valkey-io/valkey',
   helmName: 'valkey',
-  origin: /valkey-helm|^valkey-io$/i,
+  publisher: /valkey-helm|^valkey-io$/i,
   family: 'valkey',
   secretSuffix: '-auth',
   secretKey: 'default-password',
@@ -281,7 +283,7 @@ export const VALKEY: Chart = {
   ranges: [
     {
       since: '1',
-      keys: SINCE_1,
+      keys: KEYS_SINCE_1,
       defaults: {
         ...DEFAULTS,
         'networkPolicy.enabled': false,
@@ -289,7 +291,7 @@ export const VALKEY: Chart = {
         'implied.openMetrics': true,
       },
     },
-    { since: '0', keys: BEFORE_1, defaults: DEFAULTS },
+    { since: '0', keys: KEYS_BEFORE_1, defaults: DEFAULTS },
   ],
   selectMode,
 };

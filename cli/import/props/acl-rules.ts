@@ -7,10 +7,10 @@ export interface Permissions {
   readonly isEnabled: boolean;
   readonly acceptsAnyPassword: boolean;
   readonly isUnrestricted: boolean;
-  /** The props never allow more than the rules. */
+  /** The user's fields in a release file. They never allow more than the rules do. */
   readonly props: PermissionProps;
-  /** The kinds of permissions that the props lack. No rule is quoted: it may be a password. */
-  readonly unsupported: readonly string[];
+  /** The kinds of rules that `props` cannot express. They quote no rule: it may be a password. */
+  readonly unsupportedKinds: readonly string[];
   /** Whether a rule is unknown. It may be a restriction, so the props can't be trusted. */
   readonly hasUnknownRule: boolean;
 }
@@ -35,6 +35,7 @@ interface UserState {
   writePatterns: string[];
 }
 
+/** The rules that are short for one or more other rules. */
 const ALIASES = new Map([
   ['allkeys', ['~*']],
   ['allchannels', ['&*']],
@@ -43,7 +44,7 @@ const ALIASES = new Map([
   ['reset', ['off', 'resetpass', 'resetkeys', 'resetchannels', 'clearselectors', '-@all']],
 ]);
 
-/** One rule: a selector in parentheses, such as `(+get ~a:*)`, or else a word. */
+/** One rule: a selector in parentheses, such as `(+get ~a:*)`, or a single word. */
 const RULE = /\(.*?\)(?=\s|$)|\S+/gs;
 /** `~cache:*`, or with an access mode `%R~cache:*`. */
 const KEY_RULE = /^(?:%([rw]+))?~(.+)$/i;
@@ -117,8 +118,8 @@ function applyRule(user: UserState, rule: string): void {
 function applyRuleWithArgument(user: UserState, rule: string): void {
   // The names of commands ignore case, but the patterns for keys and channels do not.
   const lowercase = rule.toLowerCase();
-  const keyRule = KEY_RULE.exec(rule);
-  if (keyRule) addKeyPattern(user, keyRule[2], keyRule[1]);
+  const [, accessMode, keyPattern] = KEY_RULE.exec(rule) ?? [];
+  if (keyPattern !== undefined) addKeyPattern(user, keyPattern, accessMode);
   else if (CHANNEL_RULE.test(rule)) user.channels.push(rule.slice(1));
   else if (PASSWORD_RULE.test(rule)) user.acceptsAnyPassword = false;
   else if (SELECTOR_RULE.test(rule)) user.hasSelectors = true;
@@ -140,16 +141,16 @@ function toPermissions(user: UserState): Permissions {
   const hasAllCommands = commands[0] === '+@all' && commands.every((rule) => rule.startsWith('+'));
   const hasEverything = hasAllKeys && hasAllCommands && user.channels.includes('*');
 
-  const unsupported: string[] = [];
-  if (hasWriteOnlyKeys && !hasAllKeys) unsupported.push('write-only key patterns (%W~)');
-  if (user.hasSelectors && !hasEverything) unsupported.push('selectors');
+  const unsupportedKinds: string[] = [];
+  if (hasWriteOnlyKeys && !hasAllKeys) unsupportedKinds.push('write-only key patterns (%W~)');
+  if (user.hasSelectors && !hasEverything) unsupportedKinds.push('selectors');
   return {
     isEnabled,
     acceptsAnyPassword,
     isUnrestricted: hasEverything && !hasUnknownRule,
     hasUnknownRule,
     props: hasEverything ? { access: { unrestricted: {} } } : toRestrictedProps(user, keys),
-    unsupported,
+    unsupportedKinds,
   };
 }
 
@@ -157,14 +158,15 @@ function toPermissions(user: UserState): Permissions {
 function toRestrictedProps(user: UserState, keys: string[]): PermissionProps {
   const isWritable = (pattern: string) => keys.some((writable) => globCovers(writable, pattern));
   const readableKeys = simplify(user.readPatterns.filter((pattern) => !isWritable(pattern)));
-  const lists = Object.entries({ keys, readableKeys, channels: simplify(user.channels) });
+  const channels = simplify(user.channels);
+  const lists = Object.entries({ keys, readableKeys, channels });
   const nonEmptyLists = lists.filter(([, patterns]) => patterns.length > 0);
-  // Without `access`, the release would allow all data commands.
+  // A user without commands gets a harmless one, because a release's default is all data commands.
   const commands = user.commands.length > 0 ? user.commands : ['+ping'];
   return { access: { commands }, ...Object.fromEntries(nonEmptyLists) };
 }
 
-/** Removes duplicates, and all other patterns if one is `*`, because the server rejects those. */
+/** Removes duplicates. If `*` is present, returns only that: the server rejects any beside it. */
 function simplify(patterns: readonly string[]): string[] {
   return patterns.includes('*') ? ['*'] : [...new Set(patterns)];
 }

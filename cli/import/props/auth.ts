@@ -1,3 +1,5 @@
+// Converts a chart's passwords and ACL users to the `auth` prop.
+
 import type { Conversion } from '../conversion';
 import type { Setting } from '../settings';
 import { isOn, type Tree } from '../tree';
@@ -21,8 +23,8 @@ interface ChartAuth {
 }
 
 /**
- * Converts passwords and users. `applyTable` has already set the Secret's name and key. The release
- * has no password only if neither the chart's keys nor its directives set one.
+ * Converts passwords and users. If the values name an existing Secret, `auth.fromSecret` is already
+ * set. The release gets `auth.none` only if no key and no directive makes clients log in.
  */
 export function convertAuth(
   conversion: Conversion,
@@ -42,8 +44,10 @@ export function convertAuth(
     return;
   }
   const hasChartPassword = isEnabled && conversion.hasInput('password');
-  if (users.length > 0) convertAcl(conversion, users, hasChartPassword || passwordLines.length > 0);
-  if (isSentinelOpen(auth)) conversion.set('passwordlessDiscovery', true, auth.sentinelToggle);
+  const hasServerPassword = hasChartPassword || passwordLines.length > 0;
+  if (users.length > 0) convertAcl(conversion, users, hasServerPassword);
+  if (isSentinelPasswordless(auth))
+    conversion.set('passwordlessDiscovery', true, auth.sentinelToggle);
 
   if (conversion.get('auth.acl') !== undefined) {
     addAclSecretStep(conversion);
@@ -79,7 +83,7 @@ function setsPassword({ name, args }: Line): boolean {
   return name === 'requirepass' && args !== '""' && args !== "''";
 }
 
-/** In a chart that has a toggle for Sentinel's password, only the toggle counts. */
+/** The settings that give Sentinel its own password. If the chart has a toggle, that decides. */
 function readSentinelPasswords(conversion: Conversion): Setting[] {
   const toggle = conversion.read('sentinelPasswordEnabled');
   const passwords = conversion.readAll('sentinelPassword');
@@ -92,7 +96,7 @@ function needsLogin({ isEnabled, passwordLines, sentinelPasswords, users }: Char
 }
 
 /** Whether the chart's Sentinel answered clients that sent no password. */
-function isSentinelOpen({ sentinelToggle, sentinelPasswords }: ChartAuth): boolean {
+function isSentinelPasswordless({ sentinelToggle, sentinelPasswords }: ChartAuth): boolean {
   if (sentinelToggle === undefined) return false;
   return !isOn(sentinelToggle.value) && sentinelPasswords.length === 0;
 }
@@ -108,34 +112,38 @@ function convertAcl(
   users: readonly ChartUser[],
   hasPassword: boolean,
 ): void {
-  // If the chart does not define the default user, it has all permissions and the chart's password.
+  // A default user that the values do not define has all permissions and the server's password.
   const defaultUser = users.filter(({ name }) => name === 'default').at(-1);
   const isDefaultUnrestricted =
     defaultUser === undefined || (defaultUser.isEnabled && defaultUser.isUnrestricted);
-  const isDefaultOpen = defaultUser?.acceptsAnyPassword ?? !hasPassword;
-  if (isDefaultUnrestricted && isDefaultOpen) {
+  const isDefaultPasswordless = defaultUser?.acceptsAnyPassword ?? !hasPassword;
+  if (isDefaultUnrestricted && isDefaultPasswordless) {
     const { key } = (defaultUser ?? users[0]).source;
-    const why = 'clients without a password had all permissions, and must now log in';
-    conversion.warn({ key, part: 'user default' }, why);
+    const reason = 'clients without a password had all permissions, and must now log in';
+    conversion.warn({ key, part: 'user default' }, reason);
   }
 
-  const namedUsers = isDefaultUnrestricted ? users.filter((user) => user !== defaultUser) : users;
-  const userProps = convertUsers(conversion, namedUsers);
-  const password = findDefaultPassword(conversion, defaultUser);
+  // An unrestricted default user needs no entry, because the release's own takes its place.
+  const usersToConvert = isDefaultUnrestricted
+    ? users.filter((user) => user !== defaultUser)
+    : users;
+  const userProps = convertUsers(conversion, usersToConvert);
+  const passwordSecret = findDefaultUserSecret(conversion, defaultUser);
   const sources = users.map(({ source }) => source);
   const needsAcl = !isDefaultUnrestricted || userProps.length > 0;
   if (!needsAcl) {
-    conversion.set('auth', password && { fromSecret: password }, ...sources);
+    const auth = passwordSecret === undefined ? undefined : { fromSecret: passwordSecret };
+    conversion.set('auth', auth, ...sources);
     return;
   }
-  const { secret, key: internalKey = 'redis-password' } = password ?? {};
-  const keepsPassword = isDefaultUnrestricted && !isDefaultOpen && secret;
-  const acl = keepsPassword ? { secret, internalKey, users: userProps } : { users: userProps };
+  const { secret, key: internalKey = 'redis-password' } = passwordSecret ?? {};
+  const reusesSecret = isDefaultUnrestricted && !isDefaultPasswordless && Boolean(secret);
+  const acl = reusesSecret ? { secret, internalKey, users: userProps } : { users: userProps };
   conversion.set('auth', { acl }, ...sources);
 }
 
 /** The existing `secret` and `key` with the default user's password, if the values name any. */
-function findDefaultPassword(conversion: Conversion, defaultUser?: ChartUser): Tree | undefined {
-  if (defaultUser !== undefined) return defaultUser.password;
+function findDefaultUserSecret(conversion: Conversion, defaultUser?: ChartUser): Tree | undefined {
+  if (defaultUser !== undefined) return defaultUser.passwordSecret;
   return conversion.get('auth.fromSecret') as Tree | undefined;
 }

@@ -1,5 +1,5 @@
-// For a few directives, a release has other defaults than the server. These functions keep the
-// behavior that the chart had, also where the values do not mention the directive.
+// For a few directives, a release's default differs from the server's. These functions keep the
+// behavior that the chart had, even if the values do not mention the directive.
 
 import type { Conversion } from '../conversion';
 import type { Line } from './lines';
@@ -10,19 +10,23 @@ const SERVER_DEFAULT_SAVE = '3600 1 300 100 60 10000';
 const SERVER_DEFAULT_MAX_LAG_SECONDS = 10;
 
 const RELEASE_DEFAULT_DOWN_AFTER = '4s';
-const MAX_LAG = 'failover.minReplicasMaxLag';
+const MAX_LAG_PROP = 'failover.minReplicasMaxLag';
 
 /** A release has an append-only file by default, whereas a server by itself takes snapshots. */
 export function keepPersistence(conversion: Conversion, lines: readonly Line[]): void {
-  const appendonly = findLast(lines, 'appendonly');
+  const appendonly = findLastLine(lines, 'appendonly');
   const hasAppendOnlyFile = appendonly !== undefined && unquote(appendonly.args) !== 'no';
-  const isSameAsRelease = hasAppendOnlyFile && appendonly.isChartDefault;
-  if (appendonly === undefined) conversion.setDefault('redisConfig.appendonly', false);
-  else if (!isSameAsRelease)
-    conversion.set('redisConfig.appendonly', toScalar(unquote(appendonly.args)), appendonly);
+  if (appendonly === undefined) {
+    conversion.setDefault('redisConfig.appendonly', false);
+  } else {
+    const isDefaultInBoth = hasAppendOnlyFile && appendonly.isChartDefault;
+    const value = toScalar(unquote(appendonly.args));
+    if (!isDefaultInBoth) conversion.set('redisConfig.appendonly', value, appendonly);
+  }
 
   const saves = lines.filter(({ name }) => name === 'save');
   const hasUserSaves = saves.some(({ isChartDefault }) => !isChartDefault);
+  // With an append-only file, snapshots matter only if the user asked for them.
   if (hasAppendOnlyFile && !hasUserSaves) return;
   if (saves.length === 0) conversion.setDefault('redisConfig.save', SERVER_DEFAULT_SAVE);
   else conversion.set('redisConfig.save', combineSaves(saves), ...saves);
@@ -31,16 +35,17 @@ export function keepPersistence(conversion: Conversion, lines: readonly Line[]):
 /** `save` lines add up, and `save ""` clears the preceding ones. */
 function combineSaves(saves: readonly Line[]): string {
   const points = saves.map(({ args }) => unquote(args));
-  const afterLastClear = points.slice(points.lastIndexOf('') + 1);
+  const lastClear = points.lastIndexOf('');
+  const afterLastClear = points.slice(lastClear + 1);
   return afterLastClear.length > 0 ? afterLastClear.join(' ') : '""';
 }
 
 /** Without maxmemory, a server ignores its eviction policy. A release always has a maxmemory. */
 export function keepEviction(conversion: Conversion, lines: readonly Line[]): void {
   if (conversion.get('maxmemory') !== undefined) return;
-  // `maxmemory 0` sets no prop, so the report must not list it as converted.
+  // The prop is already unset, but this keeps the report from listing `maxmemory 0` as converted.
   conversion.drop('maxmemory', 'the release derives maxmemory from the memory limit');
-  const policy = findLast(lines, 'maxmemory-policy');
+  const policy = findLastLine(lines, 'maxmemory-policy');
   if (policy === undefined) return;
   if (policy.isChartDefault) conversion.drop('maxmemoryPolicy', 'the chart had no maxmemory');
   else if (unquote(policy.args) !== 'noeviction')
@@ -48,21 +53,21 @@ export function keepEviction(conversion: Conversion, lines: readonly Line[]): vo
 }
 
 /**
- * Decides how far a replica may lag before the master stops counting it, if the user did not. The
- * default of the chart or the server is kept only where it is stricter than the release's.
+ * Handles a `min-replicas-max-lag` that the user did not set. The default of the chart or the
+ * server is kept only if writes need a replica, and that default is stricter than the release's.
  */
 export function keepMaxLag(conversion: Conversion, lines: readonly Line[]): void {
-  const maxLag = findLast(lines, 'min-replicas-max-lag');
+  const maxLag = findLastLine(lines, 'min-replicas-max-lag');
   const isSetByUser = maxLag !== undefined && !maxLag.isChartDefault;
   if (isSetByUser) return;
-  // redis-ha, the only chart with a default lag, also needs a replica by default.
+  // Only redis-ha has a default for the lag, and its default for min-replicas-to-write is 1.
   const defaultMinReplicas = maxLag === undefined ? 0 : 1;
   const minReplicas = conversion.get('failover.minReplicasToWrite') ?? defaultMinReplicas;
-  const needsReplicas = minReplicas !== 0 && conversion.get('members') !== 1;
+  const writesNeedReplica = minReplicas !== 0 && conversion.get('members') !== 1;
   const seconds = Number(maxLag?.args ?? SERVER_DEFAULT_MAX_LAG_SECONDS);
-  if (needsReplicas && seconds < releaseMaxLagSeconds(conversion))
-    conversion.setDefault(MAX_LAG, `${seconds}s`);
-  else conversion.drop(MAX_LAG, "the release's own limit is stricter");
+  if (writesNeedReplica && seconds < releaseMaxLagSeconds(conversion))
+    conversion.setDefault(MAX_LAG_PROP, `${seconds}s`);
+  else conversion.drop(MAX_LAG_PROP, "the release's own limit is stricter");
 }
 
 /** By default, a release allows a lag of one second less than `downAfter`. */
@@ -74,6 +79,6 @@ function releaseMaxLagSeconds(conversion: Conversion): number {
 }
 
 /** The line that decides a directive: the server uses the last one. */
-function findLast(lines: readonly Line[], name: string): Line | undefined {
+function findLastLine(lines: readonly Line[], name: string): Line | undefined {
   return lines.filter((line) => line.name === name).at(-1);
 }

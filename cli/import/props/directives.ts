@@ -8,7 +8,7 @@ import { keepEviction, keepMaxLag, keepPersistence } from './directive-defaults'
 import { type Line, parseFlags, parseLine, parseLines } from './lines';
 import { toDuration, toNumber, toQuantity, toScalar, unquote } from './notation';
 
-/** The directives that a chart passes to its servers, in the order in which they read them. */
+/** The directives that a chart passes to its servers, in the order in which they are read. */
 export interface Directives {
   readonly redis: readonly Line[];
   readonly sentinel: readonly Line[];
@@ -51,13 +51,13 @@ function toShortSentinelLine(line: Line): Line {
 }
 
 /**
- * How the directives of Sentinel's process begin, such as `loglevel` and `tcp-keepalive`. The
- * others apply to one master, and are written with `sentinel` before them.
+ * Matches the directives for Sentinel's own process, such as `loglevel` and `tcp-keepalive`. All
+ * others apply to a monitored master, and `sentinelConfig` has them with the prefix `sentinel`.
  */
 const SENTINEL_PROCESS_DIRECTIVE =
   /^(log|syslog|tls-|tcp-|port|bind|dir|daemon|pid|protected|acl|user|include|maxclients|timeout)/;
 
-/** The directives that `convertAuth` and `keepPersistence` convert. */
+/** The directives that auth.ts and directive-defaults.ts convert. */
 const CONVERTED_ELSEWHERE = ['requirepass', 'user', 'appendonly', 'save'];
 
 /** The directives that have a prop of their own, and how to write their value. */
@@ -73,11 +73,11 @@ const DEDICATED_PROPS = new Map<string, { prop: string; convert: (args: string) 
 ]);
 
 /**
- * The lines that a release replaces without harm, such as `dir /data` and `port 6379`. Its other
- * reserved directives are copied for synth to refuse, because leaving out `bind 127.0.0.1` or
- * `aclfile` would widen access or break clients.
+ * The lines that can be left out because the release sets them itself, such as `dir /data` and
+ * `port 6379`. Other directives that a release reserves are copied, so that synth refuses them:
+ * silently leaving out `bind 127.0.0.1` or `aclfile` would widen access or break clients.
  */
-const REPLACED_LINES = [
+const LINES_SET_BY_RELEASE = [
   /^(dir|dbfilename|appendfilename|appenddirname|daemonize|supervised|pidfile|logfile) /,
   /^(shutdown-timeout|shutdown-on-sig(term|int)|(announce|resolve)-hostnames) /,
   /^(repl-diskless-load|repl-rdb-channel|dual-channel-replication-enabled) /,
@@ -91,9 +91,10 @@ const REPLACED_LINES = [
 /** The first argument without its quotes, and the rest: `"FLUSHDB" ""`, `pubsub 32mb 8mb 60`. */
 const FIRST_ARGUMENT_AND_REST = /^["']?(\S+?)["']?\s+(.*)$/;
 
-/** Converts directives, except passwords and users. The last one wins, as in the files. */
+/** Converts directives, except passwords and users. If one is repeated, the last line wins. */
 export function convertDirectives(conversion: Conversion, { redis, sentinel }: Directives): void {
   for (const line of sentinel) {
+    // auth.ts converts the password.
     if (line.name === 'requirepass') continue;
     const key = SENTINEL_PROCESS_DIRECTIVE.test(line.name) ? line.name : `sentinel ${line.name}`;
     convertLine(conversion, line, 'sentinelConfig', key);
@@ -108,12 +109,17 @@ export function convertDirectives(conversion: Conversion, { redis, sentinel }: D
   keepMaxLag(conversion, redis);
 }
 
-/** @param key the directive's key in `configProp`, where it goes unless it has a prop of its own */
+/**
+ * Converts a directive to its dedicated prop if it has one, and otherwise to an entry of a map.
+ *
+ * @param configProp the map: `redisConfig` or `sentinelConfig`
+ * @param key the directive's key in that map
+ */
 function convertLine(conversion: Conversion, line: Line, configProp: string, key: string): void {
   const dedicated = DEDICATED_PROPS.get(line.name);
   if (conversion.containsPassword(line.part, line.args)) {
     conversion.warnOfPassword(line, line.part);
-  } else if (isReplaced(line)) {
+  } else if (isSetByRelease(line)) {
     conversion.omit(line, 'left out, because the release sets this directive itself');
   } else if (dedicated) {
     conversion.set(dedicated.prop, dedicated.convert(unquote(line.args)), line);
@@ -125,8 +131,8 @@ function convertLine(conversion: Conversion, line: Line, configProp: string, key
   }
 }
 
-function isReplaced({ name, args }: Line): boolean {
-  return REPLACED_LINES.some((pattern) => pattern.test(`${name} ${unquote(args)}`));
+function isSetByRelease({ name, args }: Line): boolean {
+  return LINES_SET_BY_RELEASE.some((pattern) => pattern.test(`${name} ${unquote(args)}`));
 }
 
 /** A key such as `constructor` would shadow a property of every JavaScript object. */
@@ -138,12 +144,17 @@ function hasShellExpansion(args: string): boolean {
   return args.includes('$') || args.includes('`');
 }
 
-/** A directive that occurs once for each command or class of clients has that in its key. */
+/**
+ * The key and the value for a directive. Two directives can be repeated, so their first argument
+ * becomes part of the key: `rename-command FLUSHDB`, `client-output-buffer-limit pubsub`.
+ */
 function toConfigEntry(key: string, args: string): { key: string; value: unknown } {
-  const [, first, rest] = FIRST_ARGUMENT_AND_REST.exec(args) ?? [];
-  if (first && key === 'rename-command')
-    return { key: `${key} ${first.toUpperCase()}`, value: rest };
-  if (first && key === 'client-output-buffer-limit') return { key: `${key} ${first}`, value: rest };
+  const match = FIRST_ARGUMENT_AND_REST.exec(args);
+  if (match !== null) {
+    const [, first, rest] = match;
+    if (key === 'rename-command') return { key: `${key} ${first.toUpperCase()}`, value: rest };
+    if (key === 'client-output-buffer-limit') return { key: `${key} ${first}`, value: rest };
+  }
   return { key, value: toScalar(args) };
 }
 
@@ -161,7 +172,7 @@ const MODULE_FILENAME = /(\w+)\.so["']?$/;
 function convertModule(conversion: Conversion, line: Line): void {
   const [, filename = ''] = MODULE_FILENAME.exec(line.args) ?? [];
   const module = MODULES.get(filename);
-  if (module) conversion.append('modules', [module], line);
+  if (module !== undefined) conversion.append('modules', [module], line);
   else
     conversion.warn(
       line,

@@ -1,3 +1,5 @@
+// Converts a chart's image settings to the `engine` prop.
+
 import { newestVersion } from '../../../lib/internal';
 import type { Chart } from '../charts';
 import type { Conversion } from '../conversion';
@@ -24,7 +26,10 @@ interface Image {
   readonly version: string;
 }
 
-/** `redis`, `docker.io/valkey/valkey`, `public.ecr.aws/docker/library/redis`, or nothing at all. */
+/**
+ * `redis`, `docker.io/valkey/valkey` or `public.ecr.aws/docker/library/redis`. It also matches an
+ * empty name, which selects the chart's default image.
+ */
 const OFFICIAL_IMAGE =
   /^(docker\.io\/?|public\.ecr\.aws\/docker\/)?(library\/redis|redis|valkey\/valkey)?$/;
 /** `bitnami/redis`, `bitnamilegacy/valkey` */
@@ -76,6 +81,7 @@ function toTag(value: unknown, family: string): string {
   return value === 8.1 && family === 'redis' ? '8.10' : String(value);
 }
 
+/** The server's version in a tag; empty if the tag does not tell it. */
 function findServerVersion(repository: string, tag = ''): string {
   // The tag of an image with another name need not be the server's version.
   if (repository !== '' && !SERVER_REPOSITORY.test(repository)) return '';
@@ -88,22 +94,27 @@ function replaceWithOfficialImage(
   { registry, repository, tag, digest }: ImageSettings,
   image: Image,
 ): void {
-  if (repository && !BITNAMI_REPOSITORY.test(image.repository))
+  const isCustomRepository = repository !== undefined && !BITNAMI_REPOSITORY.test(image.repository);
+  const isMirror = registry !== undefined && !DOCKER_HUB.includes(String(registry.value));
+  if (isCustomRepository) {
     conversion.warn(repository, 'the release runs the official image: see engine.fromImage');
-  else if (registry && !DOCKER_HUB.includes(String(registry.value)))
+  } else if (isMirror) {
+    // A global registry has already set the prop, and takes precedence.
     conversion.set('imageRegistry', conversion.get('imageRegistry') ?? registry.value, registry);
+  }
   conversion.ignore(digest, 'the release runs the official image');
 
-  const isChartDefault = !repository && !tag && !digest;
-  const suitsDefaultEngine = isChartDefault && conversion.mode.hasOlderServer;
-  if (!suitsDefaultEngine) conversion.set(`engine.${image.family}`, image.version, tag);
+  const isDefaultImage = !repository && !tag && !digest;
+  const canUseDefaultEngine = isDefaultImage && conversion.mode.defaultEngineReadsData;
+  if (!canUseDefaultEngine) conversion.set(`engine.${image.family}`, image.version, tag);
 }
 
 /** A digest is kept only with a full version, because otherwise the release picks the version. */
 function keepOfficialImage(conversion: Conversion, settings: ImageSettings, image: Image): void {
   const { tag = '', family, tagVersion, version } = image;
   const [tagName, digest] = tag.split('@');
-  const isPinned = digest !== undefined && version === tagVersion;
+  const hasFullVersion = version === tagVersion;
+  const isPinned = digest !== undefined && hasFullVersion;
   const engine = isPinned ? { version: tagName, digest } : version;
   conversion.set(`engine.${family}`, engine, settings.tag);
 }
@@ -112,9 +123,11 @@ function keepOfficialImage(conversion: Conversion, settings: ImageSettings, imag
 function keepOtherImage(
   conversion: Conversion,
   settings: ImageSettings,
-  { repository, family, version, tag = version }: Image,
+  image: Image,
   fullName: string,
 ): void {
+  const { repository, family, version } = image;
+  const tag = image.tag ?? version;
   // A registry without a repository is a mirror of the official image.
   const officialRepository = family === 'redis' ? 'library/redis' : 'valkey/valkey';
   const name = repository === '' ? `${fullName}/${officialRepository}` : fullName;

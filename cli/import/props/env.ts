@@ -15,15 +15,15 @@ export function convertEnv(conversion: Conversion, setting: Setting, prop: strin
   for (const variable of listVariables(setting.value)) {
     const name = String(variable.name);
     if (IMAGE_VARIABLE.test(name)) {
-      const why = "only the chart's image reads this: set auth or redisConfig";
-      conversion.warn({ key: setting.key, part: name }, why);
+      const reason = "only the chart's image reads this: set auth or redisConfig";
+      conversion.warn({ key: setting.key, part: name }, reason);
     } else {
       copyList(conversion, setting, prop, [withTextValue(variable)]);
     }
   }
 }
 
-/** Accepts a list of variables, or a map from their names to a value or to their other fields. */
+/** Accepts a list of variables, or a map such as `{ TZ: 'UTC', TOKEN: { valueFrom: ... } }`. */
 function listVariables(variables: unknown): Tree[] {
   if (!isTree(variables)) return treesIn(variables);
   return Object.entries(variables).map(([name, definition]) =>
@@ -31,6 +31,7 @@ function listVariables(variables: unknown): Tree[] {
   );
 }
 
+/** Kubernetes needs a string where YAML may have read a number or a boolean. */
 function withTextValue(variable: Tree): Tree {
   return 'value' in variable ? { ...variable, value: toText(variable.value) } : { ...variable };
 }

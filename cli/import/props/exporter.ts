@@ -7,10 +7,10 @@ import { parseFlags, parseLines } from './lines';
 /** The minor version in a reference such as `oliver006/redis_exporter:v1.83.0`. */
 const MINOR_VERSION = /(?:^|\/)redis_exporter:v1\.(\d+)/;
 
-/** Before 1.83, the exporter serves the values of keys to any scraper. */
+/** Before 1.83, the exporter lets any scraper read the data in the server. */
 const OLDEST_SAFE_MINOR = 83;
 
-/** Converts the settings of the metrics exporter that `applyTable` cannot simply copy. */
+/** Converts the settings of the metrics exporter that need more than a copy. */
 export function convertExporter(conversion: Conversion): void {
   convertImage(conversion);
   lowercaseActions(conversion, 'metrics.serviceMonitor.relabelings');
@@ -21,7 +21,7 @@ export function convertExporter(conversion: Conversion): void {
     convertArguments(conversion, setting);
 }
 
-/** Keeps the chart's image only if it is known to be safe. */
+/** Keeps the chart's exporter image only if its tag shows that it is recent enough to be safe. */
 function convertImage(conversion: Conversion): void {
   const parts = conversion.readAll('exporterRegistry', 'exporterRepository', 'exporterTag');
   const reference = joinReference(parts);
@@ -38,13 +38,14 @@ function convertImage(conversion: Conversion): void {
 function joinReference(parts: readonly Setting[]): string {
   let reference = '';
   for (const [index, { rule, value }] of parts.entries()) {
-    if (index > 0) reference += rule === 'exporterTag' ? ':' : '/';
+    const separator = rule === 'exporterTag' ? ':' : '/';
+    if (index > 0) reference += separator;
     reference += String(value);
   }
   return reference;
 }
 
-/** The Prometheus Operator accepts both `Replace` and `replace`, and a release only the latter. */
+/** The Prometheus Operator accepts the action `Replace` or `replace`; a release needs lowercase. */
 function lowercaseActions(conversion: Conversion, prop: string): void {
   const rules = conversion.get(prop);
   if (Array.isArray(rules)) conversion.set(prop, rules.map(withLowercaseAction));

@@ -4,7 +4,7 @@ import { convertAuth } from './auth';
 import { convertDirectives, readDirectives } from './directives';
 import { convertEngine } from './engine';
 import { convertExporter } from './exporter';
-import { convertNames, type Names } from './names';
+import { convertNames, type NameOptions } from './names';
 import { convertNetwork } from './network';
 import { convertPlacement } from './placement';
 import { convertPods } from './pods';
@@ -17,7 +17,7 @@ import { convertTls } from './tls';
 export { parseDirectiveSize } from './sizes';
 
 /** Converts a chart's settings into props. A later step may read the props of an earlier one. */
-export function convertProps(conversion: Conversion, chart: Chart, names: Names): void {
+export function convertProps(conversion: Conversion, chart: Chart, names: NameOptions): void {
   applyTable(conversion);
   const oldName = convertNames(conversion, chart, names);
   convertEngine(conversion, chart);

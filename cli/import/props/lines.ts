@@ -7,7 +7,7 @@ import { isTree, toList } from '../tree';
 export interface Line extends Setting {
   /** The name as the user wrote it, for the report. */
   readonly part: string;
-  /** The name in its current spelling, so that a later line replaces an earlier one. */
+  /** The name in lowercase and with `replica` for `slave`, so that two spellings are the same. */
   readonly name: string;
   /** The arguments in redis.conf syntax. */
   readonly args: string;
@@ -51,6 +51,7 @@ export function parseFlags(setting: Setting): Line[] {
     .map((flag) => parseLine(setting, flag));
 }
 
+/** Parses one directive, such as `maxmemory 400mb`. */
 export function parseLine(setting: Setting, line: string): Line {
   const [, writtenName, args] = NAME_AND_ARGS.exec(line) ?? [];
   const name = writtenName.toLowerCase().replace('slave', 'replica');

@@ -1,15 +1,17 @@
+// Chooses the release's name, and works out which names change for the chart's clients.
+
 import { printable } from '../../text';
 import type { Chart, Mode } from '../charts';
 import type { Conversion } from '../conversion';
 import { shellWord } from '../shell';
 
 /** What decides the names, besides the values. */
-export interface Names {
+export interface NameOptions {
   /** The name of the Helm release. */
-  readonly release?: string;
+  readonly helmRelease?: string;
   readonly namespace?: string;
   /** The key of a subchart's section, which is its name or its alias. */
-  readonly section?: string;
+  readonly subchartKey?: string;
   /** Whether to keep the chart's object names, so that applications need no change. */
   readonly keepNames: boolean;
   /** Whether our Helm chart takes the place of the old one. */
@@ -24,32 +26,38 @@ const MAX_NAME_LENGTH = 63;
  *
  * @returns the prefix of the chart's object names
  */
-export function convertNames(conversion: Conversion, { helmName }: Chart, names: Names): string {
+export function convertNames(
+  conversion: Conversion,
+  { helmName }: Chart,
+  options: NameOptions,
+): string {
   const fullnameOverride = conversion.read('name');
   const nameOverride = conversion.read('nameOverride');
-  const chartName = String(nameOverride?.value ?? names.section ?? helmName);
-  const fullname = String(fullnameOverride?.value ?? defaultFullname(chartName, names.release));
+  const chartName = String(nameOverride?.value ?? options.subchartKey ?? helmName);
+  const fullname = String(
+    fullnameOverride?.value ?? defaultFullname(chartName, options.helmRelease),
+  );
   const oldName = fullname.slice(0, MAX_NAME_LENGTH).replace(/-$/, '');
-  const name = names.keepNames ? oldName : chooseNewName(oldName);
+  const name = options.keepNames ? oldName : chooseNewName(oldName);
   conversion.set('name', name, fullnameOverride, nameOverride);
-  conversion.set('namespace', conversion.get('namespace') ?? names.namespace);
+  conversion.set('namespace', conversion.get('namespace') ?? options.namespace);
 
-  const isGuess = fullnameOverride === undefined && names.release === undefined;
-  if (isGuess)
+  const isOldNameGuessed = fullnameOverride === undefined && options.helmRelease === undefined;
+  if (isOldNameGuessed)
     conversion.steps.push(
       `If the chart's objects are not named ${shellWord(oldName)}..., set fullnameOverride in ` +
         'the values and import again.',
     );
-  const renames = listRenames(conversion, names, oldName, name);
+  const renames = listRenames(conversion, options, oldName, name);
   if (renames.length > 0)
     conversion.steps.push(printable(`Update clients that use these names: ${renames.join(', ')}.`));
 
-  if (names.keepNames) keepMasterServiceName(conversion, names, oldName);
+  if (options.keepNames) keepMasterServiceName(conversion, options, oldName);
   else dropOldNames(conversion);
   return oldName;
 }
 
-/** As in the charts: the Helm release's name, and then the chart's unless it contains that. */
+/** Helm's usual name: `<release>-<chart>`, or `<release>` if that contains the chart's name. */
 function defaultFullname(chartName: string, releaseName?: string): string {
   if (releaseName === undefined) return chartName;
   return releaseName.includes(chartName) ? releaseName : `${releaseName}-${chartName}`;
@@ -63,15 +71,15 @@ function chooseNewName(oldName: string): string {
 /** The names that clients use and that change, each as `old -> new`. */
 function listRenames(
   conversion: Conversion,
-  { keepNames, adopt }: Names,
+  { keepNames, adopt }: NameOptions,
   oldName: string,
   name: string,
 ): string[] {
   const renames: string[] = [];
   if (!keepNames) renames.push(`${oldName} -> ${name}`);
-  // The Service <name>-master comes with the proxy, and with --adopt it keeps its old name.
+  // The Service <name>-master exists only with the proxy. With --adopt, it keeps its old name.
   const isMasterServiceRenamed = conversion.get('proxy') !== undefined && !adopt;
-  for (const [oldSuffix, newSuffix] of Object.entries(conversion.mode.renamed)) {
+  for (const [oldSuffix, newSuffix] of Object.entries(conversion.mode.renamedSuffixes)) {
     if (newSuffix === '-master' && !isMasterServiceRenamed) continue;
     renames.push(`${oldName}${oldSuffix} -> ${name}${newSuffix}`);
   }
@@ -81,17 +89,24 @@ function listRenames(
 }
 
 /** Gives the master's Service the name that it has in the chart, if that is not <name>-master. */
-function keepMasterServiceName(conversion: Conversion, { adopt }: Names, oldName: string): void {
+function keepMasterServiceName(
+  conversion: Conversion,
+  { adopt }: NameOptions,
+  oldName: string,
+): void {
   const { mode } = conversion;
   const adoptsProxy = adopt && conversion.get('proxy') !== undefined;
+  // The Service keeps its name in two cases: an adopted proxy, and a standalone server.
   const suffix = adoptsProxy ? findOldMasterSuffix(mode) : mode.masterSuffix;
-  if (suffix) conversion.set('services.master.name', oldName + suffix);
+  if (suffix !== undefined && suffix !== '')
+    conversion.set('services.master.name', oldName + suffix);
 }
 
-function findOldMasterSuffix({ renamed }: Mode): string | undefined {
-  return Object.keys(renamed).find((oldSuffix) => renamed[oldSuffix] === '-master');
+function findOldMasterSuffix({ renamedSuffixes }: Mode): string | undefined {
+  return Object.keys(renamedSuffixes).find((oldSuffix) => renamedSuffixes[oldSuffix] === '-master');
 }
 
+/** Removes the props that only served to keep the chart's names. */
 function dropOldNames(conversion: Conversion): void {
   conversion.drop('masterName', 'with new names, the master name is the release name');
   if (conversion.get('auth.fromSecret.secret') === undefined)

@@ -1,3 +1,5 @@
+// Converts a chart's NetworkPolicy settings to the `networkPolicy` prop.
+
 import { RELEASE_LABEL } from '../../../lib/internal';
 import type { Chart, PolicyTraits } from '../charts';
 import type { Conversion } from '../conversion';
@@ -11,10 +13,11 @@ const ALLOW_FROM = 'networkPolicy.allowFrom';
 /** A chart's NetworkPolicy: its settings, and what follows from them. */
 interface ChartPolicy {
   readonly traits: PolicyTraits;
-  /** Whether any client may connect. In most charts, the key is `allowExternal`. */
-  readonly open?: Setting;
-  /** The same for scrapers of metrics. */
-  readonly openMetrics?: Setting;
+  /** The toggle that lets any client connect. In most charts, its key is `allowExternal`. */
+  readonly allowAnyClient?: Setting;
+  /** The toggle that lets any pod scrape the metrics. */
+  readonly allowAnyScraper?: Setting;
+  /** The label selectors for the clients and for the scrapers. */
   readonly clientNamespaces?: Setting;
   readonly clientPods?: Setting;
   readonly metricsNamespaces?: Setting;
@@ -32,7 +35,7 @@ interface ChartPolicy {
  * @param oldName the prefix of the chart's object names
  */
 export function convertNetwork(conversion: Conversion, chart: Chart, oldName: string): void {
-  const enabled = conversion.read('policy');
+  const enabled = conversion.read('policyEnabled');
   if (enabled !== undefined && !isOn(enabled.value)) {
     conversion.set('networkPolicy.enabled', false, enabled);
     conversion.steps.push(
@@ -40,21 +43,22 @@ export function convertNetwork(conversion: Conversion, chart: Chart, oldName: st
     );
     return;
   }
-  // The release's policy always covers its proxy, so this toggle only needs to be marked as read.
-  conversion.readAll('proxyPolicy');
+  // The release's policy always covers its proxy. Reading the toggle keeps it from being reported.
+  conversion.readAll('proxyPolicyEnabled');
   const policy = readPolicy(conversion, chart);
   warnOfOtherPorts(conversion, policy);
-  if (isOn(policy.open?.value)) conversion.set(ALLOW_FROM, policy.everybody, policy.open);
+  if (isOn(policy.allowAnyClient?.value))
+    conversion.set(ALLOW_FROM, policy.everybody, policy.allowAnyClient);
   else restrictClients(conversion, policy, oldName);
-  if (restrictsMetrics(conversion, policy)) restrictScrapers(conversion, policy);
+  if (mustRestrictScrapers(conversion, policy)) restrictScrapers(conversion, policy);
 }
 
 function readPolicy(conversion: Conversion, chart: Chart): ChartPolicy {
   const metricsPort = Number(conversion.get('metrics.port') ?? METRICS_PORT);
   return {
     traits: chart.policy ?? {},
-    open: conversion.read('openPolicy'),
-    openMetrics: conversion.read('openMetrics'),
+    allowAnyClient: conversion.read('allowAnyClient'),
+    allowAnyScraper: conversion.read('allowAnyScraper'),
     clientNamespaces: conversion.read('clientNamespaces'),
     clientPods: conversion.read('clientPods'),
     metricsNamespaces: conversion.read('metricsNamespaces'),
@@ -62,9 +66,9 @@ function readPolicy(conversion: Conversion, chart: Chart): ChartPolicy {
     ingress: conversion.readAll('ingress'),
     ports: {
       // The charts name this port `tcp`, `redis` or `tcp-redis`, and likewise for Valkey.
-      server: { number: findServerPort(conversion), names: /^(tcp|(tcp-)?(redis|valkey))$/ },
-      sentinel: { number: SENTINEL_PORT, names: /sentinel/ },
-      metrics: { number: metricsPort, names: /metrics|exporter/ },
+      server: { number: findServerPort(conversion), namePattern: /^(tcp|(tcp-)?(redis|valkey))$/ },
+      sentinel: { number: SENTINEL_PORT, namePattern: /sentinel/ },
+      metrics: { number: metricsPort, namePattern: /metrics|exporter/ },
     },
     everybody: listEverybody(conversion),
   };
@@ -72,13 +76,14 @@ function readPolicy(conversion: Conversion, chart: Chart): ChartPolicy {
 
 /** The port on which the chart's servers listen without TLS. */
 function findServerPort({ settings }: Conversion): number {
+  const isForOtherPort = (key: string) => /sentinel|tls|haproxy/.test(key);
   const ports = settings
-    .filter(({ key, rule }) => rule === 'port' && !/sentinel|tls|haproxy/.test(key))
+    .filter(({ key, rule }) => rule === 'port' && !isForOtherPort(key))
     .flatMap(({ value }) => listPortNumbers(value));
   return ports[0] ?? SERVER_PORT;
 }
 
-/** Every pod, and every address if a Service is exposed, because its clients are not pods. */
+/** Every pod. If a Service is exposed, also every address, because outside clients are not pods. */
 function listEverybody(conversion: Conversion): Tree[] {
   const services = JSON.stringify(conversion.get('services') ?? {});
   const isExposed = services.includes('LOAD_BALANCER') || services.includes('NODE_PORT');
@@ -94,16 +99,17 @@ function warnOfOtherPorts(conversion: Conversion, { ingress, ports }: ChartPolic
 }
 
 function restrictClients(conversion: Conversion, policy: ChartPolicy, oldName: string): void {
-  const { open, clientNamespaces, clientPods, ports, everybody } = policy;
+  const { allowAnyClient, clientNamespaces, clientPods, ports, everybody } = policy;
   const clients = [...listBuiltInClients(policy, oldName), ...listSelectedClients(policy)];
-  conversion.set(ALLOW_FROM, clients, open, clientNamespaces, clientPods);
+  conversion.set(ALLOW_FROM, clients, allowAnyClient, clientNamespaces, clientPods);
 
   // A release has one list of clients for both the server and Sentinel.
   const hasSentinel = conversion.mode.name === 'Sentinel';
   for (const setting of policy.ingress) {
     const peers = listAdmittedPeers(treesIn(setting.value), ports.server, everybody);
     conversion.append(ALLOW_FROM, peers, setting);
-    if (hasSentinel && !peers.every((peer) => couldReachSentinel(peer, policy)))
+    const gainsSentinel = (peer: Tree) => !couldReachSentinel(peer, policy);
+    if (hasSentinel && peers.some(gainsSentinel))
       conversion.warn(setting, 'these clients could not reach Sentinel, and now they can');
   }
   if (isEmpty(conversion.get(ALLOW_FROM)))
@@ -111,12 +117,14 @@ function restrictClients(conversion: Conversion, policy: ChartPolicy, oldName: s
 }
 
 /** The clients that a chart admits by itself when `allowExternal` is false. */
-function listBuiltInClients({ open, traits }: ChartPolicy, oldName: string): Tree[] {
-  if (open === undefined) return [];
+function listBuiltInClients({ allowAnyClient, traits }: ChartPolicy, oldName: string): Tree[] {
+  if (allowAnyClient === undefined) return [];
+  // An empty pod selector selects every pod in the namespace.
   if (traits.admitsNamespace) return [{ of: { podSelector: {} } }];
   return [{ pods: { [`${oldName}-client`]: 'true' } }];
 }
 
+/** The clients that the values select by their labels. */
 function listSelectedClients({ traits, clientNamespaces, clientPods }: ChartPolicy): Tree[] {
   if (traits.needsNamespaceLabels && clientNamespaces === undefined) return [];
   return selectPeers(clientNamespaces?.value, clientPods?.value);
@@ -136,17 +144,25 @@ function listMemberRules({ ingress }: ChartPolicy): Tree[] {
 }
 
 /** Whether the release serves metrics, and the chart did not let just any pod scrape them. */
-function restrictsMetrics(conversion: Conversion, { open, openMetrics }: ChartPolicy): boolean {
+function mustRestrictScrapers(
+  conversion: Conversion,
+  { allowAnyClient, allowAnyScraper }: ChartPolicy,
+): boolean {
   const hasExporter = conversion.get('metrics.enabled') !== false;
-  if (hasExporter) return !isOn((openMetrics ?? open)?.value);
-  // The proxy always serves metrics. Without an exporter, the chart ignored `openMetrics`.
+  if (hasExporter) {
+    // In a chart without a toggle for scrapers, the one for clients covers them too.
+    const toggle = allowAnyScraper ?? allowAnyClient;
+    return !isOn(toggle?.value);
+  }
+  // The proxy always serves metrics. Without an exporter, the chart ignored `allowAnyScraper`.
   const hasProxy = conversion.get('proxy') !== undefined;
-  return hasProxy && !isOn(open?.value);
+  return hasProxy && !isOn(allowAnyClient?.value);
 }
 
 function restrictScrapers(conversion: Conversion, policy: ChartPolicy): void {
-  const { traits, openMetrics, metricsNamespaces, metricsPods, ports, everybody } = policy;
+  const { traits, allowAnyScraper, metricsNamespaces, metricsPods, ports, everybody } = policy;
   const memberRules = listMemberRules(policy);
+  // In a chart with default ports, a rule without ports does not open the metrics port.
   const rules = traits.hasDefaultPorts
     ? memberRules.filter((rule) => !isEmpty(rule.ports))
     : memberRules;
@@ -154,6 +170,6 @@ function restrictScrapers(conversion: Conversion, policy: ChartPolicy): void {
     ...selectPeers(metricsNamespaces?.value, metricsPods?.value),
     ...listAdmittedPeers(rules, ports.metrics, everybody),
   ];
-  const sources = [openMetrics, metricsNamespaces, metricsPods];
+  const sources = [allowAnyScraper, metricsNamespaces, metricsPods];
   conversion.set('networkPolicy.allowMetricsFrom', scrapers, ...sources);
 }

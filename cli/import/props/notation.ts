@@ -3,7 +3,7 @@
 
 import { MEBIBYTE } from '../../../lib/internal';
 
-/** Converts a quoted whole number. One with more than 15 digits could lose precision. */
+/** Converts `'3'` to `3`. More than 15 digits stay a string, because they could lose precision. */
 export function toNumber(value: unknown): unknown {
   return /^\d{1,15}$/.test(String(value)) ? Number(value) : value;
 }
@@ -45,6 +45,7 @@ export function toQuantity(size: string): string | undefined {
   const [, digits, unit] = match;
   if (Number(digits) === 0) return undefined;
   if (unit !== '') return digits + (UNITS.get(unit.toLowerCase()) ?? unit);
+  // A size in bytes becomes megabytes if that is exact, and is rounded down to mebibytes otherwise.
   if (digits.endsWith('000000')) return digits.replace(/000000$/, 'M');
   const mebibytes = Math.floor(Number(digits) / MEBIBYTE);
   return `${mebibytes}Mi`;

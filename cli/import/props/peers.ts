@@ -6,7 +6,7 @@ import { toText } from './notation';
 /** A TCP port, which an ingress rule may give by its number or by a name. */
 export interface Port {
   readonly number: number;
-  readonly names: RegExp;
+  readonly namePattern: RegExp;
 }
 
 /** The peer that namespace labels and pod labels select together; none if both are unset. */
@@ -14,13 +14,17 @@ export function selectPeers(namespaceSelector: unknown, podSelector: unknown): T
   const namespaceLabels = toLabels(namespaceSelector);
   const labels = toLabels(podSelector);
   if (namespaceLabels === undefined) return labels ? [{ pods: labels }] : [];
-  // Synth must refuse a string here, but it would read `{ namespaceLabels: 'text' }` as one label.
+  // A selector that is not a map is passed on bare, so that synth refuses it. Wrapped as
+  // `{ namespaceLabels: 'text' }`, it would be accepted as a label named namespaceLabels.
   if (!isTree(namespaceLabels)) return [{ podsInNamespaces: namespaceLabels }];
   const podsInNamespaces = labels ? { namespaceLabels, labels } : { namespaceLabels };
   return [{ podsInNamespaces }];
 }
 
-/** Anything but a map is left for synth to refuse, because an empty map would select everything. */
+/**
+ * Converts a selector's values to strings. A selector that is not a map is returned unchanged, for
+ * synth to refuse: replacing it with an empty map would select everything.
+ */
 function toLabels(selector: unknown): unknown {
   if (!isTree(selector)) return selector;
   return Object.fromEntries(Object.entries(selector).map(([key, value]) => [key, toText(value)]));
@@ -28,12 +32,18 @@ function toLabels(selector: unknown): unknown {
 
 /** Whether an ingress rule applies to a port. A rule without ports applies to all of them. */
 export function opensPort(rule: Tree, port: Port): boolean {
-  return isEmpty(rule.ports) || treesIn(rule.ports).some((rulePort) => covers(rulePort, port));
+  return (
+    isEmpty(rule.ports) || treesIn(rule.ports).some((rulePort) => includesPort(rulePort, port))
+  );
 }
 
-function covers({ port, endPort, protocol }: Tree, { number, names }: Port): boolean {
-  if ((protocol ?? 'TCP') !== 'TCP') return false;
-  if (port === undefined || names.test(String(port))) return true;
+/** Whether an element of an ingress rule's `ports` includes a port. */
+function includesPort(rulePort: Tree, { number, namePattern }: Port): boolean {
+  const { port, endPort, protocol } = rulePort;
+  const isTcp = (protocol ?? 'TCP') === 'TCP';
+  if (!isTcp) return false;
+  const includesAllPorts = port === undefined;
+  if (includesAllPorts || namePattern.test(String(port))) return true;
   return Number(port) <= number && number <= Number(endPort ?? port);
 }
 
@@ -52,7 +62,7 @@ export function listAdmittedPeers(
     .flatMap((rule) => listPeers(rule, everybody));
 }
 
-/** Kubernetes has a rule's sources under `from`, and redis-ha under `selectors`. */
+/** The peers of an ingress rule. Kubernetes lists them under `from`, redis-ha under `selectors`. */
 function listPeers(
   { from, selectors, ...otherFields }: Tree,
   everybody: readonly Tree[],

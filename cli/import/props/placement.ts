@@ -3,7 +3,7 @@ import type { Setting } from '../settings';
 import { isEmpty, isOn, isTree, type Tree, toTree, treesIn, valueAt } from '../tree';
 
 const HOST_LABEL = 'kubernetes.io/hostname';
-/** The second one is the label before Kubernetes 1.17. */
+/** The zone label, and its name before Kubernetes 1.17. */
 const ZONE_LABELS = ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone'];
 
 /**
@@ -21,19 +21,20 @@ export function convertPlacement(conversion: Conversion): void {
     const isHard = isOn(preset.value) && preset.value !== 'soft';
     conversion.set('placement.antiAffinity', isHard ? 'REQUIRED' : 'PREFERRED', preset);
   }
-  for (const setting of conversion.readAll('spread')) convertSpread(conversion, setting);
+  for (const setting of conversion.readAll('topologySpread')) convertSpread(conversion, setting);
 }
 
 /** Turns pod anti-affinity into the release's own props, and copies the rest of the affinity. */
 function convertAffinity(conversion: Conversion, setting: Setting): void {
   const { podAntiAffinity, ...otherAffinity } = toTree(setting.value);
-  const required = listTopologyKeys(podAntiAffinity, 'required');
-  const preferred = listTopologyKeys(podAntiAffinity, 'preferred');
-  const strength = required.includes(HOST_LABEL) ? 'REQUIRED' : 'PREFERRED';
+  const requiredKeys = listTopologyKeys(podAntiAffinity, 'required');
+  const preferredKeys = listTopologyKeys(podAntiAffinity, 'preferred');
+  const strength = requiredKeys.includes(HOST_LABEL) ? 'REQUIRED' : 'PREFERRED';
   conversion.set('placement.antiAffinity', strength, setting);
-  if (required.some(isZoneLabel)) conversion.set('placement.zoneSpread', 'REQUIRED');
+  if (requiredKeys.some(isZoneLabel)) conversion.set('placement.zoneSpread', 'REQUIRED');
   if (!isEmpty(otherAffinity)) conversion.set('placement.affinity', otherAffinity, setting);
-  if ([...required, ...preferred].some((key) => key !== HOST_LABEL && !isZoneLabel(key)))
+  const isOtherTopology = (key: string) => key !== HOST_LABEL && !isZoneLabel(key);
+  if ([...requiredKeys, ...preferredKeys].some(isOtherTopology))
     conversion.warn(
       setting,
       'members spread only over nodes and zones: set placement.topologySpreadConstraints',
@@ -52,6 +53,7 @@ function isZoneLabel(topologyKey: unknown): boolean {
 
 /** An even spread over zones has a prop of its own. Any other constraint is copied. */
 function convertSpread(conversion: Conversion, setting: Setting): void {
+  // The label selector is dropped, because it matches the chart's pods.
   for (const { labelSelector, ...constraint } of listConstraints(setting.value)) {
     if (isZoneLabel(constraint.topologyKey) && constraint.maxSkew === 1) {
       const strength = constraint.whenUnsatisfiable === 'DoNotSchedule' ? 'REQUIRED' : 'PREFERRED';
@@ -62,7 +64,7 @@ function convertSpread(conversion: Conversion, setting: Setting): void {
   }
 }
 
-/** Accepts a list, or redis-ha's single constraint with its `enabled` key and defaults. */
+/** Most charts have a list. redis-ha has one constraint, with an `enabled` key and defaults. */
 function listConstraints(value: unknown): Tree[] {
   if (!isTree(value)) return treesIn(value);
   if (!isOn(value.enabled)) return [];

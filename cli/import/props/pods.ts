@@ -14,7 +14,7 @@ const PRESET_LIMITS = new Map([
   ['2xlarge', '12Gi'],
 ]);
 
-const CLAIM = 'storage.persistentVolumeClaim';
+const CLAIM_PROP = 'storage.persistentVolumeClaim';
 
 /** Converts the number of members, their server containers and their volumes. */
 export function convertPods(conversion: Conversion): void {
@@ -36,14 +36,14 @@ function convertMembers(conversion: Conversion): void {
 }
 
 function convertResourcesPreset(conversion: Conversion): void {
-  const preset = conversion.read('preset');
+  const preset = conversion.read('resourcesPreset');
   if (preset === undefined) return;
   const limit = PRESET_LIMITS.get(String(preset.value));
   if (conversion.get('resources.redis')) conversion.ignore(preset, 'resources take precedence');
-  else if (limit) conversion.set('resources.redis.memoryLimit', limit, preset);
+  else if (limit !== undefined) conversion.set('resources.redis.memoryLimit', limit, preset);
 }
 
-/** A chart without a security context leaves the IDs to the platform, as OpenShift requires. */
+/** If the security context is disabled, the platform assigns the user ID, as OpenShift does. */
 function convertSecurityContext(conversion: Conversion): void {
   const disabled = conversion.readAll('securityContext').filter(({ value }) => !isOn(value));
   if (disabled.length === 0) return;
@@ -51,7 +51,7 @@ function convertSecurityContext(conversion: Conversion): void {
   conversion.set('pod.securityContext.assignedByPlatform', true, ...disabled);
 }
 
-/** Charts take a pull secret as `registry`, or as `{ name: registry }`. */
+/** Charts take a pull secret as `my-secret` or as `{ name: my-secret }`. */
 function convertPullSecrets(conversion: Conversion): void {
   for (const setting of conversion.readAll('pullSecrets')) {
     const names = toList(setting.value).map((secret) => (isTree(secret) ? secret.name : secret));
@@ -65,12 +65,12 @@ function convertStorage(conversion: Conversion): void {
   if (storageClass) {
     const name = String(storageClass.value);
     // Charts use `-` for the empty storage class.
-    conversion.set(`${CLAIM}.storageClassName`, name === '-' ? '' : name, storageClass);
+    conversion.set(`${CLAIM_PROP}.storageClassName`, name === '-' ? '' : name, storageClass);
   }
   if (persistence === undefined || isOn(persistence.value)) {
     conversion.drop('storage.emptyDir', 'the data is on PVCs');
     return;
   }
-  conversion.drop(CLAIM, `${persistence.key} is not true`);
+  conversion.drop(CLAIM_PROP, `${persistence.key} is not true`);
   conversion.set('storage.emptyDir', conversion.get('storage.emptyDir') ?? {}, persistence);
 }

@@ -6,7 +6,7 @@ import { catchRefusal } from '../../release-file';
 import type { Conversion } from '../conversion';
 import { type Tree, toTree } from '../tree';
 
-/** A prop whose range is in its `@limit` tag. */
+/** A prop with a fixed range, which the `@limit` tag in the library's docstring declares. */
 interface FixedRange {
   readonly section: string;
   readonly name: string;
@@ -23,7 +23,10 @@ interface DependentRange {
 
 type Range = FixedRange | DependentRange;
 
-/** The props that fall back to their default. A row depends only on the rows above it. */
+/**
+ * The props that are reset to their default if they are out of range. Each one comes after the
+ * props that its range depends on.
+ */
 const RANGES: readonly Range[] = [
   { section: 'pod', name: 'terminationGracePeriod', struct: 'RedisPodProps' },
   { section: 'failover', name: 'nodeTimeout', struct: 'ClusterFailoverProps' },
@@ -36,17 +39,21 @@ const RANGES: readonly Range[] = [
 /** `2`, `30s` or `1500ms`. */
 const NUMBER_OR_DURATION = /^\d+(m?s)?$/;
 
+const DEFAULT_MEMBERS = 3;
+
+/** Makes the number of members odd, and resets the props in `RANGES` that synth would refuse. */
 export function adjustRanges(conversion: Conversion): void {
-  const givenMembers = conversion.get('members') ?? 3;
+  const givenMembers = conversion.get('members') ?? DEFAULT_MEMBERS;
   if (typeof givenMembers !== 'number') return;
   const members = adjustMembers(conversion, givenMembers);
   for (const range of RANGES) {
     const { section, name } = range;
     const props = toTree(conversion.get(section));
     if (props[name] === undefined) continue;
-    // The ranges of the remaining rows may depend on this value.
+    // Stop at a malformed value, because the remaining ranges may depend on it.
     if (!NUMBER_OR_DURATION.test(String(props[name]))) return;
     const refusal = catchRefusal(() => checkRange(range, props, members));
+    // A refusal may also be about one of the props that this one depends on.
     if (refusal?.prop.endsWith(name))
       conversion.adjust(`${section}.${name}`, undefined, refusal.reason);
   }
@@ -54,13 +61,19 @@ export function adjustRanges(conversion: Conversion): void {
 
 /** Makes the number of members odd, and returns it. Rounding up keeps all copies of the data. */
 function adjustMembers(conversion: Conversion, members: number): number {
-  if (![2, 4, 6, 8].includes(members)) return members;
+  // Any other number is either valid, or too far out of range to be rounded.
+  const canRoundUp = [2, 4, 6, 8].includes(members);
+  if (!canRoundUp) return members;
   const reason = `${members} tolerate no more failures than ${members - 1}`;
   conversion.adjust('members', members + 1, reason);
   return members + 1;
 }
 
-/** @throws the library's refusal of the prop, without regard to unrelated props of its section */
+/**
+ * Runs the library's validation on one prop and on those that it depends on.
+ *
+ * @throws if the library refuses one of them
+ */
 function checkRange(range: Range, sectionProps: Tree, members: number): void {
   if ('struct' in range) checkType(range.struct, '', pick(sectionProps, [range.name]));
   else resolveFailover(members, pick(sectionProps, [...range.dependsOn, range.name]));

@@ -21,8 +21,8 @@ export interface ChartSecret {
 export function addPasswordSecretStep(conversion: Conversion, chartSecret?: ChartSecret): void {
   if (conversion.get('auth.fromSecret.secret') !== undefined) return;
   if (chartSecret?.isAdopted) {
-    // The old chart reads a key from the values only together with existingSecret, so its own
-    // Secret always has the chart's fixed key.
+    // A Secret that the old chart created always has the chart's fixed key. A key in the values
+    // applies only to an existing Secret, so it is overwritten here.
     conversion.set('auth.fromSecret.key', chartSecret.key);
     return;
   }
@@ -37,15 +37,20 @@ export function addPasswordSecretStep(conversion: Conversion, chartSecret?: Char
   const namespace = conversion.get('namespace');
   const kubectl = namespace === undefined ? 'kubectl' : `kubectl -n ${shellWord(namespace)}`;
   const output = `jsonpath='{.data.${chartSecret.key}}'`;
-  const read = `${kubectl} get secret ${shellWord(chartSecret.name)} -o ${output} | base64 -d`;
-  const write = `${kubectl} create secret generic ${name} --from-file=${key}=/dev/stdin`;
-  if (name === chartSecret.name)
+  const oldSecret = shellWord(chartSecret.name);
+  const readCommand = `${kubectl} get secret ${oldSecret} -o ${output} | base64 -d`;
+  const createCommand = `${kubectl} create secret generic ${name} --from-file=${key}=/dev/stdin`;
+  const replacesChartSecret = name === chartSecret.name;
+  if (replacesChartSecret)
     conversion.steps.push(
       'helm uninstall deletes the Secret. Save the password before, and restore it after:\n' +
-        `password=$(${read})\n` +
-        `printf %s "$password" | ${write}`,
+        `password=$(${readCommand})\n` +
+        `printf %s "$password" | ${createCommand}`,
     );
-  else conversion.steps.push(`Copy the password from the chart's Secret:\n${read} |\n  ${write}`);
+  else
+    conversion.steps.push(
+      `Copy the password from the chart's Secret:\n${readCommand} |\n  ${createCommand}`,
+    );
 }
 
 /** Adds the step for a release with ACL users, unless all their passwords are in Secrets. */

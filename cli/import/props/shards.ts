@@ -4,7 +4,10 @@ import type { Conversion } from '../conversion';
 /** Shards need a server that moves slots atomically, which Redis does since this version. */
 const OLDEST_REDIS = '8.4';
 
-/** Converts the layout of a sharded chart. It runs after the engine and the directives. */
+/** The version prefix that matches every version. */
+const ANY_VERSION = '';
+
+/** Converts the layout of a sharded chart. The engine and directives must be converted first. */
 export function convertShards(conversion: Conversion): void {
   if (conversion.mode.name !== 'cluster') return;
   conversion.set('kind', 'RedisCluster');
@@ -17,7 +20,7 @@ export function convertShards(conversion: Conversion): void {
   if (nodeCount % membersPerShard > 0)
     conversion.warn(nodes, 'all shards get the same number of members, so there are fewer pods');
 
-  // The chart keeps the server's default, which is the opposite of a release's.
+  // The chart uses the server's default, which is true. A release's default is false.
   if (conversion.get('requireFullCoverage') === undefined)
     conversion.setDefault('requireFullCoverage', true);
 
@@ -25,7 +28,7 @@ export function convertShards(conversion: Conversion): void {
   // Redis 7.4 or later.
   const version = String(conversion.get('engine.redis'));
   const isTooOld = version.localeCompare(OLDEST_REDIS, 'en', { numeric: true }) < 0;
-  if (isTooOld) conversion.set('engine.redis', newestVersion('redis', ''));
+  if (isTooOld) conversion.set('engine.redis', newestVersion('redis', ANY_VERSION));
   conversion.steps.push(
     `Shards need Redis ${OLDEST_REDIS} or later, so \`engine\` may be an upgrade: test your ` +
       'applications with it.',

@@ -1,5 +1,5 @@
 // A chart lets the data fill the memory limit and the volume, whereas a release keeps room in both
-// for saving and replication. This file raises them until the chart's data fits.
+// for saving and replication. This file raises those sizes until the chart's data fits.
 
 import {
   type Buffers,
@@ -17,10 +17,13 @@ import type { Conversion } from '../conversion';
 import { type Tree, toTree } from '../tree';
 import { toQuantity } from './notation';
 
-const LIMIT = 'resources.redis.memoryLimit';
-const REQUEST = 'resources.redis.memoryRequest';
-const CLAIM_SIZES = ['storage.persistentVolumeClaim.size'];
-const EMPTY_DIR_SIZES = ['storage.emptyDir.sizeLimit', 'resources.redis.ephemeralStorageLimit'];
+const LIMIT_PROP = 'resources.redis.memoryLimit';
+const REQUEST_PROP = 'resources.redis.memoryRequest';
+const CLAIM_SIZE_PROPS = ['storage.persistentVolumeClaim.size'];
+const EMPTY_DIR_SIZE_PROPS = [
+  'storage.emptyDir.sizeLimit',
+  'resources.redis.ephemeralStorageLimit',
+];
 
 const GIBIBYTE = 1024 * MEBIBYTE;
 
@@ -35,40 +38,46 @@ interface ChartMemory {
 }
 
 /** What a release needs to hold as much data as the chart could, in bytes. */
-interface Needs {
+interface RequiredSizes {
   /** How much data the chart could hold. */
   readonly data: number;
   readonly maxmemory: number;
   readonly memoryLimit: number;
   readonly volume: number;
-  /** Whether the release can do without a memory limit in its file, and choose one itself. */
+  /** Whether the file needs no memory limit, because the one that the release chooses suffices. */
   readonly isDefaultLimitEnough: boolean;
 }
 
 export function adjustSizes(conversion: Conversion): void {
   const memory: ChartMemory = {
-    limit: toBytes(conversion.get(LIMIT)),
-    request: toBytes(conversion.get(REQUEST)),
+    limit: toBytes(conversion.get(LIMIT_PROP)),
+    request: toBytes(conversion.get(REQUEST_PROP)),
     maxmemory: toBytes(conversion.get('maxmemory')),
   };
   // A malformed size is left for synth to refuse.
   if (Object.values(memory).some(Number.isNaN)) return;
   const config = toTree(conversion.get('redisConfig'));
   const hasReplicas = conversion.get('members') !== 1;
-  const needs = computeNeeds(memory, readBuffers(config), readDataFiles(config, hasReplicas));
+  const files = readDataFiles(config, hasReplicas);
+  const required = computeRequiredSizes(memory, readBuffers(config), files);
 
-  if (memory.maxmemory !== undefined && needs.maxmemory > memory.maxmemory) {
+  if (memory.maxmemory !== undefined && required.maxmemory > memory.maxmemory) {
     const reason = 'it includes a larger replication backlog';
-    conversion.adjust('maxmemory', formatBytes(needs.maxmemory), reason);
+    conversion.adjust('maxmemory', formatBytes(required.maxmemory), reason);
   }
-  raiseVolume(conversion, needs);
-  if (!needs.isDefaultLimitEnough) raiseMemoryLimit(conversion, memory, needs);
+  raiseVolume(conversion, required);
+  if (!required.isDefaultLimitEnough) raiseMemoryLimit(conversion, memory, required);
 }
 
-function computeNeeds(memory: ChartMemory, buffers: Buffers, files: DataFiles): Needs {
-  const deriveMaxmemory = (memoryLimit?: number) =>
+function computeRequiredSizes(
+  memory: ChartMemory,
+  buffers: Buffers,
+  files: DataFiles,
+): RequiredSizes {
+  const deriveMaxmemory = (memoryLimit: number) =>
     planSizes({ memoryLimit }, buffers, files).memory.maxmemory;
-  const defaultMaxmemory = deriveMaxmemory();
+  // What a release uses if its file has neither a memory limit nor maxmemory.
+  const defaultMaxmemory = planSizes({}, buffers, files).memory.maxmemory;
   const data = estimateData(memory, defaultMaxmemory);
   const maxmemory = data === undefined ? defaultMaxmemory : findMaxmemory(data, buffers);
   const memoryLimit = roundUp(memoryNeeded(memoryPlan(buffers, maxmemory)), MEBIBYTE);
@@ -88,7 +97,7 @@ function computeNeeds(memory: ChartMemory, buffers: Buffers, files: DataFiles): 
   };
 }
 
-/** How much data the chart could hold; undefined if nothing says that the default is too small. */
+/** How much data the chart could hold; undefined if the release's default size will do. */
 function estimateData(memory: ChartMemory, defaultMaxmemory: number): number | undefined {
   const { maxmemory, limit, request } = memory;
   if (maxmemory !== undefined) return maxmemory;
@@ -99,7 +108,8 @@ function estimateData(memory: ChartMemory, defaultMaxmemory: number): number | u
 
 /** The smallest maxmemory that has room for this much data beside the release's backlog. */
 function findMaxmemory(data: number, buffers: Buffers): number {
-  // A backlog that the user has set was part of maxmemory in the chart too.
+  // The replication backlog counts toward maxmemory. One that the user has set did so in the chart
+  // too, so only what the release adds to it takes room from the data.
   const chartBacklog = buffers.backlog ?? 0;
   const addedBacklog = (maxmemory: number) => memoryPlan(buffers, maxmemory).backlog - chartBacklog;
   let maxmemory = Math.max(roundUp(data, MEBIBYTE), smallestMaxmemory(buffers));
@@ -107,37 +117,43 @@ function findMaxmemory(data: number, buffers: Buffers): number {
   return maxmemory;
 }
 
-function raiseVolume(conversion: Conversion, needs: Needs): void {
-  const props = conversion.get('storage.emptyDir') ? EMPTY_DIR_SIZES : CLAIM_SIZES;
+function raiseVolume(conversion: Conversion, required: RequiredSizes): void {
+  const props = conversion.get('storage.emptyDir') ? EMPTY_DIR_SIZE_PROPS : CLAIM_SIZE_PROPS;
   for (const prop of props) {
     const size = toBytes(conversion.get(prop));
-    if (size !== undefined && size < needs.volume)
-      conversion.adjust(prop, formatBytes(roundUp(needs.volume, GIBIBYTE)), describeNeeds(needs));
+    if (size !== undefined && size < required.volume)
+      conversion.adjust(
+        prop,
+        formatBytes(roundUp(required.volume, GIBIBYTE)),
+        explainIncrease(required),
+      );
   }
 }
 
 function raiseMemoryLimit(
   conversion: Conversion,
   { limit, request }: ChartMemory,
-  needs: Needs,
+  required: RequiredSizes,
 ): void {
-  const newLimit = needs.memoryLimit + memoryVolumeSize(conversion);
-  if (newLimit <= (limit ?? 0)) return;
-  // Without a request, Kubernetes requests the limit, and the pods might no longer fit their nodes.
-  if (request === undefined) conversion.set(REQUEST, conversion.get(LIMIT));
+  const newLimit = required.memoryLimit + memoryVolumeSize(conversion);
+  const currentLimit = limit ?? 0;
+  if (newLimit <= currentLimit) return;
+  // The request defaults to the limit. Pin it to the old limit, so the pods still fit their nodes.
+  if (request === undefined) conversion.set(REQUEST_PROP, conversion.get(LIMIT_PROP));
   const wasGuaranteed = limit !== undefined && (request === undefined || request === limit);
   const caveat = wasGuaranteed ? '; the request stays, so the QoS class is Burstable' : '';
-  conversion.adjust(LIMIT, formatBytes(newLimit), describeNeeds(needs) + caveat);
+  conversion.adjust(LIMIT_PROP, formatBytes(newLimit), explainIncrease(required) + caveat);
 }
 
 /** The size of a data volume that is in memory, and so counts toward the memory limit. */
 function memoryVolumeSize(conversion: Conversion): number {
   const { medium, sizeLimit } = toTree(conversion.get('storage.emptyDir'));
   if (medium !== 'MEMORY') return 0;
+  // A missing or malformed size adds nothing.
   return toBytes(sizeLimit) || 0;
 }
 
-function describeNeeds({ data }: Needs): string {
+function explainIncrease({ data }: RequiredSizes): string {
   return `${formatBytes(data)} of data also need room for saving and replication`;
 }
 
@@ -168,7 +184,7 @@ export function parseDirectiveSize(args: unknown): number | undefined {
   return toBytes(toQuantity(size)) || undefined;
 }
 
-/** Undefined for a prop that is not set, and NaN for anything but a size with a unit. */
+/** Parses a size such as `512Mi`. Returns undefined if it is unset, and NaN if it is malformed. */
 function toBytes(size: unknown): number | undefined {
   if (size === undefined) return undefined;
   return QUANTITY.test(String(size)) ? parseBytes(String(size)) : Number.NaN;

@@ -1,5 +1,5 @@
-// Applies the rules of a chart's table that need no other setting. The other files in this folder
-// convert the named inputs and the directives.
+// Each chart has a table with a rule for each of its keys (see charts/rule.ts). This file applies
+// the rules that need no other setting. The other files in this folder convert the rest.
 
 import {
   type Copied,
@@ -20,22 +20,22 @@ interface CopiedSetting extends Setting {
   readonly rule: Copied;
 }
 
-const UNUSED = 'the value is a default, or switches the feature off';
+const NO_EFFECT = 'the value is a default, or switches the feature off';
 
 /** The inputs that are booleans, although their keys need not end in `enabled`. */
 const BOOLEAN_INPUTS: readonly Rule[] = [
   'auth',
   'sentinelAuth',
   'sentinelPasswordEnabled',
-  'tlsClients',
+  'tlsRequireClientCert',
 ];
 
-/** The inputs that need a list or a map, where a chart may also take YAML in a string. */
+/** The inputs that must be a list or a map. Charts also take them as text, but import does not. */
 const STRUCTURED_INPUTS: readonly Rule[] = [
   'env',
   'exporterEnv',
   'affinity',
-  'spread',
+  'topologySpread',
   'ingress',
   'aclUsers',
 ];
@@ -49,10 +49,10 @@ export function applyTable(conversion: Conversion): void {
     const { rule, value } = setting;
     warnIfNotLiteral(conversion, setting);
     if (isHarmless(rule)) conversion.ignore(setting, rule.harmless);
-    if (isDangerous(rule)) reportDangerous(conversion, setting, rule);
+    if (isDangerous(rule)) applyDangerousRule(conversion, setting, rule);
     if (isSwitch(rule)) applySwitch(conversion, setting, rule.switches);
     if (!isCopied(rule)) continue;
-    if (needsNoCopy(rule, value)) conversion.ignore(setting, UNUSED);
+    if (needsNoCopy(rule, value)) conversion.ignore(setting, NO_EFFECT);
     else toCopy.push({ ...setting, rule });
   }
   const props = new Set(toCopy.map(({ rule }) => rule.prop));
@@ -65,6 +65,7 @@ export function applyTable(conversion: Conversion): void {
 /** Reports a value that Helm, or a tool before it, reads differently than import does. */
 function warnIfNotLiteral(conversion: Conversion, setting: Setting): void {
   const { rule, value } = setting;
+  // A string such as "false" looks like it is off, but Helm treats it as true.
   const isMisleadingString = typeof value === 'string' && !/^(true|yes|on)$/i.test(value);
   if (isBoolean(setting) && isMisleadingString)
     conversion.warn(setting, 'Helm treats any string as true: write true or false');
@@ -95,36 +96,38 @@ function usesValue(rule: Rule): boolean {
 
 /** Whether a value contains a template or a variable, which begin with `{{` and `${`. */
 function hasPlaceholder(value: unknown): boolean {
-  return /[{$]\{/.test(JSON.stringify(value));
+  const json = JSON.stringify(value);
+  return json.includes('{{') || json.includes('${');
 }
 
 /** Reports a key that import does not convert, unless its value has no effect. */
-function reportDangerous(conversion: Conversion, setting: Setting, rule: Dangerous): void {
+function applyDangerousRule(conversion: Conversion, setting: Setting, rule: Dangerous): void {
   const { value } = setting;
-  const hasEffect = rule.ifOff ? !isOn(value) : !isOffOrDefault(value);
+  const hasEffect = rule.isDangerousWhenOff ? !isOn(value) : !isOffOrDefault(value);
   if (hasEffect) conversion.warn({ ...setting, part: describeUsedKeys(value) }, rule.dangerous);
-  else conversion.ignore(setting, UNUSED);
+  else conversion.ignore(setting, NO_EFFECT);
 }
 
 /** Whether a value is empty, switched off, or a default of Kubernetes. */
 function isOffOrDefault(value: unknown): boolean {
   if (!isTree(value)) return !isOn(value) || KUBERNETES_DEFAULTS.includes(String(value));
+  // Charts switch a section off with either `enabled` or `create`.
   const isEnabled = isOn(value.enabled ?? value.create ?? true);
   return !isEnabled || Object.values(value).every(isOffOrDefault);
 }
 
-/** Names the keys of a map that have an effect. A section with `enabled` is reported as a whole. */
+/** Lists a map's keys that have an effect; undefined if the value is reported as a whole. */
 function describeUsedKeys(value: unknown): string | undefined {
   if (!isTree(value) || 'enabled' in value) return undefined;
   const usedKeys = Object.keys(value).filter((key) => !isOffOrDefault(value[key]));
   return usedKeys.join(', ');
 }
 
-/** Of the props with a switch, only `metrics` is on by default. */
+/** Enables a prop if its toggle is on. Only `metrics` is on by default, and needs disabling. */
 function applySwitch(conversion: Conversion, setting: Setting, prop: string): void {
   if (isOn(setting.value)) conversion.set(prop, conversion.get(prop) ?? {}, setting);
   else if (prop === 'metrics') conversion.set('metrics.enabled', false, setting);
-  else conversion.ignore(setting, UNUSED);
+  else conversion.ignore(setting, NO_EFFECT);
 }
 
 /** Whether a value is a flag that is off, or the default for a field of a Service. */
@@ -160,9 +163,9 @@ export function copyList(
 ): void {
   const safeElements: unknown[] = [];
   for (const [index, element] of elements.entries()) {
-    const nameOrNumber = String(valueAt(element, 'name') ?? index + 1);
-    if (conversion.containsPassword(nameOrNumber, element))
-      conversion.warnOfPassword(setting, nameOrNumber);
+    // The report identifies an element by its name or, if it has none, by its position.
+    const label = String(valueAt(element, 'name') ?? index + 1);
+    if (conversion.containsPassword(label, element)) conversion.warnOfPassword(setting, label);
     else safeElements.push(element);
   }
   conversion.append(prop, safeElements, setting);
@@ -178,9 +181,16 @@ function copyMap(conversion: Conversion, setting: Setting, prop: string, map: Tr
       continue;
     }
     conversion.set([...toPath(prop), name], toText(value), { ...setting, part: name });
-    if (name === 'backup.velero.io/backup-volumes' && !String(value).split(',').includes('data'))
+    if (excludesDataFromVelero(name, value))
       conversion.warn(setting, "Velero would skip the release's volume, which is named data");
   }
+}
+
+/** Whether an annotation lists the volumes for Velero to back up, and lacks the release's. */
+function excludesDataFromVelero(annotation: string, value: unknown): boolean {
+  if (annotation !== 'backup.velero.io/backup-volumes') return false;
+  const volumes = String(value).split(',');
+  return !volumes.includes('data');
 }
 
 function convertValue(type: Copied['type'], value: unknown): unknown {

@@ -4,7 +4,7 @@ import { isOn } from '../tree';
 import { listPortNumbers, SENTINEL_PORT, SERVER_PORT } from './ports';
 
 /**
- * Converts TLS and ports. `applyTable` has already set the Secret's name and keys.
+ * Converts TLS and ports. If the values name a Secret, `tls.fromSecret` is already set.
  *
  * Most charts switch TLS on with `tls.enabled`. redis-ha instead has a TLS port for the server and
  * one for Sentinel, each of which is off if it is 0.
@@ -15,21 +15,22 @@ export function convertTls(conversion: Conversion, oldName: string): void {
   const tlsPort = conversion.read('tlsPort');
   const sentinelTlsPort = conversion.read('sentinelTlsPort');
   const generated = conversion.read('tlsGenerated');
-  const serverClientAuth = conversion.readAll('tlsClients', 'tlsAuthClients');
+  const serverClientAuth = conversion.readAll('tlsRequireClientCert', 'tlsAuthClients');
   const sentinelClientAuth = conversion.readAll('sentinelTlsAuthClients');
   const hasSentinelTls = isOn(sentinelTlsPort?.value);
 
-  if (tlsPort && !isOn(tlsPort.value)) conversion.drop('tls', `${tlsPort.key} is not set`);
+  const isTlsPortOff = tlsPort !== undefined && !isOn(tlsPort.value);
+  if (isTlsPortOff) conversion.drop('tls', `${tlsPort.key} is not set`);
   for (const setting of [...conversion.readAll('port'), tlsPort, sentinelTlsPort])
     warnOfCustomPorts(conversion, setting);
   if (conversion.get('tls') === undefined) {
-    const why = 'only Sentinel used TLS: set tls, which covers the server too';
-    if (hasSentinelTls) conversion.warn(sentinelTlsPort, why);
+    const reason = 'only Sentinel used TLS: set tls, which covers the server too';
+    if (hasSentinelTls) conversion.warn(sentinelTlsPort, reason);
     return;
   }
-  if (tlsPort && hasPlaintextPort(conversion)) {
-    const why = 'the chart also accepted clients without TLS, and the release does not';
-    conversion.warn(tlsPort, why);
+  if (tlsPort !== undefined && hasPlaintextPort(conversion)) {
+    const reason = 'the chart also accepted clients without TLS, and the release does not';
+    conversion.warn(tlsPort, reason);
   }
   convertClientAuthentication(
     conversion,
@@ -58,12 +59,12 @@ function convertClientAuthentication(conversion: Conversion, settings: readonly 
   conversion.set('tls.fromSecret.clientAuthentication', level, ...settings);
 }
 
-/** No chart has optional certificates. redis-ha requires them for anything but the string "no". */
+/** Most charts have a boolean. redis-ha requires a certificate unless the value is "no". */
 function requiresCertificate({ rule, value }: Setting): boolean {
-  return rule === 'tlsClients' ? isOn(value) : value !== 'no';
+  return rule === 'tlsRequireClientCert' ? isOn(value) : value !== 'no';
 }
 
-/** If the values name no Secret, the chart generated a certificate in one of its own. */
+/** If the values name no Secret, the chart generated a certificate in the Secret <name>-crt. */
 function useGeneratedCertificate(
   conversion: Conversion,
   oldName: string,

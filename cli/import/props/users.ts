@@ -12,12 +12,12 @@ export interface ChartUser extends Permissions {
   /** The setting that defines the user. */
   readonly source: Setting & { readonly part: string };
   /** The existing Secret with the password, and its key. */
-  readonly password?: { readonly secret: unknown; readonly key: unknown };
+  readonly passwordSecret?: { readonly secret: unknown; readonly key: unknown };
 }
 
 /**
- * A rule that denies a command that clients need to connect, and that every user of a release may
- * therefore send: `-info`, `-client|setname`.
+ * A rule that denies a command that clients need to connect: `-info`, `-client|setname`. A release
+ * allows these commands for every user.
  */
 const DENIES_CONNECTING = /^-(ping|echo|select|info|role|command|client|@connection)(\||$)/;
 
@@ -29,6 +29,7 @@ export function readUsers(conversion: Conversion): ChartUser[] {
     ...conversion.readAll('aclUserMap').flatMap((setting) => readValkeyUsers(setting, secret)),
     ...parseUserLines(conversion.readAll('aclFile').flatMap(parseLines)),
   ];
+  // If ACL keys are set but yield no user, the users are in a form that import cannot read.
   if (users.length === 0) {
     for (const setting of conversion.readAll('aclUsers', 'aclUserMap', 'aclFile', 'aclSecret'))
       conversion.warn(setting, 'import cannot read these users: list them in auth.acl.users');
@@ -44,15 +45,17 @@ export function readUsers(conversion: Conversion): ChartUser[] {
 function readBitnamiUsers(setting: Setting, secret?: Setting): ChartUser[] {
   return treesIn(setting.value).map((user) => {
     const hasPassword = secret !== undefined || !isEmpty(user.password);
+    // `enabled` is the rule `on` or `off`, which YAML may have read as a boolean.
+    const onOrOff = joinRules(user.enabled, 'on').replace('true', 'on').replace('false', 'off');
     const rules = [
-      joinRules(user.enabled, 'on').replace('true', 'on').replace('false', 'off'),
+      onOrOff,
       hasPassword ? '' : 'nopass',
       joinRules(user.keys, '~*'),
       joinRules(user.channels, '&*'),
       joinRules(user.commands, '+@all'),
     ];
-    const password = secret && { secret: secret.value, key: user.username };
-    return { ...parseUser(setting, String(user.username), rules.join(' ')), password };
+    const passwordSecret = toPasswordSecret(secret, user.username);
+    return { ...parseUser(setting, String(user.username), rules.join(' ')), passwordSecret };
   });
 }
 
@@ -65,9 +68,13 @@ function readValkeyUsers(setting: Setting, secret?: Setting): ChartUser[] {
   return Object.entries(toTree(setting.value)).map(([name, user]) => {
     const { permissions, passwordKey } = toTree(user);
     const rules = permissions ?? '';
-    const password = secret && { secret: secret.value, key: passwordKey || name };
-    return { ...parseUser(setting, name, `on ${rules}`), password };
+    const passwordSecret = toPasswordSecret(secret, passwordKey || name);
+    return { ...parseUser(setting, name, `on ${rules}`), passwordSecret };
   });
+}
+
+function toPasswordSecret(secret: Setting | undefined, key: unknown): ChartUser['passwordSecret'] {
+  return secret === undefined ? undefined : { secret: secret.value, key };
 }
 
 /** Parses the `user` lines of redis.conf or of an ACL file: `user app on ~cache:* +@read`. */
@@ -91,27 +98,32 @@ export function convertUsers(conversion: Conversion, users: readonly ChartUser[]
     if (!user.isEnabled) {
       conversion.ignore(user.source, 'the user is disabled');
     } else if (user.hasUnknownRule) {
-      const why = 'the user has an unknown ACL rule, and is omitted: add it to auth.acl.users';
-      conversion.warn(user.source, why);
+      const reason = 'the user has an unknown ACL rule, and is omitted: add it to auth.acl.users';
+      conversion.warn(user.source, reason);
     } else {
       for (const difference of listDifferences(user)) conversion.warn(user.source, difference);
       const name = user.name === 'default' ? 'app' : user.name;
-      converted.push({ name, ...user.password, ...user.props });
+      converted.push({ name, ...user.passwordSecret, ...user.props });
     }
   }
   return converted;
 }
 
 /** The ways in which a user of a release differs from the same user in the chart. */
-function listDifferences({ name, acceptsAnyPassword, unsupported, props }: ChartUser): string[] {
+function listDifferences({
+  name,
+  acceptsAnyPassword,
+  unsupportedKinds,
+  props,
+}: ChartUser): string[] {
   const differences: string[] = [];
   if (name === 'default')
     differences.push(
       'the default user cannot be restricted, so clients must log in as the user app',
     );
   if (acceptsAnyPassword) differences.push('the user had no password, and now needs one');
-  if (unsupported.length > 0)
-    differences.push(`a release does not support ${unsupported.join(' or ')}`);
+  if (unsupportedKinds.length > 0)
+    differences.push(`a release does not support ${unsupportedKinds.join(' or ')}`);
   if (props.access.commands?.some((rule) => DENIES_CONNECTING.test(rule)))
     differences.push(
       'every user of a release may run the commands needed to connect, such as INFO',

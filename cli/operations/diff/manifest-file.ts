@@ -11,8 +11,8 @@ import { parseDocuments, readReleases, YamlFileError } from '../../release-file'
 /** How the YAML parser names a manifest file in its errors, and how large one may be. */
 const MANIFEST_FORMAT = {
   kind: 'a manifest file',
-  empty: 'the file has no manifests',
-  limit: 50_000_000,
+  emptyMessage: 'the file has no manifests',
+  maxLength: 50_000_000,
 };
 
 /** A line that only manifests have: `apiVersion: v1` in YAML, or `{ "apiVersion": "v1"` in JSON. */

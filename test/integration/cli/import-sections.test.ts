@@ -1,7 +1,7 @@
 import { CHARTS, type Chart, type Rule, type VersionRange } from '../../../cli/import/charts';
 import { Conversion } from '../../../cli/import/conversion';
 import { convertProps } from '../../../cli/import/props';
-import { put } from '../../../cli/import/tree';
+import { setValueAt } from '../../../cli/import/tree';
 
 const MODES = [
   {},
@@ -21,7 +21,7 @@ function sample(rule: Rule): unknown {
 
 function translate(chart: Chart, range: VersionRange, settings: object) {
   const values = {};
-  for (const [key, value] of Object.entries(settings)) put(values, key.split('.'), value);
+  for (const [key, value] of Object.entries(settings)) setValueAt(values, key.split('.'), value);
   const selected = chart.selectMode(range, values);
   const conversion = new Conversion(selected, values);
   convertProps(conversion, chart, { keepNames: true, adopt: false });
