@@ -15,6 +15,8 @@ export async function bundle(outfile: string) {
     entryPoints: ['cli/main.ts'],
     bundle: true,
     plugins: [embedFiles],
+    // An alias resolves from the root, so cdk8s gets our version of yaml, and not a second copy.
+    alias: { yaml: 'yaml' },
     platform: 'node',
     target: 'node20',
     minify: true,
