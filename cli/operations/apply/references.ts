@@ -5,7 +5,7 @@ import { findPodSpec, KubectlError, type KubeObject, type Resource, secretUses }
 import { type RenderedRelease, requestedSize } from '../../release';
 import type { Context, Task } from './task';
 
-function mountedClaims(object: KubeObject): string[] {
+export function mountedClaims(object: KubeObject): string[] {
   const volumes = findPodSpec(object)?.volumes ?? [];
   return volumes
     .map((volume) => volume.persistentVolumeClaim?.claimName)

@@ -1,19 +1,14 @@
 // What `apply` and `rollback` are to install: the releases of a file, or an earlier revision.
 
 import { CommandError } from '../../errors';
-import {
-  filterKind,
-  hasReleaseLabel,
-  type Kubectl,
-  type KubeObject,
-  releaseName,
-} from '../../kube';
+import { type Kubectl, type KubeObject, releaseName } from '../../kube';
 import { listReleases, type RenderedRelease } from '../../release';
 import type { Session } from '../../session';
 import { counted } from '../../terminal';
 import { dryRun, readInstalled, readManifests } from '../diff';
 import { type Desired, findHistory, findRevision, isSameState, type Revision } from '../history';
 import { isApplied } from './observation';
+import { checkSkippedObjects } from './skipped';
 
 /** One release to apply. */
 export interface Target {
@@ -35,7 +30,7 @@ export async function readTargets(file: string, { kubectl, terminal }: Session):
   if (releases.length === 0) throw new CommandError(`${file} contains no release StatefulSet`);
   for (const release of releases) {
     checkNamespace(kubectl, release);
-    await checkSkippedPolicies(kubectl, release, others);
+    await checkSkippedObjects(kubectl, file, release, others);
   }
   return releases.map((release, index) => ({
     release,
@@ -48,36 +43,6 @@ function checkNamespace(kubectl: Kubectl, { namespace }: RenderedRelease): void 
   const given = kubectl.flags.namespace;
   if (given && namespace !== given)
     throw new CommandError(`the file sets the namespace ${namespace}, but --namespace is ${given}`);
-}
-
-/**
- * A release without its own NetworkPolicy may rely on one that the user has added to the file.
- * `apply` skips that object, so it must exist already.
- *
- * @param skipped the file's objects that belong to no release
- * @throws CommandError if such a NetworkPolicy does not exist
- */
-async function checkSkippedPolicies(
-  kubectl: Kubectl,
-  release: RenderedRelease,
-  skipped: readonly KubeObject[],
-): Promise<void> {
-  if (release.find('NetworkPolicy')) return;
-  const { name, namespace } = release;
-  for (const { metadata } of filterKind(skipped, 'NetworkPolicy')) {
-    const policyNamespace = metadata.namespace ?? namespace;
-    if (policyNamespace !== namespace) continue;
-    const live = await kubectl
-      .in(namespace)
-      .get('networkpolicies.networking.k8s.io', metadata.name);
-    // A live policy that belongs to a release is not the user's, although it has the same name.
-    if (!live || hasReleaseLabel(live))
-      throw new CommandError(
-        `${name} has no NetworkPolicy, and apply skips your NetworkPolicy ${metadata.name}; ` +
-          'create it with kubectl first',
-        2,
-      );
-  }
 }
 
 /**
