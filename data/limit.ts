@@ -1,5 +1,5 @@
 /**
- * A limit on one prop, with its hint. A prop declares it in its `@limit` tag, and synth, the JSON
+ * A limit on one prop, with its hint. A prop declares it in its docstring, and synth, the JSON
  * schemas, the Helm chart and the reference all read that declaration.
  *
  * A value must meet every condition. In a list or a map, each element must.
@@ -35,7 +35,7 @@ export interface Limit {
   readonly fix: string;
 }
 
-/** An entry of a `@limit` tag: a format's name, a format for one field, or a limit of its own. */
+/** One of a prop's declared limits: a format's name, a format for one field, or a limit of its own. */
 export type Declaration =
   | string
   | { readonly field: string; readonly format: string }

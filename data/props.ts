@@ -23,5 +23,5 @@ export const K8S_FIELDS: Table<Table<string>> = props.K8S_FIELDS;
 /** The Kubernetes fields that cdk8s spells differently, by their names in YAML. */
 export const K8S_SPELLINGS: Table<string> = props.K8S_SPELLINGS;
 
-/** The `@limit` tags, by `Struct.prop` or `Class.factory.parameter`. */
+/** The declared limits, by `Struct.prop` or `Class.factory.parameter`. */
 export const LIMITS: Table<readonly Declaration[]> = props.LIMITS;

@@ -40,7 +40,7 @@ const LISTED_BACKUP = /^(\d+);(.+\.(?:rdb|tar))$/;
 
 /** The advice for a release that has no backups set up. */
 export const NO_BACKUPS_HINT =
-  'add "backup" to its release file, or save its data with backup download';
+  'add "backup" to its settings, or save its data with backup download';
 
 /** Part of a timestamp: the `4T0` in `2026-12-24T02-00-10Z`. */
 const TIMESTAMP_PART = /\dT\d/;

@@ -76,7 +76,7 @@ export async function promote(
       throw new CommandError(`${to} is promoted, but too few Sentinels report it; see status`, 2);
   });
   if (!replicatesFrom) return undefined;
-  return 'Remove "standby" from the release file and apply it: that adds the Services.';
+  return 'Remove "standby" from the settings and deploy them: that adds the Services.';
 }
 
 /** The result of a script that compares the members' copies of the data. */

@@ -46,6 +46,11 @@ const SYNONYMS: readonly Synonym[] = [
     field: 'engine',
     fix: `write engine: Engine.redis('${IMAGES.redis.tag}'), and imageRegistry for a mirror`,
   },
+  {
+    names: ['metadata'],
+    field: 'engine',
+    fix: 'write name, namespace and labels without metadata',
+  },
   { names: ['name'], field: 'secret', fix: 'write secret' },
   { names: ['storageClass'], field: 'storageClassName', fix: 'write storageClassName' },
   { names: ['podLabels'], field: 'pod', fix: 'write pod.labels' },

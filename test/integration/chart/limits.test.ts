@@ -2,6 +2,7 @@ import Ajv from 'ajv';
 import chartTypes from '../../../chart/files/types.json';
 import valuesSchema from '../../../chart/values.schema.json';
 import { inYaml } from '../../../cli/release-file/notation';
+import { CHART_KEYS } from '../../../data/chart';
 import type { Limit } from '../../../data/limit';
 import { CLASSES, K8S_FIELDS, LIMITS } from '../../../data/props';
 import { meetsLimit, UNITS } from '../../../lib/core/checks/limits';
@@ -77,6 +78,7 @@ const cases = [...PLACES, ...CLUSTER_PLACES].flatMap(({ owner, ...place }) => {
           );
       const inChart =
         name in (Object(chartTypes.structs)[owner] ?? {}) &&
+        !(place.path in CHART_KEYS) && // such as `namespace`, which Helm sets and checks
         !/^(restore|copy|migration|standby)\b/.test(place.path);
       return {
         ...place,

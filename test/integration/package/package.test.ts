@@ -51,7 +51,7 @@ test('it brings only its peers', () => {
 });
 
 test('its type declarations have no @limit tags, and keep their other tags', () => {
-  const library = join(app, 'node_modules', name, 'build', 'lib');
+  const library = join(app, 'node_modules', name, 'build');
   const declarations = readdirSync(library, { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.d.ts'))
     .map((file) => readFileSync(join(library, file), 'utf8'))

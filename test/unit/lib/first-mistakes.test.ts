@@ -79,6 +79,12 @@ test.each([
   expect(refusal(() => new Redis(createChart(), 'redis', props))).toContain(`write ${hint}`);
 });
 
+test('metadata, as cdk8s-plus has it, gets a hint without the list of props', () => {
+  const message = refusal(() => construct('Redis', "{ metadata: { namespace: 'shop' } }"));
+  expect(message).toContain('write name, namespace');
+  expect(message).not.toContain('imageRegistry');
+});
+
 test('storageClass gets its name in Kubernetes', () => {
   const props: Json = { size: '8Gi', storageClass: 'fast' };
   expect(refusal(() => RedisStorage.persistentVolumeClaim(props))).toMatch(

@@ -11,6 +11,9 @@ import { imported } from '../../support/releases';
 // `import --as typescript`: the app writes the same bytes as the release file. That it compiles,
 // docs-code.test.ts proves.
 
+// The apps print their warnings, which other tests check.
+jest.spyOn(console, 'warn').mockImplementation();
+
 /** The YAML that an app writes. */
 function run(app: string): string {
   const outdir = mkdtempSync(join(tmpdir(), 'imported-'));
