@@ -42,7 +42,8 @@ export class KubectlError extends CommandError {
     public readonly stderr = '',
     public readonly stdout = '',
   ) {
-    super(message, failure === 'invalid' ? 2 : 1);
+    const exitCode = failure === 'invalid' ? 2 : 1;
+    super(message, exitCode);
   }
 
   /** The exit code of the command that `exec` ran in the pod. */
@@ -65,6 +66,7 @@ function classify(stderr: string): [Failure, message: string] {
 
   const exitCode = POD_EXIT_LINE.exec(lastLine)?.[1];
   if (exitCode !== undefined) {
+    // The command's own standard error comes just before kubectl's line with the exit code.
     const commandError = lines.at(-2) ?? `the command in the pod exited with ${exitCode}`;
     return ['command', stripLogPrefix(commandError)];
   }
@@ -122,6 +124,7 @@ export function rewordFailure(reword: (reason: string) => string): (error: unkno
 
 /** Something that kubectl could not read. */
 export interface ReadError {
+  /** A pod's name, or words such as `the backups`. */
   readonly subject: string;
   readonly failure: Failure;
   readonly message: string;

@@ -33,7 +33,7 @@ export interface ExecOptions extends RunOptions {
 
 const DEFAULT_TIMEOUT_SECONDS = 60;
 
-/** The line break after the closing brace of a JSON document. */
+/** The line break after a `}` that is not indented, which ends a pretty-printed JSON document. */
 const DOCUMENT_END = /(?<=^\})\n/m;
 
 interface KubeConfig {

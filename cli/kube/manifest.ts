@@ -75,7 +75,7 @@ export function subtractObjects<T extends KubeObject>(
   return objects.filter((object) => !excluded.some((candidate) => isSameObject(object, candidate)));
 }
 
-/** The first StatefulSet of each release. */
+/** The first StatefulSet of each release. A sharded release has one for each shard. */
 export function firstStatefulSets(objects: readonly KubeObject[]): StatefulSet[] {
   const sets = filterKind(objects, 'StatefulSet');
   const firstOfRelease = (set: StatefulSet) => sets.find((first) => isSameRelease(set, first));
@@ -101,6 +101,6 @@ function nameWithoutHash({ kind, metadata }: KubeObject): string {
   return kind === 'ConfigMap' ? metadata.name.replace(HASH_SUFFIX, '') : metadata.name;
 }
 
-/** A StatefulSet's pod names, from ordinal `from` up to but excluding `to`. */
+/** A StatefulSet's pod names: `podNames('redis', 1, 3)` is `redis-1` and `redis-2`. */
 export const podNames = (name: string, from: number, to: number) =>
   Array.from({ length: Math.max(0, to - from) }, (_, index) => `${name}-${from + index}`);

@@ -82,6 +82,7 @@ export const findCondition = (object: Pod | Node | Job | undefined, name: string
 /** A number, an optional prefix, and an `i` for powers of 1024: `100`, `500M`, `1.5Gi`. */
 const QUANTITY = /^([\d.]+)([mkKMGTP]?)(i?)$/;
 
+/** The power of 1000 or 1024 that each prefix stands for. */
 const EXPONENTS: { readonly [prefix: string]: number } = {
   '': 0,
   k: 1,
@@ -92,7 +93,7 @@ const EXPONENTS: { readonly [prefix: string]: number } = {
   P: 5,
 };
 
-/** The bytes in a Kubernetes quantity; NaN if the text is not a quantity. */
+/** The bytes in a Kubernetes quantity, such as 2048 for `2Ki`. NaN for any other text. */
 export function parseQuantity(text: unknown): number {
   const match = QUANTITY.exec(String(text));
   if (match === null) return Number.NaN;

@@ -41,7 +41,8 @@ const SENTENCE_END = /\.(?: |$)/;
 
 /**
  * The first sentence of a message from Kubernetes. A long one is usually a chain of wrapped errors,
- * `a: b: c: d`. Its middle is dropped, because the start says what failed, and the end says why.
+ * `a: b: c: d`. That becomes `a: c: d`, or `a: d` if it is still too long, because the start says
+ * what failed, and the end says why.
  */
 export function shortenMessage(message: string): string {
   const [sentence] = printable(message).split(SENTENCE_END);

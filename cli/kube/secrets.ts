@@ -3,14 +3,17 @@ import type { Container, PodSpec, Volume } from './objects';
 /** A Secret that a pod uses. */
 export interface SecretUse {
   readonly name: string;
-  /** The referenced keys. */
+  /** The referenced keys. Empty if the pod uses the whole Secret. */
   readonly keys: readonly string[];
   readonly optional: boolean;
   /** The volume that mounts it; undefined for environment variables. */
   readonly volume?: string;
 }
 
-/** The fields of the various ways to refer to a Secret. */
+/**
+ * The fields of the various ways to refer to a Secret. A volume has `secretName` and `items`, a
+ * projected volume `name` and `items`, `secretKeyRef` `name` and `key`, and `secretRef` `name`.
+ */
 interface SecretSource {
   readonly name?: string;
   readonly secretName?: string;
@@ -61,5 +64,8 @@ interface WorkloadSpec {
 export function findPodSpec(object: { kind: string; spec?: unknown }): PodSpec | undefined {
   if (object.kind === 'Pod') return object.spec as PodSpec;
   const spec = object.spec as WorkloadSpec | undefined;
-  return (spec?.jobTemplate?.spec ?? spec)?.template?.spec;
+  // A CronJob has its pod template one level deeper, in the template for its Jobs.
+  const jobSpec = spec?.jobTemplate?.spec;
+  if (jobSpec) return jobSpec.template?.spec;
+  return spec?.template?.spec;
 }

@@ -13,7 +13,7 @@ const REPLACE = ['replace'];
 /** The flags of an apply that takes fields from their other managers. */
 export const SERVER_SIDE = ['--server-side', '--force-conflicts'];
 
-/** The fields that a field manager owns, as a tree. Each name has the prefix `f:`. */
+/** The fields that a field manager owns: `{ 'f:metadata': { 'f:labels': { 'f:app': {} } } }`. */
 type Fields = { readonly [field: string]: Fields | undefined };
 
 /** The manifests that one kubectl command writes. */
@@ -55,7 +55,8 @@ export async function writeManifests(
   for (const { command, items } of batches) {
     if (items.length > 0) stored.push(...(await kubectl.send(items, ...command, ...flags)));
   }
-  // Record the manifests, so that a later `kubectl apply` can remove fields too.
+  // Only a plain apply records a manifest in the last-applied annotation. Run one for the other
+  // objects too, so that a later `kubectl apply` can remove their fields.
   const unrecorded = manifests.filter((manifest) => !plainApply.items.includes(manifest));
   if (!isDryRun && unrecorded.length > 0) await kubectl.apply(unrecorded);
   return stored;
@@ -84,7 +85,10 @@ function chooseCommand(
   return installer ? ['apply', ...SERVER_SIDE, `--field-manager=${installer}`] : REPLACE;
 }
 
-/** The field manager that has set the release's label with a server-side apply, if any has. */
+/**
+ * The tool that installed an object with a server-side apply, such as `argocd-controller`. It is
+ * the field manager that owns the release's label.
+ */
 function findServerSideInstaller({ metadata }: KubeObject): string | undefined {
   const entry = metadata.managedFields?.find(({ operation, fieldsV1 }) => {
     const labels = (fieldsV1 as Fields | undefined)?.['f:metadata']?.['f:labels'];

@@ -27,7 +27,10 @@ import type { Observed } from './status';
 const STUCK_AFTER_MS = 120_000;
 const LOG_TAIL_LINES = 3;
 
-/** Why a container waits after a failure: CrashLoopBackOff, ErrImagePull, InvalidImageName. */
+/**
+ * Matches the reasons for waiting that mean a failure, such as `CrashLoopBackOff`, `ErrImagePull`
+ * and `InvalidImageName`.
+ */
 const FAILURE_REASON = /BackOff|Err|Invalid/;
 
 type MissingSecret = Observed['missingSecrets'][number];
@@ -95,7 +98,7 @@ export async function readLogTail(
 
   const hasCrashed = Boolean(terminated?.exitCode);
   const flags = ['--tail=20'];
-  // Between crashes, the current log has not reached the error yet.
+  // A container that runs again has a new log. The error is in the log of its previous run.
   if (hasCrashed && container.state?.running) flags.push('--previous');
   const log = await kubectl
     .logs(pod.metadata.name, container.name, ...flags)
@@ -146,6 +149,7 @@ export function findSmallClaims(
   const small: { name: string; capacity: string; wanted: string }[] = [];
   for (const template of statefulSet.spec.volumeClaimTemplates ?? []) {
     const wanted = String(template.spec?.resources?.requests?.storage);
+    // A PVC is named after its template and its pod: `data-redis-0`.
     const names = pods.map((pod) => `${template.metadata?.name}-${pod}`);
     const memberClaims = claims.filter(({ metadata }) => names.includes(metadata.name));
     for (const { metadata, status } of memberClaims) {

@@ -26,7 +26,10 @@ const UNITS: { readonly [unit: string]: number } = {
   gb: 1024 ** 3,
 };
 
-/** The part of a line that says what it sets, such as `maxmemory ` or `NAME=`. */
+/**
+ * The part of a line that says what it sets, with the separator: `maxmemory ` for `maxmemory 1gb`,
+ * and `PORT=` for `PORT=6379`.
+ */
 export function settingName(line: string): string {
   const match = NAME_WITH_KEYWORD.exec(line) ?? NAME.exec(line);
   return match?.[0] ?? '';
@@ -54,7 +57,10 @@ export class Conf {
     this.lines = lines.filter((line, index) => !isOverridden(line, lines.slice(index + 1)));
   }
 
-  /** The arguments of each line with one of these directives, without quotes. */
+  /**
+   * The arguments of each line with one of these directives, without quotes. For the lines `save
+   * 900 1` and `save 60 100`, `values('save')` is `['900 1', '60 100']`.
+   */
   values(...names: string[]): string[] {
     return this.lines
       .filter((line) => names.includes(line.split(' ')[0]))

@@ -26,7 +26,10 @@ export function findUnhealthyReason(
 }
 
 function isUp({ state, ready, role, connected }: MemberStatus): boolean {
-  return state === 'running' && ready && role !== undefined && connected !== false;
+  const responds = role !== undefined;
+  // `connected` is undefined for a master, which has no master to connect to.
+  const isDisconnectedReplica = connected === false;
+  return state === 'running' && ready && responds && !isDisconnectedReplica;
 }
 
 /**
@@ -54,18 +57,22 @@ export function waitForMembers<Status extends ReleaseStatus>(
   read: () => Promise<Status>,
   steps: Steps,
 ): Promise<Status> {
-  return steps.step('Waiting for all members', (progress) =>
-    pollHealth(READY_TIMEOUT_SECONDS, read, (status) => {
-      progress(String(status.unhealthy));
-      return status.members.some(({ stuck }) => stuck);
-    }),
-  );
+  return steps.step('Waiting for all members', (progress) => {
+    const readAndReport = async () => {
+      const status = await read();
+      if (status.unhealthy !== undefined) progress(status.unhealthy);
+      return status;
+    };
+    return pollHealth(READY_TIMEOUT_SECONDS, readAndReport, hasStuckMember);
+  });
 }
+
+const hasStuckMember = ({ members }: ReleaseStatus) => members.some(({ stuck }) => stuck);
 
 /** Whether there is no problem, no work in progress, and no failure of a required read. */
 export function hasNothingToReport(status: ReleaseStatus): boolean {
-  const { problems, update, underWay, readErrors } = status;
-  if (problems.length > 0 || update || underWay) return false;
+  const { problems, update: rollingUpdate, underWay: otherWork, readErrors } = status;
+  if (problems.length > 0 || rollingUpdate || otherWork) return false;
   return readErrors.every(({ isOptional }) => isOptional);
 }
 

@@ -55,7 +55,10 @@ export class Info {
     return this.number('used_memory') - this.number('mem_not_counted_for_evict');
   }
 
-  /** The server's replicas. `lag` is the number of bytes that a replica has not acknowledged. */
+  /**
+   * The server's replicas. `lag` is the number of bytes that a replica has not acknowledged. It is
+   * not the `lag` that INFO prints, which is in seconds.
+   */
   public get replicas(): { host: string; lag: number }[] {
     const masterOffset = this.number('master_repl_offset');
     return [...this.fields.values()]

@@ -62,7 +62,10 @@ const S3_WRAPPERS = /^.*StatusCode: (\d+),.*?(?:api error |HostID: [^,]*, )+/;
 /** All text up to `dial tcp` in `… request send failed: dial tcp 10.0.0.9:443: i/o timeout`. */
 const NETWORK_WRAPPERS = /^.*(dial tcp|tls: )/;
 
-/** The cause in an error line of rclone, without its timestamp and the SDK's chain of wrappers. */
+/**
+ * The cause in an error line of rclone, the tool that copies backups to and from their store. The
+ * two samples above become `HTTP 403 Forbidden` and `dial tcp 10.0.0.9:443: i/o timeout`.
+ */
 export function rcloneCause(line: string): string {
   return line
     .replace(RCLONE_PREFIX, '')

@@ -8,12 +8,15 @@ import { type RenderedRelease, toEngine } from './rendered-release';
 /** On the PVCs that `uninstall` keeps: the settings that wrote their data, as JSON. */
 export const DATA_ANNOTATION = 'cdk8s-redis-ha/data-settings';
 
+/** How many databases a server has if redis.conf does not say. */
+const DEFAULT_DATABASES = '16';
+
 /** The settings that decide whether a server can load existing files. */
 export interface DataSettings {
   readonly engine: { readonly family: string; readonly version: string };
   /** In bytes; 0 for no limit. */
   readonly maxmemory: number;
-  /** The settings that must stay the same, each under the name that error messages give it. */
+  /** The settings that must stay the same, by their names in messages: `{ 'user ID': '999' }`. */
   readonly fixed: { readonly [name: string]: string };
 }
 
@@ -23,7 +26,7 @@ export function readDataSettings({ engine, conf, pod }: RenderedRelease): DataSe
     maxmemory: conf.number('maxmemory') ?? 0,
     fixed: {
       persistence: conf.persistence,
-      databases: conf.value('databases') ?? '16',
+      databases: conf.value('databases') ?? DEFAULT_DATABASES,
       modules: conf.values('loadmodule').join(', '),
       'disabled commands': conf.values('rename-command').join(', '),
       'user ID': String(pod.securityContext?.runAsUser ?? ''),
@@ -35,7 +38,8 @@ export function readDataSettings({ engine, conf, pod }: RenderedRelease): DataSe
  * How a release differs from the one that wrote the data on a PVC. A larger memory limit and an
  * upgrade are accepted. Any other change can be made safely only while the release is running.
  *
- * @returns the recorded settings that do not fit the release; undefined if the PVC has no record
+ * @returns the recorded settings that do not fit the release, such as `persistence: aof`;
+ * undefined if the PVC has no record
  */
 export function compareWithKeptData(
   release: RenderedRelease,
@@ -68,7 +72,7 @@ function isSameEngineOrUpgrade(kept: DataSettings['engine'], { engine }: Rendere
 /** `8.6` for `8.6.6`. */
 const minorVersion = (version: string) => version.split('.', 2).join('.');
 
-/** Whether all data that fit under the old `maxmemory` fits under the new one. */
+/** Whether all data that fit under the old `maxmemory` fits under the new one. 0 is no limit. */
 function hasRoom(oldLimit: number, newLimit: number): boolean {
   if (newLimit === 0) return true;
   return oldLimit > 0 && oldLimit <= newLimit;

@@ -34,7 +34,7 @@ export function printPasswordArguments(pod: string, user: string): string[] {
   return ['exec', pod, '-c', 'redis', '--', 'cat', `${PASSWORDS_DIR}/${user}`];
 }
 
-/** Parses the `key=value` lines that scripts print for the command line. */
+/** Parses the lines such as `state=frozen` that scripts print, and ignores all other lines. */
 export function parseFields(text: string): { readonly [key: string]: string | undefined } {
   const matches = [...text.matchAll(/^(\w+)=(.*)$/gm)];
   return Object.fromEntries(matches.map(([, key, value]) => [key, value]));

@@ -178,13 +178,14 @@ function findFirstExpiry(probes: readonly MemberProbe[]): string | undefined {
   return times.sort().at(0);
 }
 
-/** An old password stays valid for as long as nobody finishes its rotation. */
+/** Warns of each unfinished password rotation, because the old password is still valid. */
 function rotationWarnings(
   { name, namespace, descriptor }: InstalledRelease,
   probes: readonly MemberProbe[],
 ): string[] {
   const users = new Set(probes.flatMap((probe) => probe.section('rotating').match(/\S+/g) ?? []));
-  users.delete('members'); // an internal user that shares the passwords of `default`
+  // `members` is an internal user with the passwords of `default`, so it would repeat that warning.
+  users.delete('members');
   return [...users].map((user) => {
     const command = cliCommand(namespace, 'rotate-password', user, '--release', name, '--finish');
     const page = guide('rotate-passwords/rotate-a-synced-secret');
@@ -242,7 +243,7 @@ function isUpdating({ statefulSet, pod }: MemberReading): boolean {
   if (updateRevision === undefined) return false;
   if (hasStaleStatus(statefulSet)) return true;
   if (currentRevision && currentRevision !== updateRevision) return true;
-  // After a rollback, the StatefulSet's two revisions match, but one pod has another.
+  // After an update from A to B is rolled back, both revisions are A, but a pod may still run B.
   const revision = podRevision(pod);
   return revision !== undefined && revision !== updateRevision;
 }
@@ -264,8 +265,8 @@ function groupStatus(
   services: readonly Resources['services'][] | undefined,
 ): MemberStatus[] {
   return readings.map((reading, ordinal) => {
-    // Each pod keeps using the addresses that the members' Services had when the pod started. These
-    // are the addresses that the pods of the group use for this member.
+    // Each member has its own Service, and a pod learns their addresses only when it starts. If the
+    // Service `redis-1` is recreated with a new address, the running pods still use the old one.
     const addressesInUse = readings
       .map(({ probe }) => probe?.addresses[ordinal])
       .filter((address) => address !== undefined);

@@ -9,11 +9,13 @@ import { redisCliCommand, shellCommand } from './member';
 export type ProbeSections = { readonly [name: string]: string };
 
 const SECTIONS: ProbeSections = {
+  // The addresses of the group's members, separated by spaces.
   members: 'echo "$MEMBERS"',
   info: 'query INFO',
   replicas: 'query CONFIG GET min-replicas-to-write | tail -n 1',
   // $PASSWORDS has the passwords that this pod started with, and $SECRET those that a new pod would
-  // get. Prints `changed` unless the two pods would accept each other's password.
+  // get. A pod logs in with the file `default`, and also accepts `default.other` during a rotation.
+  // Prints `changed` unless the two pods would accept each other's password.
   password: `first() { head -n 1 "$1" 2> /dev/null; }
 accepts() {
   [ "$(first "$2/default")" = "$(first "$1/default")" ] ||
@@ -23,7 +25,7 @@ old=$PASSWORDS new=$SECRET
 if [ -e $old/default ] && [ -e $new/default ]; then
   accepts $old $new && accepts $new $old || echo changed
 fi`,
-  // The users that have a second password.
+  // The users that have a second password: prints `app` if the file `app.other` exists.
   rotating: `for file in "$PASSWORDS"/*.other; do
   [ ! -e "$file" ] || basename "$file" .other
 done`,
@@ -60,7 +62,7 @@ export class MemberProbe {
   public readonly addresses: readonly string[];
 
   public constructor(output: string) {
-    // After the text before the first header, names and contents alternate.
+    // `split` keeps the captured names: ['', 'members', '10.0.0.7 …', 'info', '# Server …', …].
     const parts = output.split(SECTION_HEADER);
     for (let index = 1; index < parts.length; index += 2) {
       this.sections.set(parts[index], parts[index + 1].trim());
@@ -76,7 +78,8 @@ export class MemberProbe {
 
   /**
    * When the certificate chain or its CA expires, whichever is first, in ISO 8601. If ca.crt has
-   * several certificates that verify the chain, the one that expires last is used.
+   * several certificates that verify the chain, such as a CA and its renewal with the same key, the
+   * one that expires last is used.
    */
   public get certificateEnds(): string | undefined {
     const chain = parseCertificates(this.section('certificate'));

@@ -66,17 +66,21 @@ function withFailoverRisk({ what, page, ...details }: Problem): Problem {
 /** Whether a missing Secret or an update explains a member's symptoms, so that they are omitted. */
 function isDownForKnownReason(member: MemberStatus, status: Observed): boolean {
   const { members, update, missingSecrets } = status;
+  // A pod that lacks a Secret waits for it, and so stays in the state `starting`.
   if (missingSecrets.length > 0) return member.state === 'starting';
   if (update === undefined || !isDown(member) || member.state === 'node-lost') return false;
   if (member.name === update.stuckAt) return true;
-  // An update takes down one pod of each group at a time.
+  // An update takes down one pod of each group at a time, so it does not explain a second one.
   const downInGroup = members.filter(isDown).filter(({ group }) => group === member.group);
   return downInGroup.length === 1;
 }
 
 const isDown = ({ state, ready }: MemberStatus) => state !== 'running' || !ready;
 
-/** The command that undoes the last change. `rollback` knows only the changes of `apply`. */
+/**
+ * The command that undoes the last change. Argo CD and Flux need a revert in Git. This command
+ * line's `rollback` can undo only a change that its `apply` has made.
+ */
 export function adviseRollback({ name, namespace, managedBy, canRollBack }: Observed): string {
   if (managedBy === 'Helm') return `helm rollback RELEASE -n ${namespace}`;
   if (managedBy !== undefined) return 'git revert COMMIT';
@@ -198,7 +202,7 @@ function findStoppedPods(members: readonly MemberStatus[]): Problem[] {
 function findUnreadyPods(members: readonly MemberStatus[]): Problem[] {
   const names = members
     .filter(({ state, ready }) => state === 'running' && !ready)
-    .filter((member) => !isSilent(member) && member.connected !== false)
+    .filter((member) => !isSilent(member) && !isDisconnectedReplica(member))
     .map(({ name }) => name);
   if (names.length === 0) return [];
   const what =
@@ -211,6 +215,9 @@ function findUnreadyPods(members: readonly MemberStatus[]): Problem[] {
 
 /** Whether kubectl reached the pod, but the server in it did not answer INFO. */
 const isSilent = ({ probed, role }: MemberStatus) => probed && role === undefined;
+
+/** `connected` is undefined for a master, and for a server that does not respond. */
+const isDisconnectedReplica = ({ connected }: MemberStatus) => connected === false;
 
 function findServerProblems(member: MemberStatus): Problem[] {
   const { name, error } = member;
@@ -233,7 +240,7 @@ function findServerProblems(member: MemberStatus): Problem[] {
       logTail: member.logTail,
     });
   }
-  if (member.connected === false) {
+  if (isDisconnectedReplica(member)) {
     problems.push({
       what: `${name} is not connected to the master`,
       page: 'alerts/RedisReplicaDisconnected',
@@ -282,7 +289,10 @@ function describeFullMemory({ name, role, memory }: MemberStatus): string {
   return `the memory of ${name} is full`;
 }
 
-/** Adds up the keys of each group's fullest member. Undefined if a whole group did not respond. */
+/**
+ * The number of keys in a release. The members of a group hold copies of the same keys, so only the
+ * fullest member of each group counts. Undefined if a whole group did not respond.
+ */
 export function countKeys(members: readonly MemberStatus[]): number | undefined {
   let total = 0;
   for (const group of new Set(members.map((member) => member.group))) {

@@ -41,12 +41,15 @@ export function findConfigFiles(pod: PodSpec, objects: readonly KubeObject[]) {
   return filterKind(objects, 'ConfigMap').find(({ metadata }) => metadata.name === name)?.data;
 }
 
-/** Where a member reads each user's password from. */
+/**
+ * Where a member reads each user's password from, by user name. The volume `auth` mounts each
+ * password as a file that is named after its user.
+ */
 export function listPasswords(pod: PodSpec): Map<string, SecretKey> {
   const sources = findVolume(pod, 'auth')?.projected?.sources ?? [];
   const passwords = new Map<string, SecretKey>();
   for (const { secret } of sources) {
-    // The optional keys hold the second passwords of a rotation.
+    // Skip optional keys such as `password-other`. They hold second passwords during a rotation.
     if (secret === undefined || secret.optional) continue;
     for (const { key, path: user } of secret.items ?? []) {
       passwords.set(user, { secret: secret.name ?? '', key });
@@ -68,7 +71,7 @@ export const randomPassword = () => btoa(randomBytes(24).toString('hex'));
  */
 export class RenderedRelease {
   readonly name: string;
-  /** The name of its StatefulSet. The name of each pod begins with it. */
+  /** The name of its StatefulSet: `redis` for the pod `redis-0`, or `cache-shard1` in a cluster. */
   readonly group: string;
   readonly namespace?: string;
   readonly descriptor: Descriptor;
@@ -193,7 +196,8 @@ export class RenderedRelease {
   /**
    * The PVCs of all groups, including groups that have been removed.
    *
-   * @param objects only objects with the release's label, since names are matched by their prefix
+   * @param objects only objects with the release's label. Names are matched by their prefix, so the
+   * release `redis` would also match `data-redis-cache-0` of the release `redis-cache`.
    */
   filterAllClaims(objects: readonly KubeObject[]): Claim[] {
     return filterKind(objects, 'PersistentVolumeClaim').filter(({ metadata }) =>

@@ -53,7 +53,10 @@ export interface Diagnosis {
   readonly problems: readonly Problem[];
   /** Why the release could not lose a member right now; undefined if it is healthy. */
   readonly unhealthy?: string;
-  /** What the release is still doing by itself, other than a rolling update. */
+  /**
+   * What the release is still doing by itself, other than a rolling update. For example `4096 slots
+   * left to move`.
+   */
   readonly underWay?: string;
 }
 
@@ -86,9 +89,9 @@ export interface MemberStatus extends PodState {
   readonly restarts: number;
   /** Undefined if Redis does not respond. */
   readonly role?: 'master' | 'replica';
-  /** Whether a replica is connected to its master. */
+  /** Whether a replica is connected to its master. Undefined unless `role` is `replica`. */
   readonly connected?: boolean;
-  /** A replica's replication lag. */
+  /** How many bytes a replica is behind its master. */
   readonly lag?: number;
   /** How many replicas it needs to accept writes as master. */
   readonly minReplicas?: number;
@@ -124,6 +127,7 @@ export interface JobStatus {
 
 export interface Usage {
   readonly used: number;
+  /** 0 for no limit. */
   readonly limit: number;
 }
 

@@ -27,7 +27,7 @@ export const PLACEMENT_PROPS =
 /** Reads one setting of a release. */
 type Setting = (release: RenderedRelease) => unknown;
 
-/** Whether a change modifies a setting. */
+/** Whether a change modifies a setting: `differs(change, hasTls)` if it turns TLS on or off. */
 export const differs = ({ before, after }: Change, setting: Setting) =>
   !isDeepStrictEqual(setting(before), setting(after));
 
@@ -61,7 +61,10 @@ export type MemoryFit = 'unchanged' | 'fits' | 'unknown' | 'full';
 /** In bytes. A `maxmemory` that is 0 or not set means no limit. */
 export const maxmemory = ({ conf }: RenderedRelease) => conf.number('maxmemory') || Infinity;
 
-/** Tells applications where their passwords are stored, as pairs of a title and a text. */
+/**
+ * Tells applications where their passwords are stored, as pairs of a title and a text, such as
+ * `['Password', 'in the Secret redis, key password']`.
+ */
 export function describeLogins(
   release: RenderedRelease,
   internalUsers: readonly string[],

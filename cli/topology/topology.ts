@@ -15,7 +15,7 @@ import type {
 } from '../release';
 import type { Progress, Steps } from '../terminal';
 
-/** A line at the top of `status`. It is left out if it has no text. */
+/** A line at the top of `status`: `['proxies', '2 of 2 ready']`. Left out if it has no text. */
 export type SummaryLine = readonly [title: string, text: string | undefined];
 
 /** What a topology adds to the output of `status`. */
@@ -126,7 +126,7 @@ export interface BackupFile extends BackupHeader {
 /** The groups that the user has limited a restore to, by name. Undefined for the whole release. */
 export type RestoreScope = readonly string[] | undefined;
 
-/** What the helper pod needs in order to load a backup. */
+/** What the helper pod needs. That is a temporary server, which loads a backup for `restore`. */
 export interface HelperServer {
   /** False if it is the members that connect to the helper pod. */
   readonly connectsToMembers: boolean;
@@ -176,20 +176,29 @@ export interface Replacement {
 export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
   /** The port of each container in a member's pod that answers INFO. */
   readonly servers: { readonly [container: string]: number | undefined };
-  /** The names of the containers that the topology adds, by the component label of their pods. */
+  /**
+   * The names of the containers that the topology adds, by the component label of their pods: `{
+   * proxy: ['haproxy'] }`.
+   */
   readonly containers: { readonly [component: string]: readonly string[] | undefined };
-  /** The options with which redis-cli reaches any key from any master. */
+  /** The options with which redis-cli reaches any key from any master: `-c` in a cluster. */
   readonly clientOptions: readonly string[];
-  /** The commands that `report` sends to each member besides INFO, by the file for the reply. */
+  /**
+   * The commands that `report` sends to each member besides INFO, by the file for the reply: `{
+   * 'cluster.info': ['CLUSTER', 'INFO'] }`.
+   */
   readonly reportCommands: { readonly [file: string]: readonly string[] };
-  /** A regular expression for what follows the release's name in the name of a replica group. */
+  /**
+   * A regular expression for what follows the release's name in the name of a replica group, such
+   * as `-shard2` in `cache-shard2`. Empty if the group has the release's name.
+   */
   readonly groupSuffix: string;
 
   /** The group that the option --shard names. */
   selectGroup(release: InstalledRelease, option: string): InstalledGroup;
   /**
    * Checks the arguments of redis-cli when the user has not chosen a group. Throws for a command
-   * whose result depends on which master gets it.
+   * whose result depends on which master gets it, such as DBSIZE.
    */
   checkUntargetedCommand?(words: readonly string[]): void;
   /** The warning above the interactive prompt of redis-cli when the user has not chosen a group. */
@@ -272,9 +281,12 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
   readPending?(kubectl: Kubectl, release: string): Promise<Pending | undefined>;
   /** The steps that its `changeRows` need, in execution order. They run before shared steps. */
   readonly changeSteps: { readonly [id: string]: StepType };
-  /** For each endpoint that the topology adds: whether it is as well protected as the members. */
+  /**
+   * One flag for each protection of the endpoints that the topology adds, such as whether Sentinel
+   * requires a password. `diff` compares the flags before and after a change by position.
+   */
   accessRequirements(release: RenderedRelease): boolean[];
-  /** The settings that clients need, each as a title and a text. */
+  /** The settings that clients need, each as a title and a text: `['Master name', 'mymaster']`. */
   describeConnection(release: RenderedRelease): string[][];
 }
 
@@ -306,7 +318,10 @@ export interface Change {
   readonly live: LiveState;
 }
 
-/** A kind of change, and its verdict. */
+/**
+ * A row of the table of changes: a kind of change, and its verdict. With `alternative`, the change
+ * is impossible. With `steps`, it needs more than an apply. Otherwise, an apply is enough.
+ */
 export type Row<StepId extends string = string> = {
   readonly id: string;
   readonly title: string;
@@ -336,7 +351,10 @@ export type Action =
   | { readonly kind: 'kubectl'; readonly args: readonly string[] }
   | { readonly kind: 'apply'; readonly serverSide?: boolean }
   | { readonly kind: 'switchover'; readonly to: string }
-  /** Waits until nothing is pending. `args` is the kubectl command that comes closest. */
+  /**
+   * Waits until `readPending` finds nothing. `args` is a similar kubectl command, such as `rollout
+   * status`, for users who perform the steps by hand.
+   */
   | {
       readonly kind: 'wait';
       readonly args: readonly string[];

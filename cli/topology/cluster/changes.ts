@@ -69,7 +69,10 @@ function movesSlotsDuringRollout(change: Change): boolean {
   return movesSlots && (replacesPods(change) || resizesVolumes);
 }
 
-/** Whether the manager is missing, or its list of members does not match the StatefulSets. */
+/**
+ * Whether the manager is missing, or its list of members does not match the StatefulSets. With 3
+ * StatefulSets of 2 members each, its variable MEMBERS must have 6 addresses.
+ */
 function lacksShardsOrManager({ after }: Change): boolean {
   const listedMembers = managerVariable(after, 'MEMBERS')?.split(' ');
   if (listedMembers === undefined) return true;
@@ -89,7 +92,7 @@ export const changeSteps: { readonly [id: string]: StepType } = {
     needs: ['patch deployments.apps'],
     actions: ({ after }) => {
       const manager = `deployment/${managerName(after.name)}`;
-      // Shards are numbered from 0, and the highest ones are removed.
+      // Shards are numbered from 0, and the highest are removed: if 3 remain, shard 3 is the first.
       const firstRemovedShard = totalShardCount(after);
       return [
         kubectlAction('set', 'env', manager, `SHARD_COUNT=${activeShardCount(after)}`),

@@ -21,8 +21,8 @@ const KEYSPACE_COMMANDS = [
  * @throws CommandError for a command that would silently miss the keys of the other shards
  */
 export function checkUntargetedCommand(words: readonly string[]): void {
-  // Without options, the command is the first word. With options, its position is unknown, so every
-  // word is checked.
+  // Without options, the command is the first word, so `GET keys` is fine. With options, as in
+  // `--raw KEYS *`, its position is unknown, so every word is checked.
   const startsWithOption = words[0]?.startsWith('-');
   const candidates = startsWithOption ? words : words.slice(0, 1);
   const command = candidates.find((word) => KEYSPACE_COMMANDS.includes(word.toLowerCase()));

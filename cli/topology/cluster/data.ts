@@ -139,9 +139,9 @@ function divideLostSlots(status: ClusterStatus, shards: readonly ShardStatus[]):
 }
 
 /**
- * The files of a backup that have any of these slots, as FILE/SLOTS.
+ * The files of a backup that have any of these slots, each with all its slots: `shard0.rdb/0-5460`.
  *
- * @throws CommandError if it lacks some of them
+ * @throws CommandError if the backup lacks some of the wanted slots
  */
 function selectFiles({ name, parts }: BackupFile, wanted: readonly number[]): string[] {
   const files = parts ?? [{ file: 'dump.rdb', slots: formatSlots(ALL_SLOTS) }];
@@ -190,10 +190,12 @@ function helperMemory(master: ClusterMember, backup?: BackupFile): string | unde
   const needed = backup?.memory ?? 0;
   const limit = master.memory?.limit;
   if (!limit || needed <= limit) return undefined;
+  // A quarter more than the data, and 64 MiB on top.
   const withHeadroom = Math.ceil((1.25 * needed) / MEBIBYTE) + 64;
   return `${withHeadroom}Mi`;
 }
 
+/** @param backup undefined for `restore empty`, which goes on without the keys of a lost shard */
 export function planRestore(
   release: InstalledRelease,
   status: ClusterStatus,
@@ -213,12 +215,14 @@ export function planRestore(
   const isPlainRdb = backup !== undefined && backup.parts === undefined;
   const loadCommand = distributeCommand('check', {
     ...variables,
+    // An empty BYTES tells the script that the backup is an archive.
     BYTES: isPlainRdb ? String(backup.bytes) : '',
     UNREADABLE: describeLoadFailure(release, backup),
   });
   const replaceCommand = distributeCommand('replace', {
     ...variables,
     LOADER,
+    // Whether the masters must first take the slots, because those have no owner.
     CLAIM: restoresLostShard ? 'yes' : 'no',
     MEMBERS: formatAddresses(status.members),
     REPLICAS: formatAddresses(listReplicas(status, masters)),
@@ -281,7 +285,10 @@ export function gateCommand(): string[] {
   return shellCommand(textFile('cluster/backup', 'gate.sh'), 'gate.sh', LOADER);
 }
 
-/** @param task `check` to test-load the backup, or `replace` to send its keys to the masters */
+/**
+ * @param task `check` to test-load the backup, or `replace` to send its keys to the masters
+ * @param variables the script's environment, which the header of distribute.sh describes
+ */
 export function distributeCommand(
   task: string,
   variables: { readonly [name: string]: string },
@@ -307,6 +314,7 @@ interface Gate {
 /** Blocks a master's clients until `open` is called, or this process ends. */
 function closeGate({ kubectl }: InstalledRelease, pod: string): Gate {
   const heartbeat = startHeartbeat();
+  // The script prints `state=closed` once the clients are blocked.
   const states = new EventEmitter();
   const closed = once(states, 'closed');
   const ended = kubectl.exec(pod, gateCommand(), {

@@ -16,13 +16,13 @@ const WORKING_STATES = ['starting', 'joining', 'waiting', 'moving', 'spreading']
 
 /** The states in which it cannot go on until a person acts. */
 const BLOCKED_STATES = [
-  'foreign',
-  'lost-shard',
-  'removed-shard',
-  'conflict',
-  'unowned',
-  'no-room',
-  'move-failing',
+  'foreign', // a member has the data of another cluster
+  'lost-shard', // a shard has lost all its volumes
+  'removed-shard', // a shard was removed while it still owned slots
+  'conflict', // a shard has two masters with slots, or a slot has two owners
+  'unowned', // some slots have no owner
+  'no-room', // a shard has no memory for more slots
+  'move-failing', // a move of slots keeps failing
 ] as const;
 
 export type BlockedState = (typeof BLOCKED_STATES)[number];
@@ -40,7 +40,10 @@ export interface ManagerStatus {
   readonly shardCount?: number;
 }
 
-/** Where the manager writes `STATE: TEXT`. The file is empty when there is nothing left to do. */
+/**
+ * Where the manager writes its state and a text, such as `waiting: no member answers`. The file is
+ * empty when there is nothing left to do.
+ */
 const REPORT_FILE = '/run/redis/problem';
 
 const UNKNOWN: ManagerStatus = { state: 'unknown', text: 'not seen' };

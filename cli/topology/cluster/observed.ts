@@ -26,7 +26,10 @@ export interface ShardStatus {
   /** How many slots it owns. Undefined if no member that would know has responded. */
   readonly slots?: number;
   readonly ranges: readonly SlotRange[];
-  /** How many slots it should own. Undefined if the manager's Deployment could not be read. */
+  /**
+   * How many slots it should own, such as 4096 in a cluster of 4 shards. Undefined if the manager's
+   * Deployment could not be read.
+   */
   readonly share?: number;
   /** Whether it is sending or receiving slots at this moment. */
   readonly moving: boolean;

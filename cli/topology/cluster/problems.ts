@@ -188,6 +188,7 @@ function findFailureDomainWarnings(
   );
 
   const warnings: string[] = [];
+  // An election needs a majority of all votes. If 2 of 4 masters fail, the other 2 are too few.
   if (shardsLosingMaster.length > 0 && shardsLosingMaster.length >= votingShards.length / 2) {
     warnings.push(
       `${domain} has ${shardsLosingMaster.length} of ${votingShards.length} masters; ` +

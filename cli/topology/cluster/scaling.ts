@@ -20,7 +20,7 @@ export function managerVariable(release: RenderedRelease, variable: string): str
   return variables.find(({ name }) => name === variable)?.value;
 }
 
-/** The number of all shards, including those that are draining. */
+/** The number of all shards: 4 with `shards: 3` and `drainingShards: 1`. */
 export const totalShardCount = (release: RenderedRelease) => listSets(release).length;
 
 /** The number of shards that share the slots: the setting `shards`. */
@@ -62,6 +62,8 @@ export async function readLiveState(kubectl: Kubectl, change: Change): Promise<L
  * The memory in use in the fullest shard, once all slots have moved to `targetShardCount` shards.
  * It assumes that all moving slots have the same size. Undefined if a shard's memory or slots could
  * not be read.
+ *
+ * For example, from 4 shards of 300 MB each to 3 shards, each gets another 100 MB, and has 400 MB.
  */
 function estimateMemory(
   shards: readonly ShardStatus[],
@@ -70,6 +72,7 @@ function estimateMemory(
   const leavingShards = shards.filter(
     ({ shard, slots }) => shard >= targetShardCount && slots !== 0,
   );
+  // No data moves, so no shard needs any room.
   if (leavingShards.length === 0) return 0;
   let movingBytes = 0;
   let movingSlots = 0;

@@ -33,6 +33,7 @@ export type ClusterStatus = ClusterObserved & Diagnosis;
 
 /** The sections that this topology adds to the probe, each with the shell code that prints it. */
 const SECTIONS = {
+  // Prints `yes` while the member sends or receives slots, or does not answer.
   moving: `(. ${CONFIG_DIR}/engine.sh; is_still "$LOCALHOST" || echo yes)`,
   nodes: 'query CLUSTER NODES',
 };
@@ -54,6 +55,7 @@ async function readOnce(release: InstalledRelease): Promise<ClusterStatus> {
   ]);
   const views = probes.map(readView);
   const commonView = chooseView(views.filter((view) => view.length > 0));
+  // A replica's lag comes from its master's INFO, which lists the replicas by address.
   const replicaLinks = probes.flatMap((probe) => probe?.info.replicas ?? []);
   const members = observed.members.map((member, index) => {
     const link = replicaLinks.find(({ host }) => host === member.address);

@@ -31,7 +31,8 @@ const VOTE_EXPIRY_NODE_TIMEOUTS = 5;
 /**
  * Runs in the next master's pod, and prints the write pause. The old master pauses writes from the
  * CLUSTER FAILOVER until the replica has caught up and is elected. The servers give up after 5
- * seconds; this script then prints nothing.
+ * seconds; this script exits after 7, and then prints nothing. `clock` counts hundredths of a
+ * second: it prints 12345 for an uptime of 123.45.
  */
 const FAIL_OVER = `clock() { read -r up _ < /proc/uptime; echo "\${up%.*}\${up#*.}"; }
 begin=$(clock)
@@ -125,12 +126,12 @@ async function handOver(
 }
 
 /**
- * Waits until the shard's last election is long enough ago. A master that becomes a replica soon
- * after its election can "win" the next one with its old votes, and the other shards then
- * ignore it.
+ * Waits until the shard's last election is long enough ago. Suppose that A was just elected, hands
+ * over to B, and soon has to take over again. A still counts the votes of its first election, so
+ * it can "win" without new ones, and the other shards then ignore it.
  */
 async function waitForVotesToExpire(master: Member, progress: Progress): Promise<void> {
-  // The reply is the directive's name and its value in milliseconds. An error has no such value.
+  // The reply is `cluster-node-timeout\n5000`, in milliseconds. An error has no such value.
   const reply = await master.send('CONFIG', 'GET', 'cluster-node-timeout');
   const nodeTimeout = /\d+$/.exec(reply)?.[0];
   const seconds = Math.ceil((VOTE_EXPIRY_NODE_TIMEOUTS * Number(nodeTimeout ?? 0)) / 1000);

@@ -27,7 +27,10 @@ function masterName({ pod, objects }: RenderedRelease): string | undefined {
   return monitor?.split(' ')[1];
 }
 
-/** The user `members` exists only if Sentinel's default user needs no password. */
+/**
+ * Whether clients can ask Sentinel for the master without a password. Only then does the release
+ * have the internal user `members`, with which its own pods log in to Sentinel.
+ */
 const hasPasswordlessDiscovery = ({ passwords }: RenderedRelease) => passwords.has('members');
 
 const findProxy = (release: RenderedRelease) => release.find('Deployment')?.spec.template;

@@ -32,6 +32,7 @@ export function loadCommand(bytes: number): string[] {
   return shellCommand(scripts.join('\n'), 'load.sh', String(bytes));
 }
 
+/** @param source the address of the helper pod, which the master syncs from */
 export function replaceCommand(source: string): string[] {
   return shellCommand(textFile('sentinel/operations', 'replace.sh'), 'replace.sh', source);
 }

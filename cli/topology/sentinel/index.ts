@@ -27,6 +27,7 @@ async function readRole(
 ): Promise<'master' | 'replica' | undefined> {
   if (!isReady(pod)) return undefined;
   const { name } = pod.metadata;
+  // Without a master, the output is empty and the position is 0, so every pod counts as a replica.
   const position = Number(await kubectl.exec(name, shellCommand(FIND_MASTER), options));
   const master = pods[position - 1];
   return name === master ? 'master' : 'replica';

@@ -3,7 +3,7 @@
 import type { MemberStatus, Observed } from '../../release';
 
 export interface SentinelMember extends MemberStatus {
-  /** For a replica. Sentinel promotes the one with the lowest `replica-priority` above 0. */
+  /** A replica's `replica-priority`. Sentinel prefers 10 to 100, and never promotes 0. */
   readonly priority?: number;
   /** Whether Sentinel may promote a replica. */
   readonly promotable?: boolean;

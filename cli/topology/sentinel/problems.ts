@@ -44,13 +44,13 @@ function findLostVolume({
   const mayRecover = members.some(({ state, priority = 0 }) => state !== 'running' || priority > 0);
   if (mayRecover) return [];
 
-  const run =
+  const lead =
     disk === 'empty' ? 'Run' : 'If you just changed appendonly, undo that. Otherwise, run';
   return [
     {
       what:
         `the last master, ${master}, cannot start because its volume is ${disk}. ` +
-        `${run} the promote command to continue with the data of ${podsWithKeys.join(' or ')}`,
+        `${lead} the promote command to continue with the data of ${podsWithKeys.join(' or ')}`,
       page: 'troubleshooting/the-master-is-lost-for-good',
       next: cliCommand(namespace, 'promote', release),
     },
@@ -135,6 +135,7 @@ function findMasterProblems({ members, master }: SentinelObserved): Problem[] {
     });
   }
   // To stop writes, the scripts set min-replicas-to-write to more replicas than the release has.
+  // With 3 members, the master has 2 replicas, so any value from 3 up stops them.
   const requiredReplicas = members.find(({ name }) => name === master)?.minReplicas ?? 0;
   if (requiredReplicas >= members.length) {
     problems.push({

@@ -131,7 +131,11 @@ async function compareSurvivingCopies(
   if (reasonToWait)
     throw new CommandError(`${reasonToWait}: nothing was changed; wait, then see status`);
 
-  // Besides the fields, the output has a header, a row for each member, and notes for the user.
+  // Besides the fields, the output has a header, a row for each member, and notes for the user:
+  //   POD      REDIS    KEYS  LAST WRITE            COPY ON DISK
+  //   redis-0  down        -  -                     empty
+  //   redis-1  replica     7  2026-12-24T02:00:10Z  complete
+  //   The last master was redis-0.
   const text = output.replaceAll(FIELD_LINE, '').trim();
   const [_header, ...lines] = text.split(/\n+/);
   const rows = lines.slice(0, pods.length);

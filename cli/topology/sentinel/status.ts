@@ -26,10 +26,15 @@ export type SentinelStatus = SentinelObserved & Diagnosis;
 export const SENTINEL_SECTIONS = {
   sentinel: `query -p ${SENTINEL_PORT} SENTINEL MASTER "$MASTER_NAME"`,
   quorum: `query -p ${SENTINEL_PORT} SENTINEL CKQUORUM "$MASTER_NAME"`,
+  // Until Redis has started: the volume's state and its last write, such as `complete 1798077610`.
   disk: '[ -e "$REDIS_CONF" ] || disk_report "$LOCALHOST"',
+  // A restart resets INFO's count of skipped writes, so guard.sh saves it in a file, as a line such
+  // as `unexpected_error_replies:3`. That line comes last, and overrides the one from INFO.
   info: `query INFO; [ ! -e ${CONFIG_DIR}/guard.sh ] || grep -s . /data/skipped-writes`,
+  // The external source's reply to INFO.
   source: `[ ! -e ${CONFIG_DIR}/source.sh ] ||
   (. ${CONFIG_DIR}/source.sh; address=$(live_source) && ask_source $address INFO)`,
+  // The user that the member logs in to its source as.
   login: `[ ! -e ${CONFIG_DIR}/guard.sh ] || query CONFIG GET masteruser | tail -n 1`,
 };
 
@@ -102,7 +107,7 @@ function hasQuorum(probe: MemberProbe): boolean {
   return probe.section('quorum').startsWith('OK ');
 }
 
-/** A field of SENTINEL MASTER, in whose reply names and values alternate. */
+/** A field of SENTINEL MASTER, whose lines alternate: `name`, `mymaster`, `ip`, `10.0.0.7`, …. */
 function readMasterField(probe: MemberProbe, name: string): string | undefined {
   const lines = probe.section('sentinel').split(/\r?\n/);
   for (let index = 0; index < lines.length; index += 2) {
@@ -165,7 +170,7 @@ function lagBehindSource(probe: MemberProbe): number | undefined {
 
 /**
  * How far each member of a standby release is behind this release's master. A standby member that
- * replicates from a replica also has that replica's lag.
+ * is 10 bytes behind a replica, which is itself 5 bytes behind the master, is 15 bytes behind.
  */
 function listStandbyLags(members: readonly SentinelMember[], probes: Probes): number[] {
   return members.flatMap((member, ordinal) => {

@@ -1,3 +1,6 @@
+// The lines at the top of `status` for a release with Sentinel. A standby is a release that
+// replicates from an external source. A release can be a standby, or be the source of one.
+
 import { areMostMembersUnprobed } from '../../release';
 import { counted, duration, size } from '../../terminal';
 import type { Summary, SummaryLine } from '../topology';
@@ -8,11 +11,12 @@ export function summarize(status: SentinelStatus): Summary {
   const master = findLiveMaster(status);
   const failover = master === undefined ? undefined : describeFailover(status);
   return {
+    // A release that is itself a standby or a migration has no master of its own.
     master: status.replicatesFrom ? 'standby' : (master?.name ?? 'none'),
     roles: [masterOrSourceLine(status, master), ['failover', failover]],
     features: [
       ['proxies', describeProxies(status)],
-      ['standby', describeStandby(status)],
+      ['standby', describeAttachedStandby(status)],
     ],
   };
 }
@@ -30,12 +34,15 @@ function masterOrSourceLine(
   master: SentinelMember | undefined,
 ): SummaryLine {
   if (status.replicatesFrom) {
-    const { source, heard: seconds } = status.replicatesFrom;
-    const contact = seconds < 0 ? 'not connected' : `heard ${counted(seconds, 'second')} ago`;
+    const { source, heard: secondsAgo } = status.replicatesFrom;
+    // INFO reports -1 seconds while a replica is not connected.
+    const isDisconnected = secondsAgo < 0;
+    const contact = isDisconnected ? 'not connected' : `heard ${counted(secondsAgo, 'second')} ago`;
     return ['source', `${source}, ${contact}`];
   }
   if (master === undefined) return ['master', describeMissingMaster(status)];
-  return ['master', `${master.name}, for at least ${duration(status.masterFor)}`];
+  const secondsAsMaster = status.masterFor;
+  return ['master', `${master.name}, for at least ${duration(secondsAsMaster)}`];
 }
 
 function describeFailover({ members, unhealthy, sentinels }: SentinelStatus): string | undefined {
@@ -49,7 +56,8 @@ function describeProxies({ proxies }: SentinelStatus): string | undefined {
   return `${proxies.ready} of ${proxies.wanted} ready`;
 }
 
-function describeStandby({ standbyLags }: SentinelStatus): string | undefined {
+/** Describes another release that is a standby of this one, if there is one. */
+function describeAttachedStandby({ standbyLags }: SentinelStatus): string | undefined {
   if (standbyLags.length === 0) return undefined;
   const largestLag = size(Math.max(...standbyLags));
   return `${standbyLags.length} of its members connected, at most ${largestLag} behind the master`;

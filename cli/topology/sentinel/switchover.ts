@@ -30,7 +30,7 @@ const PREFERRED_PRIORITY = 10;
 /**
  * Runs in the next master's pod. Probes the old master until it stops accepting writes, then all
  * members until one accepts them, and prints the gap. PERSIST counts as a write, but is a no-op on
- * a missing key.
+ * a missing key. `clock` counts hundredths of a second, so the script gives up after 90 seconds.
  */
 const MEASURE_WRITE_PAUSE = `clock() { read -r up _ < /proc/uptime; echo "\${up%.*}\${up#*.}"; }
 is_writable() { [ "$(redis "$1" PERSIST cdk8s-redis-ha:no-such-key)" = 0 ]; }
@@ -163,7 +163,10 @@ async function withPreferredReplica<T>(
   }
 }
 
-/** A priority that is lower than those of all these members, if there is one. */
+/**
+ * A priority that Sentinel prefers to those of the rivals: 10 if they have 100, and 4 if one has 5.
+ * If one has 1, the result is 1 too, because 0 would mean never.
+ */
 function choosePreferredPriority(rivals: SentinelStatus['members']): number {
   let preferred = PREFERRED_PRIORITY;
   for (const { priority = 0 } of rivals) {
