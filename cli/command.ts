@@ -9,8 +9,10 @@ export const PROGRAM = 'cdk8s-redis-ha';
 /** A word that no shell changes, such as `--selector=app=redis` or `pod/redis-0`. */
 const SHELL_SAFE = /^[\w./:=@,-]+$/;
 
+/** Puts a word in single quotes if a shell would change it: `cart:*` becomes `'cart:*'`. */
 function quoteForShell(word: string): string {
   if (SHELL_SAFE.test(word)) return word;
+  // Single quotes cannot contain a single quote, so `it's` becomes `'it'\''s'`.
   const escaped = word.replaceAll("'", "'\\''");
   return `'${escaped}'`;
 }
@@ -19,7 +21,7 @@ const commandLine = (...words: readonly string[]) => words.map(quoteForShell).jo
 
 const namespaceFlag = (namespace?: string) => (namespace ? ['-n', namespace] : []);
 
-/** A kubectl command for the user to type. */
+/** A kubectl command for the user to type: `kubectl -n shop get pods`. */
 export const kubectlLine = (namespace: string | undefined, ...args: readonly string[]) =>
   commandLine('kubectl', ...namespaceFlag(namespace), ...args);
 

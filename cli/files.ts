@@ -106,5 +106,8 @@ export function writeOutput(
   }
 }
 
-/** The temporary path for a file, so that a partial write is never mistaken for the result. */
+/**
+ * The temporary path for a file, so that a partial write is never mistaken for the result:
+ * `out/.dump.rdb.partial` for `out/dump.rdb`.
+ */
 export const partialPath = (file: string) => join(dirname(file), `.${basename(file)}.partial`);

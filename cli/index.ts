@@ -99,8 +99,8 @@ class TextCollector extends Writable {
 async function parseAndRun(args: readonly string[], terminal: Terminal): Promise<CommandResult> {
   let result: CommandResult = {};
   const program = createProgram(terminal, async (command, operands, options) => {
-    // Commander drops the `--`, and appends the arguments after it to the operands. Split them off
-    // again, because they are meant for another program.
+    // Commander drops the `--`, so `cli redis -- GET a` has the operands `redis`, `GET` and `a`.
+    // Split off `GET a` again, because it is meant for another program.
     const restCount = command.forwardsArguments ? countAfterDoubleDash(args) : 0;
     const commandArgs = operands.slice(0, operands.length - restCount);
     const rest = operands.slice(commandArgs.length);

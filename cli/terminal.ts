@@ -98,7 +98,7 @@ export class Terminal {
       cancelMessage: interrupted,
       errorMessage: interrupted,
     });
-    // A line that wraps is not erased cleanly. The spinner and its timer need some columns too.
+    // A line that wraps is not erased cleanly. Leave 16 columns for the spinner and its timer.
     const width = (this.streams.stderr.columns || 80) - 16;
     // On Ctrl-C the spinner exits with 0, which its own exit listener would show as a success.
     const cancel = () => spinner.cancel(interrupted);
@@ -207,7 +207,9 @@ export function size(bytes: number): string {
 
 const SECONDS_PER_UNIT = { day: 86_400, hour: 3600, minute: 60 };
 
-/** Formats a duration, such as `3 hours`, in the largest unit that fits at least twice. */
+/**
+ * Formats a duration in the largest unit that fits at least twice: `119 minutes`, then `2 hours`.
+ */
 export function duration(seconds: number): string {
   for (const [unit, length] of Object.entries(SECONDS_PER_UNIT)) {
     if (seconds >= 2 * length) return counted(Math.floor(seconds / length), unit);

@@ -81,7 +81,8 @@ export async function applyAll(
 }
 
 /**
- * Lists each release with its outcome, after one of them has failed.
+ * Lists each release with its outcome, after one of them has failed. The list ends like
+ * `orders failed, sessions skipped`.
  *
  * @param results those of the releases before the one that failed
  */

@@ -18,6 +18,7 @@ import { findRelease, type InstalledRelease } from '../release';
 import { counted, size, type Terminal, table } from '../terminal';
 import { selectTopology } from '../topology';
 
+/** Prints the topology's note about its backups, if it has one. */
 function printBackupNote({ descriptor }: InstalledRelease, terminal: Terminal): void {
   const { backupNote } = selectTopology(descriptor);
   if (backupNote) terminal.info(backupNote);
@@ -113,7 +114,10 @@ The backup of a RedisCluster is a tar archive, with an RDB file for each shard a
   },
 };
 
-/** Parses the arguments `[backup] [name]`, either of which may be omitted. */
+/**
+ * Parses the arguments `[backup] [name]`, either of which may be omitted. A single argument is told
+ * by its form: `latest` is a backup, and `orders` is a release.
+ */
 function parseDownloadArguments(args: readonly string[]): { backupName?: string; name?: string } {
   const [first, second] = args;
   if (args.length === 2) return { backupName: first, name: second };

@@ -109,7 +109,8 @@ function writeFiles(
   // The report may overwrite an earlier report, but no file that is named like values or code.
   const looksLikeSource = /\.(ya?ml|json|ts)$/.test(reportFile ?? '');
   const reportOptions = {
-    inputs: [...inputs, releaseFile ?? '-'], // `-` stands for standard output
+    // Nor may it overwrite the release. Without --output, that goes to standard output, or `-`.
+    inputs: [...inputs, releaseFile ?? '-'],
     mayOverwrite: () => !looksLikeSource,
   };
   if (reportFile !== undefined) checkOutput(reportFile, reportOptions);

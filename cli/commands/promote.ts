@@ -43,6 +43,7 @@ export const promote: Command = {
       return { output: output ? formatJson({ master: plan.master }) : text };
     }
 
+    // `next` is the pod to promote, if the user has named one or one provably has all writes.
     const { copies, notes, candidates, next } = plan;
     if (session.dryRun && output)
       return { output: formatJson({ next, candidates, copies, notes, dryRun: true }) };
@@ -52,10 +53,15 @@ export const promote: Command = {
     const confirmation = { namespace: release.namespace, nameToType: release.name };
     if (!(await session.confirm(action, confirmation))) return {};
 
-    const nextStep = await topology.promote(release, status, { ...options, to: pod }, terminal);
+    const followUpAdvice = await topology.promote(
+      release,
+      status,
+      { ...options, to: pod },
+      terminal,
+    );
     if (output) return { output: formatJson({ master: pod }) };
     const text = `${pod} is the master now.\n`;
-    return { output: nextStep ? `${text}${nextStep}\n` : text };
+    return { output: followUpAdvice ? `${text}${followUpAdvice}\n` : text };
   },
 };
 

@@ -54,6 +54,7 @@ not while slots are moving. After an election in that shard, the command first w
 
     // Even if nothing has to move, this waits until the release is healthy.
     const result = await topology.switchOver(release, plan, terminal);
+    // `problem` says why the switchover did not go as planned. `problems` is what `status` shows.
     const { problem: switchoverProblem, problems: statusProblems } = result;
     if (switchoverProblem !== undefined) terminal.warn(`${switchoverProblem}.`);
     const code = switchoverProblem === undefined && statusProblems.length === 0 ? 0 : 2;
@@ -81,6 +82,7 @@ const describeNoMove = ({ to }: SwitchoverPlan) => `${to} is already the master.
 
 function describeResult(plan: SwitchoverPlan, result: SwitchoverResult): string {
   const { master = 'Another member', pauseMilliseconds } = result;
+  // Writes are paused only if the master has moved.
   if (pauseMilliseconds === undefined) return describeNoMove(plan);
   return `${master} is the master now. Writes stopped for ${pauseMilliseconds} ms.\n`;
 }

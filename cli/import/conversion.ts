@@ -9,6 +9,10 @@ import { isInSection, type Path, setValueAt, type Tree, toPath, valueAt } from '
  * of each key of the chart's values. The functions in `props/` read settings from it, set props,
  * and report the settings that they leave out.
  *
+ * A setting is one key of the chart, with its value and its rule. The rule may be just the name of
+ * an input, which says what the key means in any chart. For example, Bitnami's `auth.enabled` and
+ * its older `usePassword` both have the rule `'auth'`, so `read('auth')` finds either one.
+ *
  * The methods accept `undefined` in place of a setting, and then add no entry. Callers can thus
  * pass the result of `read()` without checking it.
  */
@@ -38,7 +42,7 @@ export class Conversion {
     return Object.values(this.mode.keys).includes(input);
   }
 
-  /** Returns the inputs' settings, and marks them as read. `finish()` warns of unread ones. */
+  /** Returns the settings whose rule is one of these input names, and marks them as read. */
   public readAll(...inputs: InputName[]): Setting[] {
     const settings = inputs.flatMap((input) => this.settings.filter(({ rule }) => rule === input));
     for (const setting of settings) this.settingsRead.add(setting);
@@ -55,15 +59,16 @@ export class Conversion {
   /** Records that a setting has no effect, because another one decides the same prop. */
   public reportOverridden(loser: Setting, winner: Setting): void {
     const hasSameValue = JSON.stringify(loser.value) === JSON.stringify(winner.value);
-    // A chart applies both `master.x` and `replica.x`, each to its own pods, so a release loses one
-    // of them. For any other pair of keys, the chart itself uses only one, and nothing is lost.
-    const differsOnlyInRole = withoutRole(loser.key) === withoutRole(winner.key);
+    // Keys that differ only in their first segment, such as `master.resourcesPreset` and
+    // `replica.resourcesPreset`, are taken to apply to different pods, so a release loses one of
+    // them. For any other pair of keys, the chart itself uses only one, and nothing is lost.
+    const areForDifferentPods = withoutFirstSegment(loser.key) === withoutFirstSegment(winner.key);
     if (hasSameValue) {
-      this.ignore(loser, `the value is the same as ${winner.key}`);
-    } else if (differsOnlyInRole && !loser.isChartDefault) {
-      this.warn(loser, `all members get the value of ${winner.key}`);
+      this.reportHarmless(loser, `the value is the same as ${winner.key}`);
+    } else if (areForDifferentPods && !loser.isChartDefault) {
+      this.reportDangerous(loser, `all members get the value of ${winner.key}`);
     } else {
-      this.ignore(loser, `${winner.key} takes precedence`);
+      this.reportHarmless(loser, `${winner.key} takes precedence`);
     }
   }
 
@@ -81,6 +86,8 @@ export class Conversion {
 
   /** Sets a prop to keep a default behavior of the chart, which the values do not mention. */
   public setDefault(prop: Path | string, value: unknown): void {
+    // No key stands for this behavior, so the entry's key is empty. The entry only serves to put
+    // the comment "As in the chart" above the prop in the release file.
     this.set(prop, value, { key: '', isChartDefault: true });
   }
 
@@ -92,20 +99,21 @@ export class Conversion {
   }
 
   /** Removes a prop that the chart would not have used. The keys that set it become harmless. */
-  public drop(prop: string, reason: string): void {
+  public removeUnusedProp(prop: string, reason: string): void {
     setValueAt(this.release, toPath(prop), undefined);
     this.entries = this.entries.map((entry) => {
-      const isDropped = entry.prop !== undefined && isInSection(entry.prop.join('.'), prop);
-      return isDropped ? { ...entry, outcome: 'harmless', prop: undefined, reason } : entry;
+      const isRemoved = entry.prop !== undefined && isInSection(entry.prop.join('.'), prop);
+      return isRemoved ? { ...entry, outcome: 'harmless', prop: undefined, reason } : entry;
     });
   }
 
   /** Replaces a prop's value, and tells the user. Undefined selects the release's default. */
-  public adjust(prop: string, value: string | number | undefined, reason: string): void {
+  public adjustProp(prop: string, value: string | number | undefined, reason: string): void {
     const before = this.get(prop) ?? 'none';
     const after = value ?? 'the default';
     setValueAt(this.release, toPath(prop), value);
-    // The file marks a chart's default with "As in the chart", which is untrue of the new value.
+    // For each entry of a chart's default, `formatReleaseFile` writes the comment "As in the chart"
+    // above the prop. That is untrue of the new value, so remove the entry.
     const isFromChartDefault = (entry: Entry) =>
       entry.isChartDefault && entry.prop?.join('.') === prop;
     this.entries = this.entries.filter((entry) => !isFromChartDefault(entry));
@@ -113,18 +121,18 @@ export class Conversion {
     this.record({ key: prop }, { outcome: 'adjusted', reason: change });
   }
 
-  /** Leaves out a setting that had an effect in the chart, and tells the user. */
-  public omit(subject: Subject, reason: string): void {
+  /** Reports that a setting is left out although it had an effect. The user need not decide. */
+  public reportAdjusted(subject: Subject, reason: string): void {
     this.record(subject, { outcome: 'adjusted', reason });
   }
 
-  /** Leaves out a setting as harmless. Only the verbose report lists it. */
-  public ignore(subject: Subject | undefined, reason: string): void {
+  /** Reports that a setting is left out, and nothing is lost. Only the verbose report lists it. */
+  public reportHarmless(subject: Subject | undefined, reason: string): void {
     this.record(subject, { outcome: 'harmless', reason });
   }
 
   /** Reports a setting as dangerous, so that the user must resolve or accept it. */
-  public warn(subject: Subject | undefined, reason: string): void {
+  public reportDangerous(subject: Subject | undefined, reason: string): void {
     this.record(subject, { outcome: 'dangerous', reason });
   }
 
@@ -134,16 +142,21 @@ export class Conversion {
   }
 
   /** Reports that a part of a setting is not copied, because it contains a password. */
-  public warnOfPassword({ key }: Subject, part: string): void {
-    this.warn({ key, part }, 'this contains a password, and is not copied: use a Secret');
+  public reportPassword({ key }: Subject, part: string): void {
+    this.reportDangerous(
+      { key, part },
+      'this contains a password, and is not copied: use a Secret',
+    );
   }
 
   /** Adds an entry for each of the user's keys that has none yet, and returns all entries. */
   public finish(): Entry[] {
     for (const setting of this.settings) {
       if (setting.isChartDefault || this.hasEntry(setting.key)) continue;
-      if (this.settingsRead.has(setting)) this.ignore(setting, SAME_BY_DEFAULT);
-      else this.warn(setting, 'import does not convert this key with these values');
+      // If a function read the setting and found nothing to set or report, the release's default
+      // already matches it, as for `auth.enabled: true`. An unread one was never considered.
+      if (this.settingsRead.has(setting)) this.reportHarmless(setting, SAME_BY_DEFAULT);
+      else this.reportDangerous(setting, 'import does not convert this key with these values');
     }
     return withoutDuplicates(this.entries);
   }
@@ -160,7 +173,7 @@ export class Conversion {
 }
 
 /** `master.resourcesPreset` becomes `resourcesPreset`. */
-function withoutRole(key: string): string {
+function withoutFirstSegment(key: string): string {
   return key.replace(/^\w+\./, '');
 }
 

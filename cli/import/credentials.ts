@@ -27,7 +27,7 @@ const LITERAL_CREDENTIALS = [
 
 /** A shorter password, such as `redis`, is not searched for: harmless text contains it too. */
 const MIN_PASSWORD_LENGTH = 8;
-/** Passwords that are not searched for, because they are also common keys of a Secret. */
+/** Passwords that are not searched for, because harmless values name them as a Secret's key. */
 const COMMON_WORDS = ['password', 'redis-password'];
 
 /**
@@ -43,7 +43,7 @@ export function containsCredentials(
 ): boolean {
   if (Array.isArray(value)) {
     if (value.some((element) => containsCredentials(element, passwords))) return true;
-    // In a command, a flag and its password can be separate elements.
+    // In a command, a flag and its password can be separate elements: `[redis-cli, -a, hunter2]`.
     return containsCredentials(value.join(' '), passwords);
   }
   if (isTree(value)) {

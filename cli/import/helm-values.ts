@@ -14,6 +14,7 @@ export function listPropsNotInChart(release: Tree): string[] {
 /** The dotted paths of the fields that our chart lacks, in a struct or in a list of structs. */
 function listLeftOutFields(type: string, value: unknown, parentPath: Path): string[] {
   const structs = toList(value).filter(isTree);
+  // `LEFT_OUT` has, for each struct, the names of those fields in one string.
   const unsupportedFields = words(LEFT_OUT[type]);
   const paths: string[] = [];
   for (const [field, fieldValue] of structs.flatMap(Object.entries)) {
@@ -39,7 +40,8 @@ export function listAdoptObstacles(release: Tree): string[] {
 }
 
 /**
- * Turns a release file into values for our Helm chart that adopt the old chart's data.
+ * Turns a release file into values for our Helm chart that adopt the old chart's data. It appends
+ * `adopt: {}`, and for a subchart nests the result under its section, such as `redis:`.
  *
  * @param section the path of the subchart's section; empty if the chart is not a subchart
  */

@@ -60,7 +60,7 @@ export interface ImportOptions {
 
 /** A release that a chart's values describe. */
 export interface ImportedRelease {
-  /** The chart, its version and its mode, in words. */
+  /** The chart, its version and its mode: `bitnami/redis 20.1.0 (Sentinel)`. */
   readonly origin: string;
   /** The content of the release file. */
   readonly release: Tree;
@@ -76,7 +76,7 @@ export interface ImportedRelease {
   readonly steps: readonly string[];
 }
 
-const UNREAD_KEY_WARNING =
+const UNREAD_KEY_REASON =
   "import does not read this, and it may change the chart's values or manifests: pass such " +
   'values as files, and repeat such changes in the release file';
 
@@ -100,7 +100,7 @@ export function importRelease(source: HelmRelease, options: ImportOptions = {}):
 
   const mode = chart.selectMode(range, values);
   const conversion = new Conversion(isSubchart ? withSubchartKeys(mode) : mode, values);
-  for (const key of source.unreadKeys ?? []) conversion.warn({ key }, UNREAD_KEY_WARNING);
+  for (const key of source.unreadKeys ?? []) conversion.reportDangerous({ key }, UNREAD_KEY_REASON);
   if (isSubchart) {
     conversion.steps.push(...listSubchartChecks(source, at, values));
     if (!adopt) conversion.steps.push(KEEP_PARENT_CHART);
@@ -140,8 +140,9 @@ function finishReleaseFile(draft: Draft, chart: Chart, moveStep: string): Import
 /** @param section the path of the subchart's section; empty if the chart is not a subchart */
 function finishAdoptValues(draft: Draft, chart: Chart, section: Path): ImportedRelease {
   const { release, file, notInChart } = draft;
-  // Synth reads the release file, but the user sees the values file, which begins with one line for
-  // each key of the section. As many blank lines give the refusals the line numbers of that file.
+  // Synth reads the release file, but the user sees the values file. With `--at app.redis`, that
+  // begins with two more lines, `app:` and `redis:`. Add as many blank lines, so that the refusals
+  // have the line numbers of the values file.
   const shiftedFile = '\n'.repeat(section.length) + file;
   const { refusals, steps } = synthDraft({ ...draft, file: shiftedFile }, chart);
   const chartRefusals = notInChart.length > 0 ? [describeNotInChart(notInChart)] : [];
@@ -167,15 +168,16 @@ function synthDraft(draft: Draft, chart: Chart): Pick<ImportedRelease, 'refusals
 /** @throws unless our Helm chart can take this chart's place */
 function checkAdoptable(chart: Chart, keepNames: boolean): void {
   const adoptable = CHARTS.filter(({ isAdoptable }) => isAdoptable).map(({ name }) => name);
-  const sharedFields = {
+  const refusalFields = {
     prop: '--adopt',
     allowed: `${adoptable.join(' or ')}, with the old names`,
     fix: `leave it out, and follow ${guide('move-from-a-chart')}`,
   };
-  if (!keepNames) refuse({ ...sharedFields, reason: 'a swap keeps the names', got: '--names new' });
+  if (!keepNames)
+    refuse({ ...refusalFields, reason: 'a swap keeps the names', got: '--names new' });
   if (!chart.isAdoptable)
     refuse({
-      ...sharedFields,
+      ...refusalFields,
       reason: "our chart cannot take over this chart's data",
       got: chart.name,
     });

@@ -113,7 +113,10 @@ function isClusterName(name: string): boolean {
   return name.includes('redis-cluster') || name.includes('valkey-cluster');
 }
 
-/** Parses `--chart`. If `stated` is the same chart, it supplies what the option lacks. */
+/**
+ * Parses `--chart`. If `stated` is the same chart, it supplies what the option lacks: for a Helm
+ * release of redis-20.1.0, `--chart bitnami/redis` gets the version 20.1.0.
+ */
 function parseChartOption(option: string, stated?: StatedChart): StatedChart {
   const [, name, version] = NAME_AND_VERSION.exec(option) ?? [];
   const nameWithoutRepository = name.split('/').at(-1);
@@ -156,7 +159,10 @@ function selectChart({ name, version = '', origins }: StatedChart): SelectedChar
   return { chart, version: fullVersion, range };
 }
 
-/** Picks one of several charts with the same name: first by publisher, then by version. */
+/**
+ * Picks one of several charts with the same name: first by publisher, then by version. Both Bitnami
+ * and CloudPirates have a chart named `redis`, but only Bitnami's has a version 20.1.0.
+ */
 function disambiguate(
   charts: readonly Chart[],
   version: string,

@@ -86,12 +86,16 @@ function groupByKey(
 
 /** `['a', 'b', 'c']` has the prefixes `a`, `a.b` and `a.b.c`. */
 function listPrefixes(path: Path): string[] {
-  // Helm does not split a key at its dots, so a key that contains one must match no rule.
+  // Helm does not split a key at its dots: the single key `auth.enabled: false` does not disable
+  // auth. Escape such dots, so that the key matches no rule.
   const escaped = path.map((key) => key.replaceAll('.', '\\.'));
   return escaped.map((_, index) => escaped.slice(0, index + 1).join('.'));
 }
 
-/** The entry names the outermost unknown key, so that a misspelled section appears only once. */
+/**
+ * The entry names the outermost unknown key, so that a misspelled section appears only once:
+ * `metrcs` for both `metrcs.enabled` and `metrcs.port`.
+ */
 function unknownKeyEntry(keys: Keys, path: Path): Entry {
   const isKnownSection = (prefix: string) =>
     Object.keys(keys).some((key) => key.startsWith(`${prefix}.`));
@@ -108,7 +112,11 @@ function isBoilerplate({ boilerplate = {} }: Mode, { path, value }: Leaf): boole
   });
 }
 
-/** Up to two settings: what is left of the chart's default, and then the user's value. */
+/**
+ * Up to two settings: what is left of the chart's default, and then the user's value. If the
+ * default is `{ a: 1, b: 2 }` and the user has `{ b: 3 }`, their values are `{ a: 1 }` and
+ * `{ b: 3 }`.
+ */
 function settingsOfKey(
   mode: Mode,
   key: string,
@@ -143,7 +151,8 @@ function remainingDefault(rule: Rule, chartDefault: unknown, value: unknown): un
 
 /** Whether a setting is an `enabled: false` that makes the chart skip the rest of its section. */
 function disablesSection({ key, rule, value }: Setting): boolean {
-  // A chart reads some keys of these two sections even if they are disabled.
+  // A chart reads some keys of these two sections even if they are disabled. For example,
+  // `persistence.sizeLimit` is for the emptyDir that it then uses.
   if (rule === 'persistence' || rule === 'auth') return false;
   return key.endsWith('.enabled') && !isEmpty(value) && !isOn(value);
 }

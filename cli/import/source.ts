@@ -38,7 +38,7 @@ export interface HelmRelease {
 export function readFiles(files: readonly ValuesFile[]): HelmRelease {
   const releases = files.map(readFile);
   return {
-    // The chart, the name and the namespace.
+    // This merges the chart, the name and the namespace. The other two fields follow.
     ...merge(...releases),
     values: merge(...releases.map(({ values }) => values)),
     unreadKeys: releases.flatMap(({ unreadKeys = [] }) => unreadKeys),
@@ -118,7 +118,7 @@ function readFlux(document: Tree): HelmRelease {
   };
 }
 
-/** Flux names the Helm release after the object, with the target namespace as a prefix. */
+/** Flux names the Helm release after the object, prefixed by any target namespace: `shop-redis`. */
 function defaultFluxReleaseName(document: Tree): string | undefined {
   const name = textAt(document, 'metadata.name');
   const targetNamespace = textAt(document, 'spec.targetNamespace');

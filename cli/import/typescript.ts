@@ -6,13 +6,13 @@ import { hasParameterNames, toPositional, withoutRequiredMark } from '../release
 import { sortProps } from './file';
 import { isEmpty, isTree, type Tree } from './tree';
 
-/** The longest line that a formatter would not break. */
+/** A list or an object that is longer than this is written with one element on each line. */
 const MAX_WIDTH = 100;
 
 /** A key that needs no quotes: `memoryLimit`, but not `maxmemory-policy`. */
 const IDENTIFIER = /^[a-zA-Z_]\w*$/;
 
-/** The names that the app imports from the library. A formatter adds each name that it uses. */
+/** The names that the app imports from the library. Each function below adds those that it uses. */
 type Imports = Set<string>;
 
 /** Generates a TypeScript app for the releases in a release file. */
@@ -112,7 +112,8 @@ function formatArguments(
   const types = Object.values(parameters).map(withoutRequiredMark);
   const isBlank = given === null || (isTree(given) && isEmpty(given));
   if (types.length === 0 || isBlank) return [];
-  // A file gives either the first argument alone, or a map from parameter names to arguments.
+  // A file gives either the first argument alone, as in `fromSecret: redis`, or named arguments, as
+  // in `fromSecret: { secret: redis }`.
   const isFirstArgument = !isTree(given) || !hasParameterNames(parameters, given);
   if (isFirstArgument) return [formatValue(types[0], given, imports)];
   return toPositional(parameters, given).map((argument, index) =>

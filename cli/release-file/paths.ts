@@ -16,7 +16,7 @@ export interface FilePath {
   readonly isSet: boolean;
 }
 
-/** The name of the factory that a file uses at each path. */
+/** The name of the factory that a file uses at each path, such as `emptyDir` at `storage`. */
 export type Factories = ReadonlyMap<string, string>;
 
 /** A value in a file, and its path. */
@@ -34,7 +34,7 @@ const PLAIN_KEY = /^[\w-]+$/;
 /** A prop and its field in a message: `storage.size`, but not within a longer path or a URL. */
 const PROP_AND_FIELD = /(?<![\w./"-])([a-z]\w*)\.(\w+)/g;
 
-/** `networkPolicy.allowFrom[0].labels['app']` has five steps. */
+/** `allowFrom[0].labels['app']` has the steps `allowFrom`, `0`, `labels` and `app`. */
 export function splitPath(path: string): string[] {
   return [...path.matchAll(STEP)].map(([, quoted, plain]) => quoted ?? plain);
 }
@@ -44,7 +44,7 @@ export function appendField(path: string, field: string): string {
   return path === '' ? field : `${path}.${field}`;
 }
 
-/** Like `appendField`, for a key that may need quotes. */
+/** Like `appendField`, for a key that may need quotes: `labels['example.com/team']`. */
 export function appendKey(path: string, key: string): string {
   return PLAIN_KEY.test(key) ? appendField(path, key) : `${path}['${key}']`;
 }
@@ -65,7 +65,8 @@ export function findFilePath(prop: string, content: unknown, factories: Factorie
       location = childLocation(location, step, prop);
       continue;
     }
-    // A file may omit the name of a factory's first argument. Skip the step that is that name.
+    // A file may omit the name of a factory's first argument, so skip the step that is that name.
+    // In `allowFrom[0].labels['app']` that is `labels`, if the file has `pods: { app: web }`.
     if (isAtFactory && hasChild(location, steps[index + 1])) continue;
     if (isMap(location.value)) return { path: childPath(location, step, prop), isSet: false };
     // The value is a scalar or a list, which is a shorthand for the rest of the path.
@@ -101,7 +102,9 @@ export function withFilePaths(message: string, factories: Factories): string {
   });
 }
 
-/** The factories of a top-level prop's class that take this field. */
+/**
+ * The factories of a top-level prop that take a field: `emptyDir` for `storage` and `sizeLimit`.
+ */
 function listFactoriesWithField(prop: string, field: string): string[] {
   if (!Object.hasOwn(STRUCTS.RedisProps, prop)) return [];
   const factories = CLASSES[STRUCTS.RedisProps[prop]] ?? {};

@@ -50,8 +50,8 @@ class Converter {
   /** The latest node with each anchor. A document may define an anchor again. */
   private readonly anchors = new Map<string, ParsedNode>();
   /**
-   * The node that each alias first resolved to. If the alias is copied after its anchor has been
-   * defined again, it must still resolve to that node.
+   * The node that each alias first resolved to. Take `x: &a 1`, `y: &b [*a]`, `z: &a 2`. A later
+   * `*b` copies the `*a` within it, which must still resolve to 1.
    */
   private readonly aliasTargets = new Map<Alias, ParsedNode>();
   private copiedSize = 0;

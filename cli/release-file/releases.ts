@@ -154,7 +154,8 @@ function withOtherRefusedDirectives(first: Refusal, fields: PlainMap): Refusal[]
     const refusal = findFirstRefusal(remaining);
     if (refusal === undefined) break;
     remaining = withoutRefusedDirective(remaining, refusal);
-    // Any other refusal may just be a side effect of removing directives, so it is not reported.
+    // A refusal that is not about a directive may only result from the removals. It is not
+    // reported, and it ends the loop.
     const isAboutDirective = remaining !== undefined;
     if (isAboutDirective) refusals.push(refusal);
   }
@@ -170,6 +171,7 @@ const DIRECTIVES_PROP = /^[a-z]+Config$/;
 
 /** The fields without the refused directive; undefined if the refusal is not about a directive. */
 function withoutRefusedDirective(fields: PlainMap, refusal: Refusal): PlainMap | undefined {
+  // For example, `redisConfig['bind']`.
   const [prop, refusedKey] = splitPath(refusal.prop);
   if (!DIRECTIVES_PROP.test(prop)) return undefined;
   const directives = fields[prop];

@@ -1,5 +1,6 @@
-// Converts the plain values of a release file to the props that a TypeScript app would pass. The
-// tables in data/props.ts say which type each value must have.
+// Converts the plain values of a release file to the props that a TypeScript app would pass:
+// `storage: { emptyDir: {} }` becomes `storage: RedisStorage.emptyDir()`. The tables in
+// data/props.ts say which type each value must have, in the notation that parameters.ts describes.
 
 import { CLASSES, ENUMS, EXAMPLES, K8S_FIELDS, K8S_SPELLINGS, STRUCTS } from '../../data/props';
 import * as library from '../../lib';
@@ -31,7 +32,7 @@ const OBJECT_TYPE = /^[A-Z]\w*$/;
 /** Reads the fields of one release. It collects refusals, so that one run reports all of them. */
 export class Reader {
   public readonly refusals: Refusal[] = [];
-  /** The factory used at each path in the file. The library's own paths omit it. */
+  /** The factory used at each path in the file, such as `emptyDir` at `storage`. */
   public readonly factories = new Map<string, string>();
 
   /** Runs `work`. Returns undefined if it is refused, or skipped after too many refusals. */
@@ -138,7 +139,11 @@ export class Reader {
     }
   }
 
-  /** A factory's value is empty, its first argument alone, or a map of named arguments. */
+  /**
+   * Reads the value under a factory's key, which has one of three forms: empty (`none: {}`), the
+   * first argument alone (`fromSecret: redis`), or named arguments
+   * (`fromSecret: { secret: redis }`).
+   */
   private readArguments(parameters: Types, given: unknown, path: string): unknown[] {
     const types = Object.values(parameters);
     const isEmpty = given === null || (isMap(given) && Object.keys(given).length === 0);
@@ -214,7 +219,7 @@ function locateFactoryProp(prop: string, path: string, factory: string): string 
   return prop.includes('.') ? prop.replace(/^\w+/, path) : `${path}.${factory}`;
 }
 
-/** A file may have an enum member's name in place of its value. */
+/** A file may have an enum member's name in place of its value: `ALLKEYS_LRU` for `allkeys-lru`. */
 function toEnumValue(type: string, given: unknown): unknown {
   const isMemberName = typeof given === 'string' && Object.hasOwn(ENUMS[type], given);
   return isMemberName ? ENUMS[type][given] : given;

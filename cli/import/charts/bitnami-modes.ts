@@ -74,7 +74,10 @@ const ROLE_DEFAULTS: Tree = {
   'service.enabled': true,
 };
 
-/** The prefixes of a role's keys that decide whether its data survives. */
+/**
+ * The prefixes of a role's keys that decide whether its data survives. `config` and `extraFlags`
+ * can hold directives such as `appendonly no`.
+ */
 const DURABILITY_KEY_PREFIXES = [
   'persistence.enabled',
   'persistence.size',
@@ -152,7 +155,8 @@ function modeWithoutSentinel(range: VersionRange, dialect: Dialect, values: Tree
     boilerplate: {
       ...BOILERPLATE,
       'replica.replicaCount': 3,
-      // If these defaults were kept, they would conflict with the user's values for the master.
+      // Values that only repeat these defaults would otherwise be reported as conflicts with the
+      // user's values for the master, such as `master.persistence.size: 20Gi`.
       'replica.persistence.size': '8Gi',
       'replica.resourcesPreset': 'nano',
       'replica.disableCommands': FLUSH_COMMANDS,
@@ -215,7 +219,8 @@ function replicaDurabilityRule(key: string, { master, replica }: Dialect, values
   // `Retain` is the default of both keys under `persistentVolumeClaimRetentionPolicy`.
   const isDefault = isEmpty(replicaValue) || replicaValue === 'Retain';
   if (isDefault || String(replicaValue) === String(masterValue)) return harmless(reason);
-  // The values differ, so the key is dangerous whether the replica's is on or off.
+  // The values differ, so the key is dangerous whether the replica's is on or off. A dangerous rule
+  // normally ignores a value that is off, such as `replica.persistence.enabled: false`.
   return { dangerous: reason, isDangerousWhenOff: !isOn(replicaValue) };
 }
 

@@ -5,6 +5,7 @@ import { REDIS, REDIS_BEFORE_14, selectMode, VALKEY } from './bitnami-modes';
 import type { Chart } from './chart';
 import { harmless, type Keys } from './rule';
 
+/** The chart's default redis.conf: an append-only file, and no snapshots. */
 const APPEND_ONLY = 'appendonly yes\nsave ""';
 
 const DEFAULTS = {

@@ -9,7 +9,10 @@ export interface Chart {
   readonly helmName: string;
   /** Matches the publisher's name in the chart's repository, home page or source address. */
   readonly publisher: RegExp;
-  /** From this version on, no other chart has the same `helmName`. */
+  /**
+   * From this version on, the version identifies the chart among those with its `helmName`, because
+   * the others have no version this high.
+   */
   readonly uniqueSince?: string;
   readonly family: 'redis' | 'valkey';
   /** The suffix of the name of the Secret that the chart creates. */
@@ -63,7 +66,10 @@ export interface Mode extends VersionRange {
    * matches `containerSecurityContext.runAsUser`.
    */
   readonly boilerplate?: Tree;
-  /** In standalone mode, the suffix of the server's Service; undefined if it is `-master`. */
+  /**
+   * In standalone mode, the suffix of the server's Service, such as `-primary`; undefined if it is
+   * `-master`, as in a release.
+   */
   readonly masterSuffix?: string;
   /** Whether the chart's StatefulSet has no suffix, and so has the same name as a release's. */
   readonly hasSameStatefulSetName?: boolean;

@@ -90,7 +90,8 @@ const KEYS: Keys = {
   'networkPolicy.extraIngress': 'ingress',
   'networkPolicy.egressEnabled': common.NO_EGRESS,
   'networkPolicy.extraEgress': common.EGRESS,
-  // The chart has no `implied` keys. They exist so that `DEFAULTS` can state what it always does.
+  // The chart has no `implied` keys. They are made up, so that `DEFAULTS` can state what the chart
+  // always does: `'implied.openMetrics': true` acts like a toggle that admits any scraper.
   'implied.openMetrics': 'allowAnyScraper',
   extraObjects: common.OTHER_OBJECTS,
   customScripts: common.CUSTOM_COMMAND,
@@ -107,6 +108,7 @@ const DEFAULTS = {
   'networkPolicy.allowExternal': true,
   // The chart always admits Prometheus, as a release does.
   'implied.openMetrics': true,
+  // This takes effect only with replicas and without Sentinel, where `selectMode` adds its rule.
   'implied.proxy': true,
 };
 

@@ -1,5 +1,9 @@
 // Each supported chart has a table that gives a rule for each of its keys. These are the kinds of
-// rules, and the functions with which the tables are written.
+// rules, and the functions with which the tables are written. For example:
+//
+// - `'sentinel.masterSet': text('masterName')` copies the key's value to the prop `masterName`.
+// - `'image.tag': 'imageTag'` names an input, which the code in `cli/import/props` converts.
+// - `kubeVersion: harmless('...')` leaves the key out, and says why nothing is lost.
 
 /** How the importer handles a chart key. */
 export type Rule = Copied | Directive | Switch | InputName | Harmless | Dangerous;
@@ -32,7 +36,7 @@ export interface Directive {
   readonly directive: string;
 }
 
-/** The key is a toggle, off by default, that enables the prop named in `switches`. */
+/** The key is a toggle, off by default. If it is on, it enables a prop, as in `proxy: {}`. */
 export interface Switch {
   readonly switches: string;
 }
@@ -180,7 +184,7 @@ export function sameRule(keys: string, rule: Rule): Keys {
   return Object.fromEntries(keys.split(/\s+/).map((key) => [key, rule]));
 }
 
-/** Nests a table's keys under another key. */
+/** Nests a table's keys under another key: under `tls`, `enabled` becomes `tls.enabled`. */
 export function underKey(parent: string, keys: Keys): Keys {
   return Object.fromEntries(Object.entries(keys).map(([key, rule]) => [`${parent}.${key}`, rule]));
 }

@@ -112,7 +112,8 @@ const SHARED: Keys = {
   }),
   ...underKey('sentinel', SENTINEL),
   ...underKey('haproxy', common.HAPROXY),
-  // The chart has no `implied` keys. They exist so that a default can state what it does anyway.
+  // The chart has no `implied` keys. They are made up, so that a default can state what the chart
+  // does without being asked: `'implied.antiAffinity': 'soft'` acts like a key with that value.
   'implied.antiAffinity': 'antiAffinity',
   'implied.policy': 'policyEnabled',
   'implied.openMetrics': 'allowAnyScraper',
@@ -242,7 +243,8 @@ function sentinelMode(range: VersionRange, section: string, values: Tree): Mode 
       ...range.defaults,
       [`${section}.masterSet`]: 'mymaster',
       [`${section}.downAfterMilliseconds`]: 5000,
-      // Sentinel always has its own password, even if the values lack one. `true` stands for it.
+      // Sentinel always has its own password, even if the values lack one. Import only checks that
+      // this key is set, so `true` stands in for the password.
       [`${section}.password`]: true,
     },
     renamedSuffixes: {
@@ -268,6 +270,7 @@ function replicationMode(range: VersionRange): Mode {
       ),
     },
     defaults: { ...range.defaults, 'implied.proxy': true },
+    // An empty suffix is the bare name: clients of `valkey` must now use `valkey-master`.
     renamedSuffixes: { '': '-master', '-read': '-replicas' },
   };
 }

@@ -134,7 +134,9 @@ function addKeyPattern(user: UserState, pattern: string, accessMode = 'RW'): voi
 
 function toPermissions(user: UserState): Permissions {
   const { isEnabled, acceptsAnyPassword, hasUnknownRule, commands, readPatterns } = user;
-  // A command that reads and writes a key needs both permissions from the same pattern.
+  // A command that reads and writes a key needs both permissions from the same pattern. So
+  // `%R~a:* %W~a:*` makes `a:*` one of the `keys`, whereas with `%R~* %W~a:*` it counts as
+  // write-only.
   const keys = simplify(user.writePatterns.filter((pattern) => readPatterns.includes(pattern)));
   const hasWriteOnlyKeys = user.writePatterns.some((pattern) => !readPatterns.includes(pattern));
   const hasAllKeys = keys.includes('*');

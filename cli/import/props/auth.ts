@@ -34,11 +34,14 @@ export function convertAuth(
   const auth = readAuth(conversion, directives);
   const { toggle, isEnabled, passwordLines, sentinelPasswords, users } = auth;
   for (const setting of [...conversion.readAll('password'), ...passwordLines])
-    conversion.ignore(setting, 'the release reads its password from a Secret');
+    conversion.reportHarmless(setting, 'the release reads its password from a Secret');
   for (const setting of sentinelPasswords)
-    conversion.warn(setting, 'clients must now send one password to the server and to Sentinel');
+    conversion.reportDangerous(
+      setting,
+      'clients must now send one password to the server and to Sentinel',
+    );
 
-  if (!isEnabled) conversion.drop('auth', `${toggle?.key} is not true`);
+  if (!isEnabled) conversion.removeUnusedProp('auth', `${toggle?.key} is not true`);
   if (!needsLogin(auth)) {
     conversion.set('auth.none', {}, toggle);
     return;
@@ -66,8 +69,8 @@ function readAuth(conversion: Conversion, directives: Directives): ChartAuth {
     ...readSentinelPasswords(conversion),
     ...directives.sentinel.filter(setsPassword),
   ];
-  // With auth disabled, some charts still load their users and others do not. Leaving the users
-  // unread reports them as dangerous, so that the user decides.
+  // With auth disabled, some charts still load their ACL users and others do not. Import must not
+  // guess, so it leaves them unread, and `Conversion.finish()` reports them as dangerous.
   const usersFromKeys = isEnabled ? readUsers(conversion) : [];
   return {
     toggle,
@@ -102,8 +105,10 @@ function isSentinelPasswordless({ sentinelToggle, sentinelPasswords }: ChartAuth
 }
 
 /**
- * Sets `auth` for a chart with users. An unrestricted `default` user's password becomes the
- * release's internal password, so that clients without a username can still log in.
+ * Sets `auth` for a chart with users. A client that sends only a password logs in as the user
+ * `default`. In a release, that user is unrestricted and has the internal password. So if it is
+ * unrestricted in the chart too, its password becomes the internal one, and those clients still
+ * work.
  *
  * @param hasPassword whether the chart sets a password outside of its users
  */
@@ -120,7 +125,7 @@ function convertAcl(
   if (isDefaultUnrestricted && isDefaultPasswordless) {
     const { key } = (defaultUser ?? users[0]).source;
     const reason = 'clients without a password had all permissions, and must now log in';
-    conversion.warn({ key, part: 'user default' }, reason);
+    conversion.reportDangerous({ key, part: 'user default' }, reason);
   }
 
   // An unrestricted default user needs no entry, because the release's own takes its place.

@@ -32,7 +32,10 @@ export function keepPersistence(conversion: Conversion, lines: readonly Line[]):
   else conversion.set('redisConfig.save', combineSaves(saves), ...saves);
 }
 
-/** `save` lines add up, and `save ""` clears the preceding ones. */
+/**
+ * `save` lines add up, and `save ""` clears the preceding ones. `save 900 1` and `save 60 100` give
+ * `900 1 60 100`.
+ */
 function combineSaves(saves: readonly Line[]): string {
   const points = saves.map(({ args }) => unquote(args));
   const lastClear = points.lastIndexOf('');
@@ -43,18 +46,24 @@ function combineSaves(saves: readonly Line[]): string {
 /** Without maxmemory, a server ignores its eviction policy. A release always has a maxmemory. */
 export function keepEviction(conversion: Conversion, lines: readonly Line[]): void {
   if (conversion.get('maxmemory') !== undefined) return;
-  // The prop is already unset, but this keeps the report from listing `maxmemory 0` as converted.
-  conversion.drop('maxmemory', 'the release derives maxmemory from the memory limit');
+  // `maxmemory 0` means no limit, so it leaves the prop unset, but it has been recorded as
+  // converted. This reports it as harmless instead.
+  conversion.removeUnusedProp('maxmemory', 'the release derives maxmemory from the memory limit');
   const policy = findLastLine(lines, 'maxmemory-policy');
   if (policy === undefined) return;
-  if (policy.isChartDefault) conversion.drop('maxmemoryPolicy', 'the chart had no maxmemory');
+  if (policy.isChartDefault)
+    conversion.removeUnusedProp('maxmemoryPolicy', 'the chart had no maxmemory');
   else if (unquote(policy.args) !== 'noeviction')
-    conversion.warn(policy, 'without maxmemory the server never evicted keys, but now it can');
+    conversion.reportDangerous(
+      policy,
+      'without maxmemory the server never evicted keys, but now it can',
+    );
 }
 
 /**
  * Handles a `min-replicas-max-lag` that the user did not set. The default of the chart or the
  * server is kept only if writes need a replica, and that default is stricter than the release's.
+ * For example, redis-ha's 5s is kept with `downAfter: 30s`, for which a release would allow 29s.
  */
 export function keepMaxLag(conversion: Conversion, lines: readonly Line[]): void {
   const maxLag = findLastLine(lines, 'min-replicas-max-lag');
@@ -67,7 +76,7 @@ export function keepMaxLag(conversion: Conversion, lines: readonly Line[]): void
   const seconds = Number(maxLag?.args ?? SERVER_DEFAULT_MAX_LAG_SECONDS);
   if (writesNeedReplica && seconds < releaseMaxLagSeconds(conversion))
     conversion.setDefault(MAX_LAG_PROP, `${seconds}s`);
-  else conversion.drop(MAX_LAG_PROP, "the release's own limit is stricter");
+  else conversion.removeUnusedProp(MAX_LAG_PROP, "the release's own limit is stricter");
 }
 
 /** By default, a release allows a lag of one second less than `downAfter`. */

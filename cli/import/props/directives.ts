@@ -52,7 +52,8 @@ function toShortSentinelLine(line: Line): Line {
 
 /**
  * Matches the directives for Sentinel's own process, such as `loglevel` and `tcp-keepalive`. All
- * others apply to a monitored master, and `sentinelConfig` has them with the prefix `sentinel`.
+ * others apply to a monitored master, and their key in `sentinelConfig` has a prefix, as in
+ * `sentinel parallel-syncs`.
  */
 const SENTINEL_PROCESS_DIRECTIVE =
   /^(log|syslog|tls-|tcp-|port|bind|dir|daemon|pid|protected|acl|user|include|maxclients|timeout)/;
@@ -118,13 +119,16 @@ export function convertDirectives(conversion: Conversion, { redis, sentinel }: D
 function convertLine(conversion: Conversion, line: Line, configProp: string, key: string): void {
   const dedicated = DEDICATED_PROPS.get(line.name);
   if (conversion.containsPassword(line.part, line.args)) {
-    conversion.warnOfPassword(line, line.part);
+    conversion.reportPassword(line, line.part);
   } else if (isSetByRelease(line)) {
-    conversion.omit(line, 'left out, because the release sets this directive itself');
+    conversion.reportAdjusted(line, 'left out, because the release sets this directive itself');
   } else if (dedicated) {
     conversion.set(dedicated.prop, dedicated.convert(unquote(line.args)), line);
   } else if (!isValidKey(key) || hasShellExpansion(line.args)) {
-    conversion.warn(line, 'import cannot read this directive: write it without variables');
+    conversion.reportDangerous(
+      line,
+      'import cannot read this directive: write it without variables',
+    );
   } else {
     const entry = toConfigEntry(key, line.args);
     conversion.set([configProp, entry.key], entry.value, line);
@@ -174,7 +178,7 @@ function convertModule(conversion: Conversion, line: Line): void {
   const module = MODULES.get(filename);
   if (module !== undefined) conversion.append('modules', [module], line);
   else
-    conversion.warn(
+    conversion.reportDangerous(
       line,
       'the release does not load this module as given: see modules and engine.fromImage',
     );

@@ -22,7 +22,7 @@ interface Image {
   readonly family: string;
   /** The version in the tag, such as `8`, `8.2` or `8.2.1`; empty if it has none. */
   readonly tagVersion: string;
-  /** The newest full version that the tag could mean. */
+  /** The newest full version that the tag could mean: for `8.2`, the newest known 8.2.x. */
   readonly version: string;
 }
 
@@ -83,7 +83,8 @@ function toTag(value: unknown, family: string): string {
 
 /** The server's version in a tag; empty if the tag does not tell it. */
 function findServerVersion(repository: string, tag = ''): string {
-  // The tag of an image with another name need not be the server's version.
+  // The tag of an image with another name, such as `redis/redis-stack`, need not be the server's
+  // version.
   if (repository !== '' && !SERVER_REPOSITORY.test(repository)) return '';
   return VERSION_IN_TAG.exec(tag)?.[1] ?? '';
 }
@@ -97,19 +98,25 @@ function replaceWithOfficialImage(
   const isCustomRepository = repository !== undefined && !BITNAMI_REPOSITORY.test(image.repository);
   const isMirror = registry !== undefined && !DOCKER_HUB.includes(String(registry.value));
   if (isCustomRepository) {
-    conversion.warn(repository, 'the release runs the official image: see engine.fromImage');
+    conversion.reportDangerous(
+      repository,
+      'the release runs the official image: see engine.fromImage',
+    );
   } else if (isMirror) {
-    // A global registry has already set the prop, and takes precedence.
+    // If the values have `global.imageRegistry`, that has set the prop, and takes precedence.
     conversion.set('imageRegistry', conversion.get('imageRegistry') ?? registry.value, registry);
   }
-  conversion.ignore(digest, 'the release runs the official image');
+  conversion.reportHarmless(digest, 'the release runs the official image');
 
   const isDefaultImage = !repository && !tag && !digest;
   const canUseDefaultEngine = isDefaultImage && conversion.mode.defaultEngineReadsData;
   if (!canUseDefaultEngine) conversion.set(`engine.${image.family}`, image.version, tag);
 }
 
-/** A digest is kept only with a full version, because otherwise the release picks the version. */
+/**
+ * A digest is kept only with a full version, as in `8.2.1@sha256:...`. For `8.2@sha256:...`, import
+ * picks the newest 8.2.x, which need not be the image with that digest.
+ */
 function keepOfficialImage(conversion: Conversion, settings: ImageSettings, image: Image): void {
   const { tag = '', family, tagVersion, version } = image;
   const [tagName, digest] = tag.split('@');

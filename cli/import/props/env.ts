@@ -16,7 +16,7 @@ export function convertEnv(conversion: Conversion, setting: Setting, prop: strin
     const name = String(variable.name);
     if (IMAGE_VARIABLE.test(name)) {
       const reason = "only the chart's image reads this: set auth or redisConfig";
-      conversion.warn({ key: setting.key, part: name }, reason);
+      conversion.reportDangerous({ key: setting.key, part: name }, reason);
     } else {
       copyList(conversion, setting, prop, [withTextValue(variable)]);
     }

@@ -31,7 +31,7 @@ function convertImage(conversion: Conversion): void {
     return;
   }
   for (const setting of parts)
-    conversion.ignore(setting, 'the release has its own exporter: see metrics.image');
+    conversion.reportHarmless(setting, 'the release has its own exporter: see metrics.image');
 }
 
 /** Joins those parts of `registry/repository:tag` that the values have. */
@@ -62,7 +62,7 @@ function convertArguments(conversion: Conversion, setting: Setting): void {
   for (const flag of flags) {
     const { name, args } = flag;
     const argument = args === '' ? `--${name}` : `--${name}=${args}`;
-    if (conversion.containsPassword(name, args)) conversion.warnOfPassword(setting, name);
+    if (conversion.containsPassword(name, args)) conversion.reportPassword(setting, name);
     else conversion.append('metrics.args', [argument], flag);
   }
 }

@@ -31,7 +31,7 @@ export function parseLines(setting: Setting): Line[] {
 
 function splitIntoLines(value: unknown): string[] {
   if (!isTree(value)) return toList(value).join('\n').split('\n');
-  // In a map, a list repeats the directive, and null removes it.
+  // In a map, a list repeats the directive: `save: [900 1, 60 100]` is two lines. Null is none.
   return Object.entries(value).flatMap(([name, occurrences]) =>
     toList(occurrences ?? []).map((args) => `${name} ${args}`),
   );

@@ -53,7 +53,7 @@ export function convertNames(
     conversion.steps.push(printable(`Update clients that use these names: ${renames.join(', ')}.`));
 
   if (options.keepNames) keepMasterServiceName(conversion, options, oldName);
-  else dropOldNames(conversion);
+  else removeOldNames(conversion);
   return oldName;
 }
 
@@ -63,7 +63,10 @@ function defaultFullname(chartName: string, releaseName?: string): string {
   return releaseName.includes(chartName) ? releaseName : `${releaseName}-${chartName}`;
 }
 
-/** A name under which the release can run beside the chart. */
+/**
+ * A name under which the release can run beside the chart: `redis` becomes `redis-ha`, and
+ * `redis-ha` becomes `redis`.
+ */
 function chooseNewName(oldName: string): string {
   return oldName.endsWith('-ha') ? oldName.replace(/-ha$/, '') : `${oldName}-ha`;
 }
@@ -96,19 +99,21 @@ function keepMasterServiceName(
 ): void {
   const { mode } = conversion;
   const adoptsProxy = adopt && conversion.get('proxy') !== undefined;
-  // The Service keeps its name in two cases: an adopted proxy, and a standalone server.
+  // The Service keeps a name such as valkey-primary in two cases: if it leads to an adopted proxy,
+  // and if it leads to a standalone server, the only mode that has `masterSuffix`.
   const suffix = adoptsProxy ? findOldMasterSuffix(mode) : mode.masterSuffix;
   if (suffix !== undefined && suffix !== '')
     conversion.set('services.master.name', oldName + suffix);
 }
 
+/** The chart's suffix that would otherwise be renamed to `-master`, such as `-primary`. */
 function findOldMasterSuffix({ renamedSuffixes }: Mode): string | undefined {
   return Object.keys(renamedSuffixes).find((oldSuffix) => renamedSuffixes[oldSuffix] === '-master');
 }
 
 /** Removes the props that only served to keep the chart's names. */
-function dropOldNames(conversion: Conversion): void {
-  conversion.drop('masterName', 'with new names, the master name is the release name');
+function removeOldNames(conversion: Conversion): void {
+  conversion.removeUnusedProp('masterName', 'with new names, the master name is the release name');
   if (conversion.get('auth.fromSecret.secret') === undefined)
-    conversion.drop('auth.fromSecret.key', 'the release uses a new Secret');
+    conversion.removeUnusedProp('auth.fromSecret.key', 'the release uses a new Secret');
 }

@@ -46,7 +46,7 @@ export function convertNetwork(conversion: Conversion, chart: Chart, oldName: st
   // The release's policy always covers its proxy. Reading the toggle keeps it from being reported.
   conversion.readAll('proxyPolicyEnabled');
   const policy = readPolicy(conversion, chart);
-  warnOfOtherPorts(conversion, policy);
+  reportOtherPorts(conversion, policy);
   if (isOn(policy.allowAnyClient?.value))
     conversion.set(ALLOW_FROM, policy.everybody, policy.allowAnyClient);
   else restrictClients(conversion, policy, oldName);
@@ -90,11 +90,14 @@ function listEverybody(conversion: Conversion): Tree[] {
   return isExposed ? [{ podsAnywhere: {} }, { addresses: '0.0.0.0/0' }] : [{ podsAnywhere: {} }];
 }
 
-function warnOfOtherPorts(conversion: Conversion, { ingress, ports }: ChartPolicy): void {
+function reportOtherPorts(conversion: Conversion, { ingress, ports }: ChartPolicy): void {
   const opensKnownPort = (rule: Tree) => Object.values(ports).some((port) => opensPort(rule, port));
   for (const setting of ingress) {
     if (!treesIn(setting.value).every(opensKnownPort))
-      conversion.warn(setting, 'the release opens no other ports: add a NetworkPolicy for those');
+      conversion.reportDangerous(
+        setting,
+        'the release opens no other ports: add a NetworkPolicy for those',
+      );
   }
 }
 
@@ -110,7 +113,10 @@ function restrictClients(conversion: Conversion, policy: ChartPolicy, oldName: s
     conversion.append(ALLOW_FROM, peers, setting);
     const gainsSentinel = (peer: Tree) => !couldReachSentinel(peer, policy);
     if (hasSentinel && peers.some(gainsSentinel))
-      conversion.warn(setting, 'these clients could not reach Sentinel, and now they can');
+      conversion.reportDangerous(
+        setting,
+        'these clients could not reach Sentinel, and now they can',
+      );
   }
   if (isEmpty(conversion.get(ALLOW_FROM)))
     conversion.steps.push('The values allow no clients: list them in networkPolicy.allowFrom.');
@@ -121,6 +127,7 @@ function listBuiltInClients({ allowAnyClient, traits }: ChartPolicy, oldName: st
   if (allowAnyClient === undefined) return [];
   // An empty pod selector selects every pod in the namespace.
   if (traits.admitsNamespace) return [{ of: { podSelector: {} } }];
+  // Other charts admit the pods with a label such as `redis-client: "true"`.
   return [{ pods: { [`${oldName}-client`]: 'true' } }];
 }
 
@@ -162,7 +169,8 @@ function mustRestrictScrapers(
 function restrictScrapers(conversion: Conversion, policy: ChartPolicy): void {
   const { traits, allowAnyScraper, metricsNamespaces, metricsPods, ports, everybody } = policy;
   const memberRules = listMemberRules(policy);
-  // In a chart with default ports, a rule without ports does not open the metrics port.
+  // In Kubernetes, a rule without ports opens all of them. A chart with `hasDefaultPorts` fills in
+  // those of the server and Sentinel instead, so such a rule does not open the metrics port.
   const rules = traits.hasDefaultPorts
     ? memberRules.filter((rule) => !isEmpty(rule.ports))
     : memberRules;

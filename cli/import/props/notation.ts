@@ -45,7 +45,8 @@ export function toQuantity(size: string): string | undefined {
   const [, digits, unit] = match;
   if (Number(digits) === 0) return undefined;
   if (unit !== '') return digits + (UNITS.get(unit.toLowerCase()) ?? unit);
-  // A size in bytes becomes megabytes if that is exact, and is rounded down to mebibytes otherwise.
+  // A size in bytes becomes megabytes if that is exact: 400000000 is `400M`. Otherwise it is
+  // rounded down to mebibytes: 419430401 is `400Mi`.
   if (digits.endsWith('000000')) return digits.replace(/000000$/, 'M');
   const mebibytes = Math.floor(Number(digits) / MEBIBYTE);
   return `${mebibytes}Mi`;

@@ -9,7 +9,11 @@ export interface Port {
   readonly namePattern: RegExp;
 }
 
-/** The peer that namespace labels and pod labels select together; none if both are unset. */
+/**
+ * The peer that namespace labels and pod labels select together; none if both are unset. Pod labels
+ * alone give `{ pods: { app: 'web' } }`, and both give
+ * `{ podsInNamespaces: { namespaceLabels, labels } }`.
+ */
 export function selectPeers(namespaceSelector: unknown, podSelector: unknown): Tree[] {
   const namespaceLabels = toLabels(namespaceSelector);
   const labels = toLabels(podSelector);
@@ -74,7 +78,10 @@ function listPeers(
   return hasUnknownField ? [] : everybody;
 }
 
-/** Writes a plain `ipBlock` as `addresses`, because our Helm chart has only that form. */
+/**
+ * Writes `{ ipBlock: { cidr } }` as `{ addresses: cidr }`, because our Helm chart has only that
+ * form for it. Any other source is passed on as it is, under `of`.
+ */
 function toPeer(source: Tree): Tree {
   const cidr = valueAt(source, 'ipBlock.cidr');
   const hasOnlyCidr = cidr !== undefined && leaves(source).length === 1;

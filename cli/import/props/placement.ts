@@ -15,7 +15,7 @@ export function convertPlacement(conversion: Conversion): void {
   const preset = conversion.read('antiAffinity');
   if (affinity) {
     convertAffinity(conversion, affinity);
-    conversion.ignore(preset, `${affinity.key} takes precedence`);
+    conversion.reportHarmless(preset, `${affinity.key} takes precedence`);
   } else if (preset) {
     // A preset is `hard` or `soft`, or in redis-ha true or false.
     const isHard = isOn(preset.value) && preset.value !== 'soft';
@@ -35,7 +35,7 @@ function convertAffinity(conversion: Conversion, setting: Setting): void {
   if (!isEmpty(otherAffinity)) conversion.set('placement.affinity', otherAffinity, setting);
   const isOtherTopology = (key: string) => key !== HOST_LABEL && !isZoneLabel(key);
   if ([...requiredKeys, ...preferredKeys].some(isOtherTopology))
-    conversion.warn(
+    conversion.reportDangerous(
       setting,
       'members spread only over nodes and zones: set placement.topologySpreadConstraints',
     );
@@ -51,7 +51,7 @@ function isZoneLabel(topologyKey: unknown): boolean {
   return ZONE_LABELS.includes(String(topologyKey));
 }
 
-/** An even spread over zones has a prop of its own. Any other constraint is copied. */
+/** An even spread over zones, with `maxSkew: 1`, has its own prop. Other constraints are copied. */
 function convertSpread(conversion: Conversion, setting: Setting): void {
   // The label selector is dropped, because it matches the chart's pods.
   for (const { labelSelector, ...constraint } of listConstraints(setting.value)) {

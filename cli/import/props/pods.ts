@@ -39,7 +39,8 @@ function convertResourcesPreset(conversion: Conversion): void {
   const preset = conversion.read('resourcesPreset');
   if (preset === undefined) return;
   const limit = PRESET_LIMITS.get(String(preset.value));
-  if (conversion.get('resources.redis')) conversion.ignore(preset, 'resources take precedence');
+  if (conversion.get('resources.redis'))
+    conversion.reportHarmless(preset, 'resources take precedence');
   else if (limit !== undefined) conversion.set('resources.redis.memoryLimit', limit, preset);
 }
 
@@ -47,7 +48,7 @@ function convertResourcesPreset(conversion: Conversion): void {
 function convertSecurityContext(conversion: Conversion): void {
   const disabled = conversion.readAll('securityContext').filter(({ value }) => !isOn(value));
   if (disabled.length === 0) return;
-  conversion.drop('pod.securityContext', `${disabled[0].key} is not true`);
+  conversion.removeUnusedProp('pod.securityContext', `${disabled[0].key} is not true`);
   conversion.set('pod.securityContext.assignedByPlatform', true, ...disabled);
 }
 
@@ -68,9 +69,9 @@ function convertStorage(conversion: Conversion): void {
     conversion.set(`${CLAIM_PROP}.storageClassName`, name === '-' ? '' : name, storageClass);
   }
   if (persistence === undefined || isOn(persistence.value)) {
-    conversion.drop('storage.emptyDir', 'the data is on PVCs');
+    conversion.removeUnusedProp('storage.emptyDir', 'the data is on PVCs');
     return;
   }
-  conversion.drop(CLAIM_PROP, `${persistence.key} is not true`);
+  conversion.removeUnusedProp(CLAIM_PROP, `${persistence.key} is not true`);
   conversion.set('storage.emptyDir', conversion.get('storage.emptyDir') ?? {}, persistence);
 }

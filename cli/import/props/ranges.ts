@@ -53,9 +53,10 @@ export function adjustRanges(conversion: Conversion): void {
     // Stop at a malformed value, because the remaining ranges may depend on it.
     if (!NUMBER_OR_DURATION.test(String(props[name]))) return;
     const refusal = catchRefusal(() => checkRange(range, props, members));
-    // A refusal may also be about one of the props that this one depends on.
+    // Reset the prop only if the refusal names it, and not one that it depends on: the check of
+    // `timeout` also validates `downAfter`.
     if (refusal?.prop.endsWith(name))
-      conversion.adjust(`${section}.${name}`, undefined, refusal.reason);
+      conversion.adjustProp(`${section}.${name}`, undefined, refusal.reason);
   }
 }
 
@@ -65,7 +66,7 @@ function adjustMembers(conversion: Conversion, members: number): number {
   const canRoundUp = [2, 4, 6, 8].includes(members);
   if (!canRoundUp) return members;
   const reason = `${members} tolerate no more failures than ${members - 1}`;
-  conversion.adjust('members', members + 1, reason);
+  conversion.adjustProp('members', members + 1, reason);
   return members + 1;
 }
 

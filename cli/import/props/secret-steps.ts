@@ -21,8 +21,9 @@ export interface ChartSecret {
 export function addPasswordSecretStep(conversion: Conversion, chartSecret?: ChartSecret): void {
   if (conversion.get('auth.fromSecret.secret') !== undefined) return;
   if (chartSecret?.isAdopted) {
-    // A Secret that the old chart created always has the chart's fixed key. A key in the values
-    // applies only to an existing Secret, so it is overwritten here.
+    // A Secret that the old chart created always has the chart's fixed key, such as
+    // `redis-password`. The values may have set this prop through `existingSecretPasswordKey`, but
+    // the chart reads that only for an existing Secret, so it is overwritten here.
     conversion.set('auth.fromSecret.key', chartSecret.key);
     return;
   }

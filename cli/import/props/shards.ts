@@ -18,7 +18,10 @@ export function convertShards(conversion: Conversion): void {
   conversion.set('shards', Math.floor(nodeCount / membersPerShard), nodes);
   conversion.set('membersPerShard', membersPerShard, replicas);
   if (nodeCount % membersPerShard > 0)
-    conversion.warn(nodes, 'all shards get the same number of members, so there are fewer pods');
+    conversion.reportDangerous(
+      nodes,
+      'all shards get the same number of members, so there are fewer pods',
+    );
 
   // The chart uses the server's default, which is true. A release's default is false.
   if (conversion.get('requireFullCoverage') === undefined)

@@ -63,7 +63,7 @@ export function adjustSizes(conversion: Conversion): void {
 
   if (memory.maxmemory !== undefined && required.maxmemory > memory.maxmemory) {
     const reason = 'it includes a larger replication backlog';
-    conversion.adjust('maxmemory', formatBytes(required.maxmemory), reason);
+    conversion.adjustProp('maxmemory', formatBytes(required.maxmemory), reason);
   }
   raiseVolume(conversion, required);
   if (!required.isDefaultLimitEnough) raiseMemoryLimit(conversion, memory, required);
@@ -108,8 +108,9 @@ function estimateData(memory: ChartMemory, defaultMaxmemory: number): number | u
 
 /** The smallest maxmemory that has room for this much data beside the release's backlog. */
 function findMaxmemory(data: number, buffers: Buffers): number {
-  // The replication backlog counts toward maxmemory. One that the user has set did so in the chart
-  // too, so only what the release adds to it takes room from the data.
+  // The replication backlog counts toward maxmemory. If the user has set `repl-backlog-size`, it
+  // did so in the chart too, and needs no extra room. Otherwise the release sizes the backlog from
+  // maxmemory, hence the search in steps of 1Mi.
   const chartBacklog = buffers.backlog ?? 0;
   const addedBacklog = (maxmemory: number) => memoryPlan(buffers, maxmemory).backlog - chartBacklog;
   let maxmemory = Math.max(roundUp(data, MEBIBYTE), smallestMaxmemory(buffers));
@@ -122,7 +123,7 @@ function raiseVolume(conversion: Conversion, required: RequiredSizes): void {
   for (const prop of props) {
     const size = toBytes(conversion.get(prop));
     if (size !== undefined && size < required.volume)
-      conversion.adjust(
+      conversion.adjustProp(
         prop,
         formatBytes(roundUp(required.volume, GIBIBYTE)),
         explainIncrease(required),
@@ -138,11 +139,12 @@ function raiseMemoryLimit(
   const newLimit = required.memoryLimit + memoryVolumeSize(conversion);
   const currentLimit = limit ?? 0;
   if (newLimit <= currentLimit) return;
-  // The request defaults to the limit. Pin it to the old limit, so the pods still fit their nodes.
+  // The request defaults to the limit. Pin it to the old limit, so the pods still fit their nodes:
+  // if the limit rises from 1Gi to 2Gi, they still request 1Gi.
   if (request === undefined) conversion.set(REQUEST_PROP, conversion.get(LIMIT_PROP));
   const wasGuaranteed = limit !== undefined && (request === undefined || request === limit);
   const caveat = wasGuaranteed ? '; the request stays, so the QoS class is Burstable' : '';
-  conversion.adjust(LIMIT_PROP, formatBytes(newLimit), explainIncrease(required) + caveat);
+  conversion.adjustProp(LIMIT_PROP, formatBytes(newLimit), explainIncrease(required) + caveat);
 }
 
 /** The size of a data volume that is in memory, and so counts toward the memory limit. */
@@ -178,7 +180,10 @@ function readDataFiles(config: Tree, hasReplicas: boolean): DataFiles {
   };
 }
 
-/** The first argument of a directive, in bytes; undefined if it is missing, malformed or 0. */
+/**
+ * The first argument of a directive, in bytes, such as `256mb` in `256mb 64mb 60`; undefined if it
+ * is missing, malformed or 0.
+ */
 export function parseDirectiveSize(args: unknown): number | undefined {
   const [size] = String(args).split(' ');
   return toBytes(toQuantity(size)) || undefined;

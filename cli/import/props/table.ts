@@ -47,12 +47,12 @@ export function applyTable(conversion: Conversion): void {
   const toCopy: CopiedSetting[] = [];
   for (const setting of conversion.settings) {
     const { rule, value } = setting;
-    warnIfNotLiteral(conversion, setting);
-    if (isHarmless(rule)) conversion.ignore(setting, rule.harmless);
+    reportIfNotLiteral(conversion, setting);
+    if (isHarmless(rule)) conversion.reportHarmless(setting, rule.harmless);
     if (isDangerous(rule)) applyDangerousRule(conversion, setting, rule);
     if (isSwitch(rule)) applySwitch(conversion, setting, rule.switches);
     if (!isCopied(rule)) continue;
-    if (needsNoCopy(rule, value)) conversion.ignore(setting, NO_EFFECT);
+    if (needsNoCopy(rule, value)) conversion.reportHarmless(setting, NO_EFFECT);
     else toCopy.push({ ...setting, rule });
   }
   const props = new Set(toCopy.map(({ rule }) => rule.prop));
@@ -63,16 +63,19 @@ export function applyTable(conversion: Conversion): void {
 }
 
 /** Reports a value that Helm, or a tool before it, reads differently than import does. */
-function warnIfNotLiteral(conversion: Conversion, setting: Setting): void {
+function reportIfNotLiteral(conversion: Conversion, setting: Setting): void {
   const { rule, value } = setting;
   // A string such as "false" looks like it is off, but Helm treats it as true.
   const isMisleadingString = typeof value === 'string' && !/^(true|yes|on)$/i.test(value);
   if (isBoolean(setting) && isMisleadingString)
-    conversion.warn(setting, 'Helm treats any string as true: write true or false');
+    conversion.reportDangerous(setting, 'Helm treats any string as true: write true or false');
   else if (needsStructure(rule) && typeof value !== 'object')
-    conversion.warn(setting, 'import does not parse this text: write it as YAML');
+    conversion.reportDangerous(setting, 'import does not parse this text: write it as YAML');
   else if (usesValue(rule) && hasPlaceholder(value))
-    conversion.warn(setting, 'import does not render templates or variables: write the result');
+    conversion.reportDangerous(
+      setting,
+      'import does not render templates or variables: write the result',
+    );
 }
 
 function isBoolean({ key, rule }: Setting): boolean {
@@ -104,8 +107,9 @@ function hasPlaceholder(value: unknown): boolean {
 function applyDangerousRule(conversion: Conversion, setting: Setting, rule: Dangerous): void {
   const { value } = setting;
   const hasEffect = rule.isDangerousWhenOff ? !isOn(value) : !isOffOrDefault(value);
-  if (hasEffect) conversion.warn({ ...setting, part: describeUsedKeys(value) }, rule.dangerous);
-  else conversion.ignore(setting, NO_EFFECT);
+  if (hasEffect)
+    conversion.reportDangerous({ ...setting, part: describeUsedKeys(value) }, rule.dangerous);
+  else conversion.reportHarmless(setting, NO_EFFECT);
 }
 
 /** Whether a value is empty, switched off, or a default of Kubernetes. */
@@ -116,7 +120,10 @@ function isOffOrDefault(value: unknown): boolean {
   return !isEnabled || Object.values(value).every(isOffOrDefault);
 }
 
-/** Lists a map's keys that have an effect; undefined if the value is reported as a whole. */
+/**
+ * Lists a map's keys that have an effect, for the report: `a, c` for `{ a: 1, b: false, c: 2 }`.
+ * Undefined for a scalar, a list or a section with `enabled`, which are reported as a whole.
+ */
 function describeUsedKeys(value: unknown): string | undefined {
   if (!isTree(value) || 'enabled' in value) return undefined;
   const usedKeys = Object.keys(value).filter((key) => !isOffOrDefault(value[key]));
@@ -127,10 +134,10 @@ function describeUsedKeys(value: unknown): string | undefined {
 function applySwitch(conversion: Conversion, setting: Setting, prop: string): void {
   if (isOn(setting.value)) conversion.set(prop, conversion.get(prop) ?? {}, setting);
   else if (prop === 'metrics') conversion.set('metrics.enabled', false, setting);
-  else conversion.ignore(setting, NO_EFFECT);
+  else conversion.reportHarmless(setting, NO_EFFECT);
 }
 
-/** Whether a value is a flag that is off, or the default for a field of a Service. */
+/** Whether a value is a flag that is off, or a Service's default, such as `type: ClusterIP`. */
 function needsNoCopy({ type, prop }: Copied, value: unknown): boolean {
   return (type === 'flag' || prop.startsWith('services.')) && isOffOrDefault(value);
 }
@@ -148,7 +155,7 @@ function copyToProp(conversion: Conversion, settings: readonly CopiedSetting[]):
 
 function copySetting(conversion: Conversion, setting: CopiedSetting): void {
   const { value, rule } = setting;
-  if (rule.caution !== undefined) conversion.warn(setting, rule.caution);
+  if (rule.caution !== undefined) conversion.reportDangerous(setting, rule.caution);
   if (!isCollection(rule)) conversion.set(rule.prop, convertValue(rule.type, value), setting);
   if (rule.type === 'list' && Array.isArray(value)) copyList(conversion, setting, rule.prop, value);
   if (rule.type === 'stringMap' && isTree(value)) copyMap(conversion, setting, rule.prop, value);
@@ -165,7 +172,7 @@ export function copyList(
   for (const [index, element] of elements.entries()) {
     // The report identifies an element by its name or, if it has none, by its position.
     const label = String(valueAt(element, 'name') ?? index + 1);
-    if (conversion.containsPassword(label, element)) conversion.warnOfPassword(setting, label);
+    if (conversion.containsPassword(label, element)) conversion.reportPassword(setting, label);
     else safeElements.push(element);
   }
   conversion.append(prop, safeElements, setting);
@@ -177,12 +184,15 @@ function copyMap(conversion: Conversion, setting: Setting, prop: string, map: Tr
     // In Helm, null removes a key from a map.
     if (value === null) continue;
     if (conversion.containsPassword(name, value)) {
-      conversion.warnOfPassword(setting, name);
+      conversion.reportPassword(setting, name);
       continue;
     }
     conversion.set([...toPath(prop), name], toText(value), { ...setting, part: name });
     if (excludesDataFromVelero(name, value))
-      conversion.warn(setting, "Velero would skip the release's volume, which is named data");
+      conversion.reportDangerous(
+        setting,
+        "Velero would skip the release's volume, which is named data",
+      );
   }
 }
 

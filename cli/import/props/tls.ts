@@ -19,18 +19,19 @@ export function convertTls(conversion: Conversion, oldName: string): void {
   const sentinelClientAuth = conversion.readAll('sentinelTlsAuthClients');
   const hasSentinelTls = isOn(sentinelTlsPort?.value);
 
+  // In redis-ha, keys such as `tls.certFile` set `tls` even if the server has no TLS port.
   const isTlsPortOff = tlsPort !== undefined && !isOn(tlsPort.value);
-  if (isTlsPortOff) conversion.drop('tls', `${tlsPort.key} is not set`);
+  if (isTlsPortOff) conversion.removeUnusedProp('tls', `${tlsPort.key} is not set`);
   for (const setting of [...conversion.readAll('port'), tlsPort, sentinelTlsPort])
-    warnOfCustomPorts(conversion, setting);
+    reportCustomPorts(conversion, setting);
   if (conversion.get('tls') === undefined) {
     const reason = 'only Sentinel used TLS: set tls, which covers the server too';
-    if (hasSentinelTls) conversion.warn(sentinelTlsPort, reason);
+    if (hasSentinelTls) conversion.reportDangerous(sentinelTlsPort, reason);
     return;
   }
   if (tlsPort !== undefined && hasPlaintextPort(conversion)) {
     const reason = 'the chart also accepted clients without TLS, and the release does not';
-    conversion.warn(tlsPort, reason);
+    conversion.reportDangerous(tlsPort, reason);
   }
   convertClientAuthentication(
     conversion,
@@ -40,10 +41,13 @@ export function convertTls(conversion: Conversion, oldName: string): void {
     useGeneratedCertificate(conversion, oldName, generated);
 }
 
-function warnOfCustomPorts(conversion: Conversion, setting?: Setting): void {
+function reportCustomPorts(conversion: Conversion, setting?: Setting): void {
   const ports = listPortNumbers(setting?.value);
   if (ports.some((port) => port !== SERVER_PORT && port !== SENTINEL_PORT))
-    conversion.warn(setting, 'Redis listens on 6379 and Sentinel on 26379: update the clients');
+    conversion.reportDangerous(
+      setting,
+      'Redis listens on 6379 and Sentinel on 26379: update the clients',
+    );
 }
 
 /** redis-ha keeps its port without TLS open, unless `redis.port` is 0. */
@@ -71,7 +75,7 @@ function useGeneratedCertificate(
   generated?: Setting,
 ): void {
   conversion.set('tls.fromSecret.secret', `${oldName}-crt`);
-  conversion.warn(
+  conversion.reportDangerous(
     { key: generated?.key ?? 'tls' },
     "the release uses the chart's certificate, which helm uninstall deletes and nothing renews: " +
       'set tls.certManager',

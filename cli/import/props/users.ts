@@ -32,13 +32,17 @@ export function readUsers(conversion: Conversion): ChartUser[] {
   // If ACL keys are set but yield no user, the users are in a form that import cannot read.
   if (users.length === 0) {
     for (const setting of conversion.readAll('aclUsers', 'aclUserMap', 'aclFile', 'aclSecret'))
-      conversion.warn(setting, 'import cannot read these users: list them in auth.acl.users');
+      conversion.reportDangerous(
+        setting,
+        'import cannot read these users: list them in auth.acl.users',
+      );
   }
   return users;
 }
 
 /**
- * Reads Bitnami's list of users, in which an empty field grants all permissions of its kind.
+ * Reads Bitnami's list of users, in which an empty field grants all permissions of its kind:
+ * `{ username: app, password: x, commands: +get }` has the rules `on ~* &* +get`.
  *
  * @param secret the setting that names the Secret with the users' passwords
  */
@@ -96,12 +100,14 @@ export function convertUsers(conversion: Conversion, users: readonly ChartUser[]
   const converted: Tree[] = [];
   for (const user of users) {
     if (!user.isEnabled) {
-      conversion.ignore(user.source, 'the user is disabled');
+      conversion.reportHarmless(user.source, 'the user is disabled');
     } else if (user.hasUnknownRule) {
       const reason = 'the user has an unknown ACL rule, and is omitted: add it to auth.acl.users';
-      conversion.warn(user.source, reason);
+      conversion.reportDangerous(user.source, reason);
     } else {
-      for (const difference of listDifferences(user)) conversion.warn(user.source, difference);
+      for (const difference of listDifferences(user))
+        conversion.reportDangerous(user.source, difference);
+      // A release cannot restrict `default`, so the chart's restricted one becomes the user `app`.
       const name = user.name === 'default' ? 'app' : user.name;
       converted.push({ name, ...user.passwordSecret, ...user.props });
     }
