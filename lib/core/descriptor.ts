@@ -27,6 +27,9 @@ export interface Descriptor {
   readonly tls: boolean;
   /** Set if the members replicate from a server outside the release: the feature that does so. */
   readonly source?: 'migration' | 'standby';
-  /** The external server's address, as `host1,host2:port/masterName`. The name may be empty. */
+  /**
+   * The external servers' hosts, their port, and the master name that Sentinels know, which may be
+   * empty: `host1,host2:26379/mymaster`.
+   */
   readonly sourceAddress?: string;
 }

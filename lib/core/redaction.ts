@@ -10,7 +10,8 @@ const MAX_SEARCHED_LENGTH = 1000;
 
 /**
  * The path of a config directive that takes a password. Users may put the password in the key, as
- * in `redisConfig['requirepass hunter2']`, so the match ends early: `redisConfig['requirepass`.
+ * in `redisConfig['requirepass hunter2']`, so the match ends after the directive's name:
+ * `redisConfig['requirepass`. One word may precede the name, as in `'sentinel auth-pass'`.
  */
 const SECRET_DIRECTIVE =
   /^\w+Config\[' *(?:\w+ +)??(?:requirepass|(?:master|primary)auth|user|[a-z-]+-pass)\b/i;
@@ -59,7 +60,7 @@ export function mayHoldPassword(prop: string, value: unknown, sensitive?: boolea
 /** A prop's path, without the passwords that its keys may contain. */
 export function redactProp(prop: string): string {
   const path = redactKeys(prop);
-  // A path may be longer than a value, but one beyond its own limit is cut as short as a value.
+  // A path of up to 300 characters is shown in full. A longer one is cut to 100, like a value.
   return path.length > MAX_PROP_LENGTH ? truncate(path) : path;
 }
 

@@ -53,14 +53,20 @@ export function hasToken(value: unknown): boolean {
   return typeof value === 'string' && STRING_TOKEN.test(value);
 }
 
-/** The message for any rejected token. The usual message would describe only its placeholder. */
+/**
+ * Replaces the message if the rejected value is a token. A message such as "not a valid size" would
+ * be about the placeholder text, which the user never wrote.
+ */
 const TOKEN_MESSAGE = {
   reason: 'an AWS CDK token is resolved at deployment, but this value is needed at synth',
   allowed: 'a literal value',
   fix: 'write the value itself, or share a constant with the construct that produces the token',
 };
 
-/** A refusal is not a field of its error, or logging the error would print the unredacted value. */
+/**
+ * The refusal behind each error. It is kept here rather than in a field of the error, because
+ * logging an error prints its fields, and `got` may hold a password.
+ */
 const refusalsByError = new WeakMap<object, Refusal>();
 
 /** Returns the refusal behind one of this library's errors; undefined for other errors. */

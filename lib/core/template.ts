@@ -27,12 +27,16 @@ const SECTION_OR_VALUE = new RegExp(`${SECTION.source}|${VALUE.source}`, 'g');
 /**
  * Fills a template, which is a subset of Mustache with arithmetic:
  *
- * - `{{name}}` is a value, inserted as it is. With a space, as in `{{ $value }}`, it is plain text.
+ * - `{{name}}` is a value, inserted as it is.
+ * - `{{ $value }}`, with a space after the opening braces, stays as it is, for Prometheus to fill.
  * - `{{2 * name + 100}}` is a whole number. The operators are `+`, `*` and `/`, which rounds down.
  * - `{{#name}}...{{/name}}` appears if the value is true, or once for each entry of a list.
  * - `{{^name}}...{{/name}}` appears if the value is false.
  * - `{{! ... }}` is a comment, on lines of its own.
  * - A backslash at the end of a line joins it with the next line.
+ *
+ * For example, `{{#tls}}tls-{{/tls}}port {{port + 1}}` with `{ tls: true, port: 6379 }` becomes
+ * `tls-port 6380`.
  *
  * @throws if the template has a name that the values lack
  */
@@ -43,7 +47,10 @@ export function fillTemplate(template: string, values: TemplateValues): string {
   return expand(text, values);
 }
 
-/** The entries whose conditions hold. */
+/**
+ * The entries whose conditions hold. For example, `{ when: ['tls'], unless: ['valkey'] }` is
+ * selected with the values `{ tls: true, valkey: false }`.
+ */
 export function selectEntries<T extends Conditional>(entries: T[], values: TemplateValues): T[] {
   const holds = (name: string) => isTrue(lookUp(name, values));
   return entries.filter(({ when = [], unless = [] }) => when.every(holds) && !unless.some(holds));

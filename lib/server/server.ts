@@ -25,8 +25,9 @@ import {
 } from './security';
 
 /**
- * The props that configure a member. Each topology declares the props that this adds to
- * `CommonRedisProps` itself, because it documents its own constraints for them.
+ * The props that configure a member. `storage`, `resources`, `modules` and `redisConfig` are not in
+ * `CommonRedisProps`, because each topology declares them in its own props, with its own
+ * constraints in their docstrings.
  */
 interface MemberProps extends CommonRedisProps, Pick<ServerInputs, 'redisConfig'> {
   readonly storage?: RedisStorage;

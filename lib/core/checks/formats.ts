@@ -1,6 +1,8 @@
 // Formats: named lists of limits that several props share. The Helm chart evaluates the patterns
 // in Go, which does not support lookaround. If a limit omits `allowed` or `fix`, it is copied from
-// the previous limit in the list. data/limit.ts describes the fields of a limit.
+// the previous limit in the list. data/limit.ts describes the fields of a limit. The less obvious
+// ones: `except` is a pattern that must not match, `keys` checks a map's keys instead of its
+// values, and `literal` refuses an AWS CDK token, which is otherwise accepted unchecked.
 
 import type { Limit } from '../../../data/limit';
 import { DESCRIPTOR_ANNOTATION } from '../descriptor';
@@ -117,8 +119,9 @@ const nameFieldLimit = (kind: string) => ({
 });
 
 /**
- * The formats by name. A prop uses one by naming it in its docstring. A format that is named after
- * a type, such as `Size`, applies to every prop of that type automatically.
+ * The formats by name. A prop uses one by naming it in the limit tag of its docstring, as
+ * `imageRegistry` names `registry`. A format that is named after a type, such as `Size`, applies to
+ * every prop of that type automatically.
  */
 export const FORMATS: { readonly [name: string]: Format } = {
   // Unlike Kubernetes, this rejects the `m` suffix (millibytes), which is always a mistake.

@@ -59,7 +59,10 @@ function checkLimit(limit: Limit, type: string, path: string, given: unknown): v
   else checkMapEntries(limit, type, path, value);
 }
 
-/** Whether a limit is for a field inside the value. The path is empty once that is reached. */
+/**
+ * Whether a limit is for a field further inside the value. `checkField()` shortens the path at each
+ * step, from `ports.containerPort` to `containerPort` to the empty string at the field itself.
+ */
 function hasFieldPath(limit: Limit): limit is FieldLimit {
   return limit.field !== undefined && limit.field !== '';
 }
@@ -115,7 +118,8 @@ function unwrap(type: string, value: unknown): unknown {
 export function meetsLimit(limit: Limit, units: Units | undefined, value: unknown): boolean {
   if (limit.nonEmpty) return Object.keys(Object(value)).length > 0;
   const text = String(value);
-  // An AWS CDK token is accepted unchecked where it is only copied into a manifest as a value.
+  // An AWS CDK token is a placeholder for a value that is known only at deployment. It is accepted
+  // unchecked, unless synth needs the real value (`literal`) or the token would be a map's key.
   const acceptsTokens = !limit.literal && !limit.keys;
   if (acceptsTokens && hasToken(text)) return true;
   if (limit.whole && !Number.isInteger(value)) return false;

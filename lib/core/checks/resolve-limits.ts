@@ -18,7 +18,8 @@ export interface ResolvedLimits {
 
 /**
  * @param type the prop's type, such as `Size` or `string[]`
- * @param declared the prop's declarations: names of formats, formats for one field, and limits
+ * @param declared the prop's declarations. Each is the name of a format (`'objectName'`), a format
+ * for one field (`{ field: 'ip', format: 'ipAddress' }`), or a limit (`{ minimum: 1 }`).
  */
 export function resolveLimits(type: string, declared: readonly Declaration[] = []): ResolvedLimits {
   const formats: string[] = [];
@@ -45,8 +46,11 @@ function readFormatForField({ format, field }: { format: string; field: string }
 
 /**
  * Fills in the messages, and adds the implied limits. A missing `allowed` or `fix` is copied from
- * the previous limit. A numeric minimum implies that the value is a whole number and, if there is
- * no maximum, that it fits in 32 bits, as the servers and Kubernetes require.
+ * the previous limit.
+ *
+ * A numeric minimum implies that the value is a whole number and, if there is no maximum, that it
+ * fits in 32 bits, as the servers and Kubernetes require. So `[{ minimum: 1 }]` becomes three
+ * limits: `{ whole: true }`, `{ minimum: 1 }` and `{ maximum: 2147483647 }`, each with its message.
  */
 function completeLimits(limits: readonly Partial<Limit>[]): Limit[] {
   const minimum = limits.find((limit) => limit.minimum !== undefined)?.minimum;

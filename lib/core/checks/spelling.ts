@@ -3,7 +3,8 @@ const MAX_EDITS = 2;
 
 /**
  * Suggests the known name that the user probably meant. Ignores case, dashes and underscores, and
- * allows two edits, or one for a name of up to four characters.
+ * allows two edits, or one for a name of up to four characters. For example, `memebrs` suggests
+ * `members`.
  */
 export function closestMatch(name: string, known: readonly string[]): string | undefined {
   let closest: string | undefined;

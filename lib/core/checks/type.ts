@@ -208,7 +208,10 @@ function checkFieldsAreKnown(struct: string, path: string, given: UncheckedObjec
   refuse(describeUnknownField(fieldPath(path, unknownField), unknownField, fields, defaultFix));
 }
 
-/** Refuses the settings of a disabled feature, because the library would ignore them. */
+/**
+ * Refuses the settings of a disabled feature, because the library would ignore them. A nested
+ * feature that is disabled too is fine: `{ enabled: false, alerts: { enabled: false } }`.
+ */
 function checkHasNoSettings(path: string, feature: UncheckedObject): void {
   for (const [name, value] of Object.entries(feature)) {
     const isAlsoDisabled = Object(value).enabled === false;

@@ -22,7 +22,11 @@ export const HINTS = {
   limits: "write memoryLimit: '1Gi' or cpuLimit: '1' in its place",
 } as const;
 
-/** A name from a pod spec, cdk8s-plus or another chart, for a setting that we name differently. */
+/**
+ * A name from a pod spec, cdk8s-plus or another chart, for a setting that we name differently. For
+ * example, a user who writes `replicas` in a struct that has a `members` field is told to write
+ * `members: 3`.
+ */
 interface Synonym {
   /** What users write. */
   readonly names: readonly string[];
@@ -68,7 +72,10 @@ const SYNONYMS: readonly Synonym[] = [
   },
 ];
 
-/** The props that group settings which other charts have at the top level. */
+/**
+ * The props that group settings which other charts have at the top level. For example, a top-level
+ * `nodeSelector` gets the hint "write placement.nodeSelector".
+ */
 const GROUP_PROPS = ['placement', 'pod', 'failover'];
 
 /** Maps each wrong name that users may write in a struct with these fields to its hint. */

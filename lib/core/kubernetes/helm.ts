@@ -4,7 +4,10 @@
 import { type ApiObjectProps, App } from 'cdk8s';
 import type { Construct } from 'constructs';
 
-/** The Helm template that prints two opening braces. It has no quotes, which YAML might escape. */
+/**
+ * The Helm template that prints two opening braces. It puts them in a Go string with backticks,
+ * because the YAML writer might escape double quotes, and Helm would then fail to parse it.
+ */
 const ESCAPED_BRACES = '{{`{{`}}';
 
 /** A directory named `templates`. Captures its parent: `dist/` in `dist/templates`. */

@@ -30,7 +30,10 @@ const NAME_AND_VERSION = /^(.*?)((?::[^/]*)?(?:@.*)?)$/;
 /** The registry of an image without a host. */
 const DOCKER_HUB = 'docker.io';
 
-/** Rewrites a Docker Hub image to use the mirror, if there is one. Other images are unchanged. */
+/**
+ * Rewrites a Docker Hub image to use the mirror, if there is one. Other images are unchanged. With
+ * the mirror `example.com/hub`, `redis:8.2` becomes `example.com/hub/library/redis:8.2`.
+ */
 export function applyMirror(registry: string | undefined, image: string): string {
   if (registry === undefined) return image;
   const nameAndVersion = NAME_AND_VERSION.exec(image);

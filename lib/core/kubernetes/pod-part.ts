@@ -18,7 +18,10 @@ export interface PodPart {
   readonly redisEnv?: k8s.EnvVar[];
   /** Mounts for the `redis` container only. */
   readonly redisMounts?: k8s.VolumeMount[];
-  /** Replacement startup scripts, by container name. */
+  /**
+   * The script that a container runs instead of its default one, by container name. For example,
+   * `{ redis: 'other.sh' }` would replace `init.sh`.
+   */
   readonly scripts?: { readonly [container: string]: string | undefined };
   /** Files for the members' ConfigMap. */
   readonly files?: StringMap;

@@ -30,7 +30,11 @@ export function ignoreLeftover(annotations: StringMap): StringMap {
   return addOption(annotations, COMPARE_OPTIONS, 'IgnoreExtraneous');
 }
 
-/** Adds an option to an annotation with a comma-separated list, unless the user has set it. */
+/**
+ * Adds an option to an annotation with a comma-separated list, unless the user has set it. Adding
+ * `Prune=false` turns `Replace=true` into `Replace=true,Prune=false`, but leaves `Prune=confirm` as
+ * it is.
+ */
 function addOption(annotations: StringMap, key: string, option: string): StringMap {
   const options = annotations[key];
   if (options === undefined || options === '') return { ...annotations, [key]: option };

@@ -62,7 +62,8 @@ function patternsBelow(value: number): string[] {
 
 /**
  * A regular expression cannot compare two numbers, so this builds one alternative for each possible
- * start of a range: that number, a dash, and any smaller number.
+ * start of a range: that number, a dash, and any smaller number. In effect, the alternative for 2
+ * is `(2|Feb|Tue)-(0|1|Jan|Sun|Mon)`.
  */
 function reversedRanges(): string {
   const ranges: string[] = [];

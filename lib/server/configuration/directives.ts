@@ -30,7 +30,10 @@ export interface UserDirective extends Directive {
   readonly setting: string;
 }
 
-/** The directives that may occur once for each first argument. */
+/**
+ * The directives that may occur several times, once for each first argument:
+ * `client-output-buffer-limit normal ...` and `client-output-buffer-limit pubsub ...`.
+ */
 const REPEATABLE = ['client-output-buffer-limit', 'loadmodule', 'rename-command'];
 
 /** Matches an ASCII control character, such as a line break: all below the space, and DEL. */
@@ -72,7 +75,8 @@ function formatValue(value: string | number | boolean): string {
 
 /**
  * Splits arguments as the server does (sds.c, sdssplitargs): spaces separate arguments, escapes
- * work in double quotes, and only \' works in single quotes.
+ * work in double quotes, and only \' works in single quotes. For example, `a "b c" ''` has three
+ * arguments: `a`, `b c` and the empty string.
  *
  * @returns the arguments, or undefined if quotes are unbalanced or a closing quote is not followed
  * by a space
@@ -204,7 +208,7 @@ function settingName(name: string, firstArgument: string): string {
 /**
  * Refuses two directives for one setting.
  *
- * @throws if two keys are spellings of the same directive
+ * @throws if two keys spell the same directive, such as `slave-priority` and `replica-priority`
  */
 export function checkNoDuplicateDirectives(directives: UserDirective[]): void {
   const repeatedIndex = indexOfDuplicate(directives.map(({ setting }) => setting));
@@ -220,8 +224,9 @@ export function checkNoDuplicateDirectives(directives: UserDirective[]): void {
 }
 
 /**
- * Normalizes a directive name. Redis 5+ accepts `slave` for `replica`, Valkey 8+ accepts `primary`
- * for `master`, and all versions accept `lua-time-limit` for `busy-reply-threshold`.
+ * Normalizes a directive name: `slave-priority` becomes `replica-priority`, and `primaryauth`
+ * becomes `masterauth`. Redis 5+ accepts `slave` for `replica`, Valkey 8+ accepts `primary` for
+ * `master`, and all versions accept `lua-time-limit` for `busy-reply-threshold`.
  */
 export function canonicalName(name: string): string {
   const lower = name.toLowerCase();

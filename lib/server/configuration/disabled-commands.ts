@@ -7,7 +7,7 @@ export const OPTIONAL_COMMANDS = ['DEBUG', 'FLUSHALL', 'FLUSHDB', 'KEYS'];
 /**
  * Checks a `rename-command` directive.
  *
- * @throws unless it disables one of the optional commands
+ * @throws unless it disables one of the optional commands, as `rename-command KEYS ""` does
  */
 export function checkDisabledCommand({ prop, args }: UserDirective): void {
   const [command, newName] = args;

@@ -18,7 +18,10 @@ import {
 export interface MemoryInputs extends Buffers {
   /** The container's memory limit, in bytes. */
   readonly limit: number;
-  /** The size of an in-memory volume that counts against the limit, in bytes. */
+  /**
+   * The size in bytes of a data volume that is kept in memory (tmpfs), and so counts against the
+   * limit.
+   */
   readonly volumeInMemory?: number;
   /** The `maxmemory` prop, if the user has set it. */
   readonly maxmemory?: Size | string;

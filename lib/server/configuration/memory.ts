@@ -14,6 +14,9 @@
 //   quarter of it.
 // - copy-on-write: a quarter of the data, but at least 64 MiB (or all of it if smaller), because
 //   clients can touch that much while the server's child process saves.
+//
+// For example, a maxmemory of 535 MiB has a backlog of 32 MiB and a replica buffer of 256 MiB. It
+// needs 64 + (256 - 32) + 588.5 + 147.1 = 1023.6 MiB, so it just fits a limit of 1Gi.
 
 import { MEBIBYTE } from '../../core';
 
@@ -73,8 +76,11 @@ export function memoryNeeded(memory: MemorySettings): number {
 
 /**
  * The value of `maxmemory-clients`: the total for all client buffers, which also caps the size of a
- * value or a reply. It has no term of its own in the formula at the top of this file. The `server`
- * term covers up to 48 MiB, and the allowance for fragmentation covers a sixteenth of maxmemory.
+ * value or a reply. For example, it is 48 MiB for a maxmemory of 535 MiB.
+ *
+ * Client buffers have no term of their own in the formula at the top of this file, so they get what
+ * two other terms can spare: an eighth of maxmemory (up to 48 MiB) from the `server` term, or a
+ * sixteenth of maxmemory from the allowance for fragmentation, whichever is more.
  */
 export function clientMemory(maxmemory: number): number {
   const minimum = 8 * MEBIBYTE;

@@ -48,6 +48,7 @@ export function resolveSettings(inputs: ServerInputs): ServerSettings {
     inputs.reserved,
   );
   const appendOnly = firstArgument(directives, 'appendonly') !== 'no';
+  // Snapshots are off by default, and with `save ""`. `save 3600 1` turns them on.
   const savePoints = firstArgument(directives, 'save') ?? '';
   const snapshots = savePoints !== '';
   const sizes = planSizes(inputs.sizes, givenBuffers(directives), {
@@ -135,7 +136,10 @@ function checkTimeoutExceedsPingPeriod(directives: UserDirective[]): void {
   });
 }
 
-/** A full sync leaves a file on the volume. Without persistence, it would never be updated. */
+/**
+ * A full sync leaves a snapshot file on the replica's volume. Without persistence, that file is
+ * never updated, yet the server would load it at its next start. `rdb-del-sync-files` deletes it.
+ */
 function checkSyncFilesDeleted(directives: UserDirective[]): void {
   if (firstArgument(directives, 'rdb-del-sync-files') !== 'no') return;
   refuse({

@@ -20,7 +20,7 @@ const DEVELOPMENT_DEFAULTS = { memoryLimit: 256 * MEBIBYTE, volume: GIBIBYTE };
 
 /** A data volume whose size the user has set. */
 export interface GivenVolume {
-  /** The prop that limits the size. */
+  /** The path of the prop that limits the size, such as `storage`, for error messages. */
   readonly prop: string;
   readonly size: number;
   /** Whether the content counts against the memory limit. */
@@ -80,6 +80,7 @@ function chooseMemoryPlan(
     return planForLimit({ ...buffers, limit: memoryLimit, volumeInMemory, maxmemory });
   }
   if (maxmemory !== undefined) {
+    // Any maxmemory fits, because deriveMemoryLimit() then raises the limit to cover it.
     return planForLimit({ ...buffers, limit: Number.POSITIVE_INFINITY, maxmemory });
   }
   // A user who requests more than the default limit wants that memory used, so maxmemory does not
@@ -97,8 +98,11 @@ function chooseMemoryPlan(
 
 /**
  * Plans the memory for a soft limit: one that the user has not set, and that may therefore be
- * raised. If the user has enlarged the buffers, the plan exceeds the soft limit, so that the data
- * gets as much room as with the default buffers.
+ * raised. If the user has enlarged the buffers, the plan may exceed the soft limit, so that the
+ * data gets as much room as with the default buffers.
+ *
+ * For example, 1Gi normally gives a maxmemory of 535Mi: 32Mi of backlog and 503Mi for data. With a
+ * backlog of 256Mi, maxmemory becomes 503Mi + 256Mi = 759Mi, which needs more than 1Gi.
  */
 function planForSoftLimit(limit: number, buffers: Buffers): MemorySettings {
   const defaultPlan = planForLimit({ limit });

@@ -191,8 +191,9 @@ export function validateDirective(server: Server, directive: UserDirective): str
     name,
     listKnown: (line) => line.directives.keys(),
   });
-  // Types were not recorded for every release line. An engine between two recorded lines is checked
-  // against both, and they may disagree.
+  // Types were not recorded for every release line (a minor version, such as Redis 8.2). An engine
+  // between two recorded lines is checked against both. If only one accepts the value, the user
+  // gets a warning instead of an error.
   const { lines } = closestLines(server.engine);
   const types = lines
     .map((line) => line.directives.get(name))

@@ -37,8 +37,8 @@ export function defaultRewriteThresholds(maxmemory: number): RewriteThresholds {
  *
  * - AOF: during a rewrite, clients may write as much again as is stored, so the new file can be
  *   twice the size of the data. That file then grows by the rewrite percentage, and is kept until
- *   the next rewrite is complete. With the default percentage, the old file (3), the new file (2)
- *   and the last snapshot or full sync (1) add up to six times maxmemory.
+ *   the next rewrite is complete. For a maxmemory of 1Gi and the default of 50%, that is 3Gi for
+ *   the old file, 2Gi for the new file, and 1Gi for the last snapshot or full sync: 6Gi in all.
  * - Snapshots only: the last snapshot, the next one, and an incoming full sync.
  * - No persistence: an incoming full sync.
  */

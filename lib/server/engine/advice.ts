@@ -1,4 +1,5 @@
 // Which engine version to use: the default, and the upgrade to suggest for an outdated one.
+// A line is all versions with the same major and minor number, such as Redis 8.2.
 
 import { IMAGES } from '../../core';
 import { Engine } from './engine';
@@ -41,14 +42,16 @@ function upgradeVersion(engine: Engine): string {
   const familyDefault =
     family === 'redis' ? Engine.redis(defaultVersion) : Engine.valkey(defaultVersion);
 
-  // Prefer a patch release of the same line, as long as that line is supported. The default line
-  // needs no such lookup, because the default version is its newest patch release.
+  // Prefer a patch release of the same line, as long as that line is supported: 7.4.11 for Redis
+  // 7.4.2. The default line needs no such lookup, because the default version is its newest patch
+  // release.
   const patchedVersion = missingSecurityPatch(engine);
   const isOnDefaultLine = engine._line === familyDefault._line;
   if (patchedVersion !== undefined && !isEndOfLife(engine) && !isOnDefaultLine) {
     return patchedVersion;
   }
 
+  // The default cannot read the data of a line with a newer format. The newest line can.
   if (familyDefault.canRead(engine)) return defaultVersion;
   return secureVersion(newestLine(family));
 }

@@ -23,7 +23,8 @@ export interface Capabilities {
 export interface ClosestLines {
   /**
    * The engine's own line if it was recorded. Otherwise, the recorded lines just before and just
-   * after it, as far as they exist. The older one comes first.
+   * after it, as far as they exist. The older one comes first. For example, if only 8.2 and 8.6
+   * were recorded, an 8.4 engine gets both, and an 8.8 engine gets only 8.6.
    */
   readonly lines: Capabilities[];
   /** Whether the engine is newer than all recorded lines, and so may have names that they lack. */

@@ -161,14 +161,18 @@ export class Engine {
   /** The newest RDB format of each family that the server reads. */
   private get readableFormats(): string[] {
     const written = this.writtenFormat;
-    if (written.startsWith('REDIS')) return [written];
-    // A Valkey version with a format of its own still reads the older Redis formats.
+    // True for Redis, and for Valkey before 9.0, which still writes Redis's format.
+    const writesRedisFormat = written.startsWith('REDIS');
+    if (writesRedisFormat) return [written];
+    // Later Valkey versions have their own format, such as `VALKEY080`, but still read the older
+    // Redis formats.
     return [NEWEST_REDIS_FORMAT_VALKEY_READS, written];
   }
 
   /**
-   * This version's TLS vulnerability, and the versions that fix it. A version without a patch level
-   * is treated as the latest patch release.
+   * Redis and Valkey each have one known vulnerability in their TLS code (`VULNERABILITIES`).
+   * Returns it, with the versions that fix it, if this version is affected, and otherwise
+   * undefined. A version without a patch level is treated as the latest patch release.
    *
    * @internal
    */
@@ -188,7 +192,8 @@ export class Engine {
   }
 
   /**
-   * This version's release line; undefined if the library does not know the line.
+   * This version's release line, such as Redis 8.2 for 8.2.11; undefined if the library does not
+   * know the line.
    *
    * @internal
    */
@@ -215,7 +220,8 @@ export class Engine {
   }
 
   /**
-   * Whether the server moves a range of slots in one step, rather than key by key.
+   * Whether the server moves a range of cluster hash slots to another shard in one step, rather
+   * than key by key.
    *
    * @internal
    */

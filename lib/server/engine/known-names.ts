@@ -1,5 +1,6 @@
 // A server does not start if its config file names a directive, a command or an ACL category that
-// it does not know. This file catches such names at synth.
+// it does not know. This file catches such names at synth, by comparing them with the names
+// that were recorded from real servers of some release lines, such as Redis 8.2.
 
 import { closestMatch, refuse } from '../../core';
 import { type Capabilities, closestLines } from './capabilities';
@@ -46,6 +47,8 @@ export function validateName(server: Server, required: RequiredName): string[] {
   }
 
   if (modulesMayDefine(server.modules, name)) return [];
+  // The engine may have the name if one of the two recorded lines around it does, or if the engine
+  // is newer than all recorded lines. Neither is certain, so this is only a warning.
   const mayBeNewBuiltIn = isNewerThanRecorded && !isModuleName;
   if (isKnownToSomeLine || mayBeNewBuiltIn) {
     return [unverifiedWarning(server, prop, `the ${kind} ${name}`)];

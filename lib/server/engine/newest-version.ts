@@ -5,7 +5,7 @@ import { familyLines, secureVersion } from './versions';
  * `7.2.16`. That version can read the data of every older version that the tag may have meant.
  *
  * @param tag for example `8` or `7.2`; empty for any version
- * @returns the tag itself if no line with security fixes matches it
+ * @returns the tag itself if it matches no minor version that got security fixes, as with `7.0`
  */
 export function newestVersion(family: string, tag: string): string {
   const versions = familyLines(family)

@@ -35,10 +35,13 @@ export interface EngineLine {
   readonly minor: number;
   /** The data format that it writes, as the header of an RDB file: `REDIS0011`. */
   readonly format: string;
-  /** The first patch level without the TLS vulnerability; undefined if the line has no fix. */
+  /**
+   * The first patch level without the family's TLS vulnerability (`VULNERABILITIES`): 16 in the
+   * line 7.2 means 7.2.16. Undefined if the line has no fix.
+   */
   readonly fixedIn?: number;
   /**
-   * The last known patch level with security fixes.
+   * The last known patch level with security fixes of any kind, if there were more after `fixedIn`.
    *
    * @default - `fixedIn`
    */

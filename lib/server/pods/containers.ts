@@ -22,7 +22,10 @@ export function serviceAddress(service: string): string {
   return `$(${variablePrefix}_SERVICE_HOST)`;
 }
 
-/** The variables that tell the scripts the pod's name, and the addresses of all members. */
+/**
+ * The variables that tell the scripts the pod's name, and the addresses of all members. In the pod,
+ * `MEMBERS` is a list of cluster IPs in ordinal order: `10.96.0.7 10.96.0.8 10.96.0.9`.
+ */
 export function identityEnv({ memberNames }: ReplicaGroup): k8s.EnvVar[] {
   return [
     envFromField('POD_NAME', 'metadata.name'),

@@ -109,8 +109,8 @@ export interface PodGroup {
   /** The default anti-affinity. */
   readonly antiAffinity: AntiAffinity;
   /**
-   * The zone spread counts only pods that have the same values for these labels, so that a
-   * rollout's old pods don't skew the spread of the new ones.
+   * The zone spread counts only pods that have the same values for these labels, such as
+   * `pod-template-hash`, so that a rollout's old pods don't skew the spread of the new ones.
    */
   readonly matchLabelKeys?: string[];
 }

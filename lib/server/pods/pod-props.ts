@@ -66,7 +66,7 @@ export interface RedisPodProps {
    * @default - none
    * @limit { field: ip, format: ipAddress },
    * { field: hostnames, pattern: '^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$', reason: not a valid hostname,
-   * allowed: lowercase DNS names, fix: write it like store.example.com }
+   *   allowed: lowercase DNS names, fix: write it like store.example.com }
    * @see https://kubernetes.io/docs/tasks/network/customize-hosts-file-for-pods/
    */
   readonly hostAliases?: k8s.HostAlias[];
@@ -82,8 +82,9 @@ export interface RedisPodProps {
    * How long a member pod may take to shut down before Kubernetes kills it.
    *
    * @default '60s'
-   * @limit { minimum: 60s, reason: 'the pod would be killed before its replicas catch up, and
-   * acknowledged writes would be lost' }
+   * @limit { minimum: 60s,
+   *   reason: 'the pod would be killed before its replicas catch up, and acknowledged writes would
+   *     be lost' }
    * @see https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination
    */
   readonly terminationGracePeriod?: Duration | string;
@@ -94,12 +95,13 @@ export interface RedisPodProps {
    * @default - none
    * @limit variables,
    * { field: name, noneOf: [MEMBERS, POD_NAME], allowed: 'any name except MEMBERS, POD_NAME',
-   * reason: the release already has a variable with this name, fix: give the variable another name
-   * },
-   * { field: name, except: ^(REDIS|VALKEY)CLI_, literal: true, reason: "the release's scripts call
-   * the command-line client, which would read this variable and fail to log in", allowed: any name
-   * that does not begin with REDISCLI_ or VALKEYCLI_, fix: 'leave it out, and run authenticated
-   * commands with kubectl exec POD -c redis -- sh /etc/redis/cli.sh COMMAND' }
+   *   reason: the release already has a variable with this name,
+   *   fix: give the variable another name },
+   * { field: name, except: ^(REDIS|VALKEY)CLI_, literal: true,
+   *   reason: "the release's scripts call the command-line client, which would read this variable
+   *     and fail to log in", allowed: any name that does not begin with REDISCLI_ or VALKEYCLI_,
+   *   fix: 'leave it out, and run authenticated commands with kubectl exec POD -c redis -- sh
+   *     /etc/redis/cli.sh COMMAND' }
    * @constraint unique names
    * @see https://kubernetes.io/docs/tasks/inject-data-application/define-environment-variable-container/
    */
@@ -110,9 +112,10 @@ export interface RedisPodProps {
    *
    * @default - none
    * @limit volumes,
-   * { field: name, noneOf: [config, data, run, auth, tls, source], reason: the release already has
-   * a volume with this name, allowed: 'any name except config, data, run, auth, tls, source', fix:
-   * give the volume another name }
+   * { field: name, noneOf: [config, data, run, auth, tls, source],
+   *   reason: the release already has a volume with this name,
+   *   allowed: 'any name except config, data, run, auth, tls, source',
+   *   fix: give the volume another name }
    * @constraint unique names
    * @see https://kubernetes.io/docs/concepts/storage/volumes/
    */

@@ -29,6 +29,7 @@ export function redisProbes(
   return {
     startupProbe: execProbe(['sh', '/etc/redis/ready.sh'], {
       periodSeconds: 1,
+      // At one probe per second, a member may take a day to start.
       failureThreshold: SECONDS_PER_DAY,
     }),
     livenessProbe: pingProbe(release, encryption, release.redisPort, {
@@ -45,6 +46,7 @@ export function redisProbes(
 /**
  * How many liveness probes must fail before a hung server is killed. The first and the last of them
  * are at least a minute apart, and the last comes at least 30 seconds after the failover is due.
+ * For example, a `downAfterMs` of 5 seconds gives 3 probes, and 90 seconds gives 5.
  */
 function livenessFailureThreshold(downAfterMs: number): number {
   const probesUntilFailover = Math.ceil(downAfterMs / (LIVENESS_PERIOD_SECONDS * 1000));

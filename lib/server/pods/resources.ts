@@ -49,8 +49,8 @@ export interface RedisContainerResources {
    * derived from it.
    *
    * @default - depends on the container, and is never less than `memoryRequest`
-   * @limit { minimum: 16Mi, reason: no process would start with so little memory, allowed: 'at
-   * least 16Mi, and for Redis 61Mi' }
+   * @limit { minimum: 16Mi, reason: no process would start with so little memory,
+   *   allowed: 'at least 16Mi, and for Redis 61Mi' }
    * @constraint for Redis, large enough for `maxmemory`
    * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
    */

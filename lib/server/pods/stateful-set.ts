@@ -32,8 +32,8 @@ export function statefulSet(members: MemberSettings, configMapName: string): Api
       selector: { matchLabels: group.selectorLabels },
       persistentVolumeClaimRetentionPolicy: storage.retention,
       replicas: group.memberNames.length,
-      // Without `partition`, an evicted pod can return at the old revision, whose ConfigMap may
-      // have been deleted.
+      // A partition of 0 updates all pods, as the default does. But if it is left out, a pod that
+      // is evicted during a rollout can return at the old revision, whose ConfigMap may be gone.
       updateStrategy: { type: 'RollingUpdate', rollingUpdate: { partition: 0 } },
       // Gives the other members time to find a restarted member before the rollout stops the next.
       minReadySeconds: 10,

@@ -54,8 +54,8 @@ export interface VolumeClaimProps {
    * The PVCs' access modes. Immutable after installation.
    *
    * @default [AccessMode.READ_WRITE_ONCE]
-   * @limit { nonEmpty: true, reason: a PVC needs at least one access mode, allowed: at least one
-   * access mode, fix: 'leave it out, or use AccessMode.READ_WRITE_ONCE' }
+   * @limit { nonEmpty: true, reason: a PVC needs at least one access mode,
+   *   allowed: at least one access mode, fix: 'leave it out, or use AccessMode.READ_WRITE_ONCE' }
    * @see https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes
    */
   readonly accessModes?: AccessMode[];

@@ -18,8 +18,9 @@ interface ConfOptions {
 }
 
 /**
- * Fills a server's config file, line by line. A line with an undefined value is omitted, and so is
- * a paragraph with only comments left. Words like `@SELF@` are left for the pod to fill in.
+ * Fills a server's config file, line by line. A line with an undefined value is omitted: without a
+ * `backlog` value, there is no line for `repl-backlog-size {{backlog}}`. A paragraph that has only
+ * comments left is omitted too. Words like `@SELF@` are left for the pod to fill in.
  */
 export function fillConf(
   template: string,

@@ -27,7 +27,8 @@ export const LIBRARY_FILES = ['library.sh', 'topology.sh', 'timing.sh', 'release
 
 /**
  * A file that is copied to the members' ConfigMap unchanged. `when` and `unless` list the features
- * that a release must have, or must lack, to get the file.
+ * that a release must have, or must lack, to get the file: with `when: ['append-only']`, only a
+ * release with an append-only file gets it.
  */
 export interface FixedFile extends Conditional {
   /** Its name in the ConfigMap. */

@@ -33,6 +33,8 @@ export function renderRedisConf(
     maxmemory: formatSize(memory.maxmemory),
     'maxmemory-policy': maxmemoryPolicy,
     clients: formatSize(clientMemory(memory.maxmemory)),
+    // For `shutdown-on-sigterm`. With an append-only file, a last snapshot would only delay the
+    // exit.
     shutdown: appendOnly ? 'nosave force' : 'force',
     'rewrite-percentage': rewrites.percentage,
     'rewrite-min-size': formatSize(rewrites.minSize),
@@ -40,6 +42,8 @@ export function renderRedisConf(
     backlog: hasReplicas ? formatSize(memory.backlog) : undefined,
     'replica-buffer': hasReplicas ? formatSize(replicaBuffer) : undefined,
     'replica-buffer-soft': formatSize(roundDownToMebibytes(replicaBuffer / 2)),
+    // For `rdb-del-sync-files`. Without persistence, a replica must not keep the file of a full
+    // sync, or it would load that outdated data at its next start.
     'delete-copies': savesData ? undefined : 'yes',
   };
   return fillConf(textFile('server/scripts', 'redis.conf'), values, {

@@ -7,8 +7,8 @@ export interface CommandCategories {
 
 /**
  * Commands that get around a user's key patterns, although they are not in `@dangerous`. Functions
- * and scripts are shared by all users. GEORADIUS can be given two STORE options, and then most
- * servers check the permission for the first key but overwrite the second.
+ * and scripts are shared by all users. With `GEORADIUS ... STORE shop:1 STORE other`, most servers
+ * check the permission for `shop:1`, but overwrite `other`.
  */
 export const BYPASSING_COMMANDS: CommandCategories = {
   'function|load': '@write @slow @scripting',
@@ -38,9 +38,9 @@ export const XREADGROUP_CATEGORIES = '@write @stream @slow @blocking';
 
 /** A user's ACL permissions. */
 export interface AclRights {
-  /** The command rules, in ACL syntax. */
+  /** All command rules in ACL syntax, including those that the library adds: `-@all`, `+get`. */
   readonly rules: string[];
-  /** The rules that were passed to `AclAccess.commands()`; empty for any other access. */
+  /** Only the rules that the user passed to `AclAccess.commands()`; empty for any other access. */
   readonly listed: string[];
   /** Whether the user may only read keys. */
   readonly readsOnly: boolean;

@@ -35,7 +35,8 @@ export function parentCommand(command: string): string {
 }
 
 /**
- * The rule that allows a command; undefined if the rules deny it or do not cover it.
+ * The rule that allows a command; undefined if the rules deny it or do not cover it. With
+ * `-@all +@read -keys`, that is `+@read` for GET, and undefined for KEYS and SET.
  *
  * @param categories the command's categories: `@write @stream`
  */

@@ -20,9 +20,15 @@ export interface ApplicationUser {
   readonly keyRules: string[];
   /** The channel patterns, as written in the `channels` prop. */
   readonly channels: string[];
-  /** The command rules in ACL syntax: `+@all`, `-flushall`. */
+  /**
+   * All command rules in ACL syntax, including those that the library adds. For
+   * `AclAccess.commands(['+get'])`, these are `-@all` and `+get`.
+   */
   readonly commandRules: string[];
-  /** The rules that were passed to `AclAccess.commands()`; empty for any other access. */
+  /**
+   * Only the rules that were written in `AclAccess.commands()`: `+get` in the example above. Empty
+   * for any other access.
+   */
   readonly listedRules: string[];
 }
 
@@ -145,7 +151,8 @@ function checkNoPatterns(path: string, user: AclUserProps, reason: string): void
 
 /**
  * Rejects a read-only pattern that a writable pattern covers. ACL patterns only add permissions, so
- * those keys would still be writable.
+ * those keys would still be writable. For example, `readableKeys: ['order:old:*']` protects nothing
+ * next to `keys: ['order:*']`.
  */
 function checkNotWritable(prop: string, readableKeys: string[], writableKeys: string[]): void {
   for (const [index, readable] of readableKeys.entries()) {

@@ -17,9 +17,10 @@ export interface IssuerReference {
    * The issuer's kind: `Issuer`, `ClusterIssuer`, or an external issuer's kind.
    *
    * @default 'Issuer'
-   * @limit { pattern: '^[A-Z][A-Za-z0-9]*$', reason: 'not a valid Kubernetes kind, so cert-manager
-   * would not find the issuer', allowed: 'Issuer, ClusterIssuer, or the kind of an external
-   * issuer', fix: 'write it with capital letters, like ClusterIssuer' }
+   * @limit { pattern: '^[A-Z][A-Za-z0-9]*$',
+   *   reason: 'not a valid Kubernetes kind, so cert-manager would not find the issuer',
+   *   allowed: 'Issuer, ClusterIssuer, or the kind of an external issuer',
+   *   fix: 'write it with capital letters, like ClusterIssuer' }
    */
   readonly kind?: string;
   /**

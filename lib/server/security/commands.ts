@@ -1,4 +1,5 @@
 // Checks the command rules of ACL users, and warns about rules that allow more than they seem to.
+// acl-syntax.ts explains the syntax.
 
 import { closestLines, type Server, validateName } from '../engine';
 import { FRAMEWORK_COMMANDS } from './access';
@@ -65,7 +66,7 @@ function validateRuleName(server: Server, prop: string, rule: string): string[] 
 interface DangerousCommands {
   /** Allowed by name, or by `+@admin` or `+@dangerous`. */
   readonly deliberate: string[];
-  /** Allowed by a category that looks harmless, such as `+@write`. */
+  /** Allowed by a category that looks harmless: `+@write`, for example, includes FLUSHALL. */
   readonly implied: string[];
 }
 

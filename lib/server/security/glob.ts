@@ -10,7 +10,8 @@ export function matchesEverything(pattern: string): boolean {
 
 /**
  * Whether a pattern matches everything that a narrower one matches. It detects only two cases: the
- * patterns are equal, or `pattern` is a literal prefix followed by `*`.
+ * patterns are equal, or `pattern` is a literal prefix followed by `*`. So `order:*` covers
+ * `order:old:*`, but `*:old` is not found to cover `order:old`.
  */
 export function globCovers(pattern: string, narrower: string): boolean {
   if (pattern === narrower) return true;
@@ -24,7 +25,8 @@ export function globCovers(pattern: string, narrower: string): boolean {
  */
 export function globMatches(pattern: string, text: string): boolean {
   // After a `*`, the pattern read so far can match prefixes of the text of several lengths. These
-  // are the positions where those prefixes end, in ascending order.
+  // are the positions where those prefixes end, in ascending order. For the pattern `a*b` and the
+  // text `abb`, they are [1] after `a`, [1, 2, 3] after `*`, and [2, 3] after `b`.
   let positions = [0];
   let index = 0;
   while (index < pattern.length && positions.length > 0) {

@@ -1,5 +1,6 @@
 // Some commands reach keys outside an ACL user's key patterns. These functions warn if a user gets
-// such a command without having asked for it by name.
+// such a command without having asked for it by name: through `+@write`, say, instead of
+// `+georadius`. acl-syntax.ts explains the syntax.
 
 import { isModuleFile, RedisModule, type Server } from '../engine';
 import { BYPASSING_COMMANDS, type CommandCategories, XREADGROUP_CATEGORIES } from './access';
@@ -10,7 +11,7 @@ import { matchesEverything } from './glob';
 /**
  * Key patterns apply only to the keys that a command declares, and the search module declares none
  * for these commands. FT.ADD and FT.DEL accept any key as a document. An index can cover any keys,
- * and they are deleted when the index is dropped, or when a temporary index expires.
+ * and dropping the index deletes those keys. So does the expiry of a temporary index.
  */
 const SEARCH_COMMANDS: CommandCategories = {
   'ft.add': '@write @search',
@@ -28,8 +29,13 @@ const BLOOM_MULTI_KEY_COMMANDS: CommandCategories = {
 };
 
 /**
- * In these commands, the servers' permission check can mistake a key for an option, and then miss
- * another key. It compares only up to a null byte, so the key `by\0:shop` counts as the option BY.
+ * The permission check finds the keys of these commands with a parser of its own, which can mistake
+ * a key for an option, and then miss another key. That parser compares words only up to a null
+ * byte, so it takes the key `by\0:shop` for the option BY.
+ *
+ * For example, a user with the pattern `*:shop` sends `SORT a:shop STORE by\0:shop STORE other`.
+ * The check takes the second STORE for the argument of BY, and never sees the key `other`, which
+ * the command then overwrites.
  */
 const MISPARSED_COMMANDS: CommandCategories = {
   sort: '@write @set @sortedset @list @slow @dangerous',
@@ -49,6 +55,9 @@ export const OPTION_WORDS = [
   'streams',
 ];
 
+/** The start of a glob wildcard: `*`, `?`, or the bracket of a class such as `[a-c]`. */
+const WILDCARD = /[*?[]/;
+
 /** Warns about commands that get around a user's key patterns, unless its rules name them. */
 export function keyPatternBypassWarnings(server: Server, user: ApplicationUser): string[] {
   const writesAllKeys = user.keyRules
@@ -65,7 +74,7 @@ export function keyPatternBypassWarnings(server: Server, user: ApplicationUser):
 }
 
 function coreCommandWarnings(user: ApplicationUser): string[] {
-  const commands = impliedCommands(user, BYPASSING_COMMANDS);
+  const commands = findImplicitlyAllowed(user, BYPASSING_COMMANDS);
   if (commands.length === 0) return [];
   return [
     `categories let the user ${user.name} change other users' keys, functions or scripts; add ` +
@@ -75,7 +84,7 @@ function coreCommandWarnings(user: ApplicationUser): string[] {
 
 function searchCommandWarnings(server: Server, user: ApplicationUser): string[] {
   if (!loadsModule(server, RedisModule.SEARCH)) return [];
-  if (impliedCommands(user, SEARCH_COMMANDS).length === 0) return [];
+  if (findImplicitlyAllowed(user, SEARCH_COMMANDS).length === 0) return [];
   return [
     `the user ${user.name} can change or delete other users' keys with search commands such as ` +
       "FT.DEL, which ignore key patterns; use AclAccess.commands() with '-@search' after the " +
@@ -91,10 +100,10 @@ function multiKeyCommandWarnings(server: Server, user: ApplicationUser): string[
 
   const commands: string[] = [];
   if (loadsModule(server, RedisModule.JSON)) {
-    commands.push(...impliedCommands(user, JSON_MULTI_KEY_COMMANDS));
+    commands.push(...findImplicitlyAllowed(user, JSON_MULTI_KEY_COMMANDS));
   }
   if (loadsModule(server, RedisModule.BLOOM)) {
-    commands.push(...impliedCommands(user, BLOOM_MULTI_KEY_COMMANDS));
+    commands.push(...findImplicitlyAllowed(user, BLOOM_MULTI_KEY_COMMANDS));
   }
   if (commands.length === 0) return [];
   return [
@@ -105,7 +114,7 @@ function multiKeyCommandWarnings(server: Server, user: ApplicationUser): string[
 }
 
 function misparsedCommandWarnings(user: ApplicationUser): string[] {
-  const commands = impliedCommands(user, MISPARSED_COMMANDS);
+  const commands = findImplicitlyAllowed(user, MISPARSED_COMMANDS);
   if (commands.length === 0) return [];
   // A pattern for all keys restricts nothing that a user could get around.
   const patterns = user.keyRules.map(keyPattern).filter((pattern) => !matchesEverything(pattern));
@@ -119,17 +128,22 @@ function misparsedCommandWarnings(user: ApplicationUser): string[] {
 
 /** Whether a pattern can match a key that looks like an option: `b*` can, and `shop:*` cannot. */
 function canMatchOption(pattern: string): boolean {
-  const firstWildcard = pattern.search(/[*?[]/);
+  const firstWildcard = pattern.search(WILDCARD);
   if (firstWildcard < 0) return OPTION_WORDS.includes(pattern.toLowerCase());
   const fixedPrefix = pattern.slice(0, firstWildcard).toLowerCase();
   return OPTION_WORDS.some((option) => option.startsWith(fixedPrefix));
 }
 
-/** The candidates that the user may run although `AclAccess.commands()` does not name them. */
-function impliedCommands(user: ApplicationUser, candidates: CommandCategories): string[] {
+/**
+ * The candidates that the user may run without having asked for them by name. With
+ * `AclAccess.commands(['+@write', '+sort'])`, that includes GEORADIUS, but not SORT.
+ */
+function findImplicitlyAllowed(user: ApplicationUser, candidates: CommandCategories): string[] {
   return Object.keys(candidates).filter((command) => {
     const rule = findAllowingRule(user.commandRules, command, candidates[command]);
     if (rule === undefined) return false;
+    // `commandRules` also has rules that the library adds, such as the `+sort` of
+    // `AclAccess.readWrite()`. `listedRules` has only those written in `AclAccess.commands()`.
     const isAllowedByName = !isCategoryRule(rule) && user.listedRules.includes(rule);
     return !isAllowedByName;
   });

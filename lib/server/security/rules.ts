@@ -36,7 +36,8 @@ export function clientInfoCommands(engine: Engine): string[] {
 }
 
 /**
- * The ACL rules of an application user, without the password, which the scripts add.
+ * The ACL rules of an application user, without the password, which the scripts add. They list its
+ * keys, its channels and its commands: `~order:* &news -@all +get +ping +echo ...`.
  *
  * @param allChannels the patterns that replace `*` in the user's channels. They leave out the
  * channels that failover depends on.
@@ -68,7 +69,8 @@ function isDeniedByName(command: string, rules: string[]): boolean {
 /**
  * Limits XREADGROUP to the user's writable keys. The command takes messages away from the other
  * consumers of a group, yet servers require only read permission for it. There is no such limit if
- * the rules allow XREADGROUP by name.
+ * the rules allow XREADGROUP by name. Otherwise, the key rules `~order:*` and `%R~stock:*` give
+ * `-xreadgroup (~order:* +xreadgroup)`.
  */
 function xreadgroupRules(keyRules: string[], commandRules: string[]): string[] {
   const rule = findAllowingRule(commandRules, 'xreadgroup', XREADGROUP_CATEGORIES);

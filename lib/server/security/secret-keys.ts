@@ -81,7 +81,10 @@ function checkNotSecondKey(userKeys: SecretReference[]): void {
   });
 }
 
-/** Whether the users of two keys would have a first or a second password in common. */
+/**
+ * Whether the users of two keys would have a first or a second password in common. In one Secret,
+ * that is so for `shop` and `shop`, and for `shop` and `shop-other`.
+ */
 function sharePassword(a: SecretReference, b: SecretReference): boolean {
   return isSameKey(a, b) || isSameKey(a, secondKey(b)) || isSameKey(secondKey(a), b);
 }

@@ -9,8 +9,11 @@ export interface Password {
 
 /**
  * Builds the `auth` volume: one file per user, named after the user and readable only by the pod's
- * group. Pods wait until these keys exist. `<user>.other` holds the optional second password,
- * which is valid alongside the first during a rotation.
+ * group. Pods wait until these keys exist.
+ *
+ * For example, the key `shop-password` becomes the file `shop`. The optional key
+ * `shop-password-other` becomes `shop.other`: a second password, which is valid alongside the first
+ * during a rotation.
  */
 export function passwordVolume(passwords: Password[]): k8s.Volume {
   const secretNames = [...new Set(passwords.map(({ secret }) => secret.name))];
