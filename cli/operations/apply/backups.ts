@@ -23,7 +23,8 @@ export function backupTasks(
 ): Task[] {
   const { release } = context;
   const cronJob = filterKind(after, 'CronJob').at(0);
-  // A migration has no master to back up until it has taken over.
+  // During a migration, all members replicate from an external server, so the release has no master
+  // to back up. A release with 0 replicas is stopped.
   const canRun = release.replicas > 0 && release.descriptor.source !== 'migration';
   if (cronJob === undefined || cronJob.spec.suspend || !canRun) return [];
   const blockedJobs = findBlockedJobs(live, cronJob);
@@ -48,6 +49,7 @@ function storeSettings({ spec }: CronJob): object {
   return { environments, claims, serviceAccountName };
 }
 
+/** @param blockedJobs backup Jobs with outdated settings that cannot start, and so get deleted */
 function backupTask(context: Context, blockedJobs: readonly Job[]): Task {
   const note =
     blockedJobs.length > 0 ? ` It replaces the outdated Job ${objectNames(blockedJobs)}.` : '';

@@ -44,6 +44,7 @@ export async function checkCrds(kubectl: Kubectl, manifests: readonly KubeObject
     );
     if (customResources.length === 0) continue;
     const known: string[] = await listSupportedKinds(kubectl);
+    // The list has names such as `certificates.cert-manager.io`, for the kind `Certificate`.
     const unknown = customResources.find(
       ({ kind }) => !known.includes(`${kind.toLowerCase()}s.${group}`),
     );
@@ -84,8 +85,8 @@ async function checkCapacity(
   replacesVolumes: boolean,
 ): Promise<void> {
   const { members } = context.release;
-  // A change to the number of members also changes the pod template, as does an install. Without
-  // such a change, a missing pod is only being restarted.
+  // Two pods for three members can mean that a member is added, or that one is restarting.
+  // `replacesPods` tells them apart: it is true for an install and for a new number of members.
   const addsPods = groups.some(({ pods, replacesPods }) => pods.length < members && replacesPods);
   const addsVolumes = replacesVolumes || groups.some(({ claims }) => claims.length < members);
   if (addsPods) await checkNodes(context);
@@ -168,7 +169,10 @@ async function checkMembers(context: Context, plan: Plan): Promise<void> {
   await waitForPreflight(read, (problem, status) => mayProceedDespite(problem, status, pods, plan));
 }
 
-/** A problem does not stop the apply if the change may fix it, or if another check covers it. */
+/**
+ * A problem does not stop the apply if the change may fix it, or if another check covers it. For
+ * example, a member that is down because of a wrong image must not block the fix for that image.
+ */
 function mayProceedDespite(
   { risk, subject }: Problem,
   status: ReleaseStatus,
@@ -184,10 +188,11 @@ function mayProceedDespite(
   const pods = before.groups.filter(isInScope).flatMap((group) => group.filterPods(allPods));
   switch (risk) {
     case 'node':
+      // No change to the release brings back a node.
       return false;
     case 'password':
     case 'address':
-      // The running pods have outdated values, which only a restart of all of them fixes.
+      // The running pods have an outdated password or address. Only restarting them all fixes that.
       return restartsAll(plan);
     case 'member':
       return mayRepairMember(subject, members, pods);
@@ -226,8 +231,9 @@ function mayRepairMember(
 }
 
 /**
- * Checks a group whose pods have no StatefulSet, as after an interrupted resize. Members cannot be
- * removed without the StatefulSet, so any that the change removes must be gone already.
+ * Checks a group whose pods have no StatefulSet. Enlarging the volumes deletes and recreates the
+ * StatefulSet, so an interrupted apply can leave that state. Members cannot be removed without the
+ * StatefulSet, so any that the change removes must be gone already.
  */
 async function checkOrphans({ context, pods }: Group, { steps }: Plan): Promise<void> {
   if (!steps.some(({ id }) => id === 'scale-down')) return;
@@ -280,6 +286,7 @@ export async function checkPermissions({ kubectl }: Context, tasks: readonly Tas
   const isGranted = await Promise.all(
     permissions.map((permission) => isAllowed(kubectl, permission)),
   );
+  // The message shows `create pods --subresource=exec` as `create pods/exec`.
   const denied = permissions
     .filter((_, index) => !isGranted[index])
     .map((permission) => permission.replace(' --subresource=', '/'));

@@ -49,11 +49,13 @@ function checkNoDataIsLost(
 ): void {
   const refusal = (danger: string) =>
     new CommandError(`an earlier install left ${objectNames(claims)}, and ${danger}`, 2);
+  // A standby or a migration replaces its data with a copy from an external server.
   if (descriptor.source)
     throw refusal(
       `a ${descriptor.source} would overwrite their data; install with the earlier settings, or ` +
         'run uninstall --delete-data first',
     );
+  // For example, `data-redis-3` is unused if the file now has 3 members instead of 5.
   const unused = claims.filter((claim) => !groups.some((group) => group.usesClaim(claim)));
   if (unused.length > 0)
     throw refusal(
@@ -77,7 +79,10 @@ async function mismatchError(
   );
 }
 
-/** A StatefulSet finds its PVCs by name, so it also adopts those of an earlier Helm chart. */
+/**
+ * A StatefulSet finds its PVCs by name, such as `data-redis-0`. So it also adopts a PVC of that
+ * name that something else has left, such as an earlier Helm chart.
+ */
 async function foreignClaimTasks({ kubectl, release }: Context): Promise<Task[]> {
   const all = await kubectl.list('persistentvolumeclaims');
   const used = release.groups.flatMap((group) => all.filter((claim) => group.usesClaim(claim)));

@@ -38,6 +38,8 @@ export function leftoverTasks(
     release.objects.some(({ metadata }) => metadata.name === object.metadata.name);
   const isRunningJob = (object: KubeObject) => object.kind === 'Job' && !isFinished(object);
 
+  // A ConfigMap with a hash in its name, such as `redis-config-1a2b3c4d`, gets a new name with each
+  // change to its content. The old ones have a task of their own, because a pod may still use one.
   const objects = leftBehind
     .filter(mayDelete)
     .filter((object) => !isHashedConfigMap(object) && !isRunningJob(object));

@@ -38,7 +38,8 @@ export async function waitUntilHealthy(context: Context): Promise<ReleaseStatus>
  * The problems that `status` shows once the release has settled. Empty if the user may not
  * run commands in pods.
  *
- * @param hasChanged whether to wait: a ready pod may not be eligible for a failover yet
+ * @param hasChanged whether the apply has changed anything. If so, this waits for the release to
+ * become healthy, because a new pod can be ready before it is eligible for a failover
  */
 export async function readFinalProblems(
   context: Context,
@@ -71,7 +72,8 @@ export async function makeMaster(
   // but the release looks unhealthy because of the removed members.
   if (findMaster(context, await readCurrentStatus(context)) === to) return afterHandover?.();
   const status = await waitUntilHealthy(context);
-  // An update that is under way must go on, even if that takes a longer write pause.
+  // A caller that passes `afterHandover` is in the middle of replacing the members' volumes. That
+  // must go on, even if the switchover pauses writes for longer than usual.
   const acceptsLongPause = force || afterHandover !== undefined;
   const plan = topology.planSwitchover(status, to, acceptsLongPause);
   const installed = await findRelease(kubectl, release.name);
@@ -93,8 +95,8 @@ const MIN_REPLICAS = 'min-replicas-to-write';
 
 /**
  * Restores `min-replicas-to-write` in pods that are not replaced. A scale-down begins by lowering
- * it. If the scale-down is then abandoned, the low value would let an isolated master accept
- * writes.
+ * it in the running servers, for example from 1 to 0. If the user then interrupts the scale-down
+ * and applies the old file, no pod restarts, and the 0 would let an isolated master accept writes.
  */
 export async function minReplicasTasks(group: Group): Promise<Task[]> {
   const { context, set, pods, replacesPods } = group;
@@ -127,7 +129,7 @@ async function hasLoweredMinReplicas(context: Context, pod: string): Promise<boo
   const reply = await connectTo(context, pod)
     .send('CONFIG', 'GET', MIN_REPLICAS)
     .catch(ignoreFailure());
-  // The reply is the setting's name, followed by its value.
+  // The reply is the setting's name, followed by its value: `min-replicas-to-write\n1`.
   const value = reply?.match(/\d+$/)?.[0];
   return value !== undefined && Number(value) < context.release.minReplicas;
 }

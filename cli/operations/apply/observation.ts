@@ -31,12 +31,12 @@ export interface Observation {
   readonly desired: Desired;
   /** The objects on the cluster that belong to the release, or that its manifests replace. */
   readonly before: readonly KubeObject[];
-  /** The manifests after a dry run. */
+  /** The manifests after a server-side dry run, which adds the API server's defaults. */
   readonly after: readonly KubeObject[];
   /** The release's Deployments, pods and PVCs. */
   readonly running: readonly KubeObject[];
   readonly changes: Changes;
-  /** The verdict and the steps from the table of changes. Undefined for an install. */
+  /** Whether the change is possible, and its steps (diff/table.ts). Undefined for an install. */
   readonly plan?: Plan;
   readonly groups: readonly Group[];
 }
@@ -127,7 +127,7 @@ export function isApplied(before: readonly KubeObject[], after: readonly KubeObj
   const hasChanges =
     podEffects.length > 0 || objectEffects.length > 0 || added.length > 0 || takenOver.length > 0;
   if (hasChanges) return false;
-  // Only a client-side apply records the last-applied configuration. An object that lacks it is
-  // from a run that was interrupted after its server-side apply.
+  // Taking over another owner's objects needs a server-side apply, and then a client-side one. Only
+  // the second records the last-applied configuration. If that is missing, the second is still due.
   return pairObjects(filterDeclared(before), after).every((pair) => lastApplied(pair.before));
 }

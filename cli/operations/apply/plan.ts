@@ -95,7 +95,8 @@ export async function planApply(
     ...createSecrets,
     ...createBackupClaims,
     ...update,
-    // The tasks after this one delete volumes and StatefulSets, so the data must have moved.
+    // Later tasks delete volumes and StatefulSets, such as those of a removed shard. Its keys must
+    // have moved to the other shards by then.
     ...waitForData,
     ...snapshotTasks(context, observation),
     ...restoreMinReplicas.flat(),
@@ -149,7 +150,10 @@ async function waitForDataTasks(context: Context, needsUpdate: boolean): Promise
   ];
 }
 
-/** The master changes once to replace the volumes, and once per member in a separate rollout. */
+/**
+ * How often the master may change if volumes are replaced. Replacing them changes it once. If the
+ * pods also need a rollout of their own, that adds one for each member: 4 in all, with 3 members.
+ */
 function countHandovers(
   context: Context,
   observation: Observation,

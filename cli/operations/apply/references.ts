@@ -70,7 +70,10 @@ export async function referenceTasks(context: Context): Promise<Task[]> {
   return backupClaims.map((name) => backupClaimTask(context, name));
 }
 
-/** The Secrets that only other pods require. `secretTasks` checks those of the members. */
+/**
+ * The Secrets that no member uses but another pod requires, such as a backup's credentials for its
+ * bucket. `secretTasks` checks those of the members.
+ */
 function nonMemberSecrets({ pod, objects }: RenderedRelease): string[] {
   const memberSecrets = secretUses(pod).map(({ name }) => name);
   return objects
@@ -81,7 +84,8 @@ function nonMemberSecrets({ pod, objects }: RenderedRelease): string[] {
 
 /**
  * Whether a new, empty PVC would do. It does if only the backup CronJob mounts it, but not if a
- * restore or a module must read from it. The members' PVC template supplies its settings.
+ * restore or a module must read from it. The members must also have a PVC template, because the new
+ * PVC copies its size and StorageClass.
  */
 function canCreateClaim({ claimTemplate, objects }: RenderedRelease, name: string): boolean {
   const workloads = objects.filter((object) => mountedClaims(object).includes(name));

@@ -25,7 +25,7 @@ export async function recordChange(
   await recordRevision(kubectl, name, desired, summarize(desired, changes));
 }
 
-/** One line for the history. */
+/** One line for the history, such as `install` or `redis.image: redis:8.4 -> redis:8.6`. */
 function summarize(
   { rollbackTo }: Desired,
   { plans, podEffects, objectEffects, added, leftBehind }: Changes,

@@ -71,7 +71,10 @@ export async function watchRollout(
   }
 }
 
-/** Measures how long conditions have lasted. The first `elapsedSeconds` call starts a timer. */
+/**
+ * Measures how long conditions have lasted. Any string can name a condition, such as
+ * `POD_UID unschedulable`. The first `elapsedSeconds` call with a name starts its timer.
+ */
 class Timers {
   private readonly startTimes = new Map<string, number>();
 
@@ -144,7 +147,8 @@ class RolloutMonitor {
   /** While no member changes, reads the release's status now and then to look for a cause. */
   public async checkProgress(rollout: RolloutState): Promise<void> {
     const { timeoutSeconds } = this.context;
-    // The timer is named after the state of all members, so any progress starts a new timer.
+    // The timer's name lists all members and whether they are ready: `UID1 true,UID2 false`. When a
+    // pod is replaced or becomes ready, the name changes, and so a new timer starts at 0.
     const readiness = rollout.members.map((pod) => `${pod.metadata.uid} ${isReady(pod)}`).join();
     const idleSeconds = this.timers.elapsedSeconds(readiness);
     const hasTimedOut = idleSeconds >= timeoutSeconds;
@@ -241,7 +245,8 @@ export async function watchPending(
   read: () => Promise<Pending | undefined>,
   progress: Progress,
 ): Promise<void> {
-  // Work that fails and is retried repeats its status texts, so only a new text means progress.
+  // Work that fails and is retried goes through the same status texts again: A, B, A, B. So a text
+  // means progress only if it has never been seen, not if it merely differs from the last one.
   const seenTexts = new Set<string>();
   let lastProgressAt = Date.now();
   let lastUnblockedAt = Date.now();

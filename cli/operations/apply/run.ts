@@ -42,7 +42,8 @@ export async function applyRelease(
   const { name, namespace } = release;
   const { timeoutSeconds, force, print } = settings;
   const context = { kubectl: session.kubectl.in(namespace), release, timeoutSeconds, force };
-  // A user who is prompted sees the namespace in the plan, and so would notice a typo.
+  // A missing namespace may be a typo, so creating it needs --create-namespace. A user who is
+  // prompted needs no flag: the plan shows the namespace before it is created.
   const mayCreateNamespace = settings.createsNamespace || session.mayAsk;
   const makePlan = () => planApply(context, desired, mayCreateNamespace);
 
@@ -118,7 +119,7 @@ function formatKeptClaims(namespace: string | undefined, claims: readonly string
 }
 
 function hasNewConnectionSettings(release: RenderedRelease, changePlan: Plan | undefined): boolean {
-  // During a migration, and with a standby, clients still connect to the external server.
+  // A migration or a standby replicates from an external server, and clients still connect to that.
   if (release.descriptor.source) return false;
   const isInstall = changePlan === undefined;
   return isInstall || changePlan.steps.some(({ id }) => id === 'update-clients');

@@ -18,7 +18,7 @@ import type { Context, Task } from './task';
 /** The Secrets on the cluster, by name. One that does not exist is undefined. */
 type Secrets = ReadonlyMap<string, Resources['secrets'] | undefined>;
 
-/** A password that moves to another key. */
+/** A password that the new manifests read from another Secret or key than the running pods do. */
 interface PasswordCopy {
   readonly from: SecretKey;
   readonly to: SecretKey;
@@ -106,10 +106,10 @@ function checkPasswordsDiffer({ passwords }: RenderedRelease, secrets: Secrets):
   for (const [user, mainKey] of passwords) {
     // The internal user `members` is meant to use the password of `default`.
     if (user === 'members') continue;
-    // During a rotation, a user has a second password.
+    // During a rotation, a user has a second password: `app-other` next to the key `app`.
     const secondKey = { ...mainKey, key: `${mainKey.key}-other` };
     for (const key of [mainKey, secondKey]) {
-      // The servers use only the first line.
+      // The servers use only the first line of a key's value as the password.
       const [password] = atob(storedValue(key, secrets) ?? '').split('\n');
       const owner = owners.get(password);
       if (owner && owner.user !== user)

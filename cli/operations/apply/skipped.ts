@@ -1,5 +1,5 @@
-// `apply` skips the objects of a file that belong to no release. If a release depends on one, the
-// user must apply it first.
+// `apply` skips the objects of a file that belong to no release. If a release depends on one, such
+// as a Secret with its password, the user must apply that object first.
 
 import { RELEASE_LABEL } from '../../../lib/internal';
 import { kubectlLine } from '../../command';
@@ -39,9 +39,10 @@ export async function checkSkippedObjects(
     (await findMissingClaim(scoped, release, inNamespace)) ??
     (await findIncompleteSecret(scoped, release, inNamespace));
   if (missing === undefined) return;
-  // With --namespace, kubectl would reject the file's objects in other namespaces.
-  const flag = missing.metadata.namespace === undefined ? namespace : undefined;
-  const command = kubectlLine(flag, 'apply', '-R', '-f', file, '-l', `!${RELEASE_LABEL}`);
+  // The suggested command gets --namespace only if the object names none itself. With that flag,
+  // kubectl would reject any of the file's objects that are in other namespaces.
+  const namespaceFlag = missing.metadata.namespace === undefined ? namespace : undefined;
+  const command = kubectlLine(namespaceFlag, 'apply', '-R', '-f', file, '-l', `!${RELEASE_LABEL}`);
   throw new CommandError(
     `${name} needs your ${missing.kind} ${missing.metadata.name}, which apply skips; create it ` +
       `with kubectl first. This applies all objects that belong to no release:\n  \`${command}\``,
@@ -103,7 +104,7 @@ async function lacksKeys(
     const live = await kubectl.get('secrets', name);
     return live === undefined || keys.some((key) => live.data?.[key] === undefined);
   } catch (error) {
-    // Without the right to read Secrets, `apply` generates no password either.
+    // If `apply` may not read Secrets, it generates no password, so nothing can conflict.
     if (error instanceof KubectlError && error.failure === 'forbidden') return false;
     throw error;
   }

@@ -7,8 +7,9 @@ import type { Context, Task } from './task';
 type NetworkPolicy = Resources['networkpolicies.networking.k8s.io'];
 
 /**
- * The end of a migration overwrites the source's NetworkPolicy if that has the release's name. The
- * source's pods still have all data, so a copy of the policy protects them until they are removed.
+ * If the source and the release both have a NetworkPolicy named `redis`, the apply that ends the
+ * migration overwrites the source's. The source's pods still have all data, so a copy of their
+ * policy, `redis-source`, protects them until they are removed.
  *
  * @param installed the objects on the cluster that the manifests replace
  */

@@ -46,8 +46,9 @@ function checkNamespace(kubectl: Kubectl, { namespace }: RenderedRelease): void 
 }
 
 /**
- * The manifests of one release. They are selected by label in all namespaces, because monitoring
- * objects can be in another one. That excludes the objects of a second release of the same name.
+ * The manifests of one release. They are selected by its label in all namespaces, because an object
+ * such as a ServiceMonitor can be in another one. But a file may have a release `redis` in both
+ * `staging` and `prod`, so the objects that belong to the other release are left out.
  */
 function selectManifests(
   release: RenderedRelease,
@@ -84,7 +85,8 @@ async function findPrevious(kubectl: Kubectl, revisions: readonly Revision[]): P
   // If the last rollback was interrupted, finish it instead of undoing it.
   if (newest.rollbackTo !== undefined && !newest.isFinished) return newest;
   if (newest.isFinished) {
-    // A change made with kubectl is not in the history. The newest revision undoes it.
+    // If the cluster differs from the newest revision, someone has changed it since, as with
+    // `kubectl edit`. That change is not in the history, so applying the newest revision undoes it.
     const before = await readInstalled(kubectl, newest.manifests);
     const after = await dryRun(kubectl, before, newest.manifests);
     if (!isApplied(before, after)) return newest;

@@ -6,7 +6,10 @@ import type { Progress } from '../../terminal';
 export interface Context {
   /** Scoped to the release's namespace. */
   readonly kubectl: Kubectl;
-  /** The release as defined in the file. Its members are those of one replica group. */
+  /**
+   * The release as defined in the file. If it has several replica groups, such as shards, fields
+   * like `members` and `memberNames` describe only one of them, and `groups` lists them all.
+   */
   readonly release: RenderedRelease;
   /** How long to wait without any progress. */
   readonly timeoutSeconds: number;
@@ -14,17 +17,20 @@ export interface Context {
   readonly force: boolean;
 }
 
-/** One step of an apply. It is idempotent, even after an interruption. */
+/** One step of an apply. It is safe to run again, even if its last run was interrupted. */
 export interface Task {
   /** The sentence that describes it in the preview. */
   readonly text: string;
   /** Shown while it runs. */
   readonly title?: string;
-  /** The required permissions, as arguments for `kubectl auth can-i`. */
+  /** The required permissions, as arguments for `kubectl auth can-i`, such as `delete pods`. */
   readonly needs?: readonly string[];
   /** Absent for a manual step. */
   readonly run?: (progress: Progress) => Promise<unknown>;
-  /** Whether most changes have this task. The preview omits the steps if all are routine. */
+  /**
+   * True for a task that needs no mention, such as "Apply the manifests." If a change has only such
+   * tasks, its preview omits the list of steps.
+   */
   readonly isRoutine?: boolean;
   /** Whether the user must have done it before anything changes. */
   readonly isPrerequisite?: boolean;

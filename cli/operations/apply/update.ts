@@ -1,5 +1,5 @@
-// The tasks that update a release: the steps from the table of changes, the apply itself, and the
-// wait for its rollout.
+// The tasks that update a release: the steps from the table of changes (diff/table.ts), the apply
+// itself, and the wait for its rollout.
 
 import {
   filterKind,
@@ -43,7 +43,10 @@ const SCALING_STEPS: readonly string[] = ['switchover', 'lower-min-replicas', 's
 /** The steps that run between the apply and the end of its rollout. */
 const STEPS_DURING_ROLLOUT: readonly string[] = ['restart-all', 'update-clients'];
 
-/** The steps whose tasks are planned from the cluster's objects, and not by `listDueSteps`. */
+/**
+ * The steps that `listDueSteps` leaves out, because other code plans their tasks. For example,
+ * `volumeTasks` plans `expand-volumes` from the PVCs that are still too small.
+ */
 const SEPARATELY_PLANNED_STEPS: readonly string[] = [
   'create-secrets',
   'copy-passwords',
@@ -62,7 +65,8 @@ function listDueSteps({ release }: Context, observation: Observation): Step[] {
   const mustScale = groups.some((group) => needsScaling(group, release.members));
   return (plan?.steps ?? []).filter(({ id, endsSource }) => {
     if (SCALING_STEPS.includes(id)) return mustScale;
-    // A migration or a standby can be ended only until the StatefulSet has the new template.
+    // A step that ends a migration or a standby comes before the apply. So if the StatefulSet has
+    // the new pod template already, the step is no longer due.
     if (endsSource) return replacesExistingPods(observation);
     return !SEPARATELY_PLANNED_STEPS.includes(id);
   });
@@ -72,7 +76,8 @@ function listDueSteps({ release }: Context, observation: Observation): Step[] {
 function needsScaling({ set, replacesPods }: Group, members: number): boolean {
   // If the StatefulSet is missing, `checkOrphans` has made sure that the members are removed.
   if (set === undefined) return false;
-  // A current template is not enough: `kubectl rollout undo` restores it, but keeps added members.
+  // A new number of members normally changes the pod template too. But after a change from 3 to 5
+  // members, `kubectl rollout undo` restores the template for 3, and leaves 5 replicas.
   return replacesPods || set.spec.replicas > members;
 }
 

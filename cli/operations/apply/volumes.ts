@@ -157,8 +157,8 @@ async function replaceVolume(
   // If an interrupted run has deleted the PVC, Kubernetes may have replaced it by now.
   const stillExists = (await kubectl.get('persistentvolumeclaims', name))?.metadata.uid === uid;
   if (stillExists && pod === master) {
-    // The master must keep its volume until it has handed over. The handover may itself delete the
-    // pod. If Kubernetes has already recreated the pod, it is deleted a second time.
+    // The master must keep its volume until another member is the master. The switchover may itself
+    // delete the pod, which then comes back with the old PVC. So the pod is deleted in any case.
     const [successor] = release.memberNames.filter((member) => member !== master);
     await makeMaster(context, successor, deleteClaimAndPod);
   } else if (stillExists) {

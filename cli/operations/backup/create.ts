@@ -27,7 +27,10 @@ import type { Progress } from '../../terminal';
 import { waitFor } from '../../wait';
 import { getBackupCronJob, NO_BACKUPS_HINT, toStoredBackup } from './store';
 
-/** upload.sh accepts a backup with fewer keys if its Job name has this prefix. */
+/**
+ * The Job's upload.sh marks a backup as suspect if it has less than half the keys of the last good
+ * one, as after a FLUSHALL. It does not if the Job's name has this prefix.
+ */
 const ACCEPT_FEWER_KEYS_PREFIX = 'accept-fewer-keys';
 /** How long a Job may go without a running container. */
 const STUCK_SECONDS = 120;
@@ -56,7 +59,8 @@ const createJobArgs = (cronJob: string, job: string) => [
 ];
 
 /**
- * Returns the new backup, and as `lastGood` the name of the last one that had not lost most keys.
+ * Returns the new backup. If that is suspect, because it has lost most keys, `lastGood` names the
+ * last backup from before the loss.
  *
  * @throws CommandError if the backup fails or does not start
  */
@@ -71,6 +75,7 @@ export async function takeBackup(
   const blocked = findBlockedJobs(objects, cronJob);
   await kubectl.delete(blocked.map(objectReference));
 
+  // A Job's name is the prefix and the time in base 36, such as `redis-backup-mjjd2k00`.
   const prefix = acceptFewerKeys ? ACCEPT_FEWER_KEYS_PREFIX : cronJob.metadata.name;
   const runningJob = listUnfinishedBackupJobs(objects).find(
     (job) => job.metadata.name.startsWith(`${prefix}-`) && !blocked.includes(job),

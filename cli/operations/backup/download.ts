@@ -31,7 +31,8 @@ export async function downloadCurrent(
   const bytes = await steps.step('Downloading', (progress) =>
     saveData(release, sources, file, progress),
   );
-  // The snapshots of several shards may not fit together, and then the file is useless.
+  // Shards are saved one after another. If keys have moved between them meanwhile, their snapshots
+  // do not fit together, and the file is useless.
   await topology.checkSnapshots?.(release, sources).catch((error) => {
     rmSync(file);
     throw error;
@@ -49,7 +50,8 @@ export function downloadStored(
     const noBackupsHint = `omit ${backupName} to save its current data`;
     const store = await Store.open(helpers, noBackupsHint, steps);
     const backup = await chooseBackup(store.backups, backupName);
-    // A backup of another release keeps its full name, which says where it comes from.
+    // The release's own backup gets a short name, such as `redis-2026-12-24T02-00-10Z.rdb`. Any
+    // other keeps its name from the store, which says where it comes from.
     const shortName = `${release.name}-${backup.id}${extname(backup.file)}`;
     const file = outputFile ?? (backup.own ? shortName : backup.file);
     checkFileIsNew(file);

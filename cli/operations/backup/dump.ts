@@ -24,7 +24,10 @@ import { type ArchivePart, type BackupSource, formatIndex } from '../../topology
 /** An RDB file ends with this byte and a checksum of 8 bytes. */
 const RDB_EOF = 0xff;
 const RDB_TRAILER_BYTES = 9;
-/** The 40 random hexadecimal digits that follow a snapshot in diskless replication. */
+/**
+ * A server that streams a snapshot (diskless replication) does not know its size beforehand. It
+ * marks the end with 40 random hexadecimal digits, which are not part of the RDB file.
+ */
 const EOF_MARKER = /^[0-9a-f]{40}$/;
 const EOF_MARKER_BYTES = 40;
 
@@ -119,6 +122,7 @@ async function findBackupLength(
   const { size: received } = await handle.stat();
   if (expected !== undefined) return received === expected ? received : undefined;
 
+  // A complete file ends with `0xff CHECKSUM MARKER`, or with only `0xff CHECKSUM`.
   const tail = Buffer.alloc(Math.min(received, RDB_TRAILER_BYTES + EOF_MARKER_BYTES));
   await handle.read(tail, 0, tail.length, received - tail.length);
   const endsWithMarker =

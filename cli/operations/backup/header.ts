@@ -17,6 +17,7 @@ export async function parseHeader(name: string, start: Buffer): Promise<BackupHe
   });
   const parts = parseIndex(name, index);
   const header = parseRdb(firstRdbFile?.content ?? Buffer.alloc(0));
+  // An archive has one part for each shard. Report the memory of the largest.
   const memory = Math.max(header.memory ?? 0, ...parts.map((part) => part.memory));
   return { ...header, memory, parts };
 }
@@ -54,7 +55,10 @@ function parseRdb(start: Buffer): BackupHeader {
   };
 }
 
-/** An auxiliary field is the byte 0xfa, the length of its name, the name, and then its value. */
+/**
+ * An auxiliary field is the byte 0xfa, the length of its name, the name, and then its value. For
+ * example, `\xfa\x09redis-ver\x058.2.1` gives `8.2.1` for the name `redis-ver`.
+ */
 function readAuxField(head: Buffer, name: string): string | undefined {
   const prefix = `\xfa${String.fromCharCode(name.length)}${name}`;
   const offset = head.indexOf(prefix, 0, 'latin1');
@@ -63,8 +67,8 @@ function readAuxField(head: Buffer, name: string): string | undefined {
 }
 
 /**
- * The first byte of a value says how it is encoded. These bytes start an integer of the given size.
- * A byte below 0xc0 is the length of a string.
+ * The first byte of a value says how it is encoded. Each of these bytes starts a little-endian
+ * integer of so many bytes: `\xc1\x00\x01` is 256. A byte below 0xc0 is the length of a string.
  */
 const INTEGER_BYTES = new Map([
   [0xc0, 1],

@@ -46,7 +46,7 @@ export function helperJob(release: Pick<InstalledRelease, 'name'>, name: string,
   return {
     apiVersion: 'batch/v1',
     kind: 'Job',
-    // Omit the instance label, or Argo CD would claim and prune the Job.
+    // With the label `app.kubernetes.io/instance`, Argo CD would claim and prune the Job.
     metadata: { name, labels: { [RELEASE_LABEL]: release.name, [COMPONENT_LABEL]: 'helper' } },
     spec: {
       backoffLimit: 0,
@@ -59,7 +59,8 @@ export function helperJob(release: Pick<InstalledRelease, 'name'>, name: string,
 
 function podMetadata(job: string, { template, server }: HelperPlan) {
   const { labels, annotations } = template.metadata;
-  // With a member's component label, Services and the PodDisruptionBudget would count it as one.
+  // A helper with a server copies a member's labels. It needs another component label, or Services
+  // and the PodDisruptionBudget would count it as a member.
   const componentLabel = server ? { [COMPONENT_LABEL]: 'helper' } : {};
   return {
     labels: { ...labels, ...componentLabel, [HELPER_LABEL]: job },
@@ -86,6 +87,7 @@ function podSpec({ template, container, scratch, server }: HelperPlan) {
     : [];
   return {
     ...inherited,
+    // With the members' anti-affinity, the helper would need a node that has no member.
     affinity: affinity?.nodeAffinity && { nodeAffinity: affinity.nodeAffinity },
     restartPolicy: 'Never',
     terminationGracePeriodSeconds: 1,
@@ -145,8 +147,9 @@ function mountedVolumes(
 
 /**
  * The NetworkPolicies that allow connections between the members and the helper. There is one for
- * each direction that an existing policy, ours or the user's, already restricts. In any other
- * direction, a new policy would block all other traffic of the members.
+ * each direction that an existing policy, ours or the user's, already restricts, and no more. For
+ * example, members without an egress policy may connect anywhere. A first such policy that allows
+ * the helper would block every other destination.
  */
 export function helperPolicies(
   release: InstalledRelease,

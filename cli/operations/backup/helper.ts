@@ -64,6 +64,7 @@ export class Helpers {
   public async start(plan: HelperPlan, progress: Progress): Promise<Helper> {
     const { release } = this;
     const { kubectl } = release;
+    // The release's name is shortened, because a Job's name may have at most 63 characters.
     const name = `${release.name.slice(0, 40)}-helper-${randomBytes(3).toString('hex')}`;
     const create = (object: object) =>
       kubectl.json<Job>(['create', '--filename=-'], { input: JSON.stringify(object) });

@@ -16,7 +16,10 @@ export interface ReadableBackup extends BackupFile {
   read(output: Writable, signal: AbortSignal): Promise<void>;
 }
 
-/** The base of an append-only file looks like a backup, but lacks the later writes. */
+/**
+ * An append-only file consists of a snapshot, such as `appendonly.aof.1.base.rdb`, and of logs with
+ * the writes since then. That base snapshot looks like a backup, but lacks those writes.
+ */
 export const aofBaseError = (name: string) =>
   new CommandError(
     `nothing was changed: ${name} is only the base of an append-only file, without the writes ` +
@@ -26,7 +29,8 @@ export const aofBaseError = (name: string) =>
 
 /**
  * Opens a backup on this machine. If the file does not exist, it returns undefined for a name that
- * could be a stored backup's, and throws for any other name.
+ * could be a stored backup's, such as `2026-12-24T02-00-10Z` or `dump.rdb`. It throws for any other
+ * name, such as `./dump.rdb`.
  */
 export async function openLocalBackup(file: string): Promise<ReadableBackup | undefined> {
   // A stray local file must not shadow the latest backup. Use ./latest to name such a file.

@@ -35,6 +35,7 @@ export function describeRestoreCost(
       `The current data is saved first, to ${savedTo}. Restoring that file undoes this restore.`,
     );
   } else if (backup) {
+    // There is no current data to save, as with a shard that has lost all its members.
     lines.push('Every write since the backup was taken stays lost.');
   } else {
     lines.push('Every key that it had stays lost.');

@@ -123,8 +123,8 @@ async function restore(
 
   const save = async (progress: Progress) => {
     if (savedTo) await saveData(release, plan.sources, savedTo, progress);
-    // From here on, the helper must outlive an interrupted command. Without it, a master that has
-    // begun to sync from it would stay a replica until a timeout.
+    // Next, a master may copy the data by becoming the helper's replica for a moment. If an
+    // interrupted command deleted the helper then, the master would stay a replica until a timeout.
     helper.detach();
   };
   await withBackupsSuspended(release, status, () =>

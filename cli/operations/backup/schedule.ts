@@ -28,7 +28,8 @@ export async function withBackupsSuspended(
     cronJob.spec.suspend === true && !cronJob.metadata.annotations?.[SUSPENDED_ANNOTATION];
   const suspend = patchCommand({ [SUSPENDED_ANNOTATION]: 'true' }, { suspend: true });
   const resume = patchCommand({ [SUSPENDED_ANNOTATION]: null }, { suspend: isSuspendedByUser });
-  // Records the latest backup, so that `status` can say that it is from before the restore.
+  // Records which backup was the latest one. As long as it still is, `status` adds "from before the
+  // last restore" to it. In a merge patch, null removes the annotation.
   const markRestored = patchCommand({ [RESTORED_ANNOTATION]: backups?.result?.file ?? null });
 
   const cancelResumeAtExit = kubectl.runAtExit(...resume);

@@ -30,7 +30,10 @@ export interface StoredBackup {
   readonly suspect: boolean;
 }
 
-/** Prints the prefix of the names of this release's backups, and then a line for each file. */
+/**
+ * Prints the prefix of the names of this release's backups, such as `shop.redis.3f9a1c2e`, and then
+ * a line for each file.
+ */
 const LIST_SCRIPT = `. ${CONFIG_DIR}/store.sh
 echo "$NAMESPACE.$RELEASE.$(cluster_id)"
 rclone lsf --files-only --format sp --contimeout 10s --low-level-retries 2 "$STORE"`;
@@ -45,7 +48,10 @@ export const NO_BACKUPS_HINT =
 /** Part of a timestamp: the `4T0` in `2026-12-24T02-00-10Z`. */
 const TIMESTAMP_PART = /\dT\d/;
 
-/** Whether an argument looks like a backup name. No release name has this form. */
+/**
+ * Whether an argument looks like a backup name: `latest`, `dump.rdb` or `2026-12-24T02-00-10Z`. A
+ * release name has neither a dot nor a capital letter.
+ */
 export const isBackupName = (word: string) =>
   word === 'latest' || word.includes('.') || TIMESTAMP_PART.test(word);
 
@@ -81,7 +87,7 @@ export class Store {
     });
   }
 
-  /** @param count how many bytes to read; by default all */
+  /** @param count how many bytes to read; -1 makes rclone read all of them */
   public async read({ file }: StoredBackup, output: Writable, signal?: AbortSignal, count = -1) {
     const command = ['sh', '-c', 'rclone cat --count "$2" "$STORE/$1"', 'sh', file, String(count)];
     await this.release.kubectl

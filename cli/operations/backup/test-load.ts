@@ -51,6 +51,7 @@ export async function testLoad(
       return rewordFailure(describeFailure)(error);
     });
 
+  // The load command prints `keys=COUNT` and `used_memory=BYTES`.
   const fields = parseFields(output);
   const keys = Number(fields.keys);
   const memory = Number(fields.used_memory);

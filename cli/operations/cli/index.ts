@@ -26,8 +26,8 @@ export async function runClient(
   if (!group) topology.checkUntargetedCommand?.(clientArgs);
   const caveat = group ? undefined : topology.untargetedPromptWarning;
   const pod = await chooseMember(release, target);
-  // These options make redis-cli follow redirects. On a replica, that would send every command,
-  // even a write, to a master.
+  // `clientOptions` make redis-cli follow a cluster's redirects to other shards. On a replica, that
+  // would send every command, even a write, to a master.
   const options = wantsReplica ? [] : topology.clientOptions;
   const hasCommand = clientArgs.length > 0;
   const isInputPiped = !terminal.streams.stdin?.isTTY;
@@ -51,8 +51,8 @@ function streamFlags(
   { streams: { stdin, stdout } }: Terminal,
 ): string[] {
   if (stdin?.isTTY && stdout.isTTY) return ['--stdin', '--tty'];
-  // Options such as -x and --pipe read the input. A plain command must not consume it, because it
-  // may be the input of an enclosing shell loop.
+  // Options such as -x and --pipe read the input. A plain command must not consume it: in
+  // `while read key; do ... cli -- GET "$key"; done`, it would swallow the remaining keys.
   const mayReadInput = clientArgs.length === 0 || clientArgs[0].startsWith('-');
   return mayReadInput ? ['--stdin'] : [];
 }

@@ -70,7 +70,8 @@ export async function dryRun(
 ): Promise<KubeObject[]> {
   const pairs = pairObjects(installed, manifests);
   // If the API server rejects one change, kubectl prints no objects at all. So the dry run keeps
-  // the installed values of immutable fields, and the result gets the new values back.
+  // the installed values of immutable fields, and the result gets the new values back. For example,
+  // if the volumes grow from 1Gi to 2Gi, the dry run sends 1Gi, and this function returns 2Gi.
   const acceptableManifests = manifests.map((manifest) => {
     const live = pairs.find(({ after }) => after === manifest)?.before;
     return withImmutableFields(manifest, live ?? manifest);

@@ -66,7 +66,10 @@ export async function diffCluster(
   return { changes, risks };
 }
 
-/** True only for the first group of a release that is not installed, so that it counts once. */
+/**
+ * Whether a group is the first one of a release that is not installed. Only the first counts, so
+ * that a new release with three shards gets each warning once, and not three times.
+ */
 function startsNewRelease(
   { release: { statefulSet } }: GroupOnCluster,
   { plans }: Changes,
@@ -108,7 +111,7 @@ function isRolledOut({ status }: StatefulSet): boolean {
 /** The problems of a running release that would keep the first new pod from joining it. */
 async function findLockoutRisks(kubectl: Kubectl, plan: Plan): Promise<string[]> {
   const { before } = plan.change;
-  // Only the API server sets `status`.
+  // `before` may be a stand-in for a missing StatefulSet. Only the API server sets `status`.
   const isOnCluster = before.statefulSet.status !== undefined;
   if (!replacesPods(plan.change) || !isOnCluster) return [];
   const installed = await findRelease(kubectl.in(before.namespace), before.name);
@@ -125,7 +128,8 @@ function locksOutNewPods({ risk, subject }: Problem, plan: Plan): boolean {
       return plan.change.after.secrets.some(({ secret }) => secret === subject);
     case 'password':
     case 'address':
-      // The old pods have outdated values, which matters only while they run beside new pods.
+      // The old pods have an outdated password or address, which a new pod would not share. That
+      // does not matter if all pods restart at once.
       return !restartsAll(plan);
     default:
       return false;
@@ -148,7 +152,10 @@ function findRemovalRisks({ leftBehind, plans }: Changes): string[] {
   );
 }
 
-/** If only one of two files sets a namespace, the release may be moving to another one. */
+/**
+ * If one file says `namespace: shop` and the other sets none, nothing shows whether the other is
+ * applied to `shop` too. If it is not, the release moves to another namespace.
+ */
 function findNamespaceRisks({ plans }: Changes): string[] {
   return plans.flatMap(({ change: { before, after } }) => {
     const namespaces = [before.namespace, after.namespace].filter(Boolean);

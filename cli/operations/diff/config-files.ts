@@ -6,11 +6,15 @@ import { differences } from './differences';
 
 type Files = { readonly [name: string]: string | undefined };
 
-/** Diffs two ConfigMaps: line by line for config files, and by name for other files. */
+/**
+ * Diffs two ConfigMaps. A config file gets a line for each change, such as
+ * `redis.conf: maxmemory 186mb -> 35mb`. Other changed files are only named: `files: a.sh, b.sh`.
+ */
 export function describeFileChanges(before: Files = {}, after: Files = {}): string[] {
   const lines: string[] = [];
   const otherFiles: string[] = [];
   for (const { path: file } of differences(before, after)) {
+    // The README in the pods is help for people on call, and does not affect the servers.
     if (file === 'README') continue;
     const changes = describeConfigChanges(file, before[file], after[file]);
     if (changes.length === 0) otherFiles.push(file);
@@ -39,7 +43,9 @@ function describeLines(before: readonly string[], after: readonly string[]): str
   const removalsAndUpdates = removed.map((line) => {
     if (!hasNewValue(line)) return `- ${line}`;
     const [newLine] = withSameSetting(added, line);
-    const newValue = newLine.slice(settingName(line).length);
+    // The name includes its separator, as in `maxmemory ` or `NAME=`.
+    const nameWithSeparator = settingName(line);
+    const newValue = newLine.slice(nameWithSeparator.length);
     return `${line} -> ${newValue}`;
   });
   const additions = added.filter((line) => !hasNewValue(line)).map((line) => `+ ${line}`);

@@ -33,6 +33,8 @@ function namedParts(value: unknown): Map<string, unknown> | undefined {
   if (!Array.isArray(value)) return new Map(Object.entries(value));
   const elements = new Map<string, unknown>();
   for (const element of value) {
+    // A volume mount goes by its path, because one volume can be mounted twice. A container or a
+    // variable has a `name`, and a PVC template has a `metadata.name`.
     const name = element?.mountPath ?? element?.name ?? element?.metadata?.name;
     if (name === undefined || elements.has(name)) return undefined;
     elements.set(name, element);

@@ -55,7 +55,10 @@ function replacementEffect(members: readonly string[], details: Effect['details'
   return { summary: `replaced: ${members.join(', ')}`, details, replacedMembers: members };
 }
 
-/** Merges the effects that replace members for the same reasons, such as those of all shards. */
+/**
+ * Merges the effects that replace members for the same reasons. For example, a new image for three
+ * shards becomes one effect that lists the members of all three.
+ */
 export function joinReplacements(effects: readonly Effect[]): Effect[] {
   const joined: Effect[] = [];
   for (const effect of effects) {
@@ -90,10 +93,16 @@ export function listObjectEffects(pair: Pair, pairs: readonly Pair[]): Effect[] 
   return details.length === 0 ? [] : [{ summary: objectTitle(after), details }];
 }
 
-/** The fields that change only together with others, and so would add nothing to the output. */
+/**
+ * The fields that change only together with others, and so would add nothing to the output. For
+ * example, the version label changes with the image.
+ */
 const DERIVED_FIELDS = ['labels.app.kubernetes.io/version', DESCRIPTOR_ANNOTATION];
 
-/** One line per difference. For a renamed ConfigMap, it shows the changes to its files instead. */
+/**
+ * One line per difference. A ConfigMap's name ends with a hash of its files, so a new setting shows
+ * as `redis-config-1a2b3c4d -> redis-config-5e6f7a8b`. This shows the changed files instead.
+ */
 function describeDifferences(changes: readonly Difference[], pairs: readonly Pair[]): string[] {
   const lines = changes
     .filter(({ path }) => !DERIVED_FIELDS.some((field) => path.endsWith(field)))

@@ -25,9 +25,9 @@ const isRedis8 = (release: RenderedRelease) =>
   release.engine.family === 'redis' && parseVersion(release).major >= 8;
 
 /**
- * Whether HINCRBYFLOAT writes can be lost. A replica with an older engine skips them if its master
- * runs Redis 8. In an upgrade to Redis 8, that is harmless if the replica's new pod
- * does a full sync.
+ * Whether HINCRBYFLOAT writes can be lost while a rollout mixes two engines. A replica with an
+ * older engine skips them if its master runs Redis 8. In an upgrade to Redis 8, that is harmless if
+ * the replica's new pod does a full sync, which copies all data from the master again.
  */
 export function losesHincrbyfloat(change: Change): boolean {
   if (!differs(change, isRedis8)) return false;

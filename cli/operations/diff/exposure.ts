@@ -1,5 +1,6 @@
 // Finds the changes that expose a release for a while. A NetworkPolicy or a Service changes at
-// once, but a pod's authentication changes only when the pod is replaced.
+// once, but a pod's authentication changes only when the pod is replaced. For example, if one apply
+// adds both a password and a load balancer, the old pods can be reached without a password.
 
 import { isDeepStrictEqual } from 'node:util';
 import type { NetworkPolicyIngressRule, NetworkPolicyPeer } from 'kubernetes-types/networking/v1';
@@ -52,7 +53,10 @@ function findNewlyOpened({ before, after, topology }: Change): KubeObject[] {
   return [...added.filter(isExternalService), ...removedPolicies, ...widened];
 }
 
-/** The removed objects that admit more clients than the new ones. They outlast the rollout. */
+/**
+ * The objects that the new manifests no longer have, and that admit more clients than the new ones,
+ * such as a load balancer. Until they are deleted after the rollout, they expose the new pods.
+ */
 function findStillOpen({ before, after, topology }: Change): KubeObject[] {
   const policies = filterKind(after.objects, 'NetworkPolicy');
   const admitsMoreThanPolicies = (object: KubeObject) =>
@@ -113,7 +117,10 @@ function opensServerPort({ ports }: NetworkPolicyIngressRule, { servers }: Topol
   return ports.some(({ port }) => serverPorts.includes(port));
 }
 
-/** Whether the outer peer certainly includes every client of the inner one. */
+/**
+ * Whether the outer peer certainly includes every client of the inner one. For example, in the same
+ * namespace, the pods with `app=shop` include those with `app=shop, tier=web`.
+ */
 function covers(outer: NetworkPolicyPeer, inner: NetworkPolicyPeer): boolean {
   // The scope is the namespace selector or the IP block.
   const { podSelector: outerPods = {}, ...outerScope } = outer;

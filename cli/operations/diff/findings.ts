@@ -82,7 +82,10 @@ export function movedPasswords({ before, after }: Change): PasswordMove[] {
   return moves;
 }
 
-/** The users who get a Secret key that still holds the password of its previous user. */
+/**
+ * The users who get a Secret key that still holds the password of its previous user. For example,
+ * if `alice` moves from the key `a` to `b`, and `bob` gets the key `a`, this returns `bob`.
+ */
 export function usersWithReusedKey(change: Change): string[] {
   const vacatedKeys = movedPasswords(change).map(({ from }) => from);
   return [...change.after.passwords]
@@ -101,7 +104,10 @@ export function missingSecrets(change: Change): SecretKey[] {
 const includesKey = (keys: readonly SecretKey[], wanted: SecretKey) =>
   keys.some((key) => isSameKey(key, wanted));
 
-/** The directives that limit the size of compactly stored values, and their defaults. */
+/**
+ * The directives that limit the size of compactly stored values, and their defaults. For example, a
+ * hash with more fields than `hash-max-listpack-entries` becomes a hash table, which is larger.
+ */
 const COMPACT_LIMITS = {
   'hash-max-listpack-entries': 512,
   'hash-max-listpack-value': 64,
@@ -138,7 +144,8 @@ export function lessCompactEncodings({ before, after }: Change): string[] {
 
 /**
  * Whether a replica's new pod continues from its snapshot, instead of copying all data from the
- * master. Without that full sync, nothing repairs the writes that its old pod has skipped.
+ * master. During a rollout, an old pod may have skipped writes that it could not apply, such as a
+ * command that it does not know. Without that full sync, they stay missing.
  */
 export function skipsFullSync({ before, after }: Change): boolean {
   const usesAof = before.conf.persistence === 'aof' || after.conf.persistence === 'aof';

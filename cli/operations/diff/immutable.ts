@@ -74,6 +74,7 @@ function jobChanges(before: KubeObject, after: KubeObject): Difference[] {
   const record = lastApplied(before);
   const baseline: KubeObject = record ? JSON.parse(record) : before;
   const changes = compareImmutableFields(baseline, after);
+  // Only the API server sets a UID, so a baseline that has one came from there.
   const hasServerDefaults = baseline.metadata.uid !== undefined;
   if (!hasServerDefaults) return changes;
   // A field that the new manifest lacks may be one of those defaults, so ignore all removals.

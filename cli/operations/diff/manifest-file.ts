@@ -69,6 +69,7 @@ export function readManifests(path: string, namespace: string | undefined): Mani
 
 const hasManifests = ({ text }: InputFile) => API_VERSION_LINE.test(text);
 
+/** The text of each YAML document in a file. `range` has a document's start and end offsets. */
 function splitDocuments({ text }: InputFile): string[] {
   const documents = parseDocuments(text);
   if (documents.length === 1) return [text];
@@ -179,6 +180,7 @@ function putWorkloadsLast(objects: readonly KubeObject[]): KubeObject[] {
 /** Separates the objects of releases from all others, and gives them the default namespace. */
 function splitObjects(path: string, objects: readonly KubeObject[], namespace: string | undefined) {
   const manifests = objects.filter(hasReleaseLabel).map((object) => {
+    // The object's own namespace, if it has one, replaces the default.
     const metadata = Object.assign({ namespace }, object.metadata);
     return { ...object, metadata } as KubeObject;
   });

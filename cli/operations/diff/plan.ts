@@ -169,7 +169,7 @@ export function splitByGroup(change: Change): Change[] {
 
 /**
  * With another name or kind, an apply installs a second release instead of changing the first.
- * If one of these rows matches, all other rows are therefore irrelevant.
+ * If the row with one of these IDs matches, all other rows are therefore irrelevant.
  */
 const IDENTITY_ROW_IDS = ['name', 'kind'];
 
@@ -200,7 +200,10 @@ function comparePlans(a: Plan, b: Plan): number {
   return b.steps.length - a.steps.length;
 }
 
-/** During a rollout, pods run several revisions, each with its own plan. This combines them. */
+/**
+ * Combines the plans for one release. During an unfinished rollout from revision A to B, some pods
+ * run each of them. A change to C then needs the steps of two plans: A to C, and B to C.
+ */
 export function mergePlans(plans: readonly Plan[]): Plan {
   const sorted = [...plans].sort(comparePlans);
   const [worst] = sorted;

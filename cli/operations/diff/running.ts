@@ -1,6 +1,7 @@
 // Compares manifests with the pods and PVCs that actually exist. A StatefulSet shows only what the
-// last apply intended. Comparing with it would hide the steps that an interrupted apply has left,
-// and would make the revert of a stuck upgrade look like a downgrade.
+// last apply intended. Comparing with it would hide the steps that an interrupted apply has left.
+// And if an upgrade from Redis 7 to 8 is stuck at its first pod, going back to 7 would look like a
+// downgrade, although only Redis 7 has ever served the data.
 
 import {
   filterKind,
@@ -188,7 +189,10 @@ function findDryRunResult(release: RenderedRelease, after: readonly KubeObject[]
   return result;
 }
 
-/** The PVC templates, with the size of the smallest PVC, so that an unfinished expansion shows. */
+/**
+ * The PVC templates, with the size of the smallest PVC, so that an unfinished expansion shows. If
+ * the template says 2Gi but one PVC still has 1Gi, the result says 1Gi.
+ */
 function runningClaimTemplates({ release, set, objects }: GroupOnCluster, base: StatefulSet) {
   const claims = release.filterClaims(objects);
   const usedClaims = claims.filter((claim) => release.usesClaim(claim));

@@ -65,6 +65,7 @@ function deleteMemberActions(change: Change): Action[] {
   return [deleteAction(references)];
 }
 
+/** A group's objects are those named after it or after a member, such as the member's Service. */
 function deleteGroupAction({ group, memberNames, objects }: RenderedRelease): Action {
   const names = [group, ...memberNames];
   const groupObjects = objects.filter(({ metadata }) => names.includes(metadata.name));
@@ -241,7 +242,7 @@ export const ROLLOUT = {
 
 export type StepId = keyof typeof PREPARATION | keyof typeof ROLLOUT;
 
-/** All steps of a topology, in execution order. */
+/** All steps of a topology, as pairs of an ID and a definition, in execution order. */
 export const listSteps = ({ changeSteps }: Topology): [string, StepType][] =>
   Object.entries({ ...PREPARATION, ...changeSteps, ...ROLLOUT });
 

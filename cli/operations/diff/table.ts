@@ -3,7 +3,10 @@
 //
 // Each row describes one kind of change, and `when` recognizes it. A row with an `alternative` is
 // an impossible change. A row with `steps` (see steps.ts) needs more than an apply. For any other
-// row, a rolling update is enough.
+// row, a rolling update is enough. A row without `when` never matches, and is only documentation.
+//
+// In `props`, braces list alternatives, as in a shell: `pod.{env,volumes}` stands for `pod.env` and
+// `pod.volumes`.
 
 import { POD_SPEC_FIELDS } from '../../../lib/internal';
 import { guide } from '../../command';
@@ -82,7 +85,10 @@ function replaysWrongly(change: Change): boolean {
   return turnsAofOff && after.members > 1 && needsStep(change, 'drop-history');
 }
 
-/** Names the parts of a change that each need a rollout of their own. Two or more conflict. */
+/**
+ * Names the parts of a change that each need a rollout of their own. A change with two or more,
+ * such as `['members', 'persistence']`, is impossible.
+ */
 function listExclusiveParts(change: Change): string[] {
   const { before, after } = change;
   const isStopped = before.replicas === 0 || after.replicas === 0;
@@ -119,7 +125,7 @@ export function stopsAll(change: Change): boolean {
 
 /**
  * The rows that all topologies have. `dataTransfer` and `conversion` are the topology's advice on
- * moving the data to another release, each written as the end of a sentence.
+ * moving the data to another release. Each ends a sentence such as "Keep the old value, or ...".
  */
 const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   {

@@ -27,7 +27,8 @@ function listKeptSettings(live: ServiceSpec, manifest: ServiceSpec): string[] {
 
 /**
  * Describes the settings that another owner's Services keep when the manifests take them over. Even
- * a forced server-side apply leaves the fields that a manifest does not set.
+ * a forced server-side apply leaves the fields that a manifest does not set. For example, a chart's
+ * Service keeps `type: LoadBalancer` if the manifest has no `type`.
  *
  * @param manifests as in the file: the result of a dry run already includes those settings
  */

@@ -190,7 +190,7 @@ function formatInstructions(plan: Plan, input: Input, risks: readonly string[]):
   const subject = describeRelease(change.before);
   const applyCommand = formatApplyCommand(plan, input);
   if (verdict === 'rolls') {
-    // Don't invite an apply that could lose data.
+    // With a risk, such as a release that a sync would delete, don't say that an apply is enough.
     if (risks.length > 0) return cost;
     const advice = `For ${subject}, kubectl apply or a GitOps sync is enough.`;
     const alternative = applyCommand === undefined ? '' : ` Or run:\n  ${applyCommand}`;

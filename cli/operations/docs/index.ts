@@ -22,7 +22,7 @@ export function listTopics(): string[][] {
   });
 }
 
-/** The anchor that GitHub gives a heading. */
+/** The anchor that GitHub gives a heading: `a-members-volume` for "A member's volume". */
 const toAnchor = (heading: string) =>
   heading
     .toLowerCase()
@@ -53,7 +53,10 @@ function replaceDetailsTags(text: string): string {
     .replaceAll(/\n\n *<\/details>/g, '');
 }
 
-/** Replaces each relative link with its label. A link to a bundled page also gets its command. */
+/**
+ * Replaces each relative link with its label. A link to a bundled page is followed by the command
+ * that shows it: `[Roll back](operate.md#roll-back)` gets the command `docs operate/roll-back`.
+ */
 function replaceLinks(text: string, pagePath: string): string {
   return text.replaceAll(RELATIVE_LINK, (_link, label: string, file: string, anchor?: string) => {
     const isSamePage = file === '';

@@ -72,7 +72,10 @@ const EXPORTER_DEBUG = /(level(?:=|":")(?:debug|trace)"?,? ?"?msg).*/g;
  */
 const DIFFERENT_KEYS = /^.*" \((type here: [^)]*|value|expiry time)\).*/gm;
 
-/** The fields of pods and of a release's status that can contain lines from a container's log. */
+/**
+ * The fields that can contain lines from a container's log: a container's termination `message`,
+ * and in a release's status, a Job's `reason` and a problem's description, `what`.
+ */
 const QUOTING_FIELDS = ['message', 'reason', 'what'];
 
 const CONTAINER_FIELDS = ['containers', 'initContainers', 'ephemeralContainers'];
@@ -104,7 +107,7 @@ export class Redaction {
       .sort((a, b) => b.length - a.length);
   }
 
-  /** Masks credentials. */
+  /** Masks the values of the Secrets, and credentials in URLs and in config directives. */
   private redactCredentials(text: string): string {
     let masked = text;
     for (const secret of this.secrets) masked = masked.replaceAll(secret, MASK);

@@ -202,7 +202,7 @@ async function checkCanFinish(installed: InstalledRelease, password: Password, f
   );
 }
 
-/** How often this run restarts each member. */
+/** How often this run restarts each member. `password.step` is the last step already written. */
 function countRestarts(password: Password, hasOutdatedMembers: boolean, finish: boolean): number {
   // The members may still have to restart for the step that was last written to the Secret.
   const forCurrentStep = hasOutdatedMembers ? 1 : 0;

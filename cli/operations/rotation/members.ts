@@ -19,7 +19,10 @@ const SYNC_TIMEOUT_SECONDS = 3600;
 /** More than one, because a kubelet may give a new pod the old Secret from its cache. */
 const MAX_RESTARTS_PER_MEMBER = 3;
 
-/** Prints the hashes of the passwords that a member has for the user $1. */
+/**
+ * Prints two lines: the hashes of the password that a member has for the user $1, and of the second
+ * one that the user has during a rotation. A missing file gives the hash of the empty string.
+ */
 const HASH_PASSWORDS_SCRIPT = `for file in "$PASSWORDS/$1" "$PASSWORDS/$1.other"; do
   head -n 1 "$file" 2> /dev/null | tr -d '\\n' | sha256sum | cut -c 1-64
 done`;

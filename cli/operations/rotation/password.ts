@@ -6,8 +6,9 @@ import type { Kubectl, Resources } from '../../kube';
 import { findManagingTool, isSameKey, type RenderedRelease, randomPassword } from '../../release';
 
 /**
- * Lists the Secret's keys, separated by commas, that are at the step `add` of a rotation: their
- * second password is the new one. After the step `swap`, it is the old one.
+ * During a rotation, a key such as `app` has a second key, `app-other`. That holds the new password
+ * after the step `add`, and the old one after the step `swap`. The values do not show which it is,
+ * so this annotation of the Secret lists the keys that are at the step `add`: `app,worker`.
  */
 const ADDED_KEYS_ANNOTATION = 'cdk8s-redis-ha/added-passwords';
 

@@ -150,7 +150,10 @@ function formatVerdict(status: ReleaseStatus): string {
   return status.warnings.length > 0 ? counted(status.warnings.length, 'warning') : 'well';
 }
 
-/** A table that is too wide continues below, with its first column repeated. */
+/**
+ * A table that is too wide continues below, with its first column repeated. For example, the
+ * columns A B C D E may become one table with A B C, and a second one with A D E.
+ */
 function splitTable(rows: readonly string[][], width: number): string[] {
   const formatFirstColumns = (count: number) => table(rows.map((row) => row.slice(0, count)));
   const fits = (lines: readonly string[]) => lines.every((line) => line.length <= width);
@@ -185,6 +188,7 @@ function formatStorage({ volumeSize, members }: ReleaseStatus): string | undefin
 
 function formatRestore({ state, result }: JobStatus, waitsForBackup: boolean): string {
   if (state !== 'complete') return state;
+  // The members still wait for a backup, so the completed Job did not restore into these pods.
   if (waitsForBackup) return 'its Job finished earlier';
   return result ? `complete: ${result}` : 'complete';
 }
@@ -213,6 +217,7 @@ const colored = (color: 'green' | 'red', text: string) =>
 
 /** A member's role, or if it has none, the state of its pod. */
 function formatRole({ state, pod: podStatus, role, connected }: MemberStatus): string {
+  // `connected` says whether a replica is connected to its master. Undefined does not mean "no".
   if (role !== undefined) return connected === false ? `${role}, not connected` : role;
   if (state === 'running') return 'unknown';
   // The pod's status can be a whole sentence, which is listed under the problems instead.

@@ -41,8 +41,9 @@ export function checkKeepsData(name: string, objects: readonly KubeObject[]): vo
     throw dataLossError('its retentionWhenDeleted is Delete');
   const terminating = claims.find(({ metadata }) => metadata.deletionTimestamp);
   if (terminating) throw dataLossError(`the PVC ${terminating.metadata.name} is being deleted`);
-  // A PVC that a StatefulSet owns is deleted with it. When the retention policy changes to Retain,
-  // Kubernetes removes that owner only from the PVCs whose pods exist.
+  // With the retention policy Delete, the StatefulSet owns the PVCs, so they are deleted with it.
+  // When the policy changes to Retain, Kubernetes removes that owner only from the PVCs whose pods
+  // exist. If the release was stopped at that time, its PVCs would still be deleted.
   const owned = claims.find(
     (claim) => belongsToMember(claim, statefulSets) && isOwnedByStatefulSet(claim),
   );

@@ -68,8 +68,8 @@ export async function uninstallRelease(
   }
   await labelIssuedSecrets(kubectl, name, objects);
   await terminal.step('Stopping the pods', async (progress) => {
-    // The Secrets must not be deleted last: if the command were interrupted just before that, the
-    // next run would not find the release, because it does not search Secrets.
+    // The Secrets are deleted early. `findRemainingObjects` does not search Secrets, so if an
+    // interrupted uninstall left nothing else, the next one would not find the release.
     await kubectl.delete([...producers, ...secrets], '--wait=false');
     await waitForPodsToStop(kubectl, name, statefulSets[0], progress);
   });

@@ -98,7 +98,7 @@ function listClaims(name: string, objects: readonly KubeObject[]): DataObject[] 
     .flatMap((spec) => spec?.volumes ?? [])
     .map((volume) => volume.persistentVolumeClaim?.claimName)
     .filter((claim) => claim !== undefined);
-  // Such as `data-redis-0`.
+  // Such as `data-redis-0`, or with shards, `data-redis-shard2-0`.
   const memberClaimName = new RegExp(`^data-${name}${GROUP_SUFFIX}-\\d+$`);
   return [...new Set([...labeled, ...mounted])].map((claim) => {
     const object = `persistentvolumeclaim/${claim}`;
