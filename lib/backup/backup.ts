@@ -39,7 +39,8 @@ export function resolveBackup(
   const { schedule, to: store } = props;
   checkNotMemberVolume(release, store);
   const template = storeJobTemplate(release, 'backup', shared, props, store, dataset);
-  // Each attempt gets an equal share of the time that is allowed for one master's data.
+  // How long one attempt may take to copy one master's data. With a memory limit of 1 GiB, the
+  // deadline is 1920 seconds, so each of the three attempts gets 640.
   const syncTimeoutSeconds = deadlineSeconds(dataset.memoryLimit) / ATTEMPTS;
   const upload = rcloneContainer(
     release,
@@ -105,7 +106,7 @@ function checkNotMemberVolume({ groups }: Release, store: BackupStore): void {
   // A store made with `BackupStore.volume()` has one volume, its PVC.
   const claim = store._settings.volumes[0]?.persistentVolumeClaim?.claimName;
   if (claim === undefined) return;
-  // A member's PVC has a name like `data-redis-0`.
+  // A member's PVC has a name like `data-redis-0`, which is `data-redis-` without its ordinal.
   const withoutOrdinal = claim.replace(/\d+$/, '');
   const isMemberClaim = groups.some(({ name }) => withoutOrdinal === `${DATA_VOLUME}-${name}-`);
   if (!isMemberClaim) return;

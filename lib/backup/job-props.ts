@@ -114,9 +114,9 @@ export interface RestoreProps extends StoreClientProps {
    * backup from another Kubernetes cluster, give its filename.
    *
    * @default 'latest'
-   * @limit { pattern: '^\w[\w.:+=@-]*$', reason: not a valid backup file name, allowed: 'latest, or
-   * a name of letters, digits and .:+=@-_, without a directory', fix: "copy the name from a
-   * backup's log; put any directory in the store's prefix" }
+   * @limit { pattern: '^\w[\w.:+=@-]*$', reason: not a valid backup file name,
+   *   allowed: 'latest, or a name of letters, digits and .:+=@-_, without a directory',
+   *   fix: "copy the name from a backup's log; put any directory in the store's prefix" }
    */
   readonly backup?: string;
 

@@ -72,7 +72,8 @@ export interface JobTemplate {
   /** The names of the Job's files. The first is the script that the Job runs. */
   readonly files: string[];
   /**
-   * The contents of the entries of `files` that are not in `folder`, by filename.
+   * The contents, by filename, of those `files` that are not in `folder`, such as a cluster's
+   * archive.sh.
    *
    * @default - none
    */
@@ -260,8 +261,9 @@ function commonVolumes(
 }
 
 /**
- * The Job's name. Kubernetes uses it as a label value, which has at most 63 characters. A CronJob
- * appends 11 characters to its own name to name its Jobs.
+ * The Job's name, such as `redis-backup`. Kubernetes uses it as a label value, which has at most 63
+ * characters. A CronJob keeps 11 of those for the suffix that it gives its Jobs, as in
+ * `redis-backup-29975160`.
  */
 function jobName({ name }: ReplicaGroup, { component, schedule }: JobTemplate): string {
   const maxJobNameLength = schedule === undefined ? 63 : 63 - 11;

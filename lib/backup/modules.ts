@@ -19,8 +19,11 @@ const RESERVED_NAMES = ['backup', 'restore', 'upload', 'download', 'store', 'aut
 const DATA_PATH = '/data';
 
 /**
- * Selects the user's volumes, mounts and init containers that provide module files.
+ * Selects the user's volumes, mounts and init containers that provide module files. For the module
+ * `/modules/bloom.so`, these are the volume that is mounted at `/modules`, the init containers that
+ * mount it too, and their other volumes.
  *
+ * @param component the prop that creates the Job, `backup` or `restore`, for error messages
  * @param modulePaths the paths of all modules
  * @param extras the volumes, mounts and containers that the user adds to the members
  * @throws if a module depends on a volume that only a member has, or a name is taken in the Job
@@ -51,6 +54,7 @@ export function moduleVolumes(
   return { volumes, mounts, initContainers };
 }
 
+/** True for `/modules/bloom.so` in `/modules`, and for the relative `bloom.so` in `/data`. */
 function isInDirectory(path: string, directory: string): boolean {
   const absolutePath = posix.resolve(DATA_PATH, path);
   return !posix.relative(directory, absolutePath).startsWith('..');

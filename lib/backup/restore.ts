@@ -17,8 +17,9 @@ export interface RestoreSettings extends JobManifests {
 }
 
 /**
- * Builds the Job that loads a backup and serves it to the first member. This way, members need no
- * access to the store, and a backup PVC is mounted on only one node.
+ * Builds the Job that loads a backup into a temporary server, from which the first member then
+ * replicates. This way, members need no access to the store, and a backup PVC is mounted on only
+ * one node.
  *
  * @throws if a prop is invalid
  */

@@ -26,7 +26,10 @@ import { moduleVolumes } from './modules';
 import type { BackupStore } from './store';
 
 const SCRATCH_MOUNT: k8s.VolumeMount = { name: 'backup', mountPath: '/backup' };
-/** The Kubernetes cluster's CA certificate. store.sh derives an ID for the cluster from it. */
+/**
+ * The Kubernetes cluster's CA certificate. store.sh puts a hash of it in each backup's filename, to
+ * tell apart releases of the same name in different Kubernetes clusters.
+ */
 const CLUSTER_CA_MOUNT: k8s.VolumeMount = {
   name: 'cluster',
   mountPath: '/run/cluster',

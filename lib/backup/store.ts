@@ -22,7 +22,7 @@ export interface S3Props {
    * The bucket name.
    *
    * @limit { pattern: '^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$', reason: the Job would not find it,
-   * allowed: '3 to 63 lowercase letters, digits, dots and dashes', fix: write it like 'backups' }
+   *   allowed: '3 to 63 lowercase letters, digits, dots and dashes', fix: write it like 'backups' }
    */
   readonly bucket: string;
 
@@ -30,9 +30,10 @@ export interface S3Props {
    * The key prefix within the bucket: `redis/shop`.
    *
    * @default - none
-   * @limit { pattern: '^([\w.-]+(/[\w.-]+)*)?$', except: '(^|/)\.\.?(/|$)', reason: the Job would
-   * not find it, allowed: 'names of letters, digits and . - _, with / between them, but not . or
-   * ..', fix: write it like 'redis/shop' }
+   * @limit { pattern: '^([\w.-]+(/[\w.-]+)*)?$', except: '(^|/)\.\.?(/|$)',
+   *   reason: the Job would not find it,
+   *   allowed: 'names of letters, digits and . - _, with / between them, but not . or ..',
+   *   fix: write it like 'redis/shop' }
    */
   readonly prefix?: string;
 
@@ -48,8 +49,8 @@ export interface S3Props {
    * The bucket's region: `eu-west-1`.
    *
    * @default - the endpoint's default region
-   * @limit { pattern: '^\w[\w.-]*$', reason: the Job would not find it, allowed: 'letters, digits
-   * and . - _', fix: write it like 'eu-west-1' }
+   * @limit { pattern: '^\w[\w.-]*$', reason: the Job would not find it,
+   *   allowed: 'letters, digits and . - _', fix: write it like 'eu-west-1' }
    */
   readonly region?: string;
 
@@ -67,8 +68,8 @@ export interface S3Props {
    *
    * @default - none
    * @limit { pattern: '^arn:[\w-]+:iam::\w*:role/[\w+=,.@/-]+$', reason: the Job would not find it,
-   * allowed: 'the ARN of an IAM role', fix: write it like
-   * 'arn:aws:iam::111122223333:role/redis-backup' }
+   *   allowed: 'the ARN of an IAM role',
+   *   fix: write it like 'arn:aws:iam::111122223333:role/redis-backup' }
    * @constraint only without `secret`
    */
   readonly roleArn?: string;
@@ -159,7 +160,10 @@ export class BackupStore {
   ) {}
 }
 
-/** The environment variable for one setting of the rclone remote named `store`. */
+/**
+ * The environment variable for one setting of the rclone remote named `store`. For example,
+ * `RCLONE_CONFIG_STORE_TYPE=s3` stands for `type = s3` under `[store]` in a config file.
+ */
 function remoteSetting(name: string, value: string): k8s.EnvVar {
   return { name: `RCLONE_CONFIG_STORE_${name}`, value };
 }
@@ -174,6 +178,7 @@ function s3LocationEnv({ bucket, prefix, endpoint, region }: S3Props): k8s.EnvVa
   ];
   if (endpoint !== undefined) env.push(remoteSetting('ENDPOINT', endpoint));
   if (region !== undefined) env.push(remoteSetting('REGION', region));
+  // Otherwise, rclone tries to create the bucket, which the credentials may not allow.
   env.push(remoteSetting('NO_CHECK_BUCKET', 'true'));
   return env;
 }

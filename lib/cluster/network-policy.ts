@@ -43,7 +43,8 @@ export function managerNetworkPolicy(
   // Like a Job, the manager connects to the members and accepts no connections.
   const traffic = { destinations: [clientDestination(release)] };
   const { groups, managerLabels } = release;
-  // The group decides only who may connect to the pod, so any shard will do.
+  // jobNetworkPolicy() lets a group's members connect to the pod's ports. The manager has no ports,
+  // so any shard will do.
   const [anyShard] = groups;
   return jobNetworkPolicy(anyShard, network, managerMetadata(release), managerLabels, traffic);
 }

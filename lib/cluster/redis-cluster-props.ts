@@ -20,8 +20,9 @@ export interface ClusterFailoverProps {
    *
    * @default '4s'
    * @limit { minimum: 2s, reason: a fork or a slow disk would cause a failover },
-   * { maximum: 30s, reason: the liveness probe would restart a hung master before a replica
-   * replaces it, fix: use 30s }
+   * { maximum: 30s,
+   *   reason: the liveness probe would restart a hung master before a replica replaces it,
+   *   fix: use 30s }
    * @see https://valkey.io/topics/cluster-spec/#failure-detection
    */
   readonly nodeTimeout?: Duration | string;
@@ -45,8 +46,8 @@ export interface RedisClusterProps extends CommonRedisProps {
    * four shards: one would have half of the masters, and its failure would stop all shards.
    *
    * @default 3
-   * @limit { minimum: 3, reason: an election needs a majority of the masters, fix: 'choose a number
-   * in this range, and adjust the memory of each member' },
+   * @limit { minimum: 3, reason: an election needs a majority of the masters,
+   *   fix: 'choose a number in this range, and adjust the memory of each member' },
    * { maximum: 32, reason: larger clusters are not tested }
    * @constraint the maximum includes `drainingShards`
    */
@@ -66,8 +67,8 @@ export interface RedisClusterProps extends CommonRedisProps {
    * The number of members in each shard: one master and its replicas.
    *
    * @default 2
-   * @limit { minimum: 1, reason: a shard needs a replica to fail over, allowed: '2 or 3, or 1 with
-   * development: true' },
+   * @limit { minimum: 1, reason: a shard needs a replica to fail over,
+   *   allowed: '2 or 3, or 1 with development: true' },
    * { maximum: 3, reason: 'further replicas add load to their master, and little safety' }
    */
   readonly membersPerShard?: number;

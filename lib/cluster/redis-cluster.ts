@@ -119,8 +119,8 @@ export class RedisCluster extends Construct {
     );
 
     // Objects are applied in the order in which they are added here. The manager and the backup Job
-    // find the members through the environment variables of the members' Services. A container gets
-    // those only for Services that already exist, so the shards come first.
+    // find the members through variables such as REDIS_SHARD0_0_SERVICE_HOST, which Kubernetes sets
+    // only for Services that exist when a container starts. So the shards come first.
     this.shards = resolved.shards.map((members, index) =>
       RedisShard._create(this, `Shard${index}`, members, configMap.reference),
     );

@@ -127,6 +127,7 @@ const SEARCH_MODULE = /search[^/]*$/;
 export function checkModules({ modules }: ServerSettings): void {
   const searchModule = modules.find((path) => SEARCH_MODULE.test(path));
   if (searchModule === undefined) return;
+  // Names the prop that loads the module. The `modules` prop uses the filename in the Redis image.
   const isFromModulesProp = searchModule.endsWith(`/${RedisModule.SEARCH}.so`);
   refuse({
     prop: isFromModulesProp ? 'modules' : "redisConfig['loadmodule']",

@@ -71,8 +71,8 @@ export class ClusterRelease extends Release {
         (_, ordinal) => `${name}-${ordinal}`,
       ),
       selectorLabels: { ...this.selectorLabels, [SHARD_LABEL]: String(index) },
-      // Argo CD and Flux may delete a shard only after it was declared as draining. Otherwise, a
-      // commit that lowers `shards` would delete a shard that still owns slots.
+      // Argo CD and Flux must not delete a shard unless `drainingShards` covers it. Otherwise, a
+      // commit that lowers `shards` from 5 to 4 would delete shard 4 while it still owns slots.
       annotations: isDraining ? undefined : preventPruning(this.annotations),
       ports: { 'tcp-redis': this.redisPort, 'tcp-bus': this.busPort },
     };
@@ -93,7 +93,8 @@ function checkAtomicSlotMigration(engine: Engine): void {
 }
 
 function checkNameLength(name: string): void {
-  // A StatefulSet's name has at most 52 characters, because a pod label adds a hash to it.
+  // A StatefulSet's name has at most 52 characters: Kubernetes appends up to 11 more for the
+  // pod label `controller-revision-hash`, and a label value has at most 63.
   const maximum = 52 - '-shard00'.length;
   if (name.length <= maximum) return;
   refuse({

@@ -158,6 +158,10 @@ export function resolveProps(
   };
 }
 
+/**
+ * A failover needs a majority of the masters. On three nodes, four masters are placed 2 + 1 + 1,
+ * and the two that outlive the first node are no majority. Five, placed 2 + 2 + 1, leave three.
+ */
 function findShardCountWarnings({ shards }: ClusterRelease): string[] {
   if (shards !== 4) return [];
   return [

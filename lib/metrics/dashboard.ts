@@ -43,7 +43,7 @@ export function dashboardConfigMap(
   );
   const { namespace, name } = release;
   const qualifiedName = namespace === undefined ? name : `${namespace}/${name}`;
-  // Grafana requires unique dashboard UIDs.
+  // Grafana requires a unique UID of at most 40 characters for each dashboard.
   const uid = createHash('sha256')
     .update(`cdk8s-redis-ha ${qualifiedName}`)
     .digest('hex')

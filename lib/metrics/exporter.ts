@@ -8,8 +8,8 @@ import {
 } from '../server';
 import type { RelabelingProps } from './relabeling';
 
-// Stops the exporter from calling CONFIG GET, which would reveal the replication password. The
-// settings that the metrics need are also in INFO.
+// The value `-` stops the exporter from calling CONFIG GET, which would reveal the replication
+// password. The settings that the metrics need are also in INFO.
 const DISABLE_CONFIG_GET: k8s.EnvVar = { name: 'REDIS_EXPORTER_CONFIG_COMMAND', value: '-' };
 
 // The exporter connects over the pod's loopback interface, so it skips certificate verification.

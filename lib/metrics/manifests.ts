@@ -31,7 +31,8 @@ export function monitoringManifests(
   rules: AlertRules,
   model: DashboardModel,
 ): MonitoringManifests {
-  // Building an object also validates its props, so all are built before the early return.
+  // Building an object also validates its props, so all three are built even if they are left out
+  // below. A mistake then shows at once, and not only when a migration ends.
   const monitor =
     metrics.serviceMonitor && serviceMonitor(release, metrics.serviceMonitor, metrics);
   const alerts = metrics.alerts && alertsObject(release, metrics.alerts, rules);

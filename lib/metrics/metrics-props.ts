@@ -27,10 +27,11 @@ export interface CommonMetricsProps {
    *
    * @default - the exporter image in docs/reference/engines.md#default-images
    * @limit image,
-   * { pattern: ':v?(1\.(8[3-9]|9\d|[1-9]\d\d)|[2-9]\d*\.\d)[^/]*$', literal: true, reason: 'the tag
-   * shows no version from 1.83, and an exporter before 1.83 exposes key values and its password to
-   * anyone who can reach the metrics port', allowed: 'redis_exporter 1.83 or newer, with the
-   * version as the tag and optionally a digest' }
+   * { pattern: ':v?(1\.(8[3-9]|9\d|[1-9]\d\d)|[2-9]\d*\.\d)[^/]*$', literal: true,
+   *   reason: 'the tag shows no version from 1.83, and an exporter before 1.83 exposes key values
+   *     and its password to anyone who can reach the metrics port',
+   *   allowed: 'redis_exporter 1.83 or newer, with the version as the tag and optionally a
+   *     digest' }
    */
   readonly image?: string;
 

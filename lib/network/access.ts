@@ -62,8 +62,8 @@ export abstract class Access<R extends Release> {
   /** Selects all pods that serve clients, for cdk8s-plus NetworkPolicies. */
   public networkPolicyPeer(): PlusPeer {
     const { selectorLabels, namespace } = this.release;
-    // Start from the members' labels, but let the component label match any destination, so that
-    // pods such as a proxy's are selected too.
+    // Keeps the members' labels, except for the component label, which may have the value of any
+    // destination. A single selector then matches both the members and the proxy's pods.
     const { [COMPONENT_LABEL]: _memberComponent, ...matchLabels } = selectorLabels;
     const components = this.destinations.map(({ labels }) => labels[COMPONENT_LABEL]);
     const matchExpressions = [{ key: COMPONENT_LABEL, operator: 'In', values: components }];
@@ -73,7 +73,7 @@ export abstract class Access<R extends Release> {
   /**
    * Gives the release's construct a hidden `containers` property with the ports for clients.
    * cdk8s-plus reads that property to decide which ports to open for a peer. Without it, cdk8s-plus
-   * would open all ports.
+   * would open all ports. For a cluster, the value is `[{ ports: [{ number: 6379 }] }]`.
    */
   public exposePorts(construct: IConstruct): void {
     const ports = new Set(this.destinations.flatMap((destination) => destination.ports));

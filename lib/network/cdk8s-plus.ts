@@ -60,8 +60,9 @@ export function hasPodCriteria(construct: IConstruct): boolean {
 }
 
 /**
- * Whether this is `Namespaces.all()`, or a `Pods` construct that selects in `Namespaces.all()`. The
- * answer is meaningful only for a construct whose namespace selector is empty.
+ * Whether this is `Namespaces.all()`, or a `Pods` construct that selects in `Namespaces.all()`.
+ * Call it only if the namespace selector is empty, to tell that deliberate choice from a mistake
+ * such as `Namespaces.select(scope, id, { labels: {} })`.
  */
 export function isInAllNamespaces(construct: IConstruct): boolean {
   const plusConstruct = construct as PlusConstruct;

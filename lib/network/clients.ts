@@ -79,7 +79,7 @@ function workloadPeer(release: Release, { object, selector }: Workload): Peer {
 /** Converts cdk8s-plus pods to peers. Their namespaces are given by name, by label, or by both. */
 function plusPodPeers(release: Release, construct: IConstruct, pods: PlusPods): Peer[] {
   const podSelector = pods.labelSelector._toKube();
-  // Empty criteria would select every pod, which is probably a mistake.
+  // `Pods.select(scope, id, { labels: {} })` would select every pod, which is probably a mistake.
   if (isEmpty(podSelector) && hasPodCriteria(construct))
     refuseEmptySelector('allowFrom', 'use Pods.all()');
 

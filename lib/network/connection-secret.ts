@@ -58,8 +58,8 @@ class ConnectionSecret implements IConnectionSecret {
   public readonly kind = 'Secret';
   public readonly resourceType = 'secrets';
   public readonly resourceName: string;
-  // A # field is invisible at run time, so printing or comparing a connection does not walk the
-  // whole app.
+  // Unlike a `private` field, a `#` field is hidden at run time. Otherwise, printing or comparing a
+  // connection would follow the node through the whole app.
   readonly #node: Node;
 
   public constructor(

@@ -101,7 +101,7 @@ export abstract class CommonConnection implements ICommonConnection {
     return { username: aclUser.name, secret: aclUser.secret };
   }
 
-  /** The variables with a user's name and password. */
+  /** The variables `<prefix>USERNAME` and `<prefix>PASSWORD`, as far as the account has them. */
   protected accountEnv(prefix: string, user?: string): k8s.EnvVar[] {
     const { username, secret } = this.account(user);
     const requiresLogin = this.security.credentials.passwords.length > 0;

@@ -48,7 +48,7 @@ export function allowEgress(
 
 /** The policy's construct ID, such as `egress-to.redis.shop` or `egress-to.redis.shop.proxy`. */
 function policyId(release: Release, destinations: Destination[]): string {
-  // The first destination is always the members, so only the others tell two policies apart.
+  // The first destination is always the members, so the ID names only the others, such as `proxy`.
   const otherPods = destinations.slice(1);
   const otherComponents = otherPods.map(({ labels }) => labels[COMPONENT_LABEL]);
   const words = ['egress-to', release.name, release.namespace, ...otherComponents];
@@ -56,9 +56,10 @@ function policyId(release: Release, destinations: Destination[]): string {
 }
 
 /**
- * The policy's name, such as `deployment.web.egress-to.redis`. If that is not a valid name, cdk8s
- * generates the workload's part. That is only the fallback, because cdk8s truncates names, so
- * they may not be unique with `disableResourceNameHashes`.
+ * The policy's name, such as `deployment.web.egress-to.redis`. If that is not a valid name, for
+ * example because it is too long, cdk8s generates the part before `.egress-to`. Generated names are
+ * only the fallback: cdk8s truncates them, so two workloads could get the same one in a chart with
+ * `disableResourceNameHashes`.
  */
 function policyName(workload: ApiObject, id: string): string {
   const readable = `${workload.kind.toLowerCase()}.${workload.name}.${id}`;

@@ -66,7 +66,10 @@ export interface Destination {
 export interface ServerTraffic {
   /** The labels of the release's own pods, such as a proxy's, that use the client ports. */
   readonly internalClients: StringMap[];
-  /** The ports that the server's pods open to each other, if `internalClients` omits them. */
+  /**
+   * The ports that these pods open to each other, such as the cluster bus. Not needed if the pods
+   * list themselves in `internalClients` and use only the client ports.
+   */
   readonly podToPodPorts?: number[];
   readonly metricsPorts: number[];
   readonly egress: k8s.NetworkPolicyEgressRule[];
@@ -116,8 +119,9 @@ export function jobNetworkPolicy(
   { destinations, needsAllEgress, ports = [] }: JobTraffic,
 ): ApiObjectProps | undefined {
   const egress = destinations.map(egressTo);
-  // An empty list allows all ports. The port in a URL would not do: it may be a Service's port,
-  // while a policy matches the pod's. The Job may also need AWS STS or the node's credentials.
+  // A rule without peers and ports allows all egress. Allowing only the port of the store's URL
+  // would not do: a Service may forward 443 to a pod's 9000, and a policy matches the pod's port.
+  // The Job may also need to reach AWS STS, or the node's credentials service.
   if (needsAllEgress) egress.push({ ports: [] });
   const ingress = () => ingressFrom([podsWith(group.selectorLabels)], ports);
   return buildPolicy(network, metadata, labels, { ingress, egress });

@@ -131,8 +131,8 @@ export function namespaceLabel(namespace: string): StringMap {
 }
 
 /**
- * Returns the `namespaceSelector` field for a peer in `namespace`. The result is empty if that is
- * unknown or is the policy's own namespace, which a peer selects by default.
+ * Returns `{ namespaceSelector }` for a peer in `namespace`, to be spread into the peer. Returns
+ * `{}` if the namespace is unknown or is the policy's own, which a peer selects by default.
  *
  * @param policy anything that is in the same namespace as the NetworkPolicy
  */
@@ -211,6 +211,7 @@ function checkIpBlock({ cidr, except = [] }: k8s.IpBlock): void {
   }
 }
 
+/** True for `10.1.0.0/16` within `10.0.0.0/8`, but not for two equal ranges. */
 function isSmallerRangeWithin(inner: string, outer: string): boolean {
   const innerPrefix = networkPrefix(inner);
   const outerPrefix = networkPrefix(outer);
@@ -240,8 +241,8 @@ export function refuseEmptySelector(prop: string, howToSelectAll: string): never
 export function checkUnambiguousCidr(prop: string, cidr: string): void {
   if (hasToken(cidr)) return;
   const [address] = cidr.split('/');
-  // `networkPrefix()` returns the leading bits as text. With /128, it returns all of them, for IPv4
-  // as well as IPv6.
+  // `networkPrefix()` returns the IP version and the leading bits as text: `4:00001010` for
+  // `10.0.0.0/8`. With /128, it returns all bits, for IPv4 as well as IPv6.
   const addressBits = networkPrefix(`${address}/128`);
   const isIpv4Mapped = addressBits.startsWith(networkPrefix('::ffff:0:0/96'));
   if (isIpv4Mapped) refuseAmbiguousCidr(prop, cidr, 'the address is IPv4-mapped');

@@ -74,9 +74,10 @@ export interface RedisServiceProps {
    * The client IP ranges that the load balancer accepts.
    *
    * @default - every address
-   * @limit cidr, { nonEmpty: true, reason: Kubernetes treats an empty list as allowing every
-   * address, allowed: at least one range, fix: "list the clients' CIDR ranges, or write
-   * ['0.0.0.0/0'] to allow every IPv4 address" }
+   * @limit cidr,
+   * { nonEmpty: true, reason: Kubernetes treats an empty list as allowing every address,
+   *   allowed: at least one range,
+   *   fix: "list the clients' CIDR ranges, or write ['0.0.0.0/0'] to allow every IPv4 address" }
    * @constraint only with LOAD_BALANCER
    * @see https://kubernetes.io/docs/concepts/services-networking/service/#loadbalancer
    */

@@ -78,8 +78,9 @@ export class Workload {
    * @throws at synth, if a container does not exist or already has one of the variables
    */
   public add(additions: PodAdditions): void {
-    // A class from `cdk8s import`, which has a static `manifest()`, converts its fields to their
-    // Kubernetes names after the resolvers have run. For any other object, we convert them here.
+    // A few fields have other names in TypeScript than in a manifest, such as `hostIp` for
+    // `hostIP`. A class from `cdk8s import`, which has a static `manifest()`, renames them after
+    // the resolvers have run. For any other object, we rename them here.
     const isImportedClass = 'manifest' in this.object.constructor;
     const converted = isImportedClass ? additions : toKubernetesNames(additions);
     this.changeAtSynth<PodSpec>([...this.templatePath, 'spec'], (spec) =>
@@ -109,7 +110,8 @@ export class Workload {
 
   /**
    * Gives the pods a label that only they have, and returns it. The workload's existing labels
-   * cannot serve as a selector: it may have none, or share them with other pods.
+   * cannot serve as a selector: it may have none, or share them with other pods. The Deployment
+   * `web` gets `cdk8s-redis-ha/client: deployment.web`.
    */
   private addClientLabel(): StringMap {
     const { kind, name, metadata } = this.object;
@@ -233,8 +235,9 @@ function defaultClientNames(
 }
 
 /**
- * Resolves a value from the user's manifest that may be lazy. cdk8s computes a `Lazy` with
- * `produce()`, and an implicit token with `resolve()`.
+ * Resolves a value from the user's manifest that may be computed only at synth, such as `Lazy.any({
+ * produce: () => containers })`. cdk8s also treats any object with a `resolve()` method that way.
+ * Other values are returned as they are.
  */
 function resolveLazy<T>(value: T): T {
   const { produce, resolve } = Object(value);

@@ -111,7 +111,9 @@ const SENTINEL_PREFIX = /^\s*sentinel\s+/i;
 
 /**
  * Parses `sentinelConfig`. A key that starts with `sentinel` is a per-master directive, and gets
- * the master name as its first argument. Any other key is a global directive.
+ * the master name as its first argument. Any other key is a global directive. For example, `{
+ * 'sentinel parallel-syncs': 2, loglevel: 'verbose' }` gives the lines `sentinel parallel-syncs
+ * <master> 2` and `loglevel verbose`.
  *
  * @throws if a directive is invalid, reserved or set twice
  */

@@ -6,8 +6,8 @@ export interface FailoverProps {
    * The number of Sentinels that must agree that the master is down before a failover starts.
    *
    * @default - a majority of the members: floor(members / 2) + 1
-   * @limit { minimum: 1, allowed: at least a majority of the members, reason: a minority of
-   * Sentinels could declare the master down }
+   * @limit { minimum: 1, allowed: at least a majority of the members,
+   *   reason: a minority of Sentinels could declare the master down }
    * @constraint less than `members`, unless there is only one member
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/
    */
@@ -18,8 +18,9 @@ export interface FailoverProps {
    * `down-after-milliseconds`.
    *
    * @default - 4s. If you set `minReplicasMaxLag` above 3s, that value plus 1s.
-   * @limit { minimum: 4s, reason: a second failover could start while the one requested by a
-   * stopping master is still running }
+   * @limit { minimum: 4s,
+   *   reason: a second failover could start while the one requested by a stopping master is still
+   *     running }
    * @constraint above `minReplicasMaxLag`
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/
    */

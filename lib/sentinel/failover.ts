@@ -57,7 +57,10 @@ function resolveDownAfter({ downAfter, minReplicasMaxLag }: FailoverProps): numb
   return Math.max(4000, parseDuration(minReplicasMaxLag) + 1000);
 }
 
-/** The default is one second less than `downAfter` in whole seconds, and at least 2 seconds. */
+/**
+ * The default is one second less than `downAfter` in whole seconds, and at least 2 seconds. A
+ * `downAfter` of 4.5 seconds gives 3 seconds.
+ */
 function resolveMaxLag(downAfter: number, { minReplicasMaxLag }: FailoverProps): number {
   if (minReplicasMaxLag !== undefined) return parseDuration(minReplicasMaxLag);
   const seconds = Math.max(2, Math.floor(downAfter / 1000) - 1);
@@ -99,7 +102,8 @@ function checkTimeoutNotTooLong(timeout: number, downAfter: number): void {
 
 /**
  * By default, the master and its healthy replicas form a majority, so no other member can be
- * elected while the master accepts writes.
+ * elected while the master accepts writes. With five members, the master needs two replicas, and
+ * the other two members cannot outvote those three.
  */
 function resolveMinReplicasToWrite(
   members: number,

@@ -16,11 +16,11 @@ export interface RedisProps extends CommonRedisProps {
    * The number of members. Each member is a pod with a Redis or Valkey server and a Sentinel.
    *
    * @default 3
-   * @limit { minimum: 1, reason: a release has at least one member, allowed: '1 (development), 3,
-   * 5, 7 or 9', fix: 'use 3, or 5 to tolerate two failures' },
+   * @limit { minimum: 1, reason: a release has at least one member,
+   *   allowed: '1 (development), 3, 5, 7 or 9', fix: 'use 3, or 5 to tolerate two failures' },
    * { maximum: 9, reason: more than nine Sentinels slow down elections and add no safety },
-   * { noneOf: [2], reason: 'losing one of two members leaves no majority, so failover is
-   * impossible' },
+   * { noneOf: [2],
+   *   reason: 'losing one of two members leaves no majority, so failover is impossible' },
    * { noneOf: [4], reason: '4 members tolerate no more failures than 3: a majority is 3' },
    * { noneOf: [6], reason: '6 members tolerate no more failures than 5: a majority is 4' },
    * { noneOf: [8], reason: '8 members tolerate no more failures than 7: a majority is 5' }
@@ -34,8 +34,8 @@ export interface RedisProps extends CommonRedisProps {
    *
    * @default - the release name
    * @limit { pattern: '^[\w.-]{1,63}$', literal: true, reason: not a valid Sentinel master name,
-   * allowed: '1 to 63 letters, digits, dots, dashes and underscores', fix: leave it out to use the
-   * release's name }
+   *   allowed: '1 to 63 letters, digits, dots, dashes and underscores',
+   *   fix: leave it out to use the release's name }
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/
    */
   readonly masterName?: string;

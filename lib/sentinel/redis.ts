@@ -170,9 +170,10 @@ export class Redis extends Construct implements IRedis {
       memberNetworkPolicy(release, network, metrics.ports, members.parts),
     );
 
-    // Objects are applied in the order in which they are added here. A container gets a Service's
-    // environment variables only if the Service already exists, and the scripts need them. So the
-    // restore Job and its Service come before the StatefulSet, and the other Jobs come last.
+    // Objects are applied in the order in which they are added here. The scripts find a Service
+    // through variables such as REDIS_0_SERVICE_HOST, which Kubernetes sets only if the Service
+    // exists when the container starts. So the restore Job and its Service come before the
+    // StatefulSet, and the other Jobs come last.
     this.proxy =
       proxy && RedisProxy._create(this, 'Proxy', proxy, { release, pod, network, services });
     this.restore = restore && RedisJob._create(this, 'Restore', restore);

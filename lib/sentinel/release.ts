@@ -60,7 +60,8 @@ export class SentinelRelease extends Release {
 
   /**
    * The name of the members' NetworkPolicy and PodDisruptionBudget. A migration adds a suffix,
-   * because the old server may still need objects of these kinds that have the release's name.
+   * because the old server may still need objects of these kinds that have the release's name. For
+   * example, a release named `redis` uses `redis-migration` until the migration ends.
    */
   public get policyName(): string {
     return this.replicatesFrom === 'migration' ? `${this.name}-migration` : this.name;

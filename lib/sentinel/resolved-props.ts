@@ -253,11 +253,15 @@ function describeRelease(
   return {
     ...descriptor,
     source: release.replicatesFrom,
+    // For example, `old-0,old-1:26379/mymaster`, or `old:6379/` for a source without Sentinels.
     sourceAddress: `${hosts.join(',')}:${port}/${masterName}`,
   };
 }
 
-/** Adds the files of each pod part. A part's file replaces an earlier one with the same name. */
+/**
+ * Adds the files of each pod part. A part's file replaces an earlier one with the same name. A
+ * standby, for example, replaces the README.
+ */
 function withFilesOfParts(files: StringMap, parts: PodPart[]): StringMap {
   return Object.assign({}, files, ...parts.map((part) => part.files));
 }

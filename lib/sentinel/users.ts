@@ -14,9 +14,10 @@ import type { SentinelRelease } from './release';
 export const HELLO_CHANNEL = '__sentinel__:hello';
 
 /**
- * The channels that applications may use: all that do not start with `__s`. ACL rules cannot
- * exclude HELLO_CHANNEL, so these glob patterns match around it. They allow other leading
- * underscores, because Rails and .NET use such channels.
+ * The channels that applications may use. ACL rules can only allow channels, so to exclude
+ * HELLO_CHANNEL, these glob patterns allow the names that do not start with `__s`: `orders`,
+ * `_jobs` and `__keyspace@0__:cart`, in that order. Rails and .NET use channels with leading
+ * underscores.
  */
 export const APPLICATION_CHANNELS = ['[^_]*', '_[^_]*', '__[^s]*'];
 
@@ -55,9 +56,11 @@ export function renderUsers(
     password: mode !== 'none',
     acl: mode === 'users',
     discovery: passwordlessDiscovery,
+    // Whether each has an ACL user of its own, rather than sharing the members' login.
     exporter: logins.exporter?.user === 'exporter',
     'exporter-rules': exporterRules(exporterKeys),
     proxy: logins.proxy?.user === 'proxy',
+    // Whether the engine has the command CLIENT SETINFO.
     'set-info': clientInfoCommands(engine).length > 0,
     users: users.map((user) => ({
       user: user.name,

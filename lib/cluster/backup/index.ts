@@ -25,7 +25,8 @@ export function resolveClusterBackup(
 ): JobManifests {
   const { name, groups, selectorLabels, redisPort } = release;
   // resolveBackup() expects a single replica group, so this one combines the members of all shards.
-  // archive.sh uses SHARD_SIZE to split them into shards again.
+  // archive.sh uses SHARD_SIZE to split them into shards again. With a size of 2, the first two
+  // members are shard 0, the next two shard 1, and so on.
   const memberNames = groups.flatMap((shard) => shard.memberNames);
   const group = { name, memberNames, selectorLabels, ports: { 'tcp-redis': redisPort } };
   const membersPerShard = groups[0].memberNames.length;

@@ -1,5 +1,10 @@
-// In these alerts, `{{members}}` and the like are filled in from the release's settings, which
-// `when` and `unless` also refer to. Prometheus fills in `{{ $value }}` and `{{ $labels.* }}`.
+// The alerts for a cluster's slots and shards.
+//
+// The texts are templates, with values from manifests.ts:
+// - Synth fills in `{{members}}`, and calculates formulas such as `{{2 * scrape-seconds}}`.
+// - Prometheus fills in tags with a space after the braces, such as `{{ $value }}`, when it alerts.
+// - `when: ['replicas']` gives an alert only to releases in which that value is true or above 0.
+//   `unless` does the opposite.
 
 import {
   type Alert,
@@ -10,6 +15,8 @@ import {
 } from '../../metrics';
 
 const SLOTS = 16384;
+const REPORTS_CLUSTER_DOWN = `${redisSeries('redis_cluster_state')} == 0`;
+const KNOWS_OTHER_MEMBERS = `${redisSeries('redis_cluster_known_nodes')} > 1`;
 
 /** Adds the label `shard`, taken from the pod's name: `redis-shard2-0` gives `2`. */
 export function withShard(samples: string): string {
@@ -33,9 +40,7 @@ export const SLOT_ALERTS: Alert[] = [
     severity: 'critical',
     // Ignores members that have not joined the cluster yet and so know only themselves. They report
     // the cluster as down too, but no client is sent to them.
-    expression:
-      `count(${redisSeries('redis_cluster_state')} == 0 and ` +
-      `${redisSeries('redis_cluster_known_nodes')} > 1)`,
+    expression: `count(${REPORTS_CLUSTER_DOWN} and ${KNOWS_OTHER_MEMBERS})`,
     seconds: FAILOVER_SECONDS,
     summary: '{{ $value }} members reject commands with CLUSTERDOWN',
     description:
@@ -45,10 +50,10 @@ export const SLOT_ALERTS: Alert[] = [
 ];
 
 const MASTERS = redisSeries('redis_instance_info', 'role="master"');
+const USED_BYTES = redisSeries('redis_memory_used_bytes');
+const MAX_BYTES = redisSeries('redis_memory_max_bytes');
 /** The share of maxmemory that each master uses. */
-const MEMORY_USAGE =
-  `(${redisSeries('redis_memory_used_bytes')} / ${redisSeries('redis_memory_max_bytes')} ` +
-  `and on (pod) ${MASTERS})`;
+const MEMORY_USAGE = `(${USED_BYTES} / ${MAX_BYTES} and on (pod) ${MASTERS})`;
 /** 1 for each replica that could replace its master: it is connected and its priority is not 0. */
 const ELECTABLE = [
   `${redisSeries('redis_master_link_up')} == 1`,
@@ -56,8 +61,11 @@ const ELECTABLE = [
 ].join(' and on (pod) ');
 /** 1 for each electable replica and 0 for all other members, so that every shard has a sum. */
 const ELECTABLE_PER_MEMBER = withShard(`(${ELECTABLE}) or 0 * ${redisSeries('up')}`);
+/** A series from kube-state-metrics for each member pod, whose `node` label says where it runs. */
 const PODS = 'kube_pod_info{namespace="{{namespace}}",pod=~"{{name}}-shard.+"}';
 const MASTERS_PER_NODE = `count by (node) (max by (node, pod) (${PODS}) and on (pod) ${MASTERS})`;
+const AVAILABLE_MANAGERS =
+  'kube_deployment_status_replicas_available{namespace="{{namespace}}",deployment="{{manager}}"}';
 
 /** Alerts for a cluster that serves all slots, but is unbalanced or short of redundancy. */
 export const SHARD_ALERTS: Alert[] = [
@@ -66,9 +74,7 @@ export const SHARD_ALERTS: Alert[] = [
     severity: 'warning',
     // The manager is also unready while it moves slots, and no metric shows whether a move is
     // stuck. So the alert waits longer than most moves take.
-    expression:
-      'max(kube_deployment_status_replicas_available' +
-      '{namespace="{{namespace}}",deployment="{{manager}}"}) == 0',
+    expression: `max(${AVAILABLE_MANAGERS}) == 0`,
     seconds: 1800,
     summary: 'the shards have not reached their declared layout for 30 minutes',
     description: 'Run status, which shows whether slots are still moving or you need to act.',
@@ -77,6 +83,7 @@ export const SHARD_ALERTS: Alert[] = [
     name: 'RedisShardsUneven',
     severity: 'warning',
     // A master that uses over half of its maxmemory, and over 1.5 times as much as the average one.
+    // In PromQL, each `>` filters the samples to its left, so the two can be chained.
     expression: `max by (pod) (${MEMORY_USAGE}) > 0.5 > scalar(1.5 * avg(${MEMORY_USAGE}))`,
     seconds: 3600,
     summary:

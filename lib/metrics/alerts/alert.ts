@@ -12,7 +12,7 @@ export interface Alert extends Conditional {
   readonly severity: 'critical' | 'warning';
   /** The PromQL expression. */
   readonly expression: string;
-  /** How long the expression must hold before the alert fires: a number, or a template for one. */
+  /** How long the expression must hold before the alert fires: `600`, `{{2 * scrape-seconds}}`. */
   readonly seconds: number | `{{${string}}}`;
   /** What is wrong, in a few words. */
   readonly summary: string;

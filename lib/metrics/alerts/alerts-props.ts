@@ -25,11 +25,13 @@ export interface AlertsProps extends MonitoringObjectProps {
    * Labels added to every alert, for Alertmanager routing.
    *
    * @default - only `severity`, `namespace` and `release`
-   * @limit { keys: true, pattern: '^[a-zA-Z_]\w*$', except: ^__, reason: not a valid Prometheus
-   * label name, allowed: 'letters, digits and underscores, not beginning with a digit or __, and
-   * not alertname, namespace, release, severity', fix: "use another name, like 'team'" },
-   * { keys: true, noneOf: [alertname, namespace, release, severity], reason: the release sets this
-   * label itself }
+   * @limit { keys: true, pattern: '^[a-zA-Z_]\w*$', except: ^__,
+   *   reason: not a valid Prometheus label name,
+   *   allowed: 'letters, digits and underscores, not beginning with a digit or __, and not
+   *     alertname, namespace, release, severity',
+   *   fix: "use another name, like 'team'" },
+   * { keys: true, noneOf: [alertname, namespace, release, severity],
+   *   reason: the release sets this label itself }
    * @see https://prometheus.io/docs/alerting/latest/configuration/
    */
   readonly alertLabels?: { [key: string]: string };
@@ -38,8 +40,10 @@ export interface AlertsProps extends MonitoringObjectProps {
    * The Prometheus scrape interval. Alert durations and rate windows are derived from it.
    *
    * @default - the ServiceMonitor's interval, or 30s
-   * @limit { maximum: 2m, reason: 'too long for alerts, because Prometheus treats a sample as stale
-   * after five minutes', fix: use 30s }
+   * @limit { maximum: 2m,
+   *   reason: 'too long for alerts, because Prometheus treats a sample as stale after five
+   *     minutes',
+   *   fix: use 30s }
    */
   readonly scrapeInterval?: Duration | string;
 

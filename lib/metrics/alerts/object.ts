@@ -29,7 +29,7 @@ interface RuleSettings {
   readonly qualifiedName: string;
   readonly labels: StringMap;
   readonly values: TemplateValues;
-  /** The user's template for runbook URLs. */
+  /** The user's template for runbook URLs, such as `https://wiki.example.com/{alert}`. */
   readonly runbooks?: string;
 }
 

@@ -1,6 +1,10 @@
-// The alerts that every topology has. In their texts, `{{name}}` is filled in at synth from
-// values.ts, while `{{ $value }}`, with spaces, is filled in by Prometheus when the alert fires.
-// `when` and `unless` also name values from values.ts, and decide which releases get an alert.
+// The alerts that every topology has.
+//
+// The texts are templates, with values from values.ts:
+// - Synth fills in `{{members}}`, and calculates formulas such as `{{2 * scrape-seconds}}`.
+// - Prometheus fills in tags with a space after the braces, such as `{{ $value }}`, when it alerts.
+// - `when: ['password']` gives an alert only to releases in which that value is true or above 0.
+//   `unless` does the opposite.
 
 import { type Alert, FAILOVER_SECONDS, redisSeries as redis, serviceSeries } from './alert';
 
@@ -15,11 +19,23 @@ function cronJobMetric(metric: string): string {
 /** The time range for `rate()`. Four scrapes give it two samples even if a scrape fails. */
 const RATE_WINDOW = '{{4 * scrape-seconds}}s';
 const WRITE_ERRORS = redis('redis_errors_total', 'err=~"MISCONF|NOREPLICAS|OOM"');
+/** Selects the members' PVCs. `claims` is a pattern for their names: `data-redis-[0-9]+`. */
 const CLAIM_SELECTOR = '{namespace="{{namespace}}",persistentvolumeclaim=~"{{claims}}"}';
+const MEMORY_USAGE = `${redis('redis_memory_used_bytes')} / ${redis('redis_memory_max_bytes')}`;
+/** ` * 3` in a cluster with three shards. With one replica group, synth leaves the text out. */
+const TIMES_GROUP_COUNT = '{{#several-groups}} * {{groups}}{{/several-groups}}';
+
 const BACKUP_JOB_MATCHERS = 'namespace="{{namespace}}",job_name=~"{{name}}-backup-[0-9]+"';
+const JOB_START_TIMES = `kube_job_status_start_time{${BACKUP_JOB_MATCHERS}}`;
+const FAILED_JOBS = `kube_job_failed{${BACKUP_JOB_MATCHERS},condition="true"} == 1`;
 const LAST_SUCCESS_TIME = cronJobMetric('status_last_successful_time');
 /** When the last backup succeeded or, if none has, when the CronJob was created. */
 const LAST_BACKUP_TIME = `(${LAST_SUCCESS_TIME} or ${cronJobMetric('created')})`;
+const LAST_RUN_TIME = cronJobMetric('status_last_schedule_time');
+const LAST_RUN_HAS_NOT_SUCCEEDED = `${LAST_RUN_TIME} > ${LAST_BACKUP_TIME}`;
+const RUN_WAS_MISSED = `${cronJobMetric('next_schedule_time')} < time()`;
+const IS_SUSPENDED = `${cronJobMetric('spec_suspend')} == 1`;
+
 const TWO_WEEKS_IN_SECONDS = 14 * 24 * 3600;
 
 /** The fields shared by two alerts below: one for cert-manager, and one for other certificates. */
@@ -61,8 +77,7 @@ export const SERVER_ALERTS: Alert[] = [
     name: 'RedisMemoryNearLimit',
     unless: ['evicts-any-key'],
     severity: 'warning',
-    expression:
-      `max(${redis('redis_memory_used_bytes')} / ` + `${redis('redis_memory_max_bytes')}) > 0.9`,
+    expression: `max(${MEMORY_USAGE}) > 0.9`,
     seconds: 600,
     summary: '{{ $value | humanizePercentage }} of maxmemory is in use',
     description:
@@ -73,12 +88,11 @@ export const SERVER_ALERTS: Alert[] = [
     name: 'RedisEvictsKeys',
     when: ['evicts'],
     severity: 'warning',
+    // Evictions are summed over all shards, but the key count is that of the largest pod, so it is
+    // multiplied by the number of shards.
     expression:
       `sum(increase(${redis('redis_evicted_keys_total')}[1h])) > ` +
-      `max(sum by (pod) (${redis('redis_db_keys')}))` +
-      // Evictions are summed over all replica groups, but the key count is that of the largest pod,
-      // so it is multiplied by the number of groups.
-      '{{#several-groups}} * {{groups}}{{/several-groups}}',
+      `max(sum by (pod) (${redis('redis_db_keys')}))${TIMES_GROUP_COUNT}`,
     seconds: 600,
     summary: '{{ printf "%.0f" $value }} keys were evicted within an hour, more than are stored',
     description:
@@ -87,7 +101,7 @@ export const SERVER_ALERTS: Alert[] = [
   {
     name: 'RedisConnectionsRejected',
     severity: 'warning',
-    // At maxclients the server rejects the exporter too, so the alert must fire earlier.
+    // Also fires at 90% of maxclients, because at the limit the server rejects the exporter too.
     expression: [
       `sum by (pod) (increase(${redis('redis_rejected_connections_total')}[${RATE_WINDOW}])) > 0`,
       `max by (pod) (${redis('redis_connected_clients')} / ${redis('redis_max_clients')}) > 0.9`,
@@ -99,6 +113,7 @@ export const SERVER_ALERTS: Alert[] = [
   },
   {
     name: 'RedisVolumeNearFull',
+    // A release without PVCs has no `claims` pattern, and so does not get this alert.
     when: ['claims'],
     severity: 'warning',
     expression:
@@ -124,6 +139,7 @@ export const SERVER_ALERTS: Alert[] = [
   {
     ...CERTIFICATE_EXPIRES,
     when: ['cert-manager'],
+    // cert-manager planned to renew the certificate more than an hour ago.
     expression:
       'time() - certmanager_certificate_renewal_timestamp_seconds' +
       '{namespace="{{namespace}}",name="{{certificate}}"} > 3600',
@@ -146,9 +162,7 @@ export const SERVER_ALERTS: Alert[] = [
     name: 'RedisBackupFails',
     severity: 'warning',
     // A Job that started after the last successful backup has failed.
-    expression:
-      `max(kube_job_status_start_time{${BACKUP_JOB_MATCHERS}} and on (job_name) ` +
-      `kube_job_failed{${BACKUP_JOB_MATCHERS},condition="true"} == 1) > ${LAST_BACKUP_TIME}`,
+    expression: `max(${JOB_START_TIMES} and on (job_name) ${FAILED_JOBS}) > ${LAST_BACKUP_TIME}`,
     seconds: 0,
     summary: 'the backup started at {{ $value | humanizeTimestamp }} failed',
     description:
@@ -166,10 +180,7 @@ export const SERVER_ALERTS: Alert[] = [
   {
     name: 'RedisBackupTooOld',
     severity: 'warning',
-    // The last scheduled run has not succeeded, or a run was missed, or the CronJob is suspended.
-    expression:
-      `${cronJobMetric('status_last_schedule_time')} > ${LAST_BACKUP_TIME} or ` +
-      `${cronJobMetric('next_schedule_time')} < time() or ${cronJobMetric('spec_suspend')} == 1`,
+    expression: `${LAST_RUN_HAS_NOT_SUCCEEDED} or ${RUN_WAS_MISSED} or ${IS_SUSPENDED}`,
     seconds: 7200,
     summary: 'a backup is overdue',
     description: 'Its Job is failing, stuck or not starting, or the CronJob is suspended.',

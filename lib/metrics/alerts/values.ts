@@ -30,7 +30,8 @@ export function sharedAlertValues(
     members: groups.flatMap(({ memberNames }) => memberNames).length,
     groups: groups.length,
     'several-groups': groups.length > 1,
-    // `claims` and `certificate` serve both as texts and as conditions, which are false if unset.
+    // `claims` and `certificate` are undefined in a release without PVCs or TLS. So an alert that
+    // has `{{claims}}` in its text also has `when: ['claims']`.
     claims: hasClaims ? claimPattern : undefined,
     evicts: maxmemoryPolicy !== 'noeviction',
     'evicts-any-key': maxmemoryPolicy.startsWith('allkeys-'),

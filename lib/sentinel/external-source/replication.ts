@@ -40,7 +40,7 @@ interface ReplicationProps {
   readonly metrics?: MetricsProps;
 }
 
-/** Ends the fix in an error message with the alternative to replication. */
+/** The end of several error messages. It points to copying, the alternative to replication. */
 const OR_COPY_THE_DATA = 'or copy the data: `npx cdk8s-redis-ha docs copy-data`';
 
 const SOURCE_MOUNT = { name: 'source', mountPath: '/run/secrets/source', readOnly: true };
@@ -186,7 +186,8 @@ function findOmittedObjectsWarnings(mode: Mode, { services, metrics }: Replicati
 
 /**
  * Without a master, there are no client Services. A migration also has no headless or metrics
- * Service: its source may be in this namespace, with Services of the same names and its own alerts.
+ * Service: the old server may run in this namespace and still need its own `redis-headless` and
+ * `redis-metrics`, and it has its own alerts.
  */
 function remainingServices(mode: Mode, services: ServicesSettings): ServicesSettings {
   const { members, ipFamilies, headless, metrics } = services;
@@ -202,9 +203,12 @@ function replicationPodPart(
   encryption: EncryptionSettings,
 ): PodPart {
   const { hosts, passwordSecret } = source;
+  // If `source.port` is that of Sentinels, the master that they name listens on another port. Only
+  // the usual Redis port is opened for it.
   const ports = new Set([source.port, release.redisPort]);
   // A standby connects to the Service of the primary's proxy. If that is in the same Kubernetes
-  // cluster, the NetworkPolicy sees the proxy pod's read port instead of the Service's port.
+  // cluster, the NetworkPolicy sees the proxy pod's read port instead of the Service's port. (The
+  // Service forwards 6379 to 6380.)
   if (mode === 'standby') ports.add(release.proxyReplicasPort);
   const readme =
     mode === 'standby' ? standbyReadme(release, source) : migrationReadme(release, source);

@@ -9,8 +9,9 @@ export interface ExternalRedisProps {
    * The ACL username.
    *
    * @default - none: the `default` user
-   * @limit { pattern: '^[^\s"''\\]+$', literal: true, reason: not a valid ACL user name, allowed:
-   * 'a name without spaces, quotes or backslashes', fix: write the name that ACL USERS shows }
+   * @limit { pattern: '^[^\s"''\\]+$', literal: true, reason: not a valid ACL user name,
+   *   allowed: 'a name without spaces, quotes or backslashes',
+   *   fix: write the name that ACL USERS shows }
    */
   readonly username?: string;
   /**
@@ -51,8 +52,9 @@ export interface ExternalSentinelProps extends ExternalRedisProps {
   /**
    * The Sentinels' hostnames or IP addresses.
    *
-   * @limit host, { nonEmpty: true, reason: a Sentinel is needed to find the master, allowed: at
-   * least one host, fix: "write it like hosts: ['redis.shop.svc']" }
+   * @limit host,
+   * { nonEmpty: true, reason: a Sentinel is needed to find the master, allowed: at least one host,
+   *   fix: "write it like hosts: ['redis.shop.svc']" }
    * @example ['old-redis.shop.svc']
    */
   readonly hosts: string[];
@@ -67,8 +69,9 @@ export interface ExternalSentinelProps extends ExternalRedisProps {
    * The Sentinel master name.
    *
    * @default 'mymaster'
-   * @limit { pattern: '^[\w.-]+$', reason: not a valid Sentinel master name, allowed: 'letters,
-   * digits, dots, dashes and underscores', fix: write the name that SENTINEL MASTERS shows }
+   * @limit { pattern: '^[\w.-]+$', reason: not a valid Sentinel master name,
+   *   allowed: 'letters, digits, dots, dashes and underscores',
+   *   fix: write the name that SENTINEL MASTERS shows }
    */
   readonly masterName?: string;
 }
@@ -145,8 +148,9 @@ export class ExternalRedis {
 }
 
 /**
- * Refuses a source whose host is one of this release's own names. Applying the release overwrites
- * an existing Service with that name, so the host would then point to the new, empty release.
+ * Refuses a source whose host is one of this release's own names, such as `redis-0` in a release
+ * named `redis`. Applying the release overwrites an existing Service with that name, so the host
+ * would then point to the new, empty release.
  *
  * @param services the Services that the release has while it reads from the source
  * @throws if a host is a member, or one of these Services

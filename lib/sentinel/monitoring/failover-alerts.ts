@@ -1,5 +1,10 @@
-// In these alerts, `{{members}}` and the like are filled in from the release's settings, which
-// `when` and `unless` also refer to. Prometheus fills in `{{ $value }}` and `{{ $labels.* }}`.
+// The alerts for the master, the Sentinels and the proxies.
+//
+// The texts are templates, with values from manifests.ts:
+// - Synth fills in `{{members}}`, and calculates formulas such as `{{2 * scrape-seconds}}`.
+// - Prometheus fills in tags with a space after the braces, such as `{{ $value }}`, when it alerts.
+// - `when: ['replicas']` gives an alert only to releases in which that value is true or above 0.
+//   `unless` does the opposite.
 
 import {
   type Alert,
@@ -14,6 +19,7 @@ const sentinelSeries = serviceSeries('{{metrics-service}}', SENTINEL_ENDPOINT);
 const proxySeries = serviceSeries('{{proxy-metrics-service}}');
 
 const MASTER_STATUS = sentinelSeries('redis_sentinel_master_status');
+const CONFIG_EPOCH = sentinelSeries('redis_sentinel_master_config_epoch');
 const MASTER_COUNT = `count(${redisSeries('redis_instance_info', 'role="master"')})`;
 
 /** Alerts for the master and the Sentinels. */
@@ -23,6 +29,7 @@ export const FAILOVER_ALERTS: Alert[] = [
     name: 'RedisNoMaster',
     unless: ['standby'],
     severity: 'critical',
+    // At least one server responds, but none as master. If none responds, RedisDown fires instead.
     expression: `count(${redisSeries('redis_up')} == 1) unless ${MASTER_COUNT}`,
     seconds: FAILOVER_SECONDS,
     summary: 'no member is responding as master',
@@ -93,9 +100,7 @@ export const FAILOVER_ALERTS: Alert[] = [
     severity: 'warning',
     // Each failover raises the config epoch. A rolling update causes at most two failovers, so two
     // updates within an hour don't trigger this alert.
-    expression:
-      `changes(max(${sentinelSeries('redis_sentinel_master_config_epoch')})` +
-      '[1h:{{scrape-seconds}}s]) > 4',
+    expression: `changes(max(${CONFIG_EPOCH})[1h:{{scrape-seconds}}s]) > 4`,
     seconds: 0,
     summary: 'the master changed {{ $value }} times within an hour',
     description:
@@ -107,7 +112,8 @@ export const FAILOVER_ALERTS: Alert[] = [
     when: ['replicas'],
     severity: 'warning',
     expression: `max(${sentinelSeries('redis_sentinel_tilt')}) == 1`,
-    // Sentinel leaves TILT mode 30 seconds after the cause is gone.
+    // In TILT mode, Sentinel stops acting because its timer ran late or its clock jumped. It leaves
+    // that mode 30 seconds after the cause is gone, so a single episode does not fire.
     seconds: '{{60 + 2 * scrape-seconds}}',
     summary: 'a Sentinel is in TILT mode',
     description:

@@ -13,8 +13,9 @@ import type { MetricsProps } from './metrics-props';
 /** The name of the Sentinel exporter's port, which Prometheus uses as the `endpoint` label. */
 export const SENTINEL_ENDPOINT = 'http-sentinel';
 
-// The Sentinel exporter also reports general server metrics, as if Sentinel were an empty Redis.
-// This rule drops them, so that dashboards do not count another server.
+// The Sentinel exporter also reports general server metrics, such as `redis_connected_clients`, as
+// if Sentinel were an empty Redis. This rule drops all metrics but the listed ones, so that
+// dashboards do not count another server.
 const KEEP_SENTINEL_METRICS: RelabelingProps = {
   sourceLabels: ['__name__'],
   regex: 'redis_(up|sentinel_.+|acl_access_denied_auth_total|start_time_seconds)',

@@ -1,12 +1,18 @@
-// In these alerts, `{{members}}` and the like are filled in from the release's settings, which
-// `when` and `unless` also refer to. Prometheus fills in `{{ $value }}` and `{{ $labels.* }}`.
+// The alerts for the replicas of a release with Sentinels.
+//
+// The texts are templates, with values from manifests.ts:
+// - Synth fills in `{{members}}`, and calculates formulas such as `{{2 * scrape-seconds}}`.
+// - Prometheus fills in tags with a space after the braces, such as `{{ $value }}`, when it alerts.
+// - `when: ['replicas']` gives an alert only to releases in which that value is true or above 0.
+//   `unless` does the opposite.
 
 import { type Alert, FULL_SYNC_ALERT, redisSeries, serviceSeries } from '../../metrics';
 import { SENTINEL_ENDPOINT } from './metrics';
 
 /**
- * A PromQL pattern for the members of a standby release, which appear here as replicas. They
- * announce addresses like `redis-0.standby.invalid` (see init-from-source.sh).
+ * A PromQL pattern for the members of a standby: another release that replicates from this one.
+ * This release's metrics list them as replicas, with made-up addresses such as
+ * `redis-0.standby.invalid` (see init-from-source.sh).
  */
 const STANDBY_ADDRESSES = '".*standby.invalid"';
 
@@ -49,6 +55,7 @@ export const REPLICATION_ALERTS: Alert[] = [
     when: ['min-replicas'],
     severity: 'critical',
     // No metric says that the master rejects writes, so this repeats the server's own calculation.
+    // The part after `and` keeps the alert quiet while there is no master at all.
     expression: `${IN_SYNC_REPLICAS} < {{min-replicas}} and ${MASTER_COUNT}`,
     seconds: '{{max-lag-seconds + 2 * scrape-seconds}}',
     summary:
@@ -76,6 +83,7 @@ export const REPLICATION_ALERTS: Alert[] = [
   },
   {
     ...REPLICA_DISCONNECTED,
+    // This release is itself a standby, whose members replicate from another release.
     when: ['standby'],
     description:
       'The standby is going stale. Run status: if it is paused, promote it or resume it.',
@@ -95,7 +103,8 @@ export const REPLICATION_ALERTS: Alert[] = [
     name: 'RedisStandbyLags',
     when: ['replicas'],
     severity: 'warning',
-    // The standby has not yet reached the offset that the master had a minute ago.
+    // Fires in the primary release, if its standby has not yet reached the replication offset that
+    // the master had a minute ago.
     expression:
       `max(${STANDBY_OFFSETS}) < ` +
       `max(${redisSeries('redis_master_repl_offset')} offset {{60 + scrape-seconds}}s)`,

@@ -27,7 +27,7 @@ export function renderHaproxyCfg(
     'originates-tls': proxy.originatesTls,
     'metrics-tls': proxy.metricsUseTls,
     user: proxy.login?.user,
-    // HAProxy sends AUTH in the Redis protocol, where each argument follows its length.
+    // HAProxy sends AUTH in the Redis protocol, which puts the length first: `$5\r\nproxy`.
     'user-length': proxy.login?.user.length,
     members: release.memberNames.map((member) => ({
       member,

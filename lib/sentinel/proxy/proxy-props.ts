@@ -40,8 +40,8 @@ export interface ProxyProps {
    *
    * @default - the HAProxy image in docs/reference/engines.md#default-images
    * @limit image,
-   * { except: '(^|/)haproxy:0*([0-2]\.\d|3\.0*[01](\D|$))', literal: true, reason: the proxy
-   * configuration needs a newer HAProxy, allowed: HAProxy 3.2 or newer }
+   * { except: '(^|/)haproxy:0*([0-2]\.\d|3\.0*[01](\D|$))', literal: true,
+   *   reason: the proxy configuration needs a newer HAProxy, allowed: HAProxy 3.2 or newer }
    */
   readonly image?: string;
 

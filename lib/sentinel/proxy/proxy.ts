@@ -111,7 +111,7 @@ function checkHasReplicas({ name, members }: SentinelRelease): void {
   });
 }
 
-/** Of the proxy's Services, the one for metrics adds the longest suffix to the release name. */
+/** Checks `<name>-proxy-metrics`, the longest Service name that the proxy adds. */
 function checkServiceNameLength({ name, proxyMetricsServiceName }: SentinelRelease): void {
   const suffix = proxyMetricsServiceName.slice(name.length);
   // This call throws if the name is too long.
@@ -143,9 +143,10 @@ function checkCanOriginateTls({ credentials, encryption }: SecuritySettings): vo
 }
 
 /**
- * HAProxy loads a renewed certificate only when it restarts, so its liveness probe fails when the
- * old certificate is about to expire (see haproxy.cfg). The probe uses the metrics port, and can
- * see the certificate only if that port uses TLS.
+ * Refuses plaintext metrics if the proxy presents a client certificate to the members. HAProxy
+ * loads a renewed certificate only when it restarts, so its liveness probe is made to fail when the
+ * old one is about to expire (see haproxy.cfg). The probe uses the metrics port, and can see the
+ * certificate only if that port uses TLS.
  */
 function checkCanServePlaintextMetrics({ clientAuthentication }: EncryptionSettings): void {
   if (clientAuthentication === ClientAuthentication.NONE) return;
@@ -160,7 +161,10 @@ function checkCanServePlaintextMetrics({ clientAuthentication }: EncryptionSetti
   });
 }
 
-/** The number of client connections per port that fit in the proxy's memory limit. */
+/**
+ * The number of client connections per port that fit in the proxy's memory limit. By default, that
+ * is (128 MiB - 48 MiB) / (2 * 40 KiB) = 1024.
+ */
 function resolveMaxConnections(props: ProxyProps, originatesTls: boolean): number {
   const memoryLimit = effectiveMemoryLimit(PROXY_RESOURCES, props.resources);
   const connectionBytes = originatesTls ? 2 * CONNECTION_BYTES : CONNECTION_BYTES;

@@ -10,6 +10,7 @@ export function roleService(
   role: 'master' | 'replicas',
   settings: ServiceSettings,
 ): ApiObjectProps {
+  // Both Services listen on 6379. The proxy tells writes from reads by the container port.
   const ports = [servicePort('tcp-redis', release.redisPort, `tcp-${role}`)];
   const name = role === 'master' ? release.masterServiceName : release.replicasServiceName;
   const metadata = release.proxyMetadata(name);
@@ -23,6 +24,7 @@ export function proxyMetricsService(
   settings: ServiceSettings,
 ): ApiObjectProps {
   const metadata = release.proxyMetadata(release.proxyMetricsServiceName);
+  // The port has the same name as the Redis exporter's, so the ServiceMonitor scrapes it too.
   const endpoints = [{ endpoint: REDIS_ENDPOINT, port: PROXY_METRICS_PORT }];
   return metricsService(
     release,

@@ -25,9 +25,10 @@ export interface SentinelRuntimeSettings extends RuntimeSettings {
 }
 
 /**
- * The files that are copied into the ConfigMap unchanged. `when` and `unless` name the conditions
- * in `memberFiles()` under which a release gets a file. A helper is a script that runs in the
- * background, beside Sentinel.
+ * The files that are copied into the ConfigMap unchanged. `name` is the key in the ConfigMap, and
+ * `source` the file in this folder, if its name differs. `when` and `unless` name conditions in
+ * `memberFiles()`: only a release with replicas gets a file with `when: ['replicas']`. A helper is
+ * a script that runs in the background, beside Sentinel.
  */
 export const FIXED_FILES: FixedFile[] = [
   { name: 'README', source: 'readme.txt', when: ['replicas'] },
@@ -90,7 +91,8 @@ function renderSentinelConf(
     'master-name': release.masterName,
     quorum: release.failover.quorum,
     'failover-timeout': release.failover.timeoutMilliseconds,
-    // Replicas keep serving their old data while they resync, so all may resync at once.
+    // Replicas keep serving their old data while they resync, so all may resync at once. With three
+    // members, a failover leaves one replica, for which Sentinel's default of 1 is enough.
     'parallel-syncs': release.members > 3 ? release.members - 1 : undefined,
   };
   return fillConf(textFile('sentinel/scripts', 'sentinel.conf'), values, {
@@ -122,7 +124,8 @@ function renderReleaseEnv(
     'master-name': release.masterName,
     'down-after': failover.downAfterMilliseconds,
     // Before a stopping master hands over, it waits for one replica to become the master, plus the
-    // replicas that the new master needs to accept writes.
+    // replicas that the new master needs to accept writes. By default, that is 2 of three members,
+    // and 3 of five.
     'replicas-for-handover': Math.min(failover.minReplicasToWrite + 1, members - 1),
     helpers: helpers.join(' '),
   });
