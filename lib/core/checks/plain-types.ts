@@ -106,8 +106,8 @@ function isReferenceTo(kind: string, value: unknown): boolean {
 function suggestString(value: unknown): string {
   const isScalar = typeof value === 'number' || typeof value === 'boolean';
   // An unquoted 8.10 arrives as 8.1, so don't suggest a decimal number back to the user.
-  const isDecimal = String(value).includes('.');
-  if (!isScalar || isDecimal) return 'write it in quotes';
+  const canSuggestValue = isScalar && !String(value).includes('.');
+  if (!canSuggestValue) return 'write it in quotes';
   return `write it in quotes: '${value}'`;
 }
 
