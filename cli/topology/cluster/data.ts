@@ -85,7 +85,7 @@ function shardsInScope({ shards }: ClusterStatus, scope: RestoreScope): readonly
 
 /** Whether a shard has lost all its volumes, so that its slots have no owner. */
 function hasLostShard({ manager, straySlots = 0 }: ClusterStatus): boolean {
-  return manager.state === 'lost-shard' && straySlots > 0;
+  return manager.state === 'lost-shard' && straySlots !== 0;
 }
 
 export function findRestoreObstacle(

@@ -149,7 +149,7 @@ function findFailoverObstacle({
 }: ClusterObserved): string | undefined {
   const masterless = shards.find(({ serving }) => !serving);
   if (masterless) return `shard ${masterless.shard} has no master`;
-  if (straySlots > 0) return `no shard owns ${counted(straySlots, 'slot')}`;
+  if (straySlots !== 0) return `no shard owns ${counted(straySlots, 'slot')}`;
   const outOfSync = shards.flatMap(({ replicas }) => replicas).find(({ inSync }) => !inSync);
   if (outOfSync) return `${outOfSync.name} is not in sync`;
   if (members.some(({ disagrees }) => disagrees))
