@@ -1,6 +1,6 @@
-// `Topology` is the interface between the commands and a topology: Sentinel, or a sharded cluster.
+// `Topology` is the interface between the commands and the topology of a release.
 // The other types are its parameters and results. A group is one master with its replicas: the
-// whole release with Sentinel, and one shard in a cluster.
+// whole of a `Redis`, and one shard of a `RedisCluster`.
 
 import type { ExecOptions, Kubectl, Pod } from '../kube';
 import type {
@@ -282,7 +282,7 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
   /** The steps that its `changeRows` need, in execution order. They run before shared steps. */
   readonly changeSteps: { readonly [id: string]: StepType };
   /**
-   * One flag for each protection of the endpoints that the topology adds, such as whether Sentinel
+   * One flag for each protection of the endpoints that the topology adds, such as whether a port
    * requires a password. `diff` compares the flags before and after a change by position.
    */
   accessRequirements(release: RenderedRelease): boolean[];

@@ -16,7 +16,7 @@ export interface Archiver {
   readonly memberFiles: string[];
 }
 
-/** What differs between the backup of a Sentinel release and that of a cluster. */
+/** What differs between the backup of a `Redis` and that of a `RedisCluster`. */
 export interface BackupMethod {
   /** Extra environment variables for the Job's script. */
   readonly env: k8s.EnvVar[];

@@ -14,7 +14,7 @@ export const DESCRIPTOR_VERSION = 1;
  */
 export interface Descriptor {
   readonly version: number;
-  /** The value of the topology label, such as `sentinel`. */
+  /** The value of the topology label, such as `cluster`. */
   readonly topology: string;
   /**
    * The replica group of these pods. To find a release's other groups, list its StatefulSets. They
@@ -28,8 +28,8 @@ export interface Descriptor {
   /** Set if the members replicate from a server outside the release: the feature that does so. */
   readonly source?: 'migration' | 'standby';
   /**
-   * The external servers' hosts, their port, and the master name that Sentinels know, which may be
-   * empty: `host1,host2:26379/mymaster`.
+   * The external servers' hosts, their port, and their master name, which may be empty:
+   * `HOST1,HOST2:PORT/mymaster`.
    */
   readonly sourceAddress?: string;
 }

@@ -11,7 +11,7 @@ const MAX_SEARCHED_LENGTH = 1000;
 /**
  * The path of a config directive that takes a password. Users may put the password in the key, as
  * in `redisConfig['requirepass hunter2']`, so the match ends after the directive's name:
- * `redisConfig['requirepass`. One word may precede the name, as in `'sentinel auth-pass'`.
+ * `redisConfig['requirepass`. One word may precede the name, as in `'WORD auth-pass'`.
  */
 const SECRET_DIRECTIVE =
   /^\w+Config\[' *(?:\w+ +)??(?:requirepass|(?:master|primary)auth|user|[a-z-]+-pass)\b/i;

@@ -87,8 +87,8 @@ export async function restoreRelease(
 /** The names of the StatefulSets of the shards that --shard lists. Undefined without --shard. */
 function parseScope(release: InstalledRelease, shards: string | undefined): RestoreScope {
   if (shards === undefined) return undefined;
-  return shards
-    .split(',')
+  const numbers = shards.split(',');
+  return numbers
     .map((shard) => selectShard(release, shard)?.statefulSet.metadata.name)
     .filter((name) => name !== undefined);
 }
