@@ -35,7 +35,10 @@ create_environment main actionlint=1.7.12 go-shfmt=3.13.1 kubernetes-helm=4.2.0 
   rclone=1.73.3 shellcheck=0.11.0
 create_environment helm3 kubernetes-helm=3.19.0
 create_environment node nodejs=22.22.3
+create_environment redis redis-server=8.6.2
 for program in actionlint helm kustomize rclone shellcheck shfmt; do
   ln -sf "../main/bin/$program" bin
 done
 ln -sf ../helm3/bin/helm bin/helm3
+# A current Redis that is built with TLS. Under this name, it hides no other redis-server in PATH.
+ln -sf ../redis/bin/redis-server bin/redis-server-tls
