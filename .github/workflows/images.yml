@@ -11,7 +11,7 @@ permissions:
 
 jobs:
   behind:
-    name: The default images are the newest patch releases
+    name: The default images are up to date
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     steps:
