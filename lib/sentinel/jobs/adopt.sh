@@ -85,7 +85,7 @@ lift_fence() {
 has_copy() {
   local info
   # Otherwise it would ask for the data again and again, and each time the old master would fork.
-  if grep -qE 'Failed trying to load|Unable to AUTH|aborted replication' server.log; then
+  if grep -sqE 'Failed trying to load|Unable to AUTH|aborted replication' server.log; then
     die "this release can't load the data: $(last_warnings)"
   fi
   info=$(private INFO)

@@ -332,6 +332,16 @@ describe('adopt:', () => {
     },
   })
     .does('says how to lift the fence first', ['lift', FENCE, 'exit 0', 'file /data/appendonlydir'])
+    .does('prints no error while its server has no log yet', ['exit 0'], {
+      stubs: `server() { mkdir appendonlydir; }
+        grep() {
+          rm -f server.log
+          command grep "$@" 2> /run/errors
+          set -- $?
+          [ ! -s /run/errors ] || exit 1
+          return "$1"
+        }`,
+    })
     .unless('fences', [FENCE], {
       'the volume has an AOF': { before: WITH_DATA },
       'the volume has a snapshot': { before: 'touch dump.rdb' },
