@@ -85,13 +85,18 @@ Each redisha.swap.* takes (dict root s servers), and prints its objections, one 
 {{- end }}
 {{- end }}
 
+{{/* The `name` that keeps the names of an old workload's chart, or nothing. */}}
+{{- define "redisha.suggestName" }}
+{{- $prefix := .spec.serviceName | toString | regexFind `.*-headless$` | trimSuffix "-headless" }}
+{{- /* Our StatefulSet would have that name, and can't take over another chart's. */}}
+{{- if ne $prefix .metadata.name }}{{ $prefix }}{{ end }}
+{{- end }}
+
 {{- define "redisha.swap.services" }}
 {{- $s := .s }}
 {{- $roles := include "redisha.serviceRoles" $s | fromJson }}
 {{- $chart := include "redisha.chartOf" (first .servers) }}
-{{- $prefix := (first .servers).spec.serviceName | toString | regexFind `.*-headless$` | trimSuffix "-headless" }}
-{{- /* Our StatefulSet would have that name, and can't take over another chart's. */}}
-{{- if eq $prefix (first .servers).metadata.name }}{{ $prefix = "" }}{{ end }}
+{{- $prefix := include "redisha.suggestName" (first .servers) }}
 {{- range (lookup "v1" "Service" $s.namespace "").items }}
   {{- $name := .metadata.name }}
   {{- $isOld := and (include "redisha.owns" (list $.root .)) (not (include "redisha.isOurs" .)) (eq (include "redisha.chartOf" .) $chart) }}
@@ -160,7 +165,14 @@ Sentinel would call the master {{ .s.masterName }}, but the clients ask for {{ $
   {{- $secret := lookup "v1" "Secret" $s.namespace $old.secret }}
   {{- $isOfOldChart := and (include "redisha.owns" (list $.root $secret)) (eq (include "redisha.chartOf" $secret) (include "redisha.chartOf" (first $.servers))) }}
   {{- $isInheritable := and $isOfOldChart (eq $old.secret $s.name) }}
-  {{- $fix := print "Set auth: " (dict "fromSecret" (empty $isInheritable | ternary $old (pick $old "key")) | toJson) }}
+  {{- /* The chart inherits a Secret that has the release's name, unless auth names that Secret. */}}
+  {{- $inheriting := dict "fromSecret" (pick $old "key") | toJson }}
+  {{- $fix := print "Set auth: " (dict "fromSecret" $old | toJson) }}
+  {{- if $isInheritable }}
+    {{- $fix = print "Set auth: " $inheriting }}
+  {{- else if and $isOfOldChart (eq $old.secret (include "redisha.suggestName" (first $.servers))) }}
+    {{- $fix = printf "Set name: %s and auth: %s" $old.secret $inheriting }}
+  {{- end }}
   {{- $password := "" }}
   {{- if eq $s.auth.mode "password" }}
     {{- $password = lookup "v1" "Secret" $s.namespace $new.secret | dig "data" $new.key (b64enc $s.auth.password) }}

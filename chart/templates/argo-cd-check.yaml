@@ -15,8 +15,8 @@ Renders nothing. Argo CD adds the cluster's kinds to Helm's built-in API version
   {{- $problem := "Argo CD renders without access to the cluster, so the chart can't generate or keep a password" }}
   {{- $create := printf "create a Secret with %s, and set %s to its name" (join ", " $keys) $setting }}
   {{- if eq .auth.mode "password" }}{{ $create = print $create ", or set auth.password" }}{{ end }}
-  {{- $keep := printf "kubectl -n %s annotate secret NAME argocd.argoproj.io/sync-options=Prune=false argocd.argoproj.io/compare-options=IgnoreExtraneous" .namespace }}
-  {{- $fix := printf "%s. To use the Secret of a previous chart, first keep Argo CD from pruning it:\n  %s" $create $keep }}
+  {{- $swap := "If this replaces another chart, the release starts empty, and Argo CD can prune the old PVCs and Secret" }}
+  {{- $fix := printf "%s.\n%s: first read docs/how-to/gitops.md#replace-another-chart" $create $swap }}
   {{- include "redisha.refuse" (list "auth" "" $problem $fix) }}
 {{- end }}
 {{- end }}

@@ -94,7 +94,11 @@
 {{- define "redisha.describePeer" }}
 {{- $peer := last . }}
 {{- $where := print "the namespace " (first .) }}
-{{- if $peer.namespaceSelector }}
+{{- $name := dig "namespaceSelector" "matchLabels" "kubernetes.io/metadata.name" "" $peer }}
+{{- $byNameAlone := dict "matchLabels" (dict "kubernetes.io/metadata.name" $name) }}
+{{- if deepEqual $peer.namespaceSelector $byNameAlone }}
+  {{- $where = print "the namespace " $name }}
+{{- else if $peer.namespaceSelector }}
   {{- $where = print "namespaces with " (toJson $peer.namespaceSelector) }}
 {{- else if hasKey $peer "namespaceSelector" }}
   {{- $where = "any namespace" }}

@@ -151,13 +151,27 @@ test("the notes say how to connect, and have the library's warnings", async () =
   ]);
 });
 
+const NAME_LABEL = 'kubernetes.io/metadata.name';
 const allowing = (...allowFrom: object[]) => ({ networkPolicy: { allowFrom } });
 
 test.each<[Json, RegExp]>([
   [{}, /proxy\.enabled.*kv:6379.*READONLY.*namespace shop.*networkPolicy\.allowFrom/s],
   [{ proxy: {} }, /writes.*kv-master\.shop\.svc:6379.*kv:6379.*READONLY/s],
   [{ members: 1 }, /writes.*kv\.shop\.svc:6379(?!.*READONLY)/s],
-  [allowing({ podsIn: 'billing' }, { addresses: '192.0.2.0/24' }), /billing.*192\.0\.2\.0/s],
+  [
+    allowing({ podsIn: 'billing' }, { addresses: '192.0.2.0/24' }),
+    /All pods in the namespace billing\n.*192\.0\.2\.0/,
+  ],
+  [
+    allowing({ of: { namespaceSelector: { matchLabels: { [NAME_LABEL]: 'a', team: 'b' } } } }),
+    /All pods in namespaces with .*team/,
+  ],
+  [
+    allowing({
+      of: { namespaceSelector: { matchExpressions: [{ key: 'team', operator: 'Exists' }] } },
+    }),
+    /All pods in namespaces with .*team/,
+  ],
   [allowing({ podsAnywhere: { app: 'till' } }), /till.*any namespace/],
   [allowing(), /No client/],
   [{ networkPolicy: { enabled: false } }, /Anyone/],

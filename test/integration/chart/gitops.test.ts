@@ -12,11 +12,17 @@ describe.each(HELMS)('Argo CD with %s', (program) => {
   const render = (values: object) => template(values, { program, flags: ARGO_CD_FLAGS });
 
   test.each([
-    [{}, /redis-password.*auth\.fromSecret.*Prune=false/s],
+    [{}, /redis-password.*auth\.fromSecret/],
     [{ auth: { acl: {} } }, /internal-password.*auth\.acl\.secret/],
   ])('is refused %j, which a bare `helm template` renders', async (values, fix) => {
     expect((await render(values)).refusal).toMatch(fix);
     expect((await template(values, { program })).refusal).toBeUndefined();
+  });
+
+  test('is told what replacing another chart does to its data, and where to read on', async () => {
+    expect((await render({})).refusal).toMatch(
+      /starts empty.*PVCs.*docs\/how-to\/gitops\.md#replace-another-chart/s,
+    );
   });
 
   test.each([

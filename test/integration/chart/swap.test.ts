@@ -153,4 +153,16 @@ describe.each(HELMS)('%s', (program) => {
     expect(refusal).toContain('[service]');
     expect(refusal.includes(`name: ${name} `)).toBe(withOldName.refusal === undefined);
   });
+
+  test.each([
+    ['its own Secret', STANDALONE, 'old-master'],
+    ["the user's Secret", OWN_SECRET, 'old-master'],
+    ['bitnami/valkey', VALKEY, 'old-primary'],
+  ])('Bitnami, %s: the advice on the password earns no second refusal', async (_, objects, to) => {
+    const values = { proxy: {}, ...writingTo(to) };
+    const first = await templateOn(objects, values, { program });
+    const auth = JSON.parse(/\[password\].* auth: (\{.*\})/.exec(first.refusal ?? '')?.[1] ?? '');
+    const { refusal } = await templateOn(objects, { ...values, name, auth }, { program });
+    expect(refusal?.match(/\[[a-z-]+\]/g)).toEqual(['[empty]']);
+  });
 });
