@@ -136,6 +136,22 @@ test.each(PROGRAMS)(
   },
 );
 
+test.each([
+  ['ioredis.mjs', 'package.json', '"ioredis": "'],
+  ['bullmq.mjs', 'package.json', '"bullmq": "'],
+  ['node-redis.mjs', 'package.json', '"@redis/client": "'],
+  ['redis_py.py', 'requirements.txt', 'redis=='],
+  ['celery_app.py', 'requirements.txt', 'celery=='],
+  ['django_cache.py', 'requirements.txt', 'Django=='],
+  ['go-redis/main.go', 'go-redis/go.mod', 'go-redis/v9 v'],
+  ['JedisExample.java', 'java/pom.xml', 'jedis</artifactId><version>'],
+  ['SpringExample.java', 'java/pom.xml', 'starter-parent</artifactId>\n    <version>'],
+])('the table of frameworks has the version that is pinned for %s', (example, file, before) => {
+  const [, pinned] = text(`examples/clients/${file}`).split(before);
+  const [major, minor] = pinned.split('.');
+  expect(text('docs/how-to/connect-an-app.md')).toContain(`/${example}) | ${major}.${minor} `);
+});
+
 describe('docs/reference/objects-and-names.md', () => {
   const page = text('docs/reference/objects-and-names.md');
   const { objects } = read('main', join(root, 'dist'));
