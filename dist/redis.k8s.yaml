@@ -13,7 +13,7 @@ metadata:
     app.kubernetes.io/version: 8.2.11
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-bd5ef644
+  name: redis-config-3c6b8220
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -271,8 +271,13 @@ data:
     # reason_to_wait MASTER SECONDS_SINCE_NAMED: prints nothing if Redis may start. A master's data
     # overwrites all other copies, so it needs the most care.
     reason_to_wait() {
-      # This pod's Sentinel must agree: it may be the only one that knows that we were the master.
-      if [ -z "$1" ] || [ "$1" != "$(master_named_by "$LOCALHOST")" ]; then
+      local named
+      named=$(master_named_by "$LOCALHOST")
+      if has "$MEMBERS" "$named" && [ "$(master_named_by "$SELF")" != "$named" ]; then
+        # This pod's Sentinel watches Redis at SELF, and would replace it while it takes writes.
+        echo "this pod can't reach its own Service yet, which needs hairpin traffic"
+      elif [ -z "$1" ] || [ "$1" != "$named" ]; then
+        # This pod's Sentinel must agree: it may be the only one that knows that we were the master.
         echo 'too few Sentinels are up, or they disagree'
       elif [ "$1" = "$SELF" ]; then
         case $(disk_state) in
@@ -520,8 +525,13 @@ data:
       exit 0
     elif ! is_linked "$info"; then
       die 'not connected to a master; see /etc/redis/README'
-    elif is_held_back "$info" && replicates_member "$info"; then
+    elif ! is_held_back "$info"; then
+      exit 0
+    elif replicates_member "$info"; then
       die 'catching up with the master, or writing its copy to disk'
+    elif ! redis_info "$SELF" > /dev/null; then
+      # A standby or a migration starts without Sentinel, so init.sh has not checked this.
+      die "this pod can't reach its own Service yet, which needs hairpin traffic"
     fi
   reconcile.sh: |
     #!/bin/sh
@@ -849,8 +859,9 @@ data:
     # describe HOST: prints pod, role, keys, last write, disk_state, last write in seconds (0 if
     # unknown), replication ID and offset. The first five are shown.
     describe() {
-      local info role=down keys=- disk time=- replication=''
-      if info=$(redis_info "$1"); then
+      local host="$1" info role=down keys=- disk time=- replication=''
+      [ "$host" != "$SELF" ] || host=$LOCALHOST # works even without hairpin traffic
+      if info=$(redis_info "$host"); then
         role=replica
         is_master "$info" && role=master
         is_loading "$info" && role=loading
@@ -858,7 +869,7 @@ data:
         is_linked "$info" ||
           replication="$(field "$info" master_replid) $(field "$info" slave_repl_offset)"
       fi
-      disk=$(disk_report "$1")
+      disk=$(disk_report "$host")
       disk=${disk:-unknown 0}
       ! has "$disk" incomplete || disk='incomplete 0' # memory may be newer than the file
       [ "${disk#* }" = 0 ] || time=$(date -u -d "@${disk#* }" +%FT%TZ)
@@ -1764,7 +1775,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-bd5ef644
+            name: redis-config-3c6b8220
           name: config
         - emptyDir:
             medium: Memory

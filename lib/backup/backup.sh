@@ -95,7 +95,7 @@ main() {
   prepare_job
   cd /backup || exit 1
   started_at=$(now)
-  source=$(choose_source) ||
+  source=$(await_network choose_source) ||
     fail 'no member is the master or in sync with it.' \
       "The first member says: $(redis "${MEMBERS%% *}" ROLE | head -n 1)"
   sync_from "$source"

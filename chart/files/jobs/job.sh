@@ -5,6 +5,8 @@
 # The podFailurePolicy of the restore and copy Jobs does not retry after this exit code.
 readonly DO_NOT_RETRY=3
 
+readonly NETWORK_SECONDS=30
+
 prepare_job() {
   umask 077
   trap 'exit 1' TERM # PID 1 ignores signals that it has no handler for
@@ -12,6 +14,12 @@ prepare_job() {
   case $MEMBERS in
     *SERVICE_HOST*) die "a Service is missing, or enableServiceLinks is false: $MEMBERS" ;;
   esac
+}
+
+# await_network COMMAND...: repeats a Job's first request. A NetworkPolicy may admit a new pod only
+# after some seconds, and a retry of the Job would be a new pod again.
+await_network() {
+  RETRY_SECONDS=1 retry "$NETWORK_SECONDS" "$@"
 }
 
 give_up() {

@@ -16,6 +16,7 @@ readonly EXTENSION="${EXTENSION:-rdb}"
 readonly DUMP="/backup/dump.$EXTENSION"
 readonly CLUSTER_CA=/run/cluster/ca.crt
 readonly ANY_CLUSTER='[0-9a-f]{8}'
+readonly NETWORK_SECONDS=15
 
 log() {
   printf '%s %s: %s\n' "$(date -u +%FT%TZ)" "${0##*/}" "$*" >&2
@@ -26,8 +27,14 @@ cluster_id() {
   [ -s "$CLUSTER_CA" ] && sha256sum "$CLUSTER_CA" | cut -c 1-8
 }
 
+# This is the first request to the store, and a NetworkPolicy may admit a new pod late.
 list_store() {
-  rclone lsf --files-only "$STORE"
+  local files give_up_at=$(($(date +%s) + NETWORK_SECONDS))
+  until files=$(rclone lsf --files-only "$STORE"); do
+    [ "$(date +%s)" -lt "$give_up_at" ] || return 1
+    sleep 1
+  done
+  printf '%s\n' "$files"
 }
 
 # backups_in FILES CLUSTER: the backups of NAMESPACE and RELEASE from that cluster, newest first.

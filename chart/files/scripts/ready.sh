@@ -13,6 +13,11 @@ elif is_master "$info"; then
   exit 0
 elif ! is_linked "$info"; then
   die 'not connected to a master; see /etc/redis/README'
-elif is_held_back "$info" && replicates_member "$info"; then
+elif ! is_held_back "$info"; then
+  exit 0
+elif replicates_member "$info"; then
   die 'catching up with the master, or writing its copy to disk'
+elif ! redis_info "$SELF" > /dev/null; then
+  # A standby or a migration starts without Sentinel, so init.sh has not checked this.
+  die "this pod can't reach its own Service yet, which needs hairpin traffic"
 fi

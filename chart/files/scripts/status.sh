@@ -12,8 +12,9 @@ pod_at() {
 # describe HOST: prints pod, role, keys, last write, disk_state, last write in seconds (0 if
 # unknown), replication ID and offset. The first five are shown.
 describe() {
-  local info role=down keys=- disk time=- replication=''
-  if info=$(redis_info "$1"); then
+  local host="$1" info role=down keys=- disk time=- replication=''
+  [ "$host" != "$SELF" ] || host=$LOCALHOST # works even without hairpin traffic
+  if info=$(redis_info "$host"); then
     role=replica
     is_master "$info" && role=master
     is_loading "$info" && role=loading
@@ -21,7 +22,7 @@ describe() {
     is_linked "$info" ||
       replication="$(field "$info" master_replid) $(field "$info" slave_repl_offset)"
   fi
-  disk=$(disk_report "$1")
+  disk=$(disk_report "$host")
   disk=${disk:-unknown 0}
   ! has "$disk" incomplete || disk='incomplete 0' # memory may be newer than the file
   [ "${disk#* }" = 0 ] || time=$(date -u -d "@${disk#* }" +%FT%TZ)

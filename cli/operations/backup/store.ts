@@ -31,12 +31,18 @@ export interface StoredBackup {
 }
 
 /**
- * Prints the prefix of the names of this release's backups, such as `shop.redis.3f9a1c2e`, and then
- * a line for each file.
+ * Prints the prefix of the names of this release's backups, and then a line for each file. It tries
+ * for 15 seconds, because a NetworkPolicy may admit a new pod late. rclone's own retries would take
+ * minutes to report a wrong address.
  */
-const LIST_SCRIPT = `. ${CONFIG_DIR}/store.sh
-echo "$NAMESPACE.$RELEASE.$(cluster_id)"
-rclone lsf --files-only --format sp --contimeout 10s --low-level-retries 2 "$STORE"`;
+export const LIST_SCRIPT = `. ${CONFIG_DIR}/store.sh
+list() { rclone lsf --files-only --format sp --contimeout 10s --low-level-retries 2 "$STORE"; }
+give_up_at=$(($(date +%s) + 15))
+until files=$(list); do
+  [ "$(date +%s)" -lt "$give_up_at" ] || exit 1
+  sleep 1
+done
+printf '%s\\n' "$NAMESPACE.$RELEASE.$(cluster_id)" "$files"`;
 
 /** A line in the output of LIST_SCRIPT with a backup's size and name: `1048576;dump.rdb`. */
 const LISTED_BACKUP = /^(\d+);(.+\.(?:rdb|tar))$/;

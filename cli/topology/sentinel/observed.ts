@@ -15,6 +15,8 @@ export interface SentinelMember extends MemberStatus {
   readonly skippedWrites?: number;
   /** In a standby: whether it has stopped replicating, because a sync would overwrite its data. */
   readonly paused?: boolean;
+  /** Whether its Sentinel reports the same master as the majority, and takes it for down. */
+  readonly seesMasterDown?: boolean;
 }
 
 export interface SentinelObserved extends Observed<SentinelMember> {

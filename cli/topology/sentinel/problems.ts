@@ -23,7 +23,11 @@ export function findSentinelProblems(status: SentinelObserved): Problem[] {
     rootCauses: findLostVolume(status),
     replication: (expectedMembers) => {
       if (areMostMembersUnprobed(status)) return [];
-      return [...findMasterProblems(status), ...findFailoverProblems(status, expectedMembers)];
+      return [
+        ...findMasterProblems(status),
+        ...findUnreachableMaster(status),
+        ...findFailoverProblems(status, expectedMembers),
+      ];
     },
     features: findProxyProblems(status),
   });
@@ -150,6 +154,22 @@ function findMasterProblems({ members, master }: SentinelObserved): Problem[] {
     });
   }
   return problems;
+}
+
+/** Reports each Sentinel that takes a running master for down. It would vote to replace it. */
+function findUnreachableMaster({ members, master }: SentinelObserved): Problem[] {
+  const isRunning = members.some(({ name, role }) => name === master && role === 'master');
+  if (!isRunning || members.length === 1) return [];
+  return members
+    .filter(({ seesMasterDown }) => seesMasterDown)
+    .map(({ name }) => {
+      const what = `the Sentinel in ${name} reports the running master as down`;
+      if (name !== master) return { what, page: 'troubleshooting/network-partition' };
+      return {
+        what: `${what}: without hairpin traffic, a failover can lose writes`,
+        page: 'troubleshooting/a-pod-cannot-reach-its-own-service',
+      };
+    });
 }
 
 /** @param expectedMembers how many members should be up */

@@ -66,7 +66,10 @@ export async function readStatus(release: InstalledRelease): Promise<SentinelSta
   const masterLinks = masterProbe?.info.replicas ?? [];
   const members = observed.members.map((member, ordinal) => {
     const link = masterLinks.find(({ host }) => host === addresses[ordinal]);
-    return toSentinelMember(member, probes[ordinal], link?.lag);
+    const probe = probes[ordinal];
+    const agrees = probe !== undefined && agreeingProbes.includes(probe);
+    const seesMasterDown = agrees ? isMasterDown(probe) : undefined;
+    return { ...toSentinelMember(member, probe, link?.lag), seesMasterDown };
   });
   const status: SentinelObserved = {
     ...observed,
@@ -103,6 +106,12 @@ function secondsAsMaster(probe: MemberProbe): number {
   return Number(readMasterField(probe, 'role-reported-time') ?? 0) / 1000;
 }
 
+/** In the opinion of this member's Sentinel. */
+function isMasterDown(probe: MemberProbe): boolean {
+  const flags = readMasterField(probe, 'flags') ?? '';
+  return flags.split(',').includes('s_down');
+}
+
 function hasQuorum(probe: MemberProbe): boolean {
   return probe.section('quorum').startsWith('OK ');
 }
@@ -131,6 +140,8 @@ function findFailoverObstacle(status: SentinelObserved): string | undefined {
   const outOfSync = replicas.find(({ connected, heldBack }) => !connected || heldBack);
   if (outOfSync) return `${outOfSync.name} is not in sync`;
   if (!members.some(({ promotable }) => promotable)) return 'no replica can be promoted';
+  const doubter = members.find(({ seesMasterDown }) => seesMasterDown);
+  if (doubter) return `the Sentinel in ${doubter.name} reports the master as down`;
   if (sentinels.agree < members.length || sentinels.canFailOver < members.length)
     return 'not all Sentinels are ready for a failover';
   return undefined;

@@ -78,18 +78,27 @@ is_member() {
   return 1
 }
 
-connect() {
-  local info
-  SOURCE=$(find_source) || die "the source's Sentinels do not agree on a master: $SOURCE"
+# Sets SOURCE, RUN_ID and `info`, or `problem`.
+reach_source() {
+  if ! SOURCE=$(find_source); then
+    problem="the source's Sentinels do not agree on a master: $SOURCE"
+    return 1
+  fi
   info=$(ask_external "$DISCOVERY_SECONDS" $SOURCE INFO | tr -d '\r')
   RUN_ID=$(field "$info" run_id)
-  [ -n "$RUN_ID" ] || die "no answer from the source at $SOURCE: $info"
+  problem="no answer from the source at $SOURCE: $info"
+  [ -n "$RUN_ID" ]
+}
+
+connect() {
+  local info problem
+  await_network reach_source || die "$problem"
+  retry "$MASTER_WAIT_SECONDS" has_master # first, because is_member must reach the members
   ! is_member || give_up "Nothing changed: the source at $SOURCE is a member of this release."
   ! is_sharded "$info" ||
     give_up 'The source is a cluster, and CLUSTER INFO does not show that it has only one shard.'
   ! has "$info" master_link_status:down ||
     give_up 'The source is a replica without a master, so it may lack keys. Copy from the master.'
-  retry "$MASTER_WAIT_SECONDS" has_master
   MASTER=$(running_master) || die 'the release has no master'
 }
 

@@ -35,8 +35,13 @@ is_no_newer() {
 # reason_to_wait MASTER SECONDS_SINCE_NAMED: prints nothing if Redis may start. A master's data
 # overwrites all other copies, so it needs the most care.
 reason_to_wait() {
-  # This pod's Sentinel must agree: it may be the only one that knows that we were the master.
-  if [ -z "$1" ] || [ "$1" != "$(master_named_by "$LOCALHOST")" ]; then
+  local named
+  named=$(master_named_by "$LOCALHOST")
+  if has "$MEMBERS" "$named" && [ "$(master_named_by "$SELF")" != "$named" ]; then
+    # This pod's Sentinel watches Redis at SELF, and would replace it while it takes writes.
+    echo "this pod can't reach its own Service yet, which needs hairpin traffic"
+  elif [ -z "$1" ] || [ "$1" != "$named" ]; then
+    # This pod's Sentinel must agree: it may be the only one that knows that we were the master.
     echo 'too few Sentinels are up, or they disagree'
   elif [ "$1" = "$SELF" ]; then
     case $(disk_state) in

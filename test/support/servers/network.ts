@@ -11,6 +11,9 @@ export class Network {
   private readonly link: string;
   private readonly prefix: string;
   private readonly cuts: string[] = [];
+  /** The newest pod of each address. */
+  private readonly pods = new Map<number, Namespace>();
+  private readonly withoutHairpin = new Set<number>();
 
   constructor() {
     // 198.18.0.0/15 is reserved for tests of networks, so no host has such an address.
@@ -77,7 +80,30 @@ export class Network {
       'link set eth0 up',
       `route add default via ${GATEWAY} dev eth0 onlink`,
     );
+    this.pods.set(number, pod);
+    if (this.withoutHairpin.has(number)) this.dropHairpin(number);
     return pod;
+  }
+
+  /** From now on, a connection from the pod with this address to the same address hangs. */
+  dropHairpin(number: number): void {
+    this.withoutHairpin.add(number);
+    const pod = this.pods.get(number);
+    if (pod === undefined) return;
+    batch(
+      pod.pid,
+      `route replace ${this.address(number)}/32 dev eth0 table 10`,
+      `rule add priority 10 iif lo to ${this.address(number)} table 10`,
+      // Local addresses are looked up first, unless their rule is moved.
+      'rule add priority 20 table local',
+      'rule del priority 0',
+    );
+  }
+
+  restoreHairpin(number: number): void {
+    this.withoutHairpin.delete(number);
+    const pod = this.pods.get(number);
+    if (pod !== undefined) batch(pod.pid, 'rule del priority 10');
   }
 
   /**
@@ -88,6 +114,14 @@ export class Network {
     const rule = (from: number, to: number) =>
       `from ${this.address(from)} to ${this.address(to)} ${action}`;
     this.addRules(others.flatMap((other) => [rule(number, other), rule(other, number)]));
+  }
+
+  /**
+   * Until `heal`, connections between the address and the others fail at once. Some hang instead,
+   * because the router limits the rate of its errors.
+   */
+  refuse(number: number, others: readonly number[]): void {
+    this.cut(number, others, 'prohibit');
   }
 
   /** Until `heal`, one connection hangs, as when a Service has sent it to a pod that is gone. */

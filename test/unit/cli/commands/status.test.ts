@@ -195,6 +195,16 @@ test.each<[string, Faults, RegExp]>([
     /redis-0 and redis-2 are masters\n.*RedisSeveralMasters/,
   ],
   [
+    'a master that its own Sentinel cannot reach',
+    { answers: { 0: answer(0).replace('=== sentinel\n', '$&flags\ns_down,master\n') } },
+    /at risk[\s\S]*Sentinel in redis-0 reports the running master as down.*hairpin.*\n.*own-service/,
+  ],
+  [
+    'a master that another Sentinel cannot reach',
+    { answers: { 2: answer(2).replace('=== sentinel\n', '$&flags\ns_down,master\n') } },
+    /at risk[\s\S]*Sentinel in redis-2 reports the running master as down\n.*network-partition/,
+  ],
+  [
     'a full memory',
     { answers: { 0: answer(0, { used: 99 }) } },
     /the memory of redis-0 is nearly full/,
