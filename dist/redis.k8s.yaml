@@ -13,7 +13,7 @@ metadata:
     app.kubernetes.io/version: 8.2.11
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-3c6b8220
+  name: redis-config-022c4892
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -226,9 +226,10 @@ data:
         log 'SENTINEL DEBUG fails; safe failovers rely on it'
       done
       sleep "$WARM_UP_SECONDS"
-      flock 8                  # sentinel.sh does not exit before the failover is ordered
-      flock "$REDIS_LOCK" true # blocks until Redis exits
-      if hears_majority && was_master_until_now; then
+      flock 8 # sentinel.sh does not exit before the failover is ordered
+      if ! wait_for_redis_exit; then
+        log "can't lock $REDIS_LOCK: a failover has to wait for the Sentinels' vote"
+      elif hears_majority && was_master_until_now; then
         log "master exited; failover: $(sentinel FAILOVER "$MASTER_NAME")"
       fi
       flock -u 8
@@ -568,7 +569,7 @@ data:
         hold_back "$LOCALHOST" && log 'master: held back, in case it returns stale'
       elif is_held_back "$1" && replicates_member "$1"; then
         # A Sentinel that still takes our master for down would replace it with this replica.
-        is_in_sync "$1" && ! is_master_down && [ ! -e "$STOPPING" ] && release "$1"
+        is_in_sync "$1" && is_master_up && [ ! -e "$STOPPING" ] && release "$1"
       fi
     }
 
@@ -739,12 +740,12 @@ data:
     }
 
     no_failover_in_progress() {
-      ! sentinel_info MASTER | grep -q failover_in_progress
+      master_flags | grep -qv failover_in_progress
     }
 
     # If this pod's Redis is the master, this Sentinel leads the failover and must outlive it.
     exit_after_failover() {
-      flock "$REDIS_LOCK" true
+      wait_for_redis_exit
       flock "$ORDER_LOCK" true
       retry "$FAILOVER_END_SECONDS" no_failover_in_progress
       exit 0
@@ -901,11 +902,11 @@ data:
     [ "$OLD_MASTER" = "$SELF" ] || exit 0
 
     # Redis may hang. Sentinel kills this script after a minute, and runs it again later.
-    until info=$(local_info); do
+    until info=$(local_info) && named=$(master_named_by "$LOCALHOST" | grep .); do
       sleep "$RETRY_SECONDS"
     done
 
-    if is_master "$info" && [ "$(master_named_by "$LOCALHOST")" = "$NEW_MASTER" ]; then
+    if is_master "$info" && [ "$named" = "$NEW_MASTER" ]; then
       log "replaced by $NEW_MASTER: stepping down"
       hold_back "$LOCALHOST"
       # As Sentinel does: clients reconnect, and ask for the master again.
@@ -1140,6 +1141,11 @@ data:
     REDIS_LOCK=/data/lock            # locked for as long as the redis container runs
     ORDER_LOCK=/run/redis/order.lock # locked while failover.sh may still order a failover
 
+    # A shared lock, because BusyBox opens the file read-only, and NFS then refuses an exclusive one.
+    wait_for_redis_exit() {
+      flock -s "$REDIS_LOCK" true
+    }
+
     # send COMMAND...: sends several commands to this pod's Redis, on one connection.
     send() {
       printf '%s\n' "$@" | redis "$LOCALHOST" > /dev/null
@@ -1167,9 +1173,18 @@ data:
       sentinel "$1" "$MASTER_NAME" | paste -d : - -
     }
 
-    # In the opinion of this pod's Sentinel.
+    # Prints one line, such as "flags:s_down,master", or nothing if this pod's Sentinel does not answer.
+    master_flags() {
+      sentinel_info MASTER | grep ^flags:
+    }
+
+    # In the opinion of this pod's Sentinel. If that does not answer, the master is neither down nor up.
     is_master_down() {
-      sentinel_info MASTER | grep -q s_down
+      master_flags | grep -q s_down
+    }
+
+    is_master_up() {
+      master_flags | grep -qv s_down
     }
 
     # master_named_by HOST: the address that this Sentinel gives to clients.
@@ -1668,6 +1683,7 @@ spec:
               exec:
                 command:
                   - flock
+                  - -s
                   - /data/lock
                   - "true"
           livenessProbe:
@@ -1775,7 +1791,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-3c6b8220
+            name: redis-config-022c4892
           name: config
         - emptyDir:
             medium: Memory

@@ -82,7 +82,7 @@ spec:
             terminationGracePeriodSeconds: 5
           lifecycle:
             preStop:
-              exec: { command: [flock, /data/lock, "true"] }
+              exec: { command: [flock, -s, /data/lock, "true"] }
         {{- range .metrics.exporters }}
         - name: {{ .name }}
           image: {{ $s.images.exporter }}

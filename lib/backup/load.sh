@@ -8,7 +8,7 @@ main() {
   umask 077
   cd /data || exit 1
   cat > dump.rdb || die 'the helper pod has no room for the file'
-  [ "$(wc -c < dump.rdb)" -eq "$1" ] || die 'only part of the file arrived'
+  [ "$(stat -c %s dump.rdb)" -eq "$1" ] || die 'only part of the file arrived'
 
   start_listening_server
   wait_for has_loaded || die "it is damaged, or this release can't read it: $(last_warnings)"

@@ -12,12 +12,13 @@ report() {
   fi
 }
 
-was_fetched() {
-  ! has "$(private_slow INFO stats | tr -d '\r')" sync_full:0
+# Prints how often the backup was fetched. Fails if the server does not answer.
+count_fetches() {
+  field "$(private_slow INFO stats | tr -d '\r')" sync_full | grep .
 }
 
 main() {
-  local keys
+  local keys fetches
   prepare_job
   cd /backup || exit 1
   start_listening_server
@@ -27,7 +28,8 @@ main() {
 
   log "loaded $keys keys; waiting for a member to fetch them"
   wait_for has_master || die "the server with the backup has exited: $(last_warnings)"
-  was_fetched ||
+  fetches=$(count_fetches) || die "the server with the backup has exited: $(last_warnings)"
+  [ "$fetches" -gt 0 ] ||
     give_up 'Nothing changed: the release is not new. To keep its data, remove "restore" and' \
       'delete this Job.'
   log "the release has started with the backup: $keys keys"

@@ -56,7 +56,7 @@ delete() {
 
 # report FILE KEYS SECONDS UNDELETED LAST_GOOD: LAST_GOOD is empty unless the file is suspect.
 report() {
-  bytes=$(wc -c < "$DUMP")
+  bytes=$(stat -c %s "$DUMP")
   printf '{"file":"%s","keys":%d,"bytes":%d,"seconds":%d,"undeleted":%d%s}\n' \
     "$1" "$2" "$bytes" "$3" "$4" "${5:+,\"lastGood\":\"$5\"}" | tee "$RESULT"
   if [ -n "${PUSHGATEWAY-}" ]; then

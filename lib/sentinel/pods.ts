@@ -81,10 +81,10 @@ export function memberContainers(
     ...scriptContainer(inputs, 'sentinel', 'sentinel.sh'),
     ports: [{ name: 'tcp-sentinel', containerPort: release.sentinelPort }],
     resources: resources.sentinel,
-    // Keeps Sentinel running until Redis exits: the `redis` container holds a lock on /data/lock,
-    // and `flock` waits for it. Even when the pod is force-deleted, this gives Sentinel one more
-    // second to finish a failover.
-    lifecycle: preStop('flock', '/data/lock', 'true'),
+    // Keeps Sentinel running until Redis exits and releases its lock on this file. Even when the
+    // pod is force-deleted, this gives Sentinel one more second to finish a failover. The lock is
+    // shared (-s), because BusyBox can't take an exclusive one on NFS.
+    lifecycle: preStop('flock', '-s', '/data/lock', 'true'),
     livenessProbe: isSentinelDelayed ? undefined : sentinelProbe,
   };
   return [redis, sentinel];

@@ -4,8 +4,9 @@
 # Debian or Ubuntu, and micromamba or conda.
 set -eu
 folder=$1
+tools=$(dirname "$(realpath "$0")")
 conda=$(command -v micromamba || command -v conda)
-packages='busybox dash mawk iproute2 openssl patchelf wget'
+packages='bzip2 dash gcc iproute2 libc6-dev make mawk openssl patchelf wget'
 if [ "$2" = nightly ]; then
   packages="$packages ruby-sidekiq ruby-activesupport ruby-actioncable"
   packages="$packages php-cli php-redis php-illuminate-redis"
@@ -24,6 +25,8 @@ cd "$folder"
 apt-get update -qq
 # shellcheck disable=SC2086 # a list of words
 DEBIAN_FRONTEND=noninteractive apt-get install -qq --no-install-recommends $packages > /dev/null
+
+"$tools/build-busybox.sh" bin
 
 # Only unpacked: its installation would start a Prometheus. Newer releases have promtool apart.
 apt-get download -qq promtool 2> /dev/null || apt-get download -qq prometheus

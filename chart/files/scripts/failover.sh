@@ -27,9 +27,10 @@ while true; do
     log 'SENTINEL DEBUG fails; safe failovers rely on it'
   done
   sleep "$WARM_UP_SECONDS"
-  flock 8                  # sentinel.sh does not exit before the failover is ordered
-  flock "$REDIS_LOCK" true # blocks until Redis exits
-  if hears_majority && was_master_until_now; then
+  flock 8 # sentinel.sh does not exit before the failover is ordered
+  if ! wait_for_redis_exit; then
+    log "can't lock $REDIS_LOCK: a failover has to wait for the Sentinels' vote"
+  elif hears_majority && was_master_until_now; then
     log "master exited; failover: $(sentinel FAILOVER "$MASTER_NAME")"
   fi
   flock -u 8

@@ -32,7 +32,7 @@ reconcile() {
     hold_back "$LOCALHOST" && log 'master: held back, in case it returns stale'
   elif is_held_back "$1" && replicates_member "$1"; then
     # A Sentinel that still takes our master for down would replace it with this replica.
-    is_in_sync "$1" && ! is_master_down && [ ! -e "$STOPPING" ] && release "$1"
+    is_in_sync "$1" && is_master_up && [ ! -e "$STOPPING" ] && release "$1"
   fi
 }
 

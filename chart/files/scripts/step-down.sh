@@ -10,11 +10,11 @@ NEW_MASTER="$6"
 [ "$OLD_MASTER" = "$SELF" ] || exit 0
 
 # Redis may hang. Sentinel kills this script after a minute, and runs it again later.
-until info=$(local_info); do
+until info=$(local_info) && named=$(master_named_by "$LOCALHOST" | grep .); do
   sleep "$RETRY_SECONDS"
 done
 
-if is_master "$info" && [ "$(master_named_by "$LOCALHOST")" = "$NEW_MASTER" ]; then
+if is_master "$info" && [ "$named" = "$NEW_MASTER" ]; then
   log "replaced by $NEW_MASTER: stepping down"
   hold_back "$LOCALHOST"
   # As Sentinel does: clients reconnect, and ask for the master again.

@@ -53,7 +53,7 @@ read_slots() {
 
 # append FILE: moves it into the archive. BusyBox's tar can't append, so this cuts off the end mark.
 append() {
-  local blocks=$((1 + ($(wc -c < "$1") + BLOCK - 1) / BLOCK))
+  local blocks=$((1 + ($(stat -c %s "$1") + BLOCK - 1) / BLOCK))
   tar -cf - "$1" | head -c $((blocks * BLOCK)) >> "$ARCHIVE" || fail 'the scratch volume is full'
   rm "$1"
 }

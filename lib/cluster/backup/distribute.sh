@@ -74,7 +74,7 @@ print_counts() {
 receive() {
   if [ -n "$BYTES" ]; then
     cat > dump.rdb || die 'the helper pod has no room for the file'
-    [ "$(wc -c < dump.rdb)" -eq "$BYTES" ] || die 'only part of the file arrived'
+    [ "$(stat -c %s dump.rdb)" -eq "$BYTES" ] || die 'only part of the file arrived'
   elif [ -n "$FILES" ]; then
     tar -xf - $(printf '%s\n' $FILES | cut -d / -f 1) 2> tar.log ||
       die "the archive is incomplete, or the helper pod has no room: $(head -n 1 tar.log)"

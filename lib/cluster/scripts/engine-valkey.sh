@@ -13,11 +13,13 @@ start_move() {
   fi
 }
 
-# is_still HOST: it answers, and takes part in no move.
+# is_still HOST: it answers, and takes part in no move. An error reply has no states.
 is_still() {
-  local moves
-  moves=$(redis "$1" CLUSTER GETSLOTMIGRATIONS) &&
-    ! echo "$moves" | sed -n '/^state$/ { n; p; }' | grep -qvxE 'success|failed|cancelled'
+  local moves states
+  moves=$(redis "$1" CLUSTER GETSLOTMIGRATIONS) || return 1
+  [ -n "$moves" ] || return 0
+  states=$(echo "$moves" | sed -n '/^state$/ { n; p; }')
+  [ -n "$states" ] && ! echo "$states" | grep -qvxE 'success|failed|cancelled'
 }
 
 # move_error HOST: prints why its newest move failed, or nothing.

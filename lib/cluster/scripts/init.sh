@@ -39,22 +39,28 @@ has_state() {
   has "$(redis_info "$1")" "$2"
 }
 
-# is_stale HOST: it lost its link well before the last write to this disk.
+# read_info HOST: sets "info".
+read_info() {
+  info=$(redis_info "$1")
+}
+
+# is_stale INFO: this replica lost its link well before the last write to this disk.
 is_stale() {
   local seconds
-  seconds=$(field "$(redis_info "$1")" master_link_down_since_seconds)
+  seconds=$(field "$1" master_link_down_since_seconds)
   [ $(($(now) - ${seconds:-0} + TIE_SECONDS)) -lt "$(last_write)" ]
 }
 
 # A replica that kept running may have more than this disk. FORCE asks the other masters for their
 # votes. TAKEOVER needs none, for when most masters went at once.
 yield_to_replica() {
-  local mode replica
+  local mode replica info
   for mode in FORCE TAKEOVER; do
     replica=$(successor)
     [ -n "$replica" ] || return
     retry "$REPLY_SECONDS" has_state "$replica" master_link_status:down # it has read all we sent
-    if is_stale "$replica"; then
+    retry "$ELECTION_SECONDS" read_info "$replica" || continue
+    if is_stale "$info"; then
       log "holding back $replica: this disk is newer"
       hold_back "$replica"
     else

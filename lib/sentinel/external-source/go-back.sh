@@ -105,7 +105,11 @@ main() {
     in_parallel "$MEMBERS" restart_sentinel
     refuse "$reason"
   fi
-  sentinels=$(list_old_sentinels "$SELF 6379") # only now, when ours have disconnected
+  # Only now, when our Sentinels have disconnected.
+  if ! sentinels=$(list_old_sentinels "$SELF 6379"); then
+    in_parallel "$MEMBERS" restart_sentinel
+    refuse "$POD_NAME does not answer CLIENT LIST, which shows the old Sentinels"
+  fi
   if ! reason=$(hand_over "$SELF 6379" "$source"); then
     in_parallel "$MEMBERS" restart_sentinel
     refuse "$reason"

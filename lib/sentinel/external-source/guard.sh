@@ -63,11 +63,24 @@ is_resumed() {
   has "$1" "$resumed_from"
 }
 
-# print_if_cut_off HOST: prints the host if it has data, and does not replicate.
-print_if_cut_off() {
+# classify HOST: prints silent, linked, cut-off (it has data, and does not replicate) or nothing.
+classify() {
   local info
-  info=$(redis_info "$1")
-  is_linked "$info" || [ "$(key_count "$info")" = 0 ] || echo "$1"
+  if ! info=$(redis_info "$1"); then
+    echo silent
+  elif is_linked "$info"; then
+    echo linked
+  elif [ "$(key_count "$info")" != 0 ]; then
+    echo cut-off
+  fi
+}
+
+# A silent member may be cut off too, unless a linked one shows that the primary is the right one.
+may_another_be_cut_off() {
+  local states
+  states=$(in_parallel "$OTHERS" classify)
+  has "$states" cut-off && return
+  has "$states" silent && ! has "$states" linked
 }
 
 # check_primary KEY_COUNT
@@ -78,9 +91,9 @@ check_primary() {
     block_login waiting "the primary is not available: ${primary:-no answer}"
   elif is_loading "$primary" || ! { is_master "$primary" || is_linked "$primary"; }; then
     block_login waiting 'the primary is loading its data, or has no master'
-  elif [ "$1" = 0 ] && [ -n "$(in_parallel "$OTHERS" print_if_cut_off)" ]; then
+  elif [ "$1" = 0 ] && may_another_be_cut_off; then
     # If this pod became ready, a rolling update or a drain would go on to the remaining copies.
-    block_login waiting 'another member has data and does not replicate'
+    block_login waiting 'another member does not answer, or has data and does not replicate'
   elif [ "$1" = 0 ] || is_resumed "$primary"; then
     offset=0
     allow_login "$primary"

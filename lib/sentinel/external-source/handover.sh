@@ -50,8 +50,11 @@ ignore_interrupts() {
 }
 
 # list_old_sentinels ADDRESS: the Sentinels that monitor it, found by their connection names.
+# Fails without a list, which always has at least our own connection.
 list_old_sentinels() {
-  ask_source $1 CLIENT LIST |
+  local clients
+  clients=$(ask_source $1 CLIENT LIST | grep ' addr=') || return 1
+  printf '%s\n' "$clients" |
     sed -n 's/.* addr=\([^ ]*\):[0-9]* .* name=sentinel-[^ ]*-cmd .*/\1/p' | sort -u
 }
 

@@ -45,11 +45,15 @@ print_copies() {
 
 # print_warnings HOST: what is wrong with a copy although it looks in sync.
 print_warnings() {
-  local info count reason
+  local info title count reason
   info=$(redis "$1" INFO | tr -d '\r')
   count=$(skipped_writes "$info")
+  if [ -z "$count" ] || ! title=$(redis "$1" CONFIG GET proc-title-template); then
+    echo "warning=$(pod_at "$1") did not say whether it has skipped writes. Run this again."
+    return
+  fi
   [ "$count" != 0 ] || # it may have restarted since
-    count=$(skipped_writes "$(redis "$1" CONFIG GET proc-title-template | tr ' ' '\n')")
+    count=$(skipped_writes "$(echo "$title" | tr ' ' '\n')")
   [ "${count:-0}" = 0 ] ||
     echo "warning=$(pod_at "$1") has skipped $count writes of the primary; see its log."
   reason=$(lack_of_room "$info")
@@ -119,7 +123,7 @@ require_no_master() {
 }
 
 main() {
-  local argument pod='' copies warnings reason
+  local argument pod='' copies running warnings reason
   for argument in "$@"; do
     case $argument in
       --two-masters | --dry-run) ;;
@@ -131,7 +135,8 @@ main() {
 
   copies=$(in_parallel "$MEMBERS" describe | sort)
   print_copies "$copies"
-  warnings=$(in_parallel "$MEMBERS" print_warnings | sort)
+  running=$(echo "$copies" | awk '$3 != "down" { print $2 }')
+  warnings=$(in_parallel "$running" print_warnings | sort)
   if [ -n "$warnings" ]; then
     echo "$warnings"
   else

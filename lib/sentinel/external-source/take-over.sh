@@ -63,7 +63,8 @@ main() {
   require_same_password
   require_room
   retry 2 is_on_disk || refuse "$POD_NAME is still writing its copy to disk. Try again later."
-  sentinels=$(list_old_sentinels "$source")
+  sentinels=$(list_old_sentinels "$source") ||
+    refuse "$source does not answer CLIENT LIST, which shows whether Sentinels monitor it"
   in_parallel "$MEMBERS" set_epoch "$(now)"
 
   ignore_interrupts

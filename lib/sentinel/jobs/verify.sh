@@ -46,10 +46,18 @@ via_proxy() (
   "$@"
 )
 
+# metrics_url HOST:PORT: an IPv6 address needs brackets.
+metrics_url() {
+  case $1 in
+    *:*:*) echo "http://[${1%:*}]:${1##*:}/metrics" ;;
+    *) echo "http://$1/metrics" ;;
+  esac
+}
+
 # The Alpine images have wget, and the Debian images have bash.
 fetch_metrics() {
   if command -v wget > /dev/null; then
-    wget -q -T 5 -O - "http://$1/metrics"
+    wget -q -T 5 -O - "$(metrics_url "$1")"
   else
     timeout 5 bash -c 'exec 3<> "/dev/tcp/${0%:*}/${0##*:}"
       printf "GET /metrics HTTP/1.0\r\n\r\n" >&3

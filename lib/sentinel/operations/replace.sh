@@ -120,7 +120,7 @@ stop_replicating() {
     redis "$LOCALHOST" REPLICAOF "$named" 6379 > /dev/null
     die "Sentinel promoted $named in the meantime"
   fi
-  redis_ok "$LOCALHOST" REPLICAOF NO ONE
+  [ "$named" = "$SELF" ] && redis_ok "$LOCALHOST" REPLICAOF NO ONE
 }
 
 replace() {

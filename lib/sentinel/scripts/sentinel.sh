@@ -57,12 +57,12 @@ print_config() {
 }
 
 no_failover_in_progress() {
-  ! sentinel_info MASTER | grep -q failover_in_progress
+  master_flags | grep -qv failover_in_progress
 }
 
 # If this pod's Redis is the master, this Sentinel leads the failover and must outlive it.
 exit_after_failover() {
-  flock "$REDIS_LOCK" true
+  wait_for_redis_exit
   flock "$ORDER_LOCK" true
   retry "$FAILOVER_END_SECONDS" no_failover_in_progress
   exit 0

@@ -28,6 +28,11 @@
 REDIS_LOCK=/data/lock            # locked for as long as the redis container runs
 ORDER_LOCK=/run/redis/order.lock # locked while failover.sh may still order a failover
 
+# A shared lock, because BusyBox opens the file read-only, and NFS then refuses an exclusive one.
+wait_for_redis_exit() {
+  flock -s "$REDIS_LOCK" true
+}
+
 # send COMMAND...: sends several commands to this pod's Redis, on one connection.
 send() {
   printf '%s\n' "$@" | redis "$LOCALHOST" > /dev/null
@@ -55,9 +60,18 @@ sentinel_info() {
   sentinel "$1" "$MASTER_NAME" | paste -d : - -
 }
 
-# In the opinion of this pod's Sentinel.
+# Prints one line, such as "flags:s_down,master", or nothing if this pod's Sentinel does not answer.
+master_flags() {
+  sentinel_info MASTER | grep ^flags:
+}
+
+# In the opinion of this pod's Sentinel. If that does not answer, the master is neither down nor up.
 is_master_down() {
-  sentinel_info MASTER | grep -q s_down
+  master_flags | grep -q s_down
+}
+
+is_master_up() {
+  master_flags | grep -qv s_down
 }
 
 # master_named_by HOST: the address that this Sentinel gives to clients.

@@ -3,10 +3,10 @@
 import { appendFileSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { busybox } from '../../support/servers/engines';
-import { awaitSuccessor, expectRecovery } from '../../support/servers/events';
+import { awaitSuccessor, expectHandover, expectRecovery } from '../../support/servers/events';
 import { until } from '../../support/servers/poll';
 import type { LocalRelease } from '../../support/servers/release';
-import { VOLUMES, whileFrozen } from '../../support/servers/storage';
+import { busyboxOnNfs, VOLUMES, whileFrozen } from '../../support/servers/storage';
 import { withRelease } from '../../support/servers/with-release';
 
 test('a volume that hangs costs its member the lead, and no confirmed write', () =>
@@ -29,6 +29,23 @@ test('a master with a read-only volume is replaced, and rejoins with a new volum
       await release.loseVolume(master);
       release.start(master);
     });
+  }));
+
+test('with BusyBox on NFS, only a master that has exited is replaced', () =>
+  withRelease('redis-8.2', { programs: busyboxOnNfs() }, async (release) => {
+    const master = await release.settled();
+    const sentinel = release.pod(master).container('sentinel');
+    expect(await sentinel.exec(['flock', '-n', '/data/lock', 'true'])).toMatchObject({
+      output: expect.stringContaining('Bad file descriptor'),
+    });
+
+    // The hook of the container "sentinel" must still be waiting when `timeout` ends it.
+    const hook = sentinel.manifest.lifecycle?.preStop?.exec?.command ?? [];
+    expect(await sentinel.exec(['/usr/bin/timeout', '2', ...hook])).toMatchObject({ code: 124 });
+
+    await release.warmedUp(master);
+    expect(release.logs(Infinity)).not.toContain('failover.sh');
+    await expectHandover(release);
   }));
 
 const TORN = '*3\r\n$3\r\nSET\r\n$5\r\ngre';

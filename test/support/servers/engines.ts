@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { accessSync, constants, mkdtempSync } from 'node:fs';
+import { accessSync, constants, existsSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 import { Engine } from '../../../lib';
@@ -90,5 +90,8 @@ export function programFolder(program: string): string | undefined {
 export function busybox(): string {
   const folder = mkdtempSync(join(tmpdir(), 'busybox-'));
   execFileSync('busybox', ['--install', '-s', folder]);
+  // Otherwise the scripts would find that of util-linux, which hides the differences.
+  if (!existsSync(join(folder, 'flock')))
+    throw new Error('the BusyBox in PATH has no flock: use tools/testing/build-busybox.sh');
   return folder;
 }

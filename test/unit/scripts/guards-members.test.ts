@@ -22,6 +22,7 @@ const NAMED = 'SENTINEL GET-MASTER-ADDR';
 const HOLD_BACK = 'CONFIG SET replica-priority 0 replica-announced no';
 const NOTICE = 'sleep 1.2';
 const MASTER_DOWN = when('* SENTINEL MASTER', 'flags\ns_down,master');
+const MASTER_UP = when('* SENTINEL MASTER', 'flags\nmaster');
 
 stage(files, 'init.sh', {
   replies: { [`* ${NAMED}`]: 'self', '* INFO': unlinked({ ...HELD_BACK, ...EMPTY }) },
@@ -64,7 +65,7 @@ const follower = (changes: Fields = {}) =>
   replica({ ...HELD_BACK, master_host: 'peer', ...changes });
 
 stage(files, 'reconcile.sh', {
-  replies: { 'self INFO': follower(), '* INFO': master() },
+  replies: { ...MASTER_UP.replies, 'self INFO': follower(), '* INFO': master() },
   sleeps: 0,
 })
   .unless('releases a replica', ['self CONFIG SET * replica-announced yes'], {
@@ -73,6 +74,7 @@ stage(files, 'reconcile.sh', {
     'it has yet to write its AOF': when('self INFO', follower({ aof_rewrite_scheduled: 1 })),
     'it follows a stranger': when('self INFO', follower({ master_host: 'stranger' })),
     'Sentinel takes its master for down': MASTER_DOWN,
+    'Sentinel is silent': when('* SENTINEL MASTER', null),
     'it is stopping': { before: 'touch /run/redis/stopping' },
   })
   .does('holds back a new master', [`self ${HOLD_BACK}`], when('self INFO', master()))
@@ -159,6 +161,7 @@ stage(files, 'failover.sh', {
     'an election may have begun': when('* SENTINEL MASTER', seen('self', 4000)),
     'its Sentinel is cut off': when('* SENTINEL SENTINELS', 'last-hello-message\n4000'),
     'its Sentinel has just started': { sleeps: 0 },
+    'it cannot wait for the lock of Redis': { stubs: 'flock() { ! has "$*" "$REDIS_LOCK"; }' },
   });
 
 stage(files, 'step-down.sh', {
@@ -166,6 +169,11 @@ stage(files, 'step-down.sh', {
   replies: { 'self INFO': master(), [`* ${NAMED}`]: 'peer' },
 })
   .does('holds back the old master first', [`self ${HOLD_BACK}`, 'self REPLICAOF'])
+  .does(
+    'asks a silent Sentinel again',
+    ['self REPLICAOF peer'],
+    when(`* ${NAMED}`, { first: null, after: 'sleep', later: 'peer' }),
+  )
   .unless('demotes a master', ['self REPLICAOF peer'], {
     'it was elected again': when(`* ${NAMED}`, 'self'),
   });
@@ -175,7 +183,7 @@ stage(files, 'choose-copy.sh', {
 })
   .does('withdraws a copy that was not promoted', ['self EXEC', `self ${HOLD_BACK}`, 'exit 1'])
   .unless('offers a copy', ['self CONFIG SET replica-priority 1'], {
-    'the master is up': when('* SENTINEL MASTER', 'flags\nmaster'),
+    'the master is up': MASTER_UP,
     'the Sentinels disagree': when(`third:26379 ${NAMED}`, 'third'),
     'it has no keys': when('self INFO', unlinked(EMPTY)),
   });
@@ -198,6 +206,20 @@ stage(files, 'sentinel.sh', { finally: 'cat sentinel/sentinel.conf' })
     'asks the others before it guesses',
     ['sentinel monitor * peer '],
     when(`* ${NAMED}`, 'peer'),
+  );
+
+stage(files, 'sentinel.sh', {
+  stubs: 'server() { command kill $$; command sleep 60; }', // SIGTERM arrives while Sentinel runs
+})
+  .does(
+    'outlives a failover',
+    ['* SENTINEL MASTER', 'sleep', 'exit 0'],
+    when('* SENTINEL MASTER', 'flags\nmaster,failover_in_progress'),
+  )
+  .does(
+    'asks a silent Sentinel again before it exits',
+    ['* SENTINEL MASTER', 'sleep', 'exit 0'],
+    when('* SENTINEL MASTER', null),
   );
 
 const LINKED = 'flags\nslave\nmaster-link-status\nok';

@@ -48,7 +48,9 @@ function cluster(...nodes: string[]): Scene {
   };
 }
 
+const NO_MOVES = { '* CLUSTER GETSLOTMIGRATIONS': '' };
 const leading = {
+  ...NO_MOVES,
   ...cluster(owner('self'), follower('peer', 'self')).replies,
   'self INFO': master(),
   'peer INFO': replica(),
@@ -56,6 +58,7 @@ const leading = {
 };
 const own = (changes: Fields = {}) => replica({ master_host: 'peer', ...changes });
 const following = {
+  ...NO_MOVES,
   ...cluster(owner('peer'), follower('self', 'peer')).replies,
   'self INFO': own(),
   'peer INFO': master(),
@@ -89,6 +92,7 @@ describe('members:', () => {
       'it has not heard from the others': when('* CLUSTER INFO', 'cluster_state:fail'),
       'it moves slots': moving('self'),
       'it may be moving slots': when('self CLUSTER GETSLOTMIGRATIONS', null),
+      'it is too busy to say so': when('self CLUSTER GETSLOTMIGRATIONS', 'BUSY running a script'),
       'a restore runs': RESTORING,
       'it is a replica that has just loaded': cluster(owner('peer'), follower('self', 'peer')),
     })
@@ -144,6 +148,10 @@ describe('members:', () => {
     })
     .unless('lets a replica go first', ['peer CLUSTER FAILOVER', 'server'], {
       'its own disk is newer': stale,
+      'the replica does not say how old its data is': when(
+        'peer INFO persistence replication keyspace',
+        { first: unlinked(), after: 'peer CLUSTER NODES', later: null },
+      ),
     });
 
   const [source, bystander] = [owner('source', '10-19'), owner('third', '20-16383')];
@@ -177,6 +185,7 @@ describe('manager:', () => {
       },
       replies: {
         ...replies,
+        ...NO_MOVES,
         '* CONFIG GET': 'cluster-announce-human-nodename\npod/node/zone',
         '* INFO': master(),
         '* CLUSTER SLOT-STATS': '16383\nkey-count\n1',

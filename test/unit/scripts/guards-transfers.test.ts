@@ -81,6 +81,10 @@ describe('backup and restore:', () => {
     before: dumped(100),
     replies: { 'rclone lsf': old },
   })
+    .does('reports a size above 4 GiB', ['*"bytes":4294967301,'], {
+      before: `${dumped(100)}; truncate -s 4294967301 /backup/dump.rdb`,
+      stubs: 'wc() { echo 5; }', // BusyBox may count in 32 bits
+    })
     .unless('stores a file', ['rclone copyto'], {
       'its cluster is unknown': { before: dumped(100, '') },
       'it cannot compare it with the last': when('rclone lsf', null),
@@ -97,6 +101,14 @@ describe('backup and restore:', () => {
         ...when('rclone lsf', old.replace('redis', 'accept-fewer-keys')),
       },
     });
+
+  stage(files, 'restore.sh', {
+    before: 'touch /backup/name',
+    replies: { 'private INFO stats': 'sync_full:1', ...replies, 'self INFO': master() },
+  }).unless('reports success', ['exit 0'], {
+    'no member has fetched the backup': when('private INFO stats', 'sync_full:0'),
+    'its server does not say so': when('private INFO stats', null),
+  });
 
   const waiting = unlinked({ ...HELD_BACK, ...EMPTY });
   stage(files, 'init-from-backup.sh', {
@@ -148,6 +160,7 @@ describe('backup and restore:', () => {
         after: REPLACE,
         later: 'peer',
       }),
+      'Sentinel is silent': when(`* ${NAMED}`, { first: 'self', after: REPLACE, later: null }),
     })
     .unless('resumes writes', ['self CONFIG SET min-replicas-to-write 1 '], {
       'it is stopping': { before: 'touch /run/redis/stopping' },
@@ -184,6 +197,17 @@ describe('copy:', () => {
       "the source's Sentinels disagree": when('two:26379', 'stranger\n6379'),
       'the progress is unreadable': when('self GET', 'LOADING'),
     });
+});
+
+describe('verification:', () => {
+  stage(filesWith({ verification: {} }), 'verify.sh', {
+    env: { WAIT_SECONDS: '0', CLIENT_SERVICE: 'self', METRICS: '10.0.0.1:9121 fd00::1:9121' },
+    stubs: 'wget() { record wget "$@"; }',
+    sleeps: 50,
+  }).does('gives wget an IPv6 address in brackets', [
+    'wget * http://10.0.0.1:9121/metrics',
+    'wget * http://\\[fd00::1]:9121/metrics',
+  ]);
 });
 
 describe('migration:', () => {
@@ -236,6 +260,7 @@ describe('migration:', () => {
       'a member is not in sync': when('peer ROLE', 'slave\nsource\n6379\nsync'),
       'the passwords differ': when('self PING', 'WRONGPASS'),
       'an old Sentinel stays active': when('one:26379 SENTINEL SET', 'NOPERM'),
+      'the source does not list its Sentinels': when('source CLIENT LIST', null),
     });
 
   const masterOf = (host: string) => master({ slave0: `ip=${host},port=6379,state=online` });
@@ -250,6 +275,7 @@ describe('migration:', () => {
     .unless('hands back', ['self FAILOVER TO'], {
       'the only candidate is a backup': when('self INFO', masterOf('backup.invalid')),
       'one of our Sentinels stays active': when('peer:26379 SENTINEL REMOVE', null),
+      'it cannot list the old Sentinels': when('self CLIENT LIST', null),
     });
 });
 
@@ -272,6 +298,18 @@ describe('standby:', () => {
   });
 
   const login = 'self CONFIG SET masteruser  masterauth';
+  stage(files, 'guard.sh', {
+    replies: { 'source INFO': master(), '* INFO': copy(EMPTY) },
+    sleeps: 0,
+  })
+    .does('lets an empty member follow one that replicates', [login], {
+      replies: { 'peer INFO': null, 'third INFO': replica({ master_host: 'source' }) },
+    })
+    .unless('lets an empty member connect', [login], {
+      'another has data and does not replicate': when('peer INFO', copy()),
+      'another is silent': when('peer INFO', null),
+    });
+
   const afterLogin = (first: Reply, later: Reply) => ({ first, after: login, later });
   const recreated = master({ master_replid: 'new' });
   stage(files, 'guard.sh', {
@@ -299,6 +337,10 @@ describe('standby:', () => {
     .unless('chooses a copy', ['* REPLICAOF NO ONE'], {
       'it is a dry run': { args: '--dry-run' },
       'the histories differ': when('peer INFO', copy({ master_replid: 'other' })),
+      'a member does not say whether it skipped writes': {
+        replies: { 'peer INFO persistence': copy(), 'peer INFO': null },
+      },
+      'a member does not say so for its earlier runs': when('peer CONFIG GET', null),
       'all have restarted': {
         replies: { ...replies, '* INFO': copy({ master_link_down_since_seconds: -1 }) },
       },
