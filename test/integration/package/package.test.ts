@@ -23,6 +23,7 @@ test('the tarball has every module, the docs, and nothing else', () => {
   const pages = ['docs', 'examples'].flatMap((from) =>
     readdirSync(join(root, from), { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isFile())
+      .filter((entry) => !entry.name.endsWith('measurements.json')) // the raw data of two pages
       .map((entry) => relative(root, join(entry.parentPath, entry.name))),
   );
   const others = [

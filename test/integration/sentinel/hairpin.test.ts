@@ -45,7 +45,7 @@ test('a standby is not ready without hairpin, and says why', async () => {
   try {
     release.apply({ standby: { from: servers.replicas } });
     release.network.dropHairpin(0);
-    release.start(0);
+    release.start(); // all members, because an empty one waits for the others' answers
     await withLogs(release, async () => {
       const probe = async () => (await release.script(0, 'ready.sh')).output;
       await until('the reason', 60, async () => REASON.test(await probe()), probe, 500);
