@@ -33,7 +33,8 @@ export const diff: Command = {
     'Compare two files, as in a pull request': 'diff old.k8s.yaml redis.k8s.yaml',
   },
   run: async (files, { allowNew }, { kubectl, terminal }) => {
-    if (files.length < 1 || files.length > 2) throw new CommandError('diff needs one or two files');
+    if (files.length < 1 || files.length > 2)
+      throw new CommandError('diff needs one or two files or directories');
     const inputs = files.map((file) => ({ file, ...readManifests(file, kubectl.flags.namespace) }));
     terminal.warn(...inputs.flatMap(({ warnings }) => warnings));
     const oldInput = inputs.length === 2 ? inputs[0] : undefined;

@@ -18,7 +18,11 @@ interface Input {
   readonly isDirectory: boolean;
   /** `kubectl apply` and `apply` refuse `--namespace` if an object is in another namespace. */
   readonly spansNamespaces: boolean;
+  /** Whether it has objects of the user's that `apply` skips, but may require on the cluster. */
+  readonly hasPrerequisites: boolean;
 }
+
+const PREREQUISITE_KINDS = ['Secret', 'PersistentVolumeClaim', 'NetworkPolicy'];
 
 export function describeInput(file: string, { manifests, others, sources }: Manifests): Input {
   const namespaces = [...manifests, ...others].map((object) => object.metadata?.namespace);
@@ -27,6 +31,7 @@ export function describeInput(file: string, { manifests, others, sources }: Mani
     isReleaseFile: sources.length > 0,
     isDirectory: isDirectory(file),
     spansNamespaces: new Set(namespaces.filter(Boolean)).size > 1,
+    hasPrerequisites: others.some(({ kind }) => PREREQUISITE_KINDS.includes(kind)),
   };
 }
 
@@ -193,11 +198,14 @@ function formatInstructions(plan: Plan, input: Input, risks: readonly string[]):
     // With a risk, such as a release that a sync would delete, don't say that an apply is enough.
     if (risks.length > 0) return cost;
     const advice = `For ${subject}, kubectl apply or a GitOps sync is enough.`;
-    const alternative = applyCommand === undefined ? '' : ` Or run:\n  ${applyCommand}`;
+    const offersApply = applyCommand !== undefined && !input.hasPrerequisites;
+    const alternative = offersApply ? ` Or run:\n  ${applyCommand}` : '';
     return `${cost}\n${advice}${alternative}`.trim();
   }
   const stepLines = steps.flatMap((step, index) => formatStep(step, index, change.after, input));
   const applyLines = applyCommand === undefined ? [] : [`  ${applyCommand}`];
+  if (applyCommand !== undefined && input.hasPrerequisites)
+    applyLines.push('  It needs your own Secrets, PVCs and NetworkPolicies to be applied first.');
   return paragraphs(
     cost,
     section(`For ${subject}, kubectl apply is not enough. Do this instead:`, stepLines),

@@ -50,6 +50,17 @@ test('takes release files, and shows how kubectl gets their manifests', async ()
   });
 });
 
+test("does not offer apply, which may refuse, for a file with the user's own PVC", async () => {
+  const tuned = readFileSync(
+    manifests('tuned', 'namespace: shop\nredisConfig: { hz: 20 }'),
+    'utf8',
+  );
+  const claim = 'apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: { name: backups }\n';
+  const { output } = await run(['diff', plain, written(`${tuned}---\n${claim}`)]);
+  expect(output).toContain('kubectl apply or a GitOps sync is enough');
+  expect(output).not.toContain('cdk8s-redis-ha apply');
+});
+
 test('shows the directives that change, and ends with 0 if the change rolls', async () => {
   expect(
     await diff('redisConfig: { hz: 20, timeout: 5 }', 'redisConfig: { hz: 30, loglevel: warning }'),
