@@ -1,4 +1,4 @@
-import { ifEnabled, type ObjectMetadata, type ReplicaGroup } from '../core';
+import { ifEnabled, type ObjectMetadata, RELEASE_LABEL, type ReplicaGroup } from '../core';
 import { Release, type ReleaseProps } from '../server';
 import { type FailoverSettings, resolveFailover } from './failover';
 import type { FailoverProps } from './failover-props';
@@ -25,7 +25,18 @@ export class SentinelRelease extends Release {
   /** The proxy pods' selector labels. */
   public readonly proxyLabels = this.componentLabels('proxy');
 
+  /**
+   * The labels by which the Service for writes selects its pods: the one server, or the proxies.
+   * Both carry them, so the Service has an endpoint throughout the growth from one to the other.
+   */
+  public readonly masterEndpointLabels = {
+    [RELEASE_LABEL]: this.name,
+    'cdk8s-redis-ha/endpoint': 'master',
+  };
+
   public readonly members: number;
+  /** False with one member, which is a plain server. */
+  public readonly hasSentinel: boolean;
   /** The members' names in ordinal order. Each is also the name of a pod and a Service. */
   public readonly memberNames: string[];
   /** The master and its replicas. This is the only entry of `groups`. */
@@ -45,6 +56,7 @@ export class SentinelRelease extends Release {
     super('sentinel', id, namespace, props);
     const { name, selectorLabels } = this;
     this.members = props.members ?? 3;
+    this.hasSentinel = this.members > 1;
     this.memberNames = Array.from({ length: this.members }, (_, ordinal) => `${name}-${ordinal}`);
     const ports = { 'tcp-redis': this.redisPort, 'tcp-sentinel': this.sentinelPort };
     this.group = { name, memberNames: this.memberNames, selectorLabels, ports };
