@@ -19,7 +19,6 @@ import { findOpenServiceWarnings, type NetworkSettings, resolveNetwork } from '.
 import {
   checkMounts,
   describeGroup,
-  isDurable,
   type MemberSettings,
   resolveCredentials,
   resolveEncryption,
@@ -30,7 +29,7 @@ import {
   type SecuritySettings,
 } from '../server';
 import { parseSentinelConfig, RESERVED_IN_REDIS } from './configuration';
-import { checkDataSurvivesPromotion, checkNotItself, resolveReplication } from './external-source';
+import { checkNotItself, resolveReplication } from './external-source';
 import {
   findUnverifiedSourceWarnings,
   resolveCopy,
@@ -125,7 +124,6 @@ export function resolveProps(
   // The Services. A migration or a standby leaves some of them out.
   const allServices = resolveServices(release, props.services);
   const replication = resolveReplication(release, encryption, allServices, props);
-  checkDataSurvivesPromotion(release, isDurable({ persistent, settings }));
   const services = replication?.services ?? allServices;
   checkSourcesAreExternal(release, services, props);
 

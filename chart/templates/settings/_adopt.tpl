@@ -65,5 +65,5 @@
 
 {{/* Takes the problem. */}}
 {{- define "redisha.refuseAdopt" }}
-{{- include "redisha.refuse" (list "adopt" "" . "remove it, and keep the data by a live migration: see docs/how-to/move-your-data.md") }}
+{{- include "redisha.refuse" (list "adopt" "" . "remove it, and keep the data by another method: see docs/how-to/move-your-data.md") }}
 {{- end }}

@@ -127,7 +127,7 @@ function takeoverTasks(observation: Observation): Task[] {
     prerequisite(
       `Check that nothing needs ${references}, which this replaces. Clients of such a Service ` +
         'move to this release without their data, and pods lose the protection of such a policy. ' +
-        `To keep the data, see ${guide('move-a-running-redis')}.`,
+        `To keep the data, see ${guide('move-your-data')}.`,
     ),
   ];
 }

@@ -50,7 +50,7 @@ function checkOwner({ before, after }: Pair): void {
   if (owner === undefined && before.kind === 'StatefulSet')
     throw new CommandError(
       `another tool created the StatefulSet ${name}; choose another name (import does so ` +
-        `with --names new), and see ${guide('move-a-running-redis')}`,
+        `with --names new), and see ${guide('move-your-data')}`,
       2,
     );
   // Synth also checks for name conflicts, but only among the releases that it renders together.

@@ -1,4 +1,4 @@
-export { checkDataSurvivesPromotion, resolveReplication } from './replication';
+export { resolveReplication } from './replication';
 export type { MigrationProps, StandbyProps } from './replication-props';
 export {
   checkNotItself,

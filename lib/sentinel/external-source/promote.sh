@@ -60,9 +60,6 @@ print_warnings() {
   [ -z "$reason" ] ||
     echo "warning=$(pod_at "$1") is too small: $reason." \
       'Raise the memory limit when you remove "standby", or it evicts keys or rejects writes.'
-  [ -n "$OTHERS" ] || retry 2 is_on_disk ||
-    echo "warning=$POD_NAME is still writing its copy to disk. If you remove \"standby\" before" \
-      'that is done, the pod restarts without its data.'
 }
 
 # keep_all_keys HOST: until the pod is replaced, by one that may have more memory.

@@ -262,23 +262,3 @@ function renderSourceEnv(
   if (!hasToken(hosts)) lines.unshift(`SOURCE_HOSTS='${hosts.join(' ')}'`);
   return `${lines.join('\n')}\n`;
 }
-
-/**
- * Removing `migration` or `standby` replaces the pods, so the data must survive that.
- *
- * @param isDurable whether a member's data survives the replacement of its pod
- * @throws if the only member would lose its data
- */
-export function checkDataSurvivesPromotion(
-  { replicatesFrom, members }: SentinelRelease,
-  isDurable: boolean,
-): void {
-  if (replicatesFrom === undefined || members > 1 || isDurable) return;
-  refuse({
-    prop: replicatesFrom,
-    reason: `removing ${replicatesFrom} replaces the only pod, which would lose all data`,
-    got: 'one member, with an emptyDir or without persistence',
-    allowed: 'three or more members, or a PVC with an append-only file or snapshots',
-    fix: `set members: 3, use a PVC with persistence, ${OR_COPY_THE_DATA}`,
-  });
-}

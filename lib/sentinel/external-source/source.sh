@@ -133,12 +133,6 @@ lack_of_room() {
     echo "the data needs $((used >> 20)) MiB, and maxmemory is $((limit >> 20)) MiB"
 }
 
-# A pod is ready before its first copy is on disk. A single member that is replaced by then, as the
-# next apply does, would have no data to start from.
-is_on_disk() {
-  [ "$(disk_state)" != incomplete ]
-}
-
 # pod_at HOST: the name of the member with this address.
 pod_at() {
   local position

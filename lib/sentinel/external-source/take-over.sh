@@ -55,6 +55,11 @@ attach_member() {
     redis_ok "$1" CONFIG SET replica-priority 100 replica-announced yes
 }
 
+# A pod is ready before its first copy is on disk, and a master must be able to restart from it.
+is_on_disk() {
+  [ "$(disk_state)" != incomplete ]
+}
+
 main() {
   local source sentinels reason
   ! is_monitored || refuse 'this release has already taken over'

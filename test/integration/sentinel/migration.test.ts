@@ -253,7 +253,7 @@ test('does not replicate from another release, whose old data could later win', 
     const passwordSecret = { secret: 'redis', key: 'redis-password' };
     const from = ExternalRedis.server({ host: source.network.address(0), passwordSecret });
     // Replaces only the manifests: the new pod runs beside the source's, at another address.
-    source.apply({ members: 1, migration: { from } });
+    source.apply({ migration: { from } });
     const { spec } = source.manifest('StatefulSet', 'redis').spec.template;
     for (const { env } of spec.containers)
       env?.push({ name: 'MEMBERS', value: source.network.address(1) });

@@ -318,20 +318,25 @@ describe.each(['redis-7.0', 'redis-8.6', 'valkey-9.1'])('%s, a primary with a sn
   });
 });
 
-describe('a standby with one member', () => {
-  beforeAll(() => start('redis-8.2', false, { members: 1 }));
+describe('a member of a standby', () => {
+  beforeAll(() => start('redis-8.2', false));
   afterAll(end);
+
+  async function waitForCopyOnDisk(keys: number): Promise<void> {
+    await waitForKeys(keys, keys, keys);
+    await until('the copy on disk', 60, async () => {
+      const info = await release.ask(0, (redis) => redis.info('persistence'));
+      return !/aof_rewrite_(in_progress|scheduled):1/.test(info);
+    });
+  }
 
   test('continues after a restart, but not without its recorded position', async () => {
     await write('first', 1);
-    await waitForKeys(1);
+    await waitForCopyOnDisk(1);
     await release.stop(0);
     await write('second', 1);
     release.start(0);
-    await waitForKeys(2);
-    await until('the copy on disk', 60, async () =>
-      (await run('promote.sh', '--two-masters', '--dry-run')).includes('choice='),
-    );
+    await waitForCopyOnDisk(2);
 
     const position = join(release.pod(0).volume('data'), 'source-position');
     await release.stop(0);
@@ -339,15 +344,7 @@ describe('a standby with one member', () => {
     await write('third', 1);
     release.start(0);
     await waitForState('paused', [0]);
-    expect(await keyCounts()).toEqual([2]);
-  });
-
-  test('is not promoted unasked before a full sync has reached the disk', async () => {
-    await release.ask(0, (redis) => redis.config('SET', 'rdb-key-save-delay', '60000000'));
-    await release.scriptMustSucceed(0, 'resume.sh');
-    await waitForKeys(3);
-    expect(await run('promote.sh', '--two-masters')).toMatch(/ to disk.*\n.*nothing changed/);
-    expect(await release.masters()).toEqual([]);
+    await waitForKeys(2, 3, 3);
   });
 });
 
@@ -377,9 +374,9 @@ test.each(['redis-8.2', 'valkey-9.1'])(
       await once(proxy, 'listening');
       const { address: host, port } = proxy.address() as AddressInfo;
       const passwordSecret = { secret: 'redis', key: 'redis-password' };
-      // The standby's pod runs beside the primary's, at another address.
+      // Only the standby's first pod runs: beside the primary's, at another address.
       const from = ExternalRedis.server({ host, port, passwordSecret });
-      primary.apply({ members: 1, standby: { from } });
+      primary.apply({ standby: { from } });
       const { spec } = primary.manifest('StatefulSet', 'redis').spec.template;
       const address = primary.network.address(110);
       for (const { env } of spec.containers) env?.push({ name: 'MEMBERS', value: address });
@@ -410,7 +407,7 @@ describe.each([
 ])(
   'a standby that restarts after a skipped write: %s the gap',
   (_, engine, redisConfig, hasGap) => {
-    beforeAll(() => start(engine, false, { members: 1, redisConfig }));
+    beforeAll(() => start(engine, false, { redisConfig }));
     afterAll(end);
 
     test(`promote.sh and status ${hasGap ? 'warn' : 'do not warn'}`, async () => {

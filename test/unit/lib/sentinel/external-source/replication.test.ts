@@ -1,4 +1,4 @@
-import { ExternalRedis, type RedisProps, RedisStorage, Tls } from '../../../../../lib';
+import { ExternalRedis, type RedisProps, Tls } from '../../../../../lib';
 import { type Json, refusal, render } from '../../../../support';
 
 const passwordSecret = { secret: 'old', key: 'redis-password' };
@@ -144,7 +144,7 @@ it.each([
 describe.each<[string, RedisProps]>([
   ['a proxy', { proxy: {} }],
   ['no proxy', {}],
-  ['one member', { members: 1, services: { master: { name: 'redis-primary' } } }],
+  ['a renamed Service', { proxy: {}, services: { master: { name: 'redis-primary' } } }],
 ])('with %s', (_, props) => {
   const names = ['', '-0', '-2', '-3', '-headless', '-master', '-replicas', '-primary', '-node-0'];
 
@@ -162,18 +162,4 @@ describe.each<[string, RedisProps]>([
     }
     readsFrom('redis-0.staging.svc');
   });
-});
-
-it.each(['migration', 'standby'])('a %s needs data that outlives a pod', (prop) => {
-  const migrates = (props: RedisProps) =>
-    render({ ...props, [prop]: { from: ExternalRedis.server({ host: 'old' }) } });
-  const volatile: RedisProps[] = [
-    { storage: RedisStorage.emptyDir({ sizeLimit: '8Gi' }) },
-    { redisConfig: { appendonly: false } },
-  ];
-  for (const props of volatile) {
-    expect(refusal(() => migrates({ ...props, members: 1 }))).toMatch(`${prop}: removing`);
-    migrates(props);
-  }
-  migrates({ members: 1, redisConfig: { appendonly: false, save: '300 1' } });
 });
