@@ -1581,17 +1581,6 @@ spec:
         cdk8s-redis-ha/release: redis
         cdk8s-redis-ha/topology: sentinel
     spec:
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - labelSelector:
-                matchLabels:
-                  app.kubernetes.io/component: database
-                  app.kubernetes.io/instance: redis
-                  app.kubernetes.io/name: redis
-                  cdk8s-redis-ha/release: redis
-                  cdk8s-redis-ha/topology: sentinel
-              topologyKey: kubernetes.io/hostname
       automountServiceAccountToken: false
       containers:
         - command:
@@ -1788,6 +1777,16 @@ spec:
           maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: database
+              app.kubernetes.io/instance: redis
+              app.kubernetes.io/name: redis
+              cdk8s-redis-ha/release: redis
+              cdk8s-redis-ha/topology: sentinel
+          maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
       volumes:
         - configMap:
             defaultMode: 365

@@ -1,6 +1,6 @@
 // Five members that survive the loss of two, each on a separate node and volume, with room for 8 GiB of data, for named clients only.
 import { App, Chart } from 'cdk8s';
-import { Auth, Peer, Redis, RedisStorage, ZoneSpread } from 'cdk8s-redis-ha';
+import { AntiAffinity, Auth, Peer, Redis, RedisStorage, ZoneSpread } from 'cdk8s-redis-ha';
 
 const app = new App();
 const chart = new Chart(app, 'orders', { namespace: 'shop' });
@@ -13,6 +13,7 @@ new Redis(chart, 'orders', {
   },
   maxmemory: '8Gi',
   placement: {
+    antiAffinity: AntiAffinity.REQUIRED,
     zoneSpread: ZoneSpread.REQUIRED,
     nodeSelector: { 'node-role.example.org/database': '' },
     tolerations: [{ key: 'dedicated', operator: 'Equal', value: 'database', effect: 'NoSchedule' }],

@@ -9,6 +9,7 @@ resources:
   redis: { cpuRequest: '1', cpuLimit: '2', memoryRequest: 14Gi, memoryLimit: 14Gi }
 maxmemory: 8Gi
 placement:
+  antiAffinity: REQUIRED
   zoneSpread: REQUIRED
   nodeSelector: { node-role.example.org/database: '' }
   tolerations: [{ key: dedicated, operator: Equal, value: database, effect: NoSchedule }]

@@ -61,8 +61,9 @@ export function placeShard(
   development?: boolean,
 ): PlacementSettings {
   const placement = resolvePlacement(group, props, development);
+  const userConstraints = props?.topologySpreadConstraints ?? [];
+  if (userConstraints.some(({ topologyKey }) => topologyKey === HOSTNAME_LABEL)) return placement;
   const constraints = placement.topologySpreadConstraints ?? [];
-  if (constraints.some(({ topologyKey }) => topologyKey === HOSTNAME_LABEL)) return placement;
   const spreadOverNodes = {
     maxSkew: 1,
     topologyKey: HOSTNAME_LABEL,

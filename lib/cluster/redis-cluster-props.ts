@@ -122,7 +122,7 @@ export interface RedisClusterProps extends CommonRedisProps {
    * Scheduling settings. Anti-affinity and spread constraints apply within each shard. The manager
    * takes the node selector, node affinity, tolerations and priority class.
    *
-   * @default - the members of a shard on different nodes, and in different zones where possible
+   * @default - the members of a shard spread over the nodes, and over the zones where possible
    */
   readonly placement?: PlacementProps;
 

@@ -8,8 +8,8 @@ import type { Auth, Tls } from './security';
 /** The settings that are the same for every kind of release. */
 export interface CommonRedisProps extends ReleaseProps {
   /**
-   * Whether to use defaults for local development and tests. Members may share a node and request
-   * less CPU, memory and disk. Props that you set explicitly still apply.
+   * Whether to use defaults for local development and tests. Members request less CPU, memory and
+   * disk, and share a node rather than wait for one. Props that you set explicitly still apply.
    *
    * @default false
    */

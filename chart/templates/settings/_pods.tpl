@@ -48,7 +48,7 @@
   "given" .v.placement
   "selector" .s.selectors.database
   "size" .s.members
-  "antiAffinity" (ternary "required" "preferred" $isProduction)
+  "antiAffinity" (ternary "spread" "preferred" $isProduction)
 ) | fromYaml }}
 {{- include "redisha.add" (list .s (dict "pod" $pod "resources" $resources "placement" $placement)) }}
 {{- end }}
@@ -108,11 +108,11 @@ limits:
   {{- end }}
 {{- end }}
 
-{{- if and (hasKey ($given.affinity | default dict) "podAntiAffinity") (ne ($given.antiAffinity | default "") "none") }}
-  {{- include "redisha.refuse" (list (print .path ".affinity.podAntiAffinity") "" "the release sets it, from antiAffinity" "set antiAffinity: none, or leave it out") }}
-{{- end }}
 {{- $apart := $given.antiAffinity | default (ternary .antiAffinity "none" $several) }}
-{{- if ne $apart "none" }}
+{{- if has $apart (list "required" "preferred") }}
+  {{- if hasKey ($given.affinity | default dict) "podAntiAffinity" }}
+    {{- include "redisha.refuse" (list (print .path ".affinity.podAntiAffinity") "" "the release sets it, from antiAffinity" "set antiAffinity to spread or none, or leave it out") }}
+  {{- end }}
   {{- $term := dict "labelSelector" $selector "topologyKey" "kubernetes.io/hostname" }}
   {{- $term = eq $apart "required" | ternary $term (dict "weight" 100 "podAffinityTerm" $term) }}
   {{- $rule := dict (print $apart "DuringSchedulingIgnoredDuringExecution") (list $term) }}
@@ -126,12 +126,16 @@ limits:
   {{- $zone := dict "maxSkew" 1 "topologyKey" "topology.kubernetes.io/zone" "whenUnsatisfiable" $otherwise }}
   {{- $constraints = list (merge $zone (pick . "matchLabelKeys")) }}
 {{- end }}
+{{- if eq $apart "spread" }}
+  {{- $node := dict "maxSkew" 1 "topologyKey" "kubernetes.io/hostname" "whenUnsatisfiable" "DoNotSchedule" }}
+  {{- $constraints = append $constraints (merge $node (pick . "matchLabelKeys")) }}
+{{- end }}
 {{- $constraints = concat $constraints ($given.topologySpreadConstraints | default list | deepCopy) }}
 {{- $seen := list }}
 {{- range $constraints }}
   {{- $pair := print .topologyKey " " .whenUnsatisfiable }}
   {{- if has $pair $seen }}
-    {{- include "redisha.refuse" (list (print $.path ".topologySpreadConstraints") $pair "two constraints have this topologyKey and whenUnsatisfiable" "remove one, or set zoneSpread: none") }}
+    {{- include "redisha.refuse" (list (print $.path ".topologySpreadConstraints") $pair "two constraints have this topologyKey and whenUnsatisfiable" "remove one, or set zoneSpread: none for zones, or antiAffinity: none for nodes") }}
   {{- end }}
   {{- $seen = append $seen $pair }}
   {{- $_ := set . "labelSelector" (dig "labelSelector" $selector .) }}

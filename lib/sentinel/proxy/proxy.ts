@@ -192,7 +192,7 @@ function checkAntiAffinity({ antiAffinity }: PlacementProps): void {
       'a rollout starts all new proxies before the old ones stop, and would wait forever for ' +
       'free nodes',
     got: 'AntiAffinity.REQUIRED',
-    allowed: 'AntiAffinity.PREFERRED or AntiAffinity.NONE',
+    allowed: 'AntiAffinity.SPREAD, AntiAffinity.PREFERRED or AntiAffinity.NONE',
     fix: 'leave it out: the proxies run on separate nodes if possible',
   });
 }

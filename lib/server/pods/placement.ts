@@ -2,14 +2,23 @@ import { indexOfDuplicate, type k8s, type ReplicaGroup, refuse, type StringMap }
 
 /** Whether members may share a node. */
 export enum AntiAffinity {
-  /** Members never share a node. A pod stays Pending until a node without a member is available. */
+  /**
+   * Members are spread evenly over the nodes, so they share one only if the cluster has too few.
+   * A node that is cordoned, tainted or down still counts, and a pod stays Pending for it. A node
+   * that `nodeSelector` or the node affinity excludes does not count.
+   */
+  SPREAD = 'spread',
+  /**
+   * Members never share a node. A pod stays Pending until a node without a member is available. Use
+   * it in production, and to make an autoscaler keep a node for each member.
+   */
   REQUIRED = 'required',
   /**
-   * Members share a node only if there are too few nodes. One node failure can then take down
-   * several members.
+   * Members share a node whenever no other is available, such as during a drain. One node failure
+   * can then take down several members.
    */
   PREFERRED = 'preferred',
-  /** No anti-affinity rule. */
+  /** No rule. */
   NONE = 'none',
 }
 
@@ -26,10 +35,10 @@ export enum ZoneSpread {
 /** Pod scheduling settings. */
 export interface PlacementProps {
   /**
-   * Whether members may share a node. For the proxy, the default is PREFERRED, and REQUIRED is not
-   * allowed.
+   * Whether members may share a node. With `development` and for the proxy, the default is
+   * PREFERRED. The proxy does not allow REQUIRED.
    *
-   * @default AntiAffinity.REQUIRED
+   * @default AntiAffinity.SPREAD
    * @see https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
    */
   readonly antiAffinity?: AntiAffinity;
@@ -49,7 +58,7 @@ export interface PlacementProps {
    * @default - none
    * @limit { field: maxSkew, minimum: 1, allowed: a maxSkew of at least 1, fix: write 1 }
    * @constraint no two constraints with the same `topologyKey` and `whenUnsatisfiable`;
-   * `zoneSpread` also counts as a constraint
+   * `zoneSpread` and AntiAffinity.SPREAD also count as constraints
    * @see https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
    */
   readonly topologySpreadConstraints?: k8s.TopologySpreadConstraint[];
@@ -72,10 +81,11 @@ export interface PlacementProps {
   readonly tolerations?: k8s.Toleration[];
 
   /**
-   * Node affinity and pod affinity rules. With AntiAffinity.NONE, also pod anti-affinity rules.
+   * Node affinity and pod affinity rules. With AntiAffinity.SPREAD or AntiAffinity.NONE, also pod
+   * anti-affinity rules.
    *
    * @default - none
-   * @constraint `podAntiAffinity` only with AntiAffinity.NONE
+   * @constraint `podAntiAffinity` only with AntiAffinity.SPREAD or AntiAffinity.NONE
    * @see https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
    */
   readonly affinity?: k8s.Affinity;
@@ -109,7 +119,7 @@ export interface PodGroup {
   /** The default anti-affinity. */
   readonly antiAffinity: AntiAffinity;
   /**
-   * The zone spread counts only pods that have the same values for these labels, such as
+   * A spread counts only pods that have the same values for these labels, such as
    * `pod-template-hash`, so that a rollout's old pods don't skew the spread of the new ones.
    */
   readonly matchLabelKeys?: string[];
@@ -126,7 +136,7 @@ export function resolvePlacement(
   development = false,
 ): PlacementSettings {
   const size = memberNames.length;
-  const antiAffinity = development ? AntiAffinity.PREFERRED : AntiAffinity.REQUIRED;
+  const antiAffinity = development ? AntiAffinity.PREFERRED : AntiAffinity.SPREAD;
   return placePods({ path: 'placement', selectorLabels, size, antiAffinity }, props);
 }
 
@@ -138,31 +148,41 @@ export function resolvePlacement(
 export function placePods(group: PodGroup, props: PlacementProps): PlacementSettings {
   const { path } = group;
   checkTolerations(`${path}.tolerations`, props.tolerations);
+  // A single pod gets a rule only if the user asks for one.
+  const isSingle = group.size === 1;
+  const antiAffinity = props.antiAffinity ?? (isSingle ? AntiAffinity.NONE : group.antiAffinity);
+  const zoneSpread = props.zoneSpread ?? (isSingle ? ZoneSpread.NONE : ZoneSpread.PREFERRED);
+  const ownConstraints = [
+    ...spreadAcrossZones(group, zoneSpread),
+    ...spreadAcrossNodes(group, antiAffinity),
+  ];
   return {
-    affinity: resolveAffinity(group, props),
-    topologySpreadConstraints: resolveSpread(group, props),
+    affinity: resolveAffinity(group, antiAffinity, props.affinity),
+    topologySpreadConstraints: resolveSpread(group, ownConstraints, props),
     nodeSelector: props.nodeSelector,
     tolerations: props.tolerations,
     priorityClassName: props.priorityClassName,
   };
 }
 
-function resolveAffinity(group: PodGroup, props: PlacementProps): k8s.Affinity | undefined {
-  const rule = props.antiAffinity ?? group.antiAffinity;
-  if (rule !== AntiAffinity.NONE && props.affinity?.podAntiAffinity) {
+function resolveAffinity(
+  group: PodGroup,
+  rule: AntiAffinity,
+  affinity: k8s.Affinity | undefined,
+): k8s.Affinity | undefined {
+  if (rule === AntiAffinity.SPREAD || rule === AntiAffinity.NONE) return affinity;
+  if (affinity?.podAntiAffinity) {
     refuse({
       prop: `${group.path}.affinity.podAntiAffinity`,
       reason: 'the release sets podAntiAffinity itself, from the antiAffinity setting',
       got: 'podAntiAffinity',
-      allowed:
-        'nodeAffinity and podAffinity; podAntiAffinity only with antiAffinity: AntiAffinity.NONE',
-      fix: 'set antiAffinity to AntiAffinity.NONE, or leave podAntiAffinity out',
+      allowed: 'nodeAffinity and podAffinity',
+      fix:
+        'set antiAffinity to AntiAffinity.SPREAD or AntiAffinity.NONE, or leave ' +
+        'podAntiAffinity out',
     });
   }
-  if (rule === AntiAffinity.NONE) return props.affinity;
-  // A single pod gets a rule only if the user asks for one.
-  if (group.size === 1 && props.antiAffinity === undefined) return props.affinity;
-  return { ...props.affinity, podAntiAffinity: podAntiAffinity(group, rule) };
+  return { ...affinity, podAntiAffinity: podAntiAffinity(group, rule) };
 }
 
 function podAntiAffinity(group: PodGroup, rule: AntiAffinity): k8s.PodAntiAffinity {
@@ -177,49 +197,60 @@ function podAntiAffinity(group: PodGroup, rule: AntiAffinity): k8s.PodAntiAffini
 
 function resolveSpread(
   group: PodGroup,
+  ownConstraints: k8s.TopologySpreadConstraint[],
   props: PlacementProps,
 ): k8s.TopologySpreadConstraint[] | undefined {
-  const zoneConstraints = spreadAcrossZones(group, props);
   const userConstraints = (props.topologySpreadConstraints ?? []).map((constraint) => ({
     ...constraint,
     labelSelector: constraint.labelSelector ?? { matchLabels: group.selectorLabels },
   }));
-  checkConstraintsUnique(group, zoneConstraints, userConstraints);
-  const constraints = [...zoneConstraints, ...userConstraints];
+  checkConstraintsUnique(group, ownConstraints, userConstraints);
+  const constraints = [...ownConstraints, ...userConstraints];
   return constraints.length > 0 ? constraints : undefined;
 }
 
 /** The constraint that `zoneSpread` stands for, if any. */
-function spreadAcrossZones(
+function spreadAcrossZones(group: PodGroup, rule: ZoneSpread): k8s.TopologySpreadConstraint[] {
+  if (rule === ZoneSpread.NONE) return [];
+  const whenUnsatisfiable = rule === ZoneSpread.REQUIRED ? 'DoNotSchedule' : 'ScheduleAnyway';
+  return [evenSpread(group, ZONE_LABEL, whenUnsatisfiable)];
+}
+
+/**
+ * The constraint that `antiAffinity` stands for, if any. It has no `nodeTaintsPolicy: Honor`,
+ * because a cordon is a taint too: a drain would move a member to the node of another, for good.
+ */
+function spreadAcrossNodes(group: PodGroup, rule: AntiAffinity): k8s.TopologySpreadConstraint[] {
+  if (rule !== AntiAffinity.SPREAD) return [];
+  return [evenSpread(group, HOST_LABEL, 'DoNotSchedule')];
+}
+
+function evenSpread(
   group: PodGroup,
-  { zoneSpread }: PlacementProps,
-): k8s.TopologySpreadConstraint[] {
-  if (zoneSpread === ZoneSpread.NONE) return [];
-  // A single pod gets a constraint only if the user asks for one.
-  if (group.size === 1 && zoneSpread === undefined) return [];
-  return [
-    {
-      maxSkew: 1,
-      topologyKey: ZONE_LABEL,
-      whenUnsatisfiable: zoneSpread === ZoneSpread.REQUIRED ? 'DoNotSchedule' : 'ScheduleAnyway',
-      labelSelector: { matchLabels: group.selectorLabels },
-      matchLabelKeys: group.matchLabelKeys,
-    },
-  ];
+  topologyKey: string,
+  whenUnsatisfiable: string,
+): k8s.TopologySpreadConstraint {
+  return {
+    maxSkew: 1,
+    topologyKey,
+    whenUnsatisfiable,
+    labelSelector: { matchLabels: group.selectorLabels },
+    matchLabelKeys: group.matchLabelKeys,
+  };
 }
 
 function checkConstraintsUnique(
   group: PodGroup,
-  zoneConstraints: k8s.TopologySpreadConstraint[],
+  ownConstraints: k8s.TopologySpreadConstraint[],
   userConstraints: k8s.TopologySpreadConstraint[],
 ): void {
-  const pairs = [...zoneConstraints, ...userConstraints].map(
+  const pairs = [...ownConstraints, ...userConstraints].map(
     (constraint) => `${constraint.topologyKey} ${constraint.whenUnsatisfiable}`,
   );
   const repeatedIndex = indexOfDuplicate(pairs);
   if (repeatedIndex < 0) return;
-  // The constraint for zones comes first, so the repetition is always one of the user's.
-  const userIndex = repeatedIndex - zoneConstraints.length;
+  // The release's constraints come first, so the repetition is always one of the user's.
+  const userIndex = repeatedIndex - ownConstraints.length;
   refuse({
     prop: `${group.path}.topologySpreadConstraints[${userIndex}]`,
     reason:
@@ -228,8 +259,8 @@ function checkConstraintsUnique(
     got: pairs[repeatedIndex],
     allowed: 'unique pairs of topologyKey and whenUnsatisfiable',
     fix:
-      "remove one of them, or set zoneSpread to ZoneSpread.NONE to replace the release's " +
-      'constraint',
+      "remove one of them. To replace the release's constraint, set zoneSpread to " +
+      'ZoneSpread.NONE for zones, or antiAffinity to AntiAffinity.NONE for nodes',
   });
 }
 

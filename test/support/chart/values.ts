@@ -233,7 +233,7 @@ const SETTINGS = {
       ),
     }),
   ),
-  placement: placement('required', 'PREFERRED', 'none'),
+  placement: placement('spread', 'required', 'PREFERRED', 'none'),
   pod: some({
     labels: { team: 'pods', mesh: 'off' },
     annotations: { owner: 'pods' },
@@ -302,7 +302,7 @@ const proxy = some({
   image: image('3.2'),
   replicas: one(1, 4),
   resources: resources(100, 900),
-  placement: placement('preferred', 'none'),
+  placement: placement('spread', 'preferred', 'none'),
 });
 
 /** Settings that need each other, or that few others go with. */

@@ -248,6 +248,12 @@ const SIBLINGS: ChangeCase[] = [
   {
     name: 'more members without anti-affinity',
     rows: 'combined more-members',
+    before: { placement: { antiAffinity: AntiAffinity.REQUIRED } },
+    after: { members: 5 },
+  },
+  {
+    name: 'more members without the spread over nodes',
+    rows: 'more-members',
     before: {},
     after: { members: 5, placement: { antiAffinity: AntiAffinity.NONE } },
   },

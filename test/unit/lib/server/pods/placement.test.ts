@@ -8,22 +8,42 @@ const zones = {
   topologyKey: 'topology.kubernetes.io/zone',
   labelSelector: { matchLabels: selectorLabels },
 };
+const softZones = { ...zones, whenUnsatisfiable: 'ScheduleAnyway' };
+const nodes = {
+  ...zones,
+  topologyKey: 'kubernetes.io/hostname',
+  whenUnsatisfiable: 'DoNotSchedule',
+};
 const term = {
   labelSelector: { matchLabels: selectorLabels },
   topologyKey: 'kubernetes.io/hostname',
 };
 
 describe('placement', () => {
-  it('by default: a node for each member, zones if there are any', () => {
-    expect(pod().affinity).toEqual({
-      podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] },
-    });
-    expect(pod().topologySpreadConstraints).toEqual([
-      { ...zones, whenUnsatisfiable: 'ScheduleAnyway' },
+  it('by default: an even spread over the nodes, and over zones if there are any', () => {
+    expect(pod().affinity).toBeUndefined();
+    expect(pod().topologySpreadConstraints).toEqual([softZones, nodes]);
+  });
+
+  it.each([AntiAffinity.REQUIRED, AntiAffinity.PREFERRED, AntiAffinity.NONE])(
+    'has no spread over the nodes with the anti-affinity %s',
+    (antiAffinity) => {
+      expect(pod({ antiAffinity }).topologySpreadConstraints).toEqual([softZones]);
+    },
+  );
+
+  it('never leaves a pod waiting for a node in development', () => {
+    const { affinity, topologySpreadConstraints } = render({ development: true }).pod;
+    expect(Object.keys(affinity.podAntiAffinity)).toEqual([
+      'preferredDuringSchedulingIgnoredDuringExecution',
     ]);
+    expect(topologySpreadConstraints).toEqual([softZones]);
   });
 
   it('can be softer, stricter or off', () => {
+    expect(pod({ antiAffinity: AntiAffinity.REQUIRED }).affinity).toEqual({
+      podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] },
+    });
     const preferred = [{ weight: 100, podAffinityTerm: term }];
     expect(pod({ antiAffinity: AntiAffinity.PREFERRED }).affinity).toEqual({
       podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: preferred },
@@ -32,7 +52,7 @@ describe('placement', () => {
     expect(
       pod({ zoneSpread: ZoneSpread.REQUIRED }).topologySpreadConstraints[0].whenUnsatisfiable,
     ).toBe('DoNotSchedule');
-    expect(pod({ zoneSpread: ZoneSpread.NONE }).topologySpreadConstraints).toBeUndefined();
+    expect(pod({ zoneSpread: ZoneSpread.NONE }).topologySpreadConstraints).toEqual([nodes]);
   });
 
   it('has no anti-affinity with one member, unless it is set', () => {
@@ -83,7 +103,7 @@ describe('placement', () => {
       whenUnsatisfiable: 'DoNotSchedule',
       labelSelector,
     };
-    expect(pod({ topologySpreadConstraints: [own] }).topologySpreadConstraints[1]).toEqual(own);
+    expect(pod({ topologySpreadConstraints: [own] }).topologySpreadConstraints[2]).toEqual(own);
   });
 
   it('selects its own members if the selector is undefined', () => {
@@ -94,13 +114,14 @@ describe('placement', () => {
       labelSelector: undefined,
     };
     expect(
-      pod({ topologySpreadConstraints: [own] }).topologySpreadConstraints[1].labelSelector,
+      pod({ topologySpreadConstraints: [own] }).topologySpreadConstraints[2].labelSelector,
     ).toEqual({ matchLabels: selectorLabels });
   });
 
   it("uses the user's anti-affinity instead of its own", () => {
     const affinity = { podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [] } };
     expect(pod({ antiAffinity: AntiAffinity.NONE, affinity }).affinity).toEqual(affinity);
+    expect(pod({ affinity }).affinity).toEqual(affinity);
   });
 
   const sameZone = {
@@ -113,6 +134,6 @@ describe('placement', () => {
     expect(
       pod({ zoneSpread: ZoneSpread.NONE, topologySpreadConstraints: [sameZone] })
         .topologySpreadConstraints,
-    ).toHaveLength(1);
+    ).toEqual([nodes, { ...zones, ...sameZone }]);
   });
 });
