@@ -37,6 +37,10 @@ export const staysOn = ({ before, after }: Change, setting: Setting) =>
 
 export const listSets = ({ objects }: RenderedRelease) => filterKind(objects, 'StatefulSet');
 
+/** `3 -> 5` */
+export const describeMemberCounts = ({ before, after }: Change) =>
+  `${before.members} -> ${after.members}`;
+
 /** The replica groups that only the old manifests have. */
 export const removedGroups = ({ before, after }: Change) =>
   subtractObjects(listSets(before), listSets(after)).map(
@@ -52,7 +56,7 @@ export const HEADROOM = 1.1;
 /**
  * Whether the data fits into the memory that a change leaves for it.
  *
- * - `unchanged`: the data has at least as much room as before.
+ * - `unchanged`: the data has about as much room as before, or more.
  * - `unknown`: it has less room, and its size is not known.
  * - `fits`, `full`: it has less room, which is enough or not enough.
  */

@@ -340,6 +340,8 @@ export type Row<StepId extends string = string> = {
   readonly when?: (change: Change) => boolean;
   /** The details of a change of this kind, such as `3 -> 5`, which `diff` adds to the title. */
   readonly describe?: (change: Change) => string;
+  /** What clients notice, if that is more than the usual pause for each replaced member. */
+  readonly describeCost?: (change: Change) => string;
   /** The steps besides `apply` and `wait`, which every change has. */
   readonly steps?: readonly StepId[];
   /** What to do instead of a change that is impossible. */

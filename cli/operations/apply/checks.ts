@@ -193,7 +193,7 @@ function mayProceedDespite(
     case 'password':
     case 'address':
       // The running pods have an outdated password or address. Only restarting them all fixes that.
-      return restartsAll(plan);
+      return restartsAll(plan) || stopsAll(plan.change);
     case 'member':
       return mayRepairMember(subject, members, pods);
     case 'failover': {

@@ -12,13 +12,26 @@ function backlogSize({ conf, members }: RenderedRelease): number {
 const backlogGrowth = ({ before, after }: Change) =>
   Math.max(backlogSize(after) - backlogSize(before), 0);
 
+/** The backlog counts toward `maxmemory`, so a larger one displaces data as it fills. */
+const remainingRoom = (change: Change) => maxmemory(change.after) - backlogGrowth(change);
+
+export const losesRoom = (change: Change) => remainingRoom(change) < maxmemory(change.before);
+
+/**
+ * Whether a server loses only the room for the backlog of its first replicas. That small share
+ * matters only if the server is known to be nearly full, and cannot evict keys to make room.
+ */
+function losesNegligibleRoom({ before, after, live }: Change): boolean {
+  const getsOnlyBacklog = before.members === 1 && maxmemory(after) >= maxmemory(before);
+  const evicts = after.conf.value('maxmemory-policy')?.startsWith('allkeys-') ?? false;
+  return getsOnlyBacklog && (evicts || live.usedMemory === undefined);
+}
+
 export function memoryFit(change: Change): MemoryFit {
-  const { before, after, live } = change;
-  // The backlog counts toward `maxmemory`, so a larger one displaces data as it fills.
-  const room = maxmemory(after) - backlogGrowth(change);
-  if (room >= maxmemory(before)) return 'unchanged';
-  if (live.usedMemory === undefined) return 'unknown';
-  return live.usedMemory * HEADROOM <= room ? 'fits' : 'full';
+  const { usedMemory } = change.live;
+  if (!losesRoom(change) || losesNegligibleRoom(change)) return 'unchanged';
+  if (usedMemory === undefined) return 'unknown';
+  return usedMemory * HEADROOM <= remainingRoom(change) ? 'fits' : 'full';
 }
 
 const mebibytes = (size: number) => `${Math.round(size / 2 ** 20)} MiB`;

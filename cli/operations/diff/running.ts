@@ -28,7 +28,7 @@ import {
 import type { Change, LiveState } from '../../topology';
 import type { Effect } from './effects';
 import { missingSecrets } from './findings';
-import { memoryFit } from './memory';
+import { losesRoom } from './memory';
 import { type Changes, compare, mergePlans, type Plan, planChange, splitByGroup } from './plan';
 
 /** What is on the cluster for one replica group of a file. */
@@ -138,7 +138,7 @@ async function readLiveState(kubectl: Kubectl, change: Change): Promise<LiveStat
 /** The highest memory usage of a member, in the groups whose memory the change reduces. */
 async function readUsedMemory(kubectl: Kubectl, change: Change): Promise<number | undefined> {
   const pods = splitByGroup(change)
-    .filter((groupChange) => memoryFit(groupChange) === 'unknown')
+    .filter(losesRoom)
     .flatMap(({ before }) => before.memberNames);
   const infos = await Promise.all(
     pods.map((pod) => new Member(kubectl, pod, { seconds: 10 }).info().catch(ignoreFailure())),

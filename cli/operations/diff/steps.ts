@@ -211,6 +211,8 @@ export const ROLLOUT = {
     text: 'Delete all pods at once.',
     title: 'Stopping all pods',
     needs: ['delete pods'],
+    // The apply itself replaces a release's only pod.
+    isNeeded: ({ after }) => after.members > 1 || after.groups.length > 1,
     actions: ({ after }) => [
       kubectlAction('delete', 'pods', `--selector=${selectAllMembers(after)}`),
     ],

@@ -15,6 +15,7 @@ import type { RenderedRelease } from '../../release';
 import {
   type Change,
   CONTAINER_PROPS,
+  describeMemberCounts,
   differs,
   FULL_RESTART_STEPS,
   hasAuth,
@@ -56,7 +57,6 @@ const MEMORY_PROPS = ['maxmemory', 'development', 'resources.redis.{memoryLimit,
 const databaseCount = ({ conf }: RenderedRelease) => conf.number('databases') ?? 16;
 const hasRestore = (release: RenderedRelease) => release.hasService(`${release.name}-restore`);
 const changesPersistence = (change: Change) => differs(change, ({ conf }) => conf.persistence);
-const describeMemberCounts = ({ before, after }: Change) => `${before.members} -> ${after.members}`;
 
 /** Whether the master accepts writes only while every replica is connected. */
 const requiresAllReplicas = ({ members, minReplicas }: RenderedRelease) =>
@@ -193,8 +193,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     props: ['auth.none'],
     steps: FULL_RESTART_STEPS,
     reason:
-      'Members with and without a password reject each other, so a rolling update stops at the ' +
-      'first pod.',
+      'Clients must start or stop logging in. With several members, those with and without a ' +
+      'password reject each other, so a rolling update stops at the first pod.',
     when: (change) => differs(change, hasAuth),
   },
   {
@@ -203,8 +203,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     props: ['auth.acl'],
     steps: FULL_RESTART_STEPS,
     reason:
-      'The change replaces the password that members use to log in to each other, so a rolling ' +
-      'update stops at the first pod.',
+      'Clients need another login. With several members, the change also replaces the password ' +
+      'that they use to log in to each other, so a rolling update stops at the first pod.',
     when: (change) =>
       staysOn(change, hasAuth) && differs(change, ({ descriptor }) => descriptor.auth),
   },
@@ -272,8 +272,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     props: ['tls.none'],
     steps: FULL_RESTART_STEPS,
     reason:
-      'Members with and without TLS cannot connect to each other, so a rolling update stops at ' +
-      'the first pod.',
+      'Clients must start or stop using TLS. With several members, those with and without TLS ' +
+      'cannot connect to each other, so a rolling update stops at the first pod.',
     when: (change) => differs(change, hasTls),
   },
   {
@@ -557,10 +557,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     title: 'Add members',
     props: ['members'],
     reason: 'The new members start first, then the old pods are replaced.',
-    background:
-      'Writes can pause for several seconds. When you scale up from one member, leave room in ' +
-      '`maxmemory` for the replication ' +
-      'backlog (`repl-backlog-size` in the new manifests).',
+    background: 'Writes can pause for several seconds.',
     when: ({ before, after }) => after.members > before.members,
     describe: describeMemberCounts,
   },
@@ -581,7 +578,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     reason: 'These changes cannot be part of the same rollout.',
     background:
       'A rollout can do only one of the following: change `members`, change persistence, end a ' +
-      'migration or standby, or restart all pods at once. A rollout that turns off the ' +
+      'migration or standby, or restart all pods at once, as turning a password or TLS on or off ' +
+      'does. A rollout that turns off the ' +
       'append-only file cannot also lower `databases`, disable a write command, or change to an ' +
       'engine with fewer commands. If new members need a relaxed anti-affinity, relax it in an ' +
       'earlier rollout. If the release is scaled to zero, start it before you change its ' +

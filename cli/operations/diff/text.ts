@@ -106,6 +106,8 @@ function describeCost(plan: Plan, handovers: number): string {
     return `about ${RESTART_SECONDS} s of downtime, plus the time to load the data`;
   if (handovers === 0) return 'none; no ready member restarts';
   if (after.descriptor.source) return 'the members restart one at a time';
+  const ownCost = plan.rows.find((row) => row.describeCost)?.describeCost?.(plan.change);
+  if (ownCost !== undefined) return ownCost;
   const isScaled = before.members !== after.members;
   const requiresAllReplicas = after.minReplicas === after.members - 1;
   const isLong = isScaled || requiresAllReplicas;

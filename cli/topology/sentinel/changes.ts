@@ -3,10 +3,17 @@
 
 import { ORIGINATES_TLS_ANNOTATION } from '../../../lib/internal';
 import { guide } from '../../command';
-import { Conf, findConfigFiles, type RenderedRelease, scriptCommand } from '../../release';
+import {
+  Conf,
+  findConfigFiles,
+  parseFields,
+  type RenderedRelease,
+  scriptCommand,
+} from '../../release';
 import {
   CONTAINER_PROPS,
   describeLogins,
+  describeMemberCounts,
   differs,
   EXEC_PERMISSION,
   execAction,
@@ -17,7 +24,8 @@ import {
   sourceKind,
   staysOn,
 } from '../change';
-import type { Row, StepType } from '../topology';
+import type { Change, Row, StepType } from '../topology';
+import { findMasterAddress, hasSentinel } from './shape';
 import { SENTINEL_PORT } from './status';
 
 /** Reads the name from a line such as `sentinel monitor mymaster 10.0.0.1 6379 2`. */
@@ -34,6 +42,27 @@ function masterName({ pod, objects }: RenderedRelease): string | undefined {
 const hasPasswordlessDiscovery = ({ passwords }: RenderedRelease) => passwords.has('members');
 
 const findProxy = (release: RenderedRelease) => release.find('Deployment')?.spec.template;
+
+const isOneServer = ({ pod }: RenderedRelease) => !hasSentinel(pod);
+
+/** Whether one server becomes several members with Sentinel. */
+const grows = ({ before, after }: Change) => isOneServer(before) && !isOneServer(after);
+
+const goesBackToOne = ({ before, after }: Change) => before.members > 1 && after.members === 1;
+
+/** Whether clients can reach the master under one host name. */
+const hasMasterAddress = (release: RenderedRelease) =>
+  isOneServer(release) || findProxy(release) !== undefined;
+
+/** How long the election and the proxy's health checks take once the master counts as down. */
+const ELECTION_SECONDS = 3;
+
+/** The old server has no Sentinel to hand over with, so the new ones must notice that it is gone. */
+function describeGrowthCost({ after }: Change): string {
+  const settings = findConfigFiles(after.pod, after.objects)?.['release.env'] ?? '';
+  const downAfterSeconds = Number(parseFields(settings).DOWN_AFTER_MS) / 1000;
+  return `writes stop once, for about ${Math.ceil(downAfterSeconds) + ELECTION_SECONDS} s`;
+}
 
 /** Whether a proxy accepts clients without TLS, and encrypts on their behalf. */
 const originatesTls = (release: RenderedRelease) =>
@@ -67,10 +96,13 @@ const INTERNAL_USERS = ['default', 'members', 'exporter', 'proxy'];
 export function describeConnection(release: RenderedRelease): string[][] {
   const { name, namespace, descriptor } = release;
   const tlsNote = descriptor.tls ? ', with TLS' : '';
+  const logins = describeLogins(release, INTERNAL_USERS);
+  if (isOneServer(release))
+    return [['Host', `${findMasterAddress(release.objects)}${tlsNote}`], ...logins];
   return [
     ['Sentinel', `${name}.${namespace}.svc:${SENTINEL_PORT}${tlsNote}`],
     ['Master name', String(masterName(release))],
-    ...describeLogins(release, INTERNAL_USERS),
+    ...logins,
   ];
 }
 
@@ -106,7 +138,50 @@ export const changeSteps: { readonly [id: string]: StepType } = {
   },
 };
 
+export const revisedRows: { readonly [id: string]: Partial<Row> } = {
+  'more-members': {
+    when: (change) => change.after.members > change.before.members && !grows(change),
+  },
+};
+
 export const changeRows: readonly Row[] = [
+  {
+    id: 'growth',
+    title: 'Grow from one server to several members',
+    props: ['members', 'proxy.enabled'],
+    reason:
+      'The new members copy the data, then the old pod is replaced and the Sentinels elect a ' +
+      'master. No acknowledged write is lost. From then on, the replication backlog ' +
+      '(`repl-backlog-size`) takes a part of `maxmemory`.',
+    background:
+      `Writes stop once, for about \`failover.downAfter\` plus ${ELECTION_SECONDS} seconds. With ` +
+      '`proxy: {}`, clients keep the host `<name>-master`. If `diff` compares with the cluster, ' +
+      'it also checks that the data leaves room for the backlog.',
+    when: grows,
+    describe: describeMemberCounts,
+    describeCost: describeGrowthCost,
+  },
+  {
+    id: 'growth-without-proxy',
+    title: 'Grow from one server without the proxy',
+    props: ['members', 'proxy.enabled'],
+    steps: ['update-clients'],
+    reason:
+      'The host `<name>-master` goes away, and `<name>` also leads to replicas, so clients must ' +
+      'ask Sentinel for the master. To keep the host instead, add `proxy: {}`.',
+    when: (change) => grows(change) && !hasMasterAddress(change.after),
+  },
+  {
+    id: 'back-to-one',
+    title: 'Go back from several members to one server',
+    props: ['members'],
+    reason: 'The member that remains may have outdated data, so its server would not start.',
+    alternative:
+      'Keep the members, or take a backup and restore it into a new release with `members: 1`: ' +
+      `${guide('back-up/restore-into-a-new-release')}.`,
+    when: goesBackToOne,
+    describe: describeMemberCounts,
+  },
   {
     id: 'failover',
     title: 'Change failover or Sentinel settings',
@@ -126,7 +201,9 @@ export const changeRows: readonly Row[] = [
     steps: FULL_RESTART_STEPS,
     reason:
       'The old Sentinels do not know the new name, so a rolling update stops at the first pod.',
-    when: (change) => differs(change, masterName),
+    when: (change) => differs(change, masterName) && !grows(change) && !goesBackToOne(change),
+    describe: ({ before, after }) =>
+      `${masterName(before)} -> ${masterName(after) ?? 'none, because Sentinel is removed'}`,
   },
   {
     id: 'discovery',
@@ -164,9 +241,11 @@ export const changeRows: readonly Row[] = [
     title: "Change the proxy's TLS mode",
     props: ['proxy.tls'],
     steps: ['update-clients'],
-    reason: 'Clients of the proxy must start or stop using TLS.',
+    reason: 'Clients of `<name>-master` must start or stop using TLS.',
     when: (change) =>
-      staysOn(change, hasTls) && staysOn(change, findProxy) && differs(change, originatesTls),
+      staysOn(change, hasTls) &&
+      staysOn(change, hasMasterAddress) &&
+      differs(change, originatesTls),
   },
   {
     id: 'fewer-members-with-source',

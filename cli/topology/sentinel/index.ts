@@ -9,6 +9,7 @@ import {
   conversion,
   dataTransfer,
   describeConnection,
+  revisedRows,
 } from './changes';
 import { backupSources, findRestoreObstacle, planRestore } from './data';
 import { planPromotion, promote } from './promotion';
@@ -52,6 +53,7 @@ export const sentinel: Topology<SentinelStatus> = {
   planPromotion,
   promote,
   changeRows,
+  revisedRows,
   conversion,
   dataTransfer,
   changeSteps,

@@ -175,14 +175,12 @@ export const SCENARIOS: readonly Scenario[] = [
     ],
   },
   {
-    name: 'one member and more',
+    name: 'one server and five members',
     engine: 'redis-8.2',
     props: { members: 1 },
     changes: [
-      { rows: ['more-members'], to: { members: 3 }, live: true },
-      { rows: ['fewer-members'], to: { members: 1 }, prepare: makeLastMemberMaster },
-      { rows: ['more-members'], to: { members: 5 }, live: true },
-      { rows: ['fewer-members'], to: { members: 1 }, prepare: makeLastMemberMaster },
+      { rows: ['password'], to: { auth: Auth.none() } },
+      { rows: ['growth', 'growth-without-proxy'], to: { members: 5 } },
     ],
   },
   {
@@ -488,7 +486,7 @@ export const SCENARIOS: readonly Scenario[] = [
     engine: 'redis-8.2',
     props: { storage: RedisStorage.emptyDir(), members: 1 },
     changes: [
-      { rows: ['more-members'], to: { members: 3 }, live: true },
+      { rows: ['growth', 'growth-without-proxy'], to: { members: 3 }, live: true },
       { rows: ['settings'], to: { storage: RedisStorage.emptyDir({ sizeLimit: '20Gi' }) } },
       {
         rows: ['volatile'],

@@ -1,5 +1,12 @@
 import { parseQuantity } from '../../../cli/kube';
-import { compare, listRows, listSteps, planChange, rowVerdict } from '../../../cli/operations/diff';
+import {
+  compare,
+  formatCost,
+  listRows,
+  listSteps,
+  planChange,
+  rowVerdict,
+} from '../../../cli/operations/diff';
 import type { Row } from '../../../cli/topology';
 import { cluster } from '../../../cli/topology/cluster';
 import { sentinel } from '../../../cli/topology/sentinel';
@@ -14,6 +21,7 @@ import {
   Engine,
   ExternalRedis,
   IpFamily,
+  MaxmemoryPolicy,
   Peer,
   ProxyTls,
   RedisModule,
@@ -110,6 +118,8 @@ const backup = (schedule: string) => ({ backup: { schedule, to: BackupStore.volu
 const restore = (props: object) => ({ restore: { from: BackupStore.volume('b'), ...props } });
 const from = ExternalRedis.server({ host: 'old.shop.svc' });
 const ephemeral = { members: 1, storage: RedisStorage.emptyDir() };
+const one = { members: 1 };
+const grown = { members: 3, proxy: {} };
 const standby = { standby: { from } };
 const snapshots = { redisConfig: { appendonly: 'no', save: '300 1' } };
 
@@ -210,6 +220,8 @@ const ON_MANIFESTS: ChangeCase[] = [
     before: snapshots,
     after: { redisConfig: { ...snapshots.redisConfig, databases: 32 } },
   },
+  { name: 'growth without the proxy', rows: 'growth-without-proxy growth', before: one, after: {} },
+  { name: 'three members to one', rows: 'back-to-one fewer-members', before: grown, after: one },
   { name: 'another name', rows: 'name', before: {}, after: { name: 'cache' } },
   {
     name: 'another image for the verification Job',
@@ -288,10 +300,10 @@ const SIBLINGS: ChangeCase[] = [
     after: { redisConfig: { databases: 4 } },
   },
   {
-    name: 'one member and no password',
+    name: 'fewer members and no password',
     rows: 'combined password fewer-members',
-    before: {},
-    after: { members: 1, auth: Auth.none() },
+    before: { members: 5 },
+    after: open,
   },
   {
     name: 'a directive of a single member without a PVC',
@@ -432,12 +444,6 @@ const SIBLINGS: ChangeCase[] = [
   },
   { name: 'a NodePort with an existing password', rows: '', before: {}, after: external },
   { name: 'an upgrade from Redis 7.2', rows: 'engine-upgrade', before: redis7, after: {} },
-  {
-    name: 'one member to three',
-    rows: 'memory-unknown more-members',
-    before: { members: 1 },
-    after: {},
-  },
   {
     name: 'a downgrade to Redis 7.4',
     rows: 'engine-downgrade engine-hincrbyfloat',
@@ -678,7 +684,8 @@ test.each(
   Object.entries({
     impossible:
       'exposure proxy-exposure remove-module volatile combined other-volumes file-owner ' +
-      'add-restore ip-family missing-members selector add-source fewer-members-with-source',
+      'add-restore ip-family missing-members selector add-source fewer-members-with-source ' +
+      'back-to-one',
     'restart-all': 'password acl tls client-auth-switch master-name discovery',
     'drop-history': 'engine-downgrade engine-hincrbyfloat',
     'stop-newer-commands': 'engine-downgrade',
@@ -686,7 +693,7 @@ test.each(
     'avoid-databases': 'more-databases',
     'check-ca': 'certificate-source',
     'client-certificates': 'client-auth-required',
-    'update-clients': 'proxy-tls',
+    'update-clients': 'proxy-tls growth-without-proxy',
     'check-source': 'other-source',
   }),
 )('the answer is %s for: %s', (answer, ids) => {
@@ -744,6 +751,60 @@ test.each<[number | undefined, string]>([
   const live = { usedMemory: used && used * 2 ** 20 };
   const { rows } = planChange({ ...plan(before, after).change, live });
   expect(rows.map(({ id }) => id)).toEqual([id]);
+});
+
+describe('growth from one server', () => {
+  test.each<[RedisProps, number]>([
+    [{}, 7],
+    [{ failover: { downAfter: '10s' } }, 13],
+  ])('with %j is one rollout, which stops writes for about %d s', (props, seconds) => {
+    const growth = plan(one, { ...grown, ...props });
+    expect(growth).toMatchObject({ verdict: 'rolls', rows: [{ id: 'growth' }] });
+    expect(formatCost(growth)).toBe(`Cost: writes stop once, for about ${seconds} s.`);
+  });
+
+  test.each<[string, string, RedisProps, RedisProps]>([
+    ['combined', 'a first password', open, {}],
+    ['combined', 'ACL users', {}, { auth: Auth.acl() }],
+    ['combined', 'TLS', {}, oneWay],
+    ['combined', 'required client certificates', oneWay, mutual],
+    ['combined', 'passwordless discovery', {}, { passwordlessDiscovery: true }],
+    ['combined', 'persistence', cache, {}],
+    ['other-volumes', 'a PVC', ephemeral, {}],
+    ['engine-unreadable', 'an older data format', {}, redis7],
+  ])('is impossible (%s) together with %s', (id, _, before, after) => {
+    const { verdict, rows } = plan({ ...before, ...one }, { ...after, ...grown });
+    expect({ verdict, id: rows[0].id }).toEqual({ verdict: 'impossible', id });
+  });
+
+  test.each<[string, RedisProps, RedisProps]>([
+    ['copy-passwords', {}, { auth: Auth.fromSecret('other') }],
+    ['create-secrets', { auth: Auth.acl() }, { auth: Auth.acl() }],
+    ['expand-volumes', {}, claim({ size: '20Gi' })],
+    ['stop-newer-commands', {}, { engine: Engine.redis('8.0') }],
+    ['check-memory', {}, { maxmemory: '100Mi' }],
+    ['update-clients', oneWay, { ...oneWay, proxy: { tls: ProxyTls.ORIGINATE } }],
+  ])('can need the step %s', (step, before, after) => {
+    const { steps } = plan({ ...one, ...before }, { ...grown, ...after });
+    expect(steps.map(({ id }) => id)).toContain(step);
+  });
+
+  const evicting = { maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU };
+  test.each<[string, number, RedisProps]>([
+    ['rolls', 100, {}],
+    ['impossible', 490, {}],
+    ['rolls', 500, evicting],
+    ['impossible', 200, { ...evicting, maxmemory: '100Mi' }],
+  ])('%s with %d of 500 MiB in use and %j', (verdict, used, props) => {
+    const memory = { maxmemory: '500Mi' };
+    const { change } = plan({ ...one, ...memory }, { ...grown, ...memory, ...props });
+    expect(planChange({ ...change, live: { usedMemory: used * 2 ** 20 } }).verdict).toBe(verdict);
+  });
+});
+
+test('a first password for one server needs no restart besides the apply', () => {
+  const { steps } = plan({ ...one, ...open }, one);
+  expect(steps.map(({ id }) => id)).toEqual(['create-secrets', 'apply', 'update-clients', 'wait']);
 });
 
 test('every row runs on servers, or checked here', () => {
