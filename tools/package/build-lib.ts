@@ -3,18 +3,34 @@
 
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import ts from 'typescript';
 import { read, root, runOrExit, write } from '../repository';
 import { embeddedModule } from './embed';
 
 /** A tag with its continuation lines, up to the next tag or the end of the docstring. */
 const LIMIT_TAG = /^ *\* @limit\b.*\n(?: *\* +[^@\s].*\n)*/gm;
 
+/** The paths of the compiled files in a folder of build/ whose names end in this way. */
+function listCompiled(folder: string, ending: string): string[] {
+  const names = readdirSync(join(root, 'build', folder), { recursive: true, encoding: 'utf8' });
+  return names.filter((name) => name.endsWith(ending)).map((name) => join('build', folder, name));
+}
+
 /** The tags are input for our generators. In a user's editor, they would bury the description. */
 function removeLimitTags(): void {
-  const files = readdirSync(join(root, 'build/lib'), { recursive: true, encoding: 'utf8' });
-  for (const file of files.filter((name) => name.endsWith('.d.ts'))) {
-    const path = join('build/lib', file);
+  for (const path of listCompiled('lib', '.d.ts')) {
     write(path, read(path).replaceAll(LIMIT_TAG, ''));
+  }
+}
+
+/**
+ * Editors read the docstrings from the `.d.ts` files, so the JavaScript need not repeat them. This is
+ * a second pass, because `removeComments` in tsconfig.lib.json would remove them from both.
+ */
+function removeCommentsFromJavaScript(): void {
+  const compilerOptions = { removeComments: true, target: ts.ScriptTarget.ESNext };
+  for (const path of [...listCompiled('lib', '.js'), ...listCompiled('imports', '.js')]) {
+    write(path, ts.transpileModule(read(path), { compilerOptions, fileName: path }).outputText);
   }
 }
 
@@ -32,3 +48,4 @@ runOrExit(
 );
 write('build/data/files.js', embeddedModule('files.ts'));
 removeLimitTags();
+removeCommentsFromJavaScript();
