@@ -33,8 +33,18 @@ run_tests() {
   bad=$(sed -n 's/.* \([0-9]*\) failed.*/\1/p' <<< "$summary")
   if [ "$status" -ne 0 ] || [ -z "$good" ]; then
     bad=${bad:-1}
+    print_failures "$work/log" >> "$work/failures"
   fi
   end_step "${good:-0}" "${bad:-0}"
+}
+
+# print_failures LOG: the first lines of each failure that Jest reports, without console output.
+print_failures() {
+  awk '
+    /^Summary of all failing tests/ { exit }
+    /^(PASS|FAIL|Test Suites:) |^  ● Console/ { left = 0; next }
+    /^  ● / { left = 40 }
+    left-- > 0' "$1"
 }
 
 begin_step() {
@@ -88,6 +98,11 @@ in_fresh_clone() {
 
 finish() {
   stop_cluster
+  # Repeated here, because a CI service may show only the end of a long log.
+  if [ -s "$work/failures" ]; then
+    printf '\n=== failures\n'
+    cat "$work/failures"
+  fi
   cd "$here" && rm -rf "$work"
   printf '\nafter %s s:\n%s passed, %s failed\n' "$SECONDS" "$passed" "$failed"
   exit $((failed > 0))
