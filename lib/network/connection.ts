@@ -53,7 +53,10 @@ export abstract class CommonConnection implements ICommonConnection {
     certificate?: k8s.VolumeMount,
   ): k8s.Container {
     const { clientAuthentication } = this.security.encryption;
-    if (clientAuthentication === ClientAuthentication.REQUIRED && certificate === undefined) {
+    // A client of a proxy that originates TLS connects in plaintext.
+    const usesTls = env.some(({ name }) => name === 'REDIS_TLS');
+    const needsCertificate = usesTls && clientAuthentication === ClientAuthentication.REQUIRED;
+    if (needsCertificate && certificate === undefined) {
       refuse({
         prop: 'certificate',
         reason:

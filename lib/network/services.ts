@@ -77,11 +77,18 @@ export function buildService(
  * protocol from `appProtocol` or from the name's prefix. We declare `tcp` rather than `redis`,
  * because a mesh's Redis filter handles only commands, and would break replication.
  */
-export function servicePort(name: string, port: number, target = name): k8s.ServicePort {
+export function servicePort(
+  name: string,
+  port: number,
+  target: string | number = name,
+): k8s.ServicePort {
   return {
     name,
     port,
-    targetPort: k8s.IntOrString.fromString(target),
+    targetPort:
+      typeof target === 'number'
+        ? k8s.IntOrString.fromNumber(target)
+        : k8s.IntOrString.fromString(target),
     protocol: 'TCP',
     appProtocol: 'tcp',
   };

@@ -203,8 +203,7 @@ function withAdditions(spec: PodSpec, additions: PodAdditions): PodSpec {
   const existingNames = [...containers, ...initContainers].map(({ name }) => name);
   checkContainersExist(additions.containers ?? [], existingNames);
 
-  const clientNames =
-    additions.containers ?? defaultClientNames(containers, initContainers, waitContainer);
+  const clientNames = additions.containers ?? defaultClientNames(containers, initContainers);
   const addEnvIfClient = (container: Container) =>
     clientNames.includes(container.name) ? withEnv(container, env) : container;
   return {
@@ -217,18 +216,17 @@ function withAdditions(spec: PodSpec, additions: PodAdditions): PodSpec {
   };
 }
 
+/** A line of every script that waits for a release, whatever its topology. */
+const WAIT_SCRIPT_HEADER = '# Called by: Kubernetes, as an init container of an application.';
+
 /**
  * The containers that get the environment variables by default: the first container, and the init
  * containers, except for sidecars and those that an earlier `connect()` has added.
  */
-function defaultClientNames(
-  containers: Container[],
-  initContainers: Container[],
-  waitContainer: Container,
-): string[] {
+function defaultClientNames(containers: Container[], initContainers: Container[]): string[] {
   const initClients = initContainers.filter(({ command, restartPolicy }) => {
     const isSidecar = restartPolicy === 'Always';
-    const isEarlierWaitContainer = String(command) === String(waitContainer.command);
+    const isEarlierWaitContainer = String(command).includes(WAIT_SCRIPT_HEADER);
     return !isSidecar && !isEarlierWaitContainer;
   });
   return [...containers.slice(0, 1), ...initClients].map(({ name }) => name);

@@ -79,7 +79,7 @@ export interface RedisAttributes {
   readonly namespace?: string;
 
   /**
-   * The number of members.
+   * The number of members. With 1, applications connect to a host instead of Sentinel.
    *
    * @default 3
    * @limit RedisProps.members
@@ -131,7 +131,7 @@ export interface RedisAttributes {
   readonly tls?: Tls;
 
   /**
-   * The release's proxy for clients without Sentinel support.
+   * The release's proxy. If it is set, applications connect to it by default.
    *
    * @default - none
    */
@@ -173,8 +173,9 @@ export class ExistingRelease extends Construct implements IRedis {
     const proxy = proxyProps && resolveProxy(release, security, proxyProps);
     super(scope, id);
     this.name = release.name;
-    this.connection = new Connection(this, release, security, userIds, proxy);
-    this.access = new SentinelAccess(release, this.connection);
+    const connection = new Connection(this, release, security, userIds, proxy);
+    this.connection = connection;
+    this.access = new SentinelAccess(release, connection);
     this.access.exposePorts(this);
   }
 

@@ -135,9 +135,10 @@ export class Redis extends Construct implements IRedis {
     this.warnings = resolved.warnings;
     this.memberNames = release.memberNames;
     this.selectorLabels = { ...release.selectorLabels };
-    this.connection = new Connection(this, release, security, pod.ids, proxy);
+    const connection = new Connection(this, release, security, pod.ids, proxy);
+    this.connection = connection;
     const clients = network.enabled ? network.clients : undefined;
-    this.access = new SentinelAccess(release, this.connection, clients);
+    this.access = new SentinelAccess(release, connection, clients);
     this.access.exposePorts(this);
 
     const metadata = release.metadata(release.configMapName);

@@ -48,6 +48,8 @@ export class SentinelRelease extends Release {
   public readonly failover: FailoverSettings;
   public readonly passwordlessDiscovery: boolean;
   public readonly hasProxy: boolean;
+  /** Whether one host name always leads to the master: that of the one server, or of a proxy. */
+  public readonly hasMasterService: boolean;
   /** Which prop, if any, makes all members replicate from an external server. */
   public readonly replicatesFrom?: 'migration' | 'standby';
 
@@ -66,6 +68,7 @@ export class SentinelRelease extends Release {
     this.failover = resolveFailover(this.members, props.failover);
     this.passwordlessDiscovery = props.passwordlessDiscovery ?? false;
     this.hasProxy = ifEnabled(props.proxy) !== undefined;
+    this.hasMasterService = this.hasProxy || !this.hasSentinel;
     if (props.standby) this.replicatesFrom = 'standby';
     else if (props.migration) this.replicatesFrom = 'migration';
   }

@@ -28,7 +28,8 @@ export const APPLICATION_CHANNELS = ['[^_]*', '_[^_]*', '__[^s]*'];
 export function internalUsers(release: SentinelRelease, hasExporter: boolean): InternalUsers {
   const components: string[] = [];
   if (hasExporter) components.push('exporter');
-  if (release.hasProxy) components.push('proxy');
+  // One server has this user too, because the proxies must log in to it while the release grows.
+  if (release.hasMasterService) components.push('proxy');
   return { internalUser: release.passwordlessDiscovery ? 'members' : 'default', components };
 }
 

@@ -1,16 +1,17 @@
 import type { IConstruct } from 'constructs';
 import { checkType, refuse } from '../../core';
-import { Access, type Clients, groupDestination } from '../../network';
+import { Access, type Clients, type Destination, groupDestination } from '../../network';
 import { proxyDestination } from '../proxy';
 import type { SentinelRelease } from '../release';
-import { type ConnectProps, EnvStyle, type IConnection } from './iconnection';
+import type { Connection } from './connection';
+import type { ConnectProps } from './iconnection';
 
 /** Gives applications access to the members and the proxies. */
 export class SentinelAccess extends Access<SentinelRelease> {
   /** @param clients the clients that the NetworkPolicy allows; undefined if this app has none */
   public constructor(
     release: SentinelRelease,
-    private readonly connection: IConnection,
+    private readonly connection: Connection,
     clients?: Clients,
   ) {
     super(release, [groupDestination(release.group), proxyDestination(release)], clients);
@@ -20,14 +21,25 @@ export class SentinelAccess extends Access<SentinelRelease> {
     checkType('ConnectProps', 'connect', props);
     const { release } = this;
     const { certificate, containers, egress, ...envProps } = props;
-    const waitContainer = this.connection.waitForMaster({ user: props.user, certificate });
+    const { style, user } = props;
+    const waitContainer = this.connection.waitContainerFor(style, { user, certificate });
     const env = this.connection.env(envProps);
     checkHasMaster(release);
-    // A client of the proxy still needs the members, because its init container asks the Sentinels.
-    const destinations = [groupDestination(release.group)];
-    if (props.style === EnvStyle.PROXY) destinations.push(proxyDestination(release));
+    const destinations = this.connection.usesHost(style)
+      ? hostDestinations(release)
+      : [groupDestination(release.group)];
     this.connectWorkload(workload, { env, containers, waitContainer }, destinations, egress);
   }
+}
+
+/**
+ * The pods behind the Service for writes: one server, the proxies, or both while a release grows
+ * from the first to the second. A client is always allowed to reach both, so that its egress policy
+ * does not have to change at the same moment as the release.
+ */
+function hostDestinations(release: SentinelRelease): Destination[] {
+  const server = { labels: release.selectorLabels, ports: [release.redisPort] };
+  return [server, proxyDestination(release)];
 }
 
 function checkHasMaster({ replicatesFrom }: SentinelRelease): void {

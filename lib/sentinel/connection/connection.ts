@@ -8,10 +8,9 @@ import { type EnvProps, EnvStyle, type IConnection } from './iconnection';
 
 /** A release's connection, derived from its settings. */
 export class Connection extends CommonConnection implements IConnection {
-  public readonly sentinelPort: number;
-  public readonly masterName: string;
   public readonly masterAddress?: string;
   public readonly replicasAddress?: string;
+  private readonly defaultStyle: EnvStyle;
 
   /** @param proxy the proxy of the release; undefined if it has none */
   public constructor(
@@ -22,23 +21,34 @@ export class Connection extends CommonConnection implements IConnection {
     private readonly proxy?: ProxySettings,
   ) {
     super(scope, release, security, ids);
-    this.sentinelPort = release.sentinelPort;
-    this.masterName = release.masterName;
-    this.masterAddress = proxy && release.hostName(release.masterServiceName);
+    const { hasMasterService, masterServiceName } = release;
+    this.masterAddress = hasMasterService ? release.hostName(masterServiceName) : undefined;
     this.replicasAddress = proxy && release.hostName(release.replicasServiceName);
+    this.defaultStyle = hasMasterService ? EnvStyle.PROXY : EnvStyle.SENTINEL;
+  }
+
+  public get sentinelPort(): number {
+    this.checkHasSentinel('connection.sentinelPort');
+    return this.release.sentinelPort;
+  }
+
+  public get masterName(): string {
+    this.checkHasSentinel('connection.masterName');
+    return this.release.masterName;
   }
 
   public get sentinels(): string[] {
+    this.checkHasSentinel('connection.sentinels');
     const { release } = this;
     return release.memberNames.map((member) => `${release.hostName(member)}:${this.sentinelPort}`);
   }
 
   public env(props: EnvProps = {}): k8s.EnvVar[] {
     checkType('EnvProps', 'env', props);
-    const { style = EnvStyle.SENTINEL, user, prefix = '' } = props;
+    const { style = this.defaultStyle, user, prefix = '' } = props;
     switch (style) {
       case EnvStyle.PROXY:
-        return this.proxyEnv(prefix, user);
+        return this.hostEnv(prefix, user);
       case EnvStyle.SPRING:
         return this.springEnv(prefix, user);
       default:
@@ -52,11 +62,45 @@ export class Connection extends CommonConnection implements IConnection {
 
   public waitForMaster(props: WaitForMasterProps = {}): k8s.Container {
     checkType('WaitForMasterProps', 'waitForMaster', props);
+    return this.waitContainerFor(this.defaultStyle, props);
+  }
+
+  /** Whether a client of this style connects to `masterAddress`, instead of asking Sentinel. */
+  public usesHost(style = this.defaultStyle): boolean {
+    return this.masterAddress !== undefined && style !== EnvStyle.SENTINEL;
+  }
+
+  /** The init container, which finds the master in the same way as a client of this style. */
+  public waitContainerFor(style: EnvStyle | undefined, props: WaitForMasterProps): k8s.Container {
+    const { user, certificate } = props;
+    if (this.usesHost(style)) {
+      const script = textFile('sentinel/connection', 'wait-for-host.sh');
+      return this.waitContainer(script, this.hostEnv('', user), certificate);
+    }
     const script = textFile('sentinel/connection', 'wait-for-master.sh');
-    return this.waitContainer(script, this.env({ user: props.user }), props.certificate);
+    return this.waitContainer(script, this.sentinelEnv('', user), certificate);
+  }
+
+  private checkHasSentinel(prop: string): void {
+    if (this.release.hasSentinel) return;
+    refuse({
+      prop,
+      reason: 'the release is one server, which has no Sentinel',
+      got: 'members: 1',
+      allowed: 'Sentinel with 3, 5, 7 or 9 members',
+      fix:
+        'connect to connection.masterAddress, as connect() does by default, or use members: 3, ' +
+        'with development: true on a laptop',
+    });
+  }
+
+  /** If the proxy originates TLS, its clients connect in plaintext. */
+  private get hostUsesTls(): boolean {
+    return this.security.encryption.enabled && !this.proxy?.originatesTls;
   }
 
   private sentinelEnv(prefix: string, user?: string): k8s.EnvVar[] {
+    this.checkHasSentinel('env.style');
     return [
       { name: `${prefix}REDIS_SENTINELS`, value: this.sentinels.join(',') },
       { name: `${prefix}REDIS_SENTINEL_MASTER`, value: this.masterName },
@@ -67,28 +111,26 @@ export class Connection extends CommonConnection implements IConnection {
     ];
   }
 
-  private proxyEnv(prefix: string, user?: string): k8s.EnvVar[] {
-    if (this.proxy === undefined) {
+  /** One server and a proxy give the same variables, so that growth restarts no application. */
+  private hostEnv(prefix: string, user?: string): k8s.EnvVar[] {
+    if (this.masterAddress === undefined) {
       refuse({
         prop: 'env.style',
         reason:
           'the release has no proxy, so there is no address for clients without Sentinel support',
         got: 'EnvStyle.PROXY',
-        allowed: 'EnvStyle.PROXY in a release with the proxy setting',
+        allowed: 'EnvStyle.PROXY with the proxy setting, or with one member',
         fix: 'set proxy: {} on the release, or leave the style out for a Sentinel-aware client',
       });
     }
     const { username = '', secret } = this.account(user);
     // `$(NAME)` is a reference to another environment variable, which Kubernetes expands.
     const urlCredentials = secret ? `${username}:$(${prefix}REDIS_PASSWORD)@` : '';
-    // If the proxy originates TLS, its clients connect in plaintext.
-    const tlsEnv = this.proxy.originatesTls ? [] : this.tlsEnv(prefix);
-    const scheme = tlsEnv.length > 0 ? 'rediss' : 'redis';
+    const tlsEnv = this.hostUsesTls ? this.tlsEnv(prefix) : [];
+    const scheme = this.hostUsesTls ? 'rediss' : 'redis';
     return [
       { name: `${prefix}REDIS_HOST`, value: this.masterAddress },
       { name: `${prefix}REDIS_PORT`, value: String(this.port) },
-      { name: `${prefix}REDIS_REPLICAS_HOST`, value: this.replicasAddress },
-      { name: `${prefix}REDIS_REPLICAS_PORT`, value: String(this.port) },
       ...this.accountEnv(`${prefix}REDIS_`, user),
       ...tlsEnv,
       // Kubernetes expands the password only if its variable is defined before this one.
@@ -101,6 +143,14 @@ export class Connection extends CommonConnection implements IConnection {
 
   private springEnv(prefix: string, user?: string): k8s.EnvVar[] {
     const springPrefix = `${prefix}SPRING_DATA_REDIS_`;
+    if (this.masterAddress !== undefined) {
+      return [
+        { name: `${springPrefix}HOST`, value: this.masterAddress },
+        { name: `${springPrefix}PORT`, value: String(this.port) },
+        ...this.accountEnv(springPrefix, user),
+        ...(this.hostUsesTls ? this.springTlsEnv(prefix) : []),
+      ];
+    }
     return [
       { name: `${springPrefix}SENTINEL_MASTER`, value: this.masterName },
       { name: `${springPrefix}SENTINEL_NODES`, value: this.sentinels.join(',') },

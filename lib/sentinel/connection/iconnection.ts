@@ -9,7 +9,7 @@ import type {
 /** The set of environment variables that an application receives. */
 export enum EnvStyle {
   /**
-   * Environment variables for a Sentinel-aware client.
+   * Environment variables for a Sentinel-aware client. Not available with one member.
    *
    * - `REDIS_SENTINELS` (`host:port,host:port`) and `REDIS_SENTINEL_MASTER`;
    * - `REDIS_SENTINEL_HOST` and `REDIS_SENTINEL_PORT`, for clients that accept only one address;
@@ -20,20 +20,19 @@ export enum EnvStyle {
    */
   SENTINEL = 'sentinel',
   /**
-   * Environment variables for a client that connects through the proxy.
+   * Environment variables for a client that connects to one host: the proxy, or the only server.
    *
-   * - `REDIS_HOST` and `REDIS_PORT` for writes, `REDIS_REPLICAS_HOST` and `REDIS_REPLICAS_PORT` for
-   *   reads;
+   * - `REDIS_HOST` and `REDIS_PORT`;
    * - with a password, `REDIS_PASSWORD` from the Secret; with ACL users, `REDIS_USERNAME`;
-   * - with TLS passthrough, the `REDIS_TLS...` variables;
-   * - `REDIS_URL`, the connection URL for writes. It is valid only if the password consists of
+   * - with TLS, unless the proxy originates it, the `REDIS_TLS...` variables;
+   * - `REDIS_URL`, the connection URL. It is valid only if the password consists of
    *   letters, digits, `-`, `_`, `.` and `~`.
    */
   PROXY = 'proxy',
   /**
-   * Environment variables for Spring Boot. Sets `SPRING_DATA_REDIS_SENTINEL_MASTER` and `..._NODES`
-   * and, where applicable, the Redis and Sentinel usernames and passwords and an SSL bundle named
-   * `redis` with the CA certificate.
+   * Environment variables for Spring Boot. Sets `SPRING_DATA_REDIS_HOST` and `..._PORT` with one
+   * member or a proxy, and otherwise `SPRING_DATA_REDIS_SENTINEL_MASTER` and `..._NODES`. Where
+   * applicable, adds usernames, passwords, and an SSL bundle named `redis` with the CA certificate.
    */
   SPRING = 'spring',
 }
@@ -43,7 +42,7 @@ export interface EnvProps extends CommonEnvProps {
   /**
    * The set of environment variables to generate.
    *
-   * @default EnvStyle.SENTINEL
+   * @default - EnvStyle.PROXY with one member or a proxy, otherwise EnvStyle.SENTINEL
    */
   readonly style?: EnvStyle;
 }
@@ -63,17 +62,27 @@ export interface ConnectProps extends EnvProps, CommonConnectProps {}
  * Redis and Sentinel accept the same username, password and CA certificate.
  */
 export interface IConnection extends ICommonConnection {
-  /** The Sentinel port, 26379. */
+  /**
+   * The Sentinel port, 26379.
+   *
+   * @throws if the release has one member
+   */
   readonly sentinelPort: number;
   /**
    * All Sentinel addresses as `host:port`, in ordinal order, for example `redis-0.shop.svc:26379`.
+   *
+   * @throws if the release has one member
    */
   readonly sentinels: string[];
-  /** The Sentinel master name. */
+  /**
+   * The Sentinel master name.
+   *
+   * @throws if the release has one member
+   */
   readonly masterName: string;
   /**
    * The hostname of the `<name>-master` Service, for writes without Sentinel. For example
-   * `redis-master.shop.svc`, listening on `port`. Undefined without a proxy.
+   * `redis-master.shop.svc`, listening on `port`. Undefined with several members and no proxy.
    */
   readonly masterAddress?: string;
   /**
@@ -85,19 +94,20 @@ export interface IConnection extends ICommonConnection {
    * Returns the environment variables, for containers that you configure without `redis.connect()`.
    * For a cdk8s-plus container, use `envVariables()`.
    *
-   * @throws if the user does not exist, or the style is PROXY and the release has no proxy
+   * @throws if the user does not exist, or the style needs a proxy or Sentinel that is missing
    */
   env(props?: EnvProps): k8s.EnvVar[];
   /**
    * Returns the result of `env()` keyed by name, for a cdk8s-plus container's `envVariables`.
    *
-   * @throws if the user does not exist, or the style is PROXY and the release has no proxy
+   * @throws if the user does not exist, or the style needs a proxy or Sentinel that is missing
    */
   envVariables(props?: EnvProps): { [name: string]: k8s.EnvVar };
   /**
    * Returns a `wait-for-<name>` init container, for pods that you configure without
-   * `redis.connect()`. It exits once a Sentinel reports a master and that master responds. It uses
-   * the engine image and meets the `restricted` Pod Security Standard.
+   * `redis.connect()`. It exits once a master responds: at `masterAddress` if there is one, else
+   * where a Sentinel reports it. It uses the engine image and meets the `restricted` Pod Security
+   * Standard.
    *
    * @throws if the user does not exist, or a required client certificate is missing
    */

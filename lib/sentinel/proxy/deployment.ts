@@ -53,7 +53,7 @@ export function proxyDeployment(
       revisionHistoryLimit: 3,
       template: {
         metadata: {
-          labels: { ...metadata.labels, ...pod.labels },
+          labels: { ...metadata.labels, ...pod.labels, ...release.masterEndpointLabels },
           annotations: podAnnotations(release, proxy, pod),
         },
         spec: podSpec(pod, {

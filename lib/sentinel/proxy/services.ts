@@ -11,10 +11,15 @@ export function roleService(
   settings: ServiceSettings,
 ): ApiObjectProps {
   // Both Services listen on 6379. The proxy tells writes from reads by the container port.
-  const ports = [servicePort('tcp-redis', release.redisPort, `tcp-${role}`)];
-  const name = role === 'master' ? release.masterServiceName : release.replicasServiceName;
-  const metadata = release.proxyMetadata(name);
-  return buildService(metadata, { selector: release.proxyLabels, ports }, settings);
+  if (role === 'replicas') {
+    const ports = [servicePort('tcp-redis', release.redisPort, 'tcp-replicas')];
+    const metadata = release.proxyMetadata(release.replicasServiceName);
+    return buildService(metadata, { selector: release.proxyLabels, ports }, settings);
+  }
+  // The port is a number, because one server that is growing has another name for it.
+  const ports = [servicePort('tcp-redis', release.redisPort, release.redisPort)];
+  const metadata = release.proxyMetadata(release.masterServiceName);
+  return buildService(metadata, { selector: release.masterEndpointLabels, ports }, settings);
 }
 
 /** Builds the `<name>-proxy-metrics` Service, which the release's ServiceMonitor also selects. */

@@ -13,7 +13,7 @@ export interface AclProps {
   /**
    * The Secret key that holds the internal password. Members use it to authenticate to each other
    * as the `default` user; applications do not need it. The Secret also needs an
-   * `exporter-password` key for metrics, and a `proxy-password` key for a proxy.
+   * `exporter-password` key for metrics, and a `proxy-password` key for a proxy or with `members: 1`.
    *
    * @default 'internal-password'
    * @limit secretKey

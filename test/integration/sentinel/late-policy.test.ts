@@ -204,6 +204,14 @@ const SCENARIOS: Record<string, () => Promise<void>> = {
     ]);
   },
 
+  async 'wait-for-host.sh'() {
+    const { release } = await createRelease();
+    await expectInitToOutlast(release, textFile('sentinel/connection', 'wait-for-host.sh'), [
+      `REDIS_HOST=${release.network.address(0)}`,
+      'REDIS_PORT=6379',
+    ]);
+  },
+
   async 'wait-for-cluster.sh'() {
     const release = createShards();
     await expectInitToOutlast(release, textFile('cluster/connection', 'wait-for-cluster.sh'), [

@@ -59,7 +59,9 @@ else {
   ): Record<string, string> {
     const style = envStyle(program);
     const chart = createChart('shop');
-    const env = new Redis(chart, 'redis', redis).connection.env({ user: program.name, style });
+    // With a proxy, Spring would get its host instead of the Sentinels.
+    const props = program.proxy ? redis : { ...redis, proxy: undefined };
+    const env = new Redis(chart, 'redis', props).connection.env({ user: program.name, style });
     const address = (text: string) =>
       text
         .replaceAll('redis-master.shop.svc', of.proxyAddress)

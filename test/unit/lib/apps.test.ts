@@ -100,10 +100,12 @@ describe('a shop', () => {
 
   test('opens the client ports, and only to its clients', () => {
     const open = (from: string, to: string) => network.ports(network.pod(from), network.pod(to));
-    for (const client of ['web', 'admin', 'isolated']) {
+    for (const client of ['web', 'admin']) {
       expect(open(client, 'redis')).toEqual(expect.arrayContaining([6379, 26379]));
       expect(open(client, 'redis')).not.toContain(9121);
     }
+    expect(open('isolated', 'redis')).toEqual([6379]);
+    expect(open('isolated', 'redis-proxy')).toEqual([6379, 6380]);
     expect(open('web', 'redis-proxy')).toEqual(expect.arrayContaining([6379, 6380]));
     expect(open('other', 'redis')).toEqual([]);
     expect(open('redis', 'redis')).toEqual([6379, 26379]);
@@ -217,7 +219,7 @@ describe('a worker with two releases of one name from another repository', () =>
     const open = (name: string, namespace: string) =>
       network.ports(network.pod('worker'), network.pod(name, namespace));
     expect(open('redis', 'queue')).toEqual([6379, 26379]);
-    expect(open('redis', 'cache')).toEqual([6379, 26379]);
+    expect(open('redis', 'cache')).toEqual([6379]);
     expect(open('redis-proxy', 'cache')).toEqual([6379, 6380]);
     expect(open('redis-proxy', 'queue')).toEqual([]);
   });

@@ -157,14 +157,25 @@ describe('egress', () => {
   ])('egress: true reaches the release and DNS, and nothing else, after %s', (_, restrict) => {
     const { app, redis, chart } = setUp({ ...CLOSED, proxy: {} }, ['shop', 'billing']);
     const deployment = new kplus.Deployment(chart, 'web', plus('web'));
-    redis.connect(deployment, { style: EnvStyle.PROXY, egress: true });
+    redis.connect(deployment, { egress: true });
     restrict(chart, deployment);
     const network = new Network(app);
     const web = network.pod('web');
-    expect(network.ports(web, network.pod('redis'))).toEqual([6379, 26379]);
+    expect(network.ports(web, network.pod('redis'))).toEqual([6379]);
     expect(network.ports(web, network.pod('redis-proxy'))).toEqual([6379, 6380]);
     expect(network.ports(web, dns, 'UDP')).toContain(53);
     expect(network.ports(web, internet)).toEqual([]);
+  });
+
+  test('leads a Sentinel client and its init container past the proxy', () => {
+    const { app, redis, chart } = setUp({ ...CLOSED, proxy: {} }, ['shop', 'billing']);
+    const deployment = new kplus.Deployment(chart, 'web', plus('web'));
+    redis.connect(deployment, { style: EnvStyle.SENTINEL, egress: true });
+    const network = new Network(app);
+    const web = network.pod('web');
+    expect(network.ports(web, network.pod('redis'))).toEqual([6379, 26379]);
+    expect(network.ports(web, network.pod('redis-proxy'))).toEqual([]);
+    expect(rendered(app).initContainers[0].env).toEqual(rendered(app).containers[0].env);
   });
 
   test('is not opened because of another policy in the app', () => {

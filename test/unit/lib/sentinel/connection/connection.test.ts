@@ -1,4 +1,4 @@
-import { Auth, ClientAuthentication, Engine, EnvStyle, Tls } from '../../../../../lib';
+import { Auth, ClientAuthentication, Engine, EnvStyle, ProxyTls, Tls } from '../../../../../lib';
 import { textFile } from '../../../../../lib/core/files';
 import { refusal, refusalForm, render } from '../../../../support';
 
@@ -22,11 +22,11 @@ describe('connection', () => {
   });
 
   it('from any namespace, if the chart names its own', () => {
-    const { connection } = render({ members: 1, masterName: 'orders' }, 'cache', 'shop').redis;
+    const { connection } = render({ masterName: 'orders' }, 'cache', 'shop').redis;
     expect(connection).toMatchObject({
       serviceName: 'cache',
       address: 'cache.shop.svc',
-      sentinels: ['cache-0.shop.svc:26379'],
+      sentinels: [0, 1, 2].map((ordinal) => `cache-${ordinal}.shop.svc:26379`),
       masterName: 'orders',
     });
   });
@@ -63,19 +63,36 @@ describe('connection', () => {
     ]);
   });
 
-  it('gives the address of the proxy, also as a URL', () => {
-    const { connection } = render({ proxy: {} }, 'redis', 'shop').redis;
-    expect(connection.env({ style: EnvStyle.PROXY, prefix: 'CACHE_' })).toEqual([
+  it.each([{ proxy: {} }, { members: 1 }])('gives a host and a URL by default: %j', (props) => {
+    const { connection } = render(props, 'redis', 'shop').redis;
+    expect(connection.masterAddress).toBe('redis-master.shop.svc');
+    expect(connection.env({ style: EnvStyle.PROXY })).toEqual(connection.env());
+    expect(connection.env({ style: EnvStyle.SPRING })).toEqual([
+      { name: 'SPRING_DATA_REDIS_HOST', value: 'redis-master.shop.svc' },
+      { name: 'SPRING_DATA_REDIS_PORT', value: '6379' },
+      secret('SPRING_DATA_REDIS_PASSWORD'),
+    ]);
+    expect(connection.env({ prefix: 'CACHE_' })).toEqual([
       { name: 'CACHE_REDIS_HOST', value: 'redis-master.shop.svc' },
       { name: 'CACHE_REDIS_PORT', value: '6379' },
-      { name: 'CACHE_REDIS_REPLICAS_HOST', value: 'redis-replicas.shop.svc' },
-      { name: 'CACHE_REDIS_REPLICAS_PORT', value: '6379' },
       secret('CACHE_REDIS_PASSWORD'),
       {
         name: 'CACHE_REDIS_URL',
         value: 'redis://:$(CACHE_REDIS_PASSWORD)@redis-master.shop.svc:6379',
       },
     ]);
+  });
+
+  it('has no Sentinel and no replicas with one server', () => {
+    const { connection } = render({ members: 1 }).redis;
+    expect(connection.replicasAddress).toBeUndefined();
+    for (const prop of ['sentinels', 'sentinelPort', 'masterName'] as const)
+      expect(refusal(() => connection[prop])).toMatch(`connection.${prop}: the release is one`);
+    expect(refusal(() => connection.env({ style: EnvStyle.SENTINEL }))).toMatch(refusalForm);
+  });
+
+  it('has no host with several members and no proxy', () => {
+    expect(render().redis.connection.masterAddress).toBeUndefined();
     expect(refusal(() => render().redis.connection.env({ style: EnvStyle.PROXY }))).toMatch(
       /^env.style: the release has no proxy/,
     );
@@ -146,6 +163,14 @@ describe('connection with TLS', () => {
     expect(text).toMatch(/^certificate: the release requires client certificates/);
     expect(text).toMatch(refusalForm);
   });
+
+  it('waits in plaintext and without a certificate, if the proxy originates TLS', () => {
+    const clientAuthentication = ClientAuthentication.REQUIRED;
+    const tls = Tls.fromSecret('certificates', { clientAuthentication });
+    const { connection } = render({ tls, proxy: { tls: ProxyTls.ORIGINATE } }).redis;
+    expect(JSON.stringify(connection.waitForMaster().env)).not.toMatch(/TLS|rediss/);
+    expect(JSON.stringify(connection.env({ style: EnvStyle.SPRING }))).not.toContain('SSL');
+  });
 });
 
 describe('waitForMaster', () => {
@@ -167,12 +192,13 @@ describe('waitForMaster', () => {
     });
   });
 
-  it('has variables for everything that its script reads', () => {
-    const { connection } = render({ auth: Auth.acl(), tls: Tls.fromSecret('certificates') }).redis;
-    const given = connection
-      .waitForMaster({ certificate: { name: 'tls', mountPath: '/tls' } })
-      .env?.map(({ name }) => name);
-    const read = [...script.matchAll(/\$\{?(REDIS_[A-Z_]+)/g)].map(([, name]) => name);
+  it.each([1, 3])('has variables for all that its script reads, with members: %d', (members) => {
+    const tls = Tls.fromSecret('certificates');
+    const { connection } = render({ members, auth: Auth.acl(), tls }).redis;
+    const certificate = { name: 'tls', mountPath: '/tls' };
+    const { env, command } = connection.waitForMaster({ certificate });
+    const given = env?.map(({ name }) => name);
+    const read = [...String(command).matchAll(/\$\{?(REDIS_[A-Z_]+)/g)].map(([, name]) => name);
     expect(read.length).toBeGreaterThan(0);
     for (const name of read) expect(given).toContain(name);
   });

@@ -32,9 +32,28 @@ describe('haproxy.cfg', () => {
     expect(conf(rendered({}, { services: { ipFamilies: [IpFamily.IPV4] } }))).not.toContain(':::');
   });
 
-  it('sends writes only to a master that enough replicas follow', () => {
-    expect(conf(rendered())).toContain('min_slaves_good_slaves:[1-9]"');
-    expect(conf(rendered({}, { members: 5 }))).toContain('min_slaves_good_slaves:[2-9]"');
+  it.each<[number, string, boolean]>([
+    [3, 'role:master,connected_slaves:1,min_slaves_good_slaves:1,', true],
+    [3, 'role:master,connected_slaves:1,min_slaves_good_slaves:0,slave0:ip=', false],
+    [5, 'role:master,connected_slaves:2,min_slaves_good_slaves:2,', true],
+    [5, 'role:master,connected_slaves:2,min_slaves_good_slaves:1,slave0:ip=', false],
+    // A reply may arrive in parts.
+    [3, 'role:master,connected_slaves:1,', false],
+    [3, 'role:master,connected_slaves:1,m', false],
+    [3, 'role:master,connected_slaves:1,min_slaves_good_slaves:', false],
+    // One server that is growing needs no replicas.
+    [3, 'role:master,connected_slaves:0,master_failover_state:no-failover,', true],
+    [3, 'role:master,connected_slaves:0,replicas_waiting_psync:0,', true],
+    [3, 'role:master,connected_slaves:2,slave0:ip=', true],
+    // A member of a standby or a migration is a replica, even if others replicate from it.
+    [3, 'role:slave,master_link_status:up,connected_slaves:1,slave0:ip=', false],
+  ])('with %d members, sends writes to a server that reports %s: %s', (members, info, expected) => {
+    const [, check] =
+      /listen master.*?rstring "(.*?)"/s.exec(conf(rendered({}, { members }))) ?? [];
+    expect(new RegExp(check).test(info.replaceAll(',', '\r\n'))).toBe(expected);
+  });
+
+  it('does not count replicas if the master needs none', () => {
     // The server does not say it then.
     expect(
       conf(rendered({}, { failover: { allowMinorityWrites: true, minReplicasToWrite: 0 } })),
@@ -117,10 +136,13 @@ describe('the other objects', () => {
       release
         .object('Service', name)
         .spec.ports.map(({ port, targetPort }: Json) => [port, targetPort]);
-    expect(ports('redis-master')).toEqual([[6379, 'tcp-master']]);
+    expect(ports('redis-master')).toEqual([[6379, 6379]]);
     expect(ports('redis-replicas')).toEqual([[6379, 'tcp-replicas']]);
     expect(ports('redis-proxy-metrics')).toEqual([[8405, 'http-metrics']]);
-    for (const name of ['redis-master', 'redis-replicas', 'redis-proxy-metrics'])
+    const { selector } = release.object('Service', 'redis-master').spec;
+    expect(deployment(release).template.metadata.labels).toMatchObject(selector);
+    expect(release.statefulSet.template.metadata.labels).not.toMatchObject(selector);
+    for (const name of ['redis-replicas', 'redis-proxy-metrics'])
       expect(release.object('Service', name).spec.selector).toEqual(
         deployment(release).selector.matchLabels,
       );
