@@ -13,7 +13,7 @@ metadata:
     app.kubernetes.io/version: 8.2.11
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-022c4892
+  name: redis-config-412cd603
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -84,18 +84,11 @@ data:
       else if (candidates == 1) print "Take the newest running copy:" commands
       else print "TIE: no copy is clearly newest. Compare KEYS, run ONE of:" commands
     }
-  aof.sh: |
-    # Sourced by: startup.sh, and the scripts that watch the disk.
-    # Changes:    nothing by itself. This is what the scripts know about the append-only file (AOF).
-    # With appendonly on, Redis ignores dump.rdb at startup. No script of this ConfigMap deletes one.
+  aof-file.sh: |
+    # Sourced by: the scripts that read the append-only file (AOF).
+    # Changes:    nothing by itself.
 
-    # After a full sync the data is only in memory until Redis has rewritten the AOF. Redis has the
-    # first file while it does that. It has none between failed attempts, so we keep the second.
-    AOF_REWRITING=/data/appendonlydir/temp-appendonly.aof.incr
-    AOF_STALLED=/data/aof-stalled
-
-    # The newest part of the AOF, or a path that does not exist. It runs no program, because an idle
-    # pod calls it every few seconds.
+    # The newest part of the AOF, or a path that does not exist. It runs no program, to stay cheap.
     data_file() {
       local file newest
       for file in /data/appendonlydir/*.incr.aof; do
@@ -103,6 +96,27 @@ data:
       done
       echo "$newest"
     }
+
+    # A power cut can leave zeros at the end of the file, and most versions then refuse to start.
+    # An intact file ends in a newline. Redis itself drops a last command that is cut short.
+    trim_zeros() {
+      local zeros
+      if [ -s "$1" ] && tail -c 1 "$1" | od -An -tx1 | grep -q 00; then
+        zeros=$(tr -c '\0' '\n' < "$1" | tr '\0' 0 | tail -n 1 | wc -c)
+        log "removing $zeros zero bytes from the end of $1"
+        truncate -s $(($(stat -c %s "$1") - zeros)) "$1"
+      fi
+    }
+  aof.sh: |
+    # Sourced by: startup.sh, and the scripts that watch the disk.
+    # Changes:    nothing by itself. This is what the scripts know about the append-only file (AOF).
+    # With appendonly on, Redis ignores dump.rdb at startup. No script of this ConfigMap deletes one.
+    . /etc/redis/aof-file.sh
+
+    # After a full sync the data is only in memory until Redis has rewritten the AOF. Redis has the
+    # first file while it does that. It has none between failed attempts, so we keep the second.
+    AOF_REWRITING=/data/appendonlydir/temp-appendonly.aof.incr
+    AOF_STALLED=/data/aof-stalled
 
     # Prints the mtime of LAST_WRITE, or else of the AOF, in seconds since 1970, or 0.
     last_write() {
@@ -115,17 +129,6 @@ data:
     prepare_disk() {
       rm -f "$AOF_REWRITING" "$AOF_STALLED"
       trim_zeros "$(data_file)"
-    }
-
-    # A power cut can leave zeros at the end of the file, and most versions then refuse to start.
-    # An intact file ends in a newline. Redis itself drops a last command that is cut short.
-    trim_zeros() {
-      local zeros
-      if [ -s "$1" ] && tail -c 1 "$1" | od -An -tx1 | grep -q 00; then
-        zeros=$(tr -c '\0' '\n' < "$1" | tr '\0' 0 | tail -n 1 | wc -c)
-        log "removing $zeros zero bytes from the end of $1"
-        truncate -s $(($(stat -c %s "$1") - zeros)) "$1"
-      fi
     }
 
     is_rewriting() {
@@ -163,6 +166,73 @@ data:
     . /etc/redis/library.sh
 
     exec "$CLI" $CLI_OPTIONS "$@"
+  container.sh: |
+    # Sourced by: the scripts that start a server.
+    # Changes:    nothing by itself. These are the steps of starting a server.
+    . /etc/redis/library.sh
+
+    # prepare_container DIRECTORY: the server will keep its files there.
+    prepare_container() {
+      umask 077
+      trap exit TERM # PID 1 ignores signals that it has no handler for
+      # Kubernetes leaves the reference to a variable unexpanded if it does not know the Service.
+      case $MEMBERS in
+        *SERVICE_HOST*) die "a Service is missing, or enableServiceLinks is off: $MEMBERS" ;;
+      esac
+      copy_passwords
+      lock_directory "$1"
+    }
+
+    # A mounted Secret changes under a running pod. The servers keep the pod's first passwords.
+    copy_passwords() {
+      if [ -d "$SECRET" ] && [ ! -d "$PASSWORDS" ]; then
+        is_password "$SECRET/default" || die 'the password in the Secret is empty'
+        mkdir -p "$PASSWORDS.new"
+        cp -f "$SECRET"/* "$PASSWORDS.new"
+        mv "$PASSWORDS.new" "$PASSWORDS"
+        load_password
+      fi
+    }
+
+    # After a forced deletion the old pod may still use the volume. This waits for its lock.
+    # The kernel frees the lock however the container ends.
+    lock_directory() {
+      mkdir -p "$1"
+      touch "$1/lock" || die "user $(id -u) can't write to the volume"
+      cd "$1" || exit 1
+      exec 9>> lock
+      flock -n 9 || log 'waiting: another pod uses the volume, or it has no locks'
+      until flock -n 9; do
+        sleep "$BUSY_SECONDS"
+      done
+    }
+
+    # Those that Redis leaves behind in a crash.
+    delete_temporary_files() {
+      rm -fv $(printf '%s\n' temp-* | grep -xE 'temp-([0-9.]+rdb|rewriteaof-.*aof)')
+    }
+
+    # print_users SERVER: a `user` directive for each of its lines in users.acl. Every rule is quoted,
+    # so no key pattern can add a rule or a line.
+    print_users() {
+      grep "^$1 " /etc/redis/users.acl | while read -r _ user rules; do
+        printf 'user %s on' "$user"
+        print_hashes "$PASSWORDS/$user"
+        print_hashes "$PASSWORDS/$user.other"
+        printf ' %s\n' "$(escape "$rules" | sed -E 's/[^ ]+/"&"/g')"
+      done
+    }
+
+    # A Secret often ends in a newline, which some clients send and others strip: both forms are valid.
+    print_hashes() {
+      if is_password "$1"; then
+        printf ' #%s #%s' "$(sha256 < "$1")" "$(head -n 1 "$1" | tr -d '\n' | sha256)"
+      fi
+    }
+
+    sha256() {
+      sha256sum | cut -c 1-64
+    }
   disk.sh: |
     # Sourced by: the scripts that judge or watch this pod's disk, as disk.sh.
     # Changes:    nothing by itself. This tells whether the AOF is a copy to start a master from.
@@ -234,6 +304,91 @@ data:
       fi
       flock -u 8
     done
+  group.sh: |
+    # shellcheck disable=SC2034
+    # Sourced by: topology.sh, wherever scripts deal with other servers. It uses library.sh's helpers.
+    # Changes:    nothing outside the shell that sources it.
+    #
+    # topology.sh defines current_master, which prints the address of this group's master, or nothing.
+
+    STOPPING=/run/redis/stopping # the preStop hook has begun: do not release this member
+    LAST_WRITE=/data/last-write  # see recover_from_last_run in startup.sh
+
+    # The pod sets POD_NAME, and MEMBERS: the addresses of the per-pod Services, in pod order.
+    # A recreated Service has a new address: delete all pods together to make them learn it.
+    # In a pod that is no member (the optional backup Jobs), SELF is empty.
+    ORDINAL="${POD_NAME##*-}"
+    MEMBER_COUNT=0
+    SELF=''
+    OTHERS=''
+    for member in $MEMBERS; do
+      if [ "$MEMBER_COUNT" = "$ORDINAL" ]; then
+        SELF=$member
+      else
+        OTHERS="$OTHERS $member"
+      fi
+      MEMBER_COUNT=$((MEMBER_COUNT + 1))
+    done
+
+    now() {
+      date +%s
+    }
+
+    # repeat COMMAND...: until it succeeds. Fails after GIVE_UP_AT, which is a value of `now`. Unlike
+    # `retry`, it reads the clock only after a failure.
+    repeat() {
+      until "$@"; do
+        [ "$(now)" -lt "$GIVE_UP_AT" ] || return 1
+        sleep "$RETRY_SECONDS"
+      done
+    }
+
+    # retry SECONDS COMMAND...: repeats the command for at most this long.
+    retry() {
+      local GIVE_UP_AT=$(($(now) + $1))
+      shift
+      repeat "$@"
+    }
+
+    # --- Talking to servers.
+
+    # redis_ok HOST COMMAND...: succeeds if the reply is OK.
+    redis_ok() {
+      [ "$(redis "$@")" = OK ]
+    }
+
+    # configure DIRECTIVE VALUE...: changes this pod's Redis until it restarts.
+    configure() {
+      redis_ok "$LOCALHOST" CONFIG SET "$@"
+    }
+
+    # --- Reading replies. INFO is name:value lines, as from redis_info.
+
+    # field INFO NAME: prints the value, or one value per server if INFO describes several.
+    field() {
+      printf '%s\n' "$1" | sed -n "s/^$2://p"
+    }
+
+    is_linked() {
+      has "$1" master_link_status:up
+    }
+
+    # has_offset INFO OFFSET: this replica has applied its master's writes up to OFFSET.
+    has_offset() {
+      is_linked "$1" && [ "$(field "$1" slave_repl_offset)" -ge "$2" ]
+    }
+
+    # key_count INFO: in all databases.
+    key_count() {
+      printf '%s\n' "$1" | awk -F '[=,]' '/^db[0-9]+:/ { keys += $2 } END { print keys + 0 }'
+    }
+
+    # --- Writing configuration.
+
+    # print_setting DIRECTIVE VALUE
+    print_setting() {
+      printf '%s "%s"\n' "$1" "$(escape "$2")"
+    }
   init.sh: |
     #!/bin/sh
     # Called by: Kubernetes, as the command of the container "redis".
@@ -332,38 +487,17 @@ data:
     main
   library.sh: |
     # shellcheck disable=SC2034
-    # Sourced by: every script.
+    # Sourced by: every script. topology.sh has an overview of them.
     # Changes:    nothing outside the shell that sources it.
-    #
-    # These helpers work in any topology. topology.sh has the overview of all scripts, and defines
-    # current_master, which prints the address of this group's master, or nothing.
     set -u
     . /etc/redis/release.env
     . /etc/redis/timing.sh
     . /etc/redis/topology.sh
 
     REDIS_CONF=/run/redis/redis.conf # exists once init.sh has started Redis
-    STOPPING=/run/redis/stopping     # the preStop hook has begun: do not release this member
-    LAST_WRITE=/data/last-write      # see recover_from_last_run in startup.sh
     SECRET=/run/secrets/redis
     PASSWORDS=/run/redis/passwords # the copy of SECRET that this pod started with
     LOCALHOST=127.0.0.1
-
-    # The pod sets POD_NAME, and MEMBERS: the addresses of the per-pod Services, in pod order.
-    # A recreated Service has a new address: delete all pods together to make them learn it.
-    # In a pod that is no member (the optional backup Jobs), SELF is empty.
-    ORDINAL="${POD_NAME##*-}"
-    MEMBER_COUNT=0
-    SELF=''
-    OTHERS=''
-    for member in $MEMBERS; do
-      if [ "$MEMBER_COUNT" = "$ORDINAL" ]; then
-        SELF=$member
-      else
-        OTHERS="$OTHERS $member"
-      fi
-      MEMBER_COUNT=$((MEMBER_COUNT + 1))
-    done
 
     # The CLI logs in with REDISCLI_AUTH, which stays unset in a release without passwords.
     load_password() {
@@ -390,36 +524,9 @@ data:
       exit 1
     }
 
-    now() {
-      date +%s
-    }
-
-    # repeat COMMAND...: until it succeeds. Fails after GIVE_UP_AT, which is a value of `now`. Unlike
-    # `retry`, it reads the clock only after a failure.
-    repeat() {
-      until "$@"; do
-        [ "$(now)" -lt "$GIVE_UP_AT" ] || return 1
-        sleep "$RETRY_SECONDS"
-      done
-    }
-
-    # retry SECONDS COMMAND...: repeats the command for at most this long.
-    retry() {
-      local GIVE_UP_AT=$(($(now) + $1))
-      shift
-      repeat "$@"
-    }
-
-    # --- Talking to servers. A reply may be an error message, or empty after a timeout.
-
-    # redis HOST [OPTION...] COMMAND...: with -p PORT, it asks another server of that host.
+    # redis HOST [OPTION...] COMMAND...: the reply may be an error message, or empty after a timeout.
     redis() {
       timeout "$REPLY_SECONDS" "$CLI" $CLI_OPTIONS -h "$@" 2>&1
-    }
-
-    # redis_ok HOST COMMAND...: succeeds if the reply is OK.
-    redis_ok() {
-      [ "$(redis "$@")" = OK ]
     }
 
     # redis_info HOST: prints name:value lines. After an error or a timeout it prints that, and fails.
@@ -434,19 +541,7 @@ data:
       redis_info "$LOCALHOST"
     }
 
-    # configure DIRECTIVE VALUE...: changes this pod's Redis until it restarts.
-    configure() {
-      redis_ok "$LOCALHOST" CONFIG SET "$@"
-    }
-
-    # --- Reading replies. INFO is name:value lines, as from redis_info.
-
-    # field INFO NAME: prints the value, or one value per server if INFO describes several.
-    field() {
-      printf '%s\n' "$1" | sed -n "s/^$2://p"
-    }
-
-    # has WORDS WORD: needs no new process, which keeps the probe and reconcile.sh cheap.
+    # has WORDS WORD: needs no new process, which keeps probes and loops cheap.
     has() {
       local word
       for word in $1; do
@@ -459,27 +554,7 @@ data:
       has "$1" role:master
     }
 
-    is_linked() {
-      has "$1" master_link_status:up
-    }
-
-    # has_offset INFO OFFSET: this replica has applied its master's writes up to OFFSET.
-    has_offset() {
-      is_linked "$1" && [ "$(field "$1" slave_repl_offset)" -ge "$2" ]
-    }
-
-    # key_count INFO: in all databases.
-    key_count() {
-      printf '%s\n' "$1" | awk -F '[=,]' '/^db[0-9]+:/ { keys += $2 } END { print keys + 0 }'
-    }
-
-    # --- Writing configuration. Values go through printf, because dash's echo expands backslashes.
-
-    # print_setting DIRECTIVE VALUE
-    print_setting() {
-      printf '%s "%s"\n' "$1" "$(escape "$2")"
-    }
-
+    # Values go through printf, because dash's echo expands backslashes.
     escape() {
       printf '%s\n' "$1" | sed 's/["\\]/\\&/g'
     }
@@ -584,7 +659,7 @@ data:
       fi
     done
   redis.conf: |
-    # init.sh fills in the address, and adds this member's role, the users and the password.
+    # init.sh completes this file with the users, and with what differs between members.
     port 6379
     protected-mode no
     replica-announce-ip @SELF@
@@ -772,78 +847,20 @@ data:
 
     main
   startup.sh: |
-    # Sourced by: the scripts that start a server, such as init.sh.
-    # Changes:    nothing by itself. These are the steps of starting a server.
-    . /etc/redis/library.sh
+    # Sourced by: the scripts that start a server in a group of several, such as init.sh.
+    # Changes:    nothing by itself. This adds to container.sh what lets members compare their disks.
+    . /etc/redis/container.sh
     . "/etc/redis/$PERSISTENCE.sh"
-
-    # prepare_container DIRECTORY: the server will keep its files there.
-    prepare_container() {
-      umask 077
-      trap exit TERM # PID 1 ignores signals that it has no handler for
-      # Kubernetes leaves the reference to a variable unexpanded if it does not know the Service.
-      case $MEMBERS in
-        *SERVICE_HOST*) die "a Service is missing, or enableServiceLinks is off: $MEMBERS" ;;
-      esac
-      copy_passwords
-      lock_directory "$1"
-    }
-
-    # A mounted Secret changes under a running pod. The servers keep the pod's first passwords.
-    copy_passwords() {
-      if [ -d "$SECRET" ] && [ ! -d "$PASSWORDS" ]; then
-        is_password "$SECRET/default" || die 'the password in the Secret is empty'
-        mkdir -p "$PASSWORDS.new"
-        cp -f "$SECRET"/* "$PASSWORDS.new"
-        mv "$PASSWORDS.new" "$PASSWORDS"
-        load_password
-      fi
-    }
-
-    # After a forced deletion the old pod may still use the volume. This waits for its lock.
-    # The kernel frees the lock however the container ends.
-    lock_directory() {
-      mkdir -p "$1"
-      touch "$1/lock" || die "user $(id -u) can't write to the volume"
-      cd "$1" || exit 1
-      exec 9>> lock
-      flock -n 9 || log 'waiting: another pod uses the volume, or it has no locks'
-      until flock -n 9; do
-        sleep "$BUSY_SECONDS"
-      done
-    }
 
     recover_from_last_run() {
       # Safety: after a crash, we could be promoted on what was read from the previous process.
       [ ! -e "$REDIS_CONF" ] || sleep "$NOTICE_SECONDS"
       rm -f "$REDIS_CONF" "$STOPPING"
-      rm -fv $(printf '%s\n' temp-* | grep -xE 'temp-([0-9.]+rdb|rewriteaof-.*aof)') # Redis's own
+      delete_temporary_files
 
       # A repair changes the mtime of the data file, and old data would look new. LAST_WRITE keeps the
       # original mtime (0 on a new disk) until the disk has current data again.
       touch -d "@$(last_write)" "$LAST_WRITE"
-    }
-
-    # print_users SERVER: a `user` directive for each of its lines in users.acl. Every rule is quoted,
-    # so no key pattern can add a rule or a line.
-    print_users() {
-      grep "^$1 " /etc/redis/users.acl | while read -r _ user rules; do
-        printf 'user %s on' "$user"
-        print_hashes "$PASSWORDS/$user"
-        print_hashes "$PASSWORDS/$user.other"
-        printf ' %s\n' "$(escape "$rules" | sed -E 's/[^ ]+/"&"/g')"
-      done
-    }
-
-    # A Secret often ends in a newline, which some clients send and others strip: both forms are valid.
-    print_hashes() {
-      if is_password "$1"; then
-        printf ' #%s #%s' "$(sha256 < "$1")" "$(head -n 1 "$1" | tr -d '\n' | sha256)"
-      fi
-    }
-
-    sha256() {
-      sha256sum | cut -c 1-64
     }
   status.sh: |
     #!/bin/sh
@@ -1136,7 +1153,8 @@ data:
     #              step-down.sh    after failover   demotes this pod's Redis if it was replaced
     #              report-disk.sh  always           tells the other pods what is on this disk
     #
-    # timing.sh lists the scripts' waits. A release with one member has no failover scripts.
+    # timing.sh lists the scripts' waits.
+    . /etc/redis/group.sh
 
     REDIS_LOCK=/data/lock            # locked for as long as the redis container runs
     ORDER_LOCK=/run/redis/order.lock # locked while failover.sh may still order a failover
@@ -1790,7 +1808,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-022c4892
+            name: redis-config-412cd603
           name: config
         - emptyDir:
             medium: Memory

@@ -184,7 +184,7 @@ $({{ upper . | replace "-" "_" }}_SERVICE_HOST)
 {{- define "redisha.jobFiles" }}
 {{- $root := first . }}
 {{- $files := dict }}
-{{- range concat (list "library.sh" "topology.sh" "timing.sh" "release.env") (index . 1) }}
+{{- range concat (list "library.sh" "group.sh" "topology.sh" "timing.sh" "release.env") (index . 1) }}
   {{- $_ := set $files . (get $root.settings.files .) }}
 {{- end }}
 {{- range append (last .) "job.sh" }}

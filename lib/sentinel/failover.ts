@@ -23,7 +23,7 @@ export function resolveFailover(members: number, props: FailoverProps = {}): Fai
   const quorum = resolveQuorum(members, props);
   const downAfter = resolveDownAfter(props);
   const timeout = resolveTimeout(downAfter, props);
-  if (members > 1) checkTimeoutNotTooLong(timeout, downAfter);
+  checkTimeoutNotTooLong(timeout, downAfter);
   const minReplicasToWrite = resolveMinReplicasToWrite(members, props);
   const maxLag = resolveMaxLag(downAfter, props);
   if (minReplicasToWrite > 0) checkLagBelowDownAfter(maxLag, downAfter, props);

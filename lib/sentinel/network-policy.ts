@@ -11,13 +11,13 @@ export function memberNetworkPolicy(
   parts: readonly PodPart[],
 ): ApiObjectProps | undefined {
   const members = groupDestination(release.group);
-  const internalClients = release.hasProxy
-    ? [members.labels, release.proxyLabels]
-    : [members.labels];
+  const peers = release.hasSentinel ? [members] : [];
+  const internalClients = peers.map(({ labels }) => labels);
+  if (release.hasProxy) internalClients.push(release.proxyLabels);
   const featureEgress = parts.flatMap((part) => part.egress ?? []);
   return serverNetworkPolicy(network, release.metadata(release.policyName), members, {
     internalClients,
     metricsPorts,
-    egress: [egressTo(members), ...featureEgress],
+    egress: [...peers.map(egressTo), ...featureEgress],
   });
 }

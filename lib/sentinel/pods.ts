@@ -54,7 +54,7 @@ export function resolveSentinelResources(props: RedisContainerResources = {}): S
   };
 }
 
-/** Builds a member pod's `redis` and `sentinel` containers. */
+/** Builds a member pod's `redis` container, and its `sentinel` container if it has one. */
 export function memberContainers(
   inputs: ContainerInputs & { readonly release: SentinelRelease },
   encryption: EncryptionSettings,
@@ -65,8 +65,9 @@ export function memberContainers(
     ...redisContainer(inputs),
     resources: resources.redis,
     ...redisProbes(release, encryption, release.failover.downAfterMilliseconds),
-    lifecycle: release.members > 1 ? preStop('sh', `${SCRIPTS_PATH}/stop-redis.sh`) : undefined,
   };
+  if (!release.hasSentinel) return [redis];
+
   // Before the kubelet restarts a hung Sentinel, it runs the preStop hook below, which waits for
   // Redis to exit. The probe's short grace period ends that wait.
   const sentinelProbe = pingProbe(release, encryption, release.sentinelPort, {
@@ -87,7 +88,7 @@ export function memberContainers(
     lifecycle: preStop('flock', '-s', '/data/lock', 'true'),
     livenessProbe: isSentinelDelayed ? undefined : sentinelProbe,
   };
-  return [redis, sentinel];
+  return [{ ...redis, lifecycle: preStop('sh', `${SCRIPTS_PATH}/stop-redis.sh`) }, sentinel];
 }
 
 function preStop(...command: string[]): k8s.Lifecycle {

@@ -21,7 +21,7 @@ export class SentinelRelease extends Release {
   /** The proxy's read port. Its write port is the Redis port. */
   public readonly proxyReplicasPort = 6380;
   /** The ports to which members and clients connect. */
-  public readonly ports = [this.redisPort, this.sentinelPort];
+  public readonly ports: number[];
   /** The proxy pods' selector labels. */
   public readonly proxyLabels = this.componentLabels('proxy');
 
@@ -60,7 +60,11 @@ export class SentinelRelease extends Release {
     this.members = props.members ?? 3;
     this.hasSentinel = this.members > 1;
     this.memberNames = Array.from({ length: this.members }, (_, ordinal) => `${name}-${ordinal}`);
-    const ports = { 'tcp-redis': this.redisPort, 'tcp-sentinel': this.sentinelPort };
+    const ports = {
+      'tcp-redis': this.redisPort,
+      ...(this.hasSentinel && { 'tcp-sentinel': this.sentinelPort }),
+    };
+    this.ports = Object.values(ports);
     this.group = { name, memberNames: this.memberNames, selectorLabels, ports };
     this.groups = [this.group];
     this.masterName = props.masterName ?? name;

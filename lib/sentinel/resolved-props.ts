@@ -41,8 +41,9 @@ import { CONTAINER_NAMES, memberContainers, resolveSentinelResources } from './p
 import { type ProxySettings, resolveProxy } from './proxy';
 import type { RedisProps } from './redis-props';
 import { SentinelRelease } from './release';
-import { memberFiles } from './scripts';
+import { filesForJobs, memberFiles } from './scripts';
 import { resolveServices, type ServicesSettings } from './services';
+import { checkNeedsNoSentinel } from './single-server';
 import { internalUsers, renderUsers } from './users';
 
 /** The Jobs that a release can have. Each is both a prop name and a label value. */
@@ -79,6 +80,7 @@ export function resolveProps(
   props: RedisProps,
 ): ResolvedProps {
   checkType('RedisProps', '', props);
+  if (props.members === 1) checkNeedsNoSentinel(props);
   const release = new SentinelRelease(id, namespace, props);
   checkNamespaces(release.namespace, props);
   const proxyProps = ifEnabled(props.proxy);
@@ -86,7 +88,7 @@ export function resolveProps(
   // The members.
   const placement = resolvePlacement(release.group, props.placement, props.development);
   const pod = resolvePod(props.pod);
-  const encryption = resolveEncryption(release, props.tls, extraServiceNames(release, props));
+  const encryption = resolveEncryption(release, props.tls, extraServiceNames(release));
   const metrics = resolveMetrics(release, encryption, props.metrics, props.resources?.exporter);
   const credentials = resolveCredentials(
     release,
@@ -98,7 +100,9 @@ export function resolveProps(
   const security = { credentials, encryption };
   const { settings, storage, resources, warnings } = resolveServer(release, props, security, {
     reserved: RESERVED_IN_REDIS,
-    receivesFullSyncs: receivesFullSyncs(release, props),
+    isSingleServer: !release.hasSentinel,
+    // The one server gets a full sync only from a backup.
+    receivesFullSyncs: release.hasSentinel || props.restore !== undefined,
   });
   const sentinelConfig = parseSentinelConfig(
     props.sentinelConfig ?? {},
@@ -139,7 +143,8 @@ export function resolveProps(
     names: CONTAINER_NAMES,
     ports: [...release.ports, ...metrics.ports],
   });
-  const shared = { group: release.group, pod, placement, security, network, files };
+  const jobFiles = filesForJobs(release, files);
+  const shared = { group: release.group, pod, placement, security, network, files: jobFiles };
   const dataset = { memoryLimit: resources.memoryLimit, modules: settings.modules, extras };
   const jobs = resolveJobs(release, props, { shared, dataset, metrics, proxy });
 
@@ -160,10 +165,11 @@ export function resolveProps(
     sentinel: sentinelResources.container,
   });
   const descriptor = describeRelease(release, security, props);
+  const podLabels = release.hasSentinel ? {} : release.masterEndpointLabels;
 
   return {
     release,
-    members: { ...containerInputs, descriptor, storage, placement, containers },
+    members: { ...containerInputs, descriptor, storage, placement, podLabels, containers },
     security,
     network,
     services,
@@ -186,15 +192,10 @@ export function resolveProps(
 }
 
 /** The Services for clients without Sentinel support, which the certificate must also name. */
-function extraServiceNames(release: SentinelRelease, props: RedisProps): string[] | undefined {
+function extraServiceNames(release: SentinelRelease): string[] | undefined {
   if (release.hasProxy) return release.proxyServiceNames;
-  if (props.services?.master) return [release.masterServiceName];
+  if (!release.hasSentinel) return [release.masterServiceName];
   return undefined;
-}
-
-/** Whether a member ever copies a whole dataset: from another member, a backup or a source. */
-function receivesFullSyncs(release: SentinelRelease, props: RedisProps): boolean {
-  return release.members > 1 || props.restore !== undefined || release.replicatesFrom !== undefined;
 }
 
 /** The pod labels of each Job that the release has. */

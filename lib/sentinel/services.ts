@@ -1,5 +1,5 @@
 import type { ApiObjectProps } from 'cdk8s';
-import { refuse } from '../core';
+import { k8s, refuse } from '../core';
 import {
   buildService,
   type CommonServicesSettings,
@@ -18,8 +18,6 @@ import type { ServicesProps } from './services-props';
 export interface ServicesSettings extends CommonServicesSettings {
   readonly master?: ServiceSettings;
   readonly replicas?: ServiceSettings;
-  /** Set only if the `master` Service selects a single member directly, without a proxy. */
-  readonly directMasterName?: string;
 }
 
 /**
@@ -32,10 +30,8 @@ export function resolveServices(
   props: ServicesProps = {},
 ): ServicesSettings {
   checkMasterServiceName(release);
-  // A single member is always the master, so a Service can select it without a proxy.
-  const hasDirectMaster = props.master !== undefined && release.members === 1;
   if (!release.hasProxy) {
-    if (props.master && !hasDirectMaster) refuseWithoutProxy('master', props.master);
+    if (props.master && release.hasSentinel) refuseWithoutProxy('master', props.master);
     if (props.replicas) refuseWithoutProxy('replicas', props.replicas);
   }
   // The `master` and `replicas` Services expose only the Redis port.
@@ -44,7 +40,6 @@ export function resolveServices(
     ...resolveCommonServices(props, release.ports.length),
     master: resolveClientService(props, 'master', portCount, props.master),
     replicas: resolveClientService(props, 'replicas', portCount, props.replicas),
-    directMasterName: hasDirectMaster ? release.masterServiceName : undefined,
   };
 }
 
@@ -77,13 +72,15 @@ function checkMasterServiceName(release: SentinelRelease): void {
   });
 }
 
-/** Builds the write Service of a single-member release, which needs no proxy. */
+/** Builds the write Service of the one server. With a proxy, that Service is the proxy's. */
 export function directMasterService(
   release: SentinelRelease,
-  { directMasterName, master }: ServicesSettings,
+  { master }: ServicesSettings,
 ): ApiObjectProps | undefined {
-  if (directMasterName === undefined || master === undefined) return undefined;
-  const ports = [servicePort('tcp-redis', release.redisPort)];
-  const metadata = release.metadata(directMasterName);
-  return buildService(metadata, { selector: release.selectorLabels, ports }, master);
+  if (release.hasSentinel || master === undefined) return undefined;
+  // By number, because the port has another name in the proxy's pods, which succeed the server.
+  const targetPort = k8s.IntOrString.fromNumber(release.redisPort);
+  const ports = [{ ...servicePort('tcp-redis', release.redisPort), targetPort }];
+  const metadata = release.metadata(release.masterServiceName);
+  return buildService(metadata, { selector: release.masterEndpointLabels, ports }, master);
 }

@@ -40,7 +40,7 @@ export function internalUsers(release: SentinelRelease, hasExporter: boolean): I
  * @throws if a user could publish on Sentinel's channel, or `passwordlessDiscovery` has no effect
  */
 export function renderUsers(
-  { engine, passwordlessDiscovery }: SentinelRelease,
+  { engine, passwordlessDiscovery, hasSentinel }: SentinelRelease,
   { mode, users, logins }: CredentialSettings,
   exporterKeys: string[] = [],
 ): string {
@@ -54,6 +54,7 @@ export function renderUsers(
     });
   users.forEach(checkNoHelloChannel);
   return fillTemplate(textFile('sentinel/scripts', 'users.acl'), {
+    replicas: hasSentinel,
     password: mode !== 'none',
     acl: mode === 'users',
     discovery: passwordlessDiscovery,

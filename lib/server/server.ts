@@ -52,7 +52,7 @@ export function resolveServer(
   release: Release,
   props: MemberProps,
   { credentials, encryption }: SecuritySettings,
-  topology: Pick<ServerInputs, 'reserved' | 'receivesFullSyncs'>,
+  topology: Pick<ServerInputs, 'reserved' | 'receivesFullSyncs' | 'isSingleServer'>,
 ): ResolvedServer {
   const { engine } = release;
   const { maxmemory, development } = props;

@@ -4,10 +4,12 @@
 {{- $read := .root.Files }}
 {{- $files := dict
   "redis.conf" (include "redisha.redisConf" (list $s ($read.Get "files/redis.conf")))
-  "sentinel.conf" (include "redisha.sentinelConf" (list $s ($read.Get "files/sentinel.conf")))
   "users.acl" (include "redisha.usersAcl" (list $s ($read.Get "files/users.acl") .facts))
 }}
-{{- $conditions := dict "replicas" $s.hasReplicas "append-only" $s.data.appendOnly "valkey" (eq $s.engine.family "valkey") "tls" $s.tls }}
+{{- if $s.hasReplicas }}
+  {{- $_ := set $files "sentinel.conf" (include "redisha.sentinelConf" (list $s ($read.Get "files/sentinel.conf"))) }}
+{{- end }}
+{{- $conditions := dict "replicas" $s.hasReplicas "append-only" $s.data.appendOnly "valkey" (eq $s.engine.family "valkey") "tls" $s.tls "reload-tls" (and $s.tls (not $s.hasReplicas)) }}
 {{- $helpers := list }}
 {{- range .facts.fixedFiles }}
   {{- if include "redisha.isSelected" (list . $conditions) }}
@@ -37,6 +39,7 @@
 {{- $buffer := max .memory.replicaBuffer .memory.backlog }}
 {{- $values := dict
   "listen" (include "redisha.listen" (list .tls 6379))
+  "own-address" (and .hasReplicas "@SELF@")
   "maxmemory" (include "redisha.confSize" .memory.maxmemory)
   "maxmemory-policy" .maxmemoryPolicy
   "clients" (max 8 (min (div $mebibytes 8) 48) (div $mebibytes 16) | printf "%dmb")
@@ -63,7 +66,6 @@
   "master-name" .masterName
   "quorum" .failover.quorum
   "failover-timeout" .failover.timeout
-  "step-down" (and .hasReplicas "/etc/redis/step-down.sh")
   "parallel-syncs" (and (gt .members 3) (sub .members 1))
   "sentinel-user" (and .auth.discovery "members")
 }}
@@ -78,6 +80,7 @@
 {{- range .auth.users }}{{ $users = append $users (dict "user" .name "on-redis" .onRedis "rules" .rules) }}{{ end }}
 {{- $isAcl := eq .auth.mode "users" }}
 {{- include "redisha.fill" (list (index $ 1) (dict
+  "replicas" .hasReplicas
   "password" (ne .auth.mode "none")
   "acl" $isAcl
   "discovery" .auth.discovery
@@ -104,6 +107,7 @@
   "cli-options" (compact $options | join " ")
   "append-only" .data.appendOnly
   "durable" .isDurable
+  "replicas" .hasReplicas
   "master-name" .masterName
   "down-after" .failover.downAfter
   "replicas-for-handover" (min (add1 .failover.minReplicas) (sub .members 1))

@@ -1,11 +1,12 @@
-import { fillTemplate, type StringMap, textFile } from '../../core';
+import { fillTemplate, type StringMap, selectEntries, textFile } from '../../core';
 import {
   cliOptions,
   fillConf,
   type RuntimeSettings,
+  readFiles,
   renderRedisConf,
   renderSharedEnv,
-  sharedScripts,
+  SHARED_SCRIPTS,
 } from '../../server';
 import type { ClusterRelease } from '../release';
 
@@ -48,12 +49,17 @@ export function clusterFiles(
   const { encryption } = security;
   // The scripts that run in the background, beside the server.
   const helpers = encryption.enabled ? ['reconcile.sh', 'tls.sh'] : ['reconcile.sh'];
-  const scripts = [...MEMBER_SCRIPTS, ...MANAGER_SCRIPTS, ...helpers];
+  const scripts = [...MEMBER_SCRIPTS, ...MANAGER_SCRIPTS, 'reconcile.sh'];
+  const sharedFiles = selectEntries(SHARED_SCRIPTS, {
+    replicas: true,
+    'append-only': settings.appendOnly,
+    'reload-tls': encryption.enabled,
+  });
   // A master needs no replica to accept writes. Otherwise, a shard with two members would reject
   // writes in every rolling update.
   const minReplicasSettings = { minReplicasToWrite: 0, minReplicasMaxLagSeconds: 0 };
   return {
-    ...sharedScripts(settings),
+    ...readFiles('server/scripts', sharedFiles),
     ...Object.fromEntries(scripts.map((name) => [name, readScriptFile(name)])),
     README: fillTemplate(readScriptFile('readme.txt'), {
       name: release.name,

@@ -22,6 +22,7 @@
 # Failover, restarts and rolling updates do not need the manager. timing.sh lists the scripts'
 # waits, and engine.sh has the commands that differ between Redis and Valkey. In a member, MEMBERS
 # is its own shard.
+. /etc/redis/group.sh
 
 RESTORE_LOCK=/run/redis/restore.lock # locked while this master's data is being replaced
 

@@ -181,7 +181,7 @@ function releaseHostNames(release: SentinelRelease, services: ServicesSettings):
   const names = [...memberNames, ...podNames];
   if (services.client) names.push(release.name);
   if (services.headless) names.push(headlessServiceName);
-  if (services.directMasterName !== undefined) names.push(services.directMasterName);
+  if (!release.hasSentinel) names.push(release.masterServiceName);
   if (services.master && release.hasProxy) names.push(...release.proxyServiceNames);
   if (namespace === undefined) return names;
   return names.flatMap((name) => [

@@ -33,8 +33,9 @@ export function resolveMetrics(
   props: MetricsProps = {},
   resources?: RedisContainerResources,
 ): MetricsSettings {
-  const needsSentinelExporter =
+  const hasAlertsOrDashboard =
     ifEnabled(props.alerts) !== undefined || ifEnabled(props.dashboard) !== undefined;
+  const needsSentinelExporter = release.hasSentinel && hasAlertsOrDashboard;
   const hasSentinelExporter = props.sentinel ?? needsSentinelExporter;
   if (needsSentinelExporter && !hasSentinelExporter)
     refuse({

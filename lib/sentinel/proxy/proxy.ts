@@ -61,8 +61,8 @@ const MIN_CONNECTIONS = 10;
 /**
  * Resolves the `proxy` prop.
  *
- * @throws if the release has one member, the memory is too small for the connections, or
- * the TLS settings cannot work with a proxy
+ * @throws if the memory is too small for the connections, or the TLS settings cannot work with a
+ * proxy
  */
 export function resolveProxy(
   release: SentinelRelease,
@@ -70,7 +70,6 @@ export function resolveProxy(
   props: ProxyProps,
   metricsUseTls = security.encryption.enabled,
 ): ProxySettings {
-  checkHasReplicas(release);
   checkServiceNameLength(release);
   const originatesTls = props.tls === ProxyTls.ORIGINATE;
   if (originatesTls) checkCanOriginateTls(security);
@@ -98,17 +97,6 @@ export function resolveProxy(
     resources: resourceRequirements('proxy.resources', PROXY_RESOURCES, props.resources ?? {}),
     placement: placePods(podGroup, placement),
   };
-}
-
-function checkHasReplicas({ name, members }: SentinelRelease): void {
-  if (members !== 1) return;
-  refuse({
-    prop: 'proxy',
-    reason: 'with one member there is no failover, so the master never changes',
-    got: 'members: 1',
-    allowed: 'proxy with 3, 5, 7 or 9 members',
-    fix: `use members: 3, or leave proxy out: the Service ${name} points to the only member`,
-  });
 }
 
 /** Checks `<name>-proxy-metrics`, the longest Service name that the proxy adds. */

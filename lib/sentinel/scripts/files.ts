@@ -10,7 +10,7 @@ import {
   readFiles,
   renderRedisConf,
   renderSharedEnv,
-  sharedScripts,
+  SHARED_SCRIPTS,
 } from '../../server';
 import type { SentinelRelease } from '../release';
 
@@ -24,15 +24,9 @@ export interface SentinelRuntimeSettings extends RuntimeSettings {
   readonly usersAcl: string;
 }
 
-/**
- * The files that are copied into the ConfigMap unchanged. `name` is the key in the ConfigMap, and
- * `source` the file in this folder, if its name differs. `when` and `unless` name conditions in
- * `memberFiles()`: only a release with replicas gets a file with `when: ['replicas']`. A helper is
- * a script that runs in the background, beside Sentinel.
- */
-export const FIXED_FILES: FixedFile[] = [
-  { name: 'README', source: 'readme.txt', when: ['replicas'] },
-  { name: 'README', source: 'readme-single.txt', unless: ['replicas'] },
+/** The files of a member with a Sentinel. A helper runs in the background, beside Sentinel. */
+const MEMBER_FILES: FixedFile[] = [
+  { name: 'README', source: 'readme.txt' },
   { name: 'disk.sh', source: 'disk-aof.sh', when: ['append-only'] },
   { name: 'disk.sh', source: 'disk-snapshots.sh', unless: ['append-only'] },
   { name: 'topology.sh' },
@@ -41,39 +35,77 @@ export const FIXED_FILES: FixedFile[] = [
   { name: 'reconcile.sh' },
   { name: 'ready.sh' },
   { name: 'sentinel.sh' },
-  { name: 'failover.sh', when: ['replicas'], isHelper: true },
-  { name: 'report-disk.sh', when: ['replicas'], isHelper: true },
-  { name: 'valkey.sh', when: ['replicas', 'valkey'], isHelper: true },
+  { name: 'failover.sh', isHelper: true },
+  { name: 'report-disk.sh', isHelper: true },
+  { name: 'valkey.sh', when: ['valkey'], isHelper: true },
   { name: 'tls.sh', when: ['tls'], isHelper: true },
-  { name: 'stop-redis.sh', when: ['replicas'] },
-  { name: 'step-down.sh', when: ['replicas'] },
-  { name: 'status.sh', when: ['replicas'] },
-  { name: 'mark-stale.awk', when: ['replicas'] },
-  { name: 'advice.awk', when: ['replicas'] },
-  { name: 'choose-copy.sh', when: ['replicas'] },
+  { name: 'stop-redis.sh' },
+  { name: 'step-down.sh' },
+  { name: 'status.sh' },
+  { name: 'mark-stale.awk' },
+  { name: 'advice.awk' },
+  { name: 'choose-copy.sh' },
   { name: 'master.conf' },
   { name: 'replica.conf' },
+];
+
+/** The files of the one server. A helper runs in the background, beside Redis. */
+const SINGLE_SERVER_FILES: FixedFile[] = [
+  { name: 'README', source: 'single/readme.txt' },
+  { name: 'disk.sh', source: 'single/disk-aof.sh', when: ['append-only'] },
+  { name: 'disk.sh', source: 'single/disk-snapshots.sh', unless: ['append-only'] },
+  { name: 'topology.sh', source: 'single/topology.sh' },
+  { name: 'timing.sh', source: 'single/timing.sh' },
+  { name: 'init.sh', source: 'single/init.sh' },
+  { name: 'ready.sh', source: 'single/ready.sh' },
+];
+
+/**
+ * The files that are copied into the ConfigMap unchanged. `name` is the key in the ConfigMap, and
+ * `source` the file in this folder, if its name differs. `when` and `unless` name conditions in
+ * `memberFiles()`: only a release with replicas gets a file with `when: ['replicas']`.
+ */
+export const FIXED_FILES: FixedFile[] = [
+  ...MEMBER_FILES.map((file) => ({ ...file, when: ['replicas', ...(file.when ?? [])] })),
+  ...SINGLE_SERVER_FILES.map((file) => ({ ...file, unless: ['replicas', ...(file.unless ?? [])] })),
 ];
 
 /** The files of the members' ConfigMap. */
 export function memberFiles(release: SentinelRelease, runtime: SentinelRuntimeSettings): StringMap {
   const { settings } = runtime;
   const { encryption } = runtime.security;
-  const minReplicasSettings = release.members > 1 ? release.failover : undefined;
-  const fixedFiles = selectEntries(FIXED_FILES, {
-    replicas: release.members > 1,
+  const minReplicasSettings = release.hasSentinel ? release.failover : undefined;
+  const features = {
+    replicas: release.hasSentinel,
     'append-only': settings.appendOnly,
     valkey: release.engine.family === 'valkey',
     tls: encryption.enabled,
-  });
-  const helpers = fixedFiles.filter(({ isHelper }) => isHelper).map(({ name }) => name);
+    'reload-tls': encryption.enabled && !release.hasSentinel,
+  };
+  const sharedFiles = selectEntries(SHARED_SCRIPTS, features);
+  const ownFiles = selectEntries(FIXED_FILES, features);
+  const helpers = [...sharedFiles, ...ownFiles].filter(({ isHelper }) => isHelper);
+  const helperNames = helpers.map(({ name }) => name);
   return {
-    ...sharedScripts(settings),
-    ...readFiles('sentinel/scripts', fixedFiles),
+    ...readFiles('server/scripts', sharedFiles),
+    ...readFiles('sentinel/scripts', ownFiles),
     'redis.conf': renderRedisConf(release, settings, encryption, minReplicasSettings),
-    'sentinel.conf': renderSentinelConf(release, runtime),
+    ...(release.hasSentinel && { 'sentinel.conf': renderSentinelConf(release, runtime) }),
     'users.acl': runtime.usersAcl,
-    'release.env': renderReleaseEnv(release, runtime, helpers),
+    'release.env': renderReleaseEnv(release, runtime, helperNames),
+  };
+}
+
+/**
+ * The files from which the Jobs take theirs. A Job talks to a server in another pod, so it needs
+ * helpers that the one server does not carry.
+ */
+export function filesForJobs(release: SentinelRelease, files: StringMap): StringMap {
+  if (release.hasSentinel) return files;
+  return {
+    ...files,
+    'group.sh': textFile('server/scripts', 'group.sh'),
+    'topology.sh': textFile('sentinel/jobs', 'single-topology.sh'),
   };
 }
 
@@ -85,7 +117,6 @@ function renderSentinelConf(
   // A line of sentinel.conf is left out if its value is undefined.
   const values = {
     clients: formatSize(maxClientMemory(sentinelMemoryLimit)),
-    'step-down': release.members > 1 ? '/etc/redis/step-down.sh' : undefined,
     listen: listenDirectives(release.sentinelPort, encryption),
     'sentinel-user': release.passwordlessDiscovery ? 'members' : undefined,
     'master-name': release.masterName,
@@ -121,6 +152,7 @@ function renderReleaseEnv(
   const userOptions = release.passwordlessDiscovery ? ['--user', 'members'] : [];
   const options = [...userOptions, ...cliOptions(encryption)];
   const sentinelEnv = fillTemplate(textFile('sentinel/scripts', 'release.env'), {
+    replicas: release.hasSentinel,
     'master-name': release.masterName,
     'down-after': failover.downAfterMilliseconds,
     // Before a stopping master hands over, it waits for one replica to become the master, plus the

@@ -1,1 +1,1 @@
-export { memberFiles } from './files';
+export { filesForJobs, memberFiles } from './files';

@@ -23,7 +23,8 @@
 #              step-down.sh    after failover   demotes this pod's Redis if it was replaced
 #              report-disk.sh  always           tells the other pods what is on this disk
 #
-# timing.sh lists the scripts' waits. A release with one member has no failover scripts.
+# timing.sh lists the scripts' waits.
+. /etc/redis/group.sh
 
 REDIS_LOCK=/data/lock            # locked for as long as the redis container runs
 ORDER_LOCK=/run/redis/order.lock # locked while failover.sh may still order a failover

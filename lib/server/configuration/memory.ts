@@ -17,6 +17,10 @@
 //
 // For example, a maxmemory of 535 MiB has a backlog of 32 MiB and a replica buffer of 256 MiB. It
 // needs 64 + (256 - 32) + 588.5 + 147.1 = 1023.6 MiB, so it just fits a limit of 1Gi.
+//
+// A compact plan is for a server without replicas, and keeps only what that needs:
+//
+// limit = 16 MiB + 1.1 x maxmemory + a quarter of that for copy-on-write
 
 import { MEBIBYTE } from '../../core';
 
@@ -28,6 +32,8 @@ export interface MemorySettings {
   readonly backlog: number;
   /** The hard limit of `client-output-buffer-limit replica`. */
   readonly replicaBuffer: number;
+  /** Whether the plan has no room for replicas. */
+  readonly isCompact?: boolean;
 }
 
 /** The minimum room for data. With less, almost every write would fail or evict a key. */
@@ -36,6 +42,8 @@ const SMALLEST_DATA = 10 * MEBIBYTE;
 export const EMPTY_SERVER_MEMORY = 2 * MEBIBYTE;
 export const SMALLEST_BACKLOG = 2 * MEBIBYTE;
 const LARGEST_BACKLOG = 512 * MEBIBYTE;
+/** The resident memory of the binary and the scripts. */
+const SMALLEST_SERVER = 16 * MEBIBYTE;
 /** Resident memory per byte of used memory. */
 const FRAGMENTATION = 1.1;
 /** The share of the data that is copied on write during an AOF rewrite or a full sync. */
@@ -47,11 +55,15 @@ export interface Buffers {
   readonly backlog?: number;
   /** The hard limit for a replica's output buffer, in bytes. */
   readonly replicaBuffer?: number;
+  /** Whether to plan without room for replicas. */
+  readonly isCompact?: boolean;
 }
 
 /** The plan for a given maxmemory, ignoring the limit. */
-export function memoryPlan({ backlog, replicaBuffer }: Buffers, maxmemory: number): MemorySettings {
+export function memoryPlan(buffers: Buffers, maxmemory: number): MemorySettings {
+  const { backlog, replicaBuffer, isCompact } = buffers;
   return {
+    isCompact,
     maxmemory,
     backlog: backlog ?? defaultBacklog(maxmemory),
     replicaBuffer: replicaBuffer ?? defaultReplicaBuffer(maxmemory),
@@ -99,10 +111,15 @@ export interface MemoryUsage {
   readonly copyOnWrite: number;
 }
 
-export function memoryUsage({ maxmemory, backlog, replicaBuffer }: MemorySettings): MemoryUsage {
+export function memoryUsage(memory: MemorySettings): MemoryUsage {
+  const { maxmemory, backlog, replicaBuffer, isCompact } = memory;
   const data = FRAGMENTATION * maxmemory;
+  if (isCompact) {
+    const copyOnWrite = COPY_ON_WRITE_SHARE * data;
+    return { server: SMALLEST_SERVER, bufferBeyondBacklog: 0, data, copyOnWrite };
+  }
   return {
-    server: Math.min(16 * MEBIBYTE + maxmemory / 8, 64 * MEBIBYTE),
+    server: Math.min(SMALLEST_SERVER + maxmemory / 8, 64 * MEBIBYTE),
     // The server raises a buffer limit below the backlog to the size of the backlog (networking.c,
     // checkClientOutputBufferLimits).
     bufferBeyondBacklog: Math.max(replicaBuffer - backlog, 0),

@@ -5,6 +5,7 @@ import type { MaxmemoryPolicy } from './maxmemory-policy';
 import type { Buffers } from './memory';
 import { loadedModules, parseRedisConfig } from './redis-config';
 import type { Reservation } from './reserved';
+import { findSmallShareWarnings, planSingleServer } from './single-server';
 import { type GivenSizes, planSizes, type Sizes } from './sizes';
 import { parseBufferSize, parseRedisSize } from './values';
 import { defaultRewriteThresholds, type RewriteThresholds } from './volume';
@@ -16,6 +17,8 @@ export interface ServerInputs extends Server {
   readonly sizes: GivenSizes;
   /** Whether a member can receive a full sync, from its master or from a backup. */
   readonly receivesFullSyncs: boolean;
+  /** Whether the release has only one server. */
+  readonly isSingleServer?: boolean;
   readonly maxmemoryPolicy: MaxmemoryPolicy;
   readonly redisConfig?: UserDirectives;
 }
@@ -51,7 +54,8 @@ export function resolveSettings(inputs: ServerInputs): ServerSettings {
   // Snapshots are off by default, and with `save ""`. `save 3600 1` turns them on.
   const savePoints = firstArgument(directives, 'save') ?? '';
   const snapshots = savePoints !== '';
-  const sizes = planSizes(inputs.sizes, givenBuffers(directives), {
+  const plan = inputs.isSingleServer ? planSingleServer : planSizes;
+  const sizes = plan(inputs.sizes, givenBuffers(directives), {
     appendOnly,
     snapshots,
     receivesFullSyncs: inputs.receivesFullSyncs,
@@ -64,6 +68,7 @@ export function resolveSettings(inputs: ServerInputs): ServerSettings {
   const hasModules = modules.length > 0 || hasBuiltInModules(inputs.engine);
   if (appendOnly && hasModules) checkRdbPreambleEnabled(directives);
 
+  const sizeWarnings = inputs.isSingleServer ? findSmallShareWarnings(inputs.sizes, sizes) : [];
   const moduleDirectives = inputs.modules.map((file) => ({ name: 'loadmodule', text: file }));
   return {
     ...sizes,
@@ -73,7 +78,7 @@ export function resolveSettings(inputs: ServerInputs): ServerSettings {
     snapshots,
     addedDirectives: [...moduleDirectives, ...directives],
     modules,
-    warnings,
+    warnings: [...warnings, ...sizeWarnings],
   };
 }
 

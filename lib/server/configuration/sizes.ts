@@ -35,6 +35,8 @@ export interface GivenSizes {
   readonly maxmemory?: Size | string;
   /** Undefined for the default volume and for one without a size limit. */
   readonly volume?: GivenVolume;
+  /** Whether the data volume ends with the pod. */
+  readonly hasEmptyDir?: boolean;
 }
 
 /** Mutually consistent sizes, in bytes. */

@@ -13,6 +13,7 @@ export function givenSizes(
     memoryLimit: optionalBytes(redis.memoryLimit),
     memoryRequest: optionalBytes(redis.memoryRequest),
     volume: storage && givenVolume(storage, redis),
+    hasEmptyDir: storage !== undefined && storage._volume().claimTemplate === undefined,
   };
 }
 

@@ -4,6 +4,7 @@ import {
   DESCRIPTOR_ANNOTATION,
   type Descriptor,
   k8s,
+  type StringMap,
 } from '../../core';
 import type { ContainerInputs } from './containers';
 import type { PlacementSettings } from './placement';
@@ -15,6 +16,8 @@ export interface MemberSettings extends ContainerInputs {
   readonly descriptor: Descriptor;
   readonly storage: StorageSettings;
   readonly placement: PlacementSettings;
+  /** Labels that the pods have besides the release's and the user's. */
+  readonly podLabels?: StringMap;
   /** The topology's containers, `redis` first. The containers in `parts` are added after these. */
   readonly containers: k8s.Container[];
 }
@@ -60,7 +63,7 @@ function podTemplate(members: MemberSettings, configMapName: string): k8s.PodTem
   const addedContainers = parts.flatMap((part) => part.containers ?? []);
   return {
     metadata: {
-      labels: { ...release.labels, ...pod.labels, ...group.selectorLabels },
+      labels: { ...release.labels, ...pod.labels, ...members.podLabels, ...group.selectorLabels },
       annotations: {
         ...release.annotations,
         ...pod.annotations,

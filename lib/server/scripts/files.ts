@@ -1,12 +1,6 @@
 // The files in the members' ConfigMap that are the same for every topology.
 
-import {
-  type Conditional,
-  fillTemplate,
-  type StringMap,
-  selectEntries,
-  textFile,
-} from '../../core';
+import { type Conditional, fillTemplate, type StringMap, textFile } from '../../core';
 import type { ServerSettings } from '../configuration';
 import type { Release } from '../release';
 import type { SecuritySettings } from '../security';
@@ -23,7 +17,7 @@ export interface RuntimeSettings {
  * The files that a script needs in order to source `library.sh`, including in Jobs. The topology
  * supplies `topology.sh` and `timing.sh`, and adds its own variables to `release.env`.
  */
-export const LIBRARY_FILES = ['library.sh', 'topology.sh', 'timing.sh', 'release.env'];
+export const LIBRARY_FILES = ['library.sh', 'group.sh', 'topology.sh', 'timing.sh', 'release.env'];
 
 /**
  * A file that is copied to the members' ConfigMap unchanged. `when` and `unless` list the features
@@ -39,13 +33,20 @@ export interface FixedFile extends Conditional {
   readonly isHelper?: boolean;
 }
 
-/** The scripts that are the same for every topology. */
+/**
+ * The scripts that are the same for every topology. `reload-tls` is for a pod with TLS in which
+ * nothing has to restart for a renewed certificate.
+ */
 export const SHARED_SCRIPTS: FixedFile[] = [
   { name: 'library.sh' },
-  { name: 'startup.sh' },
+  { name: 'container.sh' },
   { name: 'cli.sh' },
-  { name: 'aof.sh', when: ['append-only'] },
-  { name: 'snapshots.sh', unless: ['append-only'] },
+  { name: 'aof-file.sh', when: ['append-only'] },
+  { name: 'group.sh', when: ['replicas'] },
+  { name: 'startup.sh', when: ['replicas'] },
+  { name: 'aof.sh', when: ['replicas', 'append-only'] },
+  { name: 'snapshots.sh', when: ['replicas'], unless: ['append-only'] },
+  { name: 'tls.sh', source: 'reload-tls.sh', when: ['reload-tls'], isHelper: true },
 ];
 
 /**
@@ -57,12 +58,6 @@ export function readFiles(folder: string, files: FixedFile[]): StringMap {
   return Object.fromEntries(
     files.map(({ name, source = name }) => [name, textFile(folder, source)]),
   );
-}
-
-/** The shared scripts that a release uses. */
-export function sharedScripts({ appendOnly }: ServerSettings): StringMap {
-  const scripts = selectEntries(SHARED_SCRIPTS, { 'append-only': appendOnly });
-  return readFiles('server/scripts', scripts);
 }
 
 /**

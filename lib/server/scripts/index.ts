@@ -6,6 +6,6 @@ export {
   type RuntimeSettings,
   readFiles,
   renderSharedEnv,
-  sharedScripts,
+  SHARED_SCRIPTS,
 } from './files';
 export { formatSize, listenDirectives, renderRedisConf } from './redis-conf';

@@ -30,6 +30,7 @@ export function renderRedisConf(
   // An undefined value leaves its line out of the file.
   const values = {
     listen: listenDirectives(release.redisPort, encryption),
+    'own-address': hasReplicas ? '@SELF@' : undefined,
     maxmemory: formatSize(memory.maxmemory),
     'maxmemory-policy': maxmemoryPolicy,
     clients: formatSize(clientMemory(memory.maxmemory)),

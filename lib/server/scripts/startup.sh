@@ -1,73 +1,15 @@
-# Sourced by: the scripts that start a server, such as init.sh.
-# Changes:    nothing by itself. These are the steps of starting a server.
-. /etc/redis/library.sh
+# Sourced by: the scripts that start a server in a group of several, such as init.sh.
+# Changes:    nothing by itself. This adds to container.sh what lets members compare their disks.
+. /etc/redis/container.sh
 . "/etc/redis/$PERSISTENCE.sh"
-
-# prepare_container DIRECTORY: the server will keep its files there.
-prepare_container() {
-  umask 077
-  trap exit TERM # PID 1 ignores signals that it has no handler for
-  # Kubernetes leaves the reference to a variable unexpanded if it does not know the Service.
-  case $MEMBERS in
-    *SERVICE_HOST*) die "a Service is missing, or enableServiceLinks is off: $MEMBERS" ;;
-  esac
-  copy_passwords
-  lock_directory "$1"
-}
-
-# A mounted Secret changes under a running pod. The servers keep the pod's first passwords.
-copy_passwords() {
-  if [ -d "$SECRET" ] && [ ! -d "$PASSWORDS" ]; then
-    is_password "$SECRET/default" || die 'the password in the Secret is empty'
-    mkdir -p "$PASSWORDS.new"
-    cp -f "$SECRET"/* "$PASSWORDS.new"
-    mv "$PASSWORDS.new" "$PASSWORDS"
-    load_password
-  fi
-}
-
-# After a forced deletion the old pod may still use the volume. This waits for its lock.
-# The kernel frees the lock however the container ends.
-lock_directory() {
-  mkdir -p "$1"
-  touch "$1/lock" || die "user $(id -u) can't write to the volume"
-  cd "$1" || exit 1
-  exec 9>> lock
-  flock -n 9 || log 'waiting: another pod uses the volume, or it has no locks'
-  until flock -n 9; do
-    sleep "$BUSY_SECONDS"
-  done
-}
 
 recover_from_last_run() {
   # Safety: after a crash, we could be promoted on what was read from the previous process.
   [ ! -e "$REDIS_CONF" ] || sleep "$NOTICE_SECONDS"
   rm -f "$REDIS_CONF" "$STOPPING"
-  rm -fv $(printf '%s\n' temp-* | grep -xE 'temp-([0-9.]+rdb|rewriteaof-.*aof)') # Redis's own
+  delete_temporary_files
 
   # A repair changes the mtime of the data file, and old data would look new. LAST_WRITE keeps the
   # original mtime (0 on a new disk) until the disk has current data again.
   touch -d "@$(last_write)" "$LAST_WRITE"
-}
-
-# print_users SERVER: a `user` directive for each of its lines in users.acl. Every rule is quoted,
-# so no key pattern can add a rule or a line.
-print_users() {
-  grep "^$1 " /etc/redis/users.acl | while read -r _ user rules; do
-    printf 'user %s on' "$user"
-    print_hashes "$PASSWORDS/$user"
-    print_hashes "$PASSWORDS/$user.other"
-    printf ' %s\n' "$(escape "$rules" | sed -E 's/[^ ]+/"&"/g')"
-  done
-}
-
-# A Secret often ends in a newline, which some clients send and others strip: both forms are valid.
-print_hashes() {
-  if is_password "$1"; then
-    printf ' #%s #%s' "$(sha256 < "$1")" "$(head -n 1 "$1" | tr -d '\n' | sha256)"
-  fi
-}
-
-sha256() {
-  sha256sum | cut -c 1-64
 }

@@ -28,6 +28,8 @@ export interface Credentials {
 export interface ConnectionOptions {
   /** The addresses of the sentinels. */
   readonly sentinels: readonly Address[];
+  /** The address of a release's one server. It is used instead of the sentinels. */
+  readonly server?: Address;
   readonly masterName: string;
   /** User and password of redis; without a password none is sent. */
   readonly username?: string;

@@ -6,7 +6,13 @@ import type { ConnectionOptions, Writer } from './connection';
 import { Ledger, now } from './ledger';
 import type { LoadReport } from './report';
 import type { ShardsConnection } from './shards';
-import { type FinishOptions, sentinelTarget, shardsTarget, type Target } from './target';
+import {
+  type FinishOptions,
+  sentinelTarget,
+  serverTarget,
+  shardsTarget,
+  type Target,
+} from './target';
 
 export interface WriterOptions {
   /** Connections that write, one write at a time each. @default 4 */
@@ -33,6 +39,12 @@ export interface LoadOptions extends ConnectionOptions, WriterOptions {}
 export interface ShardsLoadOptions extends ShardsConnection, WriterOptions {}
 
 const errorPause = 5; // a writer whose writes are refused must not use the whole CPU
+
+function chooseTarget(options: LoadOptions | ShardsLoadOptions, ledger: Ledger): Target {
+  if ('nodes' in options) return shardsTarget(options, ledger);
+  if (options.server) return serverTarget(options.server, options, ledger);
+  return sentinelTarget(options, ledger);
+}
 
 /**
  * Writers under way. Start one with `Load.start`, end it with `finish` or, without looking at the
@@ -70,10 +82,7 @@ export class Load {
     this.ledger = new Ledger(`${tag}load:${randomBytes(6).toString('hex')}`, options.writers ?? 4);
     this.delays = monitorEventLoopDelay({ resolution: 10 });
     this.delays.enable();
-    this.target =
-      'nodes' in options
-        ? shardsTarget(options, this.ledger)
-        : sentinelTarget(options, this.ledger);
+    this.target = chooseTarget(options, this.ledger);
     if (options.witness)
       this.witness = new Load({
         ...options,

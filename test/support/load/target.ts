@@ -1,8 +1,10 @@
 import type { Cluster } from 'ioredis';
 import {
+  type Address,
   type ConnectionOptions,
   createWitness,
   followMaster,
+  openPlainWriter,
   openWriter,
   type Writer,
 } from './connection';
@@ -50,6 +52,25 @@ export function sentinelTarget(connection: ConnectionOptions, ledger: Ledger): T
       const copies = await Promise.all(synced.map((each) => readBack(ledger, each, connection)));
       await removeKeys(ledger, attempted, address, connection);
       return { master, replicas: copies, setbacks: [] };
+    },
+  };
+}
+
+/** A release with one server, which has no Sentinel to ask and no replica to confirm a write. */
+export function serverTarget(
+  server: Address,
+  connection: ConnectionOptions,
+  ledger: Ledger,
+): Target {
+  const connect = () => openPlainWriter(server, connection);
+  return {
+    repeats: false,
+    connect,
+    connectWitness: connect,
+    async collect(attempted) {
+      const master = await readBack(ledger, server, connection);
+      await removeKeys(ledger, attempted, server, connection);
+      return { master, replicas: [], setbacks: [] };
     },
   };
 }

@@ -16,7 +16,8 @@ export type LocalReleaseProps = WorkloadsProps<RedisProps>;
 /** A Sentinel release on this machine. */
 export class LocalRelease extends LocalWorkloads<RedisProps> {
   protected define(chart: Chart, props: RedisProps): void {
-    new Redis(chart, this.name, { masterName: 'redis', ...props });
+    const defaults = props.members === 1 ? {} : { masterName: 'redis' };
+    new Redis(chart, this.name, { ...defaults, ...props });
   }
 
   get members(): number {
@@ -84,6 +85,7 @@ export class LocalRelease extends LocalWorkloads<RedisProps> {
    * returns the master.
    */
   async settled(seconds = 60): Promise<number> {
+    if (this.members === 1) return this.serverReady(seconds);
     const up = this.running;
     const seen: string[] = [];
     const inspect = async () => {
@@ -129,6 +131,17 @@ export class LocalRelease extends LocalWorkloads<RedisProps> {
     return (await until(what, seconds, inspect, describe, 250)).master;
   }
 
+  private async serverReady(seconds: number): Promise<number> {
+    await until(
+      'a ready server',
+      seconds,
+      () => this.probe(0),
+      () => this.logs(),
+      250,
+    );
+    return 0;
+  }
+
   /** A line for each of these members whose INFO does not fit its role. */
   private describeUnsettled(
     ordinals: readonly number[],
@@ -155,6 +168,7 @@ export class LocalRelease extends LocalWorkloads<RedisProps> {
         host: this.network.address(ordinal),
         port: 26379,
       })),
+      server: this.members === 1 ? { host: this.network.address(0), port: 6379 } : undefined,
       masterName: this.masterName,
       ...{ username, password, tls, sentinelUsername: username, sentinelPassword: password },
     };
