@@ -1,0 +1,42 @@
+import { ApiObject } from 'cdk8s';
+import { Redis, type RedisProps } from '../../../lib';
+import { createChart } from '..';
+import type { ClusterRelease } from './release';
+
+/** Applies a release, and an application whose egress is limited to that release. */
+export async function applyWithApp(release: ClusterRelease, props: RedisProps): Promise<void> {
+  const { engine } = release;
+  const chart = createChart(release.namespace);
+  const redis = new Redis(chart, 'redis', { engine, ...props });
+  const labels = { app: 'shop' };
+  const container = {
+    name: 'shop',
+    image: engine.image,
+    command: ['sleep', 'infinity'],
+    securityContext: redis.connection.waitForMaster().securityContext,
+  };
+  const spec = { containers: [container], terminationGracePeriodSeconds: 0 };
+  const app = new ApiObject(chart, 'shop', {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name: 'shop' },
+    spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec } },
+  });
+  redis.connect(app, { egress: true });
+  await release.kubectl('apply --warnings-as-errors --validate=strict -f -', ...chart.toJson());
+}
+
+/** Creates the password, applies the release and the application, and waits for both. */
+export async function installWithApp(release: ClusterRelease, props: RedisProps): Promise<void> {
+  await release.kubectl('create secret generic redis --from-literal=redis-password=a-password');
+  await applyWithApp(release, props);
+  await release.rolledOut();
+  await release.kubectl('rollout status deployment/shop --timeout=300s');
+}
+
+/** Sends a command from the application's pod to its `REDIS_HOST`, and returns the reply. */
+export async function askFromApp(release: ClusterRelease, command: string): Promise<string> {
+  const script = `REDISCLI_AUTH="$REDIS_PASSWORD" valkey-cli -h "$REDIS_HOST" ${command}`;
+  const reply = await release.kubectl(['exec', 'deployment/shop', '--', 'sh', '-c', script]);
+  return reply.trim();
+}
