@@ -13,6 +13,9 @@ export const METRICS_LABEL = 'cdk8s-redis-ha/metrics-of';
  */
 export const RELEASE_LABEL = 'cdk8s-redis-ha/release';
 
+/** The label by which a Service selects pods of different workloads, such as servers and proxies. */
+export const ENDPOINT_LABEL = 'cdk8s-redis-ha/endpoint';
+
 /** The label with the release's topology. */
 export const TOPOLOGY_LABEL = 'cdk8s-redis-ha/topology';
 

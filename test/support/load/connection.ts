@@ -80,6 +80,17 @@ export function openPlainWriter(address: Address, options: ConnectionOptions): W
   return createWriter(new Redis({ ...address, username, password, tls, ...TIMEOUTS }));
 }
 
+/** A client that opens a new connection for each write, as PHP applications do. */
+export function openReconnectingWriter(address: Address, options: ConnectionOptions): Writer {
+  return {
+    async write(key, value) {
+      const writer = openPlainWriter(address, options);
+      await writer.write(key, value).finally(writer.close);
+    },
+    close: () => undefined,
+  };
+}
+
 /** A Sentinel client that finds the master by itself and follows it. */
 export function openWriter(options: ConnectionOptions): Writer {
   return createWriter(followMaster(options));

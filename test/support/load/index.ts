@@ -29,6 +29,7 @@ export {
   type ConnectionOptions,
   type Credentials,
   openPlainWriter,
+  openReconnectingWriter,
   type TlsOptions,
   type Writer,
 } from './connection';
