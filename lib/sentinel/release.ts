@@ -1,4 +1,10 @@
-import { ifEnabled, type ObjectMetadata, RELEASE_LABEL, type ReplicaGroup } from '../core';
+import {
+  ENDPOINT_LABEL,
+  ifEnabled,
+  type ObjectMetadata,
+  RELEASE_LABEL,
+  type ReplicaGroup,
+} from '../core';
 import { Release, type ReleaseProps } from '../server';
 import { type FailoverSettings, resolveFailover } from './failover';
 import type { FailoverProps } from './failover-props';
@@ -31,7 +37,7 @@ export class SentinelRelease extends Release {
    */
   public readonly masterEndpointLabels = {
     [RELEASE_LABEL]: this.name,
-    'cdk8s-redis-ha/endpoint': 'master',
+    [ENDPOINT_LABEL]: 'master',
   };
 
   public readonly members: number;

@@ -23,7 +23,10 @@ export async function expectGrowth(
   const loads = new Map<string, Load>();
   try {
     loads.set('standing connections', await Load.start({ ...connection, ...GENTLE }));
-    loads.set('a connection for each write', await Load.start({ ...connection, ...GENTLE, connect }));
+    loads.set(
+      'a connection for each write',
+      await Load.start({ ...connection, ...GENTLE, connect }),
+    );
     await apply();
     await release.rolledOut();
     await release.locate();
