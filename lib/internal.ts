@@ -7,6 +7,7 @@ export {
   DESCRIPTOR_VERSION,
   type Descriptor,
   describeUnknownField,
+  ENDPOINT_LABEL,
   findRefusal,
   formatBytes,
   IMAGES,

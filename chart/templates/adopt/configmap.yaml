@@ -1,10 +1,9 @@
 {{- include "redisha.resolve" . }}
 {{- with $s := .settings }}
 {{- if .adopt }}
-{{- $persistence := ternary "aof.sh" "snapshots.sh" (hasKey .files "aof.sh") }}
 apiVersion: v1
 kind: ConfigMap
 metadata: {{- include "redisha.adoptMetadata" . | nindent 2 }}
-data: {{- include "redisha.jobFiles" (list $ (list "redis.conf" $persistence) (list "adopt.sh" "server.sh")) | indent 2 }}
+data: {{- include "redisha.jobFiles" (list $ (list "redis.conf") (list "adopt.sh" "server.sh")) | indent 2 }}
 {{- end }}
 {{- end }}

@@ -16,6 +16,9 @@ spec:
         {{- include "redisha.identityEnv" . | nindent 8 }}
         - { name: WAIT_SECONDS, value: "240" }
         - { name: CLIENT_SERVICE, value: {{ include "redisha.address" .name }} }
+        {{- if not .hasReplicas }}
+        - { name: MASTER_SERVICE, value: {{ include "redisha.address" .services.master.name }} }
+        {{- end }}
         {{- if .proxy }}
         - { name: WRITE_PROXY, value: {{ include "redisha.address" .services.master.name }} }
         - { name: READ_PROXY, value: {{ include "redisha.address" (print .name "-replicas") }} }

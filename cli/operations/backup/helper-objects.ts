@@ -1,6 +1,6 @@
 // The Kubernetes objects of a helper: a temporary pod in which the command line runs commands.
 
-import { RELEASE_LABEL } from '../../../lib/internal';
+import { ENDPOINT_LABEL, RELEASE_LABEL } from '../../../lib/internal';
 import {
   COMPONENT_LABEL,
   type Container,
@@ -58,7 +58,9 @@ export function helperJob(release: Pick<InstalledRelease, 'name'>, name: string,
 }
 
 function podMetadata(job: string, { template, server }: HelperPlan) {
-  const { labels, annotations } = template.metadata;
+  const { annotations } = template.metadata;
+  // With a single server's endpoint label, the helper would get the clients' writes, and lose them.
+  const { [ENDPOINT_LABEL]: _endpoint, ...labels } = template.metadata.labels ?? {};
   // A helper with a server copies a member's labels. It needs another component label, or Services
   // and the PodDisruptionBudget would count it as a member.
   const componentLabel = server ? { [COMPONENT_LABEL]: 'helper' } : {};

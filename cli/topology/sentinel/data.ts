@@ -1,4 +1,4 @@
-// Backup and restore for a release with Sentinel.
+// Backup and restore for a `Redis`, with Sentinel or as one server.
 
 import { EventEmitter, once } from 'node:events';
 import { textFile } from '../../../lib/internal';
@@ -12,29 +12,26 @@ import type { SentinelMember } from './observed';
 import { runningMaster, type SentinelStatus } from './status';
 
 /**
- * A snapshot is taken by syncing as a replica does. If it comes from the master, Sentinel records
- * the client as a replica until Sentinel is reset. So this resets Sentinel after the snapshot in a
- * release with one member. With more members, the snapshot normally comes from a replica.
+ * The command that runs scripts which are not mounted in the pods, so it includes their text. The
+ * same goes for group.sh, which a single server does not carry.
  */
-const FORGET_CLIENT = `forget_client() { sentinel RESET "$MASTER_NAME" > /dev/null; }
-[ "$MEMBER_COUNT" != 1 ] || trap forget_client EXIT`;
-
-// The scripts of the next three commands are not mounted in the pods, so each command includes the
-// text of its script.
+function sendScripts(scripts: string[], name: string, ...args: string[]): string[] {
+  const code = [textFile('server/scripts', 'group.sh'), ...scripts].join('\n');
+  return shellCommand(code, name, ...args);
+}
 
 export function dumpCommand(): string[] {
-  const scripts = [FORGET_CLIENT, textFile('backup', 'dump.sh')];
-  return shellCommand(scripts.join('\n'), 'dump.sh');
+  return sendScripts([textFile('backup', 'dump.sh')], 'dump.sh');
 }
 
 export function loadCommand(bytes: number): string[] {
   const scripts = [textFile('backup', 'server.sh'), textFile('backup', 'load.sh')];
-  return shellCommand(scripts.join('\n'), 'load.sh', String(bytes));
+  return sendScripts(scripts, 'load.sh', String(bytes));
 }
 
 /** @param source the address of the helper pod, which the master syncs from */
 export function replaceCommand(source: string): string[] {
-  return shellCommand(textFile('sentinel/operations', 'replace.sh'), 'replace.sh', source);
+  return sendScripts([textFile('sentinel/operations', 'replace.sh')], 'replace.sh', source);
 }
 
 /** Prefers the replica with the least lag, which spares the master a fork. */

@@ -5,8 +5,10 @@ import {
   type RestoreSettings,
   resolveRestoreJob,
 } from '../../backup';
-import { textFile } from '../../core';
+import { type StringMap, textFile } from '../../core';
 import type { SentinelRelease } from '../release';
+
+const INIT_SCRIPT = 'init-from-backup.sh';
 
 /**
  * Builds the restore Job, and the script with which the first master fetches the backup from it.
@@ -26,11 +28,20 @@ export function resolveRestore(
     'RESTORE PENDING? While no member has data, Redis waits for a backup. ' +
     'If its Job has ended, run\n' +
     `kubectl logs ${job} --all-containers; kubectl delete ${job} # then apply again\n`;
-  const script = 'init-from-backup.sh';
   const files = {
     ...podPart.files,
     README: restoreNote + shared.files.README,
-    [script]: textFile('sentinel/jobs', script),
+    'fetch-backup.sh': textFile('sentinel/jobs', 'fetch-backup.sh'),
+    ...initFiles(release, shared),
   };
-  return { ...manifests, podPart: { ...podPart, scripts: { redis: script }, files } };
+  return { ...manifests, podPart: { ...podPart, scripts: { redis: INIT_SCRIPT }, files } };
+}
+
+/** The script that decides whether a pod fetches the backup, and what it needs. */
+function initFiles(release: SentinelRelease, shared: JobSettings): StringMap {
+  if (release.hasSentinel) return { [INIT_SCRIPT]: textFile('sentinel/jobs', INIT_SCRIPT) };
+  return {
+    [INIT_SCRIPT]: textFile('sentinel/jobs', 'single-init-from-backup.sh'),
+    'group.sh': shared.files['group.sh'],
+  };
 }

@@ -25,7 +25,7 @@ export function resolveVerification(
     component: 'verification',
     props,
     folder: 'sentinel/jobs',
-    files: ['verify.sh'],
+    files: release.hasSentinel ? ['verify.sh', 'verify-sentinels.sh'] : ['verify.sh'],
     annotations: props.annotations ?? {},
     // A retry would hide the first failure.
     spec: { backoffLimit: 0 },
@@ -45,6 +45,8 @@ function addressEnv(
   proxy: ProxySettings | undefined,
 ): k8s.EnvVar[] {
   const env = [{ name: 'CLIENT_SERVICE', value: serviceAddress(release.name) }];
+  if (!release.hasSentinel)
+    env.push({ name: 'MASTER_SERVICE', value: serviceAddress(release.masterServiceName) });
   if (proxy) {
     env.push({ name: 'WRITE_PROXY', value: serviceAddress(release.masterServiceName) });
     env.push({ name: 'READ_PROXY', value: serviceAddress(release.replicasServiceName) });

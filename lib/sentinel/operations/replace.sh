@@ -10,6 +10,7 @@ SOURCE="$1"
 TIMEOUT_SECONDS=20
 CATCH_UP_SECONDS=3600
 MAX_SYNCS=3
+RETRY_SECONDS=0.1
 # shellcheck disable=SC2034 # for `redis`: no failover is waiting for these replies
 REPLY_SECONDS=3
 
@@ -27,8 +28,13 @@ is_source_up() {
   [ "$(ask_source PING)" = PONG ]
 }
 
+is_single_server() {
+  [ "$MEMBER_COUNT" = 1 ]
+}
+
 is_the_master() {
-  [ "$(current_master)" = "$SELF" ] && is_master "$(redis_info "$LOCALHOST")"
+  is_single_server || [ "$(current_master)" = "$SELF" ] || return 1
+  is_master "$(redis_info "$LOCALHOST")"
 }
 
 # Sets "info".
@@ -114,8 +120,8 @@ wait_for_sync() {
 
 # Safety: only the member that Sentinel reports may be a master.
 stop_replicating() {
-  local named
-  named=$(master_named_by "$LOCALHOST")
+  local named="$SELF"
+  is_single_server || named=$(master_named_by "$LOCALHOST")
   if has "$OTHERS" "$named"; then
     redis "$LOCALHOST" REPLICAOF "$named" 6379 > /dev/null
     die "Sentinel promoted $named in the meantime"
@@ -153,6 +159,12 @@ is_healthy() {
   done
 }
 
+wait_until_healthy() {
+  # shellcheck disable=SC2034 # for `retry`: this wait may be long
+  local RETRY_SECONDS="$BUSY_SECONDS"
+  retry "$CATCH_UP_SECONDS" is_healthy
+}
+
 main() {
   exec 8> /run/redis/restore.lock
   insist flock -n 8 || die 'another restore is running'
@@ -162,12 +174,15 @@ main() {
   echo state=frozen
   wait_for_order || die 'the connection to the command line was lost'
   replace
+  # Until the new data is on its disk, a single server would restart with the old data, and lose
+  # any write that it had accepted meanwhile.
+  if is_single_server; then
+    wait_until_healthy || die "the server can't write the data to its disk"
+  fi
   thaw
   flock -u 8
   echo state=replaced
-  # shellcheck disable=SC2034 # for `retry`: this wait may be long
-  RETRY_SECONDS=$BUSY_SECONDS
-  retry "$CATCH_UP_SECONDS" is_healthy || die 'a member has not caught up'
+  wait_until_healthy || die 'a member has not caught up'
 }
 
 # In a separate process, which finishes even if the runtime kills this one with the connection.

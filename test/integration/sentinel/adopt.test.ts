@@ -18,6 +18,9 @@ import { PASSWORD } from '../../support/servers/release';
 test('redis-7.0 is adopted by redis-8.2 with every write, with Sentinels', () =>
   expectAdoption('redis-7.0', 'redis-8.2', true, {}));
 
+test('a standalone redis-8.2 is adopted by one server with every write', () =>
+  expectAdoption('redis-8.2', 'redis-8.2', false, { members: 1 }));
+
 test('data that the release cannot read leaves the old server untouched', async () => {
   await prepare('redis-8.2', 'valkey-8.1', false, {});
   expect(await adopt().ended).toEqual({ code: 1, log: expect.stringMatching(/RDB|load/) });

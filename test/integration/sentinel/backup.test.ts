@@ -193,7 +193,7 @@ function backups(): void {
   });
 
   test.each(['redis-8.2', 'valkey-9.1'])(
-    '%s: a backup copes with vanishing hashes and a stalled source, and Sentinel never sees it',
+    '%s: a backup copes with vanishing hashes and a stalled source',
     async (engine) => {
       const redis = {
         members: 1,
@@ -206,11 +206,9 @@ function backups(): void {
         expect(saved).toMatchObject({ code: 0, log: expect.stringMatching(/\d+ hash/) });
 
         // The source answers, and takes ten seconds for each key.
-        await release.askSentinel(0, 'DEBUG', 'info-period', '100');
         await release.ask(0, (client) => client.config('SET', 'rdb-key-save-delay', 10_000_000));
         const env = { SYNC_TIMEOUT_SECONDS: '3' };
         await failsWith(/did not send its data/, backUp(release, { env }));
-        expect(String(await release.askSentinel(0, 'MASTER', 'redis'))).toContain('num-slaves,0,');
         if (engine !== 'redis-8.2') return;
 
         const job = startJob(release, 'backup');
@@ -220,6 +218,20 @@ function backups(): void {
       });
     },
   );
+
+  test('Sentinel never sees a backup, even one that copies the master', async () => {
+    const redis = { backup: { schedule: '@daily', to: BackupStore.volume('backups') } };
+    await withRelease('redis-8.2', { redis }, async (release) => {
+      const master = await release.settled();
+      await release.askSentinel(master, 'DEBUG', 'info-period', '100');
+      await release.ask(master, (client) => client.set('key', 1));
+      await release.ask(master, (client) => client.config('SET', 'rdb-key-save-delay', 2_000_000));
+      const env = { MEMBERS: release.network.address(master) };
+      expect(await backUp(release, { only: ['backup'], env })).toMatchObject({ code: 0 });
+      const known = await release.askSentinel(master, 'MASTER', 'redis');
+      expect(String(known)).toContain('num-slaves,2,');
+    });
+  });
 
   test('a backup of a cache evicts nothing, even if maxmemory was raised at run time', async () => {
     await withStore(

@@ -1,5 +1,6 @@
 import { existsSync, mkdtempSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { helperJob } from '../../../cli/operations/backup/helper-objects';
 import { shellCommand } from '../../../cli/release';
 import { dumpCommand, loadCommand, replaceCommand } from '../../../cli/topology/sentinel/data';
@@ -138,6 +139,40 @@ it('a single member keeps its data until a whole, valid file is served', () => {
     expect(await release.ask(0, (client) => client.incr('later'))).toBe(2);
   });
 });
+
+it('a single server accepts no write until the restored data is on its disk', () =>
+  withHelper('redis-8.2', { redis: { members: 1 } }, async (release) => {
+    await write(release, 0, 'restored');
+    expect(await (await helperWith(release, 0)).load()).toMatchObject({ code: 0 });
+    await release.ask(0, (client) => client.rename('restored', 'old'));
+    await release.ask(0, (client) => client.config('SET', 'rdb-key-save-delay', 600_000_000));
+
+    const replaced = replace(release, 0, 'printf r');
+    await until('a master with the new data', 60, () =>
+      release.ask(0, async (client) => {
+        const hasNewData = await client.exists('restored');
+        return hasNewData && (await client.role())[0] === 'master';
+      }),
+    );
+    await sleep(2000); // writes would have resumed by now
+    expect(await write(release, 0, 'later')).toMatch(/NOREPLICAS/);
+
+    release.pod(0).container('redis').signal('KILL');
+    expect(await replaced).not.toMatchObject({ code: 0 });
+    await until('the restart', 60, () => release.pod(0).container('redis').restarts > 0);
+    await release.settled();
+    expect(await release.ask(0, (client) => client.keys('*'))).toEqual(['old']);
+
+    expect(await replace(release, 0, 'printf r')).toMatchObject({ code: 0 });
+    expect(await write(release, 0, 'later')).toBe('OK');
+    await release.restart(0);
+    await release.settled();
+    expect(await release.ask(0, (client) => client.mget('old', 'restored', 'later'))).toEqual([
+      null,
+      '1',
+      '1',
+    ]);
+  }));
 
 it('a full cache evicts none of the restored keys while it frees the old ones', () => {
   const redis = {

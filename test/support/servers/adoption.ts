@@ -44,7 +44,8 @@ export async function prepare(
   programs = mkdtempSync(join(tmpdir(), 'programs-'));
   ({ release, servers } = createWithSource(engine, source, hasSentinels, programs));
   const [family, version] = engine.split('-');
-  const values = { adopt: {}, proxy: {}, engine: { [family]: version }, ...props };
+  const proxy = props.members === 1 ? undefined : {};
+  const values = { adopt: {}, proxy, engine: { [family]: version }, ...props };
   const { objects, refusal } = await templateOn(await renderStandIn(), values, {
     program: HELMS[0],
   });
@@ -83,5 +84,5 @@ export async function expectAdoption(
   await servers.close();
   release.start();
   await release.settled();
-  expect((await load.finish({ replicas: 2 })).lost).toBe(0);
+  expect((await load.finish({ replicas: release.members - 1 })).lost).toBe(0);
 }

@@ -436,6 +436,8 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
       [variable(`${this.name}-restore`), this.network.address(JOB)],
       [variable(`${this.name}-metrics`), this.network.address(253)],
     ]; // the test itself has metrics
+    if (members.length === 1)
+      others.push([variable(`${this.name}-master`), this.network.address(0)]);
     return { ...Object.fromEntries([...members, ...others]), ...this.secretValues };
   }
 

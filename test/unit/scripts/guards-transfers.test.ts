@@ -130,6 +130,17 @@ describe('backup and restore:', () => {
       'writing it failed': when('private INFO', replica({ aof_last_bgrewrite_status: 'err' })),
     });
 
+  stage(filesWith({ members: 1, restore: { from: to } }), 'init-from-backup.sh', {
+    env: { MEMBERS: 'self', RESTORE: 'job' },
+    stubs: 'server() { mkdir -p appendonlydir; }',
+    replies,
+    sleeps: 0,
+  }).unless('fetches the backup for one server', ['private REPLICAOF'], {
+    'its disk has data': { before: WITH_DATA },
+    'its disk has a snapshot': { before: 'touch dump.rdb' },
+    'the previous pod wrote until it left': { stubs: `flock() { ${WITH_DATA}; }` },
+  });
+
   const REPLACE = 'self REPLICAOF helper';
   const FREEZE = 'self CONFIG SET min-replicas-to-write 99';
   stage({ ...files, ...sentScript('sentinel/operations', 'replace.sh') }, 'replace.sh', {

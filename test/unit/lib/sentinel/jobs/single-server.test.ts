@@ -1,0 +1,34 @@
+import { helperJob } from '../../../../../cli/operations/backup/helper-objects';
+import { selects } from '../../../../../cli/operations/backup/selector';
+import { BackupStore, ExternalRedis } from '../../../../../lib';
+import { render } from '../../../../support';
+
+const store = BackupStore.volume('backups');
+const backup = { schedule: '@daily', to: store };
+const copy = { from: ExternalRedis.server({ host: 'old' }) };
+
+describe.each([
+  [
+    'a backup, a restore and a verification',
+    { backup, restore: { from: store }, verification: {} },
+  ],
+  ['a copy', { copy }],
+])('one server with %s', (_, jobs) => {
+  it("renders Sentinel's port nowhere", () => {
+    expect(JSON.stringify(render({ members: 1, ...jobs }).objects)).not.toContain('26379');
+  });
+});
+
+it("no Service of one server selects the helper pod of the command line's restore", () => {
+  const { objects } = render({ members: 1 });
+  const template = objects.find(({ kind }) => kind === 'StatefulSet')?.spec.template;
+  const server = { connectsToMembers: false };
+  const plan = { template, container: 'redis', scratch: 'data', server };
+  const { labels } = helperJob({ name: 'redis' }, 'redis-helper', plan).spec.template.metadata;
+  const selecting = objects
+    .filter(
+      ({ kind, spec }) => kind === 'Service' && selects({ matchLabels: spec.selector }, labels),
+    )
+    .map(({ metadata }) => metadata.name);
+  expect(selecting).toEqual([]);
+});
