@@ -2,16 +2,18 @@
 For a parent chart: the variables with which a container connects, as a YAML list.
 
   env: {{- include "redisha.env" .Subcharts.redis | nindent 12 }}
-  env: {{- include "redisha.env" (dict "chart" .Subcharts.redis "style" "proxy" "user" "shop") | nindent 12 }}
+  env: {{- include "redisha.env" (dict "chart" .Subcharts.redis "style" "spring" "user" "shop") | nindent 12 }}
 
-`style` is sentinel (the default), proxy or spring. `user` is an ACL user, by default the first.
-`prefix` goes before each name.
+`style` is proxy, sentinel or spring. The default is proxy if the release has one host for writes:
+with one member or a proxy. That host stays the same when one member grows into three with a proxy.
+`user` is an ACL user, by default the first. `prefix` goes before each name.
 */}}
 {{- define "redisha.env" }}
 {{- $chart := .chart | default . }}
 {{- include "redisha.resolve" $chart }}
 {{- $s := $chart.settings | default nil | required "redisha.env: the chart is disabled" }}
-{{- $style := .style | default "sentinel" }}
+{{- $style := .style | default (ternary "proxy" "sentinel" $s.hasMasterService) }}
+{{- $usesHost := and $s.hasMasterService (ne $style "sentinel") }}
 {{- $prefix := print (.prefix | default "") (eq $style "spring" | ternary "SPRING_DATA_REDIS_" "REDIS_") }}
 {{- $login := empty $s.auth.users | ternary (and (eq $s.auth.mode "password") $s.auth.own) nil }}
 {{- range reverse $s.auth.users }}{{ if eq .name ($.user | default .name) }}{{ $login = . }}{{ end }}{{ end }}
@@ -21,9 +23,16 @@ For a parent chart: the variables with which a container connects, as a YAML lis
 {{- $domain := printf ".%s.svc" $s.namespace }}
 {{- $sentinels := list }}
 {{- range $s.memberNames }}{{ $sentinels = append $sentinels (print . $domain ":26379") }}{{ end }}
-{{- $hasTls := and $s.tls (not (and (eq $style "proxy") $s.proxy.originatesTls)) }}
+{{- $hasTls := and $s.tls (not (and $usesHost $s.proxy.originatesTls)) }}
 
-{{- if eq $style "sentinel" -}}
+{{- if not (has $style (list "proxy" "sentinel" "spring")) }}
+  {{- include "redisha.refuse" (list "redisha.env" $style "the style must be proxy, sentinel or spring" "correct it, or leave it out") }}
+{{- else if $usesHost -}}
+- { name: {{ $prefix }}HOST, value: {{ $s.services.master.name }}{{ $domain }} }
+- { name: {{ $prefix }}PORT, value: "6379" }
+{{- else if not $s.hasReplicas }}
+  {{- include "redisha.refuse" (list "redisha.env" $style "the release is one server, which has no Sentinel" "leave the style out, or set members: 3") }}
+{{- else if eq $style "sentinel" -}}
 - { name: {{ $prefix }}SENTINELS, value: {{ join "," $sentinels | quote }} }
 - { name: {{ $prefix }}SENTINEL_MASTER, value: {{ quote $s.masterName }} }
 - { name: {{ $prefix }}SENTINEL_HOST, value: {{ $s.name }}{{ $domain }} }
@@ -31,16 +40,11 @@ For a parent chart: the variables with which a container connects, as a YAML lis
 {{- else if eq $style "spring" -}}
 - { name: {{ $prefix }}SENTINEL_MASTER, value: {{ quote $s.masterName }} }
 - { name: {{ $prefix }}SENTINEL_NODES, value: {{ join "," $sentinels | quote }} }
-{{- else if and (eq $style "proxy") $s.proxy -}}
-- { name: {{ $prefix }}HOST, value: {{ $s.services.master.name }}{{ $domain }} }
-- { name: {{ $prefix }}PORT, value: "6379" }
-- { name: {{ $prefix }}REPLICAS_HOST, value: {{ $s.name }}-replicas{{ $domain }} }
-- { name: {{ $prefix }}REPLICAS_PORT, value: "6379" }
 {{- else }}
-  {{- include "redisha.refuse" (list "redisha.env" $style "the style must be sentinel, spring or, with a proxy, proxy" "correct it, or set proxy: {}") }}
+  {{- include "redisha.refuse" (list "redisha.env" $style "the release has no proxy" "set proxy: {}, or leave the style out") }}
 {{- end }}
 
-{{- $asksSentinel := and (ne $style "proxy") (or $s.auth.users (not $s.auth.discovery)) }}
+{{- $asksSentinel := and (not $usesHost) (or $s.auth.users (not $s.auth.discovery)) }}
 {{- if $login }}
 {{- range $asksSentinel | empty | ternary (list $prefix) (list $prefix (print $prefix "SENTINEL_")) }}
 {{- if $s.auth.users }}

@@ -28,14 +28,18 @@ annotations: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- end }}
 
-{{/* A pod's labels and annotations. Takes (list settings component ownAnnotations). */}}
+{{/* The metadata of a member or a proxy. Takes (list settings component ownAnnotations). */}}
 {{- define "redisha.podMetadata" }}
 {{- $s := first . }}
 {{- $annotations := dict }}
 {{- range list $s.annotations ($s.pod.annotations | default dict) (last .) }}
   {{- include "redisha.add" (list $annotations .) }}
+{{- end }}
+{{- $labels := deepCopy ($s.pod.labels | default dict) }}
+{{- if or (eq (index . 1) "proxy") (not $s.hasReplicas) }}
+  {{- include "redisha.add" (list $labels $s.masterEndpointLabels) }}
 {{- end -}}
-labels: {{- include "redisha.labels" (list $s (index . 1) $s.pod.labels) | nindent 2 }}
+labels: {{- include "redisha.labels" (list $s (index . 1) $labels) | nindent 2 }}
 annotations: {{- toYaml $annotations | nindent 2 }}
 {{- end }}
 
@@ -187,6 +191,11 @@ $({{ upper . | replace "-" "_" }}_SERVICE_HOST)
 {{- range concat (list "library.sh" "group.sh" "topology.sh" "timing.sh" "release.env") (index . 1) }}
   {{- $_ := set $files . (get $root.settings.files .) }}
 {{- end }}
+{{- /* A Job talks to a server in another pod, and needs helpers that one server does not carry. */}}
+{{- if not $root.settings.hasReplicas }}
+  {{- $_ := set $files "group.sh" ($root.Files.Get "files/scripts/group.sh") }}
+  {{- $_ := set $files "topology.sh" ($root.Files.Get "files/jobs/single-topology.sh") }}
+{{- end }}
 {{- range append (last .) "job.sh" }}
   {{- $_ := set $files . ($root.Files.Get (print "files/jobs/" .)) }}
 {{- end }}
@@ -210,7 +219,9 @@ $({{ upper . | replace "-" "_" }}_SERVICE_HOST)
 
 {{- define "redisha.memberPorts" -}}
 - { name: tcp-redis, port: 6379, targetPort: tcp-redis, protocol: TCP, appProtocol: tcp }
+{{- if .hasReplicas }}
 - { name: tcp-sentinel, port: 26379, targetPort: tcp-sentinel, protocol: TCP, appProtocol: tcp }
+{{- end }}
 {{- end }}
 
 {{/* A rule of a NetworkPolicy, unless it has no peers or no ports. Takes (list "from" peers ports). */}}

@@ -109,12 +109,13 @@ Each redisha.swap.* takes (dict root s servers), and prints its objections, one 
   {{- /* The old servers find each other through -headless or -announce-N. */}}
   {{- if and $isOld $ports (not (regexMatch `-(headless|announce-\d+)$` $name)) }}
     {{- $role := get $roles $name }}
-    {{- $lost := eq $role "client" | ternary (without $ports 6379 26379) (without $ports 6379) }}
+    {{- $hasSentinel := and $s.hasReplicas (eq $role "client") }}
+    {{- $lost := ternary (without $ports 6379 26379) (without $ports 6379) $hasSentinel }}
     {{- if not $role }}
-The Service {{ $name }} would be deleted [service]. These values give {{ keys $roles | sortAlpha | join ", " }}. Move its clients, or keep it: name{{ with $prefix }}: {{ . }}{{ end }} sets the prefix, proxy: {} adds -master and -replicas, and services.master.name names the Service for writes.
+The Service {{ $name }} would be deleted [service]. These values give {{ keys $roles | sortAlpha | join ", " }}. Move its clients, or keep it: name{{ with $prefix }}: {{ . }}{{ end }} sets the prefix, {{ if $s.hasReplicas }}proxy: {} adds -master and -replicas, {{ end }}and services.master.name names the Service for writes.
     {{- else if $lost }}
-The Service {{ $name }} would lose the port {{ join ", " $lost }} [port]. Move its clients to 6379, or to 26379 on {{ $s.name }} for Sentinel.
-    {{- else if and (eq $role "client") $s.hasReplicas (not (has 26379 $ports)) }}
+The Service {{ $name }} would lose the port {{ join ", " $lost }} [port]. Move its clients to 6379{{ if $s.hasReplicas }}, or to 26379 on {{ $s.name }} for Sentinel{{ end }}.
+    {{- else if and $hasSentinel (not (has 26379 $ports)) }}
 The Service {{ $name }} would also lead to replicas, which reject writes [read-only]. Set another name, proxy: {} and services.master.name: {{ $name }}.
     {{- end }}
   {{- end }}
@@ -129,7 +130,9 @@ The Service {{ $name }} would also lead to replicas, which reject writes [read-o
   {{- with .configMap }}{{ $texts = append $texts (lookup "v1" "ConfigMap" $.s.namespace .name).data }}{{ end }}
 {{- end }}
 {{- $name := toJson $texts | regexFind `sentinel down-after-milliseconds [\w.-]+` | splitList " " | last }}
-{{- if and $name (ne $name .s.masterName) }}
+{{- if and $name (not .s.hasReplicas) }}
+The clients ask Sentinel for the master, but one member has no Sentinel [sentinel]. Move them to {{ .s.services.master.name }}, or set members: 3.
+{{- else if and $name (ne $name .s.masterName) }}
 Sentinel would call the master {{ .s.masterName }}, but the clients ask for {{ $name }} [master-name]. Set masterName: {{ $name }}.
 {{- end }}
 {{- end }}

@@ -26,6 +26,7 @@ the StatefulSet. Takes the chart's context.
   "databases" (get .directives "databases" | default "16" | atoi)
   "disabled" $disabled
   "modules" $modules
+  "maxmemory" .memory.maxmemory
   "room" (sub .memory.maxmemory (ternary .memory.backlog 0 .hasReplicas))
   "size" (include "redisha.bytes" $claim.size | int64)
   "volume" (pick $claim "storageClassName" "accessModes")
@@ -38,7 +39,7 @@ the StatefulSet. Takes the chart's context.
 
 {{/*
 The IDs of the rows in files/changes.json that apply, one in each line. Takes (dict old new facts),
-where a side is a descriptor together with its state.
+where a side is a descriptor together with its state and `hasSentinel`.
 */}}
 {{- define "redisha.findChanges" }}
 {{- $old := .old }}
@@ -48,12 +49,15 @@ where a side is a descriptor together with its state.
 {{- $keepsAuth := and (ne $old.auth "none") (ne $new.auth "none") }}
 {{- $keepsTls := and $old.tls $new.tls }}
 {{- $clients := print $old.clientAuthentication " " $new.clientAuthentication }}
+{{- $isSingle := eq (int $new.group.members) 1 }}
+{{- $grows := and (not $old.hasSentinel) $new.hasSentinel }}
+{{- $goesBack := and $isSingle (gt (int $old.group.members) 1) }}
 {{- $restarts := dict
   "password" (ne (eq $old.auth "none") (eq $new.auth "none"))
   "acl" (and $keepsAuth $differs.auth)
   "tls" $differs.tls
   "client-auth-switch" (has $clients (list "no yes" "yes no"))
-  "master-name" $differs.masterName
+  "master-name" (and (or $differs.masterName $differs.hasSentinel) (not $grows) (not $goesBack))
   "discovery" (and $keepsAuth $differs.discovery)
 }}
 {{- $restartsAll := has true (values $restarts) }}
@@ -92,7 +96,9 @@ where a side is a descriptor together with its state.
 
 {{- $unloads := false }}
 {{- range $old.modules }}{{ $unloads = or $unloads (not (has . $new.modules)) }}{{ end }}
-{{- $isSingle := eq (int $new.group.members) 1 }}
+{{- $keepsHost := and (or $old.proxy (not $old.hasSentinel)) (or $new.proxy $isSingle) }}
+{{- /* The backlog of a server's first replicas takes too little room to stop its growth. */}}
+{{- $losesRoom := and (lt $new.room $old.room) (gt (int $old.group.members) 1) }}
 {{- $scales := ne $old.group.members $new.group.members }}
 {{- $replays := and $old.isDurable (eq $old.persistence "aof") $differs.persistence (not $isSingle) (has true (values $history)) }}
 {{- $locksChange := or $restarts.password $restarts.tls $restarts.discovery (ne (eq $old.clientAuthentication "yes") (eq $new.clientAuthentication "yes")) }}
@@ -104,8 +110,8 @@ where a side is a descriptor together with its state.
   "proxy-exposure" (and $restarts.password (has "originate" (list $old.proxy $new.proxy)) (contains "yes" $clients))
   "certificate-source" (and $keepsTls $differs.certificate)
   "client-auth-required" (eq $clients "optional yes")
-  "proxy-tls" (and $keepsTls $old.proxy $new.proxy $differs.proxy)
-  "memory-unknown" (lt $new.room $old.room)
+  "proxy-tls" (and $keepsTls $keepsHost (ne (eq $old.proxy "originate") (eq $new.proxy "originate")))
+  "memory-unknown" (or (lt $new.maxmemory $old.maxmemory) $losesRoom)
   "more-databases" (and $resumes (gt $new.databases $old.databases))
   "persistence-single" (and $differs.persistence $new.isDurable $isSingle)
   "persistence-off" (and $differs.persistence (eq $new.persistence "none"))
@@ -113,6 +119,8 @@ where a side is a descriptor together with its state.
   "engine-unreadable" (not $reads)
   "remove-module" $unloads
   "fewer-members" (lt $new.group.members $old.group.members)
+  "growth-without-proxy" (and $grows (not $new.proxy))
+  "back-to-one" $goesBack
   "combined" (gt (list $scales $differs.persistence $restartsAll $replays | compact | len) 1)
   "larger-volumes" (and $old.size (gt $new.size $old.size))
   "other-volumes" (or $differs.volume (lt $new.size $old.size))
@@ -136,9 +144,14 @@ Refuses a change to the installed release that a rolling update can't make. Take
 {{- $state := include "redisha.state" $root }}
 {{- $new := $s.descriptor | fromJson }}
 {{- include "redisha.add" (list $new (fromJson $state)) }}
-{{- /* A release that Helm takes over from kubectl has only its descriptor. */}}
-{{- $old := dig "annotations" "cdk8s-redis-ha/chart" $state $installed.metadata | fromJson }}
+{{- /* What is not recorded counts as unchanged. A release from kubectl has only its descriptor. */}}
+{{- $old := fromJson $state }}
+{{- include "redisha.add" (list $old (dig "annotations" "cdk8s-redis-ha/chart" "{}" $installed.metadata | fromJson)) }}
 {{- include "redisha.add" (list $old (get $installed.spec.template.metadata.annotations "cdk8s-redis-ha/descriptor" | fromJson)) }}
+{{- $containers := list }}
+{{- range $installed.spec.template.spec.containers }}{{ $containers = append $containers .name }}{{ end }}
+{{- $_ := set $old "hasSentinel" (has "sentinel" $containers) }}
+{{- $_ := set $new "hasSentinel" $s.hasReplicas }}
 {{- $facts := $root.Files.Get "files/facts.json" | fromJson }}
 {{- $table := $root.Files.Get "files/changes.json" | fromJson }}
 
@@ -152,6 +165,9 @@ Refuses a change to the installed release that a rolling update can't make. Take
   {{- /* Only the user knows whether the data of a cache may be lost. */}}
   {{- $isPossible = and $isPossible (or (not $row.instead) (eq $id "volatile")) }}
 {{- end }}
+
+{{- /* The upgrade itself replaces a release's only pod. */}}
+{{- if not $s.hasReplicas }}{{ $steps = without $steps "restart-all" }}{{ end }}
 
 {{- if and $reasons (not (and $isPossible (eq (int $root.Values.confirmRevision) $root.Release.Revision))) }}
   {{- $text := printf "\nThe release %s was not changed, because a rolling update can't do this:\n\n%s" $old.group.name (join "\n" $reasons) }}

@@ -4,7 +4,9 @@ apiVersion: v1
 kind: Service
 metadata: {{- include "redisha.metadata" (list . .name "database" .services.client) | nindent 2 }}
 spec:
-  {{- with omit .services.client "labels" "annotations" }}{{ toYaml . | nindent 2 }}{{ end }}
+  {{- with omit .services.client "nodePort" "labels" "annotations" }}{{ toYaml . | nindent 2 }}{{ end }}
   selector: {{- toYaml .selectors.database | nindent 4 }}
-  ports: {{- include "redisha.memberPorts" . | nindent 4 }}
+  {{- $ports := include "redisha.memberPorts" . | fromYamlArray }}
+  {{- with .services.client.nodePort }}{{ $_ := set (first $ports) "nodePort" . }}{{ end }}
+  ports: {{- toYaml $ports | nindent 4 }}
 {{- end }}

@@ -61,6 +61,7 @@ spec:
             preStop:
               exec: { command: [sh, /etc/redis/stop-redis.sh] }
           {{- end }}
+        {{- if .hasReplicas }}
         - name: sentinel
           image: {{ .engine.image }}
           command: [sh, /etc/redis/sentinel.sh]
@@ -83,6 +84,7 @@ spec:
           lifecycle:
             preStop:
               exec: { command: [flock, -s, /data/lock, "true"] }
+        {{- end }}
         {{- range .metrics.exporters }}
         - name: {{ .name }}
           image: {{ $s.images.exporter }}

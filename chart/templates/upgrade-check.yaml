@@ -9,7 +9,8 @@
     {{- include "redisha.checkUpgrade" (list $ .) }}
   {{- else if eq .metadata.name $s.name }}
     {{- /* No confirmation helps: Helm would change the Services, and then fail on the selector. */}}
-    {{- $fix := printf "set another name. To keep the clients' address, also set services.master.name: %s, which needs proxy: {} or members: 1" $s.name }}
+    {{- $fix := print "set another name. To keep the clients' address, also set services.master.name: " $s.name }}
+    {{- if not $s.hasMasterService }}{{ $fix = print $fix " and proxy: {}" }}{{ end }}
     {{- include "redisha.refuse" (list "name" $s.name "a StatefulSet that this chart did not make has this name [name-taken]" $fix) }}
   {{- end }}
 {{- end }}

@@ -36,6 +36,11 @@ export function copyLibraryFiles(): StringMap {
       'expired.awk',
       'store.sh',
     ]),
-    ...copy('files/jobs', 'sentinel/jobs', ['verify.sh', 'verify-sentinels.sh', 'adopt.sh']),
+    ...copy('files/jobs', 'sentinel/jobs', [
+      'verify.sh',
+      'verify-sentinels.sh',
+      'adopt.sh',
+      'single-topology.sh',
+    ]),
   };
 }

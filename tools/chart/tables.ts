@@ -27,6 +27,7 @@ import * as sentinel from '../../lib/sentinel/configuration';
 import { SENTINEL_RESOURCES } from '../../lib/sentinel/pods';
 import * as proxy from '../../lib/sentinel/proxy/proxy';
 import { FIXED_FILES } from '../../lib/sentinel/scripts/files';
+import { SINGLE_SERVER_REFUSAL } from '../../lib/sentinel/single-server';
 import { APPLICATION_CHANNELS, HELLO_CHANNEL } from '../../lib/sentinel/users';
 import { POD_SPEC_FIELDS, type Reservation } from '../../lib/server';
 import { OPTIONAL_COMMANDS } from '../../lib/server/configuration/disabled-commands';
@@ -332,6 +333,7 @@ export const describeFacts = () => ({
   },
   proxy: { baseBytes: proxy.BASE_BYTES, connectionBytes: proxy.CONNECTION_BYTES },
   fixedFiles: [...SHARED_SCRIPTS, ...FIXED_FILES],
+  singleServerRefusal: SINGLE_SERVER_REFUSAL,
   connectRules: allowCommands(CONNECTION_COMMANDS),
   exporterRules: exporterRules([]),
   podSpecFields: POD_SPEC_FIELDS,

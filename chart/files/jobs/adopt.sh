@@ -8,7 +8,6 @@
 # takes it for a crash. Replicas are fenced too, because a stopping master may have one promoted.
 . /etc/redis/job.sh
 . /etc/redis/server.sh
-. "/etc/redis/$PERSISTENCE.sh"
 
 # A separate directory, so that init.sh never finds a partial copy.
 readonly STAGING=/data/adopt
@@ -90,7 +89,7 @@ has_copy() {
   fi
   info=$(private INFO)
   ! has "$info" aof_last_bgrewrite_status:err || die "can't write the copy: $(last_warnings)"
-  is_linked "$info" && ! is_rewriting "$info"
+  is_linked "$info" && ! is_writing_aof "$info"
 }
 
 has_caught_up() {
@@ -98,7 +97,7 @@ has_caught_up() {
   info=$(private INFO)
   has "$info" "master_replid:$(field "$master_info" master_replid)" || return 1
   has_offset "$info" "$(field "$master_info" master_repl_offset)" || return 1
-  ! is_rewriting "$info" || return 1
+  ! is_writing_aof "$info" || return 1
   # SHUTDOWN does not report a failure to write the rest of the AOF.
   [ "$PERSISTENCE" != aof ] || has "$info" aof_buffer_length:0
 }

@@ -1,4 +1,4 @@
-# Sourced by: backup.sh, restore.sh, init-from-backup.sh and load.sh, after library.sh.
+# Sourced by: the scripts that back up, restore or adopt data, after library.sh.
 # Changes:    nothing by itself. These functions run a private Redis, one at a time, with its files
 #             in the current directory. It is not a member, and is never promoted.
 
@@ -103,6 +103,11 @@ has_loaded() {
 
 has_synced() {
   is_linked "$(private INFO replication)"
+}
+
+# is_writing_aof INFO: the append-only file does not have all data yet.
+is_writing_aof() {
+  has "$1" aof_rewrite_in_progress:1 || has "$1" aof_rewrite_scheduled:1
 }
 
 stop_replicating() {

@@ -2,7 +2,7 @@
 # Called by: Kubernetes, as the command of the verification Job. Fails if any check fails.
 # Changes:   writes KEY, which expires, and deletes it again.
 # The Job sets WAIT_SECONDS and the addresses of Services: CLIENT_SERVICE and, if the release has
-# them, WRITE_PROXY, READ_PROXY and METRICS (with ports).
+# them, WRITE_PROXY, READ_PROXY and METRICS (with ports). A single server has MASTER_SERVICE.
 . /etc/redis/job.sh
 
 readonly KEY="verification:$POD_NAME"
@@ -70,18 +70,6 @@ health_metric() {
     grep -E '^(redis_up 1|haproxy_backend_active_servers.proxy="master". 1)'
 }
 
-# check_sentinels MASTER
-check_sentinels() {
-  local member
-  for member in $MEMBERS; do
-    check "Sentinel at $member reports the master" "$1 " master_named_by "$member"
-    if [ "$MEMBER_COUNT" -gt 1 ]; then
-      check "Sentinel at $member has a quorum for failover" 'OK *' \
-        redis "$member" -p 26379 SENTINEL CKQUORUM "$MASTER_NAME"
-    fi
-  done
-}
-
 # check_replication MASTER
 check_replication() {
   local member
@@ -91,11 +79,12 @@ check_replication() {
   done
 }
 
-# check_services MASTER
 check_services() {
   local endpoint
   check 'read through the client Service' "$VALUE " read_key "$CLIENT_SERVICE"
-  check 'ask Sentinel through the client Service' "$1 " master_named_by "$CLIENT_SERVICE"
+  if [ -n "${MASTER_SERVICE:-}" ]; then
+    check 'write through the master Service' 'OK ' write_key "$MASTER_SERVICE"
+  fi
   if [ -n "${WRITE_PROXY:-}" ]; then
     check 'write through the proxy' 'OK ' via_proxy write_key "$WRITE_PROXY"
     check 'read through the proxy' "$VALUE " via_proxy read_key "$READ_PROXY"
@@ -110,9 +99,13 @@ main() {
   prepare_job
   retry "$WAIT_SECONDS" has_master
   master=$(current_master)
-  check_sentinels "${master:=none}"
+  master=${master:-none}
+  if [ "$MEMBER_COUNT" -gt 1 ]; then
+    . /etc/redis/verify-sentinels.sh
+    check_sentinels "$master"
+  fi
   check_replication "$master"
-  check_services "$master"
+  check_services
   redis "$master" DEL "$KEY" > /dev/null
   exit "$exit_code"
 }

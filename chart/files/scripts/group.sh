@@ -45,6 +45,14 @@ retry() {
 
 # --- Talking to servers.
 
+# in_parallel HOSTS FUNCTION [ARGUMENT]: a host that does not answer delays no other.
+in_parallel() (
+  for host in $1; do
+    "$2" "$host" "${3:-}" &
+  done
+  wait
+)
+
 # redis_ok HOST COMMAND...: succeeds if the reply is OK.
 redis_ok() {
   [ "$(redis "$@")" = OK ]
@@ -60,6 +68,10 @@ configure() {
 # field INFO NAME: prints the value, or one value per server if INFO describes several.
 field() {
   printf '%s\n' "$1" | sed -n "s/^$2://p"
+}
+
+is_loading() {
+  has "$1" loading:1
 }
 
 is_linked() {

@@ -39,14 +39,6 @@ send() {
   printf '%s\n' "$@" | redis "$LOCALHOST" > /dev/null
 }
 
-# in_parallel HOSTS FUNCTION [ARGUMENT]: a host that does not answer delays no other.
-in_parallel() (
-  for host in $1; do
-    "$2" "$host" "${3:-}" &
-  done
-  wait
-)
-
 list_members() {
   printf '%s\n' $MEMBERS
 }
@@ -102,10 +94,6 @@ hold_back() {
 # tune_sentinel INFO_PERIOD: two settings that only SENTINEL DEBUG offers. See timing.sh.
 tune_sentinel() {
   [ "$(sentinel DEBUG info-period "$1" min-link-reconnect-period "$RECONNECT_MS")" = OK ]
-}
-
-is_loading() {
-  has "$1" loading:1
 }
 
 is_held_back() {

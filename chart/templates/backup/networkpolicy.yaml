@@ -13,7 +13,7 @@ spec:
     {{- if .backup.to.bucket }}
     - ports: []
     {{- else }}
-    {{- include "redisha.ownRule" (list . "to" (list "database") (list 6379 26379)) | indent 4 }}
+    {{- include "redisha.ownRule" (list . "to" (list "database") .ports) | indent 4 }}
     {{- end }}
 {{- end }}
 {{- end }}

@@ -7,11 +7,11 @@
     {{- $_ := set $metrics $name (merge (dict "enabled" true) (get $given $name)) }}
   {{- end }}
 {{- end }}
-{{- $needsSentinel := not (empty (or $metrics.alerts $metrics.dashboard)) }}
+{{- $needsSentinel := and .s.hasReplicas (not (empty (or $metrics.alerts $metrics.dashboard))) }}
 {{- $hasSentinel := dig "sentinel" $needsSentinel $given }}
 {{- $port := $given.port | default 9121 }}
 {{- $sentinelPort := $given.sentinelPort | default 9122 }}
-{{- $ports := concat (list 6379 26379 $port) (ternary (list $sentinelPort) list $hasSentinel) | toStrings }}
+{{- $ports := concat .s.ports (list $port) (ternary (list $sentinelPort) list $hasSentinel) | toStrings }}
 {{- $timeout := ($metrics.serviceMonitor).scrapeTimeout }}
 {{- $timeoutMs := include "redisha.milliseconds" $timeout | int64 }}
 {{- $interval := ($metrics.serviceMonitor).interval | default (gt $timeoutMs 30000 | ternary $timeout "30s") }}
@@ -66,9 +66,7 @@
   {{- $available := sub (include "redisha.bytes" $resources.limits.memory) .facts.proxy.baseBytes }}
   {{- $connections := div $available (mul .facts.proxy.connectionBytes (ternary 4 2 $originates)) }}
 
-  {{- if not $s.hasReplicas }}
-    {{- include "redisha.refuse" (list "proxy" "" "with one member there is no failover, so the master never changes" "use members: 3, or write services: { master: {} } instead") }}
-  {{- else if and $originates (not $s.tls) }}
+  {{- if and $originates (not $s.tls) }}
     {{- include "redisha.refuse" (list "proxy.tls" $given.tls "the members accept only plaintext" "leave it out, or turn on TLS") }}
   {{- else if and $originates $s.tls.requiresClients (not $s.auth.secret) }}
     {{- include "redisha.refuse" (list "proxy.tls" $given.tls "client certificates are the only authentication, and the proxy would present one for any client" "leave it out, or set a password in auth") }}

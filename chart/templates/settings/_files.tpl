@@ -86,7 +86,7 @@
   "discovery" .auth.discovery
   "exporter" (and $isAcl (not (empty .metrics.exporters)))
   "exporter-rules" (last $).exporterRules
-  "proxy" (and $isAcl .proxy)
+  "proxy" (and $isAcl .hasMasterService)
   "set-info" .engine.hasSetInfo
   "users" $users
 )) }}

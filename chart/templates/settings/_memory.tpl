@@ -19,6 +19,10 @@
   {{- $volumePath = "resources.redis.ephemeralStorageLimit" }}
 {{- end }}
 {{- $limit := include "redisha.bytes" $given.memoryLimit | int64 }}
+{{- $isClaim := eq $storage.choice "persistentVolumeClaim" }}
+{{- $isDurable := and $isClaim (or $data.appendOnly $data.snapshots) }}
+{{- /* One server keeps room for later replicas, unless its limit is for a cache or a given maxmemory. */}}
+{{- $_ := set $data "isCompact" (and (not .s.hasReplicas) $limit (or (not $isDurable) .v.maxmemory)) }}
 {{- $defaultLimit := mul $Mi (empty .v.development | ternary 1024 256) }}
 {{- $usual := max $defaultLimit (include "redisha.bytes" $given.memoryRequest) }}
 {{- $backlog := div (add $data.backlog $Mi -1) $Mi | mul $Mi }}
@@ -54,10 +58,16 @@
 {{- $memory := merge (dict "maxmemory" $max) (pick $data "backlog" "replicaBuffer") }}
 {{- include "redisha.addBuffers" $memory }}
 {{- $_ := set $memory "limit" ($limit | default (ternary $usual $roundedUp (le $needed $usual))) }}
+{{- if not (or .s.hasReplicas $data.isCompact .v.maxmemory) }}
+  {{- /* A server allocates its backlog when it gets a replica, and counts it toward maxmemory. */}}
+  {{- $_ := set $memory "maxmemory" (sub $max $memory.backlog) }}
+{{- end }}
+{{- if and (not .s.hasReplicas) $limit (not .v.maxmemory) }}
+  {{- include "redisha.warnOfSmallShare" (list .s $memory) }}
+{{- end }}
 
 {{- $defaultVolume := mul $Mi (empty .v.development | ternary 8192 1024) }}
 {{- range until 20 }}{{ if lt $defaultVolume $onDisk }}{{ $defaultVolume = mul $defaultVolume 2 }}{{ end }}{{ end }}
-{{- $isClaim := eq $storage.choice "persistentVolumeClaim" }}
 {{- $claim := merge (deepCopy $storage) (dict "size" (include "redisha.quantity" $defaultVolume) "accessModes" (list "ReadWriteOnce")) }}
 {{- $sharedClass := (.root.Values.global).storageClass | default (.root.Values.global).defaultStorageClass }}
 {{- if and $sharedClass (not (hasKey $claim "storageClassName")) }}
@@ -69,8 +79,26 @@
 {{- include "redisha.add" (list .s (dict
   "memory" $memory
   "storage" (ternary (dict "claim" $claim) (dict "emptyDir" $storage) $isClaim)
-  "isDurable" (and $isClaim (or $data.appendOnly $data.snapshots))
+  "isDurable" $isDurable
 )) }}
+{{- end }}
+
+{{/* Warns if a limit below 1Gi leaves less than half for data. Takes (list settings memory). */}}
+{{- define "redisha.warnOfSmallShare" }}
+{{- $s := first . }}
+{{- with last . }}
+{{- if and (lt .limit 1073741824) (lt (mul 2 .maxmemory) .limit) }}
+  {{- $limit := mod .limit 1048576 | empty | ternary (include "redisha.quantity" .limit) (print .limit " bytes") }}
+  {{- $problem := printf "resources.redis.memoryLimit: %s leaves only %s for data" $limit (include "redisha.quantity" .maxmemory) }}
+  {{- if $s.data.isCompact }}
+    {{- include "redisha.warn" (list $s (print $problem "; to get more, raise the limit")) }}
+  {{- else }}
+    {{- $largest := include "redisha.largest" (list "redisha.memoryNeeded" (dict "isCompact" true) .limit) | int64 }}
+    {{- $fix := print "to get more, raise the limit, or set maxmemory to at most " (include "redisha.quantity" $largest) }}
+    {{- include "redisha.warn" (list $s (printf "%s, because the rest is kept for saving to disk and for adding members later; %s" $problem $fix)) }}
+  {{- end }}
+{{- end }}
+{{- end }}
 {{- end }}
 
 {{/* Takes (dict maxmemory backlog replicaBuffer), and sets each buffer that is 0 or missing. */}}
@@ -90,10 +118,14 @@
 {{- $plan := dict "maxmemory" $max "backlog" (last .).backlog "replicaBuffer" (last .).replicaBuffer }}
 {{- include "redisha.addBuffers" $plan }}
 {{- /* In fortieths of a byte, to stay exact: data is 1.1 times maxmemory, and a fork copies a quarter of it. */}}
-{{- $server := min (add (mul 40 16 $Mi) (mul 5 $max)) (mul 40 64 $Mi) }}
 {{- $data := mul 44 $max }}
-{{- $copyOnWrite := max (div $data 4) (min $data (mul 40 64 $Mi)) }}
-{{- add (div (add $server $data $copyOnWrite 39) 40) (max (sub $plan.replicaBuffer $plan.backlog) 0) }}
+{{- if (last .).isCompact }}
+  {{- div (add (mul 40 16 $Mi) $data (div $data 4) 39) 40 }}
+{{- else }}
+  {{- $server := min (add (mul 40 16 $Mi) (mul 5 $max)) (mul 40 64 $Mi) }}
+  {{- $copyOnWrite := max (div $data 4) (min $data (mul 40 64 $Mi)) }}
+  {{- add (div (add $server $data $copyOnWrite 39) 40) (max (sub $plan.replicaBuffer $plan.backlog) 0) }}
+{{- end }}
 {{- end }}
 
 {{/* The volume that a maxmemory needs. Takes (list maxmemory data). */}}

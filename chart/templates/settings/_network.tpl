@@ -3,17 +3,17 @@
 {{- $s := .s }}
 {{- $services := deepCopy (.v.services | default dict) }}
 {{- range $name, $_ := omit $services "client" }}
-  {{- if and (not $s.proxy) (or $s.hasReplicas (eq $name "replicas")) }}
+  {{- if not $s.hasMasterService }}
     {{- include "redisha.refuse" (list (print "services." $name) "" "the release has no such Service" "set proxy: {}, or leave it out") }}
   {{- end }}
 {{- end }}
-{{- range empty $s.proxy | ternary (list "client") (list "client" "master" "replicas") }}
+{{- range list "client" (and $s.hasMasterService "master") (and $s.proxy "replicas") | compact }}
   {{- $_ := set $services . (get $services . | default dict) }}
 {{- end }}
 {{- range $name, $service := $services }}
   {{- include "redisha.checkService" (list $s (print "services." $name) $service) }}
 {{- end }}
-{{- with $services.client.nodePort }}
+{{- with and $s.hasReplicas $services.client.nodePort }}
   {{- include "redisha.refuse" (list "services.client.nodePort" . "the Service has 2 ports, which cannot share one node port" "leave it out, or set it in services.master") }}
 {{- end }}
 {{- with ($services.master).name }}

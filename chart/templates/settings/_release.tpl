@@ -39,10 +39,34 @@
   "members" $members
   "memberNames" $memberNames
   "hasReplicas" (gt $members 1)
+  "hasMasterService" (or (eq $members 1) (not (empty (include "redisha.isOn" $v.proxy))))
   "selectors" $selectors
+  "masterEndpointLabels" (dict "cdk8s-redis-ha/release" $name "cdk8s-redis-ha/endpoint" "master")
+  "ports" (gt $members 1 | ternary (list 6379 26379) (list 6379))
   "labels" ($v.labels | default dict)
   "annotations" ($v.annotations | default dict)
 )) }}
+{{- end }}
+
+{{/* One member is a plain server, and refuses the settings that need Sentinel or replicas. */}}
+{{- define "redisha.resolve.singleServer" }}
+{{- if not .s.hasReplicas }}
+  {{- $v := .v }}
+  {{- $hint := .facts.singleServerRefusal }}
+  {{- range $path, $isGiven := dict
+    "proxy" (include "redisha.isOn" $v.proxy)
+    "services.replicas" (hasKey ($v.services | default dict) "replicas")
+    "masterName" $v.masterName
+    "failover" $v.failover
+    "sentinelConfig" $v.sentinelConfig
+    "resources.sentinel" ($v.resources).sentinel
+    "passwordlessDiscovery" $v.passwordlessDiscovery
+    "metrics.sentinel" ($v.metrics).sentinel
+    "metrics.sentinelPort" ($v.metrics).sentinelPort
+  }}
+    {{- if $isGiven }}{{ include "redisha.refuse" (list $path "" $hint.reason $hint.fix) }}{{ end }}
+  {{- end }}
+{{- end }}
 {{- end }}
 
 {{- define "redisha.resolve.engine" }}
@@ -133,7 +157,7 @@
 
 {{- if or (le $quorum $minority) (gt $quorum (max 1 (sub $members 1))) }}
   {{- include "redisha.refuse" (list "failover.quorum" $quorum "must be a majority of the members that is left when one fails" "leave it out") }}
-{{- else if or (lt $timeout $downAfter) (and .s.hasReplicas (gt $timeout (max 10000 $downAfter))) }}
+{{- else if or (lt $timeout $downAfter) (gt $timeout (max 10000 $downAfter)) }}
   {{- include "redisha.refuse" (list "failover.timeout" $given.timeout "must be from downAfter to the larger of downAfter and 10s" "leave it out") }}
 {{- else if ge $minReplicas $members }}
   {{- include "redisha.refuse" (list "failover.minReplicasToWrite" $minReplicas "the master has fewer replicas, and would never accept a write" "leave it out") }}

@@ -24,7 +24,7 @@ Each adds its part to `s`.
     {{- include "redisha.read" $read }}
     {{- $_ := set $s "warnings" list }}
     {{- $call := dict "s" $s "v" $read.result "types" $types "facts" (.Files.Get "files/facts.json" | fromJson) "root" . }}
-    {{- range list "identity" "engine" "images" "failover" "tls" "metrics" "auth" "password" "modules" "directives" "memory" "pods" "extras" "proxy" "network" "backup" "files" "adopt" }}
+    {{- range list "identity" "singleServer" "engine" "images" "failover" "tls" "metrics" "auth" "password" "modules" "directives" "memory" "pods" "extras" "proxy" "network" "backup" "files" "adopt" }}
       {{- include (print "redisha.resolve." .) $call }}
     {{- end }}
   {{- end }}

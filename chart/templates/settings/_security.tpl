@@ -47,7 +47,8 @@ the exporter and the proxy, and `client` the one that applications use by defaul
   {{- $own := dict "name" "default" "secret" $secret "key" $key }}
   {{- $internal := $auth.discovery | empty | ternary $own (merge (dict "name" "members") $own) }}
   {{- $passwords := list $own $internal | uniq }}
-  {{- range $name, $isUsed := dict "exporter" .s.metrics.exporters "proxy" (include "redisha.isOn" .v.proxy) }}
+  {{- /* One server has the proxy's user too, because the proxies log in to it while it grows. */}}
+  {{- range $name, $isUsed := dict "exporter" .s.metrics.exporters "proxy" .s.hasMasterService }}
     {{- $login := ternary (dict "name" $name "secret" $secret "key" (print $name "-password")) $internal $isAcl }}
     {{- $_ := set $auth.logins $name $login }}
     {{- if and $isAcl $isUsed }}{{ $passwords = append $passwords $login }}{{ end }}

@@ -12,6 +12,6 @@ spec:
     matchExpressions:
       - { key: app.kubernetes.io/component, operator: In, values: [database, proxy] }
   policyTypes: [Ingress]
-  ingress: {{- include "redisha.ownRule" (list . "from" (list "verification") (list 6379 6380 26379)) | indent 4 }}
+  ingress: {{- include "redisha.ownRule" (list . "from" (list "verification") (empty .proxy | ternary .ports (append .ports 6380))) | indent 4 }}
 {{- end }}
 {{- end }}

@@ -88,22 +88,38 @@ const USERS = { auth: { acl: { users: [{ name: 'shop' }, { name: 'report', secre
 const TLS = { tls: { fromSecret: 'certificate' } };
 const RELEASES: Json[] = [
   {},
-  { auth: { none: {} }, ...TLS },
+  { proxy: {} },
+  { auth: { none: {} }, ...TLS, proxy: {} },
   { passwordlessDiscovery: true, ...TLS, proxy: { tls: 'originate' } },
   { ...USERS, passwordlessDiscovery: true },
+  { ...USERS, ...TLS, members: 1 },
 ];
+const STYLES = [undefined, ...Object.values(EnvStyle)];
 
-test.concurrent.each(
-  RELEASES.flatMap((release) => Object.values(EnvStyle).map((style) => [style, release])),
-)('a parent gets the variables that connect() gives: %s, %j', async (style, release) => {
-  const connect = { style, prefix: 'MY_', user: release.auth?.acl && 'report' };
-  const queue = { proxy: {}, ...release };
+/** What `redisha.env` gives a parent chart; undefined if it refuses. */
+async function readParentEnv(connect: Json, queue: Json): Promise<Json> {
   const { objects } = await template({ connect, queue }, { chart: parent });
-  const file = JSON.stringify({ ...queue, name: 'redis-queue', namespace: 'shop' });
-  const [{ redis }] = readReleases(file, 'values.yaml', new App());
-  expect(objects?.find(({ metadata }) => metadata.name === 'redis-queue-client').env).toEqual(
-    (redis as Redis).connection.env(connect),
-  );
+  return objects?.find(({ metadata }) => metadata.name === 'redis-queue-client').env;
+}
+
+test.concurrent.each(RELEASES.flatMap((release) => STYLES.map((style) => [style, release])))(
+  'a parent gets the variables that connect() gives: %s, %j',
+  async (style, release) => {
+    const connect = { style, prefix: 'MY_', user: release.auth?.acl && 'report' };
+    const file = JSON.stringify({ ...release, name: 'redis-queue', namespace: 'shop' });
+    const [{ redis }] = readReleases(file, 'values.yaml', new App());
+    const readLibrary = () => (redis as Redis).connection.env(connect);
+    const env = await readParentEnv(connect, release);
+    if (env === undefined) expect(readLibrary).toThrow(/env\.style/);
+    else expect(env).toEqual(readLibrary());
+  },
+);
+
+test("a parent's variables name a host, and stay the same when one server grows", async () => {
+  const connect = { prefix: 'MY_' };
+  const env = await readParentEnv(connect, { members: 1 });
+  expect(env).toContainEqual({ name: 'MY_REDIS_HOST', value: 'redis-queue-master.shop.svc' });
+  expect(await readParentEnv(connect, { members: 3, proxy: {} })).toEqual(env);
 });
 
 test('a parent cannot connect as a user that does not exist', async () => {
@@ -114,24 +130,29 @@ test('a parent cannot connect as a user that does not exist', async () => {
   expect(refusal).toMatch(/no such user/);
 });
 
-test("the objects of `helm test` are valid, and run the library's verification", async () => {
-  const values = { ...TLS, proxy: { tls: 'originate' }, placement: { priorityClassName: 'high' } };
-  const { objects = [] } = await template(values, { flags: [] });
-  const hooks = objects.filter(({ metadata }) => metadata.annotations?.['helm.sh/hook']);
-  const [configMap, policy, pod] = ['ConfigMap', 'NetworkPolicy', 'Pod'].map((kind) =>
-    hooks.find((each) => each.kind === kind),
-  );
-  expect(faults(configMap)).toEqual([]);
-  expect(faults(policy)).toEqual([]);
+test.each<Json>([
+  { ...TLS, proxy: { tls: 'originate' }, placement: { priorityClassName: 'high' } },
+  { ...TLS, members: 1 },
+])(
+  "the objects of `helm test` are valid, and run the library's verification: %j",
+  async (values) => {
+    const { objects = [] } = await template(values, { flags: [] });
+    const hooks = objects.filter(({ metadata }) => metadata.annotations?.['helm.sh/hook']);
+    const [configMap, policy, pod] = ['ConfigMap', 'NetworkPolicy', 'Pod'].map((kind) =>
+      hooks.find((each) => each.kind === kind),
+    );
+    expect(faults(configMap)).toEqual([]);
+    expect(faults(policy)).toEqual([]);
 
-  const library: Json = comparable(synth({ ...values, verification: {} }).objects);
-  const spec = JSON.stringify(library['Job redis-verification'].spec.template.spec);
-  expect(configMap.data).toEqual(library['ConfigMap redis-verification'].data);
-  // The test must end before Helm's default timeout.
-  expect(pod.spec).toEqual(
-    JSON.parse(spec.replace('redis-verification', 'redis-test').replace('"300"', '"240"')),
-  );
-});
+    const library: Json = comparable(synth({ ...values, verification: {} }).objects);
+    const spec = JSON.stringify(library['Job redis-verification'].spec.template.spec);
+    expect(configMap.data).toEqual(library['ConfigMap redis-verification'].data);
+    // The test must end before Helm's default timeout.
+    expect(pod.spec).toEqual(
+      JSON.parse(spec.replace('redis-verification', 'redis-test').replace('"300"', '"240"')),
+    );
+  },
+);
 
 test("the notes say how to connect, and have the library's warnings", async () => {
   const values = {
@@ -157,7 +178,7 @@ const allowing = (...allowFrom: object[]) => ({ networkPolicy: { allowFrom } });
 test.each<[Json, RegExp]>([
   [{}, /proxy\.enabled.*kv:6379.*READONLY.*namespace shop.*networkPolicy\.allowFrom/s],
   [{ proxy: {} }, /writes.*kv-master\.shop\.svc:6379.*kv:6379.*READONLY/s],
-  [{ members: 1 }, /writes.*kv\.shop\.svc:6379(?!.*READONLY)/s],
+  [{ members: 1 }, /^(?!.*(Sentinel|READONLY)).*writes.*kv-master\.shop\.svc:6379/s],
   [
     allowing({ podsIn: 'billing' }, { addresses: '192.0.2.0/24' }),
     /All pods in the namespace billing\n.*192\.0\.2\.0/,
@@ -181,12 +202,23 @@ test.each<[Json, RegExp]>([
   expect(error ?? stdout.slice(stdout.indexOf('\nNOTES:'))).toMatch(facts);
 });
 
-test('the notes warn of the same key patterns as the library', async () => {
-  const users = ['*:a', 'GET', 'gets', 'co*', 'shop:*', '*'].map((pattern, index) => ({
-    name: `user${index}`,
-    keys: [pattern],
-  }));
-  const values = JSON.stringify({ auth: { acl: { users } } });
+const users = ['*:a', 'GET', 'gets', 'co*', 'shop:*', '*'].map((pattern, index) => ({
+  name: `user${index}`,
+  keys: [pattern],
+}));
+const oneServer = (memoryLimit: string, more = {}) => ({
+  members: 1,
+  resources: { redis: { memoryLimit } },
+  ...more,
+});
+
+test.each<[string, Json]>([
+  ['key patterns', { auth: { acl: { users } } }],
+  ['a small limit', oneServer('128Mi')],
+  ['a small limit in bytes', oneServer('200M')],
+  ["a cache's small limit", oneServer('40Mi', { storage: { emptyDir: {} } })],
+])('the notes warn of %s as the library does', async (_, given) => {
+  const values = JSON.stringify(given);
   const [{ redis }] = readReleases(values, 'values.yaml');
   const expected = redis.warnings.map((text) => `WARNING: ${text}`);
   const { stdout } = await helm(['install', 'redis', CHART, '--dry-run=client', '-f-'], values);

@@ -28,6 +28,44 @@ test('most of the generated values are valid', () => {
   expect(valid.length).toBeGreaterThan(sample.length / 2);
 });
 
+test('the valid ones include single servers', () => {
+  const single = sample.filter((values) => values.members === 1 && synth(values).objects);
+  expect(single.length).toBeGreaterThan(5);
+});
+
+const limited = (memoryLimit: string) => ({ resources: { redis: { memoryLimit } } });
+
+test.concurrent.each<Json>([
+  {},
+  { development: true, metrics: { alerts: {}, dashboard: {}, serviceMonitor: {} } },
+  { networkPolicy: { allowFrom: [] }, metrics: { enabled: false } },
+  { tls: { certManager: { issuerRef: { name: 'ca' } } }, auth: { acl: {} } },
+  { backup: { schedule: '@daily', to: { volume: 'backups' } } },
+  { proxy: { enabled: false }, metrics: { sentinel: false } },
+  limited('128Mi'),
+  { ...limited('128Mi'), maxmemory: '81Mi' },
+  { ...limited('64Mi'), redisConfig: { appendonly: 'no' } },
+  { ...limited('64Mi'), storage: { emptyDir: {} } },
+])('one server: %j', async (values) => {
+  expect(await expectSame({ members: 1, ...values })).toBe('equal');
+});
+
+test.concurrent.each<Json>([
+  { proxy: {} },
+  { services: { replicas: {} } },
+  { masterName: 'mymaster' },
+  { failover: { downAfter: '5s' } },
+  { sentinelConfig: { loglevel: 'verbose' } },
+  { resources: { sentinel: { cpuRequest: '10m' } } },
+  { passwordlessDiscovery: true },
+  { metrics: { sentinel: true } },
+  { metrics: { sentinelPort: 9500 } },
+])('one server refuses %j, with the fix', async (given) => {
+  const values = { members: 1, ...given };
+  expect(synth(values).refusal).toContain('members: 3');
+  expect((await template(values)).refusal).toContain('members: 3');
+});
+
 test.concurrent.each(HELMS)('%s: no values', async (program) => {
   expect(await expectSame({}, program)).toBe('equal');
 });

@@ -27,6 +27,7 @@ const parentWith = (alias: string) =>
 
 const name = 'old';
 const SAME = { name, proxy: {} };
+const ONE = { name, members: 1 };
 const CONFIRMED = { confirmRevision: 1 };
 const STANDALONE = bitnami(name);
 const SENTINEL = bitnami(name, { sets: ['node'] });
@@ -52,6 +53,8 @@ const TOP_LEVEL: Case[] = [
   ['Bitnami, with the same names', STANDALONE, SAME, 'empty'],
   ['Bitnami, with other names', STANDALONE, { proxy: {} }, 'service password empty'],
   ['Bitnami, without a proxy', STANDALONE, { name }, 'service empty'],
+  ['Bitnami, as one member', STANDALONE, ONE, 'empty'],
+  ['Sentinel, as one member', SENTINEL, ONE, 'port sentinel empty'],
   ['Bitnami, confirmed', STANDALONE, CONFIRMED, ''],
   ['Bitnami, confirmed for another revision', STANDALONE, { ...SAME, confirmRevision: 7 }, 'empty'],
   ['Bitnami with replicas', bitnami(name, { sets: ['master', 'replicas'] }), SAME, 'empty'],
@@ -152,6 +155,17 @@ describe.each(HELMS)('%s', (program) => {
     const withOldName = await templateOn(objects, { ...SAME, ...CONFIRMED }, { program });
     expect(refusal).toContain('[service]');
     expect(refusal.includes(`name: ${name} `)).toBe(withOldName.refusal === undefined);
+  });
+
+  test.each([
+    ['Bitnami with replicas', bitnami(name, { sets: ['master', 'replicas'] })],
+    ['Bitnami with Sentinel', SENTINEL],
+    ['redis-ha', redisHa(name)],
+    ['CloudPirates', cloudPirates(name)],
+  ])('%s: the advice for one member names nothing that it refuses', async (_, objects) => {
+    const { refusal } = await templateOn(objects, ONE, { program });
+    expect(refusal).toMatch(/\[[a-z-]+\]/);
+    expect(refusal).not.toMatch(/masterName|proxy:|to 26379/);
   });
 
   test.each([

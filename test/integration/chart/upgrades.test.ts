@@ -31,7 +31,10 @@ const custom = (family: string, version: string) => ({
 });
 const OPEN = { auth: { none: {} } };
 const CACHE = { storage: { emptyDir: {} } };
-const SINGLE = { ...CACHE, members: 1 };
+const ONE = { members: 1 };
+const GROWN = { members: 3, proxy: {} };
+const SINGLE = { ...CACHE, ...ONE };
+const SMALL = { resources: { redis: { memoryLimit: '128Mi' } } };
 const SNAPSHOTS = { appendonly: false, save: '60 1' };
 const ORIGINATE = { ...tls('REQUIRED'), proxy: { tls: 'originate' } };
 
@@ -91,6 +94,21 @@ const PAIRS: [Json, Json][] = [
     { pod: { volumes: [{ name: 'more', emptyDir: {} }] } },
     { services: { master: { name: 'writes', type: 'NodePort', nodePort: 30379 } } },
   ].map((more): [Json, Json] => [SINGLE, { ...SINGLE, ...more }]),
+  ...[{}, CACHE, SMALL, { ...CACHE, ...SMALL }, { maxmemory: '200Mi' }, tls('NONE')].map(
+    (both): [Json, Json] => [
+      { ...both, ...ONE },
+      { ...both, ...GROWN },
+    ],
+  ),
+  [ONE, {}],
+  [ONE, { ...ONE, ...OPEN }],
+  [ONE, { ...GROWN, ...OPEN }],
+  [ONE, { ...GROWN, masterName: 'other' }],
+  [ONE, { ...GROWN, passwordlessDiscovery: true }],
+  [
+    { ...ONE, ...tls('REQUIRED') },
+    { ...GROWN, ...ORIGINATE },
+  ],
   [{}, { members: 5 }],
   [{}, { members: 5, masterName: 'other' }],
   [claim('8Gi'), claim('16Gi')],
@@ -142,6 +160,23 @@ test('a change with steps passes only with the number of this revision', async (
   expect(steps).not.toMatch(/@[A-Z_]+@/);
   expect(await upgrade({}, { ...OPEN, confirmRevision: 1 })).toBe('');
   expect(await upgrade({}, { ...OPEN, confirmRevision: 7 })).not.toBe('');
+});
+
+test.each<Json>([{}, { development: true }, CACHE, SMALL, { auth: { acl: {} }, ...tls('NONE') }])(
+  'one server grows in one upgrade: %j',
+  async (both) => expect(await upgrade({ ...both, ...ONE }, { ...both, ...GROWN })).toBe(''),
+);
+
+test('a growth that leaves less memory for the data is refused with its steps', async () => {
+  const cache = { ...CACHE, ...SMALL };
+  const refusal = await upgrade({ ...cache, ...ONE }, { ...cache, ...GROWN });
+  expect(refusal).toMatch(/used_memory.*--set confirmRevision=1/s);
+});
+
+test('going back to one member cannot be confirmed', async () => {
+  const refusal = await upgrade(GROWN, { ...ONE, confirmRevision: 1 });
+  expect(refusal).toMatch(/\[back-to-one\].*backup/s);
+  expect(refusal).not.toMatch(/confirmRevision/);
 });
 
 test('a change that is not possible cannot be confirmed', async () => {

@@ -131,7 +131,7 @@ const relabelings = one(
 
 const SETTINGS = {
   name: one('cache', 'shop-sessions', 'r2', 'on'),
-  members: one(1, 3, 3, 5, 7, 9),
+  members: one(1, 3, 3, 3, 5, 7, 9),
   development: fc.boolean(),
   masterName: one('mymaster', 'a.b_c', '007'),
   imageRegistry: 'registry.example.com/mirror',
@@ -316,7 +316,6 @@ const EXTRAS = one(
     proxy: { tls: 'originate' },
     tls: record({ fromSecret: record({ secret: 'tls' }, clients) }),
   }),
-  record({ members: 1, services: record({ master: one(service, named) }) }),
   record(
     { engine: { redis: '8.4' }, modules: one(['SEARCH', 'JSON'], ['redisearch']) },
     { redisConfig: some({ 'search-timeout': 100, loadmodule: '/opt/own.so an-argument' }) },
@@ -327,9 +326,27 @@ const EXTRAS = one(
   },
 );
 
+const { masterName, failover, sentinelConfig, ...SETTINGS_WITHOUT_SENTINEL } = SETTINGS;
+
+/** One member, which refuses most values of the other kind because they configure Sentinel. */
+const SINGLE_SERVER = record(
+  { members: 1 },
+  {
+    ...SETTINGS_WITHOUT_SENTINEL,
+    members: 1,
+    maxmemory: one(size(20, 250), '100M'),
+    resources: some({ redis: one(resources(64, 400), resources(400, 6000)) }),
+    services: some({
+      client: one(service, { type: 'NodePort', nodePort: 30380 }),
+      master: one(service, named),
+    }),
+  },
+);
+
 /** `TEST_SEED` and `CHART_RUNS` change the sample. */
 export function sampleValues(runs: number): Fields[] {
-  const values = fc.tuple(some(SETTINGS), EXTRAS).map((parts) => Object.assign({}, ...parts));
+  const mixed = fc.tuple(some(SETTINGS), EXTRAS).map((parts) => Object.assign({}, ...parts));
+  const values = fc.oneof({ arbitrary: mixed, weight: 3 }, { arbitrary: SINGLE_SERVER, weight: 1 });
   const { CHART_RUNS = runs } = process.env;
   return fc.sample(fc.noBias(values), { numRuns: Number(CHART_RUNS) });
 }
