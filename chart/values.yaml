@@ -3,7 +3,7 @@
 # The values are the defaults, and the comments have examples. Choices and optional features are
 # commented out, because Helm would merge a default choice with yours, and `{}` turns a feature on.
 
-# The number of pods, each on its own node: 3 survive the loss of one, and 5 of two.
+# The number of pods, spread over the nodes: 3 survive the loss of one, and 5 of two.
 members: 3
 
 # true runs on any cluster, even with one node. Not for production.

@@ -75,7 +75,7 @@ Each redisha.swap.* takes (dict root s servers), and prints its objections, one 
 {{- with $servers := include "redisha.findOldServers" . | fromJsonArray }}
   {{- $call := dict "root" $ "s" $.settings "servers" $servers }}
   {{- $reasons := list }}
-  {{- range list "services" "masterName" "password" "data" }}
+  {{- range list "services" "masterName" "password" "data" "nodes" }}
     {{- $reasons = concat $reasons (include (print "redisha.swap." .) $call | splitList "\n" | compact) }}
   {{- end }}
   {{- if and $reasons (ne (int $.Values.confirmRevision) $.Release.Revision) }}
@@ -213,5 +213,38 @@ The clients would need a password, but the old servers read none from a Secret [
 {{ $problem }}; {{ $fix }}
 {{- else if not $adopts }}
 The release would start without the old data [empty]. To keep it, see docs/how-to/move-your-data.md: from a Bitnami chart, put adopt: {} in the values file.
+{{- end }}
+{{- end }}
+
+{{/*
+After the fence, one pending member means an outage. A lookup of the nodes would fail the upgrade
+for a user who may not list them, so this goes by where the old pods run.
+*/}}
+{{- define "redisha.swap.nodes" }}
+{{- $s := .s }}
+{{- if $s.adopt }}
+  {{- $nodes := list }}
+  {{- $places := list }}
+  {{- range (lookup "v1" "Pod" $s.namespace "").items }}
+    {{- if and (has .metadata.name $s.adopt.pods) .spec.nodeName }}
+      {{- $nodes = append $nodes .spec.nodeName | uniq }}
+      {{- $statefulSet := regexReplaceAll `-\d+$` .metadata.name "" }}
+      {{- $places = append $places (list $statefulSet .spec.nodeName) }}
+    {{- end }}
+  {{- end }}
+  {{- /* The scheduler keeps the pods of a StatefulSet apart while it has nodes for that. */}}
+  {{- $isCrowded := lt (len (uniq $places)) (len $places) }}
+  {{- $isRequired := dig "affinity" "podAntiAffinity" "requiredDuringSchedulingIgnoredDuringExecution" list $s.placement }}
+  {{- $isSpread := false }}
+  {{- range $s.placement.topologySpreadConstraints }}
+    {{- if and (eq .topologyKey "kubernetes.io/hostname") (eq .whenUnsatisfiable "DoNotSchedule") }}{{ $isSpread = true }}{{ end }}
+  {{- end }}
+  {{- if and $nodes (lt (len $nodes) (int $s.members)) }}
+    {{- if $isRequired }}
+The {{ $s.members }} members need a node each, but the old pods run on only {{ len $nodes }} [nodes]. Unless the cluster has enough, set placement.antiAffinity: preferred.
+    {{- else if and $isSpread $isCrowded }}
+The old pods share a node, so the {{ $s.members }} members may have to as well [nodes]. They can't while any node is tainted or cordoned, as a control plane often is. Set placement.antiAffinity: preferred.
+    {{- end }}
+  {{- end }}
 {{- end }}
 {{- end }}

@@ -47,7 +47,7 @@ name: redis
 # true runs on any cluster, even one node. Not for production.
 # development: false
 
-# The pods, each on its own node: 3 survive the loss of one, 5 of two.
+# The pods, spread over the nodes: 3 survive the loss of one, 5 of two.
 # members: 3
 
 # The server: Redis or Valkey, as in { valkey: '${IMAGES.valkey.tag}' }.

@@ -26,7 +26,7 @@ const ADVICE_BY_PROP = {
   'resources.redis.memoryLimit': 'Without this setting, the limit is 1Gi.',
   'redisConfig.appendonly':
     'A crash may lose minutes of writes. Without appendonly and save, it loses one second.',
-  'placement.antiAffinity': 'Two members may share a node. Without this setting, they may not.',
+  'placement.antiAffinity': 'Without this setting, members share a node only in a small cluster.',
   proxy: 'Clients without Sentinel support find the master at <name>-master.',
   networkPolicy: 'Without this setting, only pods in the namespace may connect.',
 };

@@ -13,6 +13,9 @@ export const containerStatuses = (pod: Pod | undefined): ContainerStatus[] => [
 export const isReady = (pod: Pod | undefined) =>
   findCondition(pod, 'Ready')?.status === 'True' && !pod?.metadata.deletionTimestamp;
 
+export const hasStartedServer = (pod: Pod) =>
+  containerStatuses(pod).some(({ name, started }) => name === 'redis' && started);
+
 /** The revision of its StatefulSet that a pod runs. */
 export const podRevision = (pod: Pod | undefined) =>
   pod?.metadata.labels?.['controller-revision-hash'];
@@ -24,6 +27,13 @@ export const isNodeLost = (node: Node | undefined) =>
 /** The node of a pod that is scheduled, but not started. That node may have just failed. */
 export const findUnstartedPodNode = (pod: Pod | undefined) =>
   pod?.status.startTime ? undefined : pod?.spec?.nodeName;
+
+/** How the scheduler says that a node has too many members. It has no code for that. */
+const CROWDED_NODE = /topology spread constraints|anti-affinity rules/;
+
+/** Whether a pod is unscheduled, although a node could run it next to another member. */
+export const waitsForFreeNode = (pod: Pod | undefined) =>
+  CROWDED_NODE.test(findCondition(pod, 'PodScheduled')?.message ?? '');
 
 /** Why a pod is unscheduled or a container can't start. */
 export function waitingMessage(pod: Pod | undefined): string | undefined {

@@ -4,7 +4,9 @@
 import { cliCommand, guide } from '../command';
 import {
   type CronJob,
+  containerStatuses,
   findCondition,
+  hasStartedServer,
   isNodeLost,
   isReady,
   type Job,
@@ -16,6 +18,7 @@ import {
   type ReadErrors,
   type Resources,
   type StatefulSet,
+  waitsForFreeNode,
 } from '../kube';
 import { mapInBatches } from '../wait';
 import { RESTORED_ANNOTATION } from './backups';
@@ -234,7 +237,35 @@ function updateStatus(
   if (!readings.some(isUpdating)) return undefined;
   // A StatefulSet updates its pods from the last to the first.
   const stuckAt = members.filter(({ stuck }) => stuck).at(-1)?.name;
-  return { updated: readings.filter(isUpdated).length, total: members.length, stuckAt };
+  const blockedBy = listBlockingPods(readings);
+  return {
+    updated: readings.filter(isUpdated).length,
+    total: members.length,
+    stuckAt,
+    blockedBy: blockedBy.length > 0 ? blockedBy : undefined,
+  };
+}
+
+/**
+ * The old pods to delete while a member waits for a node. Kubernetes replaces them only after the
+ * first new pod is ready, but that pod may be waiting for them to start, or for their node.
+ */
+function listBlockingPods(readings: readonly MemberReading[]): string[] {
+  const stuckSets = readings
+    .filter(({ pod }) => waitsForFreeNode(pod))
+    .map(({ statefulSet }) => statefulSet);
+  return readings
+    .filter(({ statefulSet }) => stuckSets.includes(statefulSet))
+    .filter(isOldAndUnstarted)
+    .map(({ name }) => name);
+}
+
+function isOldAndUnstarted({ statefulSet, pod }: MemberReading): boolean {
+  if (pod === undefined || pod.metadata.deletionTimestamp) return false;
+  // A server that has restarted may have left its data on an emptyDir.
+  const hasRestarted = containerStatuses(pod).some(({ restartCount }) => restartCount > 0);
+  if (isReady(pod) || hasStartedServer(pod) || hasRestarted) return false;
+  return podRevision(pod) !== statefulSet.status?.updateRevision;
 }
 
 /** Whether the member's StatefulSet is in the middle of a rolling update. */
@@ -292,6 +323,7 @@ function memberStatus(reading: MemberReading, hasAddressChanged: boolean): Membe
     probed: probe !== undefined,
     ready: findCondition(pod, 'Ready')?.status === 'True',
     stuck: isNodeLost(node) || (pod !== undefined && isStuck(pod, isLoading)),
+    waitsForFreeNode: waitsForFreeNode(pod) ? true : undefined,
     logTail,
     node: pod?.spec.nodeName,
     zone: node?.metadata.labels?.['topology.kubernetes.io/zone'],

@@ -9,6 +9,10 @@ import type { MemberStatus, Observed, Problem, Usage } from './status';
 const TWO_WEEKS_MS = 14 * 24 * 3_600_000;
 const RESTORE_JOB_PAGE = 'back-up/restore-into-a-new-release';
 const RECOVER_PASSWORD_PAGE = 'rotate-passwords/recover-a-password';
+const FREE_NODE_PAGE = 'troubleshooting/a-pod-waits-for-a-free-node';
+const FREE_NODE_ADVICE =
+  'Add or uncordon a node, or let members share one: apply placement.antiAffinity: PREFERRED, ' +
+  'and run status again';
 
 /** The problems that only a topology can find. */
 export interface TopologyProblems {
@@ -130,19 +134,37 @@ function findStuckUpdate(status: Observed): Problem[] {
   const { members, update } = status;
   const stuck = members.find(({ name }) => name === update?.stuckAt);
   if (stuck === undefined) return [];
-  const reason = stuck.state === 'running' ? 'it is not becoming ready' : stuck.pod;
+  if (update?.blockedBy) return [describeBlockingPods(status.namespace, update.blockedBy)];
+  const reason = stuck.state === 'running' ? 'it is not becoming ready' : explainStoppedPod(stuck);
   // Going back to the last revision does not bring back a replaced password.
   const isPasswordReplaced = members.some(({ hasOldPassword }) => hasOldPassword);
   return [
     {
       what: `the update is stuck at ${stuck.name}: ${reason}`,
-      page: 'troubleshooting/an-update-went-wrong',
+      page: stuck.waitsForFreeNode ? FREE_NODE_PAGE : 'troubleshooting/an-update-went-wrong',
       logTail: stuck.logTail,
       risk: stuck.state === 'node-lost' ? 'node' : 'member',
       subject: stuck.name,
       next: isPasswordReplaced ? undefined : adviseRollback(status),
     },
   ];
+}
+
+function describeBlockingPods(namespace: string, pods: readonly string[]): Problem {
+  return {
+    what:
+      'the update is stuck, because Kubernetes does not replace the pods that still have the old ' +
+      `placement: ${pods.join(', ')}. They have not started Redis, so you can delete them`,
+    page: FREE_NODE_PAGE,
+    risk: 'member',
+    subject: pods[0],
+    next: kubectlLine(namespace, 'delete', 'pod', ...pods),
+  };
+}
+
+/** Why a pod does not run, with the fix if it waits for a node. */
+function explainStoppedPod({ pod: reason, waitsForFreeNode }: MemberStatus): string {
+  return waitsForFreeNode ? `${reason}. ${FREE_NODE_ADVICE}` : reason;
 }
 
 function findClaimProblems(status: Observed): Problem[] {
@@ -189,13 +211,18 @@ function findStoppedPods(members: readonly MemberStatus[]): Problem[] {
     const [first] = affected;
     const isNodeLost = first.state === 'node-lost';
     return {
-      what: `${names} ${verb} not running: ${reason}`,
-      page: isNodeLost ? 'troubleshooting/a-node-is-lost' : 'troubleshooting/pods-do-not-start',
+      what: `${names} ${verb} not running: ${explainStoppedPod(first)}`,
+      page: selectStoppedPodPage(first),
       logTail: first.logTail,
       risk: isNodeLost ? 'node' : 'member',
       subject: first.name,
     };
   });
+}
+
+function selectStoppedPodPage({ state, waitsForFreeNode }: MemberStatus): string {
+  if (state === 'node-lost') return 'troubleshooting/a-node-is-lost';
+  return waitsForFreeNode ? FREE_NODE_PAGE : 'troubleshooting/pods-do-not-start';
 }
 
 /** One problem for all unready members, except those that `findServerProblems` explains. */

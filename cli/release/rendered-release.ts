@@ -141,6 +141,16 @@ export class RenderedRelease {
     return rules?.requiredDuringSchedulingIgnoredDuringExecution?.[0]?.topologyKey;
   }
 
+  /** Whether a node gets a second member only after every other node has one. */
+  get spreadsOverNodes(): boolean {
+    return (this.pod.topologySpreadConstraints ?? []).some(
+      ({ topologyKey, whenUnsatisfiable, maxSkew }) =>
+        topologyKey === 'kubernetes.io/hostname' &&
+        whenUnsatisfiable === 'DoNotSchedule' &&
+        maxSkew === 1,
+    );
+  }
+
   get claimTemplate() {
     return this.statefulSet.spec.volumeClaimTemplates?.[0];
   }

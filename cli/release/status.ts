@@ -35,7 +35,13 @@ export interface Observed<Member = MemberStatus> {
   /** Whether a member is waiting for or loading a backup. Until then, the release has no master. */
   readonly waitsForBackup: boolean;
   /** An unfinished rolling update: how many pods are new and ready, and which is stuck. */
-  readonly update?: { readonly updated: number; readonly total: number; readonly stuckAt?: string };
+  readonly update?: {
+    readonly updated: number;
+    readonly total: number;
+    readonly stuckAt?: string;
+    /** The old pods whose placement holds up the update. None of them has started its server. */
+    readonly blockedBy?: readonly string[];
+  };
   /** The required Secrets that do not exist or lack these keys. */
   readonly missingSecrets: readonly { secret: string; keys?: readonly string[] }[];
   /** The storage that each member requests, as a Kubernetes quantity; absent with an emptyDir. */
@@ -80,6 +86,8 @@ export interface MemberStatus extends PodState {
   readonly ready: boolean;
   /** Whether it is not going to become ready by itself. */
   readonly stuck: boolean;
+  /** Whether it is unscheduled because it may not share a node with another member. */
+  readonly waitsForFreeNode?: boolean;
   /** For an unready pod: the end of its log, or its latest warning event. */
   readonly logTail?: readonly string[];
   /** Whether the Secret's password has changed so that a new pod could not replicate with it. */

@@ -207,6 +207,8 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
   /** Reads a release's status, as far as the user's permissions allow. */
   readStatus(release: InstalledRelease): Promise<Status>;
   summarize(status: Status): Summary;
+  /** Those of the status's warnings that name a node or zone whose loss would stop the release. */
+  findPlacementWarnings(status: Status): string[];
 
   /** The master of a replica group, if the topology has agreed on one. */
   electedMaster(status: Status, group: string): string | undefined;

@@ -12,6 +12,7 @@ import type { FailoverProps } from './failover-props';
 /** The props of `Redis` that `SentinelRelease` reads. */
 export interface SentinelReleaseProps extends ReleaseProps {
   readonly members?: number;
+  readonly development?: boolean;
   readonly masterName?: string;
   readonly failover?: FailoverProps;
   readonly passwordlessDiscovery?: boolean;
@@ -56,6 +57,7 @@ export class SentinelRelease extends Release {
   public readonly hasProxy: boolean;
   /** Whether one host name always leads to the master: that of the one server, or of a proxy. */
   public readonly hasMasterService: boolean;
+  public readonly development: boolean;
   /** Which prop, if any, makes all members replicate from an external server. */
   public readonly replicatesFrom?: 'migration' | 'standby';
 
@@ -79,6 +81,7 @@ export class SentinelRelease extends Release {
     this.passwordlessDiscovery = props.passwordlessDiscovery ?? false;
     this.hasProxy = ifEnabled(props.proxy) !== undefined;
     this.hasMasterService = this.hasProxy || !this.hasSentinel;
+    this.development = props.development ?? false;
     if (props.standby) this.replicatesFrom = 'standby';
     else if (props.migration) this.replicatesFrom = 'migration';
   }

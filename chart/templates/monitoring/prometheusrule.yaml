@@ -21,6 +21,7 @@
   "min-replicas" .failover.minReplicas
   "max-lag-seconds" .failover.maxLagSeconds
   "standby" false
+  "development" $.Values.development
   "proxy" .proxy
   "proxy-metrics-service" (print .name "-proxy-metrics")
   "master-service" (.services.master).name

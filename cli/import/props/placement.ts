@@ -60,8 +60,16 @@ function convertSpread(conversion: Conversion, setting: Setting): void {
       conversion.set('placement.zoneSpread', strength, setting);
     } else {
       conversion.append('placement.topologySpreadConstraints', [constraint], setting);
+      // The release's default is such a constraint too, and Kubernetes accepts only one.
+      const isDefault = conversion.get('placement.antiAffinity') === undefined;
+      if (isDefault && isRequiredOverNodes(constraint))
+        conversion.set('placement.antiAffinity', 'NONE', setting);
     }
   }
+}
+
+function isRequiredOverNodes({ topologyKey, whenUnsatisfiable }: Tree): boolean {
+  return topologyKey === HOST_LABEL && whenUnsatisfiable === 'DoNotSchedule';
 }
 
 /** Most charts have a list. redis-ha has one constraint, with an `enabled` key and defaults. */

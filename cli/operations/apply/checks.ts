@@ -1,18 +1,15 @@
 // Preflight checks that stop an apply before it changes anything. Each throws a CommandError.
 
-import type { Taint, Toleration } from 'kubernetes-types/core/v1';
 import { CommandError } from '../../errors';
 import {
-  findCondition,
+  hasStartedServer,
   ignoreFailure,
   isReady,
   type Kubectl,
   KubectlError,
   type KubeObject,
-  type Node,
   objectNames,
   type Pod,
-  type PodSpec,
   podRevision,
 } from '../../kube';
 import {
@@ -22,12 +19,11 @@ import {
   releaseSelector,
   waitForPreflight,
 } from '../../release';
-import { counted } from '../../terminal';
 import { type Change, replacesPods } from '../../topology';
 import { type Plan, restartsAll, stopsAll } from '../diff';
 import { hasMaster, readCurrentStatus } from './members';
+import { checkNodes } from './nodes';
 import type { Group } from './observation';
-import { hasStartedServer } from './rollout';
 import type { Context, Task } from './task';
 
 /** Who installs the CRDs of each API group. */
@@ -91,48 +87,6 @@ async function checkCapacity(
   const addsVolumes = replacesVolumes || groups.some(({ claims }) => claims.length < members);
   if (addsPods) await checkNodes(context);
   if (addsVolumes) await checkStorageClass(context);
-}
-
-/** Checks that there are enough nodes for the required anti-affinity. */
-async function checkNodes({ kubectl, release }: Context): Promise<void> {
-  const nodes = await kubectl.list('nodes').catch(ignoreFailure('forbidden'));
-  if (nodes === undefined) return;
-  const usable = nodes.filter((node) => canRun(node, release.pod));
-  const topologyKey = release.antiAffinityKey;
-  // Each member needs its own topology domain, such as a node or a zone.
-  const domains = usable.map((node) => topologyDomain(node, topologyKey));
-  const available = new Set(domains).size;
-  const needed = topologyKey ? release.members : 1;
-  if (available >= needed) return;
-  const unit = topologyKey?.endsWith('/zone') ? 'zone' : 'node';
-  throw new CommandError(
-    `${release.name} needs ${counted(needed, unit)}, and the cluster has ${available} that can ` +
-      'run its pods; add nodes, change placement, or use --force if an autoscaler adds them',
-  );
-}
-
-/** The value of a node's topology label. Without that label, the node is a domain of its own. */
-function topologyDomain({ metadata }: Node, topologyKey: string | undefined): string {
-  if (topologyKey === undefined) return metadata.name;
-  return metadata.labels?.[topologyKey] ?? metadata.name;
-}
-
-function canRun(node: Node, { nodeSelector = {}, tolerations = [] }: PodSpec): boolean {
-  const isNodeReady = findCondition(node, 'Ready')?.status === 'True';
-  const isSelected = Object.entries(nodeSelector).every(
-    ([key, value]) => node.metadata.labels?.[key] === value,
-  );
-  const areTaintsTolerated = (node.spec?.taints ?? [])
-    .filter(({ effect }) => effect !== 'PreferNoSchedule')
-    .every((taint) => tolerations.some((toleration) => tolerates(toleration, taint)));
-  return isNodeReady && isSelected && areTaintsTolerated;
-}
-
-/** A toleration without a key matches every key, and one without an effect every effect. */
-function tolerates({ key, operator, value = '', effect }: Toleration, taint: Taint): boolean {
-  if (key && key !== taint.key) return false;
-  if (effect && effect !== taint.effect) return false;
-  return operator === 'Exists' || value === (taint.value ?? '');
 }
 
 async function checkStorageClass({ kubectl, release }: Context): Promise<void> {

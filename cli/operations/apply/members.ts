@@ -35,25 +35,27 @@ export async function waitUntilHealthy(context: Context): Promise<ReleaseStatus>
 }
 
 /**
- * The problems that `status` shows once the release has settled. Empty if the user may not
- * run commands in pods.
+ * The problems and the placement warnings that `status` shows once the release has settled. Both
+ * are empty if the user may not run commands in pods.
  *
  * @param hasChanged whether the apply has changed anything. If so, this waits for the release to
  * become healthy, because a new pod can be ready before it is eligible for a failover
  */
-export async function readFinalProblems(
+export async function readFinalFindings(
   context: Context,
   hasChanged: boolean,
-): Promise<readonly Problem[]> {
+): Promise<{ problems: readonly Problem[]; warnings: readonly string[] }> {
   const { kubectl, release } = context;
   // `kubectl auth can-i` prints "yes", or fails.
   const mayExec = await kubectl
     .run(['auth', 'can-i', ...EXEC_PERMISSION.split(' ')])
     .catch(ignoreFailure());
-  if (!mayExec || release.replicas === 0) return [];
+  if (!mayExec || release.replicas === 0) return { problems: [], warnings: [] };
   // A standby or a migration has no master, so waiting would never find it healthy.
   const seconds = hasChanged && !release.descriptor.source ? SETTLE_SECONDS : 0;
-  return (await pollHealth(seconds, () => readCurrentStatus(context))).problems;
+  const status = await pollHealth(seconds, () => readCurrentStatus(context));
+  const warnings = selectTopology(release.descriptor).findPlacementWarnings(status);
+  return { problems: status.problems, warnings };
 }
 
 /**

@@ -6,6 +6,7 @@ import { CommandError } from '../../errors';
 import {
   containerStatuses,
   findCondition,
+  hasStartedServer,
   isReady,
   type Pod,
   podRevision,
@@ -207,9 +208,6 @@ function isHalted({ members, waitsForBackup }: ReleaseStatus, name: string): boo
   // The pod could be queried, but no server replied with a role.
   return member?.probed === true && member.role === undefined;
 }
-
-export const hasStartedServer = (pod: Pod) =>
-  containerStatuses(pod).some(({ name, started }) => name === 'redis' && started);
 
 const isCrashing = ({ ready, restartCount, state }: ContainerStatus) =>
   !ready && restartCount >= 2 && !state?.running;

@@ -9,7 +9,7 @@ import type { Session } from '../../session';
 import { selectTopology } from '../../topology';
 import { formatCost, formatSummary, numberedStep, type Plan } from '../diff';
 import { finishRevision } from '../history';
-import { readFinalProblems } from './members';
+import { readFinalFindings } from './members';
 import { type ApplyPlan, planApply } from './plan';
 import { StuckError } from './rollout';
 import type { Target } from './targets';
@@ -72,11 +72,12 @@ export async function applyRelease(
   await runTasks(context, plan.tasks, session, adviseUndo);
   if (!session.dryRun) await finishRevision(context.kubectl, name, desired);
   await runTasks(context, plan.verifications, session, adviseRevert);
-  const problems = await terminal.step(`Checking ${name}`, () =>
-    readFinalProblems(context, hasWork),
+  const { problems, warnings } = await terminal.step(`Checking ${name}`, () =>
+    readFinalFindings(context, hasWork),
   );
 
   print(`${name} in ${namespace} is ${describeState(hasWork, problems)}.`, problems);
+  terminal.warn(...warnings);
   if (plan.keptClaims.length > 0) print(formatKeptClaims(namespace, plan.keptClaims));
   if (hasNewConnectionSettings(release, changePlan)) print(formatConnection(release));
   if (!hasWork) return { name, namespace, result: 'unchanged', steps, problems };

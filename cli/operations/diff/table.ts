@@ -581,8 +581,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'migration or standby, or restart all pods at once, as turning a password or TLS on or off ' +
       'does. A rollout that turns off the ' +
       'append-only file cannot also lower `databases`, disable a write command, or change to an ' +
-      'engine with fewer commands. If new members need a relaxed anti-affinity, relax it in an ' +
-      'earlier rollout. If the release is scaled to zero, start it before you change its ' +
+      'engine with fewer commands. To add members and drop a required anti-affinity, drop it in ' +
+      'an earlier rollout. If the release is scaled to zero, start it before you change its ' +
       'persistence.',
     alternative: 'Make one change at a time, and wait for each rollout.',
     when: (change) => listExclusiveParts(change).length > 1,

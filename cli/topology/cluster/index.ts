@@ -11,6 +11,7 @@ import {
 } from './changes';
 import { checkUntargetedCommand } from './client';
 import { backupSources, checkSnapshots, findRestoreObstacle, planRestore } from './data';
+import { findPlacementWarnings } from './problems';
 import { planPromotion, promote } from './promotion';
 import { readLiveState, readPending } from './scaling';
 import { type ClusterStatus, readStatus, selectGroup } from './status';
@@ -56,6 +57,7 @@ export const cluster: Topology<ClusterStatus> = {
   untargetedPromptWarning: 'Commands without a key, such as SCAN, reach only one shard.',
   readStatus,
   summarize,
+  findPlacementWarnings,
   electedMaster: ({ shards }, group) => shards.find((shard) => shard.group === group)?.master,
   readRole,
   planSwitchover,

@@ -12,6 +12,7 @@ import {
   revisedRows,
 } from './changes';
 import { backupSources, findRestoreObstacle, planRestore } from './data';
+import { findPlacementWarnings } from './problems';
 import { planPromotion, promote } from './promotion';
 import { readStatus, SENTINEL_PORT, type SentinelStatus } from './status';
 import { summarize } from './summary';
@@ -46,6 +47,7 @@ export const sentinel: Topology<SentinelStatus> = {
   },
   readStatus,
   summarize,
+  findPlacementWarnings,
   electedMaster: ({ master }) => master,
   readRole,
   planSwitchover,

@@ -1,8 +1,14 @@
 // The problems that only a release with Sentinel can have. `findProblems` merges them with those
 // that any release can have, and sorts them by severity.
 
-import { cliCommand } from '../../command';
-import { areMostMembersUnprobed, findProblems, type Problem, scriptCommand } from '../../release';
+import { cliCommand, guide } from '../../command';
+import {
+  areMostMembersUnprobed,
+  findProblems,
+  type Observed,
+  type Problem,
+  scriptCommand,
+} from '../../release';
 import type { SentinelMember, SentinelObserved } from './observed';
 
 const STANDBY_PAGE = 'keep-a-standby';
@@ -209,4 +215,19 @@ function findProxyProblems({ proxies }: SentinelObserved): Problem[] {
       page: 'alerts/RedisProxyWithoutMaster',
     },
   ];
+}
+
+/** Warns of a node that runs most of the members, because a failover needs a majority of them. */
+export function findPlacementWarnings({ members }: Observed): string[] {
+  if (members.length === 1) return [];
+  const nodes = members.map(({ node }) => node).filter((node) => node !== undefined);
+  for (const node of nodes) {
+    const count = nodes.filter((other) => other === node).length;
+    if (count <= members.length / 2) continue;
+    return [
+      `the node ${node} has ${count} of ${members.length} members; if it fails, the majority is ` +
+        `lost, and there is no failover. See ${guide('alerts/RedisMajorityOnOneNode')}`,
+    ];
+  }
+  return [];
 }

@@ -13,7 +13,7 @@ import {
   observe,
 } from '../../release';
 import type { SentinelMember, SentinelObserved } from './observed';
-import { findSentinelProblems } from './problems';
+import { findPlacementWarnings, findSentinelProblems } from './problems';
 
 export const SENTINEL_PORT = 26379;
 
@@ -80,7 +80,11 @@ export async function readStatus(release: InstalledRelease): Promise<SentinelSta
     replicatesFrom: election ? undefined : findExternalSource(answered),
     standbyLags: listStandbyLags(members, probes),
     proxies: proxy && { ready: proxy.status.readyReplicas ?? 0, wanted: proxy.spec.replicas },
-    warnings: [...observed.warnings, ...new Set(answered.flatMap(findSourceWarnings))],
+    warnings: [
+      ...observed.warnings,
+      ...findPlacementWarnings(observed),
+      ...new Set(answered.flatMap(findSourceWarnings)),
+    ],
   };
   return {
     ...status,

@@ -21,6 +21,8 @@ const proxySeries = serviceSeries('{{proxy-metrics-service}}');
 const MASTER_STATUS = sentinelSeries('redis_sentinel_master_status');
 const CONFIG_EPOCH = sentinelSeries('redis_sentinel_master_config_epoch');
 const MASTER_COUNT = `count(${redisSeries('redis_instance_info', 'role="master"')})`;
+/** A series from kube-state-metrics for each scheduled member, with the label `node`. */
+const PODS = 'kube_pod_info{namespace="{{namespace}}",pod=~"{{name}}-[0-9]+",node!=""}';
 
 /** Alerts for the master and the Sentinels. */
 export const FAILOVER_ALERTS: Alert[] = [
@@ -74,6 +76,17 @@ export const FAILOVER_ALERTS: Alert[] = [
     summary: 'a Sentinel sees only {{ $value }} of {{members}} Sentinels',
     description:
       'The release tolerates fewer failures. Check for a missing pod or a network partition.',
+  },
+  {
+    name: 'RedisMajorityOnOneNode',
+    when: ['replicas'],
+    unless: ['development'],
+    severity: 'warning',
+    // Each replica of kube-state-metrics reports every pod, so `max` removes the duplicates.
+    expression: `count by (node) (max by (node, pod) (${PODS})) > {{members}} / 2`,
+    seconds: 600,
+    summary: 'the node {{ $labels.node }} runs {{ $value }} of {{members}} members',
+    description: 'If it fails, the majority is lost, and there is no failover.',
   },
   {
     name: 'RedisGhostSentinel',

@@ -46,6 +46,7 @@ export function resolveMonitoring(
     'min-replicas': release.failover.minReplicasToWrite,
     'max-lag-seconds': release.failover.minReplicasMaxLagSeconds,
     standby: release.replicatesFrom === 'standby',
+    development: release.development,
     proxy: release.hasProxy,
     'proxy-metrics-service': release.proxyMetricsServiceName,
     'master-service': release.masterServiceName,

@@ -122,6 +122,7 @@ const causes: [alerts: string[], what: string, state: State, rules?: string][] =
     'no Sentinel can reach a majority',
     { differ: { redis_sentinel_master_ckquorum_status: 0 } },
   ],
+  [['RedisMajorityOnOneNode'], 'two of three members share a node', { nodes: ['a', 'b', 'a'] }],
   [['RedisReplicaDown', 'RedisSentinelMissing'], 'a pod is gone', { gone: [2] }],
   [
     ['RedisQuorumUnreachable', 'RedisReplicaDown', 'RedisSentinelMissing', 'RedisWritesBlocked'],
@@ -271,6 +272,19 @@ test('["RedisFailoversFlap"]: the master changes every five minutes', () => {
     (_, epoch): Stretch => [5 * MINUTE, { masters: [epoch % 2], epoch }],
   );
   expectAlerts(rules, SCRAPE_SECONDS, timeline(redis, ...changes), ['RedisFailoversFlap']);
+});
+
+test.each<[string, object, string[]]>([
+  ['five members are on three nodes', { members: 5 }, ['a', 'b', 'c', 'a', 'b']],
+  ['two members have no node', {}, ['a', '', '']],
+  ['a release for development is on one node', { development: true }, ['a', 'a', 'a']],
+])('RedisMajorityOnOneNode does not fire if %s', (_, settings, nodes) => {
+  const { data } = render({ ...props, ...settings }, 'redis', 'shop').object(
+    'ConfigMap',
+    'redis-alerts',
+  );
+  const series = timeline({ ...redis, members: nodes.length }, ...always({ nodes }));
+  expectAlerts(data['shop-redis.rules.yaml'], SCRAPE_SECONDS, series, []);
 });
 
 test('every alert is fired by a test', () => {

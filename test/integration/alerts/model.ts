@@ -13,6 +13,8 @@ export interface State {
   readonly silent?: readonly number[];
   /** The members whose exporters do not answer. */
   readonly unseen?: readonly number[];
+  /** The node of each member, or '' for one that is not scheduled. @default - one for each */
+  readonly nodes?: readonly string[];
   /** The config epoch of the sentinels. @default 1 */
   readonly epoch?: number;
   /**
@@ -72,6 +74,14 @@ function scrape(release: Named, state: State, number: number): Samples {
   };
   for (const ordinal of running) scrapeMember(set, view, ordinal);
   scrapeOtherTargets(set, view, ordinals);
+  for (const ordinal of ordinals) {
+    const pod = {
+      pod: `${release.name}-${ordinal}`,
+      node: state.nodes?.[ordinal] ?? `n${ordinal}`,
+    };
+    // kube-state-metrics may have several replicas.
+    for (const instance of ['a', 'b']) set('kube_pod_info', 1, { ...pod, instance });
+  }
   for (const [beginning, value] of Object.entries(state.differ ?? {})) {
     const series = Object.keys(samples).filter((each) => each.startsWith(beginning));
     if (series.length === 0) throw new Error(`no series begins with ${beginning}`);

@@ -53,6 +53,34 @@ describe.each(HELMS)('%s', (program) => {
     expect(refusal).toContain(`[${reason}]`);
   });
 
+  describe('before the fence', () => {
+    /** An old master and two replicas, on these nodes. */
+    const onNodes = (...nodes: string[]) => [
+      ...withReplicas({ replicas: 2 }),
+      ...['master-0', 'replicas-0', 'replicas-1'].map((pod, index) =>
+        object('Pod', `redis-${pod}`, { spec: { nodeName: nodes[index] } }),
+      ),
+    ];
+    const required = { placement: { antiAffinity: 'required' } };
+    const preferred = { placement: { antiAffinity: 'preferred' } };
+
+    test.each<[string, string[], object]>([
+      ['a required anti-affinity on two nodes', ['a', 'a', 'b'], required],
+      ['the default where the old replicas share a node', ['a', 'b', 'b'], {}],
+    ])('%s is refused', async (_, nodes, values) => {
+      expect((await upgrade(onNodes(...nodes), values)).refusal).toContain('[nodes]');
+    });
+
+    test.each<[string, string[], object]>([
+      ['a required anti-affinity on three nodes', ['a', 'b', 'c'], required],
+      ['the default where nothing shows a lack of nodes', ['a', 'a', 'b'], {}],
+      ['a preferred anti-affinity on one node', ['a', 'a', 'a'], preferred],
+      ['a confirmed upgrade on one node', ['a', 'a', 'a'], { confirmRevision: 1 }],
+    ])('%s is accepted', async (_, nodes, values) => {
+      expect((await upgrade(onNodes(...nodes), values)).refusal).toBeUndefined();
+    });
+  });
+
   test('the Job fences every old pod', async () => {
     const [job] = ofKind((await upgrade(withReplicas({ replicas: 2 }))).objects, 'Job');
     expect(readVariable(job, 'OLD_SERVERS').split(' ')).toEqual(

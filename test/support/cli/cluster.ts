@@ -103,6 +103,7 @@ export class FakeCluster {
       return {
         name,
         pod,
+        node: this.all('Node')[ordinal % this.all('Node').length]?.metadata.name,
         state: name === this.lostPod ? 'node-lost' : 'running',
         ready,
         probed,
@@ -490,6 +491,8 @@ export interface Faults {
   /** A Job with its status, and that of its pod. */
   readonly job?: { readonly component: string; readonly status: Json; readonly pod?: Json };
   readonly nodeIsLost?: boolean;
+  /** The nodes of the pods. By default, each has its own. */
+  readonly nodeNames?: readonly string[];
   /** Fields of the StatefulSet's spec, and its status. */
   readonly spec?: Json;
   readonly status?: Json;
@@ -541,7 +544,7 @@ export function cluster(faults: Faults = {}): Script {
     fake.add('Service', `redis-${ordinal}`, { spec: { clusterIP } });
     fake.add('Pod', `redis-${ordinal}`, {
       metadata: { labels: { 'controller-revision-hash': revisions[ordinal] } },
-      spec: { nodeName: `node-${ordinal}` },
+      spec: { nodeName: faults.nodeNames?.[ordinal] ?? `node-${ordinal}` },
       status: {
         phase: 'Running',
         containerStatuses: [{ restartCount: ordinal, state: {} }],

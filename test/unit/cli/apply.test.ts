@@ -590,7 +590,12 @@ describe('stops with its reason, before it changes anything:', () => {
 
   test.each<[RegExp, () => unknown, object]>([
     [/prod has no namespace shop/, () => without('Namespace'), {}],
-    [/needs 3 nodes, and the cluster has 2/, () => without('Node', 2), {}],
+    [
+      /needs 3 nodes, and the cluster has 2/,
+      () => without('Node', 2),
+      { placement: { antiAffinity: 'REQUIRED' } },
+    ],
+    [/no node that can run/, () => {}, { placement: { nodeSelector: { pool: 'typo' } } }],
     [/no default StorageClass/, () => without('StorageClass'), {}],
     [/no CRD for Certificate/, () => {}, { tls: { certManager: { issuerRef: { name: 'ca' } } } }],
     [/Secret certs does not exist/, () => {}, { tls: { fromSecret: { secret: 'certs' } } }],

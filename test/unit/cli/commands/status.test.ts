@@ -377,6 +377,59 @@ const withSecret = {
     },
   },
 };
+const unschedulable = (message: string) => ({
+  phase: 'Pending',
+  conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message }],
+  containerStatuses: [],
+});
+const crowdedOut = unschedulable("2 node(s) didn't match pod topology spread constraints.");
+
+describe('on too few nodes', () => {
+  const readProblems = async (faults: Faults) => {
+    kubectl({ ...faults, first: { '^logs': '' } });
+    return JSON.parse((await run(['status', '-o', 'json'])).output ?? '').problems;
+  };
+  const stuckUpdate = (first: object, last: object) => ({
+    status: updating.status,
+    revisions: ['a', 'a', 'b'],
+    pods: [first, crowdedOut, last],
+  });
+  const waiting = notReady({ started: false, state: { running: {} } });
+
+  test('a node with the majority is a warning, not a failure', async () => {
+    kubectl({ nodeNames: ['a', 'b', 'a'] });
+    expect(await run(['status'])).toEqual({
+      output: expect.stringMatching(/Warnings:\n- the node a has 2 of 3 members/),
+      code: 0,
+    });
+  });
+
+  test('a pod that waits for a node gets the fix', async () => {
+    expect(await readProblems({ pods: { 2: crowdedOut } })).toContainEqual(
+      expect.objectContaining({
+        what: expect.stringMatching(/^redis-2 .*uncordon.*antiAffinity: PREFERRED/),
+        page: 'troubleshooting/a-pod-waits-for-a-free-node',
+      }),
+    );
+  });
+
+  test.each([
+    ['waits', waiting, 'redis-0 redis-1'],
+    ['serves', {}, 'redis-1'],
+    ['has started its server', notReady({ started: true, state: { running: {} } }), 'redis-1'],
+    ['has restarted', notReady({ restartCount: 1, state: { running: {} } }), 'redis-1'],
+  ])('if the old redis-0 %s, the pods to delete are right', async (_, first, pods) => {
+    const [problem] = await readProblems(stuckUpdate(first, waiting));
+    expect(problem.next).toBe(`kubectl -n shop delete pod ${pods}`);
+  });
+
+  test('an update that fits no node is undone instead', async () => {
+    const misplaced = unschedulable("3 node(s) didn't match Pod's node affinity/selector.");
+    const [problem] = await readProblems({ ...updating, pods: [waiting, {}, misplaced] });
+    expect(problem.next).toContain('PREVIOUS_MANIFESTS');
+  });
+});
+
 const creating = {
   phase: 'Pending',
   ...notReady({ state: { waiting: { reason: 'ContainerCreating' } } }),

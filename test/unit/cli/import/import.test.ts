@@ -138,6 +138,20 @@ describe('a value is written as given', () => {
     expect(outcomes(flags('--appendfsync $FSYNC'), 'replica.extraFlags')).toEqual(['dangerous']);
   });
 
+  test("a chart's own spread over the nodes replaces that of the release", () => {
+    const spread = {
+      maxSkew: 2,
+      topologyKey: 'kubernetes.io/hostname',
+      whenUnsatisfiable: 'DoNotSchedule',
+    };
+    const values = { sentinel: { enabled: true }, topologySpreadConstraints: [spread] };
+    const found = imported(JSON.stringify(values), { chart: 'cloudpirates/redis' });
+    expect(found.release.placement).toEqual({
+      antiAffinity: 'NONE',
+      topologySpreadConstraints: [spread],
+    });
+  });
+
   test('the rule against pods of the chart becomes the rule of the release', () => {
     const term =
       '{ topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: other } } }';
