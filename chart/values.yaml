@@ -3,7 +3,8 @@
 # The values are the defaults, and the comments have examples. Choices and optional features are
 # commented out, because Helm would merge a default choice with yours, and `{}` turns a feature on.
 
-# The number of pods, spread over the nodes: 3 survive the loss of one, and 5 of two.
+# The number of pods, spread over the nodes: 3 survive the loss of one, and 5 of two. 1 is a plain
+# server without Sentinel. To add failover to it, set 3 and a proxy: <name>-master stays its host.
 members: 3
 
 # true runs on any cluster, even with one node. Not for production.
