@@ -48,6 +48,7 @@ name: redis
 # development: false
 
 # The pods, spread over the nodes: 3 survive the loss of one, 5 of two.
+# 1 is a plain server without failover, at the host redis-master.
 # members: 3
 
 # The server: Redis or Valkey, as in { valkey: '${IMAGES.valkey.tag}' }.

@@ -18,7 +18,8 @@ deletes the master's pod, which hands over the master role and rejoins as a repl
 then waits until all members are ready.
 
 No write is lost, and writes normally pause for less than a second. The command refuses to
-run during an update, or if status shows a problem that makes it unsafe to stop a pod.
+run with one server, during an update, or if status shows a problem that makes it unsafe to stop a
+pod.
 
 In a release with shards, choose one with --shard. Its master hands over without a restart, and
 not while slots are moving. After an election in that shard, the command first waits for 20 seconds

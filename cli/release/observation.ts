@@ -68,13 +68,20 @@ interface MemberReading {
   readonly logTail?: readonly string[];
 }
 
+interface Observation {
+  readonly observed: Observed;
+  /** Each member's probe, in the order of `members`. */
+  readonly probes: (MemberProbe | undefined)[];
+  /** Empty if they could not be read. */
+  readonly services: readonly Resources['services'][];
+}
+
 /**
  * Reads what all topologies have in common, as far as the user's permissions allow.
  *
  * @param errors collects the reads that fail
  * @param sections the topology's additions to the probe
  * @param sidecar the container to probe instead while the container `redis` is not running
- * @returns the status, and each member's probe, in the order of `members`
  * @throws KubectlError if the pods can't be listed
  */
 export async function observe(
@@ -82,7 +89,7 @@ export async function observe(
   errors: ReadErrors,
   sections: ProbeSections,
   sidecar?: string,
-): Promise<{ observed: Observed; probes: (MemberProbe | undefined)[] }> {
+): Promise<Observation> {
   const { kubectl, selector, groups } = release;
   // Most users cannot read nodes. A release's health depends on neither nodes nor PVCs.
   const isOptional = true;
@@ -128,7 +135,7 @@ export async function observe(
     warnings: [...engines.flatMap(engineWarnings), ...rotationWarnings(release, answered)],
     readErrors: errors.list,
   };
-  return { observed, probes };
+  return { observed, probes, services: services ?? [] };
 }
 
 async function readMember(
@@ -155,8 +162,11 @@ async function runProbe(
   { kubectl, errors, sections, sidecar }: ReadContext,
 ): Promise<MemberProbe | undefined> {
   if (pod.status.phase !== 'Running') return undefined;
-  const server = pod.status.containerStatuses?.find(({ name }) => name === 'redis');
+  const containers = pod.status.containerStatuses ?? [];
+  const server = containers.find(({ name }) => name === 'redis');
   const isServerDown = server !== undefined && !server.state?.running;
+  const hasSidecar = containers.some(({ name }) => name === sidecar);
+  if (isServerDown && !hasSidecar) return undefined;
   const options = { container: isServerDown ? sidecar : 'redis', seconds: 15 };
   const { name } = pod.metadata;
   const output = await errors.attempt(name, kubectl.exec(name, probeCommand(sections), options));

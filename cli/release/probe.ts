@@ -3,19 +3,23 @@
 
 import { X509Certificate } from 'node:crypto';
 import { Info } from './info';
-import { redisCliCommand, shellCommand } from './member';
+import { CONFIG_DIR, redisCliCommand, shellCommand } from './member';
 
 /** Shell code by section name. `query` runs redis-cli, with a timeout in case a server hangs. */
 export type ProbeSections = { readonly [name: string]: string };
 
+/** Whether the pod's scripts deal with other members. Those of one server do not. */
+const HAS_GROUP = `[ -e ${CONFIG_DIR}/group.sh ]`;
+
 const SECTIONS: ProbeSections = {
   // The addresses of the group's members, separated by spaces.
-  members: 'echo "$MEMBERS"',
+  members: `! ${HAS_GROUP} || echo "$MEMBERS"`,
   info: 'query INFO',
   replicas: 'query CONFIG GET min-replicas-to-write | tail -n 1',
   // $PASSWORDS has the passwords that this pod started with, and $SECRET those that a new pod would
   // get. A pod logs in with the file `default`, and also accepts `default.other` during a rotation.
-  // Prints `changed` unless the two pods would accept each other's password.
+  // Prints `changed` unless the two pods would accept each other's password. One server logs in to
+  // no other pod, so it only has to accept the Secret's.
   password: `first() { head -n 1 "$1" 2> /dev/null; }
 accepts() {
   [ "$(first "$2/default")" = "$(first "$1/default")" ] ||
@@ -23,7 +27,11 @@ accepts() {
 }
 old=$PASSWORDS new=$SECRET
 if [ -e $old/default ] && [ -e $new/default ]; then
-  accepts $old $new && accepts $new $old || echo changed
+  if ! accepts $old $new; then
+    echo changed
+  elif ${HAS_GROUP} && ! accepts $new $old; then
+    echo changed
+  fi
 fi`,
   // The users that have a second password: prints `app` if the file `app.other` exists.
   rotating: `for file in "$PASSWORDS"/*.other; do
@@ -68,7 +76,7 @@ export class MemberProbe {
       this.sections.set(parts[index], parts[index + 1].trim());
     }
     this.info = new Info(this.section('info'));
-    this.addresses = this.section('members').split(/\s+/);
+    this.addresses = this.section('members').match(/\S+/g) ?? [];
   }
 
   /** Empty for a section that the output does not have. */

@@ -118,11 +118,15 @@ function findSecretProblems({ members, missingSecrets }: Observed): Problem[] {
 function findReplacedPassword({ namespace, members }: Observed): Problem[] {
   const outdated = members.find(({ hasOldPassword }) => hasOldPassword);
   if (outdated === undefined) return [];
+  const effect =
+    members.length === 1
+      ? 'the server rejects it until its pod restarts'
+      : 'the next pod that starts cannot join';
   return [
     {
       what:
-        'the password in the Secret was replaced in one step, so the next pod that starts cannot ' +
-        `join. Put the old one back, which ${outdated.name} still has`,
+        `the password in the Secret was replaced in one step, so ${effect}. ` +
+        `Put the old one back, which ${outdated.name} still has`,
       page: RECOVER_PASSWORD_PAGE,
       risk: 'password',
       next: kubectlLine(namespace, ...printPasswordArguments(outdated.name, 'default')),

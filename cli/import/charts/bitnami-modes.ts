@@ -12,7 +12,6 @@ import {
   type Keys,
   type Rule,
   sameRule,
-  switches,
   underKey,
 } from './rule';
 
@@ -142,7 +141,9 @@ function modeWithoutSentinel(range: VersionRange, dialect: Dialect, values: Tree
   const keys: Keys = {
     'global.storageClass': 'storageClass',
     ...underKey(master, {
-      'service.enabled': isStandalone ? switches('services.master') : common.PROXY,
+      'service.enabled': isStandalone
+        ? harmless('one server always has this Service')
+        : common.PROXY,
       ...roleKeys(dialect, 'master'),
       ...sameRule(dialect.masterCountKeys, common.MANAGED),
     }),
@@ -171,7 +172,7 @@ function modeWithoutSentinel(range: VersionRange, dialect: Dialect, values: Tree
       ...shared,
       name: 'standalone',
       keys: ignoreSections(keys, `sentinel auth.sentinel ${replica} ${replicaCountKey}`, reason),
-      masterSuffix,
+      masterSuffix: masterSuffix ?? '-master',
       renamedSuffixes,
     };
   return {

@@ -67,8 +67,8 @@ export interface Mode extends VersionRange {
    */
   readonly boilerplate?: Tree;
   /**
-   * In standalone mode, the suffix of the server's Service, such as `-primary`; undefined if it is
-   * `-master`, as in a release.
+   * In standalone mode, the suffix of the server's Service, such as `-primary`; undefined if it has
+   * none.
    */
   readonly masterSuffix?: string;
   /** Whether the chart's StatefulSet has no suffix, and so has the same name as a release's. */

@@ -79,8 +79,9 @@ function listRenames(
   name: string,
 ): string[] {
   const renames: string[] = [];
-  if (!keepNames) renames.push(`${oldName} -> ${name}`);
-  // The Service <name>-master exists only with the proxy. With --adopt, it keeps its old name.
+  if (!keepNames) renames.push(describeNewHost(conversion.mode, oldName, name));
+  // With several members, only the proxy has the Service <name>-master. With --adopt, that keeps
+  // its old name.
   const isMasterServiceRenamed = conversion.get('proxy') !== undefined && !adopt;
   for (const [oldSuffix, newSuffix] of Object.entries(conversion.mode.renamedSuffixes)) {
     if (newSuffix === '-master' && !isMasterServiceRenamed) continue;
@@ -89,6 +90,13 @@ function listRenames(
   const masterName = conversion.get('masterName');
   if (!keepNames && masterName !== undefined) renames.push(`master name ${masterName} -> ${name}`);
   return renames;
+}
+
+/** The clients of a standalone server get the host that stays the same if the release grows. */
+function describeNewHost(mode: Mode, oldName: string, name: string): string {
+  if (mode.name !== 'standalone') return `${oldName} -> ${name}`;
+  const suffix = mode.masterSuffix ?? '';
+  return `${oldName}${suffix} -> ${name}-master`;
 }
 
 /** Gives the master's Service the name that it has in the chart, if that is not <name>-master. */
@@ -102,7 +110,7 @@ function keepMasterServiceName(
   // The Service keeps a name such as valkey-primary in two cases: if it leads to an adopted proxy,
   // and if it leads to a standalone server, the only mode that has `masterSuffix`.
   const suffix = adoptsProxy ? findOldMasterSuffix(mode) : mode.masterSuffix;
-  if (suffix !== undefined && suffix !== '')
+  if (suffix !== undefined && suffix !== '' && suffix !== '-master')
     conversion.set('services.master.name', oldName + suffix);
 }
 

@@ -33,6 +33,15 @@ function convertMembers(conversion: Conversion): void {
   if (conversion.mode.name === 'standalone') conversion.setDefault('members', 1);
   else if (members) conversion.set('members', toNumber(members.value), members);
   else if (replicas) conversion.set('members', Number(replicas.value) + 1, replicas);
+  if (conversion.get('members') !== 1) return;
+
+  if (conversion.mode.name === 'Sentinel') {
+    const reason = "one member has no Sentinel, which the chart's clients may use";
+    conversion.adjustProp('members', 3, reason);
+    return;
+  }
+  conversion.removeUnusedProp('proxy', 'one server has the Service <name>-master without a proxy');
+  conversion.removeUnusedProp('services.replicas', 'one server has no replicas');
 }
 
 function convertResourcesPreset(conversion: Conversion): void {

@@ -46,6 +46,7 @@ export function adjustRanges(conversion: Conversion): void {
   const givenMembers = conversion.get('members') ?? DEFAULT_MEMBERS;
   if (typeof givenMembers !== 'number') return;
   const members = adjustMembers(conversion, givenMembers);
+  if (members === 1) conversion.removeUnusedProp('failover', 'one server has no failover');
   for (const range of RANGES) {
     const { section, name } = range;
     const props = toTree(conversion.get(section));

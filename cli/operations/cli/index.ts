@@ -122,6 +122,8 @@ async function chooseMember(release: InstalledRelease, { group, wantsReplica }: 
   // If the master of any group will do, it is enough to ask the members of the first few.
   const candidates = group?.pods ?? release.groups.slice(0, 3).flatMap(({ pods }) => pods);
   const name = group?.statefulSet.metadata.name ?? release.name;
+  if (wantsReplica && release.descriptor.group.members === 1)
+    throw new CommandError(`${name} has no replicas; omit --replica`);
   const topology = selectTopology(release.descriptor);
   const pods = await release.kubectl.list('pods', release.selector);
   const running = pods.filter(

@@ -61,7 +61,7 @@ export async function runRotation(
   checkRotatable(release, force);
   const status = await waitUntilRestartable(installed, force, terminal);
 
-  const password = await Password.read(kubectl, release, user);
+  const password = await Password.read(installed, release, user);
   if (finish) await checkCanFinish(installed, password, force);
   const hasOutdatedMembers = (await listOutdatedMembers(installed, password)).length > 0;
   const result = { user, ...password.location, clients: [], next: undefined };

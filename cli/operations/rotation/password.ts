@@ -3,7 +3,13 @@ import { RELEASE_LABEL } from '../../../lib/internal';
 import { guide } from '../../command';
 import { CommandError } from '../../errors';
 import type { Kubectl, Resources } from '../../kube';
-import { findManagingTool, isSameKey, type RenderedRelease, randomPassword } from '../../release';
+import {
+  findManagingTool,
+  type InstalledRelease,
+  isSameKey,
+  type RenderedRelease,
+  randomPassword,
+} from '../../release';
 
 /**
  * During a rotation, a key such as `app` has a second key, `app-other`. That holds the new password
@@ -55,7 +61,11 @@ export class Password {
   ) {}
 
   /** @throws CommandError if another tool writes the Secret, and so would undo the change */
-  public static async read(kubectl: Kubectl, { passwords }: RenderedRelease, user: string) {
+  public static async read(
+    { kubectl, pods }: InstalledRelease,
+    { passwords }: RenderedRelease,
+    user: string,
+  ) {
     const location = passwords.get(user) ?? { secret: '' };
     const secret = await kubectl.get('secrets', location.secret, '--show-managed-fields');
     if (secret?.data?.[String(location.key)] === undefined)
@@ -67,8 +77,9 @@ export class Password {
           `see ${guide('rotate-passwords/rotate-a-synced-secret')}`,
         2,
       );
-    // The members log in as the user `default`.
-    const isUsedByMembers = isSameKey(location, passwords.get('default') ?? location);
+    // The members log in to each other as the user `default`.
+    const isDefault = isSameKey(location, passwords.get('default') ?? location);
+    const isUsedByMembers = isDefault && pods.length > 1;
     return new Password(kubectl, secret, String(location.key), user, isUsedByMembers);
   }
 

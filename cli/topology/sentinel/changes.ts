@@ -3,6 +3,7 @@
 
 import { ORIGINATES_TLS_ANNOTATION } from '../../../lib/internal';
 import { guide } from '../../command';
+import { filterKind } from '../../kube';
 import {
   Conf,
   findConfigFiles,
@@ -97,8 +98,10 @@ export function describeConnection(release: RenderedRelease): string[][] {
   const { name, namespace, descriptor } = release;
   const tlsNote = descriptor.tls ? ', with TLS' : '';
   const logins = describeLogins(release, INTERNAL_USERS);
-  if (isOneServer(release))
-    return [['Host', `${findMasterAddress(release.objects)}${tlsNote}`], ...logins];
+  if (isOneServer(release)) {
+    const address = findMasterAddress(filterKind(release.objects, 'Service'));
+    return [['Host', `${address}${tlsNote}`], ...logins];
+  }
   return [
     ['Sentinel', `${name}.${namespace}.svc:${SENTINEL_PORT}${tlsNote}`],
     ['Master name', String(masterName(release))],
@@ -151,8 +154,8 @@ export const changeRows: readonly Row[] = [
     props: ['members', 'proxy.enabled'],
     reason:
       'The new members copy the data, then the old pod is replaced and the Sentinels elect a ' +
-      'master. No acknowledged write is lost. From then on, the replication backlog ' +
-      '(`repl-backlog-size`) takes a part of `maxmemory`.',
+      'master. No acknowledged write is lost. The host `<name>` now also leads to read-only ' +
+      'replicas, and the replication backlog (`repl-backlog-size`) takes a part of `maxmemory`.',
     background:
       `Writes stop once, for about \`failover.downAfter\` plus ${ELECTION_SECONDS} seconds. With ` +
       '`proxy: {}`, clients keep the host `<name>-master`. If `diff` compares with the cluster, ' +
@@ -167,8 +170,8 @@ export const changeRows: readonly Row[] = [
     props: ['members', 'proxy.enabled'],
     steps: ['update-clients'],
     reason:
-      'The host `<name>-master` goes away, and `<name>` also leads to replicas, so clients must ' +
-      'ask Sentinel for the master. To keep the host instead, add `proxy: {}`.',
+      'The host `<name>-master` goes away, so clients must ask Sentinel for the master. To keep ' +
+      'the host instead, add `proxy: {}`.',
     when: (change) => grows(change) && !hasMasterAddress(change.after),
   },
   {

@@ -14,12 +14,14 @@ import {
 import { backupSources, findRestoreObstacle, planRestore } from './data';
 import { findPlacementWarnings } from './problems';
 import { planPromotion, promote } from './promotion';
+import { HAS_SENTINEL } from './shape';
 import { readStatus, SENTINEL_PORT, type SentinelStatus } from './status';
 import { summarize } from './summary';
 import { planSwitchover, switchOver } from './switchover';
 
 /** Prints the master's 1-based position among the members, if the Sentinels agree on one. */
-const FIND_MASTER = `has_master() { master=$(current_master) && [ -n "$master" ]; }
+const FIND_MASTER = `if ! ${HAS_SENTINEL}; then echo 1; exit; fi
+has_master() { master=$(current_master) && [ -n "$master" ]; }
 if retry 3 has_master; then list_members | grep -nxF "$master" | cut -d : -f 1; fi`;
 
 async function readRole(
@@ -35,7 +37,7 @@ async function readRole(
   return name === master ? 'master' : 'replica';
 }
 
-/** One master and its replicas, with a Sentinel beside each. */
+/** One master and its replicas, with a Sentinel beside each, or one server without Sentinel. */
 export const sentinel: Topology<SentinelStatus> = {
   servers: { redis: 6379, sentinel: SENTINEL_PORT },
   containers: { database: ['sentinel', 'sentinel-exporter'], proxy: ['haproxy'] },

@@ -20,7 +20,13 @@ export interface SentinelMember extends MemberStatus {
 }
 
 export interface SentinelObserved extends Observed<SentinelMember> {
-  /** The master that a majority of Sentinels report. */
+  /** Whether the release is one server, and so has neither Sentinel nor failover. */
+  readonly isOneServer: boolean;
+  /** Whether the first member still runs as one server, while an update adds the others. */
+  readonly isGrowing: boolean;
+  /** The Service for writes, as HOST:PORT. Only one server and a release with a proxy have it. */
+  readonly masterAddress?: string;
+  /** The master that a majority of Sentinels report, or the server that has no Sentinel. */
   readonly master?: string;
   /** For at least how many seconds that member has been the master. */
   readonly masterFor: number;

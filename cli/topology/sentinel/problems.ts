@@ -25,6 +25,14 @@ export function findSentinelProblems(status: SentinelObserved): Problem[] {
       features: [],
     });
   }
+  // Until the last pod has a Sentinel, nobody expects a failover, and no proxy has to be ready.
+  if (status.isOneServer || status.isGrowing) {
+    return findProblems(status, {
+      rootCauses: [],
+      replication: () => findOneServerProblems(status),
+      features: [],
+    });
+  }
   return findProblems(status, {
     rootCauses: findLostVolume(status),
     replication: (expectedMembers) => {
@@ -130,6 +138,18 @@ function isOverfullCache({ evicts, memory }: SentinelMember): boolean {
   return memory.used > 1.1 * memory.limit;
 }
 
+/** Reports a server without Sentinel that responds, but rejects writes. */
+function findOneServerProblems({ members }: SentinelObserved): Problem[] {
+  const [{ name, role, minReplicas = 0 }] = members;
+  if (role !== 'replica' && minReplicas < members.length) return [];
+  return [rejectedWrites(name)];
+}
+
+const rejectedWrites = (master: string | undefined): Problem => ({
+  what: `${master} rejects all writes, as it does during a restore or a planned stop`,
+  page: 'troubleshooting/clients-cannot-connect-or-write',
+});
+
 function findMasterProblems({ members, master }: SentinelObserved): Problem[] {
   const problems: Problem[] = [];
   const actingMasters = members.filter(({ role }) => role === 'master').map(({ name }) => name);
@@ -147,12 +167,7 @@ function findMasterProblems({ members, master }: SentinelObserved): Problem[] {
   // To stop writes, the scripts set min-replicas-to-write to more replicas than the release has.
   // With 3 members, the master has 2 replicas, so any value from 3 up stops them.
   const requiredReplicas = members.find(({ name }) => name === master)?.minReplicas ?? 0;
-  if (requiredReplicas >= members.length) {
-    problems.push({
-      what: `${master} rejects all writes, as it does during a restore or a planned stop`,
-      page: 'troubleshooting/clients-cannot-connect-or-write',
-    });
-  }
+  if (requiredReplicas >= members.length) problems.push(rejectedWrites(master));
   if (actingMasters.length > 1) {
     problems.push({
       what: `${actingMasters.join(' and ')} are masters`,
@@ -165,7 +180,7 @@ function findMasterProblems({ members, master }: SentinelObserved): Problem[] {
 /** Reports each Sentinel that takes a running master for down. It would vote to replace it. */
 function findUnreachableMaster({ members, master }: SentinelObserved): Problem[] {
   const isRunning = members.some(({ name, role }) => name === master && role === 'master');
-  if (!isRunning || members.length === 1) return [];
+  if (!isRunning) return [];
   return members
     .filter(({ seesMasterDown }) => seesMasterDown)
     .map(({ name }) => {
@@ -183,7 +198,6 @@ function findFailoverProblems(
   { members, master, sentinels }: SentinelObserved,
   expectedMembers: number,
 ): Problem[] {
-  if (members.length === 1) return [];
   const problems: Problem[] = [];
   if (sentinels.canFailOver <= members.length / 2) {
     problems.push({

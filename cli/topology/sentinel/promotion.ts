@@ -6,6 +6,7 @@ import { checkProbed, type InstalledRelease, parseFields, scriptCommand } from '
 import type { Steps } from '../../terminal';
 import { waitFor } from '../../wait';
 import type { Copy, PromotionOptions, PromotionPlan } from '../topology';
+import { HOW_TO_GROW } from './shape';
 import { readStatus, type SentinelStatus } from './status';
 
 /** How long the Sentinels get to agree on the new master. */
@@ -19,6 +20,11 @@ export async function planPromotion(
   status: SentinelStatus,
   options: PromotionOptions,
 ): Promise<PromotionPlan> {
+  if (status.isOneServer)
+    throw new CommandError(
+      `${status.name} is one server, so there is no other copy to promote. If its data is lost, ` +
+        `use restore. For failover, ${HOW_TO_GROW}`,
+    );
   checkProbed(status);
   const { to } = options;
   const master = findActingMaster(status);
@@ -121,11 +127,9 @@ function parseStandbyCopy(line: string): Copy {
 }
 
 async function compareSurvivingCopies(
-  { kubectl, name, pods }: InstalledRelease,
+  { kubectl, pods }: InstalledRelease,
   pod: string,
 ): Promise<Comparison> {
-  if (pods.length === 1)
-    throw new CommandError(`${name} has one member, so there is no other copy; see status`);
   const output = await kubectl.exec(pod, scriptCommand('status.sh', '--fields'));
   const { wait: reasonToWait, newest: newestCopyCount } = parseFields(output);
   if (reasonToWait)

@@ -1,15 +1,22 @@
 // A `Redis` has one of two shapes: several members with a Sentinel beside each, or one server.
 
 import { ENDPOINT_LABEL } from '../../../lib/internal';
-import { filterKind, type KubeObject, type PodSpec } from '../../kube';
+import type { PodSpec, Resources } from '../../kube';
+import { CONFIG_DIR } from '../../release';
+
+/** The fix for anything that needs Sentinel or a replica. */
+export const HOW_TO_GROW = 'set members: 3 and proxy: {}';
 
 /** While a release grows from one server, only its new pods have a Sentinel. */
 export const hasSentinel = ({ containers }: PodSpec) =>
   containers.some(({ name }) => name === 'sentinel');
 
+/** The same as a shell condition, in a member's pod. */
+export const HAS_SENTINEL = `[ -e ${CONFIG_DIR}/sentinel.conf ]`;
+
 /** The address of the Service for writes, whose name is a setting: `redis-master.shop.svc:6379`. */
-export function findMasterAddress(objects: readonly KubeObject[]): string | undefined {
-  const service = filterKind(objects, 'Service').find(
+export function findMasterAddress(services: readonly Resources['services'][]): string | undefined {
+  const service = services.find(
     ({ spec }) => spec.selector?.[ENDPOINT_LABEL] === 'master',
   );
   if (service === undefined) return undefined;

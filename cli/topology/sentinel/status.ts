@@ -14,6 +14,7 @@ import {
 } from '../../release';
 import type { SentinelMember, SentinelObserved } from './observed';
 import { findPlacementWarnings, findSentinelProblems } from './problems';
+import { findMasterAddress, HAS_SENTINEL } from './shape';
 
 export const SENTINEL_PORT = 26379;
 
@@ -21,13 +22,15 @@ export type SentinelStatus = SentinelObserved & Diagnosis;
 
 /**
  * The sections that this topology adds to the probe. The files source.sh and guard.sh exist only in
- * a standby or a migration. Each pod tests for them, because during an update only some have them.
+ * a standby or a migration, and one server has no Sentinel. Each pod tests for what it has, because
+ * the pods differ during an update.
  */
 export const SENTINEL_SECTIONS = {
-  sentinel: `query -p ${SENTINEL_PORT} SENTINEL MASTER "$MASTER_NAME"`,
-  quorum: `query -p ${SENTINEL_PORT} SENTINEL CKQUORUM "$MASTER_NAME"`,
+  shape: `${HAS_SENTINEL} || echo one-server`,
+  sentinel: `! ${HAS_SENTINEL} || query -p ${SENTINEL_PORT} SENTINEL MASTER "$MASTER_NAME"`,
+  quorum: `! ${HAS_SENTINEL} || query -p ${SENTINEL_PORT} SENTINEL CKQUORUM "$MASTER_NAME"`,
   // Until Redis has started: the volume's state and its last write, such as `complete 1798077610`.
-  disk: '[ -e "$REDIS_CONF" ] || disk_report "$LOCALHOST"',
+  disk: `! ${HAS_SENTINEL} || [ -e "$REDIS_CONF" ] || disk_report "$LOCALHOST"`,
   // A restart resets INFO's count of skipped writes, so guard.sh saves it in a file, as a line such
   // as `unexpected_error_replies:3`. That line comes last, and overrides the one from INFO.
   info: `query INFO; [ ! -e ${CONFIG_DIR}/guard.sh ] || grep -s . /data/skipped-writes`,
@@ -49,18 +52,25 @@ interface Election {
   readonly agreeingProbes: readonly MemberProbe[];
 }
 
+/** A server without Sentinel is the master without an election. */
+const FIRST_MEMBER: Election = { ordinal: 0, agreeingProbes: [] };
+
 export async function readStatus(release: InstalledRelease): Promise<SentinelStatus> {
   const errors = new ReadErrors();
-  const [{ observed, probes }, deployments] = await Promise.all([
+  const [{ observed, probes, services }, deployments] = await Promise.all([
     // While Redis is crash-looping, its Sentinel still has a vote.
     observe(release, errors, SENTINEL_SECTIONS, 'sentinel'),
     errors.attempt('the proxies', release.kubectl.list('deployments.apps', release.selector)),
   ]);
   const proxy = deployments?.at(0);
   const answered = probes.filter((probe) => probe !== undefined);
-  // Every probe lists the addresses of all members.
-  const addresses = answered[0]?.addresses ?? [];
-  const election = findElection(addresses, answered, probes.length);
+  // After a growth, `kubectl rollout undo` brings back the template of one server for all pods.
+  const isOneServer = release.descriptor.group.members === 1 && probes.length <= 1;
+  const isGrowing = !isOneServer && lacksSentinel(probes[0]);
+  // Only a pod with a Sentinel lists the addresses of all members.
+  const addresses = answered.find((probe) => !lacksSentinel(probe))?.addresses ?? [];
+  const unelected = isOneServer || isGrowing ? FIRST_MEMBER : undefined;
+  const election = findElection(addresses, answered, probes.length) ?? unelected;
   const agreeingProbes = election?.agreeingProbes ?? [];
   const masterProbe = election && probes[election.ordinal];
   const masterLinks = masterProbe?.info.replicas ?? [];
@@ -74,6 +84,9 @@ export async function readStatus(release: InstalledRelease): Promise<SentinelSta
   const status: SentinelObserved = {
     ...observed,
     members,
+    isOneServer,
+    isGrowing,
+    masterAddress: findMasterAddress(services),
     master: election && members[election.ordinal]?.name,
     masterFor: Math.max(0, ...agreeingProbes.map(secondsAsMaster)),
     sentinels: { agree: agreeingProbes.length, canFailOver: answered.filter(hasQuorum).length },
@@ -116,6 +129,10 @@ function isMasterDown(probe: MemberProbe): boolean {
   return flags.split(',').includes('s_down');
 }
 
+function lacksSentinel(probe: MemberProbe | undefined): boolean {
+  return probe?.section('shape') === 'one-server';
+}
+
 function hasQuorum(probe: MemberProbe): boolean {
   return probe.section('quorum').startsWith('OK ');
 }
@@ -139,7 +156,8 @@ function findFailoverObstacle(status: SentinelObserved): string | undefined {
   const { members, sentinels } = status;
   const master = runningMaster(status);
   if (master === undefined) return 'there is no master';
-  if (members.length === 1) return undefined;
+  if (status.isOneServer) return undefined;
+  if (status.isGrowing) return `${members[0].name} has no Sentinel until the update replaces it`;
   const replicas = members.filter((member) => member !== master);
   const outOfSync = replicas.find(({ connected, heldBack }) => !connected || heldBack);
   if (outOfSync) return `${outOfSync.name} is not in sync`;

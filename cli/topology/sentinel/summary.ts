@@ -5,6 +5,7 @@ import { areMostMembersUnprobed } from '../../release';
 import { counted, duration, size } from '../../terminal';
 import type { Summary, SummaryLine } from '../topology';
 import type { SentinelMember } from './observed';
+import { HOW_TO_GROW } from './shape';
 import type { SentinelStatus } from './status';
 
 export function summarize(status: SentinelStatus): Summary {
@@ -15,6 +16,7 @@ export function summarize(status: SentinelStatus): Summary {
     master: status.replicatesFrom ? 'standby' : (master?.name ?? 'none'),
     roles: [masterOrSourceLine(status, master), ['failover', failover]],
     features: [
+      ['host', status.masterAddress],
       ['proxies', describeProxies(status)],
       ['standby', describeAttachedStandby(status)],
     ],
@@ -41,12 +43,14 @@ function masterOrSourceLine(
     return ['source', `${source}, ${contact}`];
   }
   if (master === undefined) return ['master', describeMissingMaster(status)];
+  // Only Sentinel records since when a member is the master.
+  if (status.isOneServer || status.isGrowing) return ['master', master.name];
   const secondsAsMaster = status.masterFor;
   return ['master', `${master.name}, for at least ${duration(secondsAsMaster)}`];
 }
 
-function describeFailover({ members, unhealthy, sentinels }: SentinelStatus): string | undefined {
-  if (members.length === 1) return undefined;
+function describeFailover({ isOneServer, unhealthy, sentinels }: SentinelStatus): string {
+  if (isOneServer) return `none, because this is one server; for failover, ${HOW_TO_GROW}`;
   if (unhealthy !== undefined) return `at risk: ${unhealthy}`;
   return `ready, with ${sentinels.agree} Sentinels`;
 }

@@ -17,6 +17,7 @@ import {
 import { SILENT, type Steps, size } from '../../terminal';
 import { chooseNextMaster } from '../next-master';
 import type { SwitchoverPlan, SwitchoverResult } from '../topology';
+import { HOW_TO_GROW } from './shape';
 import { readStatus, type SentinelStatus } from './status';
 
 /** A replica that is further behind may take more than a second to catch up. */
@@ -61,6 +62,11 @@ export function planSwitchover(
   wanted: string | undefined,
   force: boolean,
 ): SwitchoverPlan {
+  if (status.isOneServer)
+    throw new CommandError(
+      `${status.name} is one server, so no other member can become the master; to add members, ` +
+        HOW_TO_GROW,
+    );
   // An interrupted run may have handed over already.
   if (wanted !== undefined && wanted === status.master) return { from: wanted, to: wanted, force };
   const from = requireMovableMaster(status);
@@ -83,7 +89,8 @@ export function planSwitchover(
 /** @throws CommandError if there is no master, or the Sentinels could not replace it */
 function requireMovableMaster(status: SentinelStatus): string {
   const { members, master, replicatesFrom, sentinels } = status;
-  if (members.length === 1) throw new CommandError('a release with one member has no other master');
+  if (status.isGrowing)
+    throw new CommandError(`${members[0].name} has no Sentinel yet; wait for the update to finish`);
   const probeError = findProbeError(status);
   if (master === undefined && probeError)
     throw new CommandError(`cannot ask ${probeError.subject}: ${probeError.message}`);

@@ -141,9 +141,9 @@ export class FakeCluster {
   /** Whether a pod and one that starts now accept each other's password. */
   private isCompatible({ spec, passwords: { default: own } }: Json): boolean {
     const now = this.readPasswords(spec, 'default');
-    return (
-      own === undefined || now[0] === undefined || (own.includes(now[0]) && now.includes(own[0]))
-    );
+    if (own === undefined || now[0] === undefined) return true;
+    const logsInToOthers = this.all('Pod').length > 1;
+    return own.includes(now[0]) && (!logsInToOthers || now.includes(own[0]));
   }
 
   private get set(): Json {
@@ -527,6 +527,23 @@ export function answer(
 === sentinel\n${sentinel.join('\n')}
 === quorum\nOK 3 usable Sentinels\n=== volume\n/dev/sda 1000 100 900 10% /data\n=== certificate\n`;
 }
+
+/** What the probe of a pod without Sentinel prints. */
+export const ONE_SERVER_ANSWER = answer(0)
+  .replace(/=== members\n.*/, '=== members')
+  .replace(/=== sentinel.*(?==== volume)/s, '=== shape\none-server\n');
+
+const masterService = {
+  metadata: { name: 'redis-master', namespace: 'shop' },
+  spec: { selector: { 'cdk8s-redis-ha/endpoint': 'master' } },
+};
+
+/** A running release with `members: 1`. */
+export const ONE_SERVER: Faults = {
+  statefulSets: [statefulSet('shop', { replicas: 1 }, { group: { name: 'redis', members: 1 } })],
+  answers: [ONE_SERVER_ANSWER],
+  first: { '^get services': [masterService] },
+};
 
 /** The kubectl of a cluster with a running release of three members. */
 export function cluster(faults: Faults = {}): Script {

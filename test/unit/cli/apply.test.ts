@@ -244,7 +244,7 @@ test.each<[object, object]>([
 describe('an interruption, and then another file:', () => {
   test.each<[RegExp, object]>([
     [/add --checked/, { ...DOUBLED, redisConfig: { databases: 4 } }],
-    [/previous number of members/, { ...DOUBLED, members: 1 }],
+    [/is not possible/, { ...DOUBLED, members: 1 }],
     [/is not possible/, { storage: { emptyDir: {} } }],
   ])('pods without their StatefulSet get every verdict: %s', async (message, settings) => {
     cluster.canExpand = true;
@@ -254,6 +254,13 @@ describe('an interruption, and then another file:', () => {
       code: 2,
       stderr: expect.stringMatching(message),
     });
+    expect(cluster.writes).toEqual([]);
+  });
+
+  test('pods without their StatefulSet cannot be removed', async () => {
+    await install({ members: 5 });
+    cluster.remove(...cluster.all('StatefulSet'));
+    expect((await apply()).stderr).toContain('previous number of members');
     expect(cluster.writes).toEqual([]);
   });
 
@@ -300,7 +307,7 @@ describe('an interruption, and then another file:', () => {
     spec.template = template; // the number of replicas stays
     Object.assign(status, { updateRevision: status.currentRevision, replicas: 3 });
     expect((await run(['diff', manifests])).code).toBe(2);
-    expect((await succeed({ members: 1 }, ['--dry-run'])).output).toContain('member 0 the master');
+    expect((await apply({ members: 1 })).stderr).toContain('is not possible');
   });
 
   test.each([{}, CACHE])(
@@ -1027,6 +1034,38 @@ test.each<[RegExp, object, () => unknown]>([
   prepare();
   expect((await run(['rotate-password', '--yes'])).stderr).toMatch(message);
   expect(cluster.writes).toEqual([]);
+});
+
+describe('one server', () => {
+  const grown = { members: 3, proxy: {} };
+
+  test('is installed with its host, and without a word about Sentinel', async () => {
+    const { output } = await succeed({ members: 1 });
+    expect(output).toMatch(/Host: +redis-master\.shop\.svc:6379\n +Password:/);
+    expect(output).not.toMatch(/sentinel/i);
+  });
+
+  test('grows in one rollout, which cannot be rolled back', async () => {
+    await install({ members: 1 });
+    cluster.created.length = 0;
+    expect((await succeed(grown)).output).toContain('writes stop once');
+    expect(cluster.created).toEqual(['redis-1', 'redis-2', 'redis-0']);
+
+    cluster.writes.length = 0;
+    const { code, output } = await run(['rollback', '--yes']);
+    expect(flat(output)).toMatch(/not possible.*restore it into a new release/);
+    expect(code).toBe(2);
+    expect(cluster.writes).toEqual([]);
+  });
+
+  test('restarts once for a new password, and once to revoke the old one', async () => {
+    await install({ members: 1 });
+    cluster.created.length = 0;
+    expect((await run(['rotate-password', '--yes'])).code).toBe(0);
+    expect(cluster.created).toEqual(['redis-0']);
+    expect((await run(['rotate-password', '--yes', '--finish'])).code).toBe(0);
+    expect(cluster.created).toEqual(['redis-0', 'redis-0']);
+  });
 });
 
 describe('rotate-password', () => {

@@ -1,5 +1,12 @@
 import { run } from '../../../../cli';
-import { answer, cluster, type Faults, statefulSet } from '../../../support/cli/cluster';
+import {
+  answer,
+  cluster,
+  type Faults,
+  ONE_SERVER,
+  ONE_SERVER_ANSWER,
+  statefulSet,
+} from '../../../support/cli/cluster';
 import { failed, fakeKubectl, forbidden } from '../../../support/cli/kubectl';
 
 const kubectl = (broken?: Faults) => fakeKubectl(cluster(broken));
@@ -71,6 +78,59 @@ test('all is well', async () => {
     /^redis-1 +replica +10 B +7 +10 B of 100 B +100 KiB of 1000 KiB +5 +1 +node-1$/m,
   );
   expect(output).toMatch(/\nAll is well\.\n$/);
+});
+
+describe('one server', () => {
+  test('is well, has a host, and has no failover', async () => {
+    kubectl(ONE_SERVER);
+    const { output, code } = await run(['status']);
+    expect(output).toMatch(/^master +redis-0\nfailover +none, .*set members: 3/m);
+    expect(output).toMatch(/^host +redis-master\.shop\.svc:6379$/m);
+    expect(output).not.toMatch(/sentinel|quorum/i);
+    expect(output).toMatch(/\nAll is well\.\n$/);
+    expect(code).toBe(0);
+  });
+
+  const waiting = { reason: 'CrashLoopBackOff' };
+  const crashing = { containerStatuses: [{ name: 'redis', restartCount: 3, state: { waiting } }] };
+  const answering = (text: string) => ({ answers: [text] });
+  test.each<[RegExp, Faults]>([
+    [/redis-0 is not running/, { pods: [crashing], answers: [failed('container not found')] }],
+    [/redis-0 is not responding/, answering(ONE_SERVER_ANSWER.replace('role:master', ''))],
+    [/rejects all writes/, answering(ONE_SERVER_ANSWER.replace('role:master', 'role:slave'))],
+    [/the server rejects it until/, answering(`${ONE_SERVER_ANSWER}=== password\nchanged\n`)],
+  ])('can have the problem %s, and none about Sentinel', async (problem, faults) => {
+    kubectl({ ...ONE_SERVER, ...faults });
+    const { output, code } = await run(['status']);
+    expect(output).toMatch(problem);
+    expect(output).not.toMatch(/sentinel|quorum|not seen/i);
+    expect(code).toBe(2);
+  });
+
+  test.each([
+    ['have no vote yet', (text: string) => text.replace(/=== sentinel.*(?==== volume)/s, '')],
+    ['report it', (text: string) => text],
+  ])('stays the master during its growth, while the new Sentinels %s', async (_, edit) => {
+    kubectl({
+      answers: [ONE_SERVER_ANSWER, edit(answer(1)), edit(answer(2))],
+      revisions: ['old', 'new', 'new'],
+      status: { currentRevision: 'old', updateRevision: 'new' },
+    });
+    const { output } = await run(['status']);
+    expect(output).toMatch(/^master +redis-0\nfailover +at risk: redis-0 has no Sentinel until/m);
+    expect(output).toMatch(/^update +2 of 3 pods$/m);
+    expect(output).toMatch(/^redis-2 +replica +10 B/m);
+    expect(output).not.toContain('Problems');
+  });
+
+  test.each([
+    [['switchover', '--to', 'redis-0', '--yes'], 'set members: 3'],
+    [['promote', '--yes'], 'set members: 3'],
+    [['cli', '--replica', '--', 'PING'], 'has no replicas'],
+  ])('refuses %j', async (args, message) => {
+    kubectl(ONE_SERVER);
+    expect(await run(args)).toMatchObject({ code: 1, stderr: expect.stringContaining(message) });
+  });
 });
 
 test.each([

@@ -4,6 +4,7 @@ import { valueAt } from '../../../../cli/import/tree';
 import { bitnami, imported, outcomes, synthesize } from './support';
 
 test.each<[string, string, unknown]>([
+  ['replica: { replicaCount: 1 }', 'members', 3],
   ['replica: { replicaCount: 2 }', 'members', 3],
   ['replica: { replicaCount: 4 }', 'members', 5],
   ['sentinel: { quorum: 1 }', 'failover.quorum', undefined],

@@ -39,12 +39,27 @@ describe('the official Valkey chart', () => {
   });
 });
 
+test.each([
+  ['bitnami/redis', 'redis-master -> redis-ha-master'],
+  ['bitnami/valkey', 'valkey-primary -> valkey-ha-master'],
+  ['cloudpirates/redis', 'redis -> redis-ha-master'],
+])('with new names, the clients of a single server of %s move: %s', (chart, rename) => {
+  const { steps } = imported('architecture: standalone', { chart, keepNames: false });
+  expect(steps).toContainEqual(expect.stringContaining(`these names: ${rename}`));
+});
+
 test.each<[string, string, string]>([
   ['bitnami/redis', 'redis-master', 'architecture: standalone\nauth: { enabled: false }'],
   ['bitnami/redis', 'redis-master', 'replica: { replicaCount: 0 }'],
   ['bitnami/redis@12.0.0', 'redis-master', 'cluster: { enabled: false }\nusePassword: false'],
   ['bitnami/valkey', 'valkey-primary', 'architecture: standalone'],
   ['valkey-io/valkey', 'valkey', 'valkeyLogLevel: warning'],
+  [
+    'bitnami/redis',
+    'redis-master',
+    'architecture: standalone\ncommonConfiguration: min-replicas-max-lag 2',
+  ],
+  ['cloudpirates/redis', 'redis-master', 'architecture: replication\nreplicaCount: 1'],
   ['cloudpirates/redis', 'redis', 'config: { content: appendonly yes }\nnameOverride: redis'],
 ])('a single server of %s becomes one member at %s:6379: %j', (chart, name, text) => {
   const found = imported(text, { chart });
@@ -55,9 +70,10 @@ test.each<[string, string, string]>([
   const service = objects.find((each) => each.kind === 'Service' && each.metadata.name === name);
   expect(metadata.labels).toMatchObject(service.spec.selector);
   const { targetPort } = service.spec.ports.find(({ port }: { port: number }) => port === 6379);
-  expect(spec.containers[0].ports).toContainEqual(
-    expect.objectContaining({ name: targetPort, containerPort: 6379 }),
-  );
+  const { name: portName, containerPort } = spec.containers[0].ports[0];
+  expect([portName, containerPort]).toContain(targetPort);
+  expect(containerPort).toBe(6379);
+  expect(found.release).not.toHaveProperty('services.master', {});
   expect(found.file).toContain('A single server has no failover');
 });
 
