@@ -3,13 +3,13 @@
 
 import { X509Certificate } from 'node:crypto';
 import { Info } from './info';
-import { CONFIG_DIR, redisCliCommand, shellCommand } from './member';
+import { redisCliCommand, shellCommand } from './member';
 
 /** Shell code by section name. `query` runs redis-cli, with a timeout in case a server hangs. */
 export type ProbeSections = { readonly [name: string]: string };
 
 /** Whether the pod's scripts deal with other members. Those of one server do not. */
-const HAS_GROUP = `[ -e ${CONFIG_DIR}/group.sh ]`;
+const HAS_GROUP = `[ -n "\${MEMBER_COUNT:-}" ]`;
 
 const SECTIONS: ProbeSections = {
   // The addresses of the group's members, separated by spaces.

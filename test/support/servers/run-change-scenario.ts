@@ -82,7 +82,7 @@ class ScenarioRun implements ScenarioContext {
     await this.performSteps(change, plan, () => release.apply(props, engine));
     if (plan.verdict !== 'impossible') Object.assign(this, { props, engine });
 
-    const reconnects = plan.steps.some(({ id }) => id === 'restart-all' || id === 'promote');
+    const reconnects = plan.steps.some(({ id }) => id === 'update-clients' || id === 'promote');
     if (reconnects) await this.write();
     await this.verify();
     await change.check?.(this);
@@ -176,6 +176,7 @@ class ScenarioRun implements ScenarioContext {
     await this.allHaveAllWrites();
     if (this.props.standby) return;
     await release.settled();
+    if (release.members === 1) return;
     for (let ordinal = 0; ordinal < release.members; ordinal++)
       expect(await release.askSentinel(ordinal, 'SENTINELS', release.masterName)).toHaveLength(
         release.members - 1,

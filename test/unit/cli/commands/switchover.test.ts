@@ -2,7 +2,13 @@ import { run } from '../../../../cli';
 import { Kubectl } from '../../../../cli/kube';
 import { findRelease } from '../../../../cli/release';
 import { switchOver } from '../../../../cli/topology/sentinel/switchover';
-import { answer, cluster, type Faults, statefulSet } from '../../../support/cli/cluster';
+import {
+  answer,
+  cluster,
+  type Faults,
+  ONE_SERVER,
+  statefulSet,
+} from '../../../support/cli/cluster';
 import { duringQuestion, failed, fakeKubectl, forbidden } from '../../../support/cli/kubectl';
 import { handingOver, isChange } from '../../../support/cli/switchover';
 
@@ -146,8 +152,8 @@ test.each<{ name: string; words: string[]; broken: Faults; message: string; expe
   {
     name: 'for a single member',
     words: FORCED,
-    broken: { spec: { replicas: 1 } },
-    message: 'one member',
+    broken: ONE_SERVER,
+    message: 'one server',
     expected: 1,
   },
   {

@@ -39,6 +39,14 @@ describe('the official Valkey chart', () => {
   });
 });
 
+test('replication with one pod becomes one server, which needs no proxy', () => {
+  const text = 'architecture: replication\nreplicaCount: 1';
+  expect(imported(text, { chart: 'cloudpirates/redis' })).toMatchObject({
+    release: { members: 1 },
+    refusals: [],
+  });
+});
+
 test.each([
   ['bitnami/redis', 'redis-master -> redis-ha-master'],
   ['bitnami/valkey', 'valkey-primary -> valkey-ha-master'],
@@ -59,7 +67,6 @@ test.each<[string, string, string]>([
     'redis-master',
     'architecture: standalone\ncommonConfiguration: min-replicas-max-lag 2',
   ],
-  ['cloudpirates/redis', 'redis-master', 'architecture: replication\nreplicaCount: 1'],
   ['cloudpirates/redis', 'redis', 'config: { content: appendonly yes }\nnameOverride: redis'],
 ])('a single server of %s becomes one member at %s:6379: %j', (chart, name, text) => {
   const found = imported(text, { chart });

@@ -1,0 +1,54 @@
+// The command line sends shell code to the pods, and one server has fewer scripts than a member.
+
+import { run } from '../../../cli';
+import { cluster, type Faults, ONE_SERVER } from '../../support/cli/cluster';
+import { type Call, failed, fakeKubectl } from '../../support/cli/kubectl';
+import { until } from '../../support/servers/poll';
+import type { LocalRelease } from '../../support/servers/release';
+import { withRelease } from '../../support/servers/with-release';
+
+/** Runs the command line against a simulated API server, whose `exec` reaches the real pods. */
+async function runAgainst(release: LocalRelease, faults: Faults, args: string[]) {
+  const exec = async ({ args: words }: Call) => {
+    const container = release.pod(release.member(words[1]).number).container('redis');
+    const { code, output } = await container.exec(words.slice(words.indexOf('--') + 1));
+    return code === 0 ? output : failed(output);
+  };
+  const services = release.manifests.filter(({ kind }) => kind === 'Service');
+  const withAddresses = services.map((service) => {
+    const ordinal = release.numbers.find((number) => service.metadata.name === `redis-${number}`);
+    const clusterIP = ordinal === undefined ? undefined : release.network.address(ordinal);
+    return { ...service, spec: { ...service.spec, clusterIP } };
+  });
+  const apiServer = cluster({ ...faults, first: { '^get services': withAddresses } });
+  fakeKubectl((call) => (call.args[0] === 'exec' ? exec(call) : apiServer(call)));
+  try {
+    return await run(args);
+  } finally {
+    jest.restoreAllMocks();
+  }
+}
+
+test('status and cli work with one server, and in the middle of its growth', async () => {
+  await withRelease('redis-8.2', { redis: { members: 1 } }, async (release) => {
+    const write = ['cli', '--', 'SET', 'greeting', 'hello'];
+    expect((await runAgainst(release, ONE_SERVER, write)).code).toBe(0);
+    const { output } = await runAgainst(release, ONE_SERVER, ['status']);
+    expect(output).toMatch(/^failover +none/m);
+    expect(output).toMatch(/^host +redis-master\./m);
+    expect(output).toMatch(/^redis-0 +master +1 /m);
+    expect(output).not.toMatch(/Not seen|sentinel/i);
+
+    release.apply({ members: 3, proxy: {} });
+    for (const ordinal of [1, 2]) release.start(ordinal);
+    let text = '';
+    const showsReplicas = async () => {
+      text = (await runAgainst(release, {}, ['status'])).output ?? '';
+      return text.match(/^redis-\d +replica +\d+ B +1 /gm)?.length === 2;
+    };
+    await until('status shows two replicas', 60, showsReplicas, () => text, 500);
+    expect(text).toMatch(/^master +redis-0\nfailover +at risk: redis-0 has no Sentinel/m);
+    expect(text).not.toMatch(/majority|agree|no longer has the address/);
+    expect((await runAgainst(release, {}, write)).code).toBe(0);
+  });
+});
