@@ -212,7 +212,7 @@ export const ROLLOUT = {
     title: 'Stopping all pods',
     needs: ['delete pods'],
     // The apply itself replaces a release's only pod.
-    isNeeded: ({ after }) => after.members > 1 || after.groups.length > 1,
+    isNeeded: ({ after }) => after.groups.flatMap((group) => group.memberNames).length > 1,
     actions: ({ after }) => [
       kubectlAction('delete', 'pods', `--selector=${selectAllMembers(after)}`),
     ],

@@ -16,9 +16,7 @@ export const HAS_SENTINEL = `[ -e ${CONFIG_DIR}/sentinel.conf ]`;
 
 /** The address of the Service for writes, whose name is a setting: `redis-master.shop.svc:6379`. */
 export function findMasterAddress(services: readonly Resources['services'][]): string | undefined {
-  const service = services.find(
-    ({ spec }) => spec.selector?.[ENDPOINT_LABEL] === 'master',
-  );
+  const service = services.find(({ spec }) => spec.selector?.[ENDPOINT_LABEL] === 'master');
   if (service === undefined) return undefined;
   const { name, namespace } = service.metadata;
   return `${name}.${namespace}.svc:6379`;

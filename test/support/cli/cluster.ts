@@ -157,6 +157,8 @@ export class FakeCluster {
       if (!this.find('Pod', claim.metadata.name.replace('data-', ''))) this.remove(claim);
     for (const pod of this.all('Pod')) this.start(pod);
     for (const set of this.all('StatefulSet')) this.reconcile(set);
+    const proxy = this.find('Deployment', 'redis-proxy');
+    if (proxy) proxy.status = { observedGeneration: proxy.metadata.generation };
   }
 
   podsOf = ({ metadata }: Json) =>

@@ -221,7 +221,12 @@ const ON_MANIFESTS: ChangeCase[] = [
     after: { redisConfig: { ...snapshots.redisConfig, databases: 32 } },
   },
   { name: 'growth without the proxy', rows: 'growth-without-proxy growth', before: one, after: {} },
-  { name: 'three members to one', rows: 'back-to-one fewer-members', before: grown, after: one },
+  {
+    name: 'three members to one',
+    rows: 'back-to-one memory-unknown fewer-members',
+    before: grown,
+    after: one,
+  },
   { name: 'another name', rows: 'name', before: {}, after: { name: 'cache' } },
   {
     name: 'another image for the verification Job',
@@ -763,6 +768,11 @@ describe('growth from one server', () => {
     expect(formatCost(growth)).toBe(`Cost: writes stop once, for about ${seconds} s.`);
   });
 
+  test.each<RedisProps>([{ auth: Auth.acl() }, oneWay, cache, { maxmemory: '100Mi' }])(
+    'needs no step if both have %j',
+    (both) => expect(plan({ ...both, ...one }, { ...both, ...grown }).verdict).toBe('rolls'),
+  );
+
   test.each<[string, string, RedisProps, RedisProps]>([
     ['combined', 'a first password', open, {}],
     ['combined', 'ACL users', {}, { auth: Auth.acl() }],
@@ -779,7 +789,6 @@ describe('growth from one server', () => {
 
   test.each<[string, RedisProps, RedisProps]>([
     ['copy-passwords', {}, { auth: Auth.fromSecret('other') }],
-    ['create-secrets', { auth: Auth.acl() }, { auth: Auth.acl() }],
     ['expand-volumes', {}, claim({ size: '20Gi' })],
     ['stop-newer-commands', {}, { engine: Engine.redis('8.0') }],
     ['check-memory', {}, { maxmemory: '100Mi' }],
