@@ -3,6 +3,18 @@ import { Redis, type RedisProps } from '../../../lib';
 import { createChart } from '..';
 import type { ClusterRelease } from './release';
 
+/** For clusters whose DNS server is not a pod, which `egress: true` does not cover. */
+const ALLOW_DNS = {
+  apiVersion: 'networking.k8s.io/v1',
+  kind: 'NetworkPolicy',
+  metadata: { name: 'dns' },
+  spec: {
+    podSelector: { matchLabels: { app: 'shop' } },
+    policyTypes: ['Egress'],
+    egress: [{ ports: [{ port: 53, protocol: 'UDP' }] }],
+  },
+};
+
 /** Applies a release, and an application whose egress is limited to that release. */
 export async function applyWithApp(release: ClusterRelease, props: RedisProps): Promise<void> {
   const { engine } = release;
@@ -29,6 +41,7 @@ export async function applyWithApp(release: ClusterRelease, props: RedisProps): 
 /** Creates the password, applies the release and the application, and waits for both. */
 export async function installWithApp(release: ClusterRelease, props: RedisProps): Promise<void> {
   await release.kubectl('create secret generic redis --from-literal=redis-password=a-password');
+  await release.kubectl('create -f -', ALLOW_DNS);
   await applyWithApp(release, props);
   await release.rolledOut();
   await release.kubectl('rollout status deployment/shop --timeout=300s');
