@@ -24,6 +24,14 @@ const SAMPLE: Partial<Case>[] = [
     directives: 'stock',
   },
   {
+    engine: 'redis-8.6',
+    members: '1',
+    persistence: 'both',
+    backup: 'on',
+    directives: 'durable',
+    neighbour: 'same namespace',
+  },
+  {
     engine: 'redis-8.0',
     auth: 'users',
     tls: 'mutual',
@@ -31,14 +39,6 @@ const SAMPLE: Partial<Case>[] = [
     metrics: 'sentinel',
     restore: 'on',
     directives: 'tuned',
-  },
-  {
-    engine: 'redis-8.6',
-    members: '1',
-    persistence: 'both',
-    backup: 'on',
-    directives: 'durable',
-    neighbour: 'same namespace',
   },
   {
     engine: 'valkey-8.1',
@@ -52,10 +52,17 @@ const SAMPLE: Partial<Case>[] = [
 
 const lacking = unavailableChoices();
 
-for (const choices of SAMPLE.map((part) => ({ ...SIMPLEST, ...part }))) {
-  const reason = lacking.find(({ part }) => contains(choices, part))?.reason;
-  if (reason) notRun(`${caseTitle(choices)}: ${reason}`);
-  else
-    test.concurrent(`${caseTitle(choices)}: passes its whole lifecycle`, () =>
-      runLifecycle(choices));
-}
+// Three at a time. All at once, their pods and those of other test files starve two cores, until
+// commands time out and Sentinels replace healthy masters.
+describe.each([
+  { half: 'first', sample: SAMPLE.slice(0, 3) },
+  { half: 'second', sample: SAMPLE.slice(3) },
+])('$half half', ({ sample }) => {
+  for (const choices of sample.map((part) => ({ ...SIMPLEST, ...part }))) {
+    const reason = lacking.find(({ part }) => contains(choices, part))?.reason;
+    if (reason) notRun(`${caseTitle(choices)}: ${reason}`);
+    else
+      test.concurrent(`${caseTitle(choices)}: passes its whole lifecycle`, () =>
+        runLifecycle(choices));
+  }
+});

@@ -133,6 +133,17 @@ export class Load {
     }
   }
 
+  /**
+   * Waits until every connection has had this many acknowledgements after this call. Unlike
+   * `steady`, it accepts gaps between them, which a busy machine has too.
+   */
+  async acknowledged(count: number): Promise<void> {
+    const since = now();
+    const hasAll = () => this.writersSince(since, count) === this.ledger.writers;
+    if (await this.until(hasAll, 60_000)) return;
+    throw new Error(`fewer than ${count} writes on a connection in a minute; ${this.errorText()}`);
+  }
+
   /** Ends the writers; a write that is under way may still be acknowledged. */
   async stop(): Promise<void> {
     if (this.running) this.ledger.stop();

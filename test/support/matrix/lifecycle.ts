@@ -75,7 +75,7 @@ class Lifecycle {
     const master = await this.release.settled();
     await this.release.stop(master);
     await this.comeBack(survivesStop, choices.storage === 'emptyDir' ? [master] : []);
-    for (const load of loads) await load.steady({ quietMilliseconds: 300 });
+    for (const load of loads) await load.acknowledged(20);
     await this.finish(loads, survivesStop);
     await this.expectAllWrites();
 
@@ -239,7 +239,7 @@ class Lifecycle {
       const connect = () => openPlainWriter(address, { ...release.connection, ...login });
       loads.push(await release.load({ ...options, connect }));
     }
-    for (const load of loads) await load.steady({ acknowledgements: 5, quietMilliseconds: 200 });
+    for (const load of loads) await load.acknowledged(5);
     return loads;
   }
 

@@ -15,6 +15,7 @@ import {
   requireEngine,
 } from '../servers/engines';
 import { runJob } from '../servers/job';
+import { until } from '../servers/poll';
 import { type LocalWorkloads, PASSWORD } from '../servers/workloads';
 import { type Case, CLAIM, DIMENSIONS } from './cases';
 
@@ -114,12 +115,21 @@ export class Setup {
   }
 }
 
+/** A scrape can time out on a busy machine, so it is repeated. */
 export async function expectMetrics(release: LocalWorkloads, port: number): Promise<void> {
+  await until(`redis_up at port ${port}`, 30, async () => {
+    const metrics = await scrape(release, port);
+    const relevantLines = metrics.match(/^.*(redis_up|scrape_error).*$/gm);
+    ok(/^redis_up 1$/m.test(metrics), relevantLines?.join('\n'));
+    return true;
+  });
+}
+
+function scrape(release: LocalWorkloads, port: number): Promise<string> {
   const { tls } = release.client;
   const target = { host: release.network.address(0), port, path: '/metrics' };
-  const metrics = await new Promise<string>((resolve, reject) => {
+  return new Promise((resolve, reject) => {
     const request = tls ? encryptedGet({ ...target, ...tls }) : plainGet(target);
     request.once('response', (response) => resolve(text(response))).once('error', reject);
   });
-  ok(/^redis_up 1$/m.test(metrics), metrics.match(/^.*(redis_up|scrape_error).*$/gm)?.join('\n'));
 }
