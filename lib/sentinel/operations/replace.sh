@@ -55,6 +55,11 @@ config_number() {
   redis "$LOCALHOST" CONFIG GET "$1" | sed -n 2p | grep -xE '[0-9]+'
 }
 
+# A single server does not replicate otherwise, so it starts without this setting.
+set_source_password() {
+  printf %s "${REDISCLI_AUTH:-}" | redis_ok "$LOCALHOST" -x CONFIG SET masterauth
+}
+
 freeze() {
   min_replicas=$(insist config_number min-replicas-to-write) || die 'the master does not answer'
   maxmemory=$(insist config_number maxmemory) || die 'the master does not answer'
@@ -170,6 +175,9 @@ main() {
   insist flock -n 8 || die 'another restore is running'
   insist is_source_up || die "the master can't reach the helper pod: $(ask_source PING)"
   insist is_the_master || die 'the master has changed'
+  if is_single_server; then
+    insist set_source_password || die 'the server does not answer'
+  fi
   freeze
   echo state=frozen
   wait_for_order || die 'the connection to the command line was lost'

@@ -150,7 +150,7 @@ it('a single server accepts no write until the restored data is on its disk', ()
     const replaced = replace(release, 0, 'printf r');
     await until('a master with the new data', 60, () =>
       release.ask(0, async (client) => {
-        const hasNewData = await client.exists('restored');
+        const hasNewData = (await client.exists('restored')) === 1;
         return hasNewData && (await client.role())[0] === 'master';
       }),
     );
