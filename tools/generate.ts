@@ -16,6 +16,10 @@ const STAGES: Record<string, () => unknown> = {
   async dashboards() {
     const dashboards = await import('./monitoring/dashboard');
     write('lib/sentinel/monitoring/dashboard.json', dashboards.renderSentinelDashboard());
+    write(
+      'lib/sentinel/monitoring/single-dashboard.json',
+      dashboards.renderSingleServerDashboard(),
+    );
     write('lib/cluster/monitoring/dashboard.json', dashboards.renderClusterDashboard());
   },
   async engines() {

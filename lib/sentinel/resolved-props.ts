@@ -43,7 +43,7 @@ import type { RedisProps } from './redis-props';
 import { SentinelRelease } from './release';
 import { filesForJobs, memberFiles } from './scripts';
 import { resolveServices, type ServicesSettings } from './services';
-import { checkNeedsNoSentinel } from './single-server';
+import { checkNeedsNoSentinel, checkUsersNeedNoSentinel } from './single-server';
 import { internalUsers, renderUsers } from './users';
 
 /** The Jobs that a release can have. Each is both a prop name and a label value. */
@@ -96,6 +96,7 @@ export function resolveProps(
     internalUsers(release, metrics.enabled),
     metrics.readableKeys,
   );
+  if (!release.hasSentinel) checkUsersNeedNoSentinel(credentials.users);
   const usersAcl = renderUsers(release, credentials, metrics.readableKeys);
   const security = { credentials, encryption };
   const { settings, storage, resources, warnings } = resolveServer(release, props, security, {

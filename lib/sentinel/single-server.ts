@@ -1,10 +1,11 @@
 // What a release with `members: 1` refuses. It is a plain server, without Sentinel or replicas.
 
 import { ifEnabled, refuse } from '../core';
+import type { ApplicationUser } from '../server';
 import type { RedisProps } from './redis-props';
 
 /** Why the one server refuses a prop. */
-export const SINGLE_SERVER_REFUSAL = {
+const SINGLE_SERVER_REFUSAL = {
   reason: 'this needs Sentinel, and a release with one member is a plain server',
   allowed: 'with 3, 5, 7 or 9 members',
   fix: 'leave it out, or set members: 3, with development: true on a laptop',
@@ -28,6 +29,13 @@ export function checkNeedsNoSentinel(props: RedisProps): void {
   for (const [prop, got] of Object.entries(given)) {
     if (got) refuse({ prop, got, ...SINGLE_SERVER_REFUSAL });
   }
+}
+
+/** @throws if a user may only look up the master */
+export function checkUsersNeedNoSentinel(users: readonly ApplicationUser[]): void {
+  const index = users.findIndex((user) => !user.mayLogInToRedis);
+  if (index === -1) return;
+  refuse({ prop: `auth.users[${index}].access`, got: 'discoveryOnly', ...SINGLE_SERVER_REFUSAL });
 }
 
 function unlessEmpty(settings: object = {}): object | undefined {

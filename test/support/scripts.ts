@@ -18,6 +18,7 @@ export function findUnmetTimings(
   );
   for (const [, name, value] of assignments) values[name] = evaluate(value);
   const requirements = [...files['timing.sh'].matchAll(/^# Requires: (.*)$/gm)];
-  expect(requirements.length).toBeGreaterThan(5);
+  expect(requirements).toHaveLength(files['timing.sh'].split('# Requires').length - 1);
+  expect(requirements).not.toEqual([]);
   return requirements.flatMap(([, each]) => (evaluate(each) ? [] : [each]));
 }

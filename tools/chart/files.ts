@@ -1,9 +1,10 @@
 // The library's scripts, templates, alerts and dashboard, as the chart reads them.
 
 import { type StringMap, textFile } from '../../lib/core';
-import { renderDashboard } from '../../lib/metrics/dashboard';
+import { type DashboardModel, renderDashboard } from '../../lib/metrics/dashboard';
 import model from '../../lib/sentinel/monitoring/dashboard.json';
 import { ALERTS } from '../../lib/sentinel/monitoring/manifests';
+import singleServerModel from '../../lib/sentinel/monitoring/single-dashboard.json';
 import { FIXED_FILES } from '../../lib/sentinel/scripts/files';
 import { type FixedFile, SHARED_SCRIPTS } from '../../lib/server/scripts/files';
 
@@ -13,12 +14,17 @@ const copy = (target: string, folder: string, names: string[]) =>
 
 const listSources = (files: FixedFile[]) => files.map(({ name, source }) => source ?? name);
 
-/** The files by their path in the chart. */
-export function copyLibraryFiles(): StringMap {
+function dashboardTemplate(dashboard: DashboardModel): string {
   // Grafana's own placeholders have braces.
   const selected = { namespace: '@NAMESPACE@', release: '@NAME@' };
+  return `${renderDashboard(dashboard, '@UID@', '@NAMESPACE@/@NAME@', selected)}\n`;
+}
+
+/** The files by their path in the chart. */
+export function copyLibraryFiles(): StringMap {
   return {
-    'files/dashboard.json': `${renderDashboard(model, '@UID@', '@NAMESPACE@/@NAME@', selected)}\n`,
+    'files/dashboard.json': dashboardTemplate(model),
+    'files/single-dashboard.json': dashboardTemplate(singleServerModel),
     'files/alerts.json': `${JSON.stringify(ALERTS, null, 2)}\n`,
     // A repository that holds a copy of the chart may well ignore `*.env`.
     'files/release-env.txt':

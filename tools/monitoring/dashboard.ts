@@ -126,7 +126,7 @@ function roles(members: string) {
 /**
  * A dashboard without panels.
  *
- * @param metric one that only this topology has, to list its releases
+ * @param metric one that this kind of release has, to list those releases
  */
 function emptyDashboard(description: string, tag: string, metric: string) {
   return new dashboard.DashboardBuilder('Redis')
@@ -200,6 +200,46 @@ const hits = () =>
     [`${HITS} / (${HITS} + sum(${rate('redis_keyspace_misses_total')}) > 0)`, 'hits'],
   ]);
 
+const refusedCommands = () =>
+  linePanel(
+    'Refused commands',
+    'Error replies to clients. NOREPLICAS, MISCONF and OOM: the master rejects writes.',
+    'ops',
+    [[`sum by (err) (${rate('redis_errors_total')})`, '{{err}}']],
+  );
+
+const removedKeys = () =>
+  linePanel(
+    'Evicted and expired keys',
+    'Evicted: the memory was full. Expired: their TTL ran out.',
+    'ops',
+    [
+      [`sum(${rate('redis_evicted_keys_total')})`, 'evicted'],
+      [`sum(${rate('redis_expired_keys_total')})`, 'expired'],
+    ],
+  );
+
+export function renderSingleServerDashboard() {
+  const description = 'A cdk8s-redis-ha release with one server: its health and its load.';
+  const json = emptyDashboard(description, 'standalone', 'redis_up')
+    .withRow(new dashboard.RowBuilder('Can clients write?'))
+    .withPanel(
+      stepPanel('Server up', 'One while the server responds.', 'none', [
+        [`max(redis_up{${REDIS}}) or vector(0)`, 'up'],
+      ]).span(12),
+    )
+    .withPanel(refusedCommands().span(12))
+    .withRow(new dashboard.RowBuilder('Load'))
+    .withPanel(commands(REDIS))
+    .withPanel(timePerCommand(REDIS))
+    .withPanel(clients(REDIS))
+    .withPanel(memory(REDIS))
+    .withPanel(removedKeys())
+    .withPanel(hits())
+    .build();
+  return `${JSON.stringify(json, undefined, 1)}\n`;
+}
+
 export function renderSentinelDashboard() {
   const description =
     'A cdk8s-redis-ha release: the current master, client impact and replication lag.';
@@ -268,14 +308,7 @@ export function renderSentinelDashboard() {
         [[`max(${rate('redis_master_repl_offset')})`, 'written']],
       ).span(12),
     )
-    .withPanel(
-      linePanel(
-        'Refused commands',
-        'Error replies to clients. NOREPLICAS, MISCONF and OOM: the master rejects writes.',
-        'ops',
-        [[`sum by (err) (${rate('redis_errors_total')})`, '{{err}}']],
-      ).span(12),
-    )
+    .withPanel(refusedCommands().span(12))
     .withRow(new dashboard.RowBuilder('Failover'))
     .withPanel(
       stepPanel(
@@ -343,17 +376,7 @@ export function renderSentinelDashboard() {
     .withPanel(timePerCommand(REDIS))
     .withPanel(clients(REDIS))
     .withPanel(memory(REDIS))
-    .withPanel(
-      linePanel(
-        'Evicted and expired keys',
-        'Evicted: the memory was full. Expired: their TTL ran out.',
-        'ops',
-        [
-          [`sum(${rate('redis_evicted_keys_total')})`, 'evicted'],
-          [`sum(${rate('redis_expired_keys_total')})`, 'expired'],
-        ],
-      ),
-    )
+    .withPanel(removedKeys())
     .withPanel(hits())
     .withRow(new dashboard.RowBuilder('Proxy, if the release has one'))
     .withPanel(

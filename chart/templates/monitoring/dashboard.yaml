@@ -5,11 +5,12 @@
 {{- include "redisha.add" (list $own.labels (.metrics.dashboard.labels | default dict)) }}
 {{- with .metrics.dashboard.folder }}{{ $_ := set $own.annotations "grafana_folder" . }}{{ end }}
 {{- $uid := printf "cdk8s-redis-ha %s/%s" .namespace .name | sha256sum | trunc 32 }}
+{{- $file := ternary "files/dashboard.json" "files/single-dashboard.json" .hasReplicas }}
 apiVersion: v1
 kind: ConfigMap
 metadata: {{- include "redisha.metadata" (list . (print .name "-dashboard") "database" $own) | nindent 2 }}
 data:
   {{ .namespace }}-{{ .name }}.json: |-
-    {{ $.Files.Get "files/dashboard.json" | trim | replace "@UID@" $uid | replace "@NAMESPACE@" .namespace | replace "@NAME@" .name }}
+    {{ $.Files.Get $file | trim | replace "@UID@" $uid | replace "@NAMESPACE@" .namespace | replace "@NAME@" .name }}
 {{- end }}
 {{- end }}

@@ -297,3 +297,17 @@ test('every alert is fired by a test', () => {
   ];
   expect([...new Set(all)].filter((name) => !fired.includes(name))).toEqual([]);
 });
+
+describe('with one server', () => {
+  const rendered = render({ members: 1, metrics: props.metrics }, 'redis', 'shop');
+  const single = rendered.object('ConfigMap', 'redis-alerts').data['shop-redis.rules.yaml'];
+
+  test.each<[string, State, string[]]>([
+    ['nothing fires while it is well', well, []],
+    ['RedisDown fires when it does not answer', { masters: [], silent: [0] }, ['RedisDown']],
+    ['RedisDown fires when its pod is gone', { masters: [], gone: [0] }, ['RedisDown']],
+  ])('%s', (_, state, alerts) => {
+    const series = timeline({ ...redis, members: 1 }, ...always(state));
+    expectAlerts(single, SCRAPE_SECONDS, series, alerts);
+  });
+});

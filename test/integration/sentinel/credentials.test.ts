@@ -38,7 +38,7 @@ test('a password changes while clients write, by restarts alone', async () => {
   });
 });
 
-test('a renewed certificate reaches Redis and Sentinel, and clients do not notice', async () => {
+function createTlsSetup() {
   const authority = new Authority(mkdtempSync(join(tmpdir(), 'authority-')));
   const certificate = (serial: number) => ({
     ...authority.sign({ name: 'redis.shop.svc', serial }),
@@ -59,6 +59,22 @@ test('a renewed certificate reaches Redis and Sentinel, and clients do not notic
       );
       socket.on('error', reject);
     });
+  return { certificate, props, serial };
+}
+
+test('a renewed certificate reaches the one server, which keeps running', async () => {
+  const { certificate, props, serial } = createTlsSetup();
+  const redis = { ...props.redis, members: 1 };
+  await withRelease('valkey-9.1', { ...props, redis }, async (release) => {
+    expect(await serial(release, 6379, 0)).toBe('01');
+    release.changeSecret('redis-tls', certificate(2));
+    await until('the new certificate', 60, async () => (await serial(release, 6379, 0)) === '02');
+    expect(release.pod(0).container('redis').restarts).toBe(0);
+  });
+});
+
+test('a renewed certificate reaches Redis and Sentinel, and clients do not notice', async () => {
+  const { certificate, props, serial } = createTlsSetup();
   await withRelease('valkey-9.1', props, async (release) => {
     const load = await release.load();
     expect(await serial(release, 6379)).toBe('01');

@@ -11,8 +11,8 @@ jest.setTimeout(240_000);
 
 const REASON = /can't reach its own Service.*hairpin/;
 
-test.each([1, 3])('%i members do not start without hairpin, and say why', async (members) => {
-  const release = new LocalRelease({ engine: requireEngine('redis-8.2'), redis: { members } });
+test('members do not start without hairpin, and say why', async () => {
+  const release = new LocalRelease({ engine: requireEngine('redis-8.2') });
   const logs = () => release.numbers.map((number) => release.pod(number).container('redis').log);
   try {
     for (const number of release.numbers) release.network.dropHairpin(number);

@@ -9,7 +9,7 @@ const ONE = { members: 1 };
 
 test.each(['\n', '\r\n', '\nsecond line'])('%j as second password admits nobody', async (text) => {
   const secrets = { redis: { 'redis-password': PASSWORD, 'redis-password-other': text } };
-  await withRelease('redis-8.2', { redis: ONE, secrets }, async (release) => {
+  await withRelease('redis-8.2', { secrets }, async (release) => {
     for (const port of [6379, 26379])
       for (const guess of ['', '\r', text]) {
         const login = release.askAt(release.network.address(0), port, (client) =>
@@ -22,7 +22,7 @@ test.each(['\n', '\r\n', '\nsecond line'])('%j as second password admits nobody'
 
 test('with a line break as the only password, no server starts', async () => {
   const secrets = { redis: { 'redis-password': '\n' } };
-  await withStartingRelease('redis-8.2', { redis: ONE, secrets }, async (release) => {
+  await withStartingRelease('redis-8.2', { secrets }, async (release) => {
     const containers = ['redis', 'sentinel'].map((name) => release.pod(0).container(name));
     await until('both containers fail', 60, () => containers.every(({ restarts }) => restarts > 0));
     await expect(release.ask(0, (redis) => redis.ping(), { password: '' })).rejects.toThrow();

@@ -76,56 +76,59 @@ const WITHOUT_LOGIN: Attack = {
   first: `*10\r\n${bulk('x'.repeat(16_000)).repeat(9)}`,
 };
 
-test.each([
+const SERVERS: [string, Auth][] = [
   ['redis-8.2', Auth.fromSecret()],
   ['redis-7.0', Auth.none()],
   ['valkey-9.1', Auth.fromSecret()],
-])(
-  '%s: client buffers take neither Sentinel nor a full Redis to its default memory limit',
-  async (engine, auth) => {
-    const redis = { ...ONE, auth, redisConfig: { appendonly: false } };
-    await withRelease(engine, { redis }, async (release) => {
-      const host = release.network.address(0);
-      const ask = (...words: [string, ...(string | number)[]]) =>
-        release.ask(0, (client) => client.call(...words), { commandTimeout: 20_000 });
-      await expect(ask('SETRANGE', 'huge', 500 * MEBIBYTE, 'x')).rejects.toThrow();
-      await ask('SADD', 'set', 'x'.repeat(1000));
-      const fill = async () => {
-        for (let key = 0; key < 100; key++) await ask('SETRANGE', `key:${key}`, 8_000_000, 'x');
-      };
-      await expect(fill()).rejects.toThrow('OOM');
+];
 
-      const peaks: string[] = [];
-      for (const [container, port, limit, reserve] of [
-        ['sentinel', 26379, 128, 20],
-        ['redis', 6379, 1024, 100],
-      ] as const) {
-        const check = (name: string) => {
-          peaks.push(`${container}, ${name}: ${peakMebibytes(release, container)}`);
-          // The reserve is for the scripts, and for the kernel's socket buffers.
-          if (peakMebibytes(release, container) > limit - reserve)
-            throw new Error(peaks.join('; '));
-        };
-        for (const [name, each] of Object.entries({
-          'no login': WITHOUT_LOGIN,
-          ...attacks(limit),
-        })) {
-          (await attack(host, port, each))();
-          check(name);
-        }
-        if (container === 'sentinel') continue;
-        await expect(ask('SRANDMEMBER', 'set', -1_000_000)).rejects.toThrow();
-        check('one huge reply');
-        const subscribe = { connections: 100, first: LOGIN + command('SUBSCRIBE', 'news') };
-        const close = await attack(host, port, subscribe);
-        for (let sent = 0; sent < 30; sent++) await ask('PUBLISH', 'news', 'x'.repeat(MEBIBYTE));
-        close();
-        check('slow subscribers');
-      }
-      process.stderr.write(`figure: ${engine}: peak RSS in MiB: ${peaks.join('; ')}\n`);
-      expect(await release.settled()).toBe(0);
-      for (const name of ['redis', 'sentinel'])
-        expect(release.pod(0).container(name).restarts).toBe(0);
-    });
-  },
+/** The reserve is for the scripts, and for the kernel's socket buffers. */
+const SENTINEL = { container: 'sentinel', port: 26379, limit: 128, reserve: 20 };
+const REDIS = { container: 'redis', port: 6379, limit: 1024, reserve: 100 };
+type Victim = typeof REDIS;
+
+function expectWithinLimit(release: LocalRelease, victim: Victim, event: string): void {
+  const peak = peakMebibytes(release, victim.container);
+  if (peak > victim.limit - victim.reserve) throw new Error(`${event}: a peak of ${peak} MiB`);
+  expect(release.pod(0).container(victim.container).restarts).toBe(0);
+}
+
+async function runAttacks(release: LocalRelease, victim: Victim): Promise<void> {
+  const all = { 'no login': WITHOUT_LOGIN, ...attacks(victim.limit) };
+  for (const [name, each] of Object.entries(all)) {
+    (await attack(release.network.address(0), victim.port, each))();
+    expectWithinLimit(release, victim, name);
+  }
+}
+
+test.each(SERVERS)('%s: client buffers do not take Sentinel to its memory limit', (engine, auth) =>
+  withRelease(engine, { redis: { auth } }, async (release) => {
+    await runAttacks(release, SENTINEL);
+    await release.settled();
+  }),
 );
+
+test.each(SERVERS)('%s: nor do they take a full Redis to its limit', async (engine, auth) => {
+  // As much data as each of three members has by default.
+  const redis = { ...ONE, auth, maxmemory: '535Mi', redisConfig: { appendonly: false } };
+  await withRelease(engine, { redis }, async (release) => {
+    const ask = (...words: [string, ...(string | number)[]]) =>
+      release.ask(0, (client) => client.call(...words), { commandTimeout: 20_000 });
+    await expect(ask('SETRANGE', 'huge', 500 * MEBIBYTE, 'x')).rejects.toThrow();
+    await ask('SADD', 'set', 'x'.repeat(1000));
+    const fill = async () => {
+      for (let key = 0; key < 100; key++) await ask('SETRANGE', `key:${key}`, 8_000_000, 'x');
+    };
+    await expect(fill()).rejects.toThrow('OOM');
+
+    await runAttacks(release, REDIS);
+    await expect(ask('SRANDMEMBER', 'set', -1_000_000)).rejects.toThrow();
+    expectWithinLimit(release, REDIS, 'one huge reply');
+    const subscribe = { connections: 100, first: LOGIN + command('SUBSCRIBE', 'news') };
+    const close = await attack(release.network.address(0), REDIS.port, subscribe);
+    for (let sent = 0; sent < 30; sent++) await ask('PUBLISH', 'news', 'x'.repeat(MEBIBYTE));
+    close();
+    expectWithinLimit(release, REDIS, 'slow subscribers');
+    await release.settled();
+  });
+});

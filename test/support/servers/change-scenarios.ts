@@ -198,9 +198,6 @@ export const SCENARIOS: readonly Scenario[] = [
       {
         rows: ['persistence-single'],
         to: { redisConfig: {} },
-        // The old pod writes this marker if it lives long enough after the previous switch.
-        prepare: ({ release }) =>
-          release.pod(0).container('redis').exec(['touch', '/data/aof-stalled']),
         withoutSteps: stopsAtFirstPod,
         manualSteps: switchToAof,
       },

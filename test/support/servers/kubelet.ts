@@ -38,6 +38,8 @@ export interface PodContext {
   /** Where its programs are. */
   readonly path: string;
   readonly graceSeconds: number;
+  /** The folder of a cgroup for all its processes, including probes. */
+  readonly cgroup?: string;
 }
 
 /**
@@ -274,9 +276,12 @@ export class Container {
     return { code, output };
   }
 
-  /** Runs the command with the container's PATH, not the test's. */
+  /** Runs the command with the container's PATH, not the test's, and in its cgroup. */
   private command(words: readonly string[]): string[] {
-    return ['env', `PATH=${this.context.path}`, ...words];
+    const { path, cgroup } = this.context;
+    const command = ['env', `PATH=${path}`, ...words];
+    if (cgroup === undefined) return command;
+    return ['sh', '-c', 'echo 0 > "$0/cgroup.procs" && exec "$@"', cgroup, ...command];
   }
 
   /**

@@ -16,7 +16,10 @@ test('synth refuses only these pairs of options, each with the fix', () => {
   expect([...new Set([...alone, ...together])]).toEqual([
     'renamed config',
     'neighbour colliding name',
+    'members 1, auth discovery',
     'members 1, proxy on',
+    'members 1, metrics sentinel',
+    'members 1, standby on',
     'restore on, standby on',
   ]);
 });

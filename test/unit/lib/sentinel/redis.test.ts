@@ -77,14 +77,3 @@ describe('every object takes patches', () => {
     expect(rendered.object('PodDisruptionBudget').spec.maxUnavailable).toBe('25%');
   });
 });
-
-describe('one member', () => {
-  it('is a release without replicas and without a budget', () => {
-    const rendered = render({ members: 1 });
-    expect(rendered.names()).not.toContain('Service redis-1');
-    expect(rendered.statefulSet.replicas).toBe(1);
-    expect(rendered.directives('sentinel.conf')).toContain(
-      'sentinel monitor redis @MASTER@ 6379 1',
-    );
-  });
-});

@@ -62,9 +62,9 @@ it('follow the settings of the release', () => {
   expect(find(rules(), 'RedisNoMaster').for).toBe('74s');
 });
 
-it.each([1, 3])('report a standby of %i that has paused', (members) => {
+it('report a standby that has paused', () => {
   const standby = { from: ExternalRedis.server({ host: 'east.example.com' }) };
-  const alert = find(rules({ members, standby }), 'RedisReplicaDisconnected');
+  const alert = find(rules({ standby }), 'RedisReplicaDisconnected');
   expect(alert.annotations.description).toContain('paused');
 });
 

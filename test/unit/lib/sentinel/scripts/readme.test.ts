@@ -74,7 +74,8 @@ it.each([...RELEASES, ...WITH_OTHER_CARDS])(
 
 it.each(RELEASES)('names only variables that release.env has: $name', ({ props }) => {
   const { files } = render(props);
-  for (const name of ['DURABLE', 'MASTER_NAME']) {
+  const names = props.members === 1 ? ['DURABLE'] : ['DURABLE', 'MASTER_NAME'];
+  for (const name of names) {
     expect(files.README).toContain(name);
     expect(files['release.env']).toContain(`\n${name}=`);
   }

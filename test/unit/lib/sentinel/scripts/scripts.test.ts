@@ -49,9 +49,14 @@ describe('timing.sh', () => {
     expect(findUnmetTimings(files, pod)).toEqual([]);
   });
 
+  it('meets its own requirements with one server', () => {
+    const { files, pod } = render({ members: 1 });
+    expect(findUnmetTimings(files, pod)).toEqual([]);
+  });
+
   it('has every wait: no other script of the runtime contains a duration', () => {
     const literal = /\b(sleep|timeout|retry|PAUSE|info-period) "?[1-9.0]|^\w+_(MS|SECONDS)=/m;
-    const others = ALL.filter(([name]) => /^\w+\/scripts\/(?!timing).*\.sh$/.test(name));
+    const others = ALL.filter(([name]) => /^\w+\/scripts\/(?!(single\/)?timing).*\.sh$/.test(name));
     const found = others.filter(([, text]) =>
       literal.test(code(text).replace('shutdown-timeout 0', '')),
     );

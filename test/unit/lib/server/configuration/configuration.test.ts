@@ -39,7 +39,7 @@ test.each<[string, RedisProps, string]>([
   [
     'the volume of a single cache',
     { storage: claim('1Mi'), members: 1, ...cache },
-    '1Gi 535mb 1Mi',
+    '1Gi 503mb 1Mi',
   ],
   ['a volume in memory', { storage: inMemory('4Gi') }, '5Gi 535mb -'],
   ['a volume in memory and a limit', { storage: inMemory('4Gi'), ...limit('5Gi') }, '5Gi 535mb -'],

@@ -28,7 +28,11 @@ describe('planForLimit', () => {
     'divides %d MiB: maxmemory %d, of it backlog %d, buffer %d, and %d for data',
     (limit, maxmemory, backlog, replicaBuffer, data) => {
       const memory = plan(limit);
-      expect(Object.values(memory).map(Mi)).toEqual([maxmemory, backlog, replicaBuffer]);
+      expect([memory.maxmemory, memory.backlog, memory.replicaBuffer].map(Mi)).toEqual([
+        maxmemory,
+        backlog,
+        replicaBuffer,
+      ]);
       expect(Mi(dataStored(memory))).toBe(data);
     },
   );

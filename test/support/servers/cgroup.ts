@@ -1,0 +1,29 @@
+import { existsSync, mkdtempSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+const V1 = { root: '/sys/fs/cgroup/memory', limit: 'memory.limit_in_bytes' };
+const V2 = { root: '/sys/fs/cgroup', limit: 'memory.max' };
+
+/** A memory limit that the kernel enforces, as it does a container's. */
+export class MemoryCgroup {
+  readonly folder: string;
+
+  constructor(bytes: number) {
+    const { root, limit } = existsSync(V1.root) ? V1 : V2;
+    this.folder = mkdtempSync(join(root, 'redis-test-'));
+    writeFileSync(join(this.folder, limit), String(bytes));
+    for (const swap of ['memory.swappiness', 'memory.swap.max'])
+      if (existsSync(join(this.folder, swap))) writeFileSync(join(this.folder, swap), '0');
+  }
+
+  /** How many processes the kernel has killed for lack of memory. */
+  get kills(): number {
+    const file = existsSync(V1.root) ? 'memory.oom_control' : 'memory.events';
+    return Number(/^oom_kill (\d+)/m.exec(readFileSync(join(this.folder, file), 'utf8'))?.[1]);
+  }
+
+  /** @throws if a process is left */
+  remove(): void {
+    rmdirSync(this.folder);
+  }
+}

@@ -1,0 +1,164 @@
+import { Yaml } from 'cdk8s';
+import {
+  AclAccess,
+  Auth,
+  Engine,
+  ExternalRedis,
+  type RedisProps,
+  RedisStorage,
+  Tls,
+} from '../../../../lib';
+import { type Json, refusal, render } from '../../../support';
+import { shellCode } from '../../../support/scripts';
+
+const one = (props: RedisProps = {}) => render({ members: 1, ...props });
+const limit = (memoryLimit: string) => ({ resources: { redis: { memoryLimit } } });
+
+const NO_METRICS = { metrics: { enabled: false } };
+const EMPTY_DIR = { storage: RedisStorage.emptyDir() };
+const NO_FILES = { redisConfig: { appendonly: false } };
+const TLS = { tls: Tls.fromSecret('redis-tls') };
+
+/** A directive's size in MiB, or 0 if redis.conf lacks it. */
+function mebibytes(props: RedisProps, directive: string): number {
+  const line = new RegExp(`^${directive} (\\d+)mb$`, 'm').exec(render(props).files['redis.conf']);
+  return Number(line?.[1] ?? 0);
+}
+
+describe('the objects', () => {
+  it('have one container, with the requests of the user', () => {
+    const redis = { cpuRequest: '20m', memoryLimit: '64Mi' };
+    const { containers } = one({ ...NO_METRICS, resources: { redis } }).pod;
+    expect(containers.map(({ resources }: Json) => resources.requests)).toEqual([
+      { cpu: '20m', memory: '64Mi' },
+    ]);
+  });
+
+  it('are at most 650 lines, with a password, a PVC and a NetworkPolicy', () => {
+    const rendered = one(NO_METRICS);
+    expect(rendered.names()).toContain('NetworkPolicy redis');
+    expect(Yaml.stringify(...rendered.objects).split('\n').length).toBeLessThanOrEqual(650);
+  });
+
+  it("have neither Sentinel's port nor its metrics", () => {
+    const auth = Auth.acl({ users: [{ name: 'shop', keys: ['*'] }] });
+    const metrics = { serviceMonitor: {}, alerts: {}, dashboard: {} };
+    const { objects, files } = one({ ...TLS, auth, metrics });
+    expect(JSON.stringify(objects)).not.toMatch(/26379|(tcp|http)-sentinel|redis_sentinel|slave/);
+    expect(files['users.acl']).not.toMatch(/^sentinel/m);
+  });
+
+  it('have a Service for writes that selects the pod', () => {
+    const rendered = one();
+    const { selector, ports } = rendered.object('Service', 'redis-master').spec;
+    expect(rendered.statefulSet.template.metadata.labels).toMatchObject(selector);
+    expect(ports).toMatchObject([{ port: 6379, targetPort: 6379 }]);
+  });
+
+  it('have a certificate that names that Service', () => {
+    const { dnsNames } = one({ tls: Tls.certManager({ issuerRef: { name: 'ca' } }) }).object(
+      'Certificate',
+    ).spec;
+    expect(dnsNames).toContain('redis-master');
+  });
+});
+
+describe.each<[string, RedisProps]>([
+  ['the defaults', {}],
+  ['no append-only file', NO_FILES],
+  ['TLS and Valkey', { ...TLS, engine: Engine.valkey('9.1') }],
+])('the scripts with %s', (_, props) => {
+  const { files, pod } = one(props);
+  const scripts = Object.keys(files).filter((name) => name.endsWith('.sh'));
+  const code = scripts.map((name) => shellCode(files[name])).join('\n');
+
+  it('are all used, except the one for operators', () => {
+    const callers = code + JSON.stringify(pod) + files['release.env'];
+    expect(scripts.filter((name) => !callers.includes(name))).toEqual(['cli.sh']);
+  });
+
+  it('call every function that they define', () => {
+    const defined = [...code.matchAll(/^(\w+)\(\)/gm)].map(([, name]) => name);
+    const isCalled = (name: string) => new RegExp(`(?<![\\w/-])${name}(?![\\w(./-])`).test(code);
+    expect(defined).toContain('main');
+    expect(defined.filter((name) => !isCalled(name))).toEqual([]);
+  });
+});
+
+describe('the memory', () => {
+  it.each<[string, RedisProps, number]>([
+    ['the defaults', {}, 503],
+    ['64Mi and an emptyDir', { ...limit('64Mi'), ...EMPTY_DIR }, 34],
+    ['64Mi and no files', { ...limit('64Mi'), ...NO_FILES }, 34],
+    ['256Mi and a PVC', limit('256Mi'), 97],
+    ['256Mi, a PVC and a maxmemory', { ...limit('256Mi'), maxmemory: '174Mi' }, 174],
+  ])('with %s', (_, props, expected) => {
+    expect(mebibytes({ members: 1, ...props }, 'maxmemory')).toBe(expected);
+  });
+
+  it.each<RedisProps>([
+    {},
+    { development: true },
+    EMPTY_DIR,
+    NO_FILES,
+    limit('256Mi'),
+    limit('2304Mi'), // where the default volume doubles
+    { resources: { redis: { memoryRequest: '4Gi' } } },
+    { storage: RedisStorage.persistentVolumeClaim({ size: '1Gi' }) },
+  ])('leaves the same room and volume as three members do: %j', (props) => {
+    const room = mebibytes(props, 'maxmemory') - mebibytes(props, 'repl-backlog-size');
+    expect(mebibytes({ members: 1, ...props }, 'maxmemory')).toBe(room);
+    expect(one(props).statefulSet.volumeClaimTemplates).toEqual(
+      render(props).statefulSet.volumeClaimTemplates,
+    );
+  });
+
+  it('has a warning with a way to get more, which works', () => {
+    expect(one(limit('256Mi')).redis.warnings).toEqual([
+      expect.stringMatching(/256Mi leaves only 97Mi for data.* maxmemory to at most 174Mi$/),
+    ]);
+    expect(one({ ...limit('256Mi'), maxmemory: '174Mi' }).redis.warnings).toEqual([]);
+    expect(refusal(() => one({ ...limit('256Mi'), maxmemory: '175Mi' }))).toMatch(/^maxmemory: /);
+    expect(one({ ...limit('40Mi'), ...EMPTY_DIR }).redis.warnings).toEqual([
+      expect.stringMatching(/leaves only 17Mi for data; to get more, raise the limit$/),
+    ]);
+  });
+
+  it.each<RedisProps>([
+    {},
+    { development: true },
+    limit('1Gi'),
+    { ...limit('64Mi'), ...EMPTY_DIR },
+  ])('has no warning with %j', (props) => expect(one(props).redis.warnings).toEqual([]));
+});
+
+describe('what needs Sentinel', () => {
+  const from = ExternalRedis.server({ host: 'old' });
+
+  it.each<[string, RedisProps]>([
+    ['proxy', { proxy: {} }],
+    ['migration', { migration: { from } }],
+    ['standby', { standby: { from } }],
+    ['services.replicas', { services: { replicas: {} } }],
+    ['masterName', { masterName: 'mymaster' }],
+    ['failover', { failover: { quorum: 2 } }],
+    ['sentinelConfig', { sentinelConfig: { loglevel: 'verbose' } }],
+    ['resources.sentinel', { resources: { sentinel: { cpuRequest: '10m' } } }],
+    ['passwordlessDiscovery', { passwordlessDiscovery: true }],
+    ['metrics.sentinel', { metrics: { sentinel: true } }],
+    ['metrics.sentinelPort', { metrics: { sentinelPort: 9200 } }],
+    [
+      'auth.users[0].access',
+      { auth: Auth.acl({ users: [{ name: 'finder', access: AclAccess.discoveryOnly() }] }) },
+    ],
+  ])('is refused with the fix: %s', (prop, props) => {
+    const message = refusal(() => one(props));
+    expect(message.split(': ')[0]).toBe(prop);
+    expect(message).toContain('set members: 3, with development: true on a laptop');
+  });
+
+  it('may be turned off', () => {
+    const off = { proxy: { enabled: false }, passwordlessDiscovery: false, failover: {} };
+    expect(one({ ...off, metrics: { sentinel: false } }).objects).toEqual(one().objects);
+  });
+});
