@@ -13,7 +13,7 @@ export function findUnmetTimings(
   const values: Record<string, number> = { GRACE_SECONDS: pod.terminationGracePeriodSeconds };
   const evaluate = (expression: string) =>
     new Function(...Object.keys(values), `return ${expression}`)(...Object.values(values));
-  const assignments = `${files['release.env']}${files['timing.sh']}`.matchAll(
+  const assignments = shellCode(`${files['release.env']}${files['timing.sh']}`).matchAll(
     /^(\w+_(?:MS|SECONDS))=\$?(.*)$/gm,
   );
   for (const [, name, value] of assignments) values[name] = evaluate(value);

@@ -43,7 +43,7 @@ describe('the objects', () => {
   it("have neither Sentinel's port nor its metrics", () => {
     const auth = Auth.acl({ users: [{ name: 'shop', keys: ['*'] }] });
     const metrics = { serviceMonitor: {}, alerts: {}, dashboard: {} };
-    const { objects, files } = one({ ...TLS, auth, metrics });
+    const { objects, files } = one({ ...TLS, auth, metrics, namespace: 'shop' });
     expect(JSON.stringify(objects)).not.toMatch(/26379|(tcp|http)-sentinel|redis_sentinel|slave/);
     expect(files['users.acl']).not.toMatch(/^sentinel/m);
   });
