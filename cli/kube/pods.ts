@@ -28,12 +28,23 @@ export const isNodeLost = (node: Node | undefined) =>
 export const findUnstartedPodNode = (pod: Pod | undefined) =>
   pod?.status.startTime ? undefined : pod?.spec?.nodeName;
 
-/** How the scheduler says that a node has too many members. It has no code for that. */
-const CROWDED_NODE = /topology spread constraints|anti-affinity rules/;
+/**
+ * Why a pod is kept off a node that could run it next to another member:
+ * - `no-free-node`: its own rule, and no other node is available
+ * - `volume`: its own rule, and its volume can't move to another node
+ * - `other-pods`: the anti-affinity of the pods on that node
+ */
+export type PlacementConflict = 'no-free-node' | 'volume' | 'other-pods';
 
-/** Whether a pod is unscheduled, although a node could run it next to another member. */
-export const waitsForFreeNode = (pod: Pod | undefined) =>
-  CROWDED_NODE.test(findCondition(pod, 'PodScheduled')?.message ?? '');
+/** The scheduler gives its reasons only as a message. */
+export function findPlacementConflict(pod: Pod | undefined): PlacementConflict | undefined {
+  const message = findCondition(pod, 'PodScheduled')?.message ?? '';
+  if (message.includes('existing pods anti-affinity')) return 'other-pods';
+  if (!/topology spread constraints|pod anti-affinity rules/.test(message)) return undefined;
+  // The wording depends on the version of Kubernetes.
+  const isHeldByVolume = /PersistentVolume's node affinity|volume node affinity/.test(message);
+  return isHeldByVolume ? 'volume' : 'no-free-node';
+}
 
 /** Why a pod is unscheduled or a container can't start. */
 export function waitingMessage(pod: Pod | undefined): string | undefined {

@@ -6,6 +6,7 @@ import {
   type CronJob,
   containerStatuses,
   findCondition,
+  findPlacementConflict,
   hasStartedServer,
   isNodeLost,
   isReady,
@@ -18,7 +19,6 @@ import {
   type ReadErrors,
   type Resources,
   type StatefulSet,
-  waitsForFreeNode,
 } from '../kube';
 import { mapInBatches } from '../wait';
 import { RESTORED_ANNOTATION } from './backups';
@@ -257,12 +257,12 @@ function updateStatus(
 }
 
 /**
- * The old pods to delete while a member waits for a node. Kubernetes replaces them only after the
- * first new pod is ready, but that pod may be waiting for them to start, or for their node.
+ * The old pods to delete while a member waits for a node. Kubernetes does not replace them while
+ * another pod is unready, but that pod may be waiting for them to start, or for their node.
  */
 function listBlockingPods(readings: readonly MemberReading[]): string[] {
   const stuckSets = readings
-    .filter(({ pod }) => waitsForFreeNode(pod))
+    .filter(({ pod }) => findPlacementConflict(pod) !== undefined)
     .map(({ statefulSet }) => statefulSet);
   return readings
     .filter(({ statefulSet }) => stuckSets.includes(statefulSet))
@@ -333,7 +333,7 @@ function memberStatus(reading: MemberReading, hasAddressChanged: boolean): Membe
     probed: probe !== undefined,
     ready: findCondition(pod, 'Ready')?.status === 'True',
     stuck: isNodeLost(node) || (pod !== undefined && isStuck(pod, isLoading)),
-    waitsForFreeNode: waitsForFreeNode(pod) ? true : undefined,
+    placementConflict: findPlacementConflict(pod),
     logTail,
     node: pod?.spec.nodeName,
     zone: node?.metadata.labels?.['topology.kubernetes.io/zone'],

@@ -1,6 +1,7 @@
 // Turns what was observed about a release into the problems that `status` lists.
 
 import { cliCommand, kubectlLine } from '../command';
+import type { PlacementConflict } from '../kube';
 import { counted } from '../terminal';
 import { parseBackupName } from './backups';
 import { printPasswordArguments } from './member';
@@ -10,9 +11,16 @@ const TWO_WEEKS_MS = 14 * 24 * 3_600_000;
 const RESTORE_JOB_PAGE = 'back-up/restore-into-a-new-release';
 const RECOVER_PASSWORD_PAGE = 'rotate-passwords/recover-a-password';
 const FREE_NODE_PAGE = 'troubleshooting/a-pod-waits-for-a-free-node';
-const FREE_NODE_ADVICE =
-  'Add or uncordon a node, or let members share one: apply placement.antiAffinity: PREFERRED, ' +
-  'and run status again';
+const SHARE_A_NODE = 'apply placement.antiAffinity: PREFERRED, and run status again';
+const PLACEMENT_ADVICE: Record<PlacementConflict, string> = {
+  'no-free-node': `Add or uncordon a node. To let members share one instead, ${SHARE_A_NODE}`,
+  volume:
+    "Its volume is tied to another member's node. Replace that volume while there is a master, " +
+    `or ${SHARE_A_NODE}`,
+  'other-pods':
+    'Pods with a required anti-affinity keep it off their nodes. Add or uncordon a node, or see ' +
+    'the help for which old pod to delete',
+};
 
 /** The problems that only a topology can find. */
 export interface TopologyProblems {
@@ -145,7 +153,7 @@ function findStuckUpdate(status: Observed): Problem[] {
   return [
     {
       what: `the update is stuck at ${stuck.name}: ${reason}`,
-      page: stuck.waitsForFreeNode ? FREE_NODE_PAGE : 'troubleshooting/an-update-went-wrong',
+      page: stuck.placementConflict ? FREE_NODE_PAGE : 'troubleshooting/an-update-went-wrong',
       logTail: stuck.logTail,
       risk: stuck.state === 'node-lost' ? 'node' : 'member',
       subject: stuck.name,
@@ -167,8 +175,9 @@ function describeBlockingPods(namespace: string, pods: readonly string[]): Probl
 }
 
 /** Why a pod does not run, with the fix if it waits for a node. */
-function explainStoppedPod({ pod: reason, waitsForFreeNode }: MemberStatus): string {
-  return waitsForFreeNode ? `${reason}. ${FREE_NODE_ADVICE}` : reason;
+function explainStoppedPod({ pod: reason, placementConflict }: MemberStatus): string {
+  if (placementConflict === undefined) return reason;
+  return `${reason}. ${PLACEMENT_ADVICE[placementConflict]}`;
 }
 
 function findClaimProblems(status: Observed): Problem[] {
@@ -224,9 +233,9 @@ function findStoppedPods(members: readonly MemberStatus[]): Problem[] {
   });
 }
 
-function selectStoppedPodPage({ state, waitsForFreeNode }: MemberStatus): string {
+function selectStoppedPodPage({ state, placementConflict }: MemberStatus): string {
   if (state === 'node-lost') return 'troubleshooting/a-node-is-lost';
-  return waitsForFreeNode ? FREE_NODE_PAGE : 'troubleshooting/pods-do-not-start';
+  return placementConflict ? FREE_NODE_PAGE : 'troubleshooting/pods-do-not-start';
 }
 
 /** One problem for all unready members, except those that `findServerProblems` explains. */

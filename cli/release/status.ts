@@ -1,6 +1,6 @@
 // A release's status. `status --output json` prints it, so the names of its fields are public.
 
-import type { PodState, ReadError } from '../kube';
+import type { PlacementConflict, PodState, ReadError } from '../kube';
 import { size } from '../terminal';
 
 /** What every topology observes about a release. Sizes are in bytes, times in seconds. */
@@ -86,8 +86,8 @@ export interface MemberStatus extends PodState {
   readonly ready: boolean;
   /** Whether it is not going to become ready by itself. */
   readonly stuck: boolean;
-  /** Whether it is unscheduled because it may not share a node with another member. */
-  readonly waitsForFreeNode?: boolean;
+  /** Set if it is unscheduled because it may not share a node with another member. */
+  readonly placementConflict?: PlacementConflict;
   /** For an unready pod: the end of its log, or its latest warning event. */
   readonly logTail?: readonly string[];
   /** Whether the Secret's password has changed so that a new pod could not replicate with it. */

@@ -464,10 +464,19 @@ describe('on too few nodes', () => {
     });
   });
 
-  test('a pod that waits for a node gets the fix', async () => {
-    expect(await readProblems({ pods: { 2: crowdedOut } })).toContainEqual(
+  test.each([
+    ["2 node(s) didn't match pod topology spread constraints", /uncordon.*antiAffinity: PREFERRED/],
+    ["1 node(s) didn't match pod anti-affinity rules", /uncordon.*antiAffinity: PREFERRED/],
+    ["2 node(s) didn't satisfy existing pods anti-affinity rules", /old pod to delete/],
+    [
+      "1 node(s) didn't match pod topology spread constraints, 2 node(s) didn't match " +
+        "PersistentVolume's node affinity",
+      /Replace that volume/,
+    ],
+  ])('a pod gets the fix for: %s', async (message, fix) => {
+    expect(await readProblems({ pods: { 2: unschedulable(message) } })).toContainEqual(
       expect.objectContaining({
-        what: expect.stringMatching(/^redis-2 .*uncordon.*antiAffinity: PREFERRED/),
+        what: expect.stringMatching(fix),
         page: 'troubleshooting/a-pod-waits-for-a-free-node',
       }),
     );
