@@ -4,8 +4,8 @@ import { ifEnabled, refuse } from '../core';
 import type { ApplicationUser } from '../server';
 import type { RedisProps } from './redis-props';
 
-/** Why the one server refuses a prop. */
-const SINGLE_SERVER_REFUSAL = {
+/** Why the one server refuses a prop. The Helm chart gives the same hint. */
+export const SINGLE_SERVER_REFUSAL = {
   reason: 'this needs Sentinel, and a release with one member is a plain server',
   allowed: 'with 3, 5, 7 or 9 members',
   fix: 'leave it out, or set members: 3, with development: true on a laptop',

@@ -98,6 +98,10 @@ the exporter and the proxy, and `client` the one that applications use by defaul
 {{- $user := .user }}
 {{- $access := ($user.access).choice | default "readWrite" }}
 {{- $rights := get .facts.access $access }}
+{{- if not (or $rights.onRedis .s.hasReplicas) }}
+  {{- $hint := .facts.singleServerRefusal }}
+  {{- include "redisha.refuse" (list (print .path ".access") $access $hint.reason $hint.fix) }}
+{{- end }}
 {{- include "redisha.checkPatterns" (dict "user" $user "path" .path "rights" $rights "hello" .facts.helloChannel) }}
 
 {{- $writesAll := false }}

@@ -32,7 +32,7 @@ describe.each(HELMS)('%s', (program) => {
     templateOn(objects, { ...VALUES, ...values }, { program });
 
   test('without a cluster to ask, adopt is refused', async () => {
-    expect((await template(VALUES, { program })).refusal).toMatch(/no-cluster.*live migration/);
+    expect((await template(VALUES, { program })).refusal).toMatch(/no-cluster.*move-your-data/);
   });
 
   test.each<[string, string, () => Json[] | Promise<Json[]>, object]>([

@@ -60,6 +60,7 @@ test.concurrent.each<Json>([
   { passwordlessDiscovery: true },
   { metrics: { sentinel: true } },
   { metrics: { sentinelPort: 9500 } },
+  { auth: { acl: { users: [{ name: 'finder', access: { discoveryOnly: {} } }] } } },
 ])('one server refuses %j, with the fix', async (given) => {
   const values = { members: 1, ...given };
   expect(synth(values).refusal).toContain('members: 3');
