@@ -164,6 +164,7 @@ export interface RedisProps extends CommonRedisProps {
    * any member already has data.
    *
    * @default - a new release starts empty
+   * @constraint with one member, needs a PVC, and the append-only file or snapshots
    */
   readonly restore?: RestoreProps;
 

@@ -19,6 +19,7 @@ import { findOpenServiceWarnings, type NetworkSettings, resolveNetwork } from '.
 import {
   checkMounts,
   describeGroup,
+  isDurable,
   type MemberSettings,
   resolveCredentials,
   resolveEncryption,
@@ -31,6 +32,7 @@ import {
 import { parseSentinelConfig, RESERVED_IN_REDIS } from './configuration';
 import { checkNotItself, resolveReplication } from './external-source';
 import {
+  checkRestoredDataSurvives,
   findUnverifiedSourceWarnings,
   resolveCopy,
   resolveRestore,
@@ -140,6 +142,7 @@ export function resolveProps(
   });
 
   // The Jobs.
+  if (props.restore) checkRestoredDataSurvives(release, isDurable({ persistent, settings }));
   const extras = resolveExtras(props.pod, {
     names: CONTAINER_NAMES,
     ports: [...release.ports, ...metrics.ports],

@@ -70,16 +70,6 @@ write_backup() {
   fi
 }
 
-# Without persistence nothing replaces the file, and each restart would bring the old data back.
-delete_once_loaded() {
-  local info
-  exec 9>&- # init.sh waits for this lock
-  until info=$(local_info) && ! is_loading "$info"; do
-    sleep "$BUSY_SECONDS"
-  done
-  rm -f /data/dump.rdb
-}
-
 restore_volume() {
   rm -rf "$STAGING"
   mkdir "$STAGING" && cd "$STAGING" || exit 1
@@ -87,7 +77,4 @@ restore_volume() {
   require_room
   write_backup || die "could not write the backup: $(last_warnings)"
   log 'the backup is on the volume'
-  if [ "$PERSISTENCE" != aof ] && ! member_setting save | grep -q '[0-9]'; then
-    delete_once_loaded &
-  fi
 }

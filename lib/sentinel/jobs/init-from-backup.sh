@@ -38,6 +38,16 @@ wait_for_turn() {
   done
 }
 
+# Without persistence nothing replaces the file, and each restart would bring the old data back.
+delete_once_loaded() {
+  local info
+  exec 9>&- # init.sh waits for this lock
+  until info=$(local_info) && ! is_loading "$info"; do
+    sleep "$BUSY_SECONDS"
+  done
+  rm -f /data/dump.rdb
+}
+
 main() {
   [ "$(disk_state)" = empty ] || run_init
   prepare_container /data
@@ -45,6 +55,9 @@ main() {
   [ "$(disk_state)" = empty ] || run_init
   wait_for_turn || run_init
   restore_volume
+  if [ "$PERSISTENCE" != aof ] && ! member_setting save | grep -q '[0-9]'; then
+    delete_once_loaded &
+  fi
   run_init
 }
 

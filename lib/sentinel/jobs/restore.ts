@@ -5,7 +5,7 @@ import {
   type RestoreSettings,
   resolveRestoreJob,
 } from '../../backup';
-import { type StringMap, textFile } from '../../core';
+import { refuse, type StringMap, textFile } from '../../core';
 import type { SentinelRelease } from '../release';
 
 const INIT_SCRIPT = 'init-from-backup.sh';
@@ -44,4 +44,22 @@ function initFiles(release: SentinelRelease, shared: JobSettings): StringMap {
     [INIT_SCRIPT]: textFile('sentinel/jobs', 'single-init-from-backup.sh'),
     'group.sh': shared.files['group.sh'],
   };
+}
+
+/**
+ * Removing `restore` replaces the pods, and with it left in place, an empty server waits for a Job
+ * that has ended. So the data must survive in another member, or on the volume.
+ *
+ * @param isDurable whether a member's data survives the replacement of its pod
+ * @throws if the only server would lose the restored data
+ */
+export function checkRestoredDataSurvives(release: SentinelRelease, isDurable: boolean): void {
+  if (release.hasSentinel || isDurable) return;
+  refuse({
+    prop: 'restore',
+    reason: 'removing restore afterward replaces the only pod, which would lose the data again',
+    got: 'one member, with an emptyDir or without persistence',
+    allowed: 'three or more members, or a PVC with an append-only file or snapshots',
+    fix: 'leave it out, and load the file into the running release: `npx cdk8s-redis-ha restore`',
+  });
 }

@@ -75,6 +75,14 @@ async function restore(release: LocalRelease, files: string): Promise<string> {
 test.each<[string, string, Partial<LocalReleaseProps>]>([
   ['redis-7.0', 'one member and no password', { redis: { members: 1, auth: Auth.none() } }],
   [
+    'valkey-8.1',
+    'one member, snapshots only, and busybox',
+    {
+      redis: { members: 1, redisConfig: { appendonly: false, save: '3600 1' } },
+      programs: busybox,
+    },
+  ],
+  [
     'redis-8.0',
     'users and TLS',
     {
@@ -249,12 +257,12 @@ test('the Job serves the backup with the protections of a member, or not at all'
 
 test('without persistence, no file stays that a restart would load', async () => {
   const { files } = await createBackup('redis-8.2', (client) => client.set('session', 1));
-  const redis = { members: 1, redisConfig: { appendonly: false, save: "''" } };
+  const redis = { redisConfig: { appendonly: false, save: "''" } };
   await withNewRelease('redis-8.2', { redis }, async (release) => {
     expect(await restore(release, files)).toContain('ended with 0');
-    await release.settled();
-    expect(await release.ask(0, (client) => client.del('session'))).toBe(1);
-    const dump = join(release.pod(0).volume('data'), 'dump.rdb');
+    const master = await release.settled();
+    expect(await release.ask(master, (client) => client.del('session'))).toBe(1);
+    const dump = join(release.pod(master).volume('data'), 'dump.rdb');
     await until('the file is deleted', 60, () => !existsSync(dump));
   });
 });

@@ -2,9 +2,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { BackupStore, ExternalRedis } from '../../../lib';
+import { template } from '../../support/chart/helm';
 import { fill, picture } from '../../support/servers/copied-data';
 import { runJob } from '../../support/servers/job';
 import { until } from '../../support/servers/poll';
+import { JOB } from '../../support/servers/release';
 import { withRelease, withStartingRelease } from '../../support/servers/with-release';
 
 // The Jobs of a release with one server. restore.test.ts, operations.test.ts and adopt.test.ts have
@@ -77,4 +79,16 @@ test('the verification passes only while the server accepts writes', () =>
       code: 1,
       log: expect.stringMatching(/FAILED +write through the master Service: NOREPLICAS/),
     });
+  }));
+
+test('`helm test` passes', () =>
+  withRelease('redis-8.2', { redis: ONE }, async (release) => {
+    const { objects = [] } = await template({ ...ONE, engine: { redis: '8.2' } }, { flags: [] });
+    expect(JSON.stringify(objects)).not.toContain('26379');
+    release.manifests = objects;
+    const pod = release.run('redis-test', JOB, release.manifest('Pod', 'redis-test').spec, {});
+    const container = pod.container('verification');
+    container.shouldRestart = false;
+    await until('the end of the test', 60, () => !container.isUp).finally(() => pod.crash());
+    expect(container.log).toMatch(/ok +write through the master Service\n.*ended with 0/);
   }));

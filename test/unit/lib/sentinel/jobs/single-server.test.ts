@@ -1,7 +1,7 @@
 import { helperJob } from '../../../../../cli/operations/backup/helper-objects';
 import { selects } from '../../../../../cli/operations/backup/selector';
-import { BackupStore, ExternalRedis } from '../../../../../lib';
-import { render } from '../../../../support';
+import { BackupStore, ExternalRedis, type RedisProps, RedisStorage } from '../../../../../lib';
+import { refusal, render } from '../../../../support';
 
 const store = BackupStore.volume('backups');
 const backup = { schedule: '@daily', to: store };
@@ -17,6 +17,15 @@ describe.each([
   it("renders Sentinel's port nowhere", () => {
     expect(JSON.stringify(render({ members: 1, ...jobs }).objects)).not.toContain('26379');
   });
+});
+
+it.each<[string, RedisProps]>([
+  ['an emptyDir', { storage: RedisStorage.emptyDir({ sizeLimit: '8Gi' }) }],
+  ['no persistence', { redisConfig: { appendonly: false } }],
+])('a restore with %s needs several members', (_, props) => {
+  const restores = (members: number) => render({ ...props, members, restore: { from: store } });
+  expect(refusal(() => restores(1))).toMatch('restore: removing');
+  restores(3);
 });
 
 it("no Service of one server selects the helper pod of the command line's restore", () => {
