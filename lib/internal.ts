@@ -26,6 +26,7 @@ export {
   type Buffers,
   type DataFiles,
   engineWarning,
+  getsCompactPlan,
   globCovers,
   memoryNeeded,
   memoryPlan,

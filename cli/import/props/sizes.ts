@@ -5,6 +5,7 @@ import {
   type Buffers,
   type DataFiles,
   formatBytes,
+  getsCompactPlan,
   MEBIBYTE,
   memoryNeeded,
   memoryPlan,
@@ -59,7 +60,13 @@ export function adjustSizes(conversion: Conversion): void {
   const config = toTree(conversion.get('redisConfig'));
   const hasReplicas = conversion.get('members') !== 1;
   const files = readDataFiles(config, hasReplicas);
-  const required = computeRequiredSizes(memory, readBuffers(config), files);
+  const given = {
+    memoryLimit: memory.limit,
+    maxmemory: conversion.get('maxmemory') as string | undefined,
+    hasEmptyDir: conversion.get('storage.emptyDir') !== undefined,
+  };
+  const isCompact = !hasReplicas && getsCompactPlan(given, files);
+  const required = computeRequiredSizes(memory, { ...readBuffers(config), isCompact }, files);
 
   if (memory.maxmemory !== undefined && required.maxmemory > memory.maxmemory) {
     const reason = 'it includes a larger replication backlog';
@@ -114,6 +121,8 @@ function findMaxmemory(data: number, buffers: Buffers): number {
   const chartBacklog = buffers.backlog ?? 0;
   const addedBacklog = (maxmemory: number) => memoryPlan(buffers, maxmemory).backlog - chartBacklog;
   let maxmemory = Math.max(roundUp(data, MEBIBYTE), smallestMaxmemory(buffers));
+  // A compact plan is for a server that has no replicas, and so no backlog.
+  if (buffers.isCompact) return maxmemory;
   while (maxmemory - addedBacklog(maxmemory) < data) maxmemory += MEBIBYTE;
   return maxmemory;
 }
@@ -126,7 +135,7 @@ function raiseVolume(conversion: Conversion, required: RequiredSizes): void {
       conversion.adjustProp(
         prop,
         formatBytes(roundUp(required.volume, GIBIBYTE)),
-        explainIncrease(required),
+        explainIncrease(conversion, required),
       );
   }
 }
@@ -144,7 +153,11 @@ function raiseMemoryLimit(
   if (request === undefined) conversion.set(REQUEST_PROP, conversion.get(LIMIT_PROP));
   const wasGuaranteed = limit !== undefined && (request === undefined || request === limit);
   const caveat = wasGuaranteed ? '; the request stays, so the QoS class is Burstable' : '';
-  conversion.adjustProp(LIMIT_PROP, formatBytes(newLimit), explainIncrease(required) + caveat);
+  conversion.adjustProp(
+    LIMIT_PROP,
+    formatBytes(newLimit),
+    explainIncrease(conversion, required) + caveat,
+  );
 }
 
 /** The size of a data volume that is in memory, and so counts toward the memory limit. */
@@ -155,8 +168,10 @@ function memoryVolumeSize(conversion: Conversion): number {
   return toBytes(sizeLimit) || 0;
 }
 
-function explainIncrease({ data }: RequiredSizes): string {
-  return `${formatBytes(data)} of data also need room for saving and replication`;
+function explainIncrease(conversion: Conversion, { data }: RequiredSizes): string {
+  const isOneServer = conversion.get('members') === 1;
+  const purpose = isOneServer ? 'buffers and saving' : 'saving and replication';
+  return `${formatBytes(data)} of data also need room for ${purpose}`;
 }
 
 function readBuffers(config: Tree): Buffers {

@@ -17,6 +17,7 @@ export {
 } from './memory';
 export { checkNotReserved, RESERVED_DIRECTIVES, type Reservation } from './reserved';
 export * from './settings';
+export { getsCompactPlan } from './single-server';
 export { type GivenSizes, type GivenVolume, planSizes } from './sizes';
 export { checkValueType, integerType, TEXT_TYPE, validateDirective } from './types';
 export { validateSafety } from './unsafe';

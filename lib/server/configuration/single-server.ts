@@ -19,7 +19,8 @@ const AMPLE_LIMIT = 1024 * MEBIBYTE;
  * @throws if the sizes that the user has set do not fit together
  */
 export function planSingleServer(given: GivenSizes, buffers: Buffers, files: DataFiles): Sizes {
-  if (isCompact(given, files)) return planSizes(given, { ...buffers, isCompact: true }, files);
+  if (getsCompactPlan(given, files))
+    return planSizes(given, { ...buffers, isCompact: true }, files);
   const sizes = planSizes(given, buffers, files);
   if (given.maxmemory !== undefined) return sizes;
   // A server allocates its backlog when it gets a replica, and counts it toward maxmemory.
@@ -27,7 +28,8 @@ export function planSingleServer(given: GivenSizes, buffers: Buffers, files: Dat
   return { ...sizes, memory: { ...sizes.memory, maxmemory } };
 }
 
-function isCompact(given: GivenSizes, { appendOnly, snapshots }: DataFiles): boolean {
+/** Whether the one server keeps no room for replicas. */
+export function getsCompactPlan(given: GivenSizes, { appendOnly, snapshots }: DataFiles): boolean {
   if (given.memoryLimit === undefined) return false;
   const isDurable = !given.hasEmptyDir && (appendOnly || snapshots);
   return !isDurable || given.maxmemory !== undefined;

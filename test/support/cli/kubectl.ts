@@ -7,6 +7,7 @@ import type { Json } from '..';
 // A scripted stand-in for kubectl.
 
 const childProcess = jest.requireActual<typeof import('node:child_process')>('node:child_process');
+const realSpawn = childProcess.spawn;
 afterEach(() => jest.restoreAllMocks());
 
 export interface Call {
@@ -75,7 +76,9 @@ export function fakeKubectl(script: Script): Call[] {
       });
     return Object.assign(events, { stdin, stdout, stderr, kill });
   };
-  jest.spyOn(childProcess, 'spawn').mockImplementation(spawn as never);
+  const spawnAny = (...args: Parameters<typeof spawn>) =>
+    args[0] === 'kubectl' ? spawn(...args) : Reflect.apply(realSpawn, childProcess, args);
+  jest.spyOn(childProcess, 'spawn').mockImplementation(spawnAny as never);
   return calls;
 }
 

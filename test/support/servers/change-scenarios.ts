@@ -180,7 +180,7 @@ export const SCENARIOS: readonly Scenario[] = [
     props: { members: 1 },
     changes: [
       { rows: ['password'], to: { auth: Auth.none() } },
-      { rows: ['growth', 'growth-without-proxy'], to: { members: 5 } },
+      { rows: ['growth-without-proxy'], to: { members: 5 } },
     ],
   },
   {
@@ -483,7 +483,7 @@ export const SCENARIOS: readonly Scenario[] = [
     engine: 'redis-8.2',
     props: { storage: RedisStorage.emptyDir(), members: 1 },
     changes: [
-      { rows: ['growth', 'growth-without-proxy'], to: { members: 3 }, live: true },
+      { rows: ['growth'], to: { members: 3, proxy: {} }, live: true },
       { rows: ['settings'], to: { storage: RedisStorage.emptyDir({ sizeLimit: '20Gi' }) } },
       {
         rows: ['volatile'],

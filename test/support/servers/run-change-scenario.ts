@@ -83,7 +83,9 @@ class ScenarioRun implements ScenarioContext {
     if (plan.verdict !== 'impossible') Object.assign(this, { props, engine });
 
     const reconnects = plan.steps.some(({ id }) => id === 'update-clients' || id === 'promote');
-    if (reconnects) await this.write();
+    // The writers of one server connect to its pod, and so cannot follow the master.
+    const hasGrown = members === 1 && release.members > 1;
+    if (reconnects || hasGrown) await this.write();
     await this.verify();
     await change.check?.(this);
     const pauses = load.ledger.stalls(200).filter(({ from }) => from > begin);

@@ -19,6 +19,20 @@ test.each<[string, string, unknown]>([
   expect(needsDecision(found)).toBe(false);
 });
 
+test.each([
+  ['200Mi', '{ enabled: false, sizeLimit: 100Mi }', ''],
+  ['4Gi', '{ enabled: false, sizeLimit: 100Mi }', ''],
+  ['4Gi', '{ size: 1Gi }', ''],
+  ['200Mi', '{ size: 1Gi }', 'maxmemory 200mb'],
+])('one server keeps its room of %s, with the volume %s and "%s"', (memory, volume, conf) => {
+  const found = imported(`architecture: standalone
+commonConfiguration: "${conf}"
+master: { resources: { limits: { memory: ${memory} } }, persistence: ${volume} }`);
+  expect(found.refusals).toEqual([]);
+  expect(found.steps.join()).toContain(`used_memory must fit in ${memory},`);
+  expect(formatReport(found)).not.toContain('replication');
+});
+
 test('timings that the user chose stay if they are in range', () => {
   const text = 'sentinel: { downAfterMilliseconds: 20000, failoverTimeout: 20000 }';
   expect(imported([bitnami, text]).release.failover).toEqual({ downAfter: '20s', timeout: '20s' });
