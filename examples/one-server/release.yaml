@@ -4,4 +4,6 @@ name: queue
 namespace: shop
 members: 1
 maxmemory: 100Mi
+resources:
+  redis: { memoryLimit: 256Mi }
 storage: { persistentVolumeClaim: { size: 2Gi } }

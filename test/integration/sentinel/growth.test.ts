@@ -98,7 +98,9 @@ async function expectGrowth(release: LocalRelease, { name, lags, redis }: Varian
   expect(standing.ledger.errorKinds).toEqual({});
 
   if (lags) await outrunReplicas(release);
+  const oldServer = release.pod(0).container('redis');
   await release.stop(0);
+  if (lags) expect(oldServer.log).toContain('rejecting writes');
   // The Service would never send this client to the new pod, which has the same address here.
   await standing.stop();
   if (redis?.storage !== undefined) await release.loseVolume(0);
