@@ -17,7 +17,8 @@ step('a release of three does not start as one server', async () => {
   const refuses = async () =>
     (await release.kubectl('logs redis-0 -c redis')).includes('a release of several members');
   await until('the refusal in the log', 300, refuses, undefined, 2000);
-  expect(await release.field('pod/redis-0', '.status.containerStatuses[0].ready')).toBe('false');
+  const readiness = '.status.conditions[?(@.type=="Ready")].status';
+  expect(await release.field('pod/redis-0', readiness)).toBe('False');
 });
 
 step('and returns to three with its data, by the steps in the log', async () => {

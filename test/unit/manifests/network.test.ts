@@ -231,11 +231,10 @@ describe.each(apps.map((app): [string, Synthesized] => [app.name, app]))('%s', (
   test('the port of every Service is open to some client', () => {
     for (const service of app.objects.filter(({ kind }) => kind === 'Service')) {
       for (const { targetPort } of service.spec.ports) {
-        const target =
-          service.spec.selector['app.kubernetes.io/component'] === 'proxy'
-            ? proxies[0]
-            : members[0];
-        const port = target.ports?.[targetPort] as number;
+        const isSelected = ({ labels }: Place) =>
+          Object.entries(service.spec.selector).every(([key, value]) => labels?.[key] === value);
+        const target = proxies.find(isSelected) ?? members[0];
+        const port = target.ports?.[targetPort] ?? targetPort;
         const callers =
           targetPort === 'tcp-bus' ? members.slice(1) : [...clients, prometheus, user];
         expect(callers.some((client) => reaches(policies, client, target, port))).toBe(true);

@@ -22,16 +22,16 @@ wait_while() {
 }
 
 # While the release grows, each new member has a Sentinel that subscribes here, and a replica that
-# may succeed this server. So this rejects writes until those replicas have them all. A pause, as
-# Redis makes by itself, would block the Sentinels too, and they would replace this server early.
+# must get every write. Clients only wait during a pause, but a long one would start a failover.
 confirm_writes() {
   local members
   members=$(redis "$LOCALHOST" PUBSUB NUMSUB __sentinel__:hello | grep -x '[1-9][0-9]*') || return
-  log "rejecting writes until $members replicas have them all"
   # WAIT waits for the last write of its own connection, which is the PUBLISH.
-  printf '%s\n' 'CONFIG SET min-replicas-to-write 99' 'PUBLISH stopping now' \
-    "WAIT $members 0" 'CONFIG SET shutdown-timeout 0' |
-    timeout "$STOP_SECONDS" "$CLI" $CLI_OPTIONS > /dev/null
+  printf '%s\n' MULTI 'PUBLISH stopping now' 'CLIENT PAUSE 60000 WRITE' EXEC \
+    "WAIT $members $PAUSE_MS" | redis "$LOCALHOST" | tail -n 1 | grep -qx "$members" && return
+  log "rejecting writes until $members replicas have them all"
+  printf '%s\n' 'CONFIG SET min-replicas-to-write 99' 'CLIENT UNPAUSE' 'PUBLISH stopping now' \
+    "WAIT $members 0" | timeout "$STOP_SECONDS" "$CLI" $CLI_OPTIONS > /dev/null
 }
 
 main() {
