@@ -8,7 +8,7 @@ export interface FailoverProps {
    * @default - a majority of the members: floor(members / 2) + 1
    * @limit { minimum: 1, allowed: at least a majority of the members,
    *   reason: a minority of Sentinels could declare the master down }
-   * @constraint less than `members`, unless there is only one member
+   * @constraint less than `members`
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/
    */
   readonly quorum?: number;

@@ -21,6 +21,7 @@ export interface SentinelResourcesProps extends ResourcesProps {
    * Resources for the `sentinel` container.
    *
    * @default - a CPU request of 100m, a memory request of 32Mi, and a memory limit of 128Mi
+   * @constraint only with 3 or more members
    */
   readonly sentinel?: RedisContainerResources;
 }

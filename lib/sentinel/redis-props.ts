@@ -15,9 +15,12 @@ export interface RedisProps extends CommonRedisProps {
   /**
    * The number of members. Each member is a pod with a Redis or Valkey server and a Sentinel.
    *
+   * With 1, the release is a plain server without Sentinel or failover, at `<name>-master`. To add
+   * failover under the same host name, set `members: 3, proxy: {}`. You cannot go back to 1.
+   *
    * @default 3
    * @limit { minimum: 1, reason: a release has at least one member,
-   *   allowed: '1 (development), 3, 5, 7 or 9', fix: 'use 3, or 5 to tolerate two failures' },
+   *   allowed: '1, 3, 5, 7 or 9', fix: 'use 3, or 5 to tolerate two failures' },
    * { maximum: 9, reason: more than nine Sentinels slow down elections and add no safety },
    * { noneOf: [2],
    *   reason: 'losing one of two members leaves no majority, so failover is impossible' },
@@ -33,6 +36,7 @@ export interface RedisProps extends CommonRedisProps {
    * why the default is not the usual `mymaster`.
    *
    * @default - the release name
+   * @constraint only with 3 or more members
    * @limit { pattern: '^[\w.-]{1,63}$', literal: true, reason: not a valid Sentinel master name,
    *   allowed: '1 to 63 letters, digits, dots, dashes and underscores',
    *   fix: leave it out to use the release's name }
@@ -44,6 +48,7 @@ export interface RedisProps extends CommonRedisProps {
    * Failover timing, and the conditions under which the master stops accepting writes.
    *
    * @default - failover starts after 4 seconds without a response
+   * @constraint only with 3 or more members
    */
   readonly failover?: FailoverProps;
 
@@ -95,7 +100,7 @@ export interface RedisProps extends CommonRedisProps {
    *
    * @default - none
    * @constraint directives and values that the engine accepts; directives that the release depends
-   * on are reserved
+   * on are reserved; only with 3 or more members
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/
    */
   readonly sentinelConfig?: { [directive: string]: string | number | boolean };
@@ -107,7 +112,7 @@ export interface RedisProps extends CommonRedisProps {
    * that send a password.
    *
    * @default false
-   * @constraint not with Auth.none()
+   * @constraint only with 3 or more members; not with Auth.none()
    */
   readonly passwordlessDiscovery?: boolean;
 
@@ -191,7 +196,7 @@ export interface RedisProps extends CommonRedisProps {
    *
    * @default - the release has its own master
    * @constraint the release's engine must be able to read the source's data format; incompatible
-   * with `backup`, `restore`, `copy` and `verification`
+   * with `backup`, `restore`, `copy` and `verification`; only with 3 or more members
    */
   readonly migration?: MigrationProps;
 
@@ -201,7 +206,8 @@ export interface RedisProps extends CommonRedisProps {
    * it with the CLI's `promote` command. Experimental: a minor version may change it.
    *
    * @default - the release has its own master
-   * @constraint incompatible with `migration`, `restore`, `copy` and `verification`
+   * @constraint incompatible with `migration`, `restore`, `copy` and `verification`; only with 3 or
+   * more members
    */
   readonly standby?: StandbyProps;
 

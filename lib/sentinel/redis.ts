@@ -20,7 +20,7 @@ import { directMasterService } from './services';
 
 /**
  * A highly available Redis or Valkey release: one master and its replicas, each with a Sentinel.
- * The Sentinels promote a replica when the master fails.
+ * The Sentinels promote a replica when the master fails. With `members: 1`, it is a plain server.
  *
  * The release's Kubernetes objects are exposed as properties. They are plain API objects, so JSON
  * patches use Kubernetes field names and can set fields that this library does not know. Construct
@@ -60,8 +60,8 @@ export class Redis extends Construct implements IRedis {
   /** The `<name>` Service for clients. Undefined with `migration` or `standby`. */
   public readonly clientService?: ApiObject;
   /**
-   * The `<name>-master` Service of a single-member release. Undefined without `services.master`;
-   * with a proxy, use `proxy.masterService`.
+   * The `<name>-master` Service of a release with one member. Undefined with more members; with a
+   * proxy, use `proxy.masterService`.
    */
   public readonly masterService?: ApiObject;
   /** The `<name>-metrics` Service. Undefined without metrics or with `migration`. */

@@ -15,11 +15,10 @@ export interface MasterServiceProps extends RedisServiceProps {
 /** Settings for the release's Services. For other fields and Services, use a JSON patch. */
 export interface ServicesProps extends CommonServicesProps {
   /**
-   * The `<name>-master` Service, for clients without Sentinel support. It selects the proxy pods.
-   * With `members: 1`, no proxy is needed, and setting this prop creates a Service that selects the
-   * member directly.
+   * The `<name>-master` Service, for clients without Sentinel support. It selects the proxy pods,
+   * or with `members: 1`, the server.
    *
-   * @default - with a proxy, a ClusterIP Service; otherwise none
+   * @default - with a proxy or one member, a ClusterIP Service; otherwise none
    */
   readonly master?: MasterServiceProps;
   /**

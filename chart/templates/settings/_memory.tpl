@@ -120,7 +120,7 @@
 {{- /* In fortieths of a byte, to stay exact: data is 1.1 times maxmemory, and a fork copies a quarter of it. */}}
 {{- $data := mul 44 $max }}
 {{- if (last .).isCompact }}
-  {{- div (add (mul 40 16 $Mi) $data (div $data 4) 39) 40 }}
+  {{- div (add (mul 40 7 $Mi) $data (div $data 2) 39) 40 }}
 {{- else }}
   {{- $server := min (add (mul 40 16 $Mi) (mul 5 $max)) (mul 40 64 $Mi) }}
   {{- $copyOnWrite := max (div $data 4) (min $data (mul 40 64 $Mi)) }}

@@ -10,7 +10,9 @@ export interface MetricsProps extends CommonMetricsProps {
    * Whether to run a Sentinel exporter in every pod. Its metrics show which master each Sentinel
    * reports and whether a failover is possible.
    *
-   * @default - true with `alerts` or `dashboard`, which require it; otherwise false
+   * @default - true with `alerts` or `dashboard`, which require it; otherwise, or with one member,
+   * false
+   * @constraint only with 3 or more members
    */
   readonly sentinel?: boolean;
 

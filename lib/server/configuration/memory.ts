@@ -18,9 +18,12 @@
 // For example, a maxmemory of 535 MiB has a backlog of 32 MiB and a replica buffer of 256 MiB. It
 // needs 64 + (256 - 32) + 588.5 + 147.1 = 1023.6 MiB, so it just fits a limit of 1Gi.
 //
-// A compact plan is for a server without replicas, and keeps only what that needs:
+// A compact plan is for a server without replicas:
 //
-// limit = 16 MiB + 1.1 x maxmemory + a quarter of that for copy-on-write
+// limit = 7 MiB + 1.1 x maxmemory + half of that for copy-on-write
+//
+// It has no replica buffer to spare for a save, so copy-on-write gets a larger share: a cache that
+// evicts for 5,000 small writes a second touches about half of its pages during one rewrite.
 
 import { MEBIBYTE } from '../../core';
 
@@ -42,8 +45,6 @@ const SMALLEST_DATA = 10 * MEBIBYTE;
 export const EMPTY_SERVER_MEMORY = 2 * MEBIBYTE;
 export const SMALLEST_BACKLOG = 2 * MEBIBYTE;
 const LARGEST_BACKLOG = 512 * MEBIBYTE;
-/** The resident memory of the binary and the scripts. */
-const SMALLEST_SERVER = 16 * MEBIBYTE;
 /** Resident memory per byte of used memory. */
 const FRAGMENTATION = 1.1;
 /** The share of the data that is copied on write during an AOF rewrite or a full sync. */
@@ -115,11 +116,10 @@ export function memoryUsage(memory: MemorySettings): MemoryUsage {
   const { maxmemory, backlog, replicaBuffer, isCompact } = memory;
   const data = FRAGMENTATION * maxmemory;
   if (isCompact) {
-    const copyOnWrite = COPY_ON_WRITE_SHARE * data;
-    return { server: SMALLEST_SERVER, bufferBeyondBacklog: 0, data, copyOnWrite };
+    return { server: 7 * MEBIBYTE, bufferBeyondBacklog: 0, data, copyOnWrite: data / 2 };
   }
   return {
-    server: Math.min(SMALLEST_SERVER + maxmemory / 8, 64 * MEBIBYTE),
+    server: Math.min(16 * MEBIBYTE + maxmemory / 8, 64 * MEBIBYTE),
     // The server raises a buffer limit below the backlog to the size of the backlog (networking.c,
     // checkClientOutputBufferLimits).
     bufferBeyondBacklog: Math.max(replicaBuffer - backlog, 0),

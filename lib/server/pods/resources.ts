@@ -50,7 +50,7 @@ export interface RedisContainerResources {
    *
    * @default - depends on the container, and is never less than `memoryRequest`
    * @limit { minimum: 16Mi, reason: no process would start with so little memory,
-   *   allowed: 'at least 16Mi, and for Redis 61Mi' }
+   *   allowed: 'at least 16Mi, and for Redis with replicas or a PVC 61Mi' }
    * @constraint for Redis, large enough for `maxmemory`
    * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
    */

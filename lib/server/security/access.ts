@@ -126,6 +126,7 @@ export class AclAccess {
 
   /**
    * Allows only looking up the master, with no access to Redis. Intended for a monitor or a proxy.
+   * A release with one member refuses it.
    *
    * @example
    * const users = [{ name: 'monitor', access: AclAccess.discoveryOnly() }];

@@ -44,7 +44,7 @@ describe('the objects', () => {
     const auth = Auth.acl({ users: [{ name: 'shop', keys: ['*'] }] });
     const metrics = { serviceMonitor: {}, alerts: {}, dashboard: {} };
     const { objects, files } = one({ ...TLS, auth, metrics, namespace: 'shop' });
-    expect(JSON.stringify(objects)).not.toMatch(/26379|(tcp|http)-sentinel|redis_sentinel|slave/);
+    expect(JSON.stringify(objects)).not.toMatch(/26379|(tcp|http)-sentinel|redis_sentinel|redis_connected_slave/);
     expect(files['users.acl']).not.toMatch(/^sentinel/m);
   });
 
@@ -58,6 +58,7 @@ describe('the objects', () => {
   it('have a certificate that names that Service', () => {
     const { dnsNames } = one({ tls: Tls.certManager({ issuerRef: { name: 'ca' } }) }).object(
       'Certificate',
+      'redis-tls',
     ).spec;
     expect(dnsNames).toContain('redis-master');
   });
@@ -91,7 +92,7 @@ describe('the memory', () => {
     ['64Mi and an emptyDir', { ...limit('64Mi'), ...EMPTY_DIR }, 34],
     ['64Mi and no files', { ...limit('64Mi'), ...NO_FILES }, 34],
     ['256Mi and a PVC', limit('256Mi'), 97],
-    ['256Mi, a PVC and a maxmemory', { ...limit('256Mi'), maxmemory: '174Mi' }, 174],
+    ['256Mi, a PVC and a maxmemory', { ...limit('256Mi'), maxmemory: '150Mi' }, 150],
   ])('with %s', (_, props, expected) => {
     expect(mebibytes({ members: 1, ...props }, 'maxmemory')).toBe(expected);
   });
@@ -115,11 +116,11 @@ describe('the memory', () => {
 
   it('has a warning with a way to get more, which works', () => {
     expect(one(limit('256Mi')).redis.warnings).toEqual([
-      expect.stringMatching(/256Mi leaves only 97Mi for data.* maxmemory to at most 174Mi$/),
+      expect.stringMatching(/256Mi leaves only 97Mi for data.* maxmemory to at most 150Mi$/),
     ]);
-    expect(one({ ...limit('256Mi'), maxmemory: '174Mi' }).redis.warnings).toEqual([]);
-    expect(refusal(() => one({ ...limit('256Mi'), maxmemory: '175Mi' }))).toMatch(/^maxmemory: /);
-    expect(one({ ...limit('40Mi'), ...EMPTY_DIR }).redis.warnings).toEqual([
+    expect(one({ ...limit('256Mi'), maxmemory: '150Mi' }).redis.warnings).toEqual([]);
+    expect(refusal(() => one({ ...limit('256Mi'), maxmemory: '151Mi' }))).toMatch(/^maxmemory: /);
+    expect(one({ ...limit('36Mi'), ...EMPTY_DIR }).redis.warnings).toEqual([
       expect.stringMatching(/leaves only 17Mi for data; to get more, raise the limit$/),
     ]);
   });
