@@ -140,3 +140,15 @@ describe('a backup', () => {
     expect(() => render({ shards: 4, backup: { ...backup, scratchVolume } })).toThrow(/use 4Gi/);
   });
 });
+
+test('the members of a shard must spread over the nodes, and those of all shards should', () => {
+  const { find, pod } = render();
+  const overNodes = { maxSkew: 1, topologyKey: 'kubernetes.io/hostname' };
+  const ofShard = find('StatefulSet', 'cache-shard0').spec.selector;
+  const ofRelease = { matchLabels: find('Service', 'cache').spec.selector };
+  expect(pod.affinity).toBeUndefined();
+  expect(pod.topologySpreadConstraints.slice(1)).toEqual([
+    { ...overNodes, whenUnsatisfiable: 'DoNotSchedule', labelSelector: ofShard },
+    { ...overNodes, whenUnsatisfiable: 'ScheduleAnyway', labelSelector: ofRelease },
+  ]);
+});
