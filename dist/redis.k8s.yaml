@@ -13,7 +13,7 @@ metadata:
     app.kubernetes.io/version: 8.2.11
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-412cd603
+  name: redis-config-72d40514
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -352,9 +352,29 @@ data:
 
     # --- Talking to servers.
 
+    # in_parallel HOSTS FUNCTION [ARGUMENT]: a host that does not answer delays no other.
+    in_parallel() (
+      for host in $1; do
+        "$2" "$host" "${3:-}" &
+      done
+      wait
+    )
+
     # redis_ok HOST COMMAND...: succeeds if the reply is OK.
     redis_ok() {
       [ "$(redis "$@")" = OK ]
+    }
+
+    # redis_info HOST: prints name:value lines. After an error or a timeout it prints that, and fails.
+    redis_info() {
+      local info
+      info=$(redis "$1" INFO persistence replication keyspace | tr -d '\r')
+      printf '%s\n' "$info"
+      is_master "$info" || has "$info" role:slave
+    }
+
+    local_info() {
+      redis_info "$LOCALHOST"
     }
 
     # configure DIRECTIVE VALUE...: changes this pod's Redis until it restarts.
@@ -367,6 +387,14 @@ data:
     # field INFO NAME: prints the value, or one value per server if INFO describes several.
     field() {
       printf '%s\n' "$1" | sed -n "s/^$2://p"
+    }
+
+    is_loading() {
+      has "$1" loading:1
+    }
+
+    is_master() {
+      has "$1" role:master
     }
 
     is_linked() {
@@ -529,18 +557,6 @@ data:
       timeout "$REPLY_SECONDS" "$CLI" $CLI_OPTIONS -h "$@" 2>&1
     }
 
-    # redis_info HOST: prints name:value lines. After an error or a timeout it prints that, and fails.
-    redis_info() {
-      local info
-      info=$(redis "$1" INFO persistence replication keyspace | tr -d '\r')
-      printf '%s\n' "$info"
-      is_master "$info" || has "$info" role:slave
-    }
-
-    local_info() {
-      redis_info "$LOCALHOST"
-    }
-
     # has WORDS WORD: needs no new process, which keeps probes and loops cheap.
     has() {
       local word
@@ -548,10 +564,6 @@ data:
         [ "$word" = "$2" ] && return 0
       done
       return 1
-    }
-
-    is_master() {
-      has "$1" role:master
     }
 
     # Values go through printf, because dash's echo expands backslashes.
@@ -1169,14 +1181,6 @@ data:
       printf '%s\n' "$@" | redis "$LOCALHOST" > /dev/null
     }
 
-    # in_parallel HOSTS FUNCTION [ARGUMENT]: a host that does not answer delays no other.
-    in_parallel() (
-      for host in $1; do
-        "$2" "$host" "${3:-}" &
-      done
-      wait
-    )
-
     list_members() {
       printf '%s\n' $MEMBERS
     }
@@ -1232,10 +1236,6 @@ data:
     # tune_sentinel INFO_PERIOD: two settings that only SENTINEL DEBUG offers. See timing.sh.
     tune_sentinel() {
       [ "$(sentinel DEBUG info-period "$1" min-link-reconnect-period "$RECONNECT_MS")" = OK ]
-    }
-
-    is_loading() {
-      has "$1" loading:1
     }
 
     is_held_back() {
@@ -1808,7 +1808,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-412cd603
+            name: redis-config-72d40514
           name: config
         - emptyDir:
             medium: Memory

@@ -58,6 +58,18 @@ redis_ok() {
   [ "$(redis "$@")" = OK ]
 }
 
+# redis_info HOST: prints name:value lines. After an error or a timeout it prints that, and fails.
+redis_info() {
+  local info
+  info=$(redis "$1" INFO persistence replication keyspace | tr -d '\r')
+  printf '%s\n' "$info"
+  is_master "$info" || has "$info" role:slave
+}
+
+local_info() {
+  redis_info "$LOCALHOST"
+}
+
 # configure DIRECTIVE VALUE...: changes this pod's Redis until it restarts.
 configure() {
   redis_ok "$LOCALHOST" CONFIG SET "$@"
@@ -72,6 +84,10 @@ field() {
 
 is_loading() {
   has "$1" loading:1
+}
+
+is_master() {
+  has "$1" role:master
 }
 
 is_linked() {

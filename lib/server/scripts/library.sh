@@ -41,18 +41,6 @@ redis() {
   timeout "$REPLY_SECONDS" "$CLI" $CLI_OPTIONS -h "$@" 2>&1
 }
 
-# redis_info HOST: prints name:value lines. After an error or a timeout it prints that, and fails.
-redis_info() {
-  local info
-  info=$(redis "$1" INFO persistence replication keyspace | tr -d '\r')
-  printf '%s\n' "$info"
-  is_master "$info" || has "$info" role:slave
-}
-
-local_info() {
-  redis_info "$LOCALHOST"
-}
-
 # has WORDS WORD: needs no new process, which keeps probes and loops cheap.
 has() {
   local word
@@ -60,10 +48,6 @@ has() {
     [ "$word" = "$2" ] && return 0
   done
   return 1
-}
-
-is_master() {
-  has "$1" role:master
 }
 
 # Values go through printf, because dash's echo expands backslashes.

@@ -3,6 +3,11 @@
 # Changes:   nothing.
 . /etc/redis/library.sh
 
-info=$(local_info) || die "no answer from Redis; see its log. $info"
-has "$info" loading:0 || die 'loading its data'
-is_master "$info" || die 'no longer the master'
+info=$(redis "$LOCALHOST" INFO persistence replication | tr -d '\r')
+if has "$info" loading:1; then
+  die 'loading its data'
+elif has "$info" role:slave; then
+  die 'no longer the master'
+elif ! has "$info" role:master; then
+  die "no answer from Redis; see its log. $info"
+fi

@@ -35,7 +35,7 @@ describe('the objects', () => {
   });
 
   it('are at most 650 lines, with a password, a PVC and a NetworkPolicy', () => {
-    const rendered = one(NO_METRICS);
+    const rendered = one({ ...NO_METRICS, namespace: 'shop' });
     expect(rendered.names()).toContain('NetworkPolicy redis');
     expect(Yaml.stringify(...rendered.objects).split('\n').length).toBeLessThanOrEqual(650);
   });
