@@ -63,7 +63,7 @@ function podMetadata(job: string, { template, server }: HelperPlan) {
   const { [ENDPOINT_LABEL]: _endpoint, ...labels } = template.metadata.labels ?? {};
   // A helper with a server copies a member's labels. It needs another component label, or Services
   // and the PodDisruptionBudget would count it as a member.
-  const componentLabel = server ? { [COMPONENT_LABEL]: 'helper' } : {};
+  const componentLabel: Record<string, string> = server ? { [COMPONENT_LABEL]: 'helper' } : {};
   return {
     labels: { ...labels, ...componentLabel, [HELPER_LABEL]: job },
     annotations: { ...annotations, 'kubectl.kubernetes.io/default-container': 'helper' },

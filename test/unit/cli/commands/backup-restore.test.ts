@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { run } from '../../../../cli';
 import { Kubectl } from '../../../../cli/kube';
+import { render } from '../../../support';
 import {
   ADDRESSES,
   at,
@@ -15,7 +16,7 @@ import {
   RDB,
   restore,
 } from '../../../support/cli/backup-restore';
-import { statefulSet } from '../../../support/cli/cluster';
+import { ONE_SERVER, cluster as releaseCluster, statefulSet } from '../../../support/cli/cluster';
 import {
   type Answer,
   type Call,
@@ -160,6 +161,20 @@ describe('restore', () => {
       process.chdir(cwd),
     );
     expect(stderr).toContain('2026-12-24T02-00-10Z');
+  });
+
+  it('saves and replaces the data of one server', async () => {
+    const { objects } = render({ members: 1 }, 'redis', 'shop');
+    const first = { '^get statefulsets': objects.filter(({ kind }) => kind === 'StatefulSet') };
+    const release = releaseCluster({ ...ONE_SERVER, first });
+    const helpers = cluster({ instead: when('load.sh', 'keys=1\nused_memory=50\n') });
+    const movesData = ({ args, line }: Call) =>
+      /helper|^create/.test(line.split(' -- ')[0]) || args.includes('dump.sh');
+    const calls = fakeKubectl((call) => (movesData(call) ? helpers(call) : release(call)));
+    const seen = replaceScript();
+    expect((await run([...restore(), '--yes'])).stderr).toContain('To undo this restore');
+    expect(seen.savedAtOrder).toBe(true);
+    expect(calls.find(({ args }) => args.includes('dump.sh'))?.args[1]).toBe('redis-0');
   });
 
   it('leaves the master its source, if the command is interrupted during the sync', async () => {
