@@ -117,7 +117,7 @@
 {{- $max := first . }}
 {{- $plan := dict "maxmemory" $max "backlog" (last .).backlog "replicaBuffer" (last .).replicaBuffer }}
 {{- include "redisha.addBuffers" $plan }}
-{{- /* In fortieths of a byte, to stay exact: data is 1.1 times maxmemory, and a fork copies a quarter of it. */}}
+{{- /* In fortieths of a byte, to stay exact: data is 1.1 times maxmemory, and a fork copies a part of it. */}}
 {{- $data := mul 44 $max }}
 {{- if (last .).isCompact }}
   {{- div (add (mul 40 7 $Mi) $data (div $data 2) 39) 40 }}

@@ -216,7 +216,7 @@ test.each<[string, Json]>([
   ['key patterns', { auth: { acl: { users } } }],
   ['a small limit', oneServer('128Mi')],
   ['a small limit in bytes', oneServer('200M')],
-  ["a cache's small limit", oneServer('40Mi', { storage: { emptyDir: {} } })],
+  ["a cache's small limit", oneServer('32Mi', { storage: { emptyDir: {} } })],
 ])('the notes warn of %s as the library does', async (_, given) => {
   const values = JSON.stringify(given);
   const [{ redis }] = readReleases(values, 'values.yaml');
