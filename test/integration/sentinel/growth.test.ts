@@ -1,7 +1,9 @@
 // One server grows to three members and a proxy, in the order in which Kubernetes rolls it out.
 
-import { dirname } from 'node:path';
-import { Auth, type RedisProps, RedisStorage } from '../../../lib';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { Auth, ClientAuthentication, type RedisProps, RedisStorage, Tls } from '../../../lib';
 import {
   type Address,
   describeReport,
@@ -10,6 +12,7 @@ import {
   openReconnectingWriter,
 } from '../../support/load';
 import { notRun } from '../../support/not-run';
+import { Authority } from '../../support/servers/certificates';
 import { programFolder } from '../../support/servers/engines';
 import { until } from '../../support/servers/poll';
 import { type LocalRelease, type LocalReleaseProps, PASSWORD } from '../../support/servers/release';
@@ -27,12 +30,21 @@ const NO_PERSISTENCE: RedisProps = {
   redisConfig: { appendonly: 'no', save: '""' },
 };
 
+const folder = mkdtempSync(join(tmpdir(), 'growth-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+const authority = new Authority(folder);
+const SERVER_NAME = 'redis-master.shop.svc';
+
 const VARIANTS: Variant[] = [
   {
-    name: 'on a PVC, with users',
-    engine: 'redis-8.2',
+    name: 'on a PVC, with users and client certificates',
+    engine: 'valkey-9.1',
     lags: false,
-    redis: { auth: Auth.acl({ users: [{ name: 'shop', keys: ['*'] }] }) },
+    redis: {
+      auth: Auth.acl({ users: [{ name: 'shop', keys: ['*'] }] }),
+      tls: Tls.fromSecret('redis-tls', { clientAuthentication: ClientAuthentication.REQUIRED }),
+    },
+    client: { password: PASSWORD, tls: authority.client(SERVER_NAME) },
     secrets: {
       redis: {
         'internal-password': PASSWORD,
@@ -40,11 +52,12 @@ const VARIANTS: Variant[] = [
         'exporter-password': '3',
         'shop-password': '4',
       },
+      'redis-tls': { ...authority.sign({ name: SERVER_NAME, serial: 1 }) },
     },
   },
   {
     name: 'without persistence, while the replicas lag',
-    engine: 'valkey-9.1',
+    engine: 'redis-8.2',
     lags: true,
     redis: NO_PERSISTENCE,
   },
@@ -127,9 +140,9 @@ if (programs === undefined)
   notRun('growth: install haproxy 3.2, or name the program by TEST_HAPROXY=/folder/haproxy');
 else
   test.each(VARIANTS)('one server grows without losing a write: $name', (variant) => {
-    const { engine, secrets } = variant;
+    const { engine, secrets, client } = variant;
     const redis = { ...variant.redis, members: 1 };
-    return withRelease(engine, { programs, redis, secrets }, (release) =>
+    return withRelease(engine, { programs, redis, secrets, client }, (release) =>
       expectGrowth(release, variant),
     );
   });
