@@ -90,10 +90,13 @@
 {{- if and (lt .limit 1073741824) (lt (mul 2 .maxmemory) .limit) }}
   {{- $limit := mod .limit 1048576 | empty | ternary (include "redisha.quantity" .limit) (print .limit " bytes") }}
   {{- $problem := printf "resources.redis.memoryLimit: %s leaves only %s for data" $limit (include "redisha.quantity" .maxmemory) }}
-  {{- if $s.data.isCompact }}
+  {{- if and $s.data.isCompact (or $s.data.appendOnly $s.data.snapshots) }}
+    {{- $fix := "to get more, raise the limit, or save nothing, with redisConfig: { appendonly: 'no' }" }}
+    {{- include "redisha.warn" (list $s (printf "%s, because the rest is kept for saving to disk; %s" $problem $fix)) }}
+  {{- else if $s.data.isCompact }}
     {{- include "redisha.warn" (list $s (print $problem "; to get more, raise the limit")) }}
   {{- else }}
-    {{- $largest := include "redisha.largest" (list "redisha.memoryNeeded" (dict "isCompact" true) .limit) | int64 }}
+    {{- $largest := include "redisha.largest" (list "redisha.memoryNeeded" (dict "isCompact" true "appendOnly" true) .limit) | int64 }}
     {{- $fix := print "to get more, raise the limit, or set maxmemory to at most " (include "redisha.quantity" $largest) }}
     {{- include "redisha.warn" (list $s (printf "%s, because the rest is kept for saving to disk and for adding members later; %s" $problem $fix)) }}
   {{- end }}
@@ -119,11 +122,14 @@
 {{- include "redisha.addBuffers" $plan }}
 {{- /* In fortieths of a byte, to stay exact: data is 1.1 times maxmemory, and a fork copies a part of it. */}}
 {{- $data := mul 44 $max }}
+{{- $smallestCopy := min $data (mul 40 64 $Mi) }}
 {{- if (last .).isCompact }}
-  {{- div (add (mul 40 7 $Mi) $data (div $data 2) 39) 40 }}
+  {{- $savesData := or (last .).appendOnly (last .).snapshots }}
+  {{- $copyOnWrite := max (div $data 2) (empty $savesData | ternary 0 $smallestCopy) }}
+  {{- div (add (mul 40 7 $Mi) $data $copyOnWrite 39) 40 }}
 {{- else }}
   {{- $server := min (add (mul 40 16 $Mi) (mul 5 $max)) (mul 40 64 $Mi) }}
-  {{- $copyOnWrite := max (div $data 4) (min $data (mul 40 64 $Mi)) }}
+  {{- $copyOnWrite := max (div $data 4) $smallestCopy }}
   {{- add (div (add $server $data $copyOnWrite 39) 40) (max (sub $plan.replicaBuffer $plan.backlog) 0) }}
 {{- end }}
 {{- end }}

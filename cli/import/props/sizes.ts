@@ -66,7 +66,9 @@ export function adjustSizes(conversion: Conversion): void {
     hasEmptyDir: conversion.get('storage.emptyDir') !== undefined,
   };
   const isCompact = !hasReplicas && getsCompactPlan(given, files);
-  const required = computeRequiredSizes(memory, { ...readBuffers(config), isCompact }, files);
+  const savesData = files.appendOnly || files.snapshots;
+  const buffers = { ...readBuffers(config), isCompact, savesData };
+  const required = computeRequiredSizes(memory, buffers, files);
 
   if (memory.maxmemory !== undefined && required.maxmemory > memory.maxmemory) {
     const reason = 'it includes a larger replication backlog';

@@ -20,10 +20,11 @@
 //
 // A compact plan is for a server without replicas:
 //
-// limit = 7 MiB + 1.1 x maxmemory + half of that for copy-on-write
+// limit = 7 MiB + 1.1 x maxmemory + copy-on-write
 //
-// It has no replica buffer to spare for a save, so copy-on-write gets a larger share: a cache that
-// evicts for 5,000 small writes a second touches about half of its pages during one rewrite.
+// It has no replica buffer to spare for a save, so copy-on-write is half of the data: a cache that
+// evicts for 5,000 small writes a second touches that much during one rewrite. The minimum of
+// 64 MiB applies only to a server that saves its data.
 
 import { MEBIBYTE } from '../../core';
 
@@ -37,6 +38,8 @@ export interface MemorySettings {
   readonly replicaBuffer: number;
   /** Whether the plan has no room for replicas. */
   readonly isCompact?: boolean;
+  /** For a compact plan: whether the server keeps an append-only file or snapshots. */
+  readonly savesData?: boolean;
 }
 
 /** The minimum room for data. With less, almost every write would fail or evict a key. */
@@ -58,13 +61,16 @@ export interface Buffers {
   readonly replicaBuffer?: number;
   /** Whether to plan without room for replicas. */
   readonly isCompact?: boolean;
+  /** For a compact plan: whether the server keeps an append-only file or snapshots. */
+  readonly savesData?: boolean;
 }
 
 /** The plan for a given maxmemory, ignoring the limit. */
 export function memoryPlan(buffers: Buffers, maxmemory: number): MemorySettings {
-  const { backlog, replicaBuffer, isCompact } = buffers;
+  const { backlog, replicaBuffer, isCompact, savesData } = buffers;
   return {
     isCompact,
+    savesData,
     maxmemory,
     backlog: backlog ?? defaultBacklog(maxmemory),
     replicaBuffer: replicaBuffer ?? defaultReplicaBuffer(maxmemory),
@@ -113,10 +119,12 @@ export interface MemoryUsage {
 }
 
 export function memoryUsage(memory: MemorySettings): MemoryUsage {
-  const { maxmemory, backlog, replicaBuffer, isCompact } = memory;
+  const { maxmemory, backlog, replicaBuffer, isCompact, savesData } = memory;
   const data = FRAGMENTATION * maxmemory;
+  const smallestCopy = Math.min(data, 64 * MEBIBYTE);
   if (isCompact) {
-    return { server: 7 * MEBIBYTE, bufferBeyondBacklog: 0, data, copyOnWrite: data / 2 };
+    const copyOnWrite = Math.max(data / 2, savesData ? smallestCopy : 0);
+    return { server: 7 * MEBIBYTE, bufferBeyondBacklog: 0, data, copyOnWrite };
   }
   return {
     server: Math.min(16 * MEBIBYTE + maxmemory / 8, 64 * MEBIBYTE),
@@ -124,7 +132,7 @@ export function memoryUsage(memory: MemorySettings): MemoryUsage {
     // checkClientOutputBufferLimits).
     bufferBeyondBacklog: Math.max(replicaBuffer - backlog, 0),
     data,
-    copyOnWrite: Math.max(COPY_ON_WRITE_SHARE * data, Math.min(data, 64 * MEBIBYTE)),
+    copyOnWrite: Math.max(COPY_ON_WRITE_SHARE * data, smallestCopy),
   };
 }
 

@@ -19,8 +19,10 @@ const AMPLE_LIMIT = 1024 * MEBIBYTE;
  * @throws if the sizes that the user has set do not fit together
  */
 export function planSingleServer(given: GivenSizes, buffers: Buffers, files: DataFiles): Sizes {
-  if (getsCompactPlan(given, files))
-    return planSizes(given, { ...buffers, isCompact: true }, files);
+  if (getsCompactPlan(given, files)) {
+    const savesData = files.appendOnly || files.snapshots;
+    return planSizes(given, { ...buffers, isCompact: true, savesData }, files);
+  }
   const sizes = planSizes(given, buffers, files);
   if (given.maxmemory !== undefined) return sizes;
   // A server allocates its backlog when it gets a replica, and counts it toward maxmemory.
@@ -43,8 +45,14 @@ export function findSmallShareWarnings(given: GivenSizes, { memory }: Sizes): st
   const problem =
     `resources.redis.memoryLimit: ${formatExactBytes(limit)} leaves only ` +
     `${formatBytes(memory.maxmemory)} for data`;
-  if (memory.isCompact) return [`${problem}; to get more, raise the limit`];
-  const largest = planForLimit({ limit, isCompact: true }).maxmemory;
+  if (memory.isCompact && !memory.savesData) return [`${problem}; to get more, raise the limit`];
+  if (memory.isCompact) {
+    return [
+      `${problem}, because the rest is kept for saving to disk; to get more, raise the limit, or ` +
+        "save nothing, with redisConfig: { appendonly: 'no' }",
+    ];
+  }
+  const largest = planForLimit({ limit, isCompact: true, savesData: true }).maxmemory;
   return [
     `${problem}, because the rest is kept for saving to disk and for adding members later; to ` +
       `get more, raise the limit, or set maxmemory to at most ${largest / MEBIBYTE}Mi`,

@@ -114,22 +114,15 @@ describe('within a memory limit of 64Mi', () => {
     }
   }
 
-  test.each(['redis-8.2', 'valkey-8.1'])('%s holds 32 MiB, and rewrites it', async (engine) => {
+  /** Fails if the kernel kills a process of the pod. */
+  async function withinLimit(
+    engine: string,
+    props: RedisProps,
+    use: (client: Client) => Promise<void>,
+  ): Promise<void> {
     const cgroup = new MemoryCgroup(64 * MEBIBYTE);
     const resources = { redis: { memoryLimit: '64Mi' } };
-    const redis = { ...ONE, storage: RedisStorage.emptyDir(), resources };
-    const use = async (client: Client) => {
-      const keys = await fill(client);
-      expect(keys * VALUE.length).toBeGreaterThan(32_000_000);
-      expect(await info(client, 'used_memory_dataset')).toBeGreaterThan(32 * MEBIBYTE);
-
-      // Replacing the values makes the server fork for rewrites, and copy what it changes.
-      await client.del(...Array.from({ length: 20 }, (_, index) => `key:${keys - 1 - index}`));
-      const rewrites = await info(client, 'aof_rewrites');
-      for (let write = 0; write < 3 * keys; write++)
-        await client.set(`key:${write % (keys - 20)}`, VALUE);
-      expect(await info(client, 'aof_rewrites')).toBeGreaterThan(rewrites);
-    };
+    const redis = { ...ONE, storage: RedisStorage.emptyDir(), resources, ...props };
     try {
       await withRelease(engine, { redis, cgroup: cgroup.folder }, (release) =>
         release.ask(0, use, { commandTimeout: 30_000 }),
@@ -141,5 +134,22 @@ describe('within a memory limit of 64Mi', () => {
         return true;
       });
     }
-  });
+  }
+
+  test.each(['redis-8.2', 'valkey-8.1'])('%s holds 32 MiB if it saves nothing', (engine) =>
+    withinLimit(engine, { redisConfig: { appendonly: false } }, async (client) => {
+      expect((await fill(client)) * VALUE.length).toBeGreaterThan(32_000_000);
+      expect(await info(client, 'used_memory_dataset')).toBeGreaterThan(32 * MEBIBYTE);
+    }),
+  );
+
+  test('a full server rewrites its append-only file while all values are replaced', () =>
+    withinLimit('valkey-8.1', {}, async (client) => {
+      const spare = 20;
+      const keys = (await fill(client)) - spare;
+      await client.del(...Array.from({ length: spare }, (_, index) => `key:${keys + index}`));
+      const rewrites = await info(client, 'aof_rewrites');
+      while ((await info(client, 'aof_rewrites')) < rewrites + 3)
+        for (let key = 0; key < keys; key++) await client.set(`key:${key}`, VALUE);
+    }));
 });

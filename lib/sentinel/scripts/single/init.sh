@@ -27,8 +27,8 @@ confirm_writes() {
   local members
   members=$(redis "$LOCALHOST" PUBSUB NUMSUB __sentinel__:hello | grep -x '[1-9][0-9]*') || return
   # WAIT waits for the last write of its own connection, which is the PUBLISH.
-  printf '%s\n' MULTI 'PUBLISH stopping now' 'CLIENT PAUSE 60000 WRITE' EXEC \
-    "WAIT $members $PAUSE_MS" | redis "$LOCALHOST" | tail -n 1 | grep -qx "$members" && return
+  printf '%s\n' MULTI 'PUBLISH stopping now' "CLIENT PAUSE $PAUSE_MS WRITE" EXEC \
+    "WAIT $members $CONFIRM_MS" | redis "$LOCALHOST" | tail -n 1 | grep -qx "$members" && return
   log "rejecting writes until $members replicas have them all"
   printf '%s\n' 'CONFIG SET min-replicas-to-write 99' 'CLIENT UNPAUSE' 'PUBLISH stopping now' \
     "WAIT $members 0" | timeout "$STOP_SECONDS" "$CLI" $CLI_OPTIONS > /dev/null

@@ -44,7 +44,9 @@ describe('the objects', () => {
     const auth = Auth.acl({ users: [{ name: 'shop', keys: ['*'] }] });
     const metrics = { serviceMonitor: {}, alerts: {}, dashboard: {} };
     const { objects, files } = one({ ...TLS, auth, metrics, namespace: 'shop' });
-    expect(JSON.stringify(objects)).not.toMatch(/26379|(tcp|http)-sentinel|redis_sentinel|redis_connected_slave/);
+    expect(JSON.stringify(objects)).not.toMatch(
+      /26379|(tcp|http)-sentinel|redis_sentinel|redis_connected_slave/,
+    );
     expect(files['users.acl']).not.toMatch(/^sentinel/m);
   });
 
@@ -89,7 +91,7 @@ describe.each<[string, RedisProps]>([
 describe('the memory', () => {
   it.each<[string, RedisProps, number]>([
     ['the defaults', {}, 503],
-    ['64Mi and an emptyDir', { ...limit('64Mi'), ...EMPTY_DIR }, 34],
+    ['64Mi and an emptyDir', { ...limit('64Mi'), ...EMPTY_DIR }, 25],
     ['64Mi and no files', { ...limit('64Mi'), ...NO_FILES }, 34],
     ['256Mi and a PVC', limit('256Mi'), 97],
     ['256Mi, a PVC and a maxmemory', { ...limit('256Mi'), maxmemory: '150Mi' }, 150],
@@ -120,17 +122,18 @@ describe('the memory', () => {
     ]);
     expect(one({ ...limit('256Mi'), maxmemory: '150Mi' }).redis.warnings).toEqual([]);
     expect(refusal(() => one({ ...limit('256Mi'), maxmemory: '151Mi' }))).toMatch(/^maxmemory: /);
-    expect(one({ ...limit('36Mi'), ...EMPTY_DIR }).redis.warnings).toEqual([
+    expect(one({ ...limit('64Mi'), ...EMPTY_DIR }).redis.warnings).toEqual([
+      expect.stringMatching(/leaves only 25Mi for data.* appendonly: 'no' }$/),
+    ]);
+    expect(one({ ...limit('36Mi'), ...NO_FILES }).redis.warnings).toEqual([
       expect.stringMatching(/leaves only 17Mi for data; to get more, raise the limit$/),
     ]);
   });
 
-  it.each<RedisProps>([
-    {},
-    { development: true },
-    limit('1Gi'),
-    { ...limit('64Mi'), ...EMPTY_DIR },
-  ])('has no warning with %j', (props) => expect(one(props).redis.warnings).toEqual([]));
+  it.each<RedisProps>([{}, { development: true }, limit('1Gi'), { ...limit('64Mi'), ...NO_FILES }])(
+    'has no warning with %j',
+    (props) => expect(one(props).redis.warnings).toEqual([]),
+  );
 });
 
 describe('what needs Sentinel', () => {
