@@ -165,7 +165,8 @@ describe('how the objects fit together', () => {
           ([key, value]) => spec?.template?.metadata?.labels?.[key] === value,
         ),
       );
-      const kind = labels['app.kubernetes.io/component'] === 'proxy' ? 'Deployment' : 'StatefulSet';
+      const component = service.metadata.labels?.['app.kubernetes.io/component'];
+      const kind = component === 'proxy' ? 'Deployment' : 'StatefulSet';
       expect([...new Set(selected.map((each) => each.kind))]).toEqual([kind]);
       const [set] = selected;
       if (pod !== undefined)

@@ -193,7 +193,7 @@ describe.each<[string, string, RegExp]>([
   [
     'a string that is not a member of the enum',
     'placement: { antiAffinity: soft }',
-    /allowed: required, preferred, none\); use one of these, or leave it out$/,
+    /allowed: spread, required, preferred, none\); use one of these, or leave it out$/,
   ],
   ['a misspelled field', 'memers: 3', /:1:1: memers: unknown field .*; write members$/],
   [
