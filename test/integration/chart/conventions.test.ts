@@ -216,7 +216,11 @@ test.each<[string, Json]>([
   ['key patterns', { auth: { acl: { users } } }],
   ['a small limit', oneServer('128Mi')],
   ['a small limit in bytes', oneServer('200M')],
-  ["a cache's small limit", oneServer('32Mi', { storage: { emptyDir: {} } })],
+  ["a cache's small limit", oneServer('64Mi', { storage: { emptyDir: {} } })],
+  [
+    'a small limit without persistence',
+    oneServer('32Mi', { storage: { emptyDir: {} }, redisConfig: { appendonly: 'no' } }),
+  ],
 ])('the notes warn of %s as the library does', async (_, given) => {
   const values = JSON.stringify(given);
   const [{ redis }] = readReleases(values, 'values.yaml');
