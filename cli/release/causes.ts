@@ -141,6 +141,20 @@ function keepsFailing({ ready, state, restartCount }: ContainerStatus): boolean 
   return restartCount > 1 || FAILURE_REASON.test(state?.waiting?.reason ?? '');
 }
 
+/** A server is soon ready again after such a kill, so nothing else shows why it restarted. */
+export function findOutOfMemoryWarnings(pod: Pod | undefined): string[] {
+  if (pod === undefined || !isReady(pod)) return [];
+  const warnings: string[] = [];
+  for (const { name, lastState } of containerStatuses(pod)) {
+    if (lastState?.terminated?.reason !== 'OOMKilled') continue;
+    warnings.push(
+      `the container ${name} of ${pod.metadata.name} exceeded its memory limit, and was killed ` +
+        `at ${lastState.terminated.finishedAt}: raise the limit`,
+    );
+  }
+  return warnings;
+}
+
 /** The member PVCs that are smaller than the StatefulSet's template. */
 export function findSmallClaims(
   { statefulSet, pods }: InstalledGroup,

@@ -25,6 +25,7 @@ import { RESTORED_ANNOTATION } from './backups';
 import {
   engineWarnings,
   findMissingSecrets,
+  findOutOfMemoryWarnings,
   findSmallClaims,
   isStuck,
   readLogTail,
@@ -132,7 +133,11 @@ export async function observe(
     missingSecrets,
     volumeSize: claimTemplate?.spec?.resources?.requests?.storage,
     smallClaims: groups.flatMap((group) => findSmallClaims(group, claims)),
-    warnings: [...engines.flatMap(engineWarnings), ...rotationWarnings(release, answered)],
+    warnings: [
+      ...engines.flatMap(engineWarnings),
+      ...rotationWarnings(release, answered),
+      ...readings.flatMap(({ pod }) => findOutOfMemoryWarnings(pod)),
+    ],
     readErrors: errors.list,
   };
   return { observed, probes, services: services ?? [] };

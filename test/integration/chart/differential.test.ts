@@ -43,7 +43,7 @@ test.concurrent.each<Json>([
   { backup: { schedule: '@daily', to: { volume: 'backups' } } },
   { proxy: { enabled: false }, metrics: { sentinel: false } },
   limited('128Mi'),
-  { ...limited('128Mi'), maxmemory: '73Mi' },
+  { ...limited('128Mi'), maxmemory: '55Mi' },
   { ...limited('64Mi'), redisConfig: { appendonly: 'no' } },
   { ...limited('64Mi'), storage: { emptyDir: {} } },
 ])('one server: %j', async (values) => {

@@ -91,6 +91,21 @@ describe('one server', () => {
     expect(code).toBe(0);
   });
 
+  test('still shows a kill for lack of memory when it is ready again', async () => {
+    const lastState = { terminated: { reason: 'OOMKilled', finishedAt: '2026-01-02T03:04:05Z' } };
+    const redis = {
+      name: 'redis',
+      ready: true,
+      restartCount: 1,
+      state: { running: {} },
+      lastState,
+    };
+    kubectl({ ...ONE_SERVER, pods: [{ containerStatuses: [redis] }] });
+    const { output, code } = await run(['status', '--output', 'json']);
+    expect(JSON.parse(output).warnings).toEqual([expect.stringMatching(/memory limit.*03:04:05/)]);
+    expect(code).toBe(0);
+  });
+
   const waiting = { reason: 'CrashLoopBackOff' };
   const crashing = { containerStatuses: [{ name: 'redis', restartCount: 3, state: { waiting } }] };
   const answering = (text: string) => ({ answers: [text] });
