@@ -102,7 +102,9 @@ describe('one server', () => {
     };
     kubectl({ ...ONE_SERVER, pods: [{ containerStatuses: [redis] }] });
     const { output, code } = await run(['status', '--output', 'json']);
-    expect(JSON.parse(output).warnings).toEqual([expect.stringMatching(/memory limit.*03:04:05/)]);
+    expect(JSON.parse(output as string).warnings).toEqual([
+      expect.stringMatching(/memory limit.*03:04:05/),
+    ]);
     expect(code).toBe(0);
   });
 
