@@ -251,7 +251,12 @@ test.each(['redis-7.0', 'redis-8.2', 'valkey-9.1'])(
         redisConfig: { 'rename-command FLUSHDB': '' },
       },
       secrets: {
-        redis: { 'internal-password': 'own', 'exporter-password': 'e', ...passwords },
+        redis: {
+          'internal-password': 'own',
+          'exporter-password': 'e',
+          'proxy-password': 'p',
+          ...passwords,
+        },
       },
       client: { username: 'default', password: 'own' },
     };
@@ -264,7 +269,7 @@ test.each(['redis-7.0', 'redis-8.2', 'valkey-9.1'])(
             (error) => (error.message.startsWith('NOPERM') ? false : error.message),
           );
       const names = await release.ask(0, (redis) => redis.call('ACL', 'USERS'));
-      expect(names).toEqual(['all', 'default', 'exporter', 'odd', 'one-db']);
+      expect(names).toEqual(['all', 'default', 'exporter', 'odd', 'one-db', 'proxy']);
       expect(await may('all', 'SET', 'c:1', '1')).toBe(true);
       expect(await may('all', 'PUBLISH', '__keyspace@0__:a', 'set')).toBe(true);
       expect(await may('all', 'PUBLISH', '__sentinel__:hello', 'x')).toBe(false);
