@@ -111,6 +111,7 @@
   "master-name" .masterName
   "down-after" .failover.downAfter
   "replicas-for-handover" (min (add1 .failover.minReplicas) (sub .members 1))
+  "shortcut" (gt (int .failover.minReplicas) 0)
   "helpers" (join " " (last $))
 )) }}
 {{- end }}

@@ -40,6 +40,7 @@ const MEMBER_FILES: FixedFile[] = [
   { name: 'valkey.sh', when: ['valkey'], isHelper: true },
   { name: 'tls.sh', when: ['tls'], isHelper: true },
   { name: 'stop-redis.sh' },
+  { name: 'shortcut.sh' },
   { name: 'step-down.sh' },
   { name: 'status.sh' },
   { name: 'mark-stale.awk' },
@@ -141,6 +142,15 @@ function maxClientMemory(memoryLimit: number): number {
   return Math.max(4, mebibytes) * MEBIBYTE;
 }
 
+/**
+ * Whether a stopping master may promote a replica itself. A promotion that runs too late is harmless
+ * only because a master without replicas rejects writes. A migration or a standby has a server
+ * outside the release, which only Sentinel would tell about the new master.
+ */
+function allowsShortcut({ failover, replicatesFrom }: SentinelRelease): boolean {
+  return failover.minReplicasToWrite > 0 && replicatesFrom === undefined;
+}
+
 /** Renders `release.env`: the release's settings as shell variables. */
 function renderReleaseEnv(
   release: SentinelRelease,
@@ -159,6 +169,7 @@ function renderReleaseEnv(
     // replicas that the new master needs to accept writes. By default, that is 2 of three members,
     // and 3 of five.
     'replicas-for-handover': Math.min(failover.minReplicasToWrite + 1, members - 1),
+    shortcut: allowsShortcut(release),
     helpers: helpers.join(' '),
   });
   return renderSharedEnv(release, runtime, options) + sentinelEnv;
