@@ -20,6 +20,7 @@ no_shortcut() {
 # Sets epoch and successor, while clients are still served.
 prepare_shortcut() {
   [ "$SHORTCUT" = yes ] || no_shortcut 'this release has no shortcut' || return
+  # shellcheck disable=SC2034 # for `classify`
   offset=0
   classify_replicas
   can_hand_over || no_shortcut 'a member is down, or none can be promoted' || return

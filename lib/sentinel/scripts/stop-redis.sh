@@ -99,6 +99,7 @@ catch_up() {
 }
 
 hand_over() {
+  # shellcheck disable=SC2034 # epoch is for shortcut.sh
   local epoch offset stale replicas='' successor=''
   configure hz 100 # notice SIGTERM within 10 ms, not 100
 
