@@ -5,6 +5,7 @@ import type { ApiObjectProps } from 'cdk8s';
 import {
   DISABLE_FLUX_SUBSTITUTION,
   k8s,
+  mergeFiles,
   type ReplicaGroup,
   refuse,
   type StringMap,
@@ -168,15 +169,13 @@ function toCronJob(job: ApiObjectProps, schedule: string): ApiObjectProps {
 }
 
 function configMapData(shared: JobSettings, job: JobTemplate): StringMap {
-  const data: Record<string, string> = {};
-  for (const file of [...LIBRARY_FILES, ...(job.memberFiles ?? [])]) {
-    data[file] = shared.files[file];
-  }
-  for (const file of job.files) {
-    data[file] = job.fileContents?.[file] ?? textFile(job.folder, file);
-  }
-  data['job.sh'] = textFile('backup', 'job.sh');
-  return data;
+  const memberFiles = [...LIBRARY_FILES, ...(job.memberFiles ?? [])];
+  const readOwnFile = (name: string) => job.fileContents?.[name] ?? textFile(job.folder, name);
+  return mergeFiles(
+    ...memberFiles.map((name) => ({ [name]: shared.files[name] })),
+    ...job.files.map((name) => ({ [name]: readOwnFile(name) })),
+    { 'job.sh': textFile('backup', 'job.sh') },
+  );
 }
 
 /** The labels that select a Job's pods. */

@@ -10,6 +10,7 @@ import {
   checkType,
   type Descriptor,
   ifEnabled,
+  mergeFiles,
   type PodPart,
   requireLiteralFiles,
   type StringMap,
@@ -261,10 +262,11 @@ function describeRelease(
   };
 }
 
-/**
- * Adds the files of each pod part. A part's file replaces an earlier one with the same name. A
- * standby, for example, replaces the README.
- */
+/** Adds the files of each pod part. A part may replace the README, as a standby's does. */
 function withFilesOfParts(files: StringMap, parts: PodPart[]): StringMap {
-  return Object.assign({}, files, ...parts.map((part) => part.files));
+  const readmes = parts.flatMap(({ readme }) => (readme === undefined ? [] : { README: readme }));
+  return {
+    ...mergeFiles(files, ...parts.map((part) => part.files ?? {})),
+    ...mergeFiles(...readmes),
+  };
 }

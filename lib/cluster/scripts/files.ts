@@ -1,4 +1,4 @@
-import { fillTemplate, type StringMap, selectEntries, textFile } from '../../core';
+import { fillTemplate, mergeFiles, type StringMap, selectEntries, textFile } from '../../core';
 import {
   cliOptions,
   fillConf,
@@ -58,9 +58,7 @@ export function clusterFiles(
   // A master needs no replica to accept writes. Otherwise, a shard with two members would reject
   // writes in every rolling update.
   const minReplicasSettings = { minReplicasToWrite: 0, minReplicasMaxLagSeconds: 0 };
-  return {
-    ...readFiles('server/scripts', sharedFiles),
-    ...Object.fromEntries(scripts.map((name) => [name, readScriptFile(name)])),
+  const renderedFiles = {
     README: fillTemplate(readScriptFile('readme.txt'), {
       name: release.name,
       // About how many seconds a shard is down when its master stops responding.
@@ -76,6 +74,11 @@ export function clusterFiles(
     'users.acl': usersAcl,
     'release.env': renderReleaseEnv(release, runtime, helpers),
   };
+  return mergeFiles(
+    readFiles('server/scripts', sharedFiles),
+    ...scripts.map((name) => ({ [name]: readScriptFile(name) })),
+    renderedFiles,
+  );
 }
 
 /** Renders `release.env`: the release's settings as shell variables. */

@@ -12,6 +12,19 @@ import { ignoreLeftover, preventPruning } from './pruning';
 export const DISABLE_FLUX_SUBSTITUTION = { 'kustomize.toolkit.fluxcd.io/substitute': 'disabled' };
 
 /**
+ * Combines the files of one ConfigMap.
+ *
+ * @throws if two have the same name, because a script would then run the wrong one
+ */
+export function mergeFiles(...sources: StringMap[]): StringMap {
+  const names = sources.flatMap((files) => Object.keys(files));
+  const duplicate = names.find((name, index) => names.indexOf(name) !== index);
+  if (duplicate !== undefined)
+    throw new Error(`two files of one ConfigMap are named "${duplicate}"; rename one of them`);
+  return Object.assign({}, ...sources);
+}
+
+/**
  * Returns the files for a `VersionedConfigMap`, after checking that they are fully known at synth.
  *
  * @throws if a file has an AWS CDK token, whose value could change without changing the name's hash

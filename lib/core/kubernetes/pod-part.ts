@@ -23,8 +23,10 @@ export interface PodPart {
    * `{ redis: 'other.sh' }` would replace `init.sh`.
    */
   readonly scripts?: { readonly [container: string]: string | undefined };
-  /** Files for the members' ConfigMap. */
+  /** Additional files for the members' ConfigMap. Their names must be new. */
   readonly files?: StringMap;
+  /** The text that replaces the README in the members' ConfigMap. */
+  readonly readme?: string;
   /** Egress rules for the members' NetworkPolicy. */
   readonly egress?: k8s.NetworkPolicyEgressRule[];
 }

@@ -1,7 +1,15 @@
 // The `migration` and `standby` props. With either one, the release has no master of its own: every
 // member replicates from an external server, the source, until a user promotes one of them.
 
-import { hasToken, type k8s, type PodPart, refuse, type StringMap, textFile } from '../../core';
+import {
+  hasToken,
+  type k8s,
+  mergeFiles,
+  type PodPart,
+  refuse,
+  type StringMap,
+  textFile,
+} from '../../core';
 import { egressAnywhere } from '../../network';
 import {
   ClientAuthentication,
@@ -219,11 +227,11 @@ function replicationPodPart(
     redisMounts: passwordSecret ? [SOURCE_MOUNT] : [],
     // source.env cannot hold AWS CDK tokens, which are resolved only at deploy time.
     memberEnv: hasToken(hosts) ? [{ name: 'SOURCE_HOSTS', value: hosts.join(' ') }] : [],
-    files: {
-      README: readme,
-      'source.env': renderSourceEnv(mode, source, encryption),
-      ...readScripts(mode),
-    },
+    files: mergeFiles(
+      { 'source.env': renderSourceEnv(mode, source, encryption) },
+      readScripts(mode),
+    ),
+    readme,
   };
 }
 

@@ -5,7 +5,7 @@ import {
   type RestoreSettings,
   resolveRestoreJob,
 } from '../../backup';
-import { refuse, type StringMap, textFile } from '../../core';
+import { mergeFiles, refuse, type StringMap, textFile } from '../../core';
 import type { SentinelRelease } from '../release';
 
 const INIT_SCRIPT = 'init-from-backup.sh';
@@ -28,13 +28,13 @@ export function resolveRestore(
     'RESTORE PENDING? While no member has data, Redis waits for a backup. ' +
     'If its Job has ended, run\n' +
     `kubectl logs ${job} --all-containers; kubectl delete ${job} # then apply again\n`;
-  const files = {
-    ...podPart.files,
-    README: restoreNote + shared.files.README,
-    'fetch-backup.sh': textFile('sentinel/jobs', 'fetch-backup.sh'),
-    ...initFiles(release, shared),
-  };
-  return { ...manifests, podPart: { ...podPart, scripts: { redis: INIT_SCRIPT }, files } };
+  const readme = restoreNote + shared.files.README;
+  const files = mergeFiles(
+    podPart.files ?? {},
+    { 'fetch-backup.sh': textFile('sentinel/jobs', 'fetch-backup.sh') },
+    initFiles(release, shared),
+  );
+  return { ...manifests, podPart: { ...podPart, scripts: { redis: INIT_SCRIPT }, files, readme } };
 }
 
 /** The script that decides whether a pod fetches the backup, and what it needs. */

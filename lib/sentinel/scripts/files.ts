@@ -1,4 +1,11 @@
-import { fillTemplate, MEBIBYTE, type StringMap, selectEntries, textFile } from '../../core';
+import {
+  fillTemplate,
+  MEBIBYTE,
+  mergeFiles,
+  type StringMap,
+  selectEntries,
+  textFile,
+} from '../../core';
 import {
   cliOptions,
   type Directive,
@@ -87,14 +94,17 @@ export function memberFiles(release: SentinelRelease, runtime: SentinelRuntimeSe
   const ownFiles = selectEntries(FIXED_FILES, features);
   const helpers = [...sharedFiles, ...ownFiles].filter(({ isHelper }) => isHelper);
   const helperNames = helpers.map(({ name }) => name);
-  return {
-    ...readFiles('server/scripts', sharedFiles),
-    ...readFiles('sentinel/scripts', ownFiles),
+  const renderedFiles = {
     'redis.conf': renderRedisConf(release, settings, encryption, minReplicasSettings),
     ...(release.hasSentinel && { 'sentinel.conf': renderSentinelConf(release, runtime) }),
     'users.acl': runtime.usersAcl,
     'release.env': renderReleaseEnv(release, runtime, helperNames),
   };
+  return mergeFiles(
+    readFiles('server/scripts', sharedFiles),
+    readFiles('sentinel/scripts', ownFiles),
+    renderedFiles,
+  );
 }
 
 /**
@@ -104,8 +114,8 @@ export function memberFiles(release: SentinelRelease, runtime: SentinelRuntimeSe
 export function filesForJobs(release: SentinelRelease, files: StringMap): StringMap {
   if (release.hasSentinel) return files;
   return {
-    ...files,
-    'group.sh': textFile('server/scripts', 'group.sh'),
+    ...mergeFiles(files, { 'group.sh': textFile('server/scripts', 'group.sh') }),
+    // Replaces the server's own.
     'topology.sh': textFile('sentinel/jobs', 'single-topology.sh'),
   };
 }
@@ -143,9 +153,9 @@ function maxClientMemory(memoryLimit: number): number {
 }
 
 /**
- * Whether a stopping master may promote a replica itself. A promotion that runs too late is harmless
- * only because a master without replicas rejects writes. A migration or a standby has a server
- * outside the release, which only Sentinel would tell about the new master.
+ * Whether a stopping master may promote a replica itself. A promotion that runs too late is
+ * harmless only because a master without replicas rejects writes. A migration or a standby has a
+ * server outside the release, which only Sentinel would tell about the new master.
  */
 function allowsShortcut({ failover, replicatesFrom }: SentinelRelease): boolean {
   return failover.minReplicasToWrite > 0 && replicatesFrom === undefined;

@@ -1,6 +1,6 @@
 // The files in the members' ConfigMap that are the same for every topology.
 
-import { type Conditional, fillTemplate, type StringMap, textFile } from '../../core';
+import { type Conditional, fillTemplate, mergeFiles, type StringMap, textFile } from '../../core';
 import type { ServerSettings } from '../configuration';
 import type { Release } from '../release';
 import type { SecuritySettings } from '../security';
@@ -55,8 +55,8 @@ export const SHARED_SCRIPTS: FixedFile[] = [
  * @param folder the files' folder in `lib/`
  */
 export function readFiles(folder: string, files: FixedFile[]): StringMap {
-  return Object.fromEntries(
-    files.map(({ name, source = name }) => [name, textFile(folder, source)]),
+  return mergeFiles(
+    ...files.map(({ name, source = name }) => ({ [name]: textFile(folder, source) })),
   );
 }
 
