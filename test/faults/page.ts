@@ -92,6 +92,13 @@ function summarizeRuns(runs: readonly Run[]): Result {
   return { ...typical, runs: runs.length, ...figures };
 }
 
+/** The commit whose figures were taken before a stopping master promoted a replica itself. */
+const BEFORE_SHORTCUT = '559fdbf3';
+const SHORTCUT_NOTE = `
+The figures of commit ${BEFORE_SHORTCUT} were taken before planned stops got their
+[shortcut](architecture.md#planned-stop).
+`;
+
 /** The page `docs/explanation/measurements.md`. */
 export function renderPage(results: readonly Result[]): string {
   const engines = [...new Set(results.map(({ engine }) => engine))];
@@ -130,11 +137,12 @@ export function renderPage(results: readonly Result[]): string {
       (column) => `${engineTitle(engine)}: ${column}`,
     ),
   );
+  const caveat = results.some(({ version }) => version === BEFORE_SHORTCUT) ? SHORTCUT_NOTE : '';
   return `# Measurements
 
 This page shows how long writes stop during failures and maintenance, and how many acknowledged
 writes are lost. \`npm run faults\` takes the measurements and generates this page.
-
+${caveat}
 ## Failover
 
 ![Writes per second around each event](../pictures/failover-all.svg)

@@ -1,5 +1,5 @@
 // A planned move of the master with Sentinel. The chosen replica gets the best priority, and the
-// master's pod is deleted. While that pod stops, it has Sentinel fail over.
+// master's pod is deleted. While that pod stops, it hands over to that replica.
 
 import { CommandError } from '../../errors';
 import { ignoreFailure } from '../../kube';
@@ -143,7 +143,7 @@ export async function switchOver(
     );
   }
   const { master, unhealthy, problems } = await waitForMembers(readCurrentStatus, steps);
-  const wrongMaster = master === to ? undefined : `Sentinel did not choose ${to}`;
+  const wrongMaster = master === to ? undefined : `${to} did not become the master`;
   return { master, pauseMilliseconds, problem: unhealthy ?? wrongMaster, problems };
 }
 

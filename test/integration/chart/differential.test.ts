@@ -71,6 +71,12 @@ test.concurrent.each(HELMS)('%s: no values', async (program) => {
   expect(await expectSame({}, program)).toBe('equal');
 });
 
+test('a release without the shortcut for a planned stop', async () => {
+  const values = { failover: { minReplicasToWrite: 0, allowMinorityWrites: true } };
+  expect(JSON.stringify(synth(values).objects)).toContain('SHORTCUT=no');
+  expect(await expectSame(values)).toBe('equal');
+});
+
 /** Whether the chart renders an import unedited. `import` must have said so. */
 async function renders({ file, refusals, notInChart }: ImportedRelease): Promise<boolean> {
   const values: Json = { name: 'redis', ...parse(file) };
