@@ -13,7 +13,7 @@ metadata:
     app.kubernetes.io/version: 8.2.11
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-72d40514
+  name: redis-config-137befcc
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -25,7 +25,7 @@ data:
        OVERWRITES all others, even a master that returns later. Snapshot volumes you may need first.
 
     EVENT                        WRITES STOP FOR                         ACKNOWLEDGED WRITES LOST
-    master drained or deleted    ~1 s; up to 1 min if replicas lag       none
+    master drained or deleted    up to ~1 s; 1 min if replicas lag       none
       and no replica catches up  until that pod is back                  none
     master crash, force delete   ~2 s                                    those not on every replica
     master's node dies           downAfter + ~3 s (by default, ~7 s)     those not on every replica
@@ -37,6 +37,7 @@ data:
 
     A dead node's pod stays down until the node returns, is deleted, or is tainted out-of-service.
     MOVE THE MASTER by deleting its pod. SENTINEL FAILOVER by hand can lose writes.
+    As it stops, it logs "took the shortcut" (the fastest way), or why it left the failover to Sentinel.
     A PVC'S DISK GONE FOR GOOD? Give its pod a new one: kubectl delete pvc/data-NAME-N pod/NAME-N
     CHANGE A PASSWORD, if there is one, with all pods Ready. For its KEY in the Secret:
     1. Add NEW as KEY-other. 2. Swap the two values. 3. Move clients, remove KEY-other.
@@ -274,21 +275,6 @@ data:
     # An ordered failover needs no votes, and two failovers at once could leave two masters. So it is
     # ordered only well before another Sentinel would start one: see timing.sh.
     . /etc/redis/library.sh
-
-    was_master_until_now() {
-      local info
-      info=$(sentinel_info MASTER)
-      has "$info" "ip:$SELF" && [ "$(field "$info" last-ok-ping-reply)" -lt "$MAX_SILENCE_MS" ]
-    }
-
-    # Together with this one, the Sentinels that it has heard from lately are a majority.
-    hears_majority() {
-      local age heard=1
-      for age in $(field "$(sentinel_info SENTINELS)" last-hello-message); do
-        [ "$age" -ge "$MAX_HELLO_AGE_MS" ] || heard=$((heard + 1))
-      done
-      [ "$heard" -gt $((MEMBER_COUNT / 2)) ]
-    }
 
     exec 8>> "$ORDER_LOCK"
     while true; do
@@ -732,6 +718,8 @@ data:
     DOWN_AFTER_MS=4000
     # The next master, and the replicas that it needs to take writes.
     REPLICAS_FOR_HANDOVER=2
+    # Whether a stopping master may promote a replica itself.
+    SHORTCUT=yes
     # The scripts that run beside Sentinel.
     HELPERS='failover.sh report-disk.sh'
   replica.conf: |
@@ -797,11 +785,6 @@ data:
       echo "${master:-${MEMBERS%% *}}"
     }
 
-    # Stable across restarts: with a new id, a Sentinel could count its previous run as another voter.
-    sentinel_id() {
-      echo "$1" | sha256 | cut -c 1-40
-    }
-
     # print_config MASTER
     print_config() {
       local member
@@ -858,6 +841,107 @@ data:
     }
 
     main
+  shortcut.sh: |
+    # Sourced by: stop-redis.sh, whose classify_replicas it uses.
+    # Changes:    nothing by itself. These are the steps by which a stopping master promotes a replica.
+    #
+    # Sentinel needs most of a second for that, because it takes one step at each tick of its timer.
+    # Sentinels learn of a new master from a "hello" message with a higher epoch (failover number) than
+    # their own. That is their protocol and no documented command, so its effect is checked.
+
+    SENTINEL_CONF=/data/sentinel/sentinel.conf
+
+    # A Sentinel ignores a hello in its own name, so this pod's gets them in the name of another.
+    PEER=${OTHERS##* }
+    FROM_SELF="$SELF,26379,$(sentinel_id "$SELF")"
+    FROM_PEER="$PEER,26379,$(sentinel_id "$PEER")"
+
+    no_shortcut() {
+      log "leaving the failover to Sentinel: $*"
+      return 1
+    }
+
+    # Sets epoch and successor, while clients are still served.
+    prepare_shortcut() {
+      [ "$SHORTCUT" = yes ] || no_shortcut 'this release has no shortcut' || return
+      # shellcheck disable=SC2034 # for `classify`
+      offset=0
+      classify_replicas
+      can_hand_over || no_shortcut 'a member is down, or none can be promoted' || return
+      hears_majority || no_shortcut 'too few Sentinels are up' || return
+      reserve_epoch || no_shortcut "this pod's Sentinel has not saved a new epoch" || return
+      # Last, because it holds only for a moment: no Sentinel is about to start an election.
+      is_undisputed_master || no_shortcut "this pod's Sentinel doubts this master" || return
+      # As Sentinel does, prefer the lowest priority. All will have the same writes.
+      successor=$(field "$replicas" successor | sort -n | head -n 1)
+    }
+
+    # The highest epoch that this pod's Sentinel has seen, also in a vote. No command shows it.
+    saved_epoch() {
+      sed -n 's/^sentinel current-epoch //p' "$SENTINEL_CONF"
+    }
+
+    # Makes any later failover outrank this one, even if the hook is killed or the promotion runs late.
+    reserve_epoch() {
+      epoch=$(saved_epoch)
+      epoch=$((${epoch:-0} + 1)) # a new Sentinel has not saved one yet
+      in_parallel "$MEMBERS" announce "$epoch,$MASTER_NAME,$SELF,6379,0" > /dev/null
+      [ "$(saved_epoch)" = "$epoch" ]
+    }
+
+    is_undisputed_master() {
+      has "$(master_flags)" flags:master && was_master_until_now
+    }
+
+    # announce HOST NEWS: sends a hello to that pod's Sentinel, and prints the master that it names.
+    # NEWS is "HIGHEST_EPOCH,MASTER_NAME,MASTER,PORT,EPOCH_OF_THAT_MASTER".
+    announce() {
+      local sender="$FROM_SELF"
+      [ "$1" != "$SELF" ] || sender=$FROM_PEER
+      printf '%s\n' "PUBLISH __sentinel__:hello $sender,$2" \
+        "SENTINEL GET-MASTER-ADDR-BY-NAME $MASTER_NAME" | redis "$1" -p 26379
+    }
+
+    # promote HOST NEWS: one transaction, so the Sentinels, which listen on every replica, hear of any
+    # promotion. Clients that wanted a replica are disconnected, as by Sentinel; subscribers can stay.
+    promote() {
+      set -- $(printf '%s\n' MULTI 'REPLICAOF NO ONE' 'CLIENT KILL TYPE normal' \
+        "PUBLISH __sentinel__:hello $FROM_SELF,$2" "PUBLISH __sentinel__:hello $FROM_PEER,$2" EXEC |
+        redis "$1")
+      [ "${1-} ${5-} ${6-}" = 'OK QUEUED OK' ] # the replies to MULTI, its last command, and REPLICAOF
+    }
+
+    # majority_switches MASTER NEWS: tells every Sentinel directly, in case one was not listening.
+    majority_switches() {
+      local word switched=0
+      for word in $(in_parallel "$MEMBERS" announce "$2"); do
+        [ "$word" != "$1" ] || switched=$((switched + 1))
+      done
+      [ "$switched" -gt $((MEMBER_COUNT / 2)) ]
+    }
+
+    # join HOST MASTER: a replica follows the new master, and that waits for the replicas that it needs.
+    join() {
+      if [ "$1" = "$2" ]; then
+        redis "$2" WAIT $((REPLICAS_FOR_HANDOVER - 1)) "$JOIN_MS"
+      else
+        redis "$1" REPLICAOF "$2" 6379
+      fi
+    }
+
+    # Call it with writes paused, and only if every replica that can be promoted has them all.
+    # The new master rejects writes until it has replicas, so nothing is lost if a step before fails.
+    take_shortcut() {
+      local master="${successor#*:}" news
+      news="$epoch,$MASTER_NAME,$master,6379,$epoch"
+      has "$replicas" "successor:$successor" || no_shortcut "$master was just held back" || return
+      promote "$master" "$news" || no_shortcut "$master has not confirmed its promotion" || return
+      majority_switches "$master" "$news" || no_shortcut 'too few Sentinels have switched' || return
+      in_parallel "$OTHERS" join "$master" > /dev/null
+      # Stop listening first, or a proxy would lead the disconnected clients back here.
+      send "CONFIG SET bind $LOCALHOST" 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub'
+      log "took the shortcut: promoted $master in epoch $epoch"
+    }
   startup.sh: |
     # Sourced by: the scripts that start a server in a group of several, such as init.sh.
     # Changes:    nothing by itself. This adds to container.sh what lets members compare their disks.
@@ -944,11 +1028,13 @@ data:
   stop-redis.sh: |
     #!/bin/sh
     # Called by: the kubelet, as the preStop hook of the container "redis". SIGTERM follows.
-    # Changes:   creates STOPPING and holds back this member. A master also stops taking writes, holds
-    #            back replicas that lack some, and tunes its own exit and its Sentinel's INFO period.
-    # When Redis has exited, failover.sh has Sentinel promote a replica. A forced deletion cuts this
-    # hook short after a second; confirm_writes in topology.sh then takes its place.
+    # Changes:   creates STOPPING and holds back this member. A master also stops taking writes, and
+    #            promotes a replica (shortcut.sh). On any doubt it holds back the replicas that lack
+    #            writes instead, and failover.sh has Sentinel promote one when Redis has exited.
+    # A forced deletion cuts this hook short after a second; confirm_writes in topology.sh then takes
+    # its place.
     . /etc/redis/library.sh
+    . /etc/redis/shortcut.sh
 
     # An empty reply is a timeout, not a "no", so every step that protects data is repeated.
     START=$(now)
@@ -971,15 +1057,16 @@ data:
       [ "$healthy" = 0 ] || [ "$healthy" -ge "$REPLICAS_FOR_HANDOVER" ]
     }
 
-    # classify HOST: prints "successor" for a replica that has all writes and may be promoted, and
-    # "stale:HOST" for one that Sentinel might promote although it lacks writes or is silent. One that
-    # was held back when it last answered has usually exited, as when all pods stop, and is not stale.
+    # classify HOST: prints "successor:PRIORITY:HOST" for a replica that has all writes and may be
+    # promoted, and "stale:HOST" for one that Sentinel might promote although it lacks writes or is
+    # silent. One that was held back when it last answered has usually exited, as when all pods stop,
+    # and is not stale.
     classify() {
       local info
       if { ! info=$(redis_info "$1") && has "$replicas" "held:$1"; } || has_priority_zero "$info"; then
         echo "held:$1"
       elif has "$info" "master_host:$SELF" && has_offset "$info" "$offset"; then
-        echo successor
+        echo "successor:$(field "$info" slave_priority):$1"
       else
         echo "stale:$1"
       fi
@@ -991,7 +1078,22 @@ data:
     }
 
     has_successor() {
-      has "$replicas" successor
+      case $replicas in
+        *successor:*) true ;;
+        *) false ;;
+      esac
+    }
+
+    can_hand_over() {
+      has_successor && [ -z "$stale" ]
+    }
+
+    # Prints the offset of the last write. PINGs stop too: one would put a replica ahead of the next
+    # master, and that replica would need a full sync.
+    pause_writes() {
+      set -- $(printf '%s\n' "CLIENT PAUSE $PAUSE_MS WRITE" \
+        'CONFIG SET repl-ping-replica-period 1000000' ROLE | redis "$LOCALHOST")
+      [ "${1-} ${3-}" = 'OK master' ] && echo "$4"
     }
 
     has_connected_member() {
@@ -1025,7 +1127,8 @@ data:
     }
 
     hand_over() {
-      local offset stale replicas=''
+      # shellcheck disable=SC2034 # epoch is for shortcut.sh
+      local epoch offset stale replicas='' successor=''
       configure hz 100 # notice SIGTERM within 10 ms, not 100
 
       # Speed: choose the moment. Clients are still served.
@@ -1033,13 +1136,22 @@ data:
         log 'waiting for a replica that the next master needs'
         retry $((START + SPARE_REPLICA_SECONDS - $(now))) is_good_moment
       fi
-      sleep "$HEAD_START_SECONDS"
+      prepare_shortcut || sleep "$HEAD_START_SECONDS"
 
       # Safety: from here on no write is acknowledged. Clients wait, or get errors from catch_up.
-      repeat redis_ok "$LOCALHOST" CLIENT PAUSE "$PAUSE_MS" WRITE || return
-      offset=$(field "$(repeat local_info)" master_repl_offset)
+      if ! offset=$(pause_writes); then
+        successor=''
+        no_shortcut 'Redis has stalled, so an election may have begun'
+        repeat redis_ok "$LOCALHOST" CLIENT PAUSE "$PAUSE_MS" WRITE || return
+        offset=$(field "$(repeat local_info)" master_repl_offset)
+      fi
+      replicas='' # a replica that was held back before the pause may have been released since
       classify_replicas
-      if ! has_successor || [ -n "$stale" ]; then
+      if ! can_hand_over; then
+        no_shortcut 'a replica lacks writes or is silent, or none can be promoted'
+        catch_up
+      elif [ -n "$successor" ] && ! take_shortcut; then
+        classify_replicas
         catch_up
       fi
       configure shutdown-timeout 0 # do not wait for the replicas again
@@ -1087,8 +1199,8 @@ data:
     # Requires: PROMOTION_SECONDS * 1000 > 2 * DOWN_AFTER_MS
     PROMOTION_SECONDS=$((32 + DOWN_AFTER_MS / 500))
 
-    # failover.sh acts only if Redis answered this recently. That leaves 2 s for its failover, which
-    # usually takes less than 1.3 s, before another Sentinel can start one.
+    # failover.sh and shortcut.sh act only if Redis answered this recently. That leaves 2 s for their
+    # failover, which usually takes less than 1.3 s, before another Sentinel can start one.
     # Requires: MAX_SILENCE_MS + 2000 <= DOWN_AFTER_MS
     MAX_SILENCE_MS=2000
 
@@ -1137,6 +1249,10 @@ data:
     REFRESH_SECONDS=0.15
     HEAD_START_SECONDS=0.4
 
+    # In the shortcut, a new master waits this long for its replicas before clients are sent to it.
+    # Requires: JOIN_MS < REPLY_SECONDS * 1000
+    JOIN_MS=300
+
     # After Redis has exited, Sentinel stays up this long for an ordered failover to end.
     FAILOVER_END_SECONDS=3
   topology.sh: |
@@ -1146,7 +1262,8 @@ data:
     #
     # Sentinel promotes replicas. The scripts decide which replicas it may promote, and whether a
     # member that it names as master may start. They also make pod 0 the first master, ask for a
-    # failover as soon as the master has exited, and demote a master that was replaced.
+    # failover as soon as the master has exited, and demote a master that was replaced. Only in a
+    # planned stop does a script promote a replica itself: see shortcut.sh.
     #
     #   held back   replica-priority 0,   replica-announced no    Sentinel won't promote or list it
     #   released    replica-priority 100, replica-announced yes
@@ -1159,7 +1276,7 @@ data:
     #   redis      init.sh         start            waits until it is safe to start, runs Redis
     #              reconcile.sh    always           releases a replica in sync, holds back a new master
     #              ready.sh        probe            only reads
-    #              stop-redis.sh   preStop          a master waits until a replica has every write
+    #              stop-redis.sh   preStop          a master hands over to a replica with every write
     #   sentinel   sentinel.sh     start            runs Sentinel
     #              failover.sh     Redis exits      orders a failover if that was the master
     #              step-down.sh    after failover   demotes this pod's Redis if it was replaced
@@ -1207,6 +1324,26 @@ data:
 
     is_master_up() {
       master_flags | grep -qv s_down
+    }
+
+    was_master_until_now() {
+      local info
+      info=$(sentinel_info MASTER)
+      has "$info" "ip:$SELF" && [ "$(field "$info" last-ok-ping-reply)" -lt "$MAX_SILENCE_MS" ]
+    }
+
+    # Together with this one, the Sentinels that it has heard from lately are a majority.
+    hears_majority() {
+      local age heard=1
+      for age in $(field "$(sentinel_info SENTINELS)" last-hello-message); do
+        [ "$age" -ge "$MAX_HELLO_AGE_MS" ] || heard=$((heard + 1))
+      done
+      [ "$heard" -gt $((MEMBER_COUNT / 2)) ]
+    }
+
+    # Stable across restarts: with a new id, a Sentinel could count its previous run as another voter.
+    sentinel_id() {
+      echo "$1" | sha256sum | cut -c 1-40
     }
 
     # master_named_by HOST: the address that this Sentinel gives to clients.
@@ -1808,7 +1945,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-72d40514
+            name: redis-config-137befcc
           name: config
         - emptyDir:
             medium: Memory

@@ -6,21 +6,6 @@
 # ordered only well before another Sentinel would start one: see timing.sh.
 . /etc/redis/library.sh
 
-was_master_until_now() {
-  local info
-  info=$(sentinel_info MASTER)
-  has "$info" "ip:$SELF" && [ "$(field "$info" last-ok-ping-reply)" -lt "$MAX_SILENCE_MS" ]
-}
-
-# Together with this one, the Sentinels that it has heard from lately are a majority.
-hears_majority() {
-  local age heard=1
-  for age in $(field "$(sentinel_info SENTINELS)" last-hello-message); do
-    [ "$age" -ge "$MAX_HELLO_AGE_MS" ] || heard=$((heard + 1))
-  done
-  [ "$heard" -gt $((MEMBER_COUNT / 2)) ]
-}
-
 exec 8>> "$ORDER_LOCK"
 while true; do
   until retry "$IDLE_SECONDS" tune_sentinel "$INFO_PERIOD_MS"; do

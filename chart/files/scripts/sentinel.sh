@@ -27,11 +27,6 @@ initial_master() {
   echo "${master:-${MEMBERS%% *}}"
 }
 
-# Stable across restarts: with a new id, a Sentinel could count its previous run as another voter.
-sentinel_id() {
-  echo "$1" | sha256 | cut -c 1-40
-}
-
 # print_config MASTER
 print_config() {
   local member

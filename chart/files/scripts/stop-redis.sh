@@ -1,10 +1,12 @@
 #!/bin/sh
 # Called by: the kubelet, as the preStop hook of the container "redis". SIGTERM follows.
-# Changes:   creates STOPPING and holds back this member. A master also stops taking writes, holds
-#            back replicas that lack some, and tunes its own exit and its Sentinel's INFO period.
-# When Redis has exited, failover.sh has Sentinel promote a replica. A forced deletion cuts this
-# hook short after a second; confirm_writes in topology.sh then takes its place.
+# Changes:   creates STOPPING and holds back this member. A master also stops taking writes, and
+#            promotes a replica (shortcut.sh). On any doubt it holds back the replicas that lack
+#            writes instead, and failover.sh has Sentinel promote one when Redis has exited.
+# A forced deletion cuts this hook short after a second; confirm_writes in topology.sh then takes
+# its place.
 . /etc/redis/library.sh
+. /etc/redis/shortcut.sh
 
 # An empty reply is a timeout, not a "no", so every step that protects data is repeated.
 START=$(now)
@@ -27,15 +29,16 @@ is_good_moment() {
   [ "$healthy" = 0 ] || [ "$healthy" -ge "$REPLICAS_FOR_HANDOVER" ]
 }
 
-# classify HOST: prints "successor" for a replica that has all writes and may be promoted, and
-# "stale:HOST" for one that Sentinel might promote although it lacks writes or is silent. One that
-# was held back when it last answered has usually exited, as when all pods stop, and is not stale.
+# classify HOST: prints "successor:PRIORITY:HOST" for a replica that has all writes and may be
+# promoted, and "stale:HOST" for one that Sentinel might promote although it lacks writes or is
+# silent. One that was held back when it last answered has usually exited, as when all pods stop,
+# and is not stale.
 classify() {
   local info
   if { ! info=$(redis_info "$1") && has "$replicas" "held:$1"; } || has_priority_zero "$info"; then
     echo "held:$1"
   elif has "$info" "master_host:$SELF" && has_offset "$info" "$offset"; then
-    echo successor
+    echo "successor:$(field "$info" slave_priority):$1"
   else
     echo "stale:$1"
   fi
@@ -47,7 +50,22 @@ classify_replicas() {
 }
 
 has_successor() {
-  has "$replicas" successor
+  case $replicas in
+    *successor:*) true ;;
+    *) false ;;
+  esac
+}
+
+can_hand_over() {
+  has_successor && [ -z "$stale" ]
+}
+
+# Prints the offset of the last write. PINGs stop too: one would put a replica ahead of the next
+# master, and that replica would need a full sync.
+pause_writes() {
+  set -- $(printf '%s\n' "CLIENT PAUSE $PAUSE_MS WRITE" \
+    'CONFIG SET repl-ping-replica-period 1000000' ROLE | redis "$LOCALHOST")
+  [ "${1-} ${3-}" = 'OK master' ] && echo "$4"
 }
 
 has_connected_member() {
@@ -81,7 +99,8 @@ catch_up() {
 }
 
 hand_over() {
-  local offset stale replicas=''
+  # shellcheck disable=SC2034 # epoch is for shortcut.sh
+  local epoch offset stale replicas='' successor=''
   configure hz 100 # notice SIGTERM within 10 ms, not 100
 
   # Speed: choose the moment. Clients are still served.
@@ -89,13 +108,22 @@ hand_over() {
     log 'waiting for a replica that the next master needs'
     retry $((START + SPARE_REPLICA_SECONDS - $(now))) is_good_moment
   fi
-  sleep "$HEAD_START_SECONDS"
+  prepare_shortcut || sleep "$HEAD_START_SECONDS"
 
   # Safety: from here on no write is acknowledged. Clients wait, or get errors from catch_up.
-  repeat redis_ok "$LOCALHOST" CLIENT PAUSE "$PAUSE_MS" WRITE || return
-  offset=$(field "$(repeat local_info)" master_repl_offset)
+  if ! offset=$(pause_writes); then
+    successor=''
+    no_shortcut 'Redis has stalled, so an election may have begun'
+    repeat redis_ok "$LOCALHOST" CLIENT PAUSE "$PAUSE_MS" WRITE || return
+    offset=$(field "$(repeat local_info)" master_repl_offset)
+  fi
+  replicas='' # a replica that was held back before the pause may have been released since
   classify_replicas
-  if ! has_successor || [ -n "$stale" ]; then
+  if ! can_hand_over; then
+    no_shortcut 'a replica lacks writes or is silent, or none can be promoted'
+    catch_up
+  elif [ -n "$successor" ] && ! take_shortcut; then
+    classify_replicas
     catch_up
   fi
   configure shutdown-timeout 0 # do not wait for the replicas again

@@ -23,8 +23,8 @@ RECONNECT_MS=1000
 # Requires: PROMOTION_SECONDS * 1000 > 2 * DOWN_AFTER_MS
 PROMOTION_SECONDS=$((32 + DOWN_AFTER_MS / 500))
 
-# failover.sh acts only if Redis answered this recently. That leaves 2 s for its failover, which
-# usually takes less than 1.3 s, before another Sentinel can start one.
+# failover.sh and shortcut.sh act only if Redis answered this recently. That leaves 2 s for their
+# failover, which usually takes less than 1.3 s, before another Sentinel can start one.
 # Requires: MAX_SILENCE_MS + 2000 <= DOWN_AFTER_MS
 MAX_SILENCE_MS=2000
 
@@ -72,6 +72,10 @@ SPARE_REPLICA_SECONDS=15
 REFRESH_PERIOD_MS=50
 REFRESH_SECONDS=0.15
 HEAD_START_SECONDS=0.4
+
+# In the shortcut, a new master waits this long for its replicas before clients are sent to it.
+# Requires: JOIN_MS < REPLY_SECONDS * 1000
+JOIN_MS=300
 
 # After Redis has exited, Sentinel stays up this long for an ordered failover to end.
 FAILOVER_END_SECONDS=3

@@ -4,7 +4,8 @@
 #
 # Sentinel promotes replicas. The scripts decide which replicas it may promote, and whether a
 # member that it names as master may start. They also make pod 0 the first master, ask for a
-# failover as soon as the master has exited, and demote a master that was replaced.
+# failover as soon as the master has exited, and demote a master that was replaced. Only in a
+# planned stop does a script promote a replica itself: see shortcut.sh.
 #
 #   held back   replica-priority 0,   replica-announced no    Sentinel won't promote or list it
 #   released    replica-priority 100, replica-announced yes
@@ -17,7 +18,7 @@
 #   redis      init.sh         start            waits until it is safe to start, runs Redis
 #              reconcile.sh    always           releases a replica in sync, holds back a new master
 #              ready.sh        probe            only reads
-#              stop-redis.sh   preStop          a master waits until a replica has every write
+#              stop-redis.sh   preStop          a master hands over to a replica with every write
 #   sentinel   sentinel.sh     start            runs Sentinel
 #              failover.sh     Redis exits      orders a failover if that was the master
 #              step-down.sh    after failover   demotes this pod's Redis if it was replaced
@@ -65,6 +66,26 @@ is_master_down() {
 
 is_master_up() {
   master_flags | grep -qv s_down
+}
+
+was_master_until_now() {
+  local info
+  info=$(sentinel_info MASTER)
+  has "$info" "ip:$SELF" && [ "$(field "$info" last-ok-ping-reply)" -lt "$MAX_SILENCE_MS" ]
+}
+
+# Together with this one, the Sentinels that it has heard from lately are a majority.
+hears_majority() {
+  local age heard=1
+  for age in $(field "$(sentinel_info SENTINELS)" last-hello-message); do
+    [ "$age" -ge "$MAX_HELLO_AGE_MS" ] || heard=$((heard + 1))
+  done
+  [ "$heard" -gt $((MEMBER_COUNT / 2)) ]
+}
+
+# Stable across restarts: with a new id, a Sentinel could count its previous run as another voter.
+sentinel_id() {
+  echo "$1" | sha256sum | cut -c 1-40
 }
 
 # master_named_by HOST: the address that this Sentinel gives to clients.

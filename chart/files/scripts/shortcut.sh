@@ -1,0 +1,100 @@
+# Sourced by: stop-redis.sh, whose classify_replicas it uses.
+# Changes:    nothing by itself. These are the steps by which a stopping master promotes a replica.
+#
+# Sentinel needs most of a second for that, because it takes one step at each tick of its timer.
+# Sentinels learn of a new master from a "hello" message with a higher epoch (failover number) than
+# their own. That is their protocol and no documented command, so its effect is checked.
+
+SENTINEL_CONF=/data/sentinel/sentinel.conf
+
+# A Sentinel ignores a hello in its own name, so this pod's gets them in the name of another.
+PEER=${OTHERS##* }
+FROM_SELF="$SELF,26379,$(sentinel_id "$SELF")"
+FROM_PEER="$PEER,26379,$(sentinel_id "$PEER")"
+
+no_shortcut() {
+  log "leaving the failover to Sentinel: $*"
+  return 1
+}
+
+# Sets epoch and successor, while clients are still served.
+prepare_shortcut() {
+  [ "$SHORTCUT" = yes ] || no_shortcut 'this release has no shortcut' || return
+  # shellcheck disable=SC2034 # for `classify`
+  offset=0
+  classify_replicas
+  can_hand_over || no_shortcut 'a member is down, or none can be promoted' || return
+  hears_majority || no_shortcut 'too few Sentinels are up' || return
+  reserve_epoch || no_shortcut "this pod's Sentinel has not saved a new epoch" || return
+  # Last, because it holds only for a moment: no Sentinel is about to start an election.
+  is_undisputed_master || no_shortcut "this pod's Sentinel doubts this master" || return
+  # As Sentinel does, prefer the lowest priority. All will have the same writes.
+  successor=$(field "$replicas" successor | sort -n | head -n 1)
+}
+
+# The highest epoch that this pod's Sentinel has seen, also in a vote. No command shows it.
+saved_epoch() {
+  sed -n 's/^sentinel current-epoch //p' "$SENTINEL_CONF"
+}
+
+# Makes any later failover outrank this one, even if the hook is killed or the promotion runs late.
+reserve_epoch() {
+  epoch=$(saved_epoch)
+  epoch=$((${epoch:-0} + 1)) # a new Sentinel has not saved one yet
+  in_parallel "$MEMBERS" announce "$epoch,$MASTER_NAME,$SELF,6379,0" > /dev/null
+  [ "$(saved_epoch)" = "$epoch" ]
+}
+
+is_undisputed_master() {
+  has "$(master_flags)" flags:master && was_master_until_now
+}
+
+# announce HOST NEWS: sends a hello to that pod's Sentinel, and prints the master that it names.
+# NEWS is "HIGHEST_EPOCH,MASTER_NAME,MASTER,PORT,EPOCH_OF_THAT_MASTER".
+announce() {
+  local sender="$FROM_SELF"
+  [ "$1" != "$SELF" ] || sender=$FROM_PEER
+  printf '%s\n' "PUBLISH __sentinel__:hello $sender,$2" \
+    "SENTINEL GET-MASTER-ADDR-BY-NAME $MASTER_NAME" | redis "$1" -p 26379
+}
+
+# promote HOST NEWS: one transaction, so the Sentinels, which listen on every replica, hear of any
+# promotion. Clients that wanted a replica are disconnected, as by Sentinel; subscribers can stay.
+promote() {
+  set -- $(printf '%s\n' MULTI 'REPLICAOF NO ONE' 'CLIENT KILL TYPE normal' \
+    "PUBLISH __sentinel__:hello $FROM_SELF,$2" "PUBLISH __sentinel__:hello $FROM_PEER,$2" EXEC |
+    redis "$1")
+  [ "${1-} ${5-} ${6-}" = 'OK QUEUED OK' ] # the replies to MULTI, its last command, and REPLICAOF
+}
+
+# majority_switches MASTER NEWS: tells every Sentinel directly, in case one was not listening.
+majority_switches() {
+  local word switched=0
+  for word in $(in_parallel "$MEMBERS" announce "$2"); do
+    [ "$word" != "$1" ] || switched=$((switched + 1))
+  done
+  [ "$switched" -gt $((MEMBER_COUNT / 2)) ]
+}
+
+# join HOST MASTER: a replica follows the new master, and that waits for the replicas that it needs.
+join() {
+  if [ "$1" = "$2" ]; then
+    redis "$2" WAIT $((REPLICAS_FOR_HANDOVER - 1)) "$JOIN_MS"
+  else
+    redis "$1" REPLICAOF "$2" 6379
+  fi
+}
+
+# Call it with writes paused, and only if every replica that can be promoted has them all.
+# The new master rejects writes until it has replicas, so nothing is lost if a step before fails.
+take_shortcut() {
+  local master="${successor#*:}" news
+  news="$epoch,$MASTER_NAME,$master,6379,$epoch"
+  has "$replicas" "successor:$successor" || no_shortcut "$master was just held back" || return
+  promote "$master" "$news" || no_shortcut "$master has not confirmed its promotion" || return
+  majority_switches "$master" "$news" || no_shortcut 'too few Sentinels have switched' || return
+  in_parallel "$OTHERS" join "$master" > /dev/null
+  # Stop listening first, or a proxy would lead the disconnected clients back here.
+  send "CONFIG SET bind $LOCALHOST" 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub'
+  log "took the shortcut: promoted $master in epoch $epoch"
+}
