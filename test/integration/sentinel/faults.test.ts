@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { requireEngine } from '../../support/servers/engines';
 import { expectHandover } from '../../support/servers/events';
 import { testFaults } from '../../support/servers/fault-tests';
+import { disableShortcut } from '../../support/servers/shortcut';
 import { withRelease } from '../../support/servers/with-release';
 
 describe('redis-8.2', () => testFaults('redis-8.2'));
@@ -16,6 +17,7 @@ test('a stopping Sentinel waits for the order to fail over, even if that is slow
   const script = `#!/bin/sh\ncase $* in *FAILOVER*) sleep 0.25 ;; esac\nexec ${cli} "$@"\n`;
   writeFileSync(join(programs, 'redis-cli'), script, { mode: 0o755 });
   await withRelease('redis-8.2', { programs }, async (release) => {
+    disableShortcut(release);
     await expectHandover(release);
   }).finally(() => rmSync(programs, { recursive: true }));
 });

@@ -8,6 +8,7 @@ import { runJob } from '../../support/servers/job';
 import { writeFiles } from '../../support/servers/kubelet';
 import { until } from '../../support/servers/poll';
 import { LocalRelease } from '../../support/servers/release';
+import { disableShortcut } from '../../support/servers/shortcut';
 import { SENTINEL_COMMANDS } from '../../support/stage/commands';
 import * as staged from '../../support/stage/info';
 
@@ -202,6 +203,7 @@ test('a replica that crashed cannot be promoted until it has synced', () =>
 
 // This one is last, because the master does not recover from it.
 test('a master acknowledges no write after its preStop hook', async () => {
+  disableShortcut(release); // after which it would not even accept a connection
   const container = release.pod(master).container('redis');
   const hook = container.manifest.lifecycle?.preStop.exec.command ?? [];
   expect(await container.exec(hook)).toMatchObject({ code: 0 });

@@ -6,6 +6,7 @@ import { busybox } from '../../support/servers/engines';
 import { awaitSuccessor, expectHandover, expectRecovery } from '../../support/servers/events';
 import { until } from '../../support/servers/poll';
 import type { LocalRelease } from '../../support/servers/release';
+import { disableShortcut } from '../../support/servers/shortcut';
 import { busyboxOnNfs, VOLUMES, whileFrozen } from '../../support/servers/storage';
 import { withRelease } from '../../support/servers/with-release';
 
@@ -45,6 +46,7 @@ test('with BusyBox on NFS, only a master that has exited is replaced', () =>
 
     await release.warmedUp(master);
     expect(release.logs(Infinity)).not.toContain('failover.sh');
+    disableShortcut(release); // so that the failover depends on the lock
     await expectHandover(release);
   }));
 

@@ -8,8 +8,8 @@ import { Tls } from '../../../lib';
 import { notRun } from '../../support/not-run';
 import { Authority } from '../../support/servers/certificates';
 import { engineIn, type InstalledEngine, programFolder } from '../../support/servers/engines';
-import { expectHandover } from '../../support/servers/events';
 import { LocalRelease, PASSWORD } from '../../support/servers/release';
+import { expectShortcut } from '../../support/servers/shortcut';
 import { withLogs } from '../../support/servers/with-release';
 
 const PROGRAM = 'redis-server-tls';
@@ -26,7 +26,7 @@ const engine = findEngine();
 if (engine === undefined) {
   notRun(`TLS on a current Redis: no ${PROGRAM} in PATH; run tools/testing/test-programs.sh`);
 } else {
-  test(`${engine.name}: a planned stop with TLS loses nothing`, async () => {
+  test(`${engine.name}: a planned stop with TLS takes the shortcut, and loses nothing`, async () => {
     const authority = new Authority(mkdtempSync(join(tmpdir(), 'authority-')));
     const certificate = authority.sign({ name: SERVER_NAME, serial: 1 });
     const release = new LocalRelease({
@@ -37,7 +37,7 @@ if (engine === undefined) {
     });
     try {
       release.start();
-      await withLogs(release, () => expectHandover(release));
+      await withLogs(release, () => expectShortcut(release));
     } finally {
       await release.close();
     }

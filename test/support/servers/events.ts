@@ -15,8 +15,7 @@ export async function expectHandover(
 ): Promise<LoadReport> {
   const elections = release.elections;
   const master = await release.settled();
-  const report = await underLoad(release, event);
-  assert.equal(report.lost, 0, `${report.lost} acknowledged writes were lost`);
+  const report = await expectNoLoss(release, event);
   assert.notEqual(await release.settled(), master, 'the master did not hand over');
   assert.equal(release.elections, elections, 'the Sentinels held an election');
   return report;
@@ -26,6 +25,13 @@ export async function expectHandover(
 export async function expectRecovery(release: LocalRelease, event: Event): Promise<LoadReport> {
   const report = await underLoad(release, event, { witness: true });
   assert.equal(report.lostConfirmed, 0, `${report.lostConfirmed} confirmed writes were lost`);
+  return report;
+}
+
+/** A planned stop that meets a fault may need an election, but still loses nothing. */
+export async function expectNoLoss(release: LocalRelease, event: Event): Promise<LoadReport> {
+  const report = await underLoad(release, event);
+  assert.equal(report.lost, 0, `${report.lost} acknowledged writes were lost`);
   return report;
 }
 

@@ -33,6 +33,11 @@ export class LocalRelease extends LocalWorkloads<RedisProps> {
     return this.logsOf('sentinel').join('').split(' +odown ').length - 1;
   }
 
+  /** How often a Sentinel has begun a failover, after an election or an order. */
+  get failovers(): number {
+    return this.logsOf('sentinel').join('').split(' +try-failover ').length - 1;
+  }
+
   /** Waits until a member's failover.sh trusts its new Sentinel, and would order a failover. */
   async warmedUp(ordinal: number): Promise<void> {
     const isLocked = ['sh', '-c', '. /etc/redis/library.sh; ! flock -n "$ORDER_LOCK" true'];

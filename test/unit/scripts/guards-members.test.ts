@@ -105,9 +105,11 @@ stage(files, 'ready.sh', when('self INFO', replica())).unless('lets a rollout go
 
 const lagging = replica({ slave_repl_offset: 99 });
 
+// Sentinel promotes the replica here. guards-shortcut.test.ts has the other way.
 stage(files, 'stop-redis.sh', {
   before: 'touch /run/redis/redis.conf',
-  replies: { 'self INFO': master(), '* INFO': replica() },
+  stubs: 'SHORTCUT=no',
+  replies: { 'self ROLE': 'master\n100', 'self INFO': master(), '* INFO': replica() },
 })
   .does('keeps reconcile.sh from releasing it', ['file /run/redis/stopping'])
   .does(
@@ -139,11 +141,22 @@ stage(files, 'stop-redis.sh', {
   .does(
     'holds back all if its disk alone has the last write',
     [`peer ${HOLD_BACK}`],
-    when('self INFO', {
-      first: master(),
-      after: 'self CLIENT PAUSE',
-      later: master({ master_repl_offset: 101 }),
-    }),
+    when('self ROLE', { first: 'master\n100', after: 'self CLIENT PAUSE', later: 'master\n101' }),
+  )
+  .does('reads the last offset again if it has stalled', [`peer ${HOLD_BACK}`], {
+    replies: {
+      'self ROLE': null,
+      'self INFO': {
+        first: master(),
+        after: 'self CLIENT PAUSE',
+        later: master({ master_repl_offset: 101 }),
+      },
+    },
+  })
+  .does(
+    'repeats a pause that was refused',
+    ['self CLIENT PAUSE', 'self CLIENT PAUSE'],
+    when('self CLIENT PAUSE', 'BUSY'),
   );
 
 const seen = (host: string, age: number) => `ip\n${host}\nlast-ok-ping-reply\n${age}`;
