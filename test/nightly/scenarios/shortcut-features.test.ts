@@ -1,0 +1,121 @@
+// The shortcut of a planned stop, with the features that test/integration has no time for.
+
+import { dirname } from 'node:path';
+import { openReconnectingWriter } from '../../support/load';
+import { expectHandover } from '../../support/servers/events';
+import { until } from '../../support/servers/poll';
+import type { LocalRelease } from '../../support/servers/release';
+import {
+  disableShortcut,
+  expectShortcut,
+  repeatUntilLogged,
+  replicasOf,
+  TOOK_SHORTCUT,
+} from '../../support/servers/shortcut';
+import { createWithSource, startReplicating } from '../../support/servers/source-servers';
+import { withLogs, withRelease } from '../../support/servers/with-release';
+
+const NO_SHORTCUT = 'this release has no shortcut';
+
+async function expectOrderedFailover(release: LocalRelease): Promise<void> {
+  const container = release.pod(await release.settled()).container('redis');
+  const { failovers } = release;
+  await expectHandover(release);
+  expect(container.log).toContain(NO_SHORTCUT);
+  expect(release.failovers).toBe(failovers + 1);
+}
+
+test.each([
+  ['five members', { members: 5 }],
+  ['minReplicasToWrite 2 of three members', { failover: { minReplicasToWrite: 2 } }],
+])('a planned stop with %s takes the shortcut', (_, redis) =>
+  withRelease('redis-8.2', { redis }, expectShortcut),
+);
+
+test('with minReplicasToWrite 0, Sentinel promotes the replica', () => {
+  const failover = { minReplicasToWrite: 0, allowMinorityWrites: true };
+  return withRelease('redis-8.2', { redis: { failover } }, expectOrderedFailover);
+});
+
+test.each([
+  ['a preferred replica, as for `switchover`', 1, 10],
+  ['the other replica, if the first has priority 0', 0, 0],
+])('the shortcut promotes %s', (_, index, priority) =>
+  withRelease('redis-8.2', {}, (release) =>
+    repeatUntilLogged(release, TOOK_SHORTCUT, () =>
+      expectHandover(release, async (master) => {
+        const replicas = replicasOf(release, master);
+        const setPriority = (ordinal: number, value: number) =>
+          release.ask(ordinal, (redis) => redis.config('SET', 'replica-priority', value));
+        await setPriority(replicas[index], priority);
+        await release.stop(master);
+        const successor = await until('a master', 60, async () => (await release.masters())[0]);
+        expect(successor).toBe(replicas[1]);
+        await setPriority(replicas[0], 100);
+        release.start(master);
+      }),
+    ),
+  ),
+);
+
+test('clients of the proxy lose nothing in the shortcut', () => {
+  const programs = dirname(process.env.TEST_HAPROXY ?? '');
+  return withRelease('redis-8.2', { redis: { proxy: {} }, programs }, async (release) => {
+    release.runProxy();
+    const proxy = { host: release.proxyAddress, port: 6379 };
+    const connect = () => openReconnectingWriter(proxy, release.connection);
+    const load = await release.load({ writers: 2, connect });
+    await expectShortcut(release);
+    await load.steady();
+    expect((await load.finish()).lost).toBe(0);
+  });
+});
+
+test('a rollout from scripts without the shortcut loses nothing', () =>
+  withRelease('redis-8.2', {}, async (release) => {
+    disableShortcut(release);
+    const load = await release.load();
+    for (const ordinal of replicasOf(release, await release.settled())) {
+      await release.restart(ordinal);
+      await release.settled();
+    }
+    await expectOrderedFailover(release);
+    await expectShortcut(release);
+    await load.steady();
+    expect((await load.finish()).lost).toBe(0);
+  }));
+
+describe('a release with a source', () => {
+  let setup: ReturnType<typeof createWithSource>;
+  beforeEach(() => {
+    setup = createWithSource('redis-8.2', 'redis-8.2', false);
+  });
+  afterEach(async () => {
+    await setup.servers.close();
+    await setup.release.close();
+  });
+
+  test('a standby that was promoted leaves a planned stop to Sentinel', () => {
+    const { release, servers } = setup;
+    return withLogs(release, async () => {
+      await until('a key to keep', 60, () =>
+        release.askAt(servers.hosts[0], 6379, (redis) => redis.set('greeting', 'hello')),
+      );
+      await startReplicating(release, servers, { standby: { from: servers.replicas } });
+      await servers.close();
+      const promote = () => release.script(0, 'promote.sh');
+      await until('the promotion', 60, async () => (await promote()).code === 0);
+      await expectOrderedFailover(release);
+    });
+  });
+
+  test('a migration that has taken over leaves a planned stop to Sentinel', () => {
+    const { release, servers } = setup;
+    return withLogs(release, async () => {
+      await startReplicating(release, servers, { migration: { from: servers.source } });
+      const takeOver = () => release.script(0, 'take-over.sh');
+      await until('the takeover', 60, async () => (await takeOver()).code === 0);
+      await expectOrderedFailover(release);
+    });
+  });
+});
