@@ -116,16 +116,25 @@ const LATE_MOMENTS: Record<string, Moment> = {
     until('that', 60, () => release.ask(other, (redis) => redis.set('greeting', 'hello'))),
 };
 
+/** Sentinels that named different masters in the same epoch would never agree again. */
+async function expectOneMasterPerEpoch(release: LocalRelease, ordinal: number, hookLog: string) {
+  const [, promoted, epoch] = /^late: PUBLISH .*,(.+),6379,(\d+)$/m.exec(hookLog) ?? [];
+  const known = (await release.askSentinel(ordinal, 'MASTER', 'redis')) as string[];
+  const value = (name: string) => known[known.indexOf(name) + 1];
+  expect(epoch).toBeDefined();
+  if (value('config-epoch') === epoch) expect(value('ip')).toBe(promoted);
+}
+
 /** The hook's promotion times out, and the test sends it later. Sentinel prefers the other replica. */
 async function promoteLate(release: LocalRelease, master: number, moment: Moment): Promise<void> {
   const [successor, other] = replicasOf(release, master);
   const stopping = redisOf(release, master);
   const delay = `echo "$input" | sed 's/^/late: /' >&2; log delayed; sleep 1; return 124`;
-  interceptHook(release, master, beforePromotion(delay));
+  const prefer = `redis_ok ${release.network.address(other)} CONFIG SET replica-priority 10`;
+  interceptHook(release, master, beforePromotion(`${prefer}; ${delay}`));
   const restarted = release.restart(master);
   if (!(await reaches(stopping, 'delayed'))) return restarted;
 
-  await release.ask(other, (redis) => redis.config('SET', 'replica-priority', 10));
   await moment(release, stopping, other);
   const lines = [...stopping.log.matchAll(/^late: (?!MULTI|EXEC)(.*)/gm)];
   const commands = lines.map(([, line]) => ['call', ...line.split(' ')]);
@@ -133,6 +142,7 @@ async function promoteLate(release: LocalRelease, master: number, moment: Moment
   expect(replies?.[0]).toEqual([null, 'OK']);
   await restarted;
   await until('one master', 90, async () => (await release.masters()).length === 1);
+  await expectOneMasterPerEpoch(release, other, stopping.log);
   await until('the usual priority', 60, () =>
     release.ask(other, async (redis) => {
       const isPreferred = (await redis.info()).includes('slave_priority:10\r');
