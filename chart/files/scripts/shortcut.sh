@@ -1,9 +1,10 @@
-# Sourced by: stop-redis.sh, whose classify_replicas it uses.
+# Sourced by: stop-redis.sh, whose helpers it uses.
 # Changes:    nothing by itself. These are the steps by which a stopping master promotes a replica.
 #
 # Sentinel needs most of a second for that, because it takes one step at each tick of its timer.
 # Sentinels learn of a new master from a "hello" message with a higher epoch (failover number) than
-# their own. That is their protocol and no documented command, so its effect is checked.
+# their own. That is their protocol and no documented command, so its effect is checked. Like any
+# failover, it starts step-down.sh, which may be the first to disconnect this server's clients.
 
 SENTINEL_CONF=/data/sentinel/sentinel.conf
 
@@ -17,13 +18,15 @@ no_shortcut() {
   return 1
 }
 
-# Sets epoch and successor, while clients are still served.
+# Sets epoch and successor (PRIORITY:HOST), while clients are still served.
 prepare_shortcut() {
   [ "$SHORTCUT" = yes ] || no_shortcut 'this release has no shortcut' || return
   # shellcheck disable=SC2034 # for `classify`
-  offset=0
+  offset=0 # for now, a replica need not have every write
   classify_replicas
   can_hand_over || no_shortcut 'a member is down, or none can be promoted' || return
+  has_spare_successor || no_shortcut 'too few replicas can be promoted' || return
+  sentinel_sees_members || no_shortcut "Sentinel's replicas are not the other members" || return
   hears_majority || no_shortcut 'too few Sentinels are up' || return
   reserve_epoch || no_shortcut "this pod's Sentinel has not saved a new epoch" || return
   # Last, because it holds only for a moment: no Sentinel is about to start an election.
@@ -32,12 +35,23 @@ prepare_shortcut() {
   successor=$(field "$replicas" successor | sort -n | head -n 1)
 }
 
+# If the promotion goes unanswered, only a failover to another replica can outrank it.
+has_spare_successor() {
+  [ "$(field "$replicas" successor | wc -l)" -ge 2 ]
+}
+
+# Sentinel may take a replica for down, or know more than this pod does, as after scaling up.
+sentinel_sees_members() {
+  [ "$(count_healthy_replicas)" = $((MEMBER_COUNT - 1)) ]
+}
+
 # The highest epoch that this pod's Sentinel has seen, also in a vote. No command shows it.
 saved_epoch() {
   sed -n 's/^sentinel current-epoch //p' "$SENTINEL_CONF"
 }
 
 # Makes any later failover outrank this one, even if the hook is killed or the promotion runs late.
+# The hello raises the highest epoch. Its last field, 0, makes the Sentinels keep their master.
 reserve_epoch() {
   epoch=$(saved_epoch)
   epoch=$((${epoch:-0} + 1)) # a new Sentinel has not saved one yet
@@ -86,7 +100,8 @@ join() {
 }
 
 # Call it with writes paused, and only if every replica that can be promoted has them all.
-# The new master rejects writes until it has replicas, so nothing is lost if a step before fails.
+# The new master rejects writes until it has replicas, so they join only after the Sentinels have
+# accepted it. Until then, it may still lose to a failover of theirs.
 take_shortcut() {
   local master="${successor#*:}" news
   news="$epoch,$MASTER_NAME,$master,6379,$epoch"

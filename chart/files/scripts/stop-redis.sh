@@ -19,13 +19,17 @@ refresh_sentinel() {
   tune_sentinel "$INFO_PERIOD_MS"
 }
 
+# Sentinel lists only released replicas, and the flags of a healthy one are just "slave".
+count_healthy_replicas() {
+  sentinel_info REPLICAS | grep -cx flags:slave
+}
+
 # A new master needs replicas of its own to take writes, so waiting for one that is restarting
-# shortens the outage. If none is left, all pods are stopping. Sentinel lists only released
-# replicas, and the flags of a healthy one are just "slave".
+# shortens the outage. If none is left, all pods are stopping.
 is_good_moment() {
   local healthy
   refresh_sentinel
-  healthy=$(sentinel_info REPLICAS | grep -cx flags:slave)
+  healthy=$(count_healthy_replicas)
   [ "$healthy" = 0 ] || [ "$healthy" -ge "$REPLICAS_FOR_HANDOVER" ]
 }
 

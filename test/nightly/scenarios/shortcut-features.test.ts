@@ -38,10 +38,10 @@ test('with minReplicasToWrite 0, Sentinel promotes the replica', () => {
 });
 
 test.each([
-  ['a preferred replica, as for `switchover`', 1, 10],
-  ['the other replica, if the first has priority 0', 0, 0],
-])('the shortcut promotes %s', (_, index, priority) =>
-  withRelease('redis-8.2', {}, (release) =>
+  ['a preferred replica, as for `switchover`', 3, 1, 10],
+  ['the second replica of four, if the first has priority 0', 5, 0, 0],
+])('the shortcut promotes %s', (_, members, index, priority) =>
+  withRelease('redis-8.2', { redis: { members } }, (release) =>
     repeatUntilLogged(release, TOOK_SHORTCUT, () =>
       expectHandover(release, async (master) => {
         const replicas = replicasOf(release, master);

@@ -43,6 +43,9 @@ function seen({ ip = 'self', flags = 'master', silence = 10 } = {}): string {
 /** The ages of the other Sentinels' last messages. */
 const heard = (...ages: number[]) => ages.map((age) => `last-hello-message\n${age}`).join('\n');
 
+/** What this pod's Sentinel thinks of each replica. */
+const listed = (...flags: string[]) => flags.map((flag) => `flags\n${flag}`).join('\n');
+
 const RUNNING = 'touch /run/redis/redis.conf; mkdir sentinel';
 
 /** Sentinel has voted in epoch 7, since the failover of epoch 3. */
@@ -55,6 +58,7 @@ const HEALTHY = {
     '* INFO': replica(),
     '* SENTINEL MASTER': seen(),
     '* SENTINEL SENTINELS': heard(10, 10),
+    '* SENTINEL REPLICAS': listed('slave', 'slave'),
     [`* ${NAMED}`]: 'peer\n6379',
     [`*:26379 ${HELLO}`]: '1',
     [`* ${HELLO}`]: 'QUEUED',
@@ -95,6 +99,15 @@ stage(files, 'stop-redis.sh', HEALTHY)
     'a replica follows another master': when('third INFO', replica({ master_host: 'peer' })),
     'another member is a master too': when('third INFO', master()),
     'an operator has ruled out all': { replies: { 'peer INFO': pinned, 'third INFO': pinned } },
+    'no other replica could outrank a late promotion': when('third INFO', pinned),
+    'its Sentinel takes both replicas for down': when(
+      '* SENTINEL REPLICAS',
+      listed('s_down,slave', 's_down,slave'),
+    ),
+    'members were added that this pod does not know': when(
+      '* SENTINEL REPLICAS',
+      listed('slave', 'slave', 'slave', 'slave'),
+    ),
     'the successor has begun to stop': oncePaused('peer', replica(HELD_BACK)),
     'its Sentinel is cut off': when('* SENTINEL SENTINELS', heard(4000, 4000)),
     'its Sentinel is silent': when('self:26379', null),
@@ -153,7 +166,6 @@ stage(files, 'stop-redis.sh', HEALTHY)
     [`third ${PROMOTE}`],
     when('third INFO', replica({ slave_priority: 20 })),
   )
-  .does('passes over priority 0', [`third ${PROMOTE}`], when('peer INFO', pinned))
   .does(
     'holds back a lagging replica instead',
     [`${FALLBACK} a replica lacks writes`, `third ${HOLD_BACK}`],
@@ -190,12 +202,23 @@ for (const host of ['self', 'peer', 'third'])
 stage(render({ members: 5 }).files, 'stop-redis.sh', {
   ...HEALTHY,
   env: { MEMBERS: 'self peer third unit4 unit5' },
-  replies: { 'unit4:26379': null, 'unit5:26379': null, ...HEALTHY.replies },
-}).unless('takes the shortcut with three of five Sentinels', ['*took the shortcut'], {
-  'only two are heard': when('* SENTINEL SENTINELS', heard(10, 4000, 4000, 4000)),
-  'only two switch': when(`third:26379 ${NAMED}`, 'self'),
-  'the last replica lacks writes': when('unit5 INFO', lagging),
-});
+  replies: {
+    'unit4:26379': null,
+    'unit5:26379': null,
+    ...HEALTHY.replies,
+    '* SENTINEL REPLICAS': listed('slave', 'slave', 'slave', 'slave'),
+  },
+})
+  .does('passes over priority 0', [`third ${PROMOTE}`], when('peer INFO', pinned))
+  .unless('takes the shortcut with three of five Sentinels', ['*took the shortcut'], {
+    'its Sentinel takes a replica for down': when(
+      '* SENTINEL REPLICAS',
+      listed('s_down,slave', 'slave', 'slave', 'slave'),
+    ),
+    'only two are heard': when('* SENTINEL SENTINELS', heard(10, 4000, 4000, 4000)),
+    'only two switch': when(`third:26379 ${NAMED}`, 'self'),
+    'the last replica lacks writes': when('unit5 INFO', lagging),
+  });
 
 const overIpv6 = (changes: Fields = {}) => replica({ master_host: 'fd00::1', ...changes });
 

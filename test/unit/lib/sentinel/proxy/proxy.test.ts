@@ -32,11 +32,18 @@ describe('haproxy.cfg', () => {
     expect(conf(rendered({}, { services: { ipFamilies: [IpFamily.IPV4] } }))).not.toContain(':::');
   });
 
+  const ONE_GOOD = 'role:master,connected_slaves:1,min_slaves_good_slaves:1';
+
+  // A comma stands for a line break, and a semicolon for a comma.
   it.each<[number, string, boolean]>([
-    [3, 'role:master,connected_slaves:1,min_slaves_good_slaves:1,', true],
-    [3, 'role:master,connected_slaves:1,min_slaves_good_slaves:0,slave0:ip=', false],
-    [5, 'role:master,connected_slaves:2,min_slaves_good_slaves:2,', true],
-    [5, 'role:master,connected_slaves:2,min_slaves_good_slaves:1,slave0:ip=', false],
+    [3, `${ONE_GOOD},slave0:ip=10.0.0.2;port=6379,`, true],
+    [3, `${ONE_GOOD},slave0:ip=fd00::2;port=6379,`, true],
+    // A standby alone does not make a master the real one.
+    [3, `${ONE_GOOD},slave0:ip=cafe.invalid;port=6379,`, false],
+    [3, `${ONE_GOOD},slave0:ip=cafe.invalid;port=6379,slave1:ip=10.0.0.2;port=6379,`, true],
+    [3, 'role:master,connected_slaves:1,min_slaves_good_slaves:0,slave0:ip=10.0.0.2;', false],
+    [5, 'role:master,connected_slaves:2,min_slaves_good_slaves:2,slave0:ip=10.0.0.2;', true],
+    [5, 'role:master,connected_slaves:2,min_slaves_good_slaves:1,slave0:ip=10.0.0.2;', false],
     // A reply may arrive in parts.
     [3, 'role:master,connected_slaves:1,', false],
     [3, 'role:master,connected_slaves:1,m', false],
@@ -50,7 +57,8 @@ describe('haproxy.cfg', () => {
   ])('with %d members, sends writes to a server that reports %s: %s', (members, info, expected) => {
     const [, check] =
       /listen master.*?rstring "(.*?)"/s.exec(conf(rendered({}, { members }))) ?? [];
-    expect(new RegExp(check).test(info.replaceAll(',', '\r\n'))).toBe(expected);
+    const reply = info.replaceAll(',', '\r\n').replaceAll(';', ',');
+    expect(new RegExp(check).test(reply)).toBe(expected);
   });
 
   it('does not count replicas if the master needs none', () => {
