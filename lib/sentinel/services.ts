@@ -1,5 +1,5 @@
 import type { ApiObjectProps } from 'cdk8s';
-import { k8s, refuse } from '../core';
+import { refuse } from '../core';
 import {
   buildService,
   type CommonServicesSettings,
@@ -79,8 +79,7 @@ export function directMasterService(
 ): ApiObjectProps | undefined {
   if (release.hasSentinel || master === undefined) return undefined;
   // By number, because the port has another name in the proxy's pods, which succeed the server.
-  const targetPort = k8s.IntOrString.fromNumber(release.redisPort);
-  const ports = [{ ...servicePort('tcp-redis', release.redisPort), targetPort }];
+  const ports = [servicePort('tcp-redis', release.redisPort, release.redisPort)];
   const metadata = release.metadata(release.masterServiceName);
   return buildService(metadata, { selector: release.masterEndpointLabels, ports }, master);
 }
