@@ -13,7 +13,7 @@ metadata:
     app.kubernetes.io/version: 8.2.11
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-34bb7c7c
+  name: redis-config-9227df6a
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -944,8 +944,8 @@ data:
     }
 
     # Call it with writes paused, and only if every replica that can be promoted has them all.
-    # The new master rejects writes until it has replicas, so they join only after the Sentinels have
-    # accepted it. Until then, it may still lose to a failover of theirs.
+    # The new master may still lose to a failover, until a majority of the Sentinels have accepted it.
+    # So the other replicas, which let it take writes, join only then. This server may join it earlier.
     take_shortcut() {
       local master="${successor#*:}" news
       news="$epoch,$MASTER_NAME,$master,6379,$epoch"
@@ -1964,7 +1964,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-34bb7c7c
+            name: redis-config-9227df6a
           name: config
         - emptyDir:
             medium: Memory

@@ -40,8 +40,8 @@ export interface FailoverProps {
    * `min-replicas-to-write`. By default, the master and these replicas form a majority, so an
    * isolated master stops accepting writes before a new master is elected.
    *
-   * With 0, a stopping master leaves the failover to Sentinel instead of promoting a replica
-   * itself, so writes pause for longer.
+   * Below the default, a stopping master leaves the failover to Sentinel instead of promoting a
+   * replica itself, so writes pause for longer.
    *
    * @default - half of the members, rounded down: 1 with three members, and 2 with five
    * @limit { minimum: 0, allowed: a whole number below the number of members },

@@ -111,7 +111,7 @@
   "master-name" .masterName
   "down-after" .failover.downAfter
   "replicas-for-handover" (min (add1 .failover.minReplicas) (sub .members 1))
-  "shortcut" (gt (int .failover.minReplicas) 0)
+  "shortcut" (ge (int .failover.minReplicas) (div .members 2))
   "helpers" (join " " (last $))
 )) }}
 {{- end }}

@@ -153,12 +153,13 @@ function maxClientMemory(memoryLimit: number): number {
 }
 
 /**
- * Whether a stopping master may promote a replica itself. A promotion that runs too late is
- * harmless only because a master without replicas rejects writes. A migration or a standby has a
- * server outside the release, which only Sentinel would tell about the new master.
+ * Whether a stopping master may promote a replica itself. If that promotion loses to a failover,
+ * the promoted replica must not have accepted writes, so a master must need a majority. A migration
+ * or a standby has a server outside the release, which only Sentinel would tell of the new master.
  */
-function allowsShortcut({ failover, replicatesFrom }: SentinelRelease): boolean {
-  return failover.minReplicasToWrite > 0 && replicatesFrom === undefined;
+function allowsShortcut({ failover, members, replicatesFrom }: SentinelRelease): boolean {
+  const writesNeedMajority = failover.minReplicasToWrite >= Math.floor(members / 2);
+  return writesNeedMajority && replicatesFrom === undefined;
 }
 
 /** Renders `release.env`: the release's settings as shell variables. */

@@ -100,8 +100,8 @@ join() {
 }
 
 # Call it with writes paused, and only if every replica that can be promoted has them all.
-# The new master rejects writes until it has replicas, so they join only after the Sentinels have
-# accepted it. Until then, it may still lose to a failover of theirs.
+# The new master may still lose to a failover, until a majority of the Sentinels have accepted it.
+# So the other replicas, which let it take writes, join only then. This server may join it earlier.
 take_shortcut() {
   local master="${successor#*:}" news
   news="$epoch,$MASTER_NAME,$master,6379,$epoch"

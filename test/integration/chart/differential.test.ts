@@ -71,11 +71,17 @@ test.concurrent.each(HELMS)('%s: no values', async (program) => {
   expect(await expectSame({}, program)).toBe('equal');
 });
 
-test('a release without the shortcut for a planned stop', async () => {
-  const values = { failover: { minReplicasToWrite: 0, allowMinorityWrites: true } };
-  expect(JSON.stringify(synth(values).objects)).toContain('SHORTCUT=no');
-  expect(await expectSame(values)).toBe('equal');
-});
+test.each([
+  { members: 3, minReplicasToWrite: 0 },
+  { members: 5, minReplicasToWrite: 1 },
+])(
+  'a release without the shortcut for a planned stop: %j',
+  async ({ members, minReplicasToWrite }) => {
+    const values = { members, failover: { minReplicasToWrite, allowMinorityWrites: true } };
+    expect(JSON.stringify(synth(values).objects)).toContain('SHORTCUT=no');
+    expect(await expectSame(values)).toBe('equal');
+  },
+);
 
 /** Whether the chart renders an import unedited. `import` must have said so. */
 async function renders({ file, refusals, notInChart }: ImportedRelease): Promise<boolean> {

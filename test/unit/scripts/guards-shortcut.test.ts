@@ -252,6 +252,10 @@ const from = ExternalRedis.server({ host: '10.0.0.1', passwordSecret });
 
 const WITHOUT_SHORTCUT: Record<string, RedisProps> = {
   'minReplicasToWrite 0': { failover: { minReplicasToWrite: 0, allowMinorityWrites: true } },
+  'writes on the minority side': {
+    members: 5,
+    failover: { minReplicasToWrite: 1, allowMinorityWrites: true },
+  },
   'a standby': { standby: { from } },
   'a migration': { migration: { from } },
 };
