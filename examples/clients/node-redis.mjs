@@ -10,6 +10,8 @@ const redis = createSentinel({
   })),
   name: env.REDIS_SENTINEL_MASTER,
   scanInterval: 1000,
+  // Else it sleeps for a second if Sentinel has not connected to the new master yet. See `retry`.
+  maxCommandRediscovers: 0,
   commandOptions: { timeout: 3000 },
   nodeClientOptions: {
     username: env.REDIS_USERNAME,
@@ -25,14 +27,28 @@ const redis = createSentinel({
   },
 });
 redis.on('error', ({ message }) => console.error(message));
-await redis.connect();
+
+/** Tries for up to ten seconds. Use it only for commands that are safe to run twice. */
+async function retry(command) {
+  const deadline = Date.now() + 10_000;
+  while (true) {
+    try {
+      return await command();
+    } catch (error) {
+      if (Date.now() > deadline) throw error;
+      await sleep(20);
+    }
+  }
+}
+
+await retry(() => redis.connect());
 
 for (let n = 1; ; n++) {
   try {
-    await redis.set(`node-redis:${n}`, String(n));
+    await retry(() => redis.set(`node-redis:${n}`, String(n)));
     console.log('wrote', n);
   } catch ({ message }) {
     console.error(message);
   }
-  await sleep(20);
+  await sleep(5);
 }

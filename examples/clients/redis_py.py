@@ -31,4 +31,4 @@ while True:
         print("wrote", n, flush=True)
     except RedisError as error:
         print(error, file=sys.stderr)
-    time.sleep(0.02)
+    time.sleep(0.005)

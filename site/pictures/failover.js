@@ -13,6 +13,7 @@ import { COLORS, escaped, FONT, pictureFile, save, themed } from './svg.js';
 const TITLES = {
   deleted: "The master's pod is deleted",
   rollout: 'Rolling update',
+  switchover: 'The switchover command',
   killed: "The master's Redis is killed",
   forced: "The master's pod is force-deleted",
   hangs: 'The master hangs',
@@ -23,6 +24,7 @@ const TITLES = {
   added: 'A shard is added',
   removed: 'A shard is removed',
   proxy: "The master's pod is deleted (via the proxy)",
+  tls: "The master's pod is deleted (with TLS)",
 };
 const [WIDTH, HEIGHT, HEADER, FOOTER] = [420, 150, 62, 30];
 const SECONDS_BEFORE = 2;

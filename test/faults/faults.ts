@@ -7,8 +7,10 @@ import { kubectl } from '../support/e2e/command';
 import { FAULTS, throughProxy } from '../support/e2e/faults';
 import useTestCluster from '../support/e2e/kubeconfig';
 import { ClusterRelease, MEMBERS } from '../support/e2e/release';
+import { createTlsSetup } from '../support/e2e/tls';
 import { findMaster } from '../support/load';
 import { asking } from '../support/load/topology';
+import { CLIENT_SETTINGS, installClients, measureClients } from './clients';
 import { GIGABYTES, LARGE_RELEASE, rollingUpdate } from './large';
 import {
   demandVersion,
@@ -23,7 +25,7 @@ import { atRest } from './rest';
 import { SHARD_NAMES, SHARDS } from './shards';
 import { binaryVersion, engineNamed, measureFault, type Suite, withRelease } from './suite';
 
-const NAMES = ['rest', ...Object.keys(FAULTS), 'large'];
+const NAMES = ['rest', ...CLIENT_SETTINGS, ...Object.keys(FAULTS), 'large'];
 const HELP = `npm run faults -- [options]
 
 Injects faults into a release on the cluster that TEST_KUBECONFIG names, while four clients write as
@@ -32,7 +34,9 @@ measurements.json. The others stay, and the page says which commit each is from.
 the machine. Runs are kept in faults-report/, so the same command resumes after an interruption.
 
 "rest" measures an idle pod. "large" times a rolling update with up to 2 GB, once, on the first
-engine; it needs 10 GiB of memory and 25 GiB of disk.
+engine; it needs 10 GiB of memory and 25 GiB of disk. "defaults" and "advice" compare five client
+libraries on the first engine; installing them needs npm, Python, Go and Maven. "tls" needs an image
+that was built with TLS. "switchover" needs \`npm run build\`.
 
 With --shards, it measures a RedisCluster, for shard-measurements.md and .json. There, "move" times
 the move of 1 GB, "throughput" compares 3 shards with 6, and "round" times the manager with up to 64
@@ -44,6 +48,7 @@ servers on loopback, from TEST_ENGINES.
   --engine NAMES  default: redis-8.2,valkey-9.1; with --shards: valkey-9.1,redis-8.6
   --runs NUMBER   runs of each fault, including earlier results; default: 10
   --note TEXT     what else the machine does meanwhile, for the page
+  --install       only installs the client libraries, for a cluster without a route to registries
   --page          only writes the page, from the results so far
 `;
 
@@ -54,7 +59,7 @@ const SENTINEL: Suite = {
   scripts: 'lib/sentinel/scripts',
   engines: 'redis-8.2,valkey-9.1',
   names: NAMES,
-  firstEngineOnly: ['large'],
+  firstEngineOnly: [...CLIENT_SETTINGS, 'large'],
   runs: { rest: MEMBERS.length, large: GIGABYTES.length },
   measure,
   renderPage,
@@ -85,11 +90,13 @@ async function main(): Promise<void> {
       engine: { type: 'string' },
       runs: { type: 'string', default: '10' },
       note: { type: 'string' },
+      install: { type: 'boolean' },
       page: { type: 'boolean' },
       help: { type: 'boolean' },
     },
   });
   if (values.help) return void process.stdout.write(HELP);
+  if (values.install) return installClients();
   if (!values.page) useTestCluster();
   const suite = values.shards ? SHARDS : SENTINEL;
   const { names, firstEngineOnly } = suite;
@@ -106,9 +113,9 @@ async function main(): Promise<void> {
   const measureMissing = async (engine: string, group: readonly string[]) => {
     const missing = (fault: string) => {
       const wanted = suite.runs[fault] ?? +values.runs;
-      return (
-        wanted - results().filter((run) => run.engine === engine && run.fault === fault).length
-      );
+      const runs = results().filter((run) => run.engine === engine && run.fault === fault);
+      // A run with several client libraries has figures for each.
+      return wanted - runs.filter(({ client }) => client === runs[0].client).length;
     };
     const cluster = await describeCluster();
     const add = (run: Figures) =>
@@ -125,29 +132,49 @@ async function main(): Promise<void> {
   writeFileSync(`${published}.json`, renderJson(updated));
 }
 
-/** Injects faults with one release, until none is missing. */
+/** Injects faults until no run is missing. */
 async function measure(
   engine: string,
   faults: readonly string[],
   missing: (fault: string) => number,
   add: (run: Figures) => void,
 ) {
-  await withRelease(new ClusterRelease(engineNamed(engine)), async (release) => {
-    await release.install(faults.includes('large') ? LARGE_RELEASE : {});
-    const server = await binaryVersion(await findMaster(release.connection), release.connection);
-    const runOnce = async (fault: string) => {
-      if (fault === 'rest') return atRest(release, ['redis', 'sentinel']);
-      if (fault === 'large')
-        return [await rollingUpdate(release, GIGABYTES[GIGABYTES.length - missing(fault)])];
-      const clients = fault === 'proxy' ? await throughProxy(release) : {};
-      return [await measureFault(release, FAULTS[fault as keyof typeof FAULTS], clients)];
-    };
-    for (const fault of faults) {
-      await prepare(release, fault);
-      while (missing(fault) > 0)
-        for (const figures of await runOnce(fault)) add({ engine, server, fault, ...figures });
-    }
-  });
+  const measureOnOneRelease = (group: readonly string[]) =>
+    withRelease(new ClusterRelease(engineNamed(engine)), async (release) => {
+      await install(release, group);
+      const server = await binaryVersion(await findMaster(release.connection), release.connection);
+      for (const fault of group) {
+        await prepare(release, fault);
+        for await (const figures of inject(release, fault, missing(fault)))
+          add({ engine, server, fault, ...figures });
+      }
+    });
+  const withoutTls = faults.filter((fault) => fault !== 'tls');
+  if (withoutTls.length > 0) await measureOnOneRelease(withoutTls);
+  if (faults.includes('tls')) await measureOnOneRelease(['tls']);
+}
+
+function install(release: ClusterRelease, faults: readonly string[]): Promise<void> {
+  if (!faults.includes('tls'))
+    return release.install(faults.includes('large') ? LARGE_RELEASE : {});
+  const { props, secret, client } = createTlsSetup();
+  release.connection = { ...release.connection, tls: client };
+  return release.install(props, secret);
+}
+
+/** Yields the figures of this many runs. */
+async function* inject(release: ClusterRelease, fault: string, runs: number) {
+  if (fault === 'rest') {
+    yield* await atRest(release, ['redis', 'sentinel']);
+  } else if (fault === 'large') {
+    for (const gigabytes of GIGABYTES.slice(-runs)) yield rollingUpdate(release, gigabytes);
+  } else if (fault === 'defaults' || fault === 'advice') {
+    yield* measureClients(release, fault, runs);
+  } else {
+    const clients = fault === 'proxy' ? await throughProxy(release) : {};
+    for (let run = 0; run < runs; run++)
+      yield measureFault(release, FAULTS[fault as keyof typeof FAULTS], clients);
+  }
 }
 
 async function prepare(release: ClusterRelease, fault: string): Promise<void> {

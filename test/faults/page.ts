@@ -11,6 +11,8 @@ export interface Figures {
   /** The version that the server reports. */
   readonly server?: string;
   readonly fault: string;
+  /** The client library, where several are compared. */
+  readonly client?: string;
   /** The longest time without an acknowledged write, in ms. */
   readonly stall?: number;
   /** The same for each shard. */
@@ -65,8 +67,8 @@ export function demandVersion(runs: readonly Run[], version: string): void {
 
 /** Replaces the published results that these runs measured again, and keeps the others. */
 export function updateResults(published: readonly Result[], runs: readonly Run[]): Result[] {
-  const key = ({ engine, fault, gigabytes, shards }: Figures) =>
-    `${engine} ${fault} ${gigabytes} ${shards}`;
+  const key = ({ engine, fault, client, gigabytes, shards }: Figures) =>
+    `${engine} ${fault} ${client} ${gigabytes} ${shards}`;
   const results = new Map(published.map((result) => [key(result), result]));
   for (const name of new Set(runs.map(key)))
     results.set(name, summarizeRuns(runs.filter((run) => key(run) === name)));

@@ -1,23 +1,18 @@
 // The published package: packed, installed in an empty project, compiled and run there.
 
-import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { name, overrides, type peerDependencies } from '../../package.json';
 import { root, synthesize } from './releases';
+import { runWith } from './run';
 
 export const folder = mkdtempSync(join(tmpdir(), 'package-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 /** Runs a program, and throws its output if it fails. */
 export function run(cwd: string, program: string, ...args: string[]): string {
-  try {
-    return execFileSync(program, args, { cwd, encoding: 'utf8', stdio: 'pipe' });
-  } catch (error) {
-    const { stdout, stderr } = error as { stdout: string; stderr: string };
-    throw new Error(`${program} ${args.join(' ')}\n${stdout}${stderr}`);
-  }
+  return runWith(cwd, {}, program, ...args);
 }
 
 export const [packed] = JSON.parse(

@@ -27,6 +27,6 @@ func main() {
 		} else {
 			fmt.Println("wrote", n)
 		}
-		time.Sleep(20 * time.Millisecond)
+		time.Sleep(5 * time.Millisecond)
 	}
 }

@@ -1,14 +1,21 @@
 import { dirname } from 'node:path';
 import { Auth, EnvStyle, Redis, type RedisProps, Tls } from '../../../lib';
 import { createChart } from '../../support';
+import {
+  type ClientProgram,
+  install,
+  installJava,
+  missingTools,
+  PROGRAMS,
+} from '../../support/clients/programs';
+import { Running, readDenials, resolveEnv } from '../../support/clients/running';
 import { notRun } from '../../support/not-run';
 import { Authority } from '../../support/servers/certificates';
 import { installedEngine } from '../../support/servers/engines';
 import { until } from '../../support/servers/poll';
 import { LocalRelease } from '../../support/servers/release';
 import { withRelease } from '../../support/servers/with-release';
-import { type ClientProgram, install, installJava, missingTools, PROGRAMS } from './programs';
-import { clients, Running, readDenials, resolveEnv } from './running';
+import { folder as clients } from '../languages/packages';
 
 // The clients of common frameworks, each with a user of its own: all write to one release, whose
 // master stops, crashes, and loses its node. The table in docs/how-to/connect-an-app.md says what
@@ -101,7 +108,7 @@ else {
     release.start();
     release.runProxy();
     await release.settled();
-    running = PROGRAMS.map((program) => new Running(program, environment(program)));
+    running = PROGRAMS.map((program) => new Running(clients, program, environment(program)));
     await Promise.all(running.map((each) => each.writes()));
     const { elections } = release;
     await injectFault('stop', (master) => release.restart(master));
@@ -177,7 +184,7 @@ else {
       'valkey-9.1',
       { redis, client, secrets: { ...secrets, 'redis-tls': { ...tls } } },
       async (encrypted) => {
-        const each = new Running(program, environment(program, encrypted, redis));
+        const each = new Running(clients, program, environment(program, encrypted, redis));
         await each.writes();
         each.end();
         if (each.failure) throw each.failure;

@@ -1,13 +1,13 @@
 import { Auth, RedisCluster, type RedisClusterProps, Tls } from '../../../lib';
 import { createChart } from '../../support';
+import { CLUSTER_PROGRAMS, install, missingTools } from '../../support/clients/programs';
+import { Running, readDenials, resolveEnv } from '../../support/clients/running';
 import { askingCluster } from '../../support/load';
 import { notRun } from '../../support/not-run';
 import { Authority } from '../../support/servers/certificates';
 import { installedEngine } from '../../support/servers/engines';
 import { ShardsRun } from '../../support/servers/shards-run';
 import { folder } from '../languages/packages';
-import { CLUSTER_PROGRAMS, install, missingTools } from './programs';
-import { clients, Running, readDenials, resolveEnv } from './running';
 
 // Cluster clients of three languages, each with a user of its own and with TLS, write through a
 // rolling update and a scale-out.
@@ -31,7 +31,7 @@ else {
   const denials = new Set<string>();
 
   beforeAll(async () => {
-    install(clients);
+    install(folder);
     const certificate = new Authority(folder).sign({ name: SERVER_NAME, serial: 1 });
     const tls = { ca: certificate['ca.crt'], servername: SERVER_NAME };
     const client = { password: passwords['internal-password'], tls };
@@ -45,7 +45,7 @@ else {
     const address = (text: string) => text.replace(SERVER_NAME, release.network.address(0));
     running = CLUSTER_PROGRAMS.map((program) => {
       const env = resolveEnv(connection.env({ user: program.name }), release, address);
-      return new Running(program, { ...env, REDIS_TLS_SERVERNAME: SERVER_NAME });
+      return new Running(folder, program, { ...env, REDIS_TLS_SERVERNAME: SERVER_NAME });
     });
     await Promise.all(running.map((each) => each.writes()));
 
@@ -67,10 +67,9 @@ else {
   test.each(CLUSTER_PROGRAMS.map(({ name }, index) => ({ name, index })))(
     '$name loses no write, and waits for no election',
     async ({ name, index }) => {
-      const { wrote, longest, errors, failure, program } = running[index];
-      const failed = (wrote.at(-1) ?? 0) - wrote.length;
+      const { wrote, longest, errors, failedWrites, failure, program } = running[index];
       process.stderr.write(
-        `figure: ${name}: ${wrote.length} writes, ${failed} failed, longest pause ` +
+        `figure: ${name}: ${wrote.length} writes, ${failedWrites} failed, longest pause ` +
           `${Math.round(longest)} ms\n${errors.slice(-500)}`,
       );
       if (failure) throw failure;

@@ -1,9 +1,10 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { notRun } from '../../support/not-run';
 import { root, synthesize } from '../../support/releases';
+import { runWith } from '../../support/run';
 
 // The library for users of other languages: the package that jsii makes is installed as usual, and
 // programs write the same YAML. A file for each language, so that one compiles while another one
@@ -24,17 +25,7 @@ export function run(
   program: string,
   ...args: string[]
 ): string {
-  try {
-    return execFileSync(program, args, {
-      cwd,
-      env: { ...process.env, ...settings, ...environment },
-      encoding: 'utf8',
-      stdio: 'pipe',
-    });
-  } catch (error) {
-    const { stdout, stderr } = error as { stdout: string; stderr: string };
-    throw new Error(`${program} ${args.join(' ')}\n${stdout}${stderr}`);
-  }
+  return runWith(cwd, { ...settings, ...environment }, program, ...args);
 }
 
 /** Makes the package of a language, of this library or of another one. */

@@ -2,6 +2,7 @@ import { rejects } from 'node:assert';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type LoadOptions, openPlainWriter } from '../load';
 import { asking } from '../load/topology';
+import { PROGRAM } from './cli-session';
 import { run } from './command';
 import type { ClusterRelease } from './release';
 import type { TestRelease } from './test-release';
@@ -63,6 +64,11 @@ export const FAULTS = {
     },
     outcome: HANDOVER,
   },
+  switchover: {
+    event: 'the `switchover` command',
+    inject: ({ namespace }) => run('node', [PROGRAM, 'switchover', '--yes', '-n', namespace]),
+    outcome: HANDOVER,
+  },
   hangs: {
     event: 'the master hangs for 12 s',
     inject: (release, master) =>
@@ -83,6 +89,7 @@ export const FAULTS = {
     outcome: RECOVERY,
   },
   proxy: { ...deleted, event: `${deleted.event} (clients use the proxy)` },
+  tls: { ...deleted, event: `${deleted.event} (with TLS)` },
 } satisfies Record<string, Fault>;
 
 /**

@@ -43,25 +43,31 @@ export class ClusterRelease extends TestRelease<RedisProps> {
     this.connection = { ...this.connection, sentinels };
   }
 
+  /** Like `settled`, but also waits until the master's Sentinel could order a failover. */
+  async readyForFault(): Promise<string> {
+    const master = await this.settled();
+    const sentinel = this.connection.sentinels[MEMBERS.indexOf(master)];
+    await until("the master's Sentinel is past WARM_UP_SECONDS", 60, async () => {
+      const info = await asking(sentinel, this.sentinelLogin, (redis) => redis.info('server'));
+      return Number(field(info, 'uptime_in_seconds')) > 5;
+    });
+    return master;
+  }
+
+  private get sentinelLogin() {
+    const { sentinelUsername: username, sentinelPassword: password, tls } = this.connection;
+    return { username, password, tls };
+  }
+
   /**
    * Also counts how often a Sentinel found a quorum for an election. It listens to their events,
    * because a deleted pod takes its log along.
    */
   override async underLoad(...args: Parameters<TestRelease['underLoad']>) {
-    const master = MEMBERS.indexOf(await this.settled());
-    const {
-      sentinels,
-      sentinelUsername: username,
-      sentinelPassword: password,
-      tls,
-    } = this.connection;
-    const options = { username, password, tls, connectTimeout: 1000, retryStrategy: () => 250 };
-    await until("the master's Sentinel is past WARM_UP_SECONDS", 60, async () => {
-      const info = await asking(sentinels[master], options, (redis) => redis.info('server'));
-      return Number(field(info, 'uptime_in_seconds')) > 5;
-    });
+    await this.readyForFault();
+    const options = { ...this.sentinelLogin, connectTimeout: 1000, retryStrategy: () => 250 };
     let elections = 0;
-    const listeners = sentinels.map((address) =>
+    const listeners = this.connection.sentinels.map((address) =>
       new Client({ ...address, ...options })
         .on('error', () => undefined) // it connects and subscribes again
         .on('message', () => elections++),

@@ -5,8 +5,8 @@ import { readReleases } from '../../../cli/release-file';
 import { MaxmemoryPolicy, RedisCluster, Tls } from '../../../lib';
 import { LINES } from '../../../lib/server/engine/versions';
 import { scripts } from '../../../package.json';
-import { PROGRAMS } from '../../nightly/clients/programs';
 import { createChart, render } from '../../support';
+import { PROGRAMS } from '../../support/clients/programs';
 import { isReleaseFile, readBlocks } from '../../support/markdown';
 import { markdown, read, root } from '../../support/releases';
 

@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import type { AclUserProps } from '../../../lib';
-import { root } from '../../support/releases';
-import { run } from '../languages/packages';
+import { root } from '../releases';
+import { runWith } from '../run';
 
 /**
  * A program in examples/clients, which writes the numbers 1, 2, 3 ... and says `wrote 3` when redis
@@ -26,8 +26,8 @@ export interface ClientProgram {
   readonly key?: (number: number) => string;
 }
 
-const python = join('venv', 'bin', 'python');
-const java = ['java', '-classpath', 'java/target/classes:java/target/libraries/*'];
+export const python = join('venv', 'bin', 'python');
+export const java = ['java', '-classpath', 'java/target/classes:java/target/libraries/*'];
 
 export const PROGRAMS: readonly ClientProgram[] = [
   {
@@ -85,6 +85,12 @@ export const PROGRAMS: readonly ClientProgram[] = [
     key: (n) => `jedis:${n}`,
   },
   {
+    name: 'lettuce',
+    user: { keys: ['lettuce:*'] },
+    write: [...java, 'LettuceExample'],
+    key: (n) => `lettuce:${n}`,
+  },
+  {
     name: 'spring',
     spring: true,
     user: {
@@ -126,10 +132,13 @@ export const PROGRAMS: readonly ClientProgram[] = [
   },
 ];
 
-const forShards = (name: string, ...write: string[]): ClientProgram => ({
-  ...(PROGRAMS.find((program) => program.name === name) as ClientProgram),
-  write,
-});
+export function programNamed(name: string): ClientProgram {
+  const program = PROGRAMS.find((each) => each.name === name);
+  if (program === undefined) throw new Error(`examples/clients has no program ${name}`);
+  return program;
+}
+
+const forShards = (name: string, ...write: string[]) => ({ ...programNamed(name), write });
 
 /** The same programs with their libraries' clients for a cluster. */
 export const CLUSTER_PROGRAMS = [
@@ -145,16 +154,26 @@ export const CLUSTER_PROGRAMS = [
  */
 export function install(folder: string): void {
   cpSync(join(root, 'examples', 'clients'), folder, { recursive: true });
-  run(folder, {}, 'npm', 'install', '--no-audit', '--no-fund');
-  run(folder, {}, 'python3', '-m', 'venv', 'venv');
-  run(folder, {}, python, '-m', 'pip', 'install', '--quiet', '--requirement', 'requirements.txt');
+  runWith(folder, {}, 'npm', 'install', '--ignore-scripts', '--no-audit', '--no-fund');
+  runWith(folder, {}, 'python3', '-m', 'venv', 'venv');
+  runWith(
+    folder,
+    {},
+    python,
+    '-m',
+    'pip',
+    'install',
+    '--quiet',
+    '--requirement',
+    'requirements.txt',
+  );
   const go = join(folder, 'go-redis');
-  run(go, { GOFLAGS: '-mod=mod' }, 'go', 'build', '-o', 'bin/', './...');
+  runWith(go, { GOFLAGS: '-mod=mod' }, 'go', 'build', '-o', 'bin/', './...');
 }
 
 export function installJava(folder: string): void {
   const copy = ['dependency:copy-dependencies', '-DoutputDirectory=target/libraries'];
-  run(join(folder, 'java'), {}, 'mvn', '--batch-mode', '--quiet', 'compile', ...copy);
+  runWith(join(folder, 'java'), {}, 'mvn', '--batch-mode', '--quiet', 'compile', ...copy);
 }
 
 /** The tools that are not on this machine. */

@@ -1,14 +1,9 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { variables } from '../../support/servers/kubelet';
-import { until } from '../../support/servers/poll';
-import type { LocalWorkloads } from '../../support/servers/workloads';
-import { folder } from '../languages/packages';
+import { variables } from '../servers/kubelet';
+import { until } from '../servers/poll';
+import type { LocalWorkloads } from '../servers/workloads';
 import type { ClientProgram } from './programs';
-
-/** Where the programs are installed. */
-export const clients = join(folder, 'clients');
 
 /** What a program has said. */
 export class Running {
@@ -22,14 +17,16 @@ export class Running {
   failure?: Error;
   private readonly processes: ChildProcess[];
 
+  /** @param folder where the programs are installed */
   constructor(
+    folder: string,
     readonly program: ClientProgram,
     env: Record<string, string>,
   ) {
     const { write, work = [] } = program;
     const start = ([command, ...args]: readonly string[]) => {
       const child = spawn(command, args, {
-        cwd: clients,
+        cwd: folder,
         env: { ...process.env, ...env },
         detached: true,
         stdio: ['ignore', 'pipe', 'pipe'],
@@ -50,6 +47,11 @@ export class Running {
     if (this.last > 0) this.longest = Math.max(this.longest, now - this.last);
     this.last = now;
     this.wrote.push(Number(digits));
+  }
+
+  /** The writes that ended with an error, each of which skipped its number. */
+  get failedWrites(): number {
+    return (this.wrote.at(-1) ?? 0) - this.wrote.length;
   }
 
   /**
