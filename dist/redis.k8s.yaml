@@ -13,7 +13,7 @@ metadata:
     app.kubernetes.io/version: 8.2.11
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-9227df6a
+  name: redis-config-139821f7
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -25,7 +25,7 @@ data:
        OVERWRITES all others, even a master that returns later. Snapshot volumes you may need first.
 
     EVENT                        WRITES STOP FOR                         ACKNOWLEDGED WRITES LOST
-    master drained or deleted    up to ~1 s; 1 min if replicas lag       none
+    master drained or deleted    0.1 to 1 s; 1 min if replicas lag       none
       and no replica catches up  until that pod is back                  none
     master crash, force delete   ~2 s                                    those not on every replica
     master's node dies           downAfter + ~3 s (by default, ~7 s)     those not on every replica
@@ -37,7 +37,7 @@ data:
 
     A dead node's pod stays down until the node returns, is deleted, or is tainted out-of-service.
     MOVE THE MASTER by deleting its pod. SENTINEL FAILOVER by hand can lose writes.
-    As it stops, it logs "took the shortcut" (the fastest way), or why it left the failover to Sentinel.
+    As it stops, it logs "took the shortcut" (~0.1 s), or why it left the failover to Sentinel (~1 s).
     A PVC'S DISK GONE FOR GOOD? Give its pod a new one: kubectl delete pvc/data-NAME-N pod/NAME-N
     CHANGE A PASSWORD, if there is one, with all pods Ready. For its KEY in the Secret:
     1. Add NEW as KEY-other. 2. Swap the two values. 3. Move clients, remove KEY-other.
@@ -1964,7 +1964,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-9227df6a
+            name: redis-config-139821f7
           name: config
         - emptyDir:
             medium: Memory

@@ -15,8 +15,8 @@ const redis = new Redis({
   socketTimeout: 2000,
   connectTimeout: 500,
   sentinelCommandTimeout: 1000,
-  retryStrategy: () => 20, // else it waits 50 to 250 ms before it asks Sentinel, and then longer
-  maxRetriesPerRequest: 500, // so that a command still waits ten seconds for a master
+  retryStrategy: () => 50, // else it waits 50 to 250 ms before it asks Sentinel, and then longer
+  maxRetriesPerRequest: 200, // so that a command still waits ten seconds for a master
   maxLoadingRetryTime: 100, // else it may wait ten seconds for a master that loads its data in two
 });
 redis.on('error', ({ message }) => console.error(message)); // ioredis connects again

@@ -1,5 +1,6 @@
 import { FAULTS } from '../support/e2e/faults';
 import { summarize } from '../support/load';
+import { CLIENT_SETTINGS, CLIENTS } from './clients';
 
 /** The keys in Redis when all pods are deleted, or clients use the proxy. */
 export const KEYS = 100_000;
@@ -94,13 +95,6 @@ function summarizeRuns(runs: readonly Run[]): Result {
   return { ...typical, runs: runs.length, ...figures };
 }
 
-/** The commit whose figures were taken before a stopping master promoted a replica itself. */
-const BEFORE_SHORTCUT = '559fdbf3';
-const SHORTCUT_NOTE = `
-The figures of commit ${BEFORE_SHORTCUT} were taken before planned stops got their
-[shortcut](architecture.md#planned-stop).
-`;
-
 /** The page `docs/explanation/measurements.md`. */
 export function renderPage(results: readonly Result[]): string {
   const engines = [...new Set(results.map(({ engine }) => engine))];
@@ -139,12 +133,11 @@ export function renderPage(results: readonly Result[]): string {
       (column) => `${engineTitle(engine)}: ${column}`,
     ),
   );
-  const caveat = results.some(({ version }) => version === BEFORE_SHORTCUT) ? SHORTCUT_NOTE : '';
   return `# Measurements
 
 This page shows how long writes stop during failures and maintenance, and how many acknowledged
 writes are lost. \`npm run faults\` takes the measurements and generates this page.
-${caveat}
+
 ## Failover
 
 ![Writes per second around each event](../pictures/failover-all.svg)
@@ -157,6 +150,16 @@ Cutting a node off for only 5 s still triggers a failover, so the downtime is si
 longer outage.
 
 ${table(['Event', ...eventColumns], events)}
+
+## Client libraries
+
+The master's pod is deleted while five libraries write side by side, each on one connection and
+with a pause of 5 ms between writes. *Errors* are the writes that failed in the application, summed
+over all runs. Each library runs with its defaults, and with
+[our advice](../how-to/connect-an-app.md#reconnect-quickly), which is the code of its example. For
+node-redis, that code also repeats failed commands.
+
+${clientTable(results)}
 
 ## Rolling updates with large datasets
 
@@ -176,11 +179,30 @@ ${table(['Engine', 'CPU, millicores', 'New processes per second'], idle)}
 ## Conditions
 
 - Server binaries: ${[...new Set(servers)].join(' and ')}, with the default settings of a release.
-- Four ioredis clients find the master through Sentinel and write as fast as they can. While there
-  is no master, they retry every 100 ms.
+- In the first table, four ioredis clients find the master through Sentinel and write as fast as
+  they can. They reconnect after 20 ms at first, and then at least every 100 ms.
+- The client libraries ran on the first engine, in the
+  [tested versions](../how-to/connect-an-app.md#your-framework). Their programs kept running from
+  one run to the next.
 - In the runs that delete all pods or use the proxy, Redis held ${KEYS.toLocaleString('en')} other keys.
 ${[...setups, ...notes].join('\n')}
 `;
+}
+
+function clientTable(results: readonly Result[]): string {
+  const columns = CLIENT_SETTINGS.flatMap((settings) =>
+    ['downtime in ms (min / median / max)', 'runs', 'lost', 'errors'].map(
+      (column) => `${capitalized(settings)}: ${column}`,
+    ),
+  );
+  const rows = CLIENTS.map(({ name, title }) => [
+    title,
+    ...CLIENT_SETTINGS.flatMap((settings) => {
+      const result = results.find(({ fault, client }) => fault === settings && client === name);
+      return [...downtimeCells(result), result?.errors ?? ''];
+    }),
+  ]);
+  return table(['Library', ...columns], rows);
 }
 
 export function downtimeCells(result: Result | undefined): unknown[] {
@@ -194,7 +216,13 @@ function listByCondition(
   results: readonly Result[],
   describe: (result: Result) => string | undefined,
 ): string[] {
-  const events = { ...FAULTS, rest: { event: 'an idle pod' }, large: { event: 'large datasets' } };
+  const events = {
+    ...FAULTS,
+    defaults: { event: 'client libraries with their defaults' },
+    advice: { event: 'client libraries with our advice' },
+    rest: { event: 'an idle pod' },
+    large: { event: 'large datasets' },
+  };
   return [...new Set(results.flatMap((result) => describe(result) ?? []))].map((condition) => {
     if (results.every((result) => describe(result) === condition)) return `- ${condition}.`;
     const affected = Object.entries(events).flatMap(([fault, { event }]) => {

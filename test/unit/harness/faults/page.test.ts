@@ -62,3 +62,15 @@ test('a call replaces only what it measured, and the page names the commit of ea
   expect(page).toMatch(/commit def, .*\n {2}- The master's pod is deleted: Redis 8.2\n-/);
   expect(page).toMatch(/commit abc, .*\n {2}- The master's Redis is killed: Redis 8.2\n$/);
 });
+
+test('each client library has a row of its own, with its defaults beside our advice', () => {
+  const runs = [
+    { ...run('redis-8.2', 'defaults', 90), client: 'redis-py', errors: 1 },
+    { ...run('redis-8.2', 'defaults', 110), client: 'redis-py', errors: 1 },
+    { ...run('redis-8.2', 'defaults', 300), client: 'ioredis', errors: 0 },
+    { ...run('redis-8.2', 'advice', 120), client: 'ioredis', errors: 0 },
+  ];
+  const page = renderPage(updateResults([], runs));
+  expect(page).toContain('| redis-py | 90 / 100 / 110 | 2 | 0 | 2 | not measured |');
+  expect(page).toContain('| ioredis | 300 / 300 / 300 | 1 | 0 | 0 | 120 / 120 / 120 | 1 | 0 | 0 |');
+});
