@@ -41,7 +41,7 @@ language('Python', there('python3', '-m', 'venv', '--help'), () => {
       '"redis"), "redis", members=2)';
     expect(() => run(cwd, {}, python, '-c', program)).toThrow(
       'members: losing one of two members leaves no majority, so failover is impossible (got ' +
-        '2, allowed: 1 (development), 3, 5, 7 or 9); use 3, or 5 to tolerate two failures',
+        '2, allowed: 1, 3, 5, 7 or 9); use 3, or 5 to tolerate two failures',
     );
   });
 });

@@ -1,6 +1,15 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '../../support/servers/poll';
+import type { LocalRelease } from '../../support/servers/release';
 import { VOLUMES, whileFrozen } from '../../support/servers/storage';
 import { withRelease } from '../../support/servers/with-release';
+
+async function isFailingOver(release: LocalRelease): Promise<boolean> {
+  const replies = await Promise.all(
+    release.running.map((ordinal) => release.askSentinel(ordinal, 'MASTER', release.masterName)),
+  );
+  return String(replies).includes('failover_in_progress');
+}
 
 // Sentinels hang too, while they save their votes, and enter TILT mode. One that has won the
 // election replaces the healthy master 30 s later. The writes of that second are not promised.
@@ -12,6 +21,7 @@ test('when all volumes hang for ten seconds, writes wait, and no confirmed one i
     expect(load.ledger.errors).toBeGreaterThan(0);
     await load.steady();
     await load.stop();
+    await until('no failover is pending', 60, async () => !(await isFailingOver(release)));
     await release.settled();
     expect((await load.finish()).lostConfirmed).toBe(0);
     expect(await release.masters()).toHaveLength(1);
