@@ -377,7 +377,8 @@ test.each(['redis-8.2', 'valkey-9.1'])(
       // Only the standby's first pod runs: beside the primary's, at another address.
       const from = ExternalRedis.server({ host, port, passwordSecret });
       primary.apply({ standby: { from } });
-      const { spec } = primary.manifest('StatefulSet', 'redis').spec.template;
+      const { template, minReadySeconds } = primary.manifest('StatefulSet', 'redis').spec;
+      const { spec } = template;
       const address = primary.network.address(110);
       for (const { env } of spec.containers) env?.push({ name: 'MEMBERS', value: address });
       const pod = primary.run('standby-0', 110, spec, { data: join(primary.folder, 'standby') });
@@ -391,7 +392,13 @@ test.each(['redis-8.2', 'valkey-9.1'])(
         await receives('before');
         const load = await primary.load({ writers: 2, pauseMilliseconds: 5 });
         // The worst order: each pod that restarts is the master.
-        for (const _ of all) await primary.restart(await primary.settled());
+        await primary.restart(await primary.settled());
+        for (const _ of all.slice(1)) {
+          // As the StatefulSet does. A standby needs up to three seconds to follow each failover.
+          await primary.settled();
+          await sleep(minReadySeconds * 1000);
+          await primary.restart(await primary.settled());
+        }
         await load.stop();
         await receives('after');
       } finally {
