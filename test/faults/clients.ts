@@ -1,7 +1,8 @@
 // A planned stop as five client libraries see it. Their programs write side by side, with the
 // settings of examples/clients ("advice") or with none ("defaults").
 
-import { cpSync, existsSync, writeFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { install, installJava, java, programNamed, python } from '../support/clients/programs';
 import { Running } from '../support/clients/running';
@@ -10,6 +11,7 @@ import { PASSWORD } from '../support/e2e/test-release';
 import { findMaster } from '../support/load';
 import { asking } from '../support/load/topology';
 import { root } from '../support/releases';
+import { runWith } from '../support/run';
 
 export const CLIENT_SETTINGS = ['defaults', 'advice'] as const;
 type ClientSettings = (typeof CLIENT_SETTINGS)[number];
@@ -30,7 +32,20 @@ export function installClients(): void {
   cpSync(join(__dirname, 'default-clients'), FOLDER, { recursive: true });
   install(FOLDER);
   installJava(FOLDER);
-  writeFileSync(INSTALLED, '');
+  writeFileSync(INSTALLED, hashSources());
+}
+
+/** False after an edit too, or the page would show the figures of an older program. */
+function areClientsInstalled(): boolean {
+  return existsSync(INSTALLED) && readFileSync(INSTALLED, 'utf8') === hashSources();
+}
+
+function hashSources(): string {
+  const folders = ['examples/clients', 'test/faults/default-clients'];
+  const files = runWith(root, {}, 'git', 'ls-files', ...folders);
+  const hash = createHash('sha256');
+  for (const file of files.trim().split('\n')) hash.update(readFileSync(join(root, file)));
+  return hash.digest('hex');
 }
 
 /** Deletes the master's pod this many times, and yields the figures of each client in each run. */
@@ -39,7 +54,7 @@ export async function* measureClients(
   settings: ClientSettings,
   runs: number,
 ) {
-  if (!existsSync(INSTALLED)) installClients();
+  if (!areClientsInstalled()) installClients();
   const clients = startClients(release, settings);
   try {
     for (let run = 0; run < runs; run++) yield* await measureStop(release, clients);
