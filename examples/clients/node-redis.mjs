@@ -23,7 +23,8 @@ const redis = createSentinel({
     username: env.REDIS_SENTINEL_USERNAME,
     password: env.REDIS_SENTINEL_PASSWORD,
     pingInterval: 1000,
-    socket: limits,
+    // All commands wait while it connects to a Sentinel, even to one whose pod is gone.
+    socket: { ...limits, connectTimeout: 100 },
   },
 });
 redis.on('error', ({ message }) => console.error(message));
