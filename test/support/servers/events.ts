@@ -13,8 +13,8 @@ export async function expectHandover(
   release: LocalRelease,
   event: Event = (master) => release.restart(master),
 ): Promise<LoadReport> {
-  const elections = release.elections;
   const master = await release.settled();
+  const elections = release.elections; // on a busy machine, the first start can cause one
   const report = await expectNoLoss(release, event);
   assert.notEqual(await release.settled(), master, 'the master did not hand over');
   assert.equal(release.elections, elections, 'the Sentinels held an election');
