@@ -23,8 +23,7 @@ const redis = createSentinel({
     username: env.REDIS_SENTINEL_USERNAME,
     password: env.REDIS_SENTINEL_PASSWORD,
     pingInterval: 1000,
-    // All commands wait while it connects to a Sentinel, even to one whose pod is gone.
-    socket: { ...limits, connectTimeout: 100 },
+    socket: limits,
   },
 });
 redis.on('error', ({ message }) => console.error(message));
