@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import type { Redis as Client } from 'ioredis';
 import { ExternalRedis } from '../../../lib';
 import { describeReport, type Load, openPlainWriter, type Writer } from '../../support/load';
+import { requireEngine } from '../../support/servers/engines';
 import { until } from '../../support/servers/poll';
 import type { LocalRelease } from '../../support/servers/release';
 import {
@@ -216,7 +217,8 @@ describe('valkey 9.1 migrates from redis 7.0 without sentinels', () => {
     await takeOver();
     await load.steady();
     // Somebody else's replica: go-back.sh must not guess which one was the old master.
-    const stranger = servers.addReplica(release.network.address(0));
+    // Redis 7.0 can't load Valkey's snapshot, so a stranger of that engine would keep reconnecting.
+    const stranger = servers.addReplica(release.network.address(0), requireEngine('valkey-9.1'));
     const replicas = () => release.ask(0, (redis) => redis.info('replication'));
     await until('a fourth replica', 60, async () => (await replicas()).includes(`ip=${stranger},`));
     expect(await run('go-back.sh')).toMatch(new RegExp(`nothing changed.*${stranger} 6379`));

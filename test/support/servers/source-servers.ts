@@ -10,6 +10,10 @@ const password = JSON.stringify(PASSWORD); // as a conf file has it
 /** The number of the address of the source's first master. */
 export const SOURCE_MASTER = 100;
 
+function serverPath({ name, programs }: InstalledEngine): string {
+  return `${programs}/${name.split('-')[0]}-server`;
+}
+
 /** Servers outside the release: a master alone, or with two replicas and three Sentinels. */
 export class SourceServers {
   readonly hosts: string[];
@@ -19,11 +23,11 @@ export class SourceServers {
   readonly replicas: ExternalRedis;
   private readonly pods: Pod[];
   /** Starts one more server as a replica of a host, and returns its address. */
-  readonly addReplica: (host: string) => string;
+  readonly addReplica: (host: string, engine: InstalledEngine) => string;
 
   constructor(
     private readonly release: LocalRelease,
-    { name, programs }: InstalledEngine,
+    sourceEngine: InstalledEngine,
     withSentinels: boolean,
   ) {
     const numbers = withSentinels ? [SOURCE_MASTER, 101, 102] : [SOURCE_MASTER];
@@ -37,8 +41,7 @@ export class SourceServers {
           passwordSecret,
         })
       : ExternalRedis.server({ host: master, passwordSecret });
-    const server = `${programs}/${name.split('-')[0]}-server`;
-    const container = (kind: string, conf: string, option = '') => ({
+    const container = (server: string, kind: string, conf: string, option = '') => ({
       name: kind,
       command: [
         'sh',
@@ -50,17 +53,19 @@ export class SourceServers {
         { name: 'CONF', value: `requirepass ${password}\nprotected-mode no\ndir /data\n${conf}` },
       ],
     });
+    const server = serverPath(sourceEngine);
     this.pods = this.hosts.map((host, index) => {
-      const containers = [container('redis', redisConf(index === 0 ? undefined : master))];
+      const containers = [container(server, 'redis', redisConf(index === 0 ? undefined : master))];
       if (withSentinels)
-        containers.push(container('sentinel', sentinelConf(host, master), '--sentinel'));
+        containers.push(container(server, 'sentinel', sentinelConf(host, master), '--sentinel'));
       return release.run(`source-${index}`, numbers[index], {
         containers,
         volumes: [{ name: 'data' }],
       });
     });
-    this.addReplica = (host) => {
-      const containers = [container('redis', `${redisConf(host)}replica-priority 0\n`)];
+    this.addReplica = (host, engine) => {
+      const conf = `${redisConf(host)}replica-priority 0\n`;
+      const containers = [container(serverPath(engine), 'redis', conf)];
       this.pods.push(release.run('stranger', 110, { containers, volumes: [{ name: 'data' }] }));
       return release.network.address(110);
     };
