@@ -1,17 +1,15 @@
 // The alerts for a cluster's slots and shards.
-//
-// The texts are templates, with values from manifests.ts:
-// - Synth fills in `{{members}}`, and calculates formulas such as `{{2 * scrape-seconds}}`.
-// - Prometheus fills in tags with a space after the braces, such as `{{ $value }}`, when it alerts.
-// - `when: ['replicas']` gives an alert only to releases in which that value is true or above 0.
-//   `unless` does the opposite.
 
 import {
   type Alert,
   DOWN_ALERT,
   FAILOVER_SECONDS,
   FULL_SYNC_ALERT,
+  NAMESPACE,
+  RELEASE_NAME,
+  REPLICAS,
   redisSeries,
+  releaseValue,
 } from '../../metrics';
 
 const SLOTS = 16384;
@@ -62,10 +60,10 @@ const ELECTABLE = [
 /** 1 for each electable replica and 0 for all other members, so that every shard has a sum. */
 const ELECTABLE_PER_MEMBER = withShard(`(${ELECTABLE}) or 0 * ${redisSeries('up')}`);
 /** A series from kube-state-metrics for each member pod, whose `node` label says where it runs. */
-const PODS = 'kube_pod_info{namespace="{{namespace}}",pod=~"{{name}}-shard.+"}';
+const PODS = `kube_pod_info{namespace="${NAMESPACE}",pod=~"${RELEASE_NAME}-shard.+"}`;
 const MASTERS_PER_NODE = `count by (node) (max by (node, pod) (${PODS}) and on (pod) ${MASTERS})`;
-const AVAILABLE_MANAGERS =
-  'kube_deployment_status_replicas_available{namespace="{{namespace}}",deployment="{{manager}}"}';
+const MANAGER_SELECTOR = `{namespace="${NAMESPACE}",deployment="${releaseValue('manager')}"}`;
+const AVAILABLE_MANAGERS = `kube_deployment_status_replicas_available${MANAGER_SELECTOR}`;
 
 /** Alerts for a cluster that serves all slots, but is unbalanced or short of redundancy. */
 export const SHARD_ALERTS: Alert[] = [
@@ -95,9 +93,9 @@ export const SHARD_ALERTS: Alert[] = [
     name: 'RedisShardReplicaMissing',
     when: ['replicas'],
     severity: 'warning',
-    expression: `sum by (shard) (${ELECTABLE_PER_MEMBER}) < {{replicas}}`,
+    expression: `sum by (shard) (${ELECTABLE_PER_MEMBER}) < ${REPLICAS}`,
     seconds: 600,
-    summary: 'shard {{ $labels.shard }} has {{ $value }} of {{replicas}} electable replicas',
+    summary: `shard {{ $labels.shard }} has {{ $value }} of ${REPLICAS} electable replicas`,
     description: 'Without one, the shard has no failover. Run status to see why.',
   },
   FULL_SYNC_ALERT,

@@ -1,9 +1,11 @@
 import type { Conditional, TemplateValues } from '../../core';
 import { REDIS_ENDPOINT } from '../monitoring-object';
+import { METRICS_SERVICE, NAMESPACE } from './placeholders';
 
 /**
- * An alerting rule. Its texts are templates for `fillTemplate()`, and `when` and `unless` decide
- * which releases get it.
+ * An alerting rule. The summary and the description are Prometheus templates, with tags such as
+ * `{{ $value }}`. `when` and `unless` name the values in values.ts that decide which releases get
+ * it.
  */
 export interface Alert extends Conditional {
   /** The name, which is also the title of its section in docs/runbooks/alerts.md. */
@@ -12,8 +14,8 @@ export interface Alert extends Conditional {
   readonly severity: 'critical' | 'warning';
   /** The PromQL expression. */
   readonly expression: string;
-  /** How long the expression must hold before the alert fires: `600`, `{{2 * scrape-seconds}}`. */
-  readonly seconds: number | `{{${string}}}`;
+  /** How long the expression must hold before the alert fires: a number or a `releaseValue()`. */
+  readonly seconds: number | string;
   /** What is wrong, in a few words. */
   readonly summary: string;
   /** The impact on clients, and what to check first. */
@@ -32,9 +34,6 @@ export interface AlertRules {
   readonly values: TemplateValues;
 }
 
-/** How long a failover may take, plus two scrapes for Prometheus to see that it has ended. */
-export const FAILOVER_SECONDS = '{{failover-seconds + 2 * scrape-seconds}}';
-
 /** Returns the PromQL selector for a metric, such as `redis_up{namespace="shop",job="redis"}`. */
 export type SeriesSelector = (metric: string, ...matchers: string[]) => string;
 
@@ -45,7 +44,7 @@ export type SeriesSelector = (metric: string, ...matchers: string[]) => string;
  * @param endpoint the name of one of the Service's ports; omit to select all
  */
 export function serviceSeries(service: string, endpoint?: string): SeriesSelector {
-  const targetMatchers = ['namespace="{{namespace}}"', `job="${service}"`];
+  const targetMatchers = [`namespace="${NAMESPACE}"`, `job="${service}"`];
   if (endpoint) targetMatchers.push(`endpoint="${endpoint}"`);
   return (metric, ...matchers) => {
     const allMatchers = [...targetMatchers, ...matchers].join(',');
@@ -54,4 +53,4 @@ export function serviceSeries(service: string, endpoint?: string): SeriesSelecto
 }
 
 /** Selects the series of the Redis exporters. */
-export const redisSeries = serviceSeries('{{metrics-service}}', REDIS_ENDPOINT);
+export const redisSeries = serviceSeries(METRICS_SERVICE, REDIS_ENDPOINT);

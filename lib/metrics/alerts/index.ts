@@ -1,5 +1,6 @@
 export * from './alert';
 export { AlertFormat, type AlertsProps } from './alerts-props';
 export { alertsObject } from './object';
+export * from './placeholders';
 export * from './server';
 export * from './values';

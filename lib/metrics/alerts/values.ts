@@ -31,7 +31,7 @@ export function sharedAlertValues(
     groups: groups.length,
     'several-groups': groups.length > 1,
     // `claims` and `certificate` are undefined in a release without PVCs or TLS. So an alert that
-    // has `{{claims}}` in its text also has `when: ['claims']`.
+    // uses one of them also names it in `when`.
     claims: hasClaims ? claimPattern : undefined,
     evicts: maxmemoryPolicy !== 'noeviction',
     'evicts-any-key': maxmemoryPolicy.startsWith('allkeys-'),

@@ -1,28 +1,28 @@
 // The alerts for the master, the Sentinels and the proxies.
-//
-// The texts are templates, with values from manifests.ts:
-// - Synth fills in `{{members}}`, and calculates formulas such as `{{2 * scrape-seconds}}`.
-// - Prometheus fills in tags with a space after the braces, such as `{{ $value }}`, when it alerts.
-// - `when: ['replicas']` gives an alert only to releases in which that value is true or above 0.
-//   `unless` does the opposite.
 
 import {
   type Alert,
   DOWN_ALERT,
   FAILOVER_SECONDS,
+  MEMBERS,
+  METRICS_SERVICE,
+  NAMESPACE,
+  RELEASE_NAME,
+  REPLICAS,
   redisSeries,
+  releaseValue,
   serviceSeries,
 } from '../../metrics';
 import { SENTINEL_ENDPOINT } from './metrics';
 
-const sentinelSeries = serviceSeries('{{metrics-service}}', SENTINEL_ENDPOINT);
-const proxySeries = serviceSeries('{{proxy-metrics-service}}');
+const sentinelSeries = serviceSeries(METRICS_SERVICE, SENTINEL_ENDPOINT);
+const proxySeries = serviceSeries(releaseValue('proxy-metrics-service'));
 
 const MASTER_STATUS = sentinelSeries('redis_sentinel_master_status');
 const CONFIG_EPOCH = sentinelSeries('redis_sentinel_master_config_epoch');
 const MASTER_COUNT = `count(${redisSeries('redis_instance_info', 'role="master"')})`;
 /** A series from kube-state-metrics for each scheduled member, with the label `node`. */
-const PODS = 'kube_pod_info{namespace="{{namespace}}",pod=~"{{name}}-[0-9]+",node!=""}';
+const PODS = `kube_pod_info{namespace="${NAMESPACE}",pod=~"${RELEASE_NAME}-[0-9]+",node!=""}`;
 
 /** Alerts for the master and the Sentinels. */
 export const FAILOVER_ALERTS: Alert[] = [
@@ -45,7 +45,7 @@ export const FAILOVER_ALERTS: Alert[] = [
     severity: 'critical',
     expression: `${MASTER_COUNT} > 1`,
     // A demoted member still shows as master until its next scrape.
-    seconds: '{{down-after-seconds + 2 * scrape-seconds}}',
+    seconds: releaseValue('down-after-seconds + 2 * scrape-seconds'),
     summary: '{{ $value }} members claim to be master',
     description: 'Writes to one of them may be lost when it becomes a replica again.',
   },
@@ -63,7 +63,7 @@ export const FAILOVER_ALERTS: Alert[] = [
     when: ['replicas'],
     severity: 'critical',
     expression: `max(${sentinelSeries('redis_sentinel_master_ckquorum_status')}) == 0`,
-    seconds: '{{2 * scrape-seconds}}',
+    seconds: releaseValue('2 * scrape-seconds'),
     summary: 'no Sentinel can reach a majority',
     description: 'If the master fails now, there is no failover.',
   },
@@ -71,9 +71,9 @@ export const FAILOVER_ALERTS: Alert[] = [
     name: 'RedisSentinelMissing',
     when: ['replicas'],
     severity: 'warning',
-    expression: `min(${sentinelSeries('redis_sentinel_master_ok_sentinels')}) < {{members}}`,
+    expression: `min(${sentinelSeries('redis_sentinel_master_ok_sentinels')}) < ${MEMBERS}`,
     seconds: 600,
-    summary: 'a Sentinel sees only {{ $value }} of {{members}} Sentinels',
+    summary: `a Sentinel sees only {{ $value }} of ${MEMBERS} Sentinels`,
     description:
       'The release tolerates fewer failures. Check for a missing pod or a network partition.',
   },
@@ -83,18 +83,18 @@ export const FAILOVER_ALERTS: Alert[] = [
     unless: ['development'],
     severity: 'warning',
     // Each replica of kube-state-metrics reports every pod, so `max` removes the duplicates.
-    expression: `count by (node) (max by (node, pod) (${PODS})) > {{members}} / 2`,
+    expression: `count by (node) (max by (node, pod) (${PODS})) > ${MEMBERS} / 2`,
     seconds: 600,
-    summary: 'the node {{ $labels.node }} runs {{ $value }} of {{members}} members',
+    summary: `the node {{ $labels.node }} runs {{ $value }} of ${MEMBERS} members`,
     description: 'If it fails, the majority is lost, and there is no failover.',
   },
   {
     name: 'RedisGhostSentinel',
     when: ['replicas'],
     severity: 'warning',
-    expression: `max(${sentinelSeries('redis_sentinel_master_sentinels')}) > {{members}}`,
+    expression: `max(${sentinelSeries('redis_sentinel_master_sentinels')}) > ${MEMBERS}`,
     seconds: 600,
-    summary: 'a Sentinel knows {{ $value }} Sentinels instead of {{members}}',
+    summary: `a Sentinel knows {{ $value }} Sentinels instead of ${MEMBERS}`,
     description:
       'Stale Sentinels count toward the majority, so a failover may not get enough votes.',
   },
@@ -102,9 +102,9 @@ export const FAILOVER_ALERTS: Alert[] = [
     name: 'RedisGhostReplica',
     when: ['replicas'],
     severity: 'warning',
-    expression: `max(${sentinelSeries('redis_sentinel_master_slaves')}) > {{replicas}}`,
+    expression: `max(${sentinelSeries('redis_sentinel_master_slaves')}) > ${REPLICAS}`,
     seconds: 600,
-    summary: 'a Sentinel knows {{ $value }} replicas instead of {{replicas}}',
+    summary: `a Sentinel knows {{ $value }} replicas instead of ${REPLICAS}`,
     description: 'A server outside the release is replicating, or a member was removed.',
   },
   {
@@ -113,7 +113,7 @@ export const FAILOVER_ALERTS: Alert[] = [
     severity: 'warning',
     // Each failover raises the config epoch. A rolling update causes at most two failovers, so two
     // updates within an hour don't trigger this alert.
-    expression: `changes(max(${CONFIG_EPOCH})[1h:{{scrape-seconds}}s]) > 4`,
+    expression: `changes(max(${CONFIG_EPOCH})[1h:${releaseValue('scrape-seconds')}s]) > 4`,
     seconds: 0,
     summary: 'the master changed {{ $value }} times within an hour',
     description:
@@ -127,7 +127,7 @@ export const FAILOVER_ALERTS: Alert[] = [
     expression: `max(${sentinelSeries('redis_sentinel_tilt')}) == 1`,
     // In TILT mode, Sentinel stops acting because its timer ran late or its clock jumped. It leaves
     // that mode 30 seconds after the cause is gone, so a single episode does not fire.
-    seconds: '{{60 + 2 * scrape-seconds}}',
+    seconds: releaseValue('60 + 2 * scrape-seconds'),
     summary: 'a Sentinel is in TILT mode',
     description:
       'It cannot take part in a failover. Its node is short of CPU, or its clock is jumping.',
@@ -144,6 +144,6 @@ export const PROXY_ALERT: Alert = {
   seconds: FAILOVER_SECONDS,
   summary: 'no proxy can find a master that accepts writes',
   description:
-    'Writes through the Service {{master-service}} fail. If the release has a ' +
+    `Writes through the Service ${releaseValue('master-service')} fail. If the release has a ` +
     'master, check the proxy logs.',
 };

@@ -1,12 +1,14 @@
 // The alerts for the replicas of a release with Sentinels.
-//
-// The texts are templates, with values from manifests.ts:
-// - Synth fills in `{{members}}`, and calculates formulas such as `{{2 * scrape-seconds}}`.
-// - Prometheus fills in tags with a space after the braces, such as `{{ $value }}`, when it alerts.
-// - `when: ['replicas']` gives an alert only to releases in which that value is true or above 0.
-//   `unless` does the opposite.
 
-import { type Alert, FULL_SYNC_ALERT, redisSeries, serviceSeries } from '../../metrics';
+import {
+  type Alert,
+  FULL_SYNC_ALERT,
+  METRICS_SERVICE,
+  REPLICAS,
+  redisSeries,
+  releaseValue,
+  serviceSeries,
+} from '../../metrics';
 import { SENTINEL_ENDPOINT } from './metrics';
 
 /**
@@ -16,7 +18,10 @@ import { SENTINEL_ENDPOINT } from './metrics';
  */
 const STANDBY_ADDRESSES = '".*standby.invalid"';
 
-const sentinelSeries = serviceSeries('{{metrics-service}}', SENTINEL_ENDPOINT);
+const sentinelSeries = serviceSeries(METRICS_SERVICE, SENTINEL_ENDPOINT);
+
+const MIN_REPLICAS = releaseValue('min-replicas');
+const MAX_LAG_SECONDS = releaseValue('max-lag-seconds');
 
 /** The lag of each of the release's own replicas, without the members of a standby. */
 function replicaLags(...matchers: string[]): string {
@@ -32,7 +37,7 @@ const ONLINE_REPLICA_LAGS = replicaLags('slave_state="online"');
  * The number of replicas that count toward min-replicas-to-write. Without any, `count()` returns no
  * sample, so `vector(0)` supplies the zero.
  */
-const IN_SYNC_REPLICAS = `(count(${ONLINE_REPLICA_LAGS} <= {{max-lag-seconds}}) or vector(0))`;
+const IN_SYNC_REPLICAS = `(count(${ONLINE_REPLICA_LAGS} <= ${MAX_LAG_SECONDS}) or vector(0))`;
 const STANDBY_OFFSETS = redisSeries(
   'redis_connected_slave_offset_bytes',
   `slave_ip=~${STANDBY_ADDRESSES}`,
@@ -56,10 +61,10 @@ export const REPLICATION_ALERTS: Alert[] = [
     severity: 'critical',
     // No metric says that the master rejects writes, so this repeats the server's own calculation.
     // The part after `and` keeps the alert quiet while there is no master at all.
-    expression: `${IN_SYNC_REPLICAS} < {{min-replicas}} and ${MASTER_COUNT}`,
-    seconds: '{{max-lag-seconds + 2 * scrape-seconds}}',
+    expression: `${IN_SYNC_REPLICAS} < ${MIN_REPLICAS} and ${MASTER_COUNT}`,
+    seconds: releaseValue('max-lag-seconds + 2 * scrape-seconds'),
     summary:
-      'the master has {{ $value }} in-sync replicas, but needs {{min-replicas}} to accept ' +
+      `the master has {{ $value }} in-sync replicas, but needs ${MIN_REPLICAS} to accept ` +
       'writes',
     description:
       'Writes fail with NOREPLICAS. Bring the other members back; writes then resume ' +
@@ -69,9 +74,9 @@ export const REPLICATION_ALERTS: Alert[] = [
     name: 'RedisReplicaDown',
     when: ['replicas'],
     severity: 'warning',
-    expression: `min(${sentinelSeries('redis_sentinel_master_ok_slaves')}) < {{replicas}}`,
+    expression: `min(${sentinelSeries('redis_sentinel_master_ok_slaves')}) < ${REPLICAS}`,
     seconds: 600,
-    summary: 'a Sentinel can reach only {{ $value }} of {{replicas}} replicas',
+    summary: `a Sentinel can reach only {{ $value }} of ${REPLICAS} replicas`,
     description: 'The release tolerates fewer failures. Check which pod is down, and why.',
   },
   {
@@ -92,7 +97,7 @@ export const REPLICATION_ALERTS: Alert[] = [
     name: 'RedisReplicaLags',
     when: ['replicas'],
     severity: 'warning',
-    expression: `max by (slave_ip) (${replicaLags()}) > {{max-lag-seconds}}`,
+    expression: `max by (slave_ip) (${replicaLags()}) > ${MAX_LAG_SECONDS}`,
     seconds: 300,
     summary: 'the replica {{ $labels.slave_ip }} is {{ $value }} s behind',
     description:
@@ -107,7 +112,7 @@ export const REPLICATION_ALERTS: Alert[] = [
     // the master had a minute ago.
     expression:
       `max(${STANDBY_OFFSETS}) < ` +
-      `max(${redisSeries('redis_master_repl_offset')} offset {{60 + scrape-seconds}}s)`,
+      `max(${redisSeries('redis_master_repl_offset')} offset ${releaseValue('60 + scrape-seconds')}s)`,
     seconds: 600,
     summary: 'the standby is more than a minute behind',
     description:
