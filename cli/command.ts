@@ -95,19 +95,3 @@ export const JSON_OPTION = {
 };
 
 export const formatJson = (value: unknown) => `${JSON.stringify(value, undefined, 2)}\n`;
-
-/**
- * Parses the arguments `[revision] [name]`, either of which may be omitted. A number is always the
- * revision, because no release name begins with a digit.
- */
-export function parseRevisionArguments(args: readonly string[]): {
-  number?: number;
-  name?: string;
-} {
-  const isNumber = (arg: string) => /^\d+$/.test(arg);
-  const revision = args.find(isNumber);
-  return {
-    number: revision === undefined ? undefined : Number(revision),
-    name: args.find((arg) => !isNumber(arg)),
-  };
-}

@@ -17,13 +17,11 @@ import { backup } from './commands/backup';
 import { cli } from './commands/cli';
 import { diff } from './commands/diff';
 import { docs } from './commands/docs';
-import { history } from './commands/history';
 import { importCommand } from './commands/import';
 import { init } from './commands/init';
 import { promote } from './commands/promote';
 import { report } from './commands/report';
 import { restore } from './commands/restore';
-import { rollback } from './commands/rollback';
 import { rotatePassword } from './commands/rotate-password';
 import { status } from './commands/status';
 import { switchover } from './commands/switchover';
@@ -36,9 +34,9 @@ import { type Streams, Terminal, wrapped } from './terminal';
 
 const COMMANDS_BY_HEADING: { readonly [heading: string]: readonly (Command | CommandGroup)[] } = {
   'Write a release:': [init, importCommand, synth],
-  'Change a release:': [apply, diff, rollback, rotatePassword, switchover, uninstall],
+  'Change a release:': [apply, diff, rotatePassword, switchover, uninstall],
   'Protect and recover data:': [backup, restore, promote],
-  'Inspect a release:': [status, history, cli, report],
+  'Inspect a release:': [status, cli, report],
   'Help:': [docs],
 };
 
@@ -51,11 +49,11 @@ const EQUIVALENTS: { readonly [typed: string]: string } = {
   lint: 'synth release.yaml',
   list: 'status --all-namespaces',
   ls: 'status --all-namespaces',
-  get: 'history',
+  get: 'status',
   describe: 'status',
   logs: 'report',
   exec: 'cli',
-  undo: 'rollback',
+  rollback: 'apply PREVIOUS_FILE',
   version: '--version',
 };
 

@@ -13,14 +13,6 @@ import { wrapped } from '../terminal';
 
 const TIMEOUT_SECONDS = 900;
 
-/** The options that `apply` and `rollback` share. */
-export const APPLY_OPTIONS = {
-  '--checked': 'confirm that you have done the steps that the preview marks "Up to you"',
-  '--timeout <seconds>': `give up after this long without progress (default: ${TIMEOUT_SECONDS})`,
-  '--force': 'go ahead despite a problem that status shows, or another failed check',
-  ...JSON_OPTION,
-};
-
 /** Installs or updates releases, including any steps that the change requires. */
 export const apply: Command = {
   name: 'apply',
@@ -30,9 +22,9 @@ export const apply: Command = {
     'any extra steps, such as expanding volumes, removing members, draining shards, or ' +
     'restarting all pods for an auth or TLS change. It creates missing passwords and a missing ' +
     'backup PVC, and deletes objects that the release no longer has. New backup settings get a ' +
-    'first backup.\n\nIf it ' +
-    'is interrupted, run it again to continue. To undo it, run rollback. It does not change a ' +
-    'release that Argo CD, Flux or Helm manages.',
+    'first backup.\n\nIf it is interrupted, run it again to continue. To undo a change, or to ' +
+    'repair a stuck update, apply the previous file. It does not change a release that Argo CD, ' +
+    'Flux or Helm manages.',
   arguments: {
     '[file]': 'a release file, manifests from synth or cdk8s, or a directory of either',
   },
@@ -40,7 +32,10 @@ export const apply: Command = {
   usage: '[options] <file>',
   options: {
     '--create-namespace': 'create a missing namespace (not implied by --yes)',
-    ...APPLY_OPTIONS,
+    '--checked': 'confirm that you have done the steps that the preview marks "Up to you"',
+    '--timeout <seconds>': `give up after this long without progress (default: ${TIMEOUT_SECONDS})`,
+    '--force': 'go ahead despite a problem that status shows, or another failed check',
+    ...JSON_OPTION,
   },
   changesCluster: true,
   examples: {
@@ -58,7 +53,7 @@ export const apply: Command = {
 };
 
 /** Applies the releases one after another, and stops at the first that fails. */
-export async function applyAll(
+async function applyAll(
   targets: readonly Target[],
   options: Options,
   session: Session,

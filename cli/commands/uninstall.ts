@@ -1,22 +1,15 @@
 import { type Command, formatJson, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
-import type { Kubectl } from '../kube';
 import { uninstallRelease } from '../operations/uninstall';
-import { hasHistory } from '../release';
 import { counted, wrapped } from '../terminal';
-
-async function adviseReinstall(kubectl: Kubectl, name: string): Promise<string> {
-  const advice = 'To bring it back with its data, apply its file';
-  return (await hasHistory(kubectl, name)) ? `${advice}; see history.` : `${advice}.`;
-}
 
 /** Removes a release. */
 export const uninstall: Command = {
   name: 'uninstall',
   summary: 'Remove a release, keeping its data by default',
   description: `Delete all of a release's objects, including its Jobs and old ConfigMaps. The data
-PVCs, the Secrets and the history are kept, so applying the release again brings the data back.
+PVCs and the Secrets are kept, so applying the release again brings the data back.
 
---delete-data also deletes the members' PVCs, the history, the Secrets that apply created, and the
+--delete-data also deletes the members' PVCs, the Secrets that apply created, and the
 TLS Secret that cert-manager issued for the release. It never deletes backups, Secrets that you
 created, or Secrets that another workload in the namespace uses.`,
   arguments: RELEASE_ARGUMENT,
@@ -35,7 +28,7 @@ created, or Secrets that another workload in the namespace uses.`,
     if (outcome === 'absent') lines.push(`${name} is already uninstalled.`);
     if (outcome === 'uninstalled') {
       lines.push(`${name} is uninstalled: ${counted(deleted.length, 'object')} deleted.`);
-      if (!deleteData) lines.push(await adviseReinstall(session.kubectl, name));
+      if (!deleteData) lines.push('To bring it back with its data, apply its file.');
     }
     if (kept.length > 0)
       lines.push('Kept:', ...kept.map(({ object, reason }) => `  ${object}: ${reason}`));

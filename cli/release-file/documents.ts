@@ -24,8 +24,6 @@ export interface YamlDocument {
    * valid YAML.
    */
   readonly content?: unknown;
-  /** Where the document begins and ends in the file's text. */
-  readonly range?: readonly [start: number, end: number];
   /** The document's first error. */
   readonly fault?: Fault;
   /** The position of the key or list element at a prop path, or of its nearest parent. */
@@ -131,8 +129,7 @@ function toDocument(parsed: Document.Parsed, source: Source): YamlDocument {
   }
   try {
     const content = toPlainContent(parsed.contents, templateMessage);
-    const [start, , end] = parsed.range;
-    return { content, range: [start, end], findPosition };
+    return { content, findPosition };
   } catch (error) {
     if (!(error instanceof YamlFault)) throw error;
     return { fault: { ...toPosition(lines, error.offset), text: error.message }, findPosition };

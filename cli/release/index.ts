@@ -13,5 +13,4 @@ export * from './preflight';
 export * from './probe';
 export * from './problems';
 export * from './rendered-release';
-export * from './revisions';
 export * from './status';

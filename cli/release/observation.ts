@@ -34,7 +34,6 @@ import {
 import { findManagingTool, type InstalledRelease } from './discovery';
 import { jobResult, jobStatus, listNewestFirst } from './jobs';
 import { MemberProbe, type ProbeSections, probeCommand } from './probe';
-import { canRollBack } from './revisions';
 import type { BackupResult, JobStatus, MemberStatus, Observed, Usage } from './status';
 
 /** The fields of INFO that are 1 while a server is busy with its data, and may be unready. */
@@ -120,7 +119,6 @@ export async function observe(
     name: release.name,
     namespace: release.namespace,
     managedBy: findManagingTool(groups[0].statefulSet),
-    canRollBack: update?.stuckAt ? await canRollBack(kubectl, release.name) : undefined,
     // Undefined, not false, keeps the field out of the JSON output.
     hasSource: release.descriptor.source ? true : undefined,
     engine: engines.join(' and ') || undefined,

@@ -89,15 +89,11 @@ function isDownForKnownReason(member: MemberStatus, status: Observed): boolean {
 
 const isDown = ({ state, ready }: MemberStatus) => state !== 'running' || !ready;
 
-/**
- * The command that undoes the last change. Argo CD and Flux need a revert in Git. This command
- * line's `rollback` can undo only a change that its `apply` has made.
- */
-export function adviseRollback({ name, namespace, managedBy, canRollBack }: Observed): string {
+/** The command that undoes the last change. Argo CD and Flux need a revert in Git. */
+export function adviseRollback({ namespace, managedBy }: Observed): string {
   if (managedBy === 'Helm') return `helm rollback RELEASE -n ${namespace}`;
   if (managedBy !== undefined) return 'git revert COMMIT';
-  if (canRollBack) return cliCommand(namespace, 'rollback', name);
-  return kubectlLine(namespace, 'apply', '-f', 'PREVIOUS_MANIFESTS');
+  return cliCommand(namespace, 'apply', 'PREVIOUS_FILE');
 }
 
 /** The command that restores a backup. None if an external source would overwrite the data. */

@@ -1,9 +1,8 @@
 // Protects the data on PVCs that already exist when a release is installed.
 
-import { cliCommand } from '../../command';
 import { CommandError } from '../../errors';
 import { type Claim, hasReleaseLabel, type KubeObject, objectNames } from '../../kube';
-import { compareWithKeptData, hasHistory, type RenderedRelease } from '../../release';
+import { compareWithKeptData, type RenderedRelease } from '../../release';
 import { type Context, prerequisite, type Task } from './task';
 
 /**
@@ -18,7 +17,7 @@ export async function existingClaimTasks(
   objects: readonly KubeObject[],
 ): Promise<Task[]> {
   const keptClaims = context.release.filterAllClaims(objects);
-  const reuse = keptClaims.length > 0 ? await reuseTasks(context, keptClaims) : [];
+  const reuse = keptClaims.length > 0 ? reuseTasks(context, keptClaims) : [];
   return [...reuse, ...(await foreignClaimTasks(context))];
 }
 
@@ -26,13 +25,17 @@ export async function existingClaimTasks(
  * Checks that the release can start from the PVCs of an earlier install. `uninstall` records on
  * each PVC the settings that wrote its data. If a PVC has no such record, the user must check.
  */
-async function reuseTasks(context: Context, claims: readonly Claim[]): Promise<Task[]> {
-  const { release, force } = context;
+function reuseTasks({ release, force }: Context, claims: readonly Claim[]): Task[] {
   checkNoDataIsLost(release, claims);
   // For each PVC, the settings that differ; undefined if it has no record.
   const comparisons = claims.map((claim) => compareWithKeptData(release, claim));
   const mismatches = new Set(comparisons.flatMap((settings) => settings ?? []));
-  if (mismatches.size > 0 && !force) throw await mismatchError(context, claims, [...mismatches]);
+  if (mismatches.size > 0 && !force)
+    throw new CommandError(
+      `the data on ${objectNames(claims)} was written with other settings ` +
+        `(${[...mismatches].join('; ')}). Install with those, and change them afterward`,
+      2,
+    );
   const areAllRecorded = comparisons.every((settings) => settings !== undefined);
   if (areAllRecorded) return [];
   return [
@@ -63,20 +66,6 @@ function checkNoDataIsLost(
         `earlier settings, or, if ${objectNames(unused)} held no master when the release ` +
         'stopped, delete only those',
     );
-}
-
-async function mismatchError(
-  { kubectl, release: { name, namespace } }: Context,
-  claims: readonly Claim[],
-  settings: readonly string[],
-): Promise<CommandError> {
-  const history = cliCommand(namespace, 'history', name);
-  const hint = (await hasHistory(kubectl, name)) ? `. \`${history}\` has the earlier files` : '';
-  return new CommandError(
-    `the data on ${objectNames(claims)} was written with other settings ` +
-      `(${settings.join('; ')}). Install with those, and change them afterward${hint}`,
-    2,
-  );
 }
 
 /**

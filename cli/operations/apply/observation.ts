@@ -24,11 +24,10 @@ import {
   readInstalled,
   splitByGroup,
 } from '../diff';
-import type { Desired } from '../history';
 import type { Context } from './task';
 
 export interface Observation {
-  readonly desired: Desired;
+  readonly manifests: readonly KubeObject[];
   /** The objects on the cluster that belong to the release, or that its manifests replace. */
   readonly before: readonly KubeObject[];
   /** The manifests after a server-side dry run, which adds the API server's defaults. */
@@ -63,12 +62,11 @@ export interface Group {
  */
 export async function observe(
   context: Context,
-  desired: Desired,
+  manifests: readonly KubeObject[],
   running: readonly KubeObject[],
   hasNamespace: boolean,
 ): Promise<Observation> {
   const { kubectl, release } = context;
-  const { manifests } = desired;
   const before = hasNamespace ? await readInstalled(kubectl, manifests) : [];
   const sets = filterKind(before, 'StatefulSet');
   // A tool such as Argo CD or Helm could revert the apply.
@@ -89,7 +87,7 @@ export async function observe(
   const changes = await compareWithRunning(kubectl, installed, before, after);
   const plan = changes.plans.at(0);
   const groups = installed.map((group) => observeGroup(context, group, plan, after));
-  return { desired, before, after, running, changes, plan, groups };
+  return { manifests, before, after, running, changes, plan, groups };
 }
 
 function observeGroup(

@@ -5,13 +5,13 @@ import {
   type Claim,
   filterDeclared,
   hasReleaseLabel,
+  type KubeObject,
   objectReference,
   subtractObjects,
 } from '../../kube';
 import { releaseSelector } from '../../release';
 import { removedGroups, selectTopology } from '../../topology';
 import { type Changes, findKeptServiceSettings } from '../diff';
-import type { Desired } from '../history';
 import { backupTasks } from './backups';
 import { checkCrds, checkGroups, checkPermissions } from './checks';
 import { existingClaimTasks } from './existing-claims';
@@ -30,8 +30,6 @@ export interface ApplyPlan {
   readonly changes: Changes;
   /** Empty if the release is up to date or the change is impossible. */
   readonly tasks: readonly Task[];
-  /** The tasks that check the result. They run after the history has recorded the success. */
-  readonly verifications: readonly Task[];
   /** How often the master changes. Set only if volumes are replaced. */
   readonly handovers?: number;
   /** The existing PVCs whose data an install starts with. */
@@ -48,7 +46,7 @@ export interface ApplyPlan {
  */
 export async function planApply(
   context: Context,
-  desired: Desired,
+  manifests: readonly KubeObject[],
   mayCreateNamespace: boolean,
 ): Promise<ApplyPlan> {
   const { kubectl, release } = context;
@@ -60,13 +58,13 @@ export async function planApply(
       ['deployments.apps', 'pods', 'persistentvolumeclaims'],
       releaseSelector(release.name),
     ),
-    checkCrds(kubectl, desired.manifests),
+    checkCrds(kubectl, manifests),
   ]);
   const hasNamespace = createNamespace.length === 0;
-  const observation = await observe(context, desired, running, hasNamespace);
+  const observation = await observe(context, manifests, running, hasNamespace);
   const { before, after, changes, plan, groups } = observation;
   if (plan?.verdict === 'impossible')
-    return { changes, tasks: [], verifications: [], reusedClaims: [], keptClaims: [] };
+    return { changes, tasks: [], reusedClaims: [], keptClaims: [] };
 
   const isInstall = plan === undefined;
   const checkExistingClaims = isInstall ? await existingClaimTasks(context, running) : [];
@@ -90,7 +88,7 @@ export async function planApply(
   const tasks = [
     ...checkExistingClaims,
     ...takeoverTasks(observation),
-    ...findKeptServiceSettings(before, desired.manifests).map(prerequisite),
+    ...findKeptServiceSettings(before, manifests).map(prerequisite),
     ...createNamespace,
     ...createSecrets,
     ...createBackupClaims,
@@ -102,15 +100,14 @@ export async function planApply(
     ...restoreMinReplicas.flat(),
     ...replaceVolumes,
     ...leftoverTasks(context, subtractObjects(filterDeclared(managed), after), managed),
+    ...backupTasks(context, [...managed, ...running], after),
   ];
-  const verifications = backupTasks(context, [...managed, ...running], after);
-  if (hasNamespace) await checkPermissions(context, [...tasks, ...verifications]);
+  if (hasNamespace) await checkPermissions(context, tasks);
 
   const claims = groups.flatMap((group) => group.claims);
   return {
     changes,
     tasks,
-    verifications,
     handovers: countHandovers(context, observation, volumes),
     reusedClaims: isInstall ? claims : [],
     keptClaims: findKeptClaims(observation, claims),

@@ -4,11 +4,10 @@ import { isDeepStrictEqual } from 'node:util';
 import { cliCommand, kubectlLine } from '../../command';
 import { CommandError } from '../../errors';
 import { objectNames } from '../../kube';
-import { canRollBack, type Problem, type RenderedRelease } from '../../release';
+import type { Problem, RenderedRelease } from '../../release';
 import type { Session } from '../../session';
 import { selectTopology } from '../../topology';
 import { formatCost, formatSummary, numberedStep, type Plan } from '../diff';
-import { finishRevision } from '../history';
 import { readFinalFindings } from './members';
 import { type ApplyPlan, planApply } from './plan';
 import { StuckError } from './rollout';
@@ -34,7 +33,7 @@ export interface ApplyResult {
 
 /** Shows the plan for a release, asks for confirmation, performs it, and checks the result. */
 export async function applyRelease(
-  { release, desired }: Target,
+  { release, manifests }: Target,
   settings: ApplySettings,
   session: Session,
 ): Promise<ApplyResult> {
@@ -45,7 +44,7 @@ export async function applyRelease(
   // A missing namespace may be a typo, so creating it needs --create-namespace. A user who is
   // prompted needs no flag: the plan shows the namespace before it is created.
   const mayCreateNamespace = settings.createsNamespace || session.mayAsk;
-  const makePlan = () => planApply(context, desired, mayCreateNamespace);
+  const makePlan = () => planApply(context, manifests, mayCreateNamespace);
 
   const plan = await terminal.step(`Comparing ${name} with the cluster`, makePlan);
   const changePlan = plan.changes.plans.at(0);
@@ -68,10 +67,10 @@ export async function applyRelease(
     if (!isConfirmed) return { name, namespace, result: 'dry run', steps, problems: [] };
   }
 
-  const adviseUndo = isInstall ? adviseUninstall : adviseRevert;
-  await runTasks(context, plan.tasks, session, adviseUndo);
-  if (!session.dryRun) await finishRevision(context.kubectl, name, desired);
-  await runTasks(context, plan.verifications, session, adviseRevert);
+  const undoCommand = isInstall
+    ? adviseUninstall(release)
+    : cliCommand(namespace, 'apply', 'PREVIOUS_FILE');
+  await runTasks(plan.tasks, session, undoCommand);
   const { problems, warnings } = await terminal.step(`Checking ${name}`, () =>
     readFinalFindings(context, hasWork),
   );
@@ -84,12 +83,9 @@ export async function applyRelease(
   return { name, namespace, result: isInstall ? 'installed' : 'changed', steps, problems };
 }
 
-const listTasks = ({ tasks, verifications }: ApplyPlan) => [...tasks, ...verifications];
-const listTaskTexts = (plan: ApplyPlan) => listTasks(plan).map(({ text }) => text);
+const listTaskTexts = ({ tasks }: ApplyPlan) => tasks.map(({ text }) => text);
 
-function formatPlan(plan: ApplyPlan): string {
-  const { changes, handovers, reusedClaims } = plan;
-  const tasks = listTasks(plan);
+function formatPlan({ changes, tasks, handovers, reusedClaims }: ApplyPlan): string {
   const summary = formatSummary(changes);
   const paragraphs = [summary || 'The settings do not change.'];
   if (reusedClaims.length > 0)
@@ -167,12 +163,11 @@ async function confirmPrerequisites({ mayAsk, terminal }: Session): Promise<void
   throw new CommandError('nothing was changed; do the "Up to you" steps, then add --checked', 2);
 }
 
-/** @param adviseUndo says how to undo the apply, if it gets stuck */
+/** @param undoCommand suggested if the apply gets stuck */
 async function runTasks(
-  context: Context,
   tasks: readonly Task[],
   { terminal }: Session,
-  adviseUndo: (context: Context) => string | Promise<string>,
+  undoCommand: string,
 ): Promise<void> {
   try {
     for (const task of tasks) {
@@ -181,23 +176,17 @@ async function runTasks(
     }
   } catch (error) {
     if (!(error instanceof StuckError)) throw error;
-    const undoAdvice = await adviseUndo(context);
     throw new CommandError(
       `${error.message}\nTo continue, fix the cause and run this command again.\n` +
-        `To go back: ${undoAdvice}`,
+        `To go back: \`${undoCommand}\``,
     );
   }
 }
 
-async function adviseRevert({ kubectl, release: { name, namespace } }: Context): Promise<string> {
-  if (await canRollBack(kubectl, name)) return `\`${cliCommand(namespace, 'rollback', name)}\``;
-  return `apply the previous file; the history of ${name} has no earlier revision that worked`;
-}
-
 /** Without --delete-data, `uninstall` refuses a release whose data it cannot keep. */
-function adviseUninstall({ release }: Context): string {
+function adviseUninstall(release: RenderedRelease): string {
   const retention = release.statefulSet.spec.persistentVolumeClaimRetentionPolicy;
   const keepsData = release.isDurable && retention?.whenDeleted !== 'Delete';
   const flags = keepsData ? [] : ['--delete-data'];
-  return `\`${cliCommand(release.namespace, 'uninstall', release.name, ...flags)}\``;
+  return cliCommand(release.namespace, 'uninstall', release.name, ...flags);
 }

@@ -30,7 +30,6 @@ import {
   type Observation,
   replacesExistingPods,
 } from './observation';
-import { recordChange } from './revision';
 import { watchPending, watchRollout } from './rollout';
 import { inspectRollout } from './rollout-state';
 import { sourcePolicyTasks } from './source-policy';
@@ -116,7 +115,7 @@ export function updateTasks(
   observation: Observation,
   volumes: VolumeTasks,
 ): Task[] {
-  const { manifests } = observation.desired;
+  const { manifests } = observation;
   const steps = listDueSteps(context, observation);
   const stepsBefore = steps.filter(({ id }) => !STEPS_DURING_ROLLOUT.includes(id));
   const stepsDuring = steps.filter(({ id }) => STEPS_DURING_ROLLOUT.includes(id));
@@ -124,17 +123,17 @@ export function updateTasks(
     ({ set, newSet }) => set && volumeGrowth(set, newSet) !== 0,
   );
 
-  const tasks = stepsBefore.map((step) => stepTask(context, observation, step));
+  const tasks = stepsBefore.map((step) => stepTask(context, step));
   if (endsMigration(observation)) tasks.push(...sourcePolicyTasks(context, observation.before));
   tasks.push(...volumes.expand);
-  tasks.push(...groupTasks(context, observation, 'orphan-pods', resizedGroups));
+  tasks.push(...groupTasks(context, 'orphan-pods', resizedGroups));
   if (canReplaceInOnePass(context, observation, volumes)) {
     const text = 'Apply the manifests, but hold the rollout.';
     tasks.push(applyTask(context, observation, manifests.map(holdRollout), text));
     tasks.push(...volumes.replace);
   }
   tasks.push(applyTask(context, observation, manifests, ROLLOUT.apply.text));
-  tasks.push(...stepsDuring.map((step) => stepTask(context, observation, step)));
+  tasks.push(...stepsDuring.map((step) => stepTask(context, step)));
   tasks.push(waitTask(context));
   return tasks;
 }
@@ -151,7 +150,7 @@ export function snapshotTasks(context: Context, observation: Observation): Task[
       .filter(hasReleaseLabel)
       .some(({ data }) => new Conf(data?.['redis.conf']).hasSnapshots);
   if (!isPlanned && !isLeftOver) return [];
-  return groupTasks(context, observation, 'delete-snapshots', groups);
+  return groupTasks(context, 'delete-snapshots', groups);
 }
 
 /** With the strategy `OnDelete`, a pod gets the new template only when it is deleted. */
@@ -172,7 +171,6 @@ function applyTask(
     title: 'Applying the manifests',
     isRoutine: true,
     run: async () => {
-      await recordChange(context, observation);
       // Monitoring objects can be in other namespaces.
       const kubectl = context.kubectl.in(undefined);
       // A client-side apply would merge the selectors of another owner's Services.
@@ -192,19 +190,14 @@ function waitTask(context: Context): Task {
 }
 
 /** The task that performs one step for some groups. Empty if there is nothing to do. */
-function groupTasks(
-  context: Context,
-  observation: Observation,
-  id: StepId,
-  groups: readonly Group[],
-): Task[] {
+function groupTasks(context: Context, id: StepId, groups: readonly Group[]): Task[] {
   const topology = selectTopology(context.release.descriptor);
   const steps = groups.flatMap(({ change }) => (change ? resolveSteps([id], change) : []));
-  return joinSteps(topology, steps).map((step) => stepTask(context, observation, step));
+  return joinSteps(topology, steps).map((step) => stepTask(context, step));
 }
 
 /** Converts a step from the table of changes into a task. */
-function stepTask(context: Context, observation: Observation, step: Step): Task {
+function stepTask(context: Context, step: Step): Task {
   const { id, text, title, needs, actions, endsSource } = step;
   const isManual = actions.length === 0;
   if (isManual) return { text, isPrerequisite: !STEPS_DURING_ROLLOUT.includes(id) };
@@ -215,8 +208,6 @@ function stepTask(context: Context, observation: Observation, step: Step): Task 
     run: async (progress) => {
       // With a master of its own, the release has already ended its migration or standby.
       if (endsSource && (await hasMaster(context))) return;
-      // Record the change first. If this step is interrupted, `rollback` must know what it was for.
-      await recordChange(context, observation);
       for (const action of actions) await perform(context, action, progress);
     },
   };

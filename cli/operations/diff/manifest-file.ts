@@ -35,8 +35,8 @@ export interface Manifests {
   readonly manifests: KubeObject[];
   /** All other objects. */
   readonly others: KubeObject[];
-  /** The YAML of each release, in the order of the manifests. Empty unless from release files. */
-  readonly sources: string[];
+  /** Whether the manifests were rendered from release files. */
+  readonly isReleaseFile: boolean;
   readonly warnings: string[];
 }
 
@@ -54,7 +54,7 @@ export function readManifests(path: string, namespace: string | undefined): Mani
   const files = isDirectory(path) ? readDirectory(path) : [{ path, text: readInput(path) }];
   if (files.some(hasManifests)) {
     const objects = parseFiles(files);
-    return { ...splitObjects(path, objects, namespace), sources: [], warnings: [] };
+    return { ...splitObjects(path, objects, namespace), isReleaseFile: false, warnings: [] };
   }
 
   const app = new App();
@@ -62,19 +62,12 @@ export function readManifests(path: string, namespace: string | undefined): Mani
   const objects = parseObjects({ path, text: app.synthYaml() });
   return {
     ...splitObjects(path, objects, namespace),
-    sources: files.flatMap(splitDocuments),
+    isReleaseFile: true,
     warnings: releases.flatMap((release) => release.warnings),
   };
 }
 
 const hasManifests = ({ text }: InputFile) => API_VERSION_LINE.test(text);
-
-/** The text of each YAML document in a file. `range` has a document's start and end offsets. */
-function splitDocuments({ text }: InputFile): string[] {
-  const documents = parseDocuments(text);
-  if (documents.length === 1) return [text];
-  return documents.map(({ range }) => text.slice(...(range ?? [])));
-}
 
 /** @throws CommandError unless the directory has only manifests, or only release files */
 function readDirectory(directory: string): InputFile[] {

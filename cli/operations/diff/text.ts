@@ -24,11 +24,14 @@ interface Input {
 
 const PREREQUISITE_KINDS = ['Secret', 'PersistentVolumeClaim', 'NetworkPolicy'];
 
-export function describeInput(file: string, { manifests, others, sources }: Manifests): Input {
+export function describeInput(
+  file: string,
+  { manifests, others, isReleaseFile }: Manifests,
+): Input {
   const namespaces = [...manifests, ...others].map((object) => object.metadata?.namespace);
   return {
     file,
-    isReleaseFile: sources.length > 0,
+    isReleaseFile,
     isDirectory: isDirectory(file),
     spansNamespaces: new Set(namespaces.filter(Boolean)).size > 1,
     hasPrerequisites: others.some(({ kind }) => PREREQUISITE_KINDS.includes(kind)),

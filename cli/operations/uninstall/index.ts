@@ -47,8 +47,8 @@ export async function uninstallRelease(
   if (!deleteData) checkKeepsData(name, objects);
 
   const removal = await planRemoval(kubectl, name, objects, deleteData);
-  const { producers, others, revisions, claims, secrets, kept } = removal;
-  const deleted = [...producers, ...others, ...revisions, ...claims, ...secrets];
+  const { producers, others, claims, secrets, kept } = removal;
+  const deleted = [...producers, ...others, ...claims, ...secrets];
   const hasPods = filterKind(objects, 'Pod').length > 0;
   if (deleted.length === 0 && !hasPods) return { name, deleted, kept, outcome: 'absent' };
 
@@ -75,9 +75,7 @@ export async function uninstallRelease(
   });
   // These are deleted only now, because the pods need their Services and NetworkPolicies until they
   // have stopped.
-  await terminal.step('Deleting the other objects', () =>
-    kubectl.delete([...others, ...revisions, ...claims]),
-  );
+  await terminal.step('Deleting the other objects', () => kubectl.delete([...others, ...claims]));
   return { name, deleted, kept, outcome: 'uninstalled' };
 }
 

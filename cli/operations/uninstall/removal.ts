@@ -11,7 +11,6 @@ import {
 } from '../../kube';
 import { releaseSelector } from '../../release';
 import { GROUP_SUFFIX } from '../../topology';
-import { listRevisions } from '../history';
 
 /** Kinds that create pods or Secrets, in the order in which they are deleted. */
 const PRODUCER_KINDS = ['Certificate', 'CronJob', 'Job', 'Deployment', 'StatefulSet', 'Pod'];
@@ -31,7 +30,6 @@ export interface Removal {
   readonly producers: readonly string[];
   /** The other objects of the manifests. */
   readonly others: readonly string[];
-  readonly revisions: readonly string[];
   readonly claims: readonly string[];
   readonly secrets: readonly string[];
   readonly kept: readonly { readonly object: string; readonly reason: string }[];
@@ -62,13 +60,11 @@ export async function planRemoval(
   const others = deletable.filter(({ kind }) => !PRODUCER_KINDS.includes(kind));
   const claims = listClaims(name, objects);
   const secrets = await listSecrets(kubectl, name, objects);
-  const revisions = deleteData ? await listRevisions(kubectl, name) : [];
 
   const isDeleted = ({ keepReason }: DataObject) => deleteData && keepReason === undefined;
   return {
     producers: producers.map(qualifiedName),
     others: others.map(qualifiedName),
-    revisions: revisions.map(({ object }) => object),
     claims: claims.filter(isDeleted).map(({ object }) => object),
     secrets: secrets.filter(isDeleted).map(({ object }) => object),
     kept: [...claims, ...secrets]

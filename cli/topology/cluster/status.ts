@@ -5,7 +5,6 @@ import { CommandError } from '../../errors';
 import { ReadErrors } from '../../kube';
 import {
   CONFIG_DIR,
-  canRollBack,
   type Diagnosis,
   findUnhealthyReason,
   type InstalledGroup,
@@ -72,13 +71,8 @@ async function readOnce(release: InstalledRelease): Promise<ClusterStatus> {
     return areSlotsKnown ? shard : { ...shard, slots: undefined };
   });
   const ownedSlots = countSlots(shards.flatMap(({ ranges }) => ranges));
-  // The remedy for a shard that was removed too early is a rollback.
-  const needsRollback = manager.state === 'removed-shard';
   return diagnose({
     ...observed,
-    canRollBack: needsRollback
-      ? await canRollBack(release.kubectl, release.name)
-      : observed.canRollBack,
     members,
     shards,
     slotsToMove: countSlotsToMove(shards),

@@ -46,8 +46,7 @@ const CHANGES: { readonly [name: string]: Change } = {
     check: () => {
       expect(sizes()).toHaveLength(5); // retentionWhenScaled is Retain
       expect(cluster.find('Service', 'redis-3')).toBeUndefined();
-      // Only the revision is recorded before it.
-      expect(cluster.writes.slice(0, 2)).toEqual(['create --filename=-', 'switchover redis-0']);
+      expect(cluster.writes[0]).toBe('switchover redis-0');
     },
   },
   users: { to: USERS, check: () => expect(secret()).toHaveProperty('internal-password') },
@@ -92,7 +91,7 @@ test.each(Object.keys(CHANGES))(
 );
 
 test.each([
-  ['y', 0, ['create', 'create', 'create', 'apply']],
+  ['y', 0, ['create', 'create', 'apply']],
   [ENTER, 1, []],
   [CTRL_C, 130, []],
 ])('asks in a terminal, and takes %j for an answer', async (key, code, expected) => {

@@ -122,19 +122,18 @@ step('`apply` doubles the memory and the volumes, and loses no write', async () 
   expect((await release.kubectl('get configmaps -o name')).match(/redis-config/g)).toHaveLength(1);
 });
 
-step('`rollback` repairs an upgrade that is stuck, and loses no write', async () => {
+step('the previous file repairs an upgrade that is stuck, and loses no write', async () => {
   const report = await release.underLoad(
     'a bad upgrade, and its rollback',
     async () => {
       const bad = session.variant('bad.yaml', { engine: { valkey: '9.1.999' } });
       expect(await attempt('apply', bad, '--yes')).toMatchObject({ code: 1 });
-      expect(await command('rollback', '--yes')).toMatch(/repaired: redis-2.*9\.1\.999/s);
+      expect((await attempt('status')).stdout).toContain('apply PREVIOUS_FILE');
+      expect(await command('apply', edit({}), '--yes')).toMatch(/repaired: redis-2.*9\.1\.999/s);
     },
     GENTLE,
   );
   expect(report.lost).toBe(0);
-  const { number } = JSON.parse(await command('history', '--output=json')).at(-1);
-  expect(await command('history', String(number))).toBe(readFileSync(edit({}), 'utf8'));
 });
 
 async function rotateUnderLoad(...flags: string[]) {
@@ -304,8 +303,7 @@ step('`uninstall` leaves the data, and --delete-data only the Secret of the user
       .filter((name) => /\/(data-)?redis/.test(name));
   await command('uninstall', '--yes');
   const claims = [0, 1, 2].map((ordinal) => `persistentvolumeclaim/data-redis-${ordinal}`);
-  const kept = (await left()).filter((name) => !name.includes('-revision-'));
-  expect(kept).toEqual([...claims, 'secret/redis', 'secret/redis-store']);
+  expect(await left()).toEqual([...claims, 'secret/redis', 'secret/redis-store']);
   const older = session.variant('older.yaml', { engine: { valkey: '8.1' } });
   expect((await attempt('apply', older, '--yes')).stderr).toContain('other settings (valkey 9.1)');
   expect(await command('apply', edit({}), '--dry-run')).not.toContain('Up to you');

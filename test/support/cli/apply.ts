@@ -84,9 +84,8 @@ export async function install(settings: object = {}) {
 
 export const sizes = () =>
   cluster.all('PersistentVolumeClaim').map(({ spec }) => spec.resources.requests.storage);
-/** The verbs of the writes, without those to the history. */
-export const verbs = () =>
-  cluster.writes.filter((line) => !line.includes('-revision-')).map((line) => line.split(' ')[0]);
+/** The verbs of the writes. */
+export const verbs = () => cluster.writes.map((line) => line.split(' ')[0]);
 export const secret = () => cluster.find('Secret', 'redis').data;
 
 /** What is on the cluster, without what is random or depends on the way there. */

@@ -30,7 +30,6 @@ test('more shards restart no member, and apply waits for their slots', async () 
   await succeed({ shards: 4 });
   expect(cluster.created).toEqual(['redis-shard3-0', 'redis-shard3-1']);
   expect(cluster.slots).toEqual([4096, 4096, 4096, 4096]);
-  expect((await run(['history'])).output).toContain('Add shards (3 -> 4)');
 });
 
 test.each([false, true])('fewer shards are drained first (no exec: %s)', async (isHidden) => {
@@ -45,34 +44,33 @@ test.each([false, true])('fewer shards are drained first (no exec: %s)', async (
   expect(text).toMatch(/delete pvc( data-redis-shard[34]-[01]){4}(?! data)/);
 });
 
-test('a rollback drains too, and an interrupted one continues', async () => {
-  await install();
+test('an interrupted drain continues', async () => {
   await install({ shards: 4 });
-  sabotage.lastWrite = 2;
-  expect((await run(['rollback', '--yes'])).code).toBe(1);
+  sabotage.lastWrite = 1;
+  expect((await apply({})).code).toBe(1);
   expect(cluster.writes.at(-1)).toContain('SHARD_COUNT=3');
   sabotage.lastWrite = Number.POSITIVE_INFINITY;
-  expect(await run(['rollback', '--yes'])).not.toHaveProperty('code');
+  await succeed({});
   expect(cluster.slots).toEqual([...THREE, 0]);
   expect(names('StatefulSet')).toHaveLength(3);
   expect(cluster.violations).toEqual([]);
 });
 
-test('a rollback removes a shard that never started', async () => {
+test('the previous file removes a shard that never started', async () => {
   await install();
   cluster.haltedPod = 'redis-shard3-0';
   expect((await apply({ shards: 4 }, '--timeout', '60')).code).toBe(1);
-  expect(await run(['rollback', '--yes'])).not.toHaveProperty('code');
+  await succeed({});
   expect(names('StatefulSet')).toHaveLength(3);
 });
 
-test('a drain that is blocked removes nothing, and a rollback undoes it', async () => {
+test('a drain that is blocked removes nothing, and the previous file undoes it', async () => {
   await install({ shards: 4 });
   cluster.blocked = 'move-failing';
   const { code, stderr } = await apply({});
   expect(code).toBe(1);
   expect(stderr).toContain('move-failing');
-  expect(await run(['rollback', '--yes'])).not.toHaveProperty('code');
+  await succeed({ shards: 4 });
   expect(names('StatefulSet')).toHaveLength(4);
   expect(cluster.status.manager.state).toBe('ready');
 });

@@ -240,7 +240,7 @@ test.each<[object, object]>([
   expect(cluster.writes).toEqual([]);
   expect(output).toMatch(/Up to you: .* docs operate\//s);
   await succeed(to, ['--yes', '--checked']);
-  expect(verbs()).toEqual(['create', 'apply', 'delete']); // the first one records the revision
+  expect(verbs()).toEqual(['apply', 'delete']);
 });
 
 describe('an interruption, and then another file:', () => {
@@ -501,24 +501,38 @@ test('deletes no further PVC once another member is down', async () => {
 test.each([
   [{ members: 3 }, DOUBLED],
   [{ members: 1 }, {}],
-])('a stuck upgrade of %j ends with its cause, and can be reverted', async (from, to) => {
+])('a stuck upgrade of %j names its cause, and the previous file heals it', async (from, to) => {
   await install(from);
   // A volume that was replaced together with the first pod stays larger.
-  const read = () => inventory().filter((each) => !/-revision-|data-redis-2/.test(each));
+  const read = () => inventory().filter((each) => !each.includes('data-redis-2'));
   const before = read();
   const { stderr, code } = await apply({ ...from, ...to, engine: { redis: '8.6.99' } });
-  expect(stderr).toMatch(/stuck at redis-\d: no such image\n.*\n.* rollback redis -n shop`\n$/);
+  expect(stderr).toMatch(
+    /stuck at redis-\d: no such image\n.*\n.* apply PREVIOUS_FILE -n shop`\n$/,
+  );
   expect(code).toBe(1);
-  const { output } = await run(['rollback', '--yes']);
+  const { output } = await succeed(from);
   expect(flat(output)).toMatch(/repaired: redis-\d.*redis:8.6.99 -> \S*redis:8.2.11.* is ready/);
   expect(read()).toEqual(before);
 });
 
-test('a first install that is stuck twice is not told to roll back', async () => {
-  await apply({ engine: { redis: '8.6.99' } });
-  const { stderr } = await apply({ engine: { redis: '8.6.99' }, ...TUNED });
-  expect(flat(stderr)).toContain('To go back: apply the previous file');
-  expect((await run(['rollback', '--yes'])).stderr).toContain('no earlier revision');
+test('the last file that worked heals two stuck upgrades in a row', async () => {
+  await install();
+  const before = inventory();
+  for (const redis of ['8.2.99', '8.6.99'])
+    expect((await apply({ engine: { redis } })).code).toBe(1);
+  await succeed();
+  expect(inventory()).toEqual(before);
+});
+
+test('the previous file is refused once its engine cannot read the data', async () => {
+  await install();
+  await install({ engine: { redis: '8.6.2' } });
+  expect(await apply()).toMatchObject({
+    code: 2,
+    output: expect.stringContaining('cannot read the data'),
+  });
+  expect(cluster.writes).toEqual([]);
 });
 
 test('a stuck install without lasting data is told how uninstall accepts it', async () => {
@@ -839,97 +853,6 @@ test.each<[object, RegExp | undefined]>([
   expect(stderr).toEqual(expect.stringMatching(refusal ?? /Install redis/));
 });
 
-describe('the history', () => {
-  const hz = (value: number) => ({ redisConfig: { hz: value } });
-  const list = async () => JSON.parse((await run(['history', '-o', 'json'])).output ?? '');
-  const isAt = async (settings: object) =>
-    (await succeed(settings, ['--dry-run'])).output?.includes('up to date');
-
-  test('has the last ten revisions with their files, and no password', async () => {
-    for (let value = 11; value <= 22; value++) await succeed(hz(value));
-    await succeed(hz(22));
-    expect((await list()).map(({ number }: Json) => number)).toEqual([
-      3, 4, 5, 6, 7, 8, 9, 10, 11, 12,
-    ]);
-    expect((await run(['history', '3'])).output).toBe(stringify({ ...BASE, ...hz(13) }));
-    expect((await run(['history'])).output).toMatch(/^12 .* applied +redis.conf: hz 21 -> 22$/m);
-    const stored = JSON.stringify(cluster.all('ConfigMap'));
-    for (const password of [secret()['redis-password'], atob(secret()['redis-password'])])
-      expect(stored).not.toContain(password);
-  });
-
-  test('leaves out a Secret that is among the manifests', async () => {
-    await install();
-    const metadata = { name: 'own', labels: { 'cdk8s-redis-ha/release': 'redis' } };
-    const own = { apiVersion: 'v1', kind: 'Secret', metadata, data: { key: 'LEAK' } };
-    writeFileSync(file, `${(await run(['synth', file])).output}---\n${stringify(own)}`);
-    await run(['apply', file, '--yes']);
-    const holders = cluster.objects.filter((each) => JSON.stringify(each).includes('LEAK'));
-    expect(holders.map(({ kind }) => kind)).toEqual(['Secret']);
-  });
-
-  test('does not guess which release to roll back', async () => {
-    await install();
-    const metadata = { labels: { 'cdk8s-redis-ha/history': 'other' } };
-    const { data } = cluster.find('ConfigMap', 'redis-revision-1');
-    cluster.add('ConfigMap', 'other-revision-1', { metadata, data });
-    expect((await run(['rollback', '1', '--yes'])).stderr).toContain('redis, other');
-  });
-
-  test('leads back to the previous revision, or to the one that is named', async () => {
-    for (const value of [11, 12, 13]) await succeed(hz(value));
-    await run(['rollback', '--yes']);
-    expect(await isAt(hz(12))).toBe(true);
-    await run(['rollback', '1', 'redis', '--yes']);
-    expect(await isAt(hz(11))).toBe(true);
-    expect((await run(['rollback', '9', '--yes'])).stderr).toContain('has 1, 2, 3, 4, 5');
-  });
-
-  test('skips revisions that never finished', async () => {
-    await install();
-    for (const redis of ['8.2.99', '8.6.99']) await apply({ engine: { redis } });
-    await run(['rollback', '--yes']);
-    expect(await isAt({})).toBe(true);
-  });
-
-  test('continues a rollback that was interrupted at any write', async () => {
-    for (const value of [11, 12]) await succeed(hz(value));
-    const objects = JSON.stringify(cluster.objects);
-    for (let count = 1; count <= 3; count++) {
-      cluster.objects = JSON.parse(objects);
-      [cluster.writes.length, sabotage.lastWrite] = [0, count];
-      expect((await run(['rollback', '--yes'])).code).toBe(1);
-      sabotage.lastWrite = Number.POSITIVE_INFINITY;
-      await run(['rollback', '--yes']);
-      expect({ count, isRolledBack: await isAt(hz(11)) }).toEqual({ count, isRolledBack: true });
-    }
-  });
-
-  test('undoes a change by kubectl, and a first apply after kubectl', async () => {
-    const forget = (name: RegExp) =>
-      cluster.remove(...cluster.objects.filter(({ metadata }) => name.test(metadata.name)));
-    for (const value of [11, 12, 13]) await succeed(hz(value));
-    forget(/-revision-3/);
-    await run(['rollback', '--yes']);
-    expect(await isAt(hz(12))).toBe(true);
-    forget(/-revision-/);
-    await succeed(hz(14));
-    await run(['rollback', '--yes']);
-    expect(await isAt(hz(12))).toBe(true);
-  });
-
-  test('refuses what apply refuses', async () => {
-    await install();
-    await succeed({ engine: { redis: '8.6.2' } });
-    cluster.writes.length = 0;
-    expect(await run(['rollback', '--yes'])).toMatchObject({
-      code: 2,
-      output: expect.stringContaining('cannot read the data'),
-    });
-    expect(cluster.writes).toEqual([]);
-  });
-});
-
 describe.each([
   ['default', {}, 'redis-password'],
   ['app', USERS, 'redis-password'],
@@ -1054,7 +977,7 @@ describe('one server', () => {
     expect(cluster.created).toEqual(['redis-1', 'redis-2', 'redis-0']);
 
     cluster.writes.length = 0;
-    const { code, output } = await run(['rollback', '--yes']);
+    const { code, output } = await apply({ members: 1 });
     expect(flat(output)).toMatch(/not possible.*restore it into a new release/);
     expect(code).toBe(2);
     expect(cluster.writes).toEqual([]);

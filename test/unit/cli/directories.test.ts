@@ -64,12 +64,11 @@ test('advice has no --namespace if the objects are in several, which would be re
   expect(output).toContain(`npx cdk8s-redis-ha apply ${smaller}\n`);
 });
 
-test('a directory of release files is rendered, and each release keeps its file', () => {
+test('a directory of release files is rendered', () => {
   const directory = writeDirectory({ 'a.yaml': 'name: cache\n', 'b.yaml': 'name: queue\n' });
-  const { manifests, sources } = readManifests(directory, 'shop');
+  const { manifests } = readManifests(directory, 'shop');
   const sets = manifests.filter(({ kind }) => kind === 'StatefulSet');
   expect(sets.map(({ metadata }) => metadata.name)).toEqual(['cache', 'queue']);
-  expect(sources).toEqual(['name: cache\n', 'name: queue\n']);
 });
 
 test('a file that is left from another layout is refused', async () => {

@@ -26,7 +26,7 @@ test('every help fits 80 columns, and every command has examples', async () => {
 test('completes commands in a shell', async () => {
   const log = jest.spyOn(console, 'log').mockImplementation(() => {});
   await run(['complete', '--', 'ro']);
-  expect(log.mock.calls.join('\n')).toMatch(/^rollback\t.*\nrotate-password\t/m);
+  expect(log.mock.calls.join('\n')).toMatch(/^rotate-password\t/m);
 });
 
 test('--version prints the version', async () => {
@@ -42,6 +42,7 @@ test.each<[string[], RegExp]>([
   [['install', 'release.yaml'], /try `npx cdk8s-redis-ha apply /],
   [['instal'], /try `npx cdk8s-redis-ha apply /],
   [['upgrade', '-f', 'release.yaml'], /try `npx cdk8s-redis-ha apply /],
+  [['rollback', 'redis'], /try `npx cdk8s-redis-ha apply PREVIOUS_FILE/],
   [['template', '.'], /try `npx cdk8s-redis-ha synth /],
   [['list', '-A'], /try `npx cdk8s-redis-ha status --all-namespaces`/],
   [['synth', '--outptu', 'x'], /^cdk8s-redis-ha: .*unknown option '--outptu'/],

@@ -512,7 +512,7 @@ describe('on too few nodes', () => {
   test('an update that fits no node is undone instead', async () => {
     const misplaced = unschedulable("3 node(s) didn't match Pod's node affinity/selector.");
     const [problem] = await readProblems({ ...updating, pods: [waiting, {}, misplaced] });
-    expect(problem.next).toContain('PREVIOUS_MANIFESTS');
+    expect(problem.next).toContain('PREVIOUS_FILE');
   });
 });
 
@@ -596,7 +596,7 @@ test.each<[string, Faults, object]>([
 });
 
 test.each([
-  [{}, 'Next: kubectl -n shop apply -f PREVIOUS_MANIFESTS'],
+  [{}, 'Next: npx cdk8s-redis-ha apply PREVIOUS_FILE -n shop'],
   [{ managedFields: [{ manager: 'argocd-controller' }] }, 'git revert'],
   [{ managedFields: [{ manager: 'helm-controller' }] }, 'git revert'],
   [{ annotations: { 'meta.helm.sh/release-name': 'shop' } }, 'helm rollback'],
@@ -609,26 +609,6 @@ test.each([
     first: { '^logs': '' },
   });
   expect((await run(['status'])).output).toContain(command);
-});
-
-test.each([
-  {
-    history: 'a revision that worked',
-    finished: 'true',
-    next: 'npx cdk8s-redis-ha rollback redis',
-  },
-  { history: 'no revision that worked', finished: undefined, next: 'kubectl -n shop apply -f' },
-])('the way back from a stuck update with $history is $next', async ({ finished, next }) => {
-  const revisions = [
-    { data: { number: '1', finished, 'manifests.json': '["old"]' } },
-    { data: { number: '2', 'manifests.json': '["new"]' } },
-  ];
-  kubectl({
-    ...updating,
-    pods: { 1: notReady({ restartCount: 1, state: { waiting: { reason: 'CrashLoopBackOff' } } }) },
-    first: { '^logs': '', '^get configmaps --selector=cdk8s-redis-ha/history=redis': revisions },
-  });
-  expect((await run(['status'])).output).toContain(`Next: ${next}`);
 });
 
 test('an empty standby is not told to restore, which it would refuse', async () => {

@@ -22,31 +22,16 @@ test('keeps and lists the data and the Secrets, and can delete them later', asyn
   expect(left()).toEqual(['secret/tls']);
 });
 
-test('points to the history only if there is one', async () => {
-  fakeKubectl(namespace().script);
-  expect((await run(['uninstall', '--yes'])).output).toContain('apply its file.');
-  const metadata = { labels: { 'cdk8s-redis-ha/history': 'redis' } };
-  fakeKubectl(namespace({}, [object('ConfigMap', 'redis-revision-1', { metadata })]).script);
-  expect((await run(['uninstall', '--yes'])).output).toContain('see history');
-});
-
-test("keeps its history until --delete-data, and never touches another release's objects", async () => {
-  const revision = (release: string) =>
-    object('ConfigMap', `${release}-revision-1`, {
-      metadata: { labels: { 'cdk8s-redis-ha/history': release } },
-      data: { 'manifests.json': '[]' },
-    });
+test("never touches another release's objects", async () => {
   const metadata = { labels: { 'cdk8s-redis-ha/release': 'other' } };
   const { script, left } = namespace({}, [
     ...render({}, 'other', 'shop').objects,
     object('PersistentVolumeClaim', 'data-other-0', { metadata }),
     object('Secret', 'other-unused', { metadata }),
-    ...['redis', 'other'].map(revision),
   ]);
   const others = left().filter((each) => each.includes('other'));
   fakeKubectl(script);
   await run(['uninstall', 'redis', '--yes']);
-  expect(left()).toContain('configmap/redis-revision-1');
   await run(['uninstall', 'redis', '--yes', '--delete-data']);
   expect(left()).toEqual(['secret/tls', ...others]);
 });
