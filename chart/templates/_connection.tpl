@@ -18,7 +18,12 @@ with one member or a proxy. That host stays the same when one member grows into 
 {{- $login := empty $s.auth.users | ternary (and (eq $s.auth.mode "password") $s.auth.own) nil }}
 {{- range reverse $s.auth.users }}{{ if eq .name ($.user | default .name) }}{{ $login = . }}{{ end }}{{ end }}
 {{- if and (or .user (eq $s.auth.mode "users")) (not (has $login $s.auth.users)) }}
-  {{- include "redisha.refuse" (list "redisha.env" (.user | default "") "the release has no such user" "name a user of auth.acl.users") }}
+  {{- include "redisha.refuse" (dict
+    "path" "redisha.env"
+    "got" (.user | default "")
+    "reason" "the release has no such user"
+    "fix" "name a user of auth.acl.users"
+  ) }}
 {{- end }}
 {{- $domain := printf ".%s.svc" $s.namespace }}
 {{- $sentinels := list }}
@@ -26,12 +31,22 @@ with one member or a proxy. That host stays the same when one member grows into 
 {{- $hasTls := and $s.tls (not (and $usesHost $s.proxy.originatesTls)) }}
 
 {{- if not (has $style (list "proxy" "sentinel" "spring")) }}
-  {{- include "redisha.refuse" (list "redisha.env" $style "the style must be proxy, sentinel or spring" "correct it, or leave it out") }}
+  {{- include "redisha.refuse" (dict
+    "path" "redisha.env"
+    "got" $style
+    "reason" "the style must be proxy, sentinel or spring"
+    "fix" "correct it, or leave it out"
+  ) }}
 {{- else if $usesHost -}}
 - { name: {{ $prefix }}HOST, value: {{ $s.services.master.name }}{{ $domain }} }
 - { name: {{ $prefix }}PORT, value: "6379" }
 {{- else if not $s.hasReplicas }}
-  {{- include "redisha.refuse" (list "redisha.env" $style "the release is one server, which has no Sentinel" "leave the style out, or set members: 3") }}
+  {{- include "redisha.refuse" (dict
+    "path" "redisha.env"
+    "got" $style
+    "reason" "the release is one server, which has no Sentinel"
+    "fix" "leave the style out, or set members: 3"
+  ) }}
 {{- else if eq $style "sentinel" -}}
 - { name: {{ $prefix }}SENTINELS, value: {{ join "," $sentinels | quote }} }
 - { name: {{ $prefix }}SENTINEL_MASTER, value: {{ quote $s.masterName }} }
@@ -41,7 +56,12 @@ with one member or a proxy. That host stays the same when one member grows into 
 - { name: {{ $prefix }}SENTINEL_MASTER, value: {{ quote $s.masterName }} }
 - { name: {{ $prefix }}SENTINEL_NODES, value: {{ join "," $sentinels | quote }} }
 {{- else }}
-  {{- include "redisha.refuse" (list "redisha.env" $style "the release has no proxy" "set proxy: {}, or leave the style out") }}
+  {{- include "redisha.refuse" (dict
+    "path" "redisha.env"
+    "got" $style
+    "reason" "the release has no proxy"
+    "fix" "set proxy: {}, or leave the style out"
+  ) }}
 {{- end }}
 
 {{- $asksSentinel := and (not $usesHost) (or $s.auth.users (not $s.auth.discovery)) }}
@@ -50,18 +70,18 @@ with one member or a proxy. That host stays the same when one member grows into 
 {{- if $s.auth.users }}
 - { name: {{ . }}USERNAME, value: {{ quote $login.name }} }
 {{- end }}
-{{ include "redisha.secretEnv" (list (print . "PASSWORD") $login.secret $login.key) }}
+{{ include "redisha.secretEnv" (dict "name" (print . "PASSWORD") "secret" $login.secret "key" $login.key) }}
 {{- end }}
 {{- end }}
 
 {{- if and $hasTls (eq $style "spring") }}
 - { name: {{ $prefix }}SSL_ENABLED, value: "true" }
 - { name: {{ $prefix }}SSL_BUNDLE, value: redis }
-{{ include "redisha.secretEnv" (list (print (.prefix | default "") "SPRING_SSL_BUNDLE_PEM_REDIS_TRUSTSTORE_CERTIFICATE") $s.tls.secret $s.tls.caKey) }}
+{{ include "redisha.secretEnv" (dict "name" (print (.prefix | default "") "SPRING_SSL_BUNDLE_PEM_REDIS_TRUSTSTORE_CERTIFICATE") "secret" $s.tls.secret "key" $s.tls.caKey) }}
 {{- else if $hasTls }}
 - { name: {{ $prefix }}TLS, value: "true" }
 - { name: {{ $prefix }}TLS_SERVERNAME, value: {{ $s.name }}{{ $domain }} }
-{{ include "redisha.secretEnv" (list (print $prefix "TLS_CA") $s.tls.secret $s.tls.caKey) }}
+{{ include "redisha.secretEnv" (dict "name" (print $prefix "TLS_CA") "secret" $s.tls.secret "key" $s.tls.caKey) }}
 {{- end }}
 
 {{- if eq $style "proxy" }}

@@ -1,45 +1,45 @@
 {{/* The parts that several objects share. They take the settings, unless they say otherwise. */}}
 
-{{/* Takes (list settings component moreLabels). */}}
+{{/* Takes (dict settings component labels). */}}
 {{- define "redisha.labels" }}
-{{- $s := first . }}
+{{- $s := .settings }}
 {{- $labels := dict "app.kubernetes.io/version" $s.engine.version }}
-{{- range list $s.labels (last . | default dict) (get $s.selectors (index . 1)) }}
-  {{- include "redisha.add" (list $labels .) }}
+{{- range list $s.labels (.labels | default dict) (get $s.selectors .component) }}
+  {{- include "redisha.add" (dict "to" $labels "entries" .) }}
 {{- end }}
 {{- toYaml $labels }}
 {{- end }}
 
 {{/*
-Takes (list settings name component), and optionally (dict labels annotations namespace). In another
-namespace, the name begins with the release's.
+Takes (dict settings name component own). `own` is optional, and has the labels, annotations and
+namespace of this one object. In another namespace, the name begins with the release's.
 */}}
 {{- define "redisha.metadata" }}
-{{- $s := first . }}
-{{- $own := slice . 3 | first | default dict }}
+{{- $s := .settings }}
+{{- $own := .own | default dict }}
 {{- $namespace := $own.namespace | default $s.namespace }}
 {{- $annotations := deepCopy $s.annotations }}
-{{- include "redisha.add" (list $annotations ($own.annotations | default dict)) -}}
-name: "{{ if ne $namespace $s.namespace }}{{ $s.namespace }}-{{ end }}{{ index . 1 }}"
+{{- include "redisha.add" (dict "to" $annotations "entries" ($own.annotations | default dict)) -}}
+name: "{{ if ne $namespace $s.namespace }}{{ $s.namespace }}-{{ end }}{{ .name }}"
 namespace: {{ quote $namespace }}
-labels: {{- include "redisha.labels" (list $s (index . 2) $own.labels) | nindent 2 }}
+labels: {{- include "redisha.labels" (dict "settings" $s "component" .component "labels" $own.labels) | nindent 2 }}
 {{- with $annotations }}
 annotations: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- end }}
 
-{{/* The metadata of a member or a proxy. Takes (list settings component ownAnnotations). */}}
+{{/* The metadata of a member or a proxy. Takes (dict settings component annotations). */}}
 {{- define "redisha.podMetadata" }}
-{{- $s := first . }}
+{{- $s := .settings }}
 {{- $annotations := dict }}
-{{- range list $s.annotations ($s.pod.annotations | default dict) (last .) }}
-  {{- include "redisha.add" (list $annotations .) }}
+{{- range list $s.annotations ($s.pod.annotations | default dict) .annotations }}
+  {{- include "redisha.add" (dict "to" $annotations "entries" .) }}
 {{- end }}
 {{- $labels := deepCopy ($s.pod.labels | default dict) }}
-{{- if or (eq (index . 1) "proxy") (not $s.hasReplicas) }}
-  {{- include "redisha.add" (list $labels $s.masterEndpointLabels) }}
+{{- if or (eq .component "proxy") (not $s.hasReplicas) }}
+  {{- include "redisha.add" (dict "to" $labels "entries" $s.masterEndpointLabels) }}
 {{- end -}}
-labels: {{- include "redisha.labels" (list $s (index . 1) $labels) | nindent 2 }}
+labels: {{- include "redisha.labels" (dict "settings" $s "component" .component "labels" $labels) | nindent 2 }}
 annotations: {{- toYaml $annotations | nindent 2 }}
 {{- end }}
 
@@ -116,11 +116,11 @@ $({{ upper . | replace "-" "_" }}_SERVICE_HOST)
   value: {{- range .memberNames }} {{ include "redisha.address" . }}{{ end }}
 {{- end }}
 
-{{/* Takes (list variable secret key). */}}
+{{/* Takes (dict name secret key). */}}
 {{- define "redisha.secretEnv" -}}
-- name: {{ first . }}
+- name: {{ .name }}
   valueFrom:
-    secretKeyRef: { name: {{ index . 1 | quote }}, key: {{ last . | quote }} }
+    secretKeyRef: { name: {{ .secret | quote }}, key: {{ .key | quote }} }
 {{- end }}
 
 {{- define "redisha.secretMounts" }}
@@ -170,34 +170,33 @@ $({{ upper . | replace "-" "_" }}_SERVICE_HOST)
       - { key: {{ quote .caKey }}, path: ca.crt }
 {{- end }}
 
-{{/* Takes (list settings configMapName). */}}
+{{/* Takes (dict settings configMap). */}}
 {{- define "redisha.jobVolumes" -}}
 - name: config
-  configMap: { name: {{ last . }} }
+  configMap: { name: {{ .configMap }} }
 - name: run
   emptyDir: { medium: Memory, sizeLimit: 1Mi }
-{{- with (first .).auth.own }}
+{{- with .settings.auth.own }}
 {{ include "redisha.passwordVolume" (list .) }}
 {{- end }}
-{{- with (first .).tls }}
+{{- with .settings.tls }}
 {{ include "redisha.tlsVolume" . }}
 {{- end }}
 {{- end }}
 
-{{/* The data of a Job's ConfigMap. Takes (list $ memberFiles ownScripts). */}}
+{{/* The data of a Job's ConfigMap. Takes (dict root memberFiles scripts). */}}
 {{- define "redisha.jobFiles" }}
-{{- $root := first . }}
 {{- $files := dict }}
-{{- range concat (list "library.sh" "group.sh" "topology.sh" "timing.sh" "release.env") (index . 1) }}
-  {{- $_ := set $files . (get $root.settings.files .) }}
+{{- range concat (list "library.sh" "group.sh" "topology.sh" "timing.sh" "release.env") .memberFiles }}
+  {{- $_ := set $files . (get $.root.settings.files .) }}
 {{- end }}
 {{- /* A Job talks to a server in another pod, and needs helpers that one server does not carry. */}}
-{{- if not $root.settings.hasReplicas }}
-  {{- $_ := set $files "group.sh" ($root.Files.Get "files/scripts/group.sh") }}
-  {{- $_ := set $files "topology.sh" ($root.Files.Get "files/jobs/single-topology.sh") }}
+{{- if not .root.settings.hasReplicas }}
+  {{- $_ := set $files "group.sh" (.root.Files.Get "files/scripts/group.sh") }}
+  {{- $_ := set $files "topology.sh" (.root.Files.Get "files/jobs/single-topology.sh") }}
 {{- end }}
-{{- range append (last .) "job.sh" }}
-  {{- $_ := set $files . ($root.Files.Get (print "files/jobs/" .)) }}
+{{- range append .scripts "job.sh" }}
+  {{- $_ := set $files . ($.root.Files.Get (print "files/jobs/" .)) }}
 {{- end }}
 {{- include "redisha.fileData" $files }}
 {{- end }}
@@ -209,12 +208,12 @@ $({{ upper . | replace "-" "_" }}_SERVICE_HOST)
 {{- end }}
 {{- end }}
 
-{{/* The command of a liveness probe. Takes (list settings port). */}}
+{{/* The command of a liveness probe. Takes (dict settings port). */}}
 {{- define "redisha.ping" }}
-{{- $s := first . -}}
+{{- $s := .settings -}}
 [{{ $s.engine.family }}-cli
 {{- if $s.tls }}, --tls, --insecure{{ end }}
-{{- if $s.tls.asksClients }}, --cert, /run/tls/tls.crt, --key, /run/tls/tls.key{{ end }}, -p, "{{ last . }}", PING]
+{{- if $s.tls.asksClients }}, --cert, /run/tls/tls.crt, --key, /run/tls/tls.key{{ end }}, -p, "{{ .port }}", PING]
 {{- end }}
 
 {{- define "redisha.memberPorts" -}}
@@ -224,32 +223,32 @@ $({{ upper . | replace "-" "_" }}_SERVICE_HOST)
 {{- end }}
 {{- end }}
 
-{{/* A rule of a NetworkPolicy, unless it has no peers or no ports. Takes (list "from" peers ports). */}}
+{{/* A rule of a NetworkPolicy, unless it has no peers or no ports. Takes (dict direction peers ports). */}}
 {{- define "redisha.rule" }}
-{{- if and (index . 1) (last .) }}
-- {{ first . }}: {{- index . 1 | toYaml | nindent 4 }}
+{{- if and .peers .ports }}
+- {{ .direction }}: {{- .peers | toYaml | nindent 4 }}
   ports:
-    {{- range last . }}
+    {{- range .ports }}
     - { port: {{ . }}, protocol: TCP }
     {{- end }}
 {{- end }}
 {{- end }}
 
-{{/* A rule for the release's own pods. Takes (list settings "from" components ports). */}}
+{{/* A rule for the release's own pods. Takes (dict settings direction components ports). */}}
 {{- define "redisha.ownRule" }}
 {{- $peers := list }}
-{{- range index . 2 }}
-  {{- $peers = append $peers (dict "podSelector" (dict "matchLabels" (get (first $).selectors .))) }}
+{{- range .components }}
+  {{- $peers = append $peers (dict "podSelector" (dict "matchLabels" (get $.settings.selectors .))) }}
 {{- end }}
-{{- include "redisha.rule" (list (index . 1) $peers (last .)) }}
+{{- include "redisha.rule" (dict "direction" .direction "peers" $peers "ports" .ports) }}
 {{- end }}
 
-{{/* The rules for clients, scrapers and backups. Takes (list settings ports metricsPorts). */}}
+{{/* The rules for clients, scrapers and backups. Takes (dict settings ports metricsPorts). */}}
 {{- define "redisha.clientIngress" }}
-{{- $s := first . }}
-{{- include "redisha.rule" (list "from" $s.policy.allowFrom (index . 1)) }}
-{{- include "redisha.rule" (list "from" $s.policy.allowMetricsFrom (last .)) }}
+{{- $s := .settings }}
+{{- include "redisha.rule" (dict "direction" "from" "peers" $s.policy.allowFrom "ports" .ports) }}
+{{- include "redisha.rule" (dict "direction" "from" "peers" $s.policy.allowMetricsFrom "ports" .metricsPorts) }}
 {{- if $s.backup }}
-  {{- include "redisha.ownRule" (list $s "from" (list "backup") (concat (index . 1) (last .))) }}
+  {{- include "redisha.ownRule" (dict "settings" $s "direction" "from" "components" (list "backup") "ports" (concat .ports .metricsPorts)) }}
 {{- end }}
 {{- end }}

@@ -13,7 +13,7 @@ A subchart can't see which other subcharts stay. It replaces those whose alias o
 {{- $found := list }}
 {{- range $kind := list "StatefulSet" "Deployment" }}
   {{- range (lookup "apps/v1" $kind $s.namespace "").items }}
-    {{- $isOther := and (include "redisha.owns" (list $ .)) (not (include "redisha.isOurs" .)) }}
+    {{- $isOther := and (include "redisha.owns" (dict "root" $ "object" .)) (not (include "redisha.isOurs" .)) }}
     {{- $isLeftOver := or .metadata.deletionTimestamp (and $isInstalled (include "redisha.isKept" .)) }}
     {{- if and $isOther (not $isLeftOver) (include "redisha.findServerContainer" .) }}
       {{- $hasName := or (hasKey $names .metadata.name) (hasKey $names (.spec.serviceName | default "")) }}
@@ -99,7 +99,7 @@ Each redisha.swap.* takes (dict root s servers), and prints its objections, one 
 {{- $prefix := include "redisha.suggestName" (first .servers) }}
 {{- range (lookup "v1" "Service" $s.namespace "").items }}
   {{- $name := .metadata.name }}
-  {{- $isOld := and (include "redisha.owns" (list $.root .)) (not (include "redisha.isOurs" .)) (eq (include "redisha.chartOf" .) $chart) }}
+  {{- $isOld := and (include "redisha.owns" (dict "root" $.root "object" .)) (not (include "redisha.isOurs" .)) (eq (include "redisha.chartOf" .) $chart) }}
   {{- $ports := list }}
   {{- range .spec.ports }}
     {{- if or (has (int .port) (list 6379 26379)) (regexMatch `^tcp-(redis|sentinel)$` (toString .name)) }}
@@ -166,7 +166,7 @@ Sentinel would call the master {{ .s.masterName }}, but the clients ask for {{ $
 {{- $new := $s.auth.client }}
 {{- with $old := include "redisha.findOldPassword" (first .servers) | fromJson }}
   {{- $secret := lookup "v1" "Secret" $s.namespace $old.secret }}
-  {{- $isOfOldChart := and (include "redisha.owns" (list $.root $secret)) (eq (include "redisha.chartOf" $secret) (include "redisha.chartOf" (first $.servers))) }}
+  {{- $isOfOldChart := and (include "redisha.owns" (dict "root" $.root "object" $secret)) (eq (include "redisha.chartOf" $secret) (include "redisha.chartOf" (first $.servers))) }}
   {{- $isInheritable := and $isOfOldChart (eq $old.secret $s.name) }}
   {{- /* The chart inherits a Secret that has the release's name, unless auth names that Secret. */}}
   {{- $inheriting := dict "fromSecret" (pick $old "key") | toJson }}
@@ -209,7 +209,7 @@ The clients would need a password, but the old servers read none from a Secret [
   {{- $command := printf "kubectl -n %s delete --ignore-not-found statefulset/%s job/%s-adopt %s" $s.namespace $s.name $s.name (join " " $claims) }}
   {{- $fix := print "if its pods ever ran, their writes are only there. To discard them, roll back whatever Helm has applied, and run: " $command }}
   {{- /* No confirmation helps here: the old data could win over the copy. */}}
-  {{- if $adopts }}{{ include "redisha.refuse" (list "adopt" "" $problem $fix) }}{{ end }}
+  {{- if $adopts }}{{ include "redisha.refuse" (dict "path" "adopt" "reason" $problem "fix" $fix) }}{{ end }}
 {{ $problem }}; {{ $fix }}
 {{- else if not $adopts }}
 The release would start without the old data [empty]. To keep it, see docs/how-to/move-your-data.md: from a Bitnami chart, put adopt: {} in the values file.

@@ -134,26 +134,24 @@ where a side is a descriptor together with its state and `hasSentinel`.
 {{- end }}
 
 {{/*
-Refuses a change to the installed release that a rolling update can't make. Takes (list $ statefulSet).
+Refuses a change to the installed release that a rolling update can't make. Takes (dict root installed).
 `confirmRevision` lets it pass, unless the table of changes says that it is not possible.
 */}}
 {{- define "redisha.checkUpgrade" }}
-{{- $root := first . }}
-{{- $s := $root.settings }}
-{{- $installed := last . }}
-{{- $state := include "redisha.state" $root }}
+{{- $s := .root.settings }}
+{{- $state := include "redisha.state" .root }}
 {{- $new := $s.descriptor | fromJson }}
-{{- include "redisha.add" (list $new (fromJson $state)) }}
+{{- include "redisha.add" (dict "to" $new "entries" (fromJson $state)) }}
 {{- /* What is not recorded counts as unchanged. A release from kubectl has only its descriptor. */}}
 {{- $old := fromJson $state }}
-{{- include "redisha.add" (list $old (dig "annotations" "cdk8s-redis-ha/chart" "{}" $installed.metadata | fromJson)) }}
-{{- include "redisha.add" (list $old (get $installed.spec.template.metadata.annotations "cdk8s-redis-ha/descriptor" | fromJson)) }}
+{{- include "redisha.add" (dict "to" $old "entries" (dig "annotations" "cdk8s-redis-ha/chart" "{}" .installed.metadata | fromJson)) }}
+{{- include "redisha.add" (dict "to" $old "entries" (get .installed.spec.template.metadata.annotations "cdk8s-redis-ha/descriptor" | fromJson)) }}
 {{- $containers := list }}
-{{- range $installed.spec.template.spec.containers }}{{ $containers = append $containers .name }}{{ end }}
+{{- range .installed.spec.template.spec.containers }}{{ $containers = append $containers .name }}{{ end }}
 {{- $_ := set $old "hasSentinel" (has "sentinel" $containers) }}
 {{- $_ := set $new "hasSentinel" $s.hasReplicas }}
-{{- $facts := $root.Files.Get "files/facts.json" | fromJson }}
-{{- $table := $root.Files.Get "files/changes.json" | fromJson }}
+{{- $facts := .root.Files.Get "files/facts.json" | fromJson }}
+{{- $table := .root.Files.Get "files/changes.json" | fromJson }}
 
 {{- $reasons := list }}
 {{- $steps := list "apply" "wait" }}
@@ -169,7 +167,7 @@ Refuses a change to the installed release that a rolling update can't make. Take
 {{- /* The upgrade itself replaces a release's only pod. */}}
 {{- if not $s.hasReplicas }}{{ $steps = without $steps "restart-all" }}{{ end }}
 
-{{- if and $reasons (not (and $isPossible (eq (int $root.Values.confirmRevision) $root.Release.Revision))) }}
+{{- if and $reasons (not (and $isPossible (eq (int .root.Values.confirmRevision) .root.Release.Revision))) }}
   {{- $text := printf "\nThe release %s was not changed, because a rolling update can't do this:\n\n%s" $old.group.name (join "\n" $reasons) }}
   {{- if $isPossible }}
     {{- $text = print $text "\n\nTo make the change:" }}
@@ -191,7 +189,7 @@ Refuses a change to the installed release that a rolling update can't make. Take
     "REMOVED_PODS" (join " " $removed)
     "MIN_REPLICAS" $s.failover.minReplicas
     "SIZE" ($s.storage.claim).size
-    "CONFIRM" (include "redisha.confirmation" $root)
+    "CONFIRM" (include "redisha.confirmation" .root)
   }}
     {{- $text = replace (print "@" $name "@") (toString $value) $text }}
   {{- end }}
@@ -204,7 +202,7 @@ Refuses a change to the installed release that a rolling update can't make. Take
 {{- if not .Chart.IsRoot }}{{ .Chart.Name }}.{{ end }}confirmRevision={{ .Release.Revision }}
 {{- end }}
 
-{{/* Whether this Helm release owns an object. Takes (list $ object). */}}
+{{/* Whether this Helm release owns an object. Takes (dict root object). */}}
 {{- define "redisha.owns" }}
-{{- if eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" (last .)) (first .).Release.Name }}true{{ end }}
+{{- if eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .object) .root.Release.Name }}true{{ end }}
 {{- end }}

@@ -17,6 +17,6 @@ Renders nothing. Argo CD adds the cluster's kinds to Helm's built-in API version
   {{- if eq .auth.mode "password" }}{{ $create = print $create ", or set auth.password" }}{{ end }}
   {{- $swap := "If this replaces another chart, the release starts empty, and Argo CD can prune the old PVCs and Secret" }}
   {{- $fix := printf "%s.\n%s: first read docs/how-to/gitops.md#replace-another-chart" $create $swap }}
-  {{- include "redisha.refuse" (list "auth" "" $problem $fix) }}
+  {{- include "redisha.refuse" (dict "path" "auth" "reason" $problem "fix" $fix) }}
 {{- end }}
 {{- end }}

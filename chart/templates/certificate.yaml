@@ -12,7 +12,7 @@
 {{- end }}
 apiVersion: cert-manager.io/v1
 kind: Certificate
-metadata: {{- include "redisha.metadata" (list . .tls.secret "database") | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" .tls.secret "component" "database") | nindent 2 }}
 spec:
   secretName: {{ .tls.secret }}
   issuerRef:

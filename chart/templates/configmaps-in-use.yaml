@@ -13,7 +13,7 @@ again after its node restarts. They stay in the release until an upgrade finds n
 {{- end }}
 {{- range without (uniq $names) .configMap .proxy.configMap }}
 {{- $old := lookup "v1" "ConfigMap" $s.namespace . }}
-{{- if include "redisha.owns" (list $ $old) }}
+{{- if include "redisha.owns" (dict "root" $ "object" $old) }}
 ---
 apiVersion: v1
 kind: ConfigMap

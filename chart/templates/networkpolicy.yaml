@@ -6,17 +6,17 @@
 {{- $peers := ternary (list "database") list .hasReplicas }}
 {{- $callers := empty .proxy | ternary $peers (append $peers "proxy") }}
 {{- $ingress := print
-  (include "redisha.ownRule" (list . "from" $callers .ports))
-  (include "redisha.clientIngress" (list . .ports $metricsPorts))
+  (include "redisha.ownRule" (dict "settings" . "direction" "from" "components" $callers "ports" .ports))
+  (include "redisha.clientIngress" (dict "settings" . "ports" .ports "metricsPorts" $metricsPorts))
 }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
-metadata: {{- include "redisha.metadata" (list . .name "database") | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" .name "component" "database") | nindent 2 }}
 spec:
   podSelector:
     matchLabels: {{- toYaml .selectors.database | nindent 6 }}
   policyTypes: [Ingress, Egress]
   ingress: {{- $ingress | default "[]" | indent 4 }}
-  egress: {{- include "redisha.ownRule" (list . "to" $peers .ports) | default "[]" | indent 4 }}
+  egress: {{- include "redisha.ownRule" (dict "settings" . "direction" "to" "components" $peers "ports" .ports) | default "[]" | indent 4 }}
 {{- end }}
 {{- end }}

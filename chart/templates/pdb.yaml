@@ -3,7 +3,7 @@
 {{- if .hasReplicas }}
 apiVersion: policy/v1
 kind: PodDisruptionBudget
-metadata: {{- include "redisha.metadata" (list . .name "database") | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" .name "component" "database") | nindent 2 }}
 spec:
   maxUnavailable: 1
   selector:

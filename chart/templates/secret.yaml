@@ -20,9 +20,13 @@ no upgrade, rollback or uninstall changes a password. Without a cluster to ask, 
 A Secret that the previous chart made stays an ordinary object, with the data that it has. Otherwise,
 Helm would fail halfway through a rollback to that chart, because of an object that it does not know.
 */}}
-{{- $isInherited := include "redisha.owns" (list $ $old) }}
+{{- $isInherited := include "redisha.owns" (dict "root" $ "object" $old) }}
 {{- if and $old $missing (not $isInherited) (not (dig "metadata" "labels" "cdk8s-redis-ha/release" "" $old)) }}
-  {{- include "redisha.refuse" (list "auth" "" (printf "the Secret %s lacks the keys %s, and the chart did not create it" .name (join ", " $missing)) "add the keys") }}
+  {{- include "redisha.refuse" (dict
+    "path" "auth"
+    "reason" (printf "the Secret %s lacks the keys %s, and the chart did not create it" .name (join ", " $missing))
+    "fix" "add the keys"
+  ) }}
 {{- end }}
 {{- if and $hasCluster (or $missing $isInherited) }}
 {{- $annotations := dict "helm.sh/resource-policy" "keep" }}
@@ -32,7 +36,7 @@ Helm would fail halfway through a rollback to that chart, because of an object t
 {{- end }}
 apiVersion: v1
 kind: Secret
-metadata: {{- include "redisha.metadata" (list . .name "database" (dict "annotations" $annotations)) | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" .name "component" "database" "own" (dict "annotations" $annotations)) | nindent 2 }}
 type: Opaque
 data: {{- toYaml $data | nindent 2 }}
 {{- else if and (not $hasCluster) .auth.password }}
@@ -45,7 +49,7 @@ immutable, so that the API server refuses a change instead.
 # WARNING: this has the password from auth.password. To change it, see the chart's README.
 apiVersion: v1
 kind: Secret
-metadata: {{- include "redisha.metadata" (list . .name "database" (dict "annotations" $annotations)) | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" .name "component" "database" "own" (dict "annotations" $annotations)) | nindent 2 }}
 type: Opaque
 immutable: true
 data: {{- toYaml $data | nindent 2 }}

@@ -2,7 +2,7 @@
 {{- with $s := .settings }}
 apiVersion: v1
 kind: Service
-metadata: {{- include "redisha.metadata" (list . (print .name "-headless") "database") | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" (print .name "-headless") "component" "database") | nindent 2 }}
 spec:
   clusterIP: None
   publishNotReadyAddresses: true

@@ -5,7 +5,7 @@
 ---
 apiVersion: v1
 kind: Service
-metadata: {{- include "redisha.metadata" (list $s . "database") | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" $s "name" . "component" "database") | nindent 2 }}
 spec:
   publishNotReadyAddresses: true
   selector:

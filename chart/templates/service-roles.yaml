@@ -10,7 +10,7 @@ first has the same selector and port for both, so that it keeps an endpoint whil
 ---
 apiVersion: v1
 kind: Service
-metadata: {{- include "redisha.metadata" (list $s .name $component $service) | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" $s "name" .name "component" $component "own" $service) | nindent 2 }}
 spec:
   {{- with omit $service "name" "nodePort" "labels" "annotations" }}{{ toYaml . | nindent 2 }}{{ end }}
   selector: {{- ternary $s.masterEndpointLabels $s.selectors.proxy $isMaster | toYaml | nindent 4 }}

@@ -2,7 +2,7 @@
 {{- with $s := .settings }}
 apiVersion: v1
 kind: Service
-metadata: {{- include "redisha.metadata" (list . .name "database" .services.client) | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" .name "component" "database" "own" .services.client) | nindent 2 }}
 spec:
   {{- with omit .services.client "nodePort" "labels" "annotations" }}{{ toYaml . | nindent 2 }}{{ end }}
   selector: {{- toYaml .selectors.database | nindent 4 }}

@@ -4,7 +4,7 @@
 {{- $podAnnotations := dict "kubectl.kubernetes.io/default-container" "redis" "cdk8s-redis-ha/descriptor" .descriptor }}
 apiVersion: apps/v1
 kind: StatefulSet
-metadata: {{- include "redisha.metadata" (list . .name "database" $state) | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" .name "component" "database" "own" $state) | nindent 2 }}
 spec:
   replicas: {{ .members }}
   serviceName: {{ .name }}-headless
@@ -17,7 +17,7 @@ spec:
   selector:
     matchLabels: {{- toYaml .selectors.database | nindent 6 }}
   template:
-    metadata: {{- include "redisha.podMetadata" (list . "database" $podAnnotations) | nindent 6 }}
+    metadata: {{- include "redisha.podMetadata" (dict "settings" . "component" "database" "annotations" $podAnnotations) | nindent 6 }}
     spec:
       {{- include "redisha.podDefaults" . | nindent 6 }}
       {{- with .placement }}{{ toYaml . | nindent 6 }}{{ end }}
@@ -52,7 +52,7 @@ spec:
             timeoutSeconds: 5
             failureThreshold: 2
           livenessProbe:
-            exec: { command: {{ include "redisha.ping" (list . 6379) }} }
+            exec: { command: {{ include "redisha.ping" (dict "settings" . "port" 6379) }} }
             periodSeconds: 30
             timeoutSeconds: 5
             failureThreshold: {{ add (div (add .failover.downAfter 29999) 30000) 2 }}
@@ -76,7 +76,7 @@ spec:
             - { name: run, mountPath: /run/redis, subPath: sentinel }
             {{- include "redisha.secretMounts" . | indent 12 }}
           livenessProbe:
-            exec: { command: {{ include "redisha.ping" (list . 26379) }} }
+            exec: { command: {{ include "redisha.ping" (dict "settings" . "port" 26379) }} }
             periodSeconds: 30
             timeoutSeconds: 5
             failureThreshold: 3
@@ -99,7 +99,7 @@ spec:
             {{- if ne .name "default" }}
             - { name: REDIS_USER, value: {{ .name }} }
             {{- end }}
-            {{- include "redisha.secretEnv" (list "REDIS_PASSWORD" .secret .key) | nindent 12 }}
+            {{- include "redisha.secretEnv" (dict "name" "REDIS_PASSWORD" "secret" .secret "key" .key) | nindent 12 }}
             - { name: REDIS_EXPORTER_CONFIG_COMMAND, value: "-" }
             {{- end }}
             {{- if $s.tls }}

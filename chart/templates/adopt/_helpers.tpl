@@ -1,7 +1,7 @@
 {{/* The metadata of an object that lasts as long as the Job runs. Takes the settings. */}}
 {{- define "redisha.adoptMetadata" }}
 {{- $hook := dict "helm.sh/hook" "pre-upgrade" "helm.sh/hook-weight" "9998" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded" }}
-{{- include "redisha.metadata" (list . .adopt.name "backup" (dict "annotations" $hook)) }}
+{{- include "redisha.metadata" (dict "settings" . "name" .adopt.name "component" "backup" "own" (dict "annotations" $hook)) }}
 {{- end }}
 
 {{/* The command that makes the old servers accept writes again. Takes the settings. */}}

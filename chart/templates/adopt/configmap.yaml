@@ -4,6 +4,6 @@
 apiVersion: v1
 kind: ConfigMap
 metadata: {{- include "redisha.adoptMetadata" . | nindent 2 }}
-data: {{- include "redisha.jobFiles" (list $ (list "redis.conf") (list "adopt.sh" "server.sh")) | indent 2 }}
+data: {{- include "redisha.jobFiles" (dict "root" $ "memberFiles" (list "redis.conf") "scripts" (list "adopt.sh" "server.sh")) | indent 2 }}
 {{- end }}
 {{- end }}

@@ -5,7 +5,7 @@
 {{- $hook := dict "helm.sh/hook" "pre-upgrade" "helm.sh/hook-weight" "9999" "helm.sh/hook-output-log-policy" "hook-failed" }}
 apiVersion: batch/v1
 kind: Job
-metadata: {{- include "redisha.metadata" (list . .adopt.name "backup" (dict "annotations" $hook)) | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" .adopt.name "component" "backup" "own" (dict "annotations" $hook)) | nindent 2 }}
 spec:
   backoffLimit: 0
   activeDeadlineSeconds: {{ int .adopt.timeoutSeconds }}
@@ -49,7 +49,7 @@ spec:
             {{- include "redisha.secretMounts" . | indent 12 }}
             {{- with .pod.volumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
       volumes:
-        {{- include "redisha.jobVolumes" (list . .adopt.name) | nindent 8 }}
+        {{- include "redisha.jobVolumes" (dict "settings" . "configMap" .adopt.name) | nindent 8 }}
         - name: data
           persistentVolumeClaim: { claimName: data-{{ .name }}-0 }
         {{- with .pod.volumes }}{{ toYaml . | nindent 8 }}{{ end }}

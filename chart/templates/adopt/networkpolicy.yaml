@@ -10,7 +10,7 @@ spec:
   policyTypes: [Ingress, Egress]
   ingress: []
   egress:
-    {{- include "redisha.rule" (list "to" (list (dict "podSelector" dict)) (list 6379)) | indent 4 }}
+    {{- include "redisha.rule" (dict "direction" "to" "peers" (list (dict "podSelector" dict)) "ports" (list 6379)) | indent 4 }}
     - ports: # DNS, which OpenShift has on 5353
         {{- range list 53 5353 }}
         - { port: {{ . }}, protocol: UDP }

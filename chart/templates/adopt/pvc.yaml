@@ -9,7 +9,7 @@ existing one. This policy concerns only a failure of the PVC itself, not of the 
 {{- $annotations := include "redisha.claimAnnotations" . | fromYaml | merge $hook }}
 apiVersion: v1
 kind: PersistentVolumeClaim
-metadata: {{- include "redisha.metadata" (list . (print "data-" .name "-0") "database" (dict "annotations" $annotations)) | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" (print "data-" .name "-0") "component" "database" "own" (dict "annotations" $annotations)) | nindent 2 }}
 spec:
   {{- pick .storage.claim "accessModes" "storageClassName" | toYaml | nindent 2 }}
   volumeMode: Filesystem

@@ -4,7 +4,7 @@
 {{- $unchangedByFlux := dict "annotations" (dict "kustomize.toolkit.fluxcd.io/substitute" "disabled") }}
 apiVersion: v1
 kind: ConfigMap
-metadata: {{- include "redisha.metadata" (list . (print .name "-backup") "backup" $unchangedByFlux) | nindent 2 }}
-data: {{- include "redisha.jobFiles" (list $ (list "redis.conf") (list "backup.sh" "server.sh" "upload.sh" "expired.awk" "store.sh")) | indent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" (print .name "-backup") "component" "backup" "own" $unchangedByFlux) | nindent 2 }}
+data: {{- include "redisha.jobFiles" (dict "root" $ "memberFiles" (list "redis.conf") "scripts" (list "backup.sh" "server.sh" "upload.sh" "expired.awk" "store.sh")) | indent 2 }}
 {{- end }}
 {{- end }}

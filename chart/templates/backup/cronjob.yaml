@@ -5,10 +5,10 @@
 {{- $memory := printf "%dMi" (div (add .memory.limit 1048575) 1048576) }}
 {{- /* Only the container that uploads gets the identity of the ServiceAccount. */}}
 {{- $annotations := and $store.bucket (not $store.secret) | empty | ternary dict (dict "eks.amazonaws.com/skip-containers" "backup") }}
-{{- include "redisha.add" (list $annotations (.pod.annotations | default dict)) }}
+{{- include "redisha.add" (dict "to" $annotations "entries" (.pod.annotations | default dict)) }}
 apiVersion: batch/v1
 kind: CronJob
-metadata: {{- include "redisha.metadata" (list . (print .name "-backup") "backup") | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" (print .name "-backup") "component" "backup") | nindent 2 }}
 spec:
   schedule: {{ quote .backup.schedule }}
   timeZone: Etc/UTC
@@ -19,7 +19,7 @@ spec:
       activeDeadlineSeconds: {{ .backup.deadlineSeconds }}
       template:
         metadata:
-          labels: {{- include "redisha.labels" (list . "backup" .pod.labels) | nindent 12 }}
+          labels: {{- include "redisha.labels" (dict "settings" . "component" "backup" "labels" .pod.labels) | nindent 12 }}
           {{- with $annotations }}
           annotations: {{- toYaml . | nindent 12 }}
           {{- end }}
@@ -67,8 +67,8 @@ spec:
                 {{- end }}
                 - { name: RCLONE_CONFIG_STORE_NO_CHECK_BUCKET, value: "true" }
                 {{- with $store.secret }}
-                {{- include "redisha.secretEnv" (list "RCLONE_CONFIG_STORE_ACCESS_KEY_ID" . "access-key-id") | nindent 16 }}
-                {{- include "redisha.secretEnv" (list "RCLONE_CONFIG_STORE_SECRET_ACCESS_KEY" . "secret-access-key") | nindent 16 }}
+                {{- include "redisha.secretEnv" (dict "name" "RCLONE_CONFIG_STORE_ACCESS_KEY_ID" "secret" . "key" "access-key-id") | nindent 16 }}
+                {{- include "redisha.secretEnv" (dict "name" "RCLONE_CONFIG_STORE_SECRET_ACCESS_KEY" "secret" . "key" "secret-access-key") | nindent 16 }}
                 {{- else }}
                 - { name: RCLONE_CONFIG_STORE_ENV_AUTH, value: "true" }
                 {{- end }}
@@ -94,7 +94,7 @@ spec:
                 - { name: store, mountPath: /store }
                 {{- end }}
           volumes:
-            {{- include "redisha.jobVolumes" (list . (print .name "-backup")) | nindent 12 }}
+            {{- include "redisha.jobVolumes" (dict "settings" . "configMap" (print .name "-backup")) | nindent 12 }}
             - name: backup
               emptyDir: {}
             - name: cluster

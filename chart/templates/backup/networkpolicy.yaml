@@ -3,7 +3,7 @@
 {{- if and .backup .policy }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
-metadata: {{- include "redisha.metadata" (list . (print .name "-backup") "backup") | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" (print .name "-backup") "component" "backup") | nindent 2 }}
 spec:
   podSelector:
     matchLabels: {{- toYaml .selectors.backup | nindent 6 }}
@@ -13,7 +13,7 @@ spec:
     {{- if .backup.to.bucket }}
     - ports: []
     {{- else }}
-    {{- include "redisha.ownRule" (list . "to" (list "database") .ports) | indent 4 }}
+    {{- include "redisha.ownRule" (dict "settings" . "direction" "to" "components" (list "database") "ports" .ports) | indent 4 }}
     {{- end }}
 {{- end }}
 {{- end }}

@@ -30,18 +30,18 @@
 {{- $labels := merge (dict "namespace" .namespace "release" .name) (.metrics.alerts.alertLabels | default dict) | toYaml | nindent 12 }}
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
-metadata: {{- include "redisha.metadata" (list . .name "database" .metrics.alerts) | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" .name "component" "database" "own" .metrics.alerts) | nindent 2 }}
 spec:
   groups:
     {{- range $group := $.Files.Get "files/alerts.json" | fromJsonArray }}
     {{- $alerts := list }}
     {{- range .alerts }}
-      {{- if include "redisha.isSelected" (list . $values) }}{{ $alerts = append $alerts . }}{{ end }}
+      {{- if include "redisha.isSelected" (dict "entry" . "values" $values) }}{{ $alerts = append $alerts . }}{{ end }}
     {{- end }}
     {{- if $alerts }}
     - name: {{ $subject }} {{ $group.name }}
       rules:
-        {{- range include "redisha.fillSections" (list (toRawJson $alerts) $values) | mustFromJson }}
+        {{- range include "redisha.fillSections" (dict "text" (toRawJson $alerts) "values" $values) | mustFromJson }}
         - alert: {{ .name }}
           expr: {{ quote .expression }}
           {{- with .seconds }}
@@ -52,7 +52,7 @@ spec:
           annotations:
             summary: {{ print $subject ": " .summary | quote }}
             description: {{ quote .description }}
-            runbook_url: {{ include "redisha.runbook" (list $s .name) | toJson }}
+            runbook_url: {{ include "redisha.runbook" (dict "settings" $s "alert" .name) | toJson }}
         {{- end }}
     {{- end }}
     {{- end }}

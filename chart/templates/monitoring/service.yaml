@@ -4,7 +4,7 @@
 {{- $scraped := dict "labels" (dict "cdk8s-redis-ha/metrics-of" .name) }}
 apiVersion: v1
 kind: Service
-metadata: {{- include "redisha.metadata" (list . (print .name "-metrics") "database" $scraped) | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" (print .name "-metrics") "component" "database" "own" $scraped) | nindent 2 }}
 spec:
   publishNotReadyAddresses: true
   selector: {{- toYaml .selectors.database | nindent 4 }}

@@ -4,7 +4,7 @@
 {{- $given := .metrics.serviceMonitor }}
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
-metadata: {{- include "redisha.metadata" (list . .name "database" $given) | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" .name "component" "database" "own" $given) | nindent 2 }}
 spec:
   {{- if ne ($given.namespace | default .namespace) .namespace }}
   namespaceSelector:

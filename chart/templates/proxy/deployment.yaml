@@ -5,7 +5,7 @@
 {{- if .proxy.originatesTls }}{{ $_ := set $podAnnotations "cdk8s-redis-ha/originates-tls" "true" }}{{ end }}
 apiVersion: apps/v1
 kind: Deployment
-metadata: {{- include "redisha.metadata" (list . (print .name "-proxy") "proxy") | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" (print .name "-proxy") "component" "proxy") | nindent 2 }}
 spec:
   replicas: {{ .proxy.replicas }}
   minReadySeconds: 5
@@ -16,7 +16,7 @@ spec:
   selector:
     matchLabels: {{- toYaml .selectors.proxy | nindent 6 }}
   template:
-    metadata: {{- include "redisha.podMetadata" (list . "proxy" $podAnnotations) | nindent 6 }}
+    metadata: {{- include "redisha.podMetadata" (dict "settings" . "component" "proxy" "annotations" $podAnnotations) | nindent 6 }}
     spec:
       {{- include "redisha.podDefaults" . | nindent 6 }}
       {{- with .proxy.placement }}{{ toYaml . | nindent 6 }}{{ end }}
@@ -27,7 +27,7 @@ spec:
           command: [haproxy, -f, /etc/haproxy/haproxy.cfg]
           {{- include "redisha.containerDefaults" . | nindent 10 }}
           {{- with .auth.logins.proxy }}
-          env: {{- include "redisha.secretEnv" (list "REDIS_PASSWORD" .secret .key) | nindent 12 }}
+          env: {{- include "redisha.secretEnv" (dict "name" "REDIS_PASSWORD" "secret" .secret "key" .key) | nindent 12 }}
           {{- end }}
           ports:
             - { name: tcp-master, containerPort: 6379 }

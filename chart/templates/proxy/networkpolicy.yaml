@@ -3,12 +3,12 @@
 {{- if and .proxy .policy }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
-metadata: {{- include "redisha.metadata" (list . (print .name "-proxy") "proxy") | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" (print .name "-proxy") "component" "proxy") | nindent 2 }}
 spec:
   podSelector:
     matchLabels: {{- toYaml .selectors.proxy | nindent 6 }}
   policyTypes: [Ingress, Egress]
-  ingress: {{- include "redisha.clientIngress" (list . (list 6379 6380) (list 8405)) | default "[]" | indent 4 }}
-  egress: {{- include "redisha.ownRule" (list . "to" (list "database") (list 6379 26379)) | indent 4 }}
+  ingress: {{- include "redisha.clientIngress" (dict "settings" . "ports" (list 6379 6380) "metricsPorts" (list 8405)) | default "[]" | indent 4 }}
+  egress: {{- include "redisha.ownRule" (dict "settings" . "direction" "to" "components" (list "database") "ports" (list 6379 26379)) | indent 4 }}
 {{- end }}
 {{- end }}

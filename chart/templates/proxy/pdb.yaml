@@ -3,7 +3,7 @@
 {{- if and .proxy (gt .proxy.replicas 1) }}
 apiVersion: policy/v1
 kind: PodDisruptionBudget
-metadata: {{- include "redisha.metadata" (list . (print .name "-proxy") "proxy") | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" (print .name "-proxy") "component" "proxy") | nindent 2 }}
 spec:
   maxUnavailable: 1
   unhealthyPodEvictionPolicy: AlwaysAllow

@@ -8,7 +8,7 @@
   {{- $context := dict "settings" $s "Chart" .root.Chart "Release" .root.Release "Values" .root.Values }}
   {{- $servers := include "redisha.findOldServers" $context | fromJsonArray }}
   {{- if $servers }}
-    {{- include "redisha.checkAdopt" (list $s $servers) }}
+    {{- include "redisha.checkAdopt" (dict "settings" $s "servers" $servers) }}
     {{- $service := (first $servers).spec.serviceName }}
     {{- $pods := list }}
     {{- range $set := $servers }}
@@ -26,19 +26,23 @@
       "timeoutSeconds" (.v.adopt.timeoutSeconds | default 240)
     ) }}
   {{- else if lookup "apps/v1" "StatefulSet" $s.namespace $s.name }}
-    {{- include "redisha.warn" (list $s "adopt: no old servers are left; remove it") }}
+    {{- include "redisha.warn" (dict "settings" $s "text" "adopt: no old servers are left; remove it") }}
   {{- else }}
     {{- $fix := "upgrade the Helm release that has them, with their subchart's alias or their name. To start empty, remove adopt" }}
-    {{- include "redisha.refuse" (list "adopt" "" "found no old servers that this release replaces [no-source]" $fix) }}
+    {{- include "redisha.refuse" (dict
+      "path" "adopt"
+      "reason" "found no old servers that this release replaces [no-source]"
+      "fix" $fix
+    ) }}
   {{- end }}
 {{- end }}
 {{- end }}
 
-{{/* Takes (list settings oldServers). redisha.swap.data refuses the PVCs of an earlier attempt. */}}
+{{/* Takes (dict settings servers). redisha.swap.data refuses the PVCs of an earlier attempt. */}}
 {{- define "redisha.checkAdopt" }}
-{{- $s := first . }}
-{{- $service := (last . | first).spec.serviceName | default "" }}
-{{- range last . }}
+{{- $s := .settings }}
+{{- $service := (.servers | first).spec.serviceName | default "" }}
+{{- range .servers }}
   {{- $name := .metadata.name }}
   {{- $container := include "redisha.findServerContainer" . | fromJson }}
   {{- $env := dict }}
@@ -59,11 +63,19 @@
 {{- end }}
 {{- if lookup "v1" "Service" $s.namespace $service | dig "spec" "selector" "cdk8s-redis-ha/release" "" }}
   {{- $problem := printf "after an earlier attempt, the Service %s no longer leads to the old servers [half-applied]" $service }}
-  {{- include "redisha.refuse" (list "adopt" "" $problem "roll back first, as docs/how-to/move-your-data.md describes") }}
+  {{- include "redisha.refuse" (dict
+    "path" "adopt"
+    "reason" $problem
+    "fix" "roll back first, as docs/how-to/move-your-data.md describes"
+  ) }}
 {{- end }}
 {{- end }}
 
 {{/* Takes the problem. */}}
 {{- define "redisha.refuseAdopt" }}
-{{- include "redisha.refuse" (list "adopt" "" . "remove it, and keep the data by another method: see docs/how-to/move-your-data.md") }}
+{{- include "redisha.refuse" (dict
+  "path" "adopt"
+  "reason" .
+  "fix" "remove it, and keep the data by another method: see docs/how-to/move-your-data.md"
+) }}
 {{- end }}

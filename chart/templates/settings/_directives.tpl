@@ -6,7 +6,12 @@
   {{- $values := get .values "maxmemory-policy" }}
   {{- range $line := .lines }}
     {{- if and $values (has $line $.s.engine.probed) (not (regexMatch $values.pattern $policy)) }}
-      {{- include "redisha.refuse" (list "maxmemoryPolicy" $policy "this engine does not have the policy, and would not start" "use an LRU policy, or upgrade the engine") }}
+      {{- include "redisha.refuse" (dict
+        "path" "maxmemoryPolicy"
+        "got" $policy
+        "reason" "this engine does not have the policy, and would not start"
+        "fix" "use an LRU policy, or upgrade the engine"
+      ) }}
     {{- end }}
   {{- end }}
 {{- end }}
@@ -22,7 +27,11 @@
     {{- include "redisha.parseDirective" $directive }}
     {{- include "redisha.checkDirective" (dict "directive" $directive "table" $table "s" $.s "facts" $.facts) }}
     {{- if hasKey (get $given $config) $directive.setting }}
-      {{- include "redisha.refuse" (list $directive.path "" (print "another key also sets " $directive.setting) "remove one of them") }}
+      {{- include "redisha.refuse" (dict
+        "path" $directive.path
+        "reason" (print "another key also sets " $directive.setting)
+        "fix" "remove one of them"
+      ) }}
     {{- end }}
     {{- $_ := set (get $given $config) $directive.setting $directive.argument }}
     {{- $name := $directive.isPerMaster | ternary (printf "sentinel %s %s" $directive.name $.s.masterName) $directive.name }}
@@ -41,17 +50,41 @@
   "replicaBuffer" (include "redisha.confBytes" (get $redis "client-output-buffer-limit replica") | int64)
 }}
 {{- if le (get $redis "repl-timeout" | default "15" | atoi) (get $redis "repl-ping-replica-period" | default "5" | atoi) }}
-  {{- include "redisha.refuse" (list "redisConfig['repl-timeout']" "" "replicas would keep disconnecting from an idle master" "raise it above repl-ping-replica-period, or lower that") }}
+  {{- include "redisha.refuse" (dict
+    "path" "redisConfig['repl-timeout']"
+    "reason" "replicas would keep disconnecting from an idle master"
+    "fix" "raise it above repl-ping-replica-period, or lower that"
+  ) }}
 {{- else if and $data.appendOnly (not $data.rewritePercentage) }}
-  {{- include "redisha.refuse" (list "redisConfig['auto-aof-rewrite-percentage']" 0 "the append-only file would grow until the volume is full" "leave it out") }}
+  {{- include "redisha.refuse" (dict
+    "path" "redisConfig['auto-aof-rewrite-percentage']"
+    "got" 0
+    "reason" "the append-only file would grow until the volume is full"
+    "fix" "leave it out"
+  ) }}
 {{- else if and (hasKey $redis "client-output-buffer-limit replica") (not $data.replicaBuffer) }}
-  {{- include "redisha.refuse" (list "redisConfig['client-output-buffer-limit replica']" 0 "must be a limit above 0, because it counts toward the memory budget" "leave it out") }}
+  {{- include "redisha.refuse" (dict
+    "path" "redisConfig['client-output-buffer-limit replica']"
+    "got" 0
+    "reason" "must be a limit above 0, because it counts toward the memory budget"
+    "fix" "leave it out"
+  ) }}
 {{- else if and (not $data.appendOnly) (not $data.snapshots) (eq (get $redis "rdb-del-sync-files") "no") }}
-  {{- include "redisha.refuse" (list "redisConfig['rdb-del-sync-files']" "no" "persistence is off, so a restarted member would load outdated data" "leave it out") }}
+  {{- include "redisha.refuse" (dict
+    "path" "redisConfig['rdb-del-sync-files']"
+    "got" "no"
+    "reason" "persistence is off, so a restarted member would load outdated data"
+    "fix" "leave it out"
+  ) }}
 {{- else if and $data.appendOnly (or .s.modules .s.engine.hasModules) (eq (get $redis "aof-use-rdb-preamble") "no") }}
-  {{- include "redisha.refuse" (list "redisConfig['aof-use-rdb-preamble']" "no" "with modules or vector sets, a rewrite of the append-only file could fail" "leave it out") }}
+  {{- include "redisha.refuse" (dict
+    "path" "redisConfig['aof-use-rdb-preamble']"
+    "got" "no"
+    "reason" "with modules or vector sets, a rewrite of the append-only file could fail"
+    "fix" "leave it out"
+  ) }}
 {{- end }}
-{{- include "redisha.add" (list .s (dict "maxmemoryPolicy" $policy "data" $data "directives" $redis "addedLines" $lines)) }}
+{{- include "redisha.add" (dict "to" .s "entries" (dict "maxmemoryPolicy" $policy "data" $data "directives" $redis "addedLines" $lines)) }}
 {{- end }}
 
 {{/*
@@ -64,9 +97,17 @@ setting (the name, and the first argument if the directive may be repeated), arg
 {{- $words := splitList " " $key | compact }}
 {{- $argument := `("[^"]*"|'[^']*'|[^ "']+)` }}
 {{- if or (regexMatch `[[:cntrl:]\\]|@[A-Z_]+@` (print .key $value)) (not (regexMatch `^[a-zA-Z][\w.-]*$` (first $words | default ""))) }}
-  {{- include "redisha.refuse" (list .path "" "must be one directive on one line, without backslashes or placeholders like @MASTER@" "give each directive its own key") }}
+  {{- include "redisha.refuse" (dict
+    "path" .path
+    "reason" "must be one directive on one line, without backslashes or placeholders like @MASTER@"
+    "fix" "give each directive its own key"
+  ) }}
 {{- else if and .inSentinel (rest $words) }}
-  {{- include "redisha.refuse" (list .path "" "the key must be just the directive, because the release adds the master name" "write it like 'sentinel parallel-syncs': 1") }}
+  {{- include "redisha.refuse" (dict
+    "path" .path
+    "reason" "the key must be just the directive, because the release adds the master name"
+    "fix" "write it like 'sentinel parallel-syncs': 1"
+  ) }}
 {{- end }}
 {{- $name := regexReplaceAll "^primary" (first $words | lower) "master" | replace "slave" "replica" | replace "lua-time-limit" "busy-reply-threshold" }}
 {{- $words = rest $words }}
@@ -75,14 +116,18 @@ setting (the name, and the first argument if the directive may be repeated), arg
 {{- end }}
 {{- $text := join " " $words }}
 {{- if not (regexMatch (printf "^%s( +%s)*$" $argument $argument) $text) }}
-  {{- include "redisha.refuse" (list .path "" "has unbalanced quotes, so the server would not start" "put quotes only around whole arguments") }}
+  {{- include "redisha.refuse" (dict
+    "path" .path
+    "reason" "has unbalanced quotes, so the server would not start"
+    "fix" "put quotes only around whole arguments"
+  ) }}
 {{- end }}
 {{- $args := list }}
 {{- range regexFindAll $argument $text -1 }}
   {{- $args = append $args (regexReplaceAll `^["'](.*)["']$` . "${1}") }}
 {{- end }}
 {{- $isRepeatable := has $name (list "client-output-buffer-limit" "loadmodule" "rename-command") }}
-{{- include "redisha.add" (list . (dict
+{{- include "redisha.add" (dict "to" . "entries" (dict
   "name" $name
   "text" $text
   "args" $args
@@ -100,14 +145,23 @@ setting (the name, and the first argument if the directive may be repeated), arg
 {{- $reserved := concat (ternary list $table.reservedInRedis .isPerMaster) (ternary $table.reservedInSentinel list .inSentinel) }}
 {{- range $reserved }}
   {{- if regexMatch .pattern $directive.name }}
-    {{- include "redisha.refuse" (list $directive.path "" (print "the release sets this directive, because " .reason) .fix) }}
+    {{- include "redisha.refuse" (dict
+      "path" $directive.path
+      "reason" (print "the release sets this directive, because " .reason)
+      "fix" .fix
+    ) }}
   {{- end }}
 {{- end }}
 
-{{- $isOfModule := and (not .inSentinel) (include "redisha.isModuleDirective" (list $.s.modules $.facts.modules .name)) }}
+{{- $isOfModule := and (not .inSentinel) (include "redisha.isModuleDirective" (dict "files" $.s.modules "officialModules" $.facts.modules "name" .name)) }}
 {{- if eq .name "rename-command" }}
   {{- if not (and (has (first .args | upper) $table.optionalCommands) (eq (toJson (rest .args)) `[""]`)) }}
-    {{- include "redisha.refuse" (list .path .text (print "can only disable " (join ", " $table.optionalCommands)) "write it like 'rename-command KEYS': '', or use ACL users") }}
+    {{- include "redisha.refuse" (dict
+      "path" .path
+      "got" .text
+      "reason" (print "can only disable " (join ", " $table.optionalCommands))
+      "fix" "write it like 'rename-command KEYS': '', or use ACL users"
+    ) }}
   {{- end }}
 {{- else if not (or $isOfModule (eq .name "loadmodule")) }}
   {{- /* A version that was not probed lies between two that were, and one of them must accept it. */}}
@@ -120,32 +174,40 @@ setting (the name, and the first argument if the directive may be repeated), arg
   {{- $forms = .isPerMaster | ternary (list (get $table.perMaster .name)) $forms | compact }}
   {{- $accepting := 0 }}
   {{- range $forms }}
-    {{- if include "redisha.accepts" (list . $directive.args) }}{{ $accepting = add1 $accepting }}{{ end }}
+    {{- if include "redisha.accepts" (dict "form" . "args" $directive.args) }}{{ $accepting = add1 $accepting }}{{ end }}
   {{- end }}
   {{- if not $forms }}
-    {{- include "redisha.refuse" (list .path "" (printf "%s %s has no such directive, and would not start" $engine.family $engine.version) "correct the name, or leave it out") }}
+    {{- include "redisha.refuse" (dict
+      "path" .path
+      "reason" (printf "%s %s has no such directive, and would not start" $engine.family $engine.version)
+      "fix" "correct the name, or leave it out"
+    ) }}
   {{- else if not $accepting }}
-    {{- include "redisha.refuse" (list .path .text (printf "not a valid value (allowed: %s)" (first $forms).allowed) "correct it, or leave the directive out") }}
+    {{- include "redisha.refuse" (dict
+      "path" .path
+      "got" .text
+      "reason" (printf "not a valid value (allowed: %s)" (first $forms).allowed)
+      "fix" "correct it, or leave the directive out"
+    ) }}
   {{- else if and (lt $accepting (len $engine.probed)) (not .isPerMaster) }}
-    {{- include "redisha.warn" (list $.s (printf "%s: cannot verify that %s %s supports it; if it does not, the pods will not start" .path $engine.family $engine.version)) }}
+    {{- include "redisha.warn" (dict "settings" $.s "text" (printf "%s: cannot verify that %s %s supports it; if it does not, the pods will not start" .path $engine.family $engine.version)) }}
   {{- end }}
 {{- end }}
 
 {{- with get $table.unsafe .name }}
   {{- if ne (regexMatch .pattern $directive.argument) .matchIsSafe }}
-    {{- if .reason }}{{ include "redisha.refuse" (list $directive.path $directive.text .reason .fix) }}{{ end }}
-    {{- include "redisha.warn" (list $.s (print $directive.path ": " .warning)) }}
+    {{- if .reason }}{{ include "redisha.refuse" (dict "path" $directive.path "got" $directive.text "reason" .reason "fix" .fix) }}{{ end }}
+    {{- include "redisha.warn" (dict "settings" $.s "text" (print $directive.path ": " .warning)) }}
   {{- end }}
 {{- end }}
 {{- end }}
 {{- end }}
 
-{{/* Takes (list form args). */}}
+{{/* Takes (dict form args). */}}
 {{- define "redisha.accepts" }}
-{{- $form := first . }}
-{{- $text := join " " (last .) }}
-{{- if and (or $form.isList (eq (len (last .)) 1)) (regexMatch $form.pattern $text) }}
-  {{- $number := and $form.range (include "redisha.confBytes" $text | float64) }}
-  {{- if or (not $form.range) (and (ge $number (first $form.range | float64)) (le $number (last $form.range | float64))) }}true{{ end }}
+{{- $text := join " " .args }}
+{{- if and (or .form.isList (eq (len .args) 1)) (regexMatch .form.pattern $text) }}
+  {{- $number := and .form.range (include "redisha.confBytes" $text | float64) }}
+  {{- if or (not .form.range) (and (ge $number (first .form.range | float64)) (le $number (last .form.range | float64))) }}true{{ end }}
 {{- end }}
 {{- end }}

@@ -2,21 +2,26 @@
 {{- define "redisha.resolve.extras" }}
 {{- $pod := .s.pod }}
 {{- $metrics := .v.metrics | default dict }}
-{{- include "redisha.checkNames" (list "pod.env" $pod.env list) }}
-{{- include "redisha.checkNames" (list "pod.volumes" $pod.volumes list) }}
-{{- include "redisha.checkNames" (list "metrics.env" $metrics.env .facts.exporter.reservedEnv) }}
+{{- include "redisha.checkNames" (dict "path" "pod.env" "elements" $pod.env "reserved" list) }}
+{{- include "redisha.checkNames" (dict "path" "pod.volumes" "elements" $pod.volumes "reserved" list) }}
+{{- include "redisha.checkNames" (dict "path" "metrics.env" "elements" $metrics.env "reserved" .facts.exporter.reservedEnv) }}
 {{- range $index, $variable := $metrics.env }}
-  {{- include "redisha.checkOption" (list (printf "metrics.env[%d]" $index) .name $.facts.exporter.env) }}
+  {{- include "redisha.checkOption" (dict "path" (printf "metrics.env[%d]" $index) "option" .name "rules" $.facts.exporter.env) }}
 {{- end }}
 {{- range $index, $argument := $metrics.args }}
-  {{- include "redisha.checkOption" (list (printf "metrics.args[%d]" $index) . $.facts.exporter.args) }}
+  {{- include "redisha.checkOption" (dict "path" (printf "metrics.args[%d]" $index) "option" . "rules" $.facts.exporter.args) }}
 {{- end }}
 
 {{- $volumes := list "config" "data" "run" (and .s.auth.secret "auth") (and .s.tls "tls") | compact }}
 {{- range $index, $volume := $pod.volumes }}
   {{- $sources := omit . "name" | keys | sortAlpha }}
   {{- if gt (len $sources) 1 }}
-    {{- include "redisha.refuse" (list (printf "pod.volumes[%d]" $index) $sources "Kubernetes accepts only one source per volume" "write a volume for each source") }}
+    {{- include "redisha.refuse" (dict
+      "path" (printf "pod.volumes[%d]" $index)
+      "got" $sources
+      "reason" "Kubernetes accepts only one source per volume"
+      "fix" "write a volume for each source"
+    ) }}
   {{- end }}
   {{- $volumes = append $volumes .name }}
 {{- end }}
@@ -25,23 +30,32 @@
 {{- end }}
 {{- end }}
 
-{{/* Takes (list path elements reservedNames). */}}
+{{/* Takes (dict path elements reserved). */}}
 {{- define "redisha.checkNames" }}
-{{- $taken := last . }}
-{{- range $index, $element := index . 1 }}
+{{- $taken := .reserved }}
+{{- range $index, $element := .elements }}
   {{- if has .name $taken }}
-    {{- include "redisha.refuse" (list (printf "%s[%d].name" (first $) $index) .name "the release or another element already has this name" "rename or remove it") }}
+    {{- include "redisha.refuse" (dict
+      "path" (printf "%s[%d].name" $.path $index)
+      "got" .name
+      "reason" "the release or another element already has this name"
+      "fix" "rename or remove it"
+    ) }}
   {{- end }}
   {{- $taken = append $taken .name }}
 {{- end }}
 {{- end }}
 
-{{/* The option's value may be a password, and is not shown. Takes (list path option rules). */}}
+{{/* The option's value may be a password, and is not shown. Takes (dict path option rules). */}}
 {{- define "redisha.checkOption" }}
-{{- $option := index . 1 }}
-{{- range last . }}
-  {{- if mustRegexMatch .pattern $option }}
-    {{- include "redisha.refuse" (list (first $) (splitList "=" $option | first) .reason .fix) }}
+{{- range .rules }}
+  {{- if mustRegexMatch .pattern $.option }}
+    {{- include "redisha.refuse" (dict
+      "path" $.path
+      "got" (splitList "=" $.option | first)
+      "reason" .reason
+      "fix" .fix
+    ) }}
   {{- end }}
 {{- end }}
 {{- end }}
@@ -54,13 +68,28 @@
   {{- $folder := print "/" .mountPath | clean }}
   {{- range $.reserved }}
     {{- if hasPrefix (print . "/") (print $folder "/") }}
-      {{- include "redisha.refuse" (list (print $path ".mountPath") $folder (print "the release mounts a volume at " .) "mount the volume at another path") }}
+      {{- include "redisha.refuse" (dict
+        "path" (print $path ".mountPath")
+        "got" $folder
+        "reason" (print "the release mounts a volume at " .)
+        "fix" "mount the volume at another path"
+      ) }}
     {{- end }}
   {{- end }}
   {{- if has $folder $taken }}
-    {{- include "redisha.refuse" (list (print $path ".mountPath") $folder "another mount has this path" "mount one of the volumes at another path") }}
+    {{- include "redisha.refuse" (dict
+      "path" (print $path ".mountPath")
+      "got" $folder
+      "reason" "another mount has this path"
+      "fix" "mount one of the volumes at another path"
+    ) }}
   {{- else if not (has .name $.volumes) }}
-    {{- include "redisha.refuse" (list (print $path ".name") .name (printf "the pod has no such volume (allowed: %s)" (join ", " $.volumes)) "add it to pod.volumes") }}
+    {{- include "redisha.refuse" (dict
+      "path" (print $path ".name")
+      "got" .name
+      "reason" (printf "the pod has no such volume (allowed: %s)" (join ", " $.volumes))
+      "fix" "add it to pod.volumes"
+    ) }}
   {{- end }}
   {{- $taken = append $taken $folder }}
 {{- end }}

@@ -20,38 +20,71 @@
 {{- $scrape := include "redisha.milliseconds" (($metrics.alerts).scrapeInterval | default $interval) | int64 }}
 
 {{- if and $given.tls (not .s.tls) }}
-  {{- include "redisha.refuse" (list "metrics.tls" true "the release has no certificate" "leave it out, or turn on TLS") }}
+  {{- include "redisha.refuse" (dict
+    "path" "metrics.tls"
+    "got" true
+    "reason" "the release has no certificate"
+    "fix" "leave it out, or turn on TLS"
+  ) }}
 {{- else if and $needsSentinel (not $hasSentinel) }}
-  {{- include "redisha.refuse" (list "metrics.sentinel" false "alerts and the dashboard need Sentinel metrics" "leave it out") }}
+  {{- include "redisha.refuse" (dict
+    "path" "metrics.sentinel"
+    "got" false
+    "reason" "alerts and the dashboard need Sentinel metrics"
+    "fix" "leave it out"
+  ) }}
 {{- else if and $given.sentinelPort (not $hasSentinel) }}
-  {{- include "redisha.refuse" (list "metrics.sentinelPort" $sentinelPort "there is no Sentinel exporter" "set metrics.sentinel: true, or leave it out") }}
+  {{- include "redisha.refuse" (dict
+    "path" "metrics.sentinelPort"
+    "got" $sentinelPort
+    "reason" "there is no Sentinel exporter"
+    "fix" "set metrics.sentinel: true, or leave it out"
+  ) }}
 {{- else if ne (len $ports) (len (uniq $ports)) }}
-  {{- include "redisha.refuse" (list "metrics.port" $ports "two containers of a pod would listen on one port" "use another port") }}
+  {{- include "redisha.refuse" (dict
+    "path" "metrics.port"
+    "got" $ports
+    "reason" "two containers of a pod would listen on one port"
+    "fix" "use another port"
+  ) }}
 {{- else if gt $timeoutMs $intervalMs }}
-  {{- include "redisha.refuse" (list "metrics.serviceMonitor.scrapeTimeout" $timeout (printf "longer than the interval of %s, which Prometheus does not accept" $interval) "lower it, or raise the interval") }}
+  {{- include "redisha.refuse" (dict
+    "path" "metrics.serviceMonitor.scrapeTimeout"
+    "got" $timeout
+    "reason" (printf "longer than the interval of %s, which Prometheus does not accept" $interval)
+    "fix" "lower it, or raise the interval"
+  ) }}
 {{- else if and $metrics.alerts (gt $scrape 120000) }}
-  {{- include "redisha.refuse" (list "metrics.alerts" "" "the scrape interval is above 2m, so Prometheus could treat samples as stale" "use 30s") }}
+  {{- include "redisha.refuse" (dict
+    "path" "metrics.alerts"
+    "reason" "the scrape interval is above 2m, so Prometheus could treat samples as stale"
+    "fix" "use 30s"
+  ) }}
 {{- end }}
 
 {{- if dig "enabled" true $given }}
   {{- $exporters := list (dict "name" "exporter" "endpoint" "http-metrics" "port" $port "serverPort" 6379) }}
-  {{- include "redisha.add" (list (first $exporters) (pick $given "env" "args" "volumeMounts")) }}
+  {{- include "redisha.add" (dict "to" (first $exporters) "entries" (pick $given "env" "args" "volumeMounts")) }}
   {{- if $hasSentinel }}
     {{- $exporters = append $exporters (dict "name" "sentinel-exporter" "endpoint" "http-sentinel" "port" $sentinelPort "serverPort" 26379) }}
   {{- end }}
   {{- $_ := set $metrics "exporters" $exporters }}
 {{- else if hasKey (.v.resources | default dict) "exporter" }}
-  {{- include "redisha.refuse" (list "resources.exporter" "" "metrics are disabled, so there is no exporter" "enable metrics, or leave it out") }}
+  {{- include "redisha.refuse" (dict
+    "path" "resources.exporter"
+    "reason" "metrics are disabled, so there is no exporter"
+    "fix" "enable metrics, or leave it out"
+  ) }}
 {{- end }}
-{{- include "redisha.add" (list $metrics (dict "interval" $interval "scrapeSeconds" (div (add $scrape 999) 1000) "defaultRunbooks" .facts.runbooks)) }}
+{{- include "redisha.add" (dict "to" $metrics "entries" (dict "interval" $interval "scrapeSeconds" (div (add $scrape 999) 1000) "defaultRunbooks" .facts.runbooks)) }}
 {{- $_ := set .s "metrics" $metrics }}
 {{- end }}
 
-{{/* The link of an alert. Takes (list settings alertName). */}}
+{{/* The link of an alert. Takes (dict settings alert). */}}
 {{- define "redisha.runbook" }}
-{{- $metrics := (first .).metrics }}
-{{- $default := replace "{anchor}" (lower (last .)) $metrics.defaultRunbooks }}
-{{- dig "runbooks" $default $metrics.alerts | replace "{alert}" (last .) }}
+{{- $metrics := .settings.metrics }}
+{{- $default := replace "{anchor}" (lower .alert) $metrics.defaultRunbooks }}
+{{- dig "runbooks" $default $metrics.alerts | replace "{alert}" .alert }}
 {{- end }}
 
 {{/* `proxy` is empty without a proxy. */}}
@@ -62,20 +95,45 @@
   {{- $given := .v.proxy }}
   {{- $replicas := $given.replicas | default 2 }}
   {{- $originates := eq ($given.tls | default "") "originate" }}
-  {{- $resources := include "redisha.resources" (list "proxy.resources" $given.resources .facts.resources.proxy) | fromYaml }}
+  {{- $resources := include "redisha.resources" (dict "path" "proxy.resources" "given" $given.resources "defaults" .facts.resources.proxy) | fromYaml }}
   {{- $available := sub (include "redisha.bytes" $resources.limits.memory) .facts.proxy.baseBytes }}
   {{- $connections := div $available (mul .facts.proxy.connectionBytes (ternary 4 2 $originates)) }}
 
   {{- if and $originates (not $s.tls) }}
-    {{- include "redisha.refuse" (list "proxy.tls" $given.tls "the members accept only plaintext" "leave it out, or turn on TLS") }}
+    {{- include "redisha.refuse" (dict
+      "path" "proxy.tls"
+      "got" $given.tls
+      "reason" "the members accept only plaintext"
+      "fix" "leave it out, or turn on TLS"
+    ) }}
   {{- else if and $originates $s.tls.requiresClients (not $s.auth.secret) }}
-    {{- include "redisha.refuse" (list "proxy.tls" $given.tls "client certificates are the only authentication, and the proxy would present one for any client" "leave it out, or set a password in auth") }}
+    {{- include "redisha.refuse" (dict
+      "path" "proxy.tls"
+      "got" $given.tls
+      "reason" "client certificates are the only authentication, and the proxy would present one for any client"
+      "fix" "leave it out, or set a password in auth"
+    ) }}
   {{- else if and $s.tls.asksClients (not $s.metrics.tls) }}
-    {{- include "redisha.refuse" (list "metrics.tls" false "the proxy would keep presenting its old client certificate after a renewal" "leave it out") }}
+    {{- include "redisha.refuse" (dict
+      "path" "metrics.tls"
+      "got" false
+      "reason" "the proxy would keep presenting its old client certificate after a renewal"
+      "fix" "leave it out"
+    ) }}
   {{- else if lt $connections 10 }}
-    {{- include "redisha.refuse" (list "proxy.resources.memoryLimit" $resources.limits.memory "too little memory for ten connections" "use 128Mi") }}
+    {{- include "redisha.refuse" (dict
+      "path" "proxy.resources.memoryLimit"
+      "got" $resources.limits.memory
+      "reason" "too little memory for ten connections"
+      "fix" "use 128Mi"
+    ) }}
   {{- else if eq (($given.placement).antiAffinity | default "") "required" }}
-    {{- include "redisha.refuse" (list "proxy.placement.antiAffinity" "required" "a rollout starts all new proxies before the old ones stop, and would wait forever for free nodes" "leave it out") }}
+    {{- include "redisha.refuse" (dict
+      "path" "proxy.placement.antiAffinity"
+      "got" "required"
+      "reason" "a rollout starts all new proxies before the old ones stop, and would wait forever for free nodes"
+      "fix" "leave it out"
+    ) }}
   {{- end }}
 
   {{- $placement := include "redisha.placement" (dict
@@ -96,9 +154,18 @@
 {{- $backup := deepCopy (.v.backup | default dict) }}
 {{- with $backup.to }}
   {{- if regexMatch (printf `^data-%s-\d+$` $.s.name) (.claim | default "") }}
-    {{- include "redisha.refuse" (list "backup.to.volume" .claim "this is a member's PVC, so the backups would be deleted with the data" "create a separate PVC") }}
+    {{- include "redisha.refuse" (dict
+      "path" "backup.to.volume"
+      "got" .claim
+      "reason" "this is a member's PVC, so the backups would be deleted with the data"
+      "fix" "create a separate PVC"
+    ) }}
   {{- else if and .bucket (not .secret) (not $.s.pod.serviceAccountName) }}
-    {{- include "redisha.refuse" (list "backup.to.s3" "" "the store has no Secret with access keys, so it needs a ServiceAccount identity" "set its secret, or pod.serviceAccountName") }}
+    {{- include "redisha.refuse" (dict
+      "path" "backup.to.s3"
+      "reason" "the store has no Secret with access keys, so it needs a ServiceAccount identity"
+      "fix" "set its secret, or pod.serviceAccountName"
+    ) }}
   {{- end }}
   {{- include "redisha.checkBackupModules" $.s }}
   {{- $_ := set $backup "deadlineSeconds" (add 1800 (mul 120 (div $.s.memory.limit 1073741824))) }}

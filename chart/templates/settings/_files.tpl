@@ -3,26 +3,26 @@
 {{- $s := .s }}
 {{- $read := .root.Files }}
 {{- $files := dict
-  "redis.conf" (include "redisha.redisConf" (list $s ($read.Get "files/redis.conf")))
-  "users.acl" (include "redisha.usersAcl" (list $s ($read.Get "files/users.acl") .facts))
+  "redis.conf" (include "redisha.redisConf" (dict "settings" $s "template" ($read.Get "files/redis.conf")))
+  "users.acl" (include "redisha.usersAcl" (dict "settings" $s "template" ($read.Get "files/users.acl") "facts" .facts))
 }}
 {{- if $s.hasReplicas }}
-  {{- $_ := set $files "sentinel.conf" (include "redisha.sentinelConf" (list $s ($read.Get "files/sentinel.conf"))) }}
+  {{- $_ := set $files "sentinel.conf" (include "redisha.sentinelConf" (dict "settings" $s "template" ($read.Get "files/sentinel.conf"))) }}
 {{- end }}
 {{- $conditions := dict "replicas" $s.hasReplicas "append-only" $s.data.appendOnly "valkey" (eq $s.engine.family "valkey") "tls" $s.tls "reload-tls" (and $s.tls (not $s.hasReplicas)) }}
 {{- $helpers := list }}
 {{- range .facts.fixedFiles }}
-  {{- if include "redisha.isSelected" (list . $conditions) }}
+  {{- if include "redisha.isSelected" (dict "entry" . "values" $conditions) }}
     {{- $_ := set $files .name ($read.Get (print "files/scripts/" (.source | default .name))) }}
     {{- if .isHelper }}{{ $helpers = append $helpers .name }}{{ end }}
   {{- end }}
 {{- end }}
-{{- $_ := set $files "release.env" (include "redisha.releaseEnv" (list $s ($read.Get "files/release-env.txt") $helpers)) }}
+{{- $_ := set $files "release.env" (include "redisha.releaseEnv" (dict "settings" $s "template" ($read.Get "files/release-env.txt") "helpers" $helpers)) }}
 {{- $_ := set $s "files" $files }}
 {{- $_ := set $s "configMap" (print $s.name "-config-" (toRawJson $files | sha256sum | trunc 8)) }}
 
 {{- with $s.proxy }}
-  {{- $_ := set . "files" (dict "haproxy.cfg" (include "redisha.haproxyCfg" (list $s ($read.Get "files/haproxy.cfg")))) }}
+  {{- $_ := set . "files" (dict "haproxy.cfg" (include "redisha.haproxyCfg" (dict "settings" $s "template" ($read.Get "files/haproxy.cfg")))) }}
   {{- $_ := set . "configMap" (print $s.name "-proxy-" (toRawJson .files | sha256sum | trunc 8)) }}
 {{- end }}
 {{- $_ := set $s "descriptor" (printf
@@ -31,14 +31,14 @@
 ) }}
 {{- end }}
 
-{{/* Takes (list settings template). */}}
+{{/* Takes (dict settings template). */}}
 {{- define "redisha.redisConf" }}
 {{- $Mi := 1048576 }}
-{{- with $s := first . }}
+{{- with $s := .settings }}
 {{- $mebibytes := div .memory.maxmemory $Mi }}
 {{- $buffer := max .memory.replicaBuffer .memory.backlog }}
 {{- $values := dict
-  "listen" (include "redisha.listen" (list .tls 6379))
+  "listen" (include "redisha.listen" (dict "tls" .tls "port" 6379))
   "own-address" (and .hasReplicas "@SELF@")
   "maxmemory" (include "redisha.confSize" .memory.maxmemory)
   "maxmemory-policy" .maxmemoryPolicy
@@ -53,15 +53,15 @@
   "replica-buffer-soft" (div $buffer (mul 2 $Mi) | printf "%dmb")
   "delete-copies" (and (not .data.appendOnly) (not .data.snapshots) "yes")
 }}
-{{- include "redisha.fillConf" (dict "template" (last $) "values" $values "lacks" .engine.lacks "added" .addedLines.redisConfig) }}
+{{- include "redisha.fillConf" (dict "template" $.template "values" $values "lacks" .engine.lacks "added" .addedLines.redisConfig) }}
 {{- end }}
 {{- end }}
 
-{{/* Takes (list settings template). */}}
+{{/* Takes (dict settings template). */}}
 {{- define "redisha.sentinelConf" }}
-{{- with first . }}
+{{- with .settings }}
 {{- $values := dict
-  "listen" (include "redisha.listen" (list .tls 26379))
+  "listen" (include "redisha.listen" (dict "tls" .tls "port" 26379))
   "clients" (div (include "redisha.bytes" .resources.sentinel.limits.memory) 10485760 | max 4 | printf "%dmb")
   "master-name" .masterName
   "quorum" .failover.quorum
@@ -69,23 +69,23 @@
   "parallel-syncs" (and (gt .members 3) (sub .members 1))
   "sentinel-user" (and .auth.discovery "members")
 }}
-{{- include "redisha.fillConf" (dict "template" (last $) "values" $values "lacks" list "added" .addedLines.sentinelConfig) }}
+{{- include "redisha.fillConf" (dict "template" $.template "values" $values "lacks" list "added" .addedLines.sentinelConfig) }}
 {{- end }}
 {{- end }}
 
-{{/* Takes (list settings template facts). */}}
+{{/* Takes (dict settings template facts). */}}
 {{- define "redisha.usersAcl" }}
-{{- with first . }}
+{{- with .settings }}
 {{- $users := list }}
 {{- range .auth.users }}{{ $users = append $users (dict "user" .name "on-redis" .onRedis "rules" .rules) }}{{ end }}
 {{- $isAcl := eq .auth.mode "users" }}
-{{- include "redisha.fill" (list (index $ 1) (dict
+{{- include "redisha.fill" (dict "template" $.template "values" (dict
   "replicas" .hasReplicas
   "password" (ne .auth.mode "none")
   "acl" $isAcl
   "discovery" .auth.discovery
   "exporter" (and $isAcl (not (empty .metrics.exporters)))
-  "exporter-rules" (last $).exporterRules
+  "exporter-rules" $.facts.exporterRules
   "proxy" (and $isAcl .hasMasterService)
   "set-info" .engine.hasSetInfo
   "users" $users
@@ -93,15 +93,15 @@
 {{- end }}
 {{- end }}
 
-{{/* Takes (list settings template helpers). */}}
+{{/* Takes (dict settings template helpers). */}}
 {{- define "redisha.releaseEnv" }}
-{{- with first . }}
+{{- with .settings }}
 {{- $options := list
   (and .auth.discovery "--user members")
   (and .tls "--tls --cacert /run/tls/ca.crt")
   (and .tls.asksClients "--cert /run/tls/tls.crt --key /run/tls/tls.key")
 }}
-{{- include "redisha.fill" (list (index $ 1) (dict
+{{- include "redisha.fill" (dict "template" $.template "values" (dict
   "server" (print .engine.family "-server")
   "cli" (print .engine.family "-cli")
   "cli-options" (compact $options | join " ")
@@ -112,18 +112,18 @@
   "down-after" .failover.downAfter
   "replicas-for-handover" (min (add1 .failover.minReplicas) (sub .members 1))
   "shortcut" (ge (int .failover.minReplicas) (div .members 2))
-  "helpers" (join " " (last $))
+  "helpers" (join " " $.helpers)
 )) }}
 {{- end }}
 {{- end }}
 
-{{/* Takes (list settings template). */}}
+{{/* Takes (dict settings template). */}}
 {{- define "redisha.haproxyCfg" }}
-{{- with first . }}
+{{- with .settings }}
 {{- $members := list }}
 {{- range .memberNames }}{{ $members = append $members (dict "member" . "variable" (upper . | replace "-" "_")) }}{{ end }}
 {{- $user := dig "proxy" "name" "" .auth.logins }}
-{{- include "redisha.fill" (list (last $) (dict
+{{- include "redisha.fill" (dict "template" $.template "values" (dict
   "port" 6379
   "replicas-port" 6380
   "metrics-port" 8405
@@ -159,24 +159,24 @@ it has no value or the engine lacks its directive, and a block if only comments 
   {{- end }}
   {{- if regexMatch "(?m)^[^#]" (join "\n" $lines) }}{{ $blocks = append $blocks (join "\n" $lines) }}{{ end }}
 {{- end }}
-{{- $blocks = list (include "redisha.fillSections" (list (join "\n\n" $blocks) .values)) }}
+{{- $blocks = list (include "redisha.fillSections" (dict "text" (join "\n\n" $blocks) "values" .values)) }}
 {{- with .added }}
   {{- $blocks = append $blocks (prepend . "# Added by the settings of this release. These override the lines above." | join "\n") }}
 {{- end }}
 {{- join "\n\n" $blocks | printf "%s\n" }}
 {{- end }}
 
-{{/* Takes (list tls port). */}}
+{{/* Takes (dict tls port). */}}
 {{- define "redisha.listen" }}
-{{- with first . -}}
+{{- with .tls -}}
 port 0
-tls-port {{ last $ }}
+tls-port {{ $.port }}
 tls-replication yes
 tls-cert-file /run/tls/tls.crt
 tls-key-file /run/tls/tls.key
 tls-ca-cert-file /run/tls/ca.crt
 tls-auth-clients {{ .clientAuthentication }}
 {{- else -}}
-port {{ last . }}
+port {{ .port }}
 {{- end }}
 {{- end }}

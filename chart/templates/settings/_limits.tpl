@@ -6,69 +6,67 @@ needed only for a value with a unit.
 {{- define "redisha.checkFormat" }}
 {{- $units := get .types.units (regexFind `^\w*` (.type | default "")) }}
 {{- range get .types.formats .format }}
-  {{- include "redisha.checkLimit" (list . $units $.path $.value) }}
+  {{- include "redisha.checkLimit" (dict "limit" . "units" $units "path" $.path "value" $.value) }}
 {{- end }}
 {{- end }}
 
-{{/* Takes (list limit units path value). */}}
+{{/* Takes (dict limit units path value). */}}
 {{- define "redisha.checkLimit" }}
-{{- $limit := first . }}
-{{- $units := index . 1 }}
-{{- $path := index . 2 }}
-{{- $value := last . }}
-{{- if or (not (has (kindOf $value) (list "map" "slice"))) (and $limit.nonEmpty (not $limit.field)) }}
+{{- if or (not (has (kindOf .value) (list "map" "slice"))) (and .limit.nonEmpty (not .limit.field)) }}
   {{- if include "redisha.breaks" . }}
-    {{- include "redisha.refuseValue" (list $limit $path $value) }}
+    {{- include "redisha.refuseValue" (dict "hint" .limit "path" .path "value" .value) }}
   {{- end }}
-{{- else if kindIs "slice" $value }}
-  {{- range $index, $each := $value }}
-    {{- include "redisha.checkLimit" (list $limit $units (printf "%s[%d]" $path $index) $each) }}
+{{- else if kindIs "slice" .value }}
+  {{- range $index, $each := .value }}
+    {{- include "redisha.checkLimit" (dict "limit" $.limit "units" $.units "path" (printf "%s[%d]" $.path $index) "value" $each) }}
   {{- end }}
-{{- else if $limit.field }}
-  {{- $names := splitList "." $limit.field }}
-  {{- $inner := set (deepCopy $limit) "field" (rest $names | join ".") }}
-  {{- range $name, $each := pick $value (first $names) }}
-    {{- include "redisha.checkLimit" (list $inner $units (print $path "." $name) $each) }}
+{{- else if .limit.field }}
+  {{- $names := splitList "." .limit.field }}
+  {{- $inner := set (deepCopy .limit) "field" (rest $names | join ".") }}
+  {{- range $name, $each := pick .value (first $names) }}
+    {{- include "redisha.checkLimit" (dict "limit" $inner "units" $.units "path" (print $.path "." $name) "value" $each) }}
   {{- end }}
 {{- else }}
-  {{- range $key, $each := $value }}
-    {{- include "redisha.checkLimit" (list $limit $units (printf "%s['%s']" $path $key) (empty $limit.keys | ternary $each $key)) }}
+  {{- range $key, $each := .value }}
+    {{- include "redisha.checkLimit" (dict "limit" $.limit "units" $.units "path" (printf "%s['%s']" $.path $key) "value" (empty $.limit.keys | ternary $each $key)) }}
   {{- end }}
 {{- end }}
 {{- end }}
 
-{{/* Takes (list hint path value). */}}
+{{/* Takes (dict hint path value). */}}
 {{- define "redisha.refuseValue" }}
-{{- $hint := first . }}
 {{- /* Messages end up in CI logs, so they show no password, not even in a URL. */}}
-{{- $got := regexReplaceAll `(://).*(@)|(\?[\w-]+=)[^"]+` (toRawJson (last .)) "${1}${3}***${2}" | abbrev 103 }}
-{{- if $hint.sensitive }}{{ $got = "a value that is not shown" }}{{ end }}
-{{- include "redisha.refuse" (list (index . 1) "" (printf "%s (got %s, allowed: %s)" $hint.reason $got $hint.allowed) $hint.fix) }}
+{{- $got := regexReplaceAll `(://).*(@)|(\?[\w-]+=)[^"]+` (toRawJson .value) "${1}${3}***${2}" | abbrev 103 }}
+{{- if .hint.sensitive }}{{ $got = "a value that is not shown" }}{{ end }}
+{{- include "redisha.refuse" (dict
+  "path" .path
+  "reason" (printf "%s (got %s, allowed: %s)" .hint.reason $got .hint.allowed)
+  "fix" .hint.fix
+) }}
 {{- /* `helm lint` only logs a refusal. A missing template makes it fail. */}}
 {{- include "a value is refused: see above" . }}
 {{- end }}
 
-{{/* Whether one value breaks a limit. Takes (list limit units path value). */}}
+{{/* Whether one value breaks a limit. Takes (dict limit units path value). */}}
 {{- define "redisha.breaks" }}
-{{- $limit := first . }}
-{{- $text := toString (last .) }}
+{{- $text := toString .value }}
 {{- $numbers := dict }}
-{{- with pick $limit "minimum" "maximum" }}
-  {{- range $name, $each := set . "value" (last $) }}
-    {{- with index $ 1 }}
+{{- with pick .limit "minimum" "maximum" }}
+  {{- range $name, $each := set . "value" $.value }}
+    {{- with $.units }}
       {{- $each = mulf (regexFind "^[0-9.]+" (toString $each)) (get . (regexFind "[a-zA-Z]*$" (toString $each))) }}
     {{- end }}
     {{- $_ := set $numbers $name (float64 $each) }}
   {{- end }}
 {{- end }}
 {{- if or
-  (and $limit.nonEmpty (empty (last .)))
-  (and $limit.pattern (not (mustRegexMatch $limit.pattern $text)))
-  (and $limit.except (mustRegexMatch $limit.except $text))
-  (and $limit.maxLength (gt (len $text) (int $limit.maxLength)))
-  (and (hasKey $limit "minimum") (lt $numbers.value $numbers.minimum))
-  (and (hasKey $limit "maximum") (gt $numbers.value $numbers.maximum))
-  (and $limit.whole (not (regexMatch `^-?\d+$` $text)))
-  (has $text (toStrings $limit.noneOf))
+  (and .limit.nonEmpty (empty .value))
+  (and .limit.pattern (not (mustRegexMatch .limit.pattern $text)))
+  (and .limit.except (mustRegexMatch .limit.except $text))
+  (and .limit.maxLength (gt (len $text) (int .limit.maxLength)))
+  (and (hasKey .limit "minimum") (lt $numbers.value $numbers.minimum))
+  (and (hasKey .limit "maximum") (gt $numbers.value $numbers.maximum))
+  (and .limit.whole (not (regexMatch `^-?\d+$` $text)))
+  (has $text (toStrings .limit.noneOf))
 }}true{{ end }}
 {{- end }}

@@ -6,7 +6,11 @@
 {{- $volume := include "redisha.bytes" ($storage.size | default $storage.sizeLimit) | int64 }}
 {{- $inMemory := eq ($storage.medium | default "") "Memory" }}
 {{- if and $inMemory (not $volume) }}
-  {{- include "redisha.refuse" (list "storage.emptyDir.sizeLimit" "" "a memory-backed volume counts against the memory limit, so it needs a size limit" "set one, like 1Gi") }}
+  {{- include "redisha.refuse" (dict
+    "path" "storage.emptyDir.sizeLimit"
+    "reason" "a memory-backed volume counts against the memory limit, so it needs a size limit"
+    "fix" "set one, like 1Gi"
+  ) }}
 {{- end }}
 {{- $inMemory = ternary $volume 0 $inMemory }}
 
@@ -47,11 +51,26 @@
 {{- $needed := add (include "redisha.memoryNeeded" (list $max $data)) $inMemory }}
 {{- $onDisk := include "redisha.volumeNeeded" (list $max $data) | int64 }}
 {{- if lt $max $smallest }}
-  {{- include "redisha.refuse" (list "maxmemory" .v.maxmemory "leaves too little memory for data" (print "raise it to at least " (include "redisha.quantity" $smallest))) }}
+  {{- include "redisha.refuse" (dict
+    "path" "maxmemory"
+    "got" .v.maxmemory
+    "reason" "leaves too little memory for data"
+    "fix" (print "raise it to at least " (include "redisha.quantity" $smallest))
+  ) }}
 {{- else if and $limit (gt $needed $limit) }}
-  {{- include "redisha.refuse" (list "resources.redis.memoryLimit" $given.memoryLimit "the container would exceed it" (printf "raise it to at least %s, or lower maxmemory and the buffers" (include "redisha.quantity" $needed))) }}
+  {{- include "redisha.refuse" (dict
+    "path" "resources.redis.memoryLimit"
+    "got" $given.memoryLimit
+    "reason" "the container would exceed it"
+    "fix" (printf "raise it to at least %s, or lower maxmemory and the buffers" (include "redisha.quantity" $needed))
+  ) }}
 {{- else if and $volume (gt $onDisk $volume) }}
-  {{- include "redisha.refuse" (list $volumePath (include "redisha.quantity" $volume) "the volume is too small for the data files, and a full volume makes a member fail" (printf "raise the size to at least %s, or lower maxmemory" (include "redisha.quantity" $onDisk))) }}
+  {{- include "redisha.refuse" (dict
+    "path" $volumePath
+    "got" (include "redisha.quantity" $volume)
+    "reason" "the volume is too small for the data files, and a full volume makes a member fail"
+    "fix" (printf "raise the size to at least %s, or lower maxmemory" (include "redisha.quantity" $onDisk))
+  ) }}
 {{- end }}
 
 {{- $roundedUp := div (add $needed (mul 64 $Mi) -1) (mul 64 $Mi) | mul 64 $Mi }}
@@ -76,7 +95,7 @@
   {{- $path := empty .root.Values.global.storageClass | ternary "global.defaultStorageClass" "global.storageClass" }}
   {{- include "redisha.checkFormat" (dict "types" .types "format" "storageClass" "path" $path "value" $claim.storageClassName) }}
 {{- end }}
-{{- include "redisha.add" (list .s (dict
+{{- include "redisha.add" (dict "to" .s "entries" (dict
   "memory" $memory
   "storage" (ternary (dict "claim" $claim) (dict "emptyDir" $storage) $isClaim)
   "isDurable" $isDurable
@@ -92,13 +111,13 @@
   {{- $problem := printf "resources.redis.memoryLimit: %s leaves only %s for data" $limit (include "redisha.quantity" .maxmemory) }}
   {{- if and $s.data.isCompact (or $s.data.appendOnly $s.data.snapshots) }}
     {{- $fix := "to get more, raise the limit, or save nothing, with redisConfig: { appendonly: 'no' }" }}
-    {{- include "redisha.warn" (list $s (printf "%s, because the rest is kept for saving to disk; %s" $problem $fix)) }}
+    {{- include "redisha.warn" (dict "settings" $s "text" (printf "%s, because the rest is kept for saving to disk; %s" $problem $fix)) }}
   {{- else if $s.data.isCompact }}
-    {{- include "redisha.warn" (list $s (print $problem "; to get more, raise the limit")) }}
+    {{- include "redisha.warn" (dict "settings" $s "text" (print $problem "; to get more, raise the limit")) }}
   {{- else }}
     {{- $largest := include "redisha.largest" (list "redisha.memoryNeeded" (dict "isCompact" true "appendOnly" true) .limit) | int64 }}
     {{- $fix := print "to get more, raise the limit, or set maxmemory to at most " (include "redisha.quantity" $largest) }}
-    {{- include "redisha.warn" (list $s (printf "%s, because the rest is kept for saving to disk and for adding members later; %s" $problem $fix)) }}
+    {{- include "redisha.warn" (dict "settings" $s "text" (printf "%s, because the rest is kept for saving to disk and for adding members later; %s" $problem $fix)) }}
   {{- end }}
 {{- end }}
 {{- end }}

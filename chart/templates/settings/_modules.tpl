@@ -3,7 +3,12 @@
 {{- $engine := .s.engine }}
 {{- if and .v.modules (not $engine.bundlesModules) }}
   {{- $problem := printf "%s %s does not include the Redis modules" $engine.family $engine.version }}
-  {{- include "redisha.refuse" (list "modules" .v.modules $problem "use Redis 8, or load a file from your image with redisConfig.loadmodule") }}
+  {{- include "redisha.refuse" (dict
+    "path" "modules"
+    "got" .v.modules
+    "reason" $problem
+    "fix" "use Redis 8, or load a file from your image with redisConfig.loadmodule"
+  ) }}
 {{- end }}
 {{- $files := list }}
 {{- range .v.modules }}{{ $files = append $files (get $.facts.modules .).file }}{{ end }}
@@ -12,20 +17,29 @@
   {{- include "redisha.parseDirective" $directive }}
   {{- if eq $directive.name "loadmodule" }}
     {{- if not (first $directive.args) }}
-      {{- include "redisha.refuse" (list $directive.path "" "has no file path" "write it like loadmodule: /modules/json.so") }}
+      {{- include "redisha.refuse" (dict
+        "path" $directive.path
+        "reason" "has no file path"
+        "fix" "write it like loadmodule: /modules/json.so"
+      ) }}
     {{- end }}
     {{- $files = append $files (first $directive.args) }}
   {{- end }}
 {{- end }}
 {{- if ne (len $files) (len (uniq $files)) }}
-  {{- include "redisha.refuse" (list "modules" $files "a module would be loaded twice" "remove one of them") }}
+  {{- include "redisha.refuse" (dict
+    "path" "modules"
+    "got" $files
+    "reason" "a module would be loaded twice"
+    "fix" "remove one of them"
+  ) }}
 {{- end }}
 
 {{- range $file := $files }}
   {{- range $.s.auth.users }}
     {{- $isConfined := and (or .keys .readableKeys) (not (has "*" (.keys | default list))) }}
     {{- if and $isConfined (has (base $file) (list "rejson.so" "redisbloom.so" "redisearch.so")) }}
-      {{- include "redisha.warn" (list $.s (printf "the user %s may reach other users' keys, because some commands of %s ignore key patterns; give applications that distrust each other their own releases" .name (base $file))) }}
+      {{- include "redisha.warn" (dict "settings" $.s "text" (printf "the user %s may reach other users' keys, because some commands of %s ignore key patterns; give applications that distrust each other their own releases" .name (base $file))) }}
     {{- end }}
   {{- end }}
 {{- end }}
@@ -34,12 +48,12 @@
 
 {{/*
 Not empty if a loaded module may define a directive. Those of a module that is not official have a
-dot in their names. Takes (list files officialModules name).
+dot in their names. Takes (dict files officialModules name).
 */}}
 {{- define "redisha.isModuleDirective" }}
-{{- range first . }}
-  {{- $pattern := dig (base . | trimSuffix ".so") "directives" `\.` (index $ 1) }}
-  {{- if regexMatch $pattern (last $) }}true{{ end }}
+{{- range .files }}
+  {{- $pattern := dig (base . | trimSuffix ".so") "directives" `\.` $.officialModules }}
+  {{- if regexMatch $pattern $.name }}true{{ end }}
 {{- end }}
 {{- end }}
 
@@ -51,7 +65,12 @@ dot in their names. Takes (list files officialModules name).
   {{- range $folders }}
     {{- if or (not (isAbs $file)) (hasPrefix (print . "/") (print (clean $file) "/")) }}
       {{- $fix := "put the module in the image, or install these values as a release file, with `cdk8s-redis-ha apply`" }}
-      {{- include "redisha.refuse" (list "backup" $file "the chart does not give the Job a module from a volume" $fix) }}
+      {{- include "redisha.refuse" (dict
+        "path" "backup"
+        "got" $file
+        "reason" "the chart does not give the Job a module from a volume"
+        "fix" $fix
+      ) }}
     {{- end }}
   {{- end }}
 {{- end }}

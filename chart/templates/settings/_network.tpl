@@ -4,23 +4,37 @@
 {{- $services := deepCopy (.v.services | default dict) }}
 {{- range $name, $_ := omit $services "client" }}
   {{- if not $s.hasMasterService }}
-    {{- include "redisha.refuse" (list (print "services." $name) "" "the release has no such Service" "set proxy: {}, or leave it out") }}
+    {{- include "redisha.refuse" (dict
+      "path" (print "services." $name)
+      "reason" "the release has no such Service"
+      "fix" "set proxy: {}, or leave it out"
+    ) }}
   {{- end }}
 {{- end }}
 {{- range list "client" (and $s.hasMasterService "master") (and $s.proxy "replicas") | compact }}
   {{- $_ := set $services . (get $services . | default dict) }}
 {{- end }}
 {{- range $name, $service := $services }}
-  {{- include "redisha.checkService" (list $s (print "services." $name) $service) }}
+  {{- include "redisha.checkService" (dict "settings" $s "path" (print "services." $name) "service" $service) }}
 {{- end }}
 {{- with and $s.hasReplicas $services.client.nodePort }}
-  {{- include "redisha.refuse" (list "services.client.nodePort" . "the Service has 2 ports, which cannot share one node port" "leave it out, or set it in services.master") }}
+  {{- include "redisha.refuse" (dict
+    "path" "services.client.nodePort"
+    "got" .
+    "reason" "the Service has 2 ports, which cannot share one node port"
+    "fix" "leave it out, or set it in services.master"
+  ) }}
 {{- end }}
 {{- with ($services.master).name }}
   {{- $taken := $s.memberNames }}
   {{- range list "" "-headless" "-metrics" "-replicas" "-proxy-metrics" }}{{ $taken = append $taken (print $s.name .) }}{{ end }}
   {{- if has . $taken }}
-    {{- include "redisha.refuse" (list "services.master.name" . "the release uses this name for another Service" "choose another, or give the release another name") }}
+    {{- include "redisha.refuse" (dict
+      "path" "services.master.name"
+      "got" .
+      "reason" "the release uses this name for another Service"
+      "fix" "choose another, or give the release another name"
+    ) }}
   {{- end }}
 {{- end }}
 {{- range $role, $service := omit $services "client" }}
@@ -29,7 +43,11 @@
 
 {{- $given := .v.networkPolicy | default dict }}
 {{- if and (hasKey $given "allowMetricsFrom") (not $s.metrics.exporters) (not $s.proxy) }}
-  {{- include "redisha.refuse" (list "networkPolicy.allowMetricsFrom" "" "metrics are disabled, so there is nothing to scrape" "enable metrics, or leave it out") }}
+  {{- include "redisha.refuse" (dict
+    "path" "networkPolicy.allowMetricsFrom"
+    "reason" "metrics are disabled, so there is nothing to scrape"
+    "fix" "enable metrics, or leave it out"
+  ) }}
 {{- end }}
 {{- $policy := dict }}
 {{- if dig "enabled" true $given }}
@@ -37,39 +55,41 @@
   {{- range $field, $default := dict "allowFrom" (dict "choice" "pods") "allowMetricsFrom" $prometheus }}
     {{- $peers := list }}
     {{- range $index, $peer := dig $field (list $default) $given }}
-      {{- $peers = append $peers (include "redisha.peer" (list (printf "networkPolicy.%s[%d]" $field $index) $.types $peer) | fromYaml) }}
+      {{- $peers = append $peers (include "redisha.peer" (dict "path" (printf "networkPolicy.%s[%d]" $field $index) "types" $.types "peer" $peer) | fromYaml) }}
     {{- end }}
     {{- $_ := set $policy $field $peers }}
   {{- end }}
 {{- end }}
-{{- include "redisha.add" (list $s (dict "services" $services "policy" $policy)) }}
+{{- include "redisha.add" (dict "to" $s "entries" (dict "services" $services "policy" $policy)) }}
 {{- end }}
 
-{{/* Takes (list settings path service). */}}
+{{/* Takes (dict settings path service). */}}
 {{- define "redisha.checkService" }}
-{{- $s := first . }}
-{{- $path := index . 1 }}
-{{- $service := last . }}
-{{- $type := $service.type | default "ClusterIP" }}
-{{- range $field, $value := omit $service "name" "type" "labels" "annotations" }}
+{{- $s := .settings }}
+{{- $type := .service.type | default "ClusterIP" }}
+{{- range $field, $value := omit .service "name" "type" "labels" "annotations" }}
   {{- if not (or (eq $type "LoadBalancer") (and (eq $type "NodePort") (has $field (list "externalTrafficPolicy" "nodePort")))) }}
-    {{- include "redisha.refuse" (list (print $path "." $field) $value (print "Kubernetes rejects this setting on a Service of type " $type) "set the type, or leave it out") }}
+    {{- include "redisha.refuse" (dict
+      "path" (print $.path "." $field)
+      "got" $value
+      "reason" (print "Kubernetes rejects this setting on a Service of type " $type)
+      "fix" "set the type, or leave it out"
+    ) }}
   {{- end }}
 {{- end }}
-{{- range $service.loadBalancerSourceRanges }}
-  {{- include "redisha.checkRange" (list (print $path ".loadBalancerSourceRanges") .) }}
+{{- range .service.loadBalancerSourceRanges }}
+  {{- include "redisha.checkRange" (dict "path" (print $.path ".loadBalancerSourceRanges") "cidr" .) }}
 {{- end }}
-{{- if not (or (eq $type "ClusterIP") $service.loadBalancerSourceRanges $s.auth.secret $s.tls.requiresClients) }}
-  {{- include "redisha.warn" (list $s (printf "%s: the release has no password, so anyone who reaches this %s Service can read and delete all data; set a password in auth" $path $type)) }}
+{{- if not (or (eq $type "ClusterIP") .service.loadBalancerSourceRanges $s.auth.secret $s.tls.requiresClients) }}
+  {{- include "redisha.warn" (dict "settings" $s "text" (printf "%s: the release has no password, so anyone who reaches this %s Service can read and delete all data; set a password in auth" .path $type)) }}
 {{- end }}
 {{- end }}
 
-{{/* A peer as a NetworkPolicy has it. Takes (list path types peer). */}}
+{{/* A peer as a NetworkPolicy has it. Takes (dict path types peer). */}}
 {{- define "redisha.peer" }}
-{{- $path := first . }}
-{{- with last . }}
+{{- with .peer }}
 {{- if eq .choice "addresses" }}
-  {{- include "redisha.checkRange" (list $path .cidr) }}
+  {{- include "redisha.checkRange" (dict "path" $.path "cidr" .cidr) }}
   {{- dict "ipBlock" (pick . "cidr") | toYaml }}
 {{- else }}
   {{- $peer := omit . "choice" }}
@@ -79,61 +99,82 @@
     {{- if eq .choice "podsInNamespaces" }}{{ $_ := set $peer "namespaceSelector" (dict "matchLabels" .namespaceLabels) }}{{ end }}
     {{- with .namespace }}{{ $_ := set $peer "namespaceSelector" (dict "matchLabels" (dict "kubernetes.io/metadata.name" .)) }}{{ end }}
   {{- else if not $peer }}
-    {{- include "redisha.refuse" (list $path "" "selects no pods" "add a podSelector or a namespaceSelector") }}
+    {{- include "redisha.refuse" (dict
+      "path" $.path
+      "reason" "selects no pods"
+      "fix" "add a podSelector or a namespaceSelector"
+    ) }}
   {{- end }}
   {{- range $field, $selector := $peer }}
-    {{- include "redisha.checkFormat" (dict "types" (index $ 1) "format" "labelSelector" "path" (print $path ".of." $field) "value" $selector) }}
-    {{- include "redisha.checkSelector" (list $path $selector) }}
+    {{- include "redisha.checkFormat" (dict "types" $.types "format" "labelSelector" "path" (print $.path ".of." $field) "value" $selector) }}
+    {{- include "redisha.checkSelector" (dict "path" $.path "selector" $selector) }}
   {{- end }}
   {{- toYaml $peer }}
 {{- end }}
 {{- end }}
 {{- end }}
 
-{{/* A NetworkPolicy's peer in words. Takes (list namespace peer). */}}
+{{/* A NetworkPolicy's peer in words. Takes (dict namespace peer). */}}
 {{- define "redisha.describePeer" }}
-{{- $peer := last . }}
-{{- $where := print "the namespace " (first .) }}
-{{- $name := dig "namespaceSelector" "matchLabels" "kubernetes.io/metadata.name" "" $peer }}
+{{- $where := print "the namespace " .namespace }}
+{{- $name := dig "namespaceSelector" "matchLabels" "kubernetes.io/metadata.name" "" .peer }}
 {{- $byNameAlone := dict "matchLabels" (dict "kubernetes.io/metadata.name" $name) }}
-{{- if deepEqual $peer.namespaceSelector $byNameAlone }}
+{{- if deepEqual .peer.namespaceSelector $byNameAlone }}
   {{- $where = print "the namespace " $name }}
-{{- else if $peer.namespaceSelector }}
-  {{- $where = print "namespaces with " (toJson $peer.namespaceSelector) }}
-{{- else if hasKey $peer "namespaceSelector" }}
+{{- else if .peer.namespaceSelector }}
+  {{- $where = print "namespaces with " (toJson .peer.namespaceSelector) }}
+{{- else if hasKey .peer "namespaceSelector" }}
   {{- $where = "any namespace" }}
 {{- end }}
-{{- if $peer.ipBlock -}}
-The addresses {{ $peer.ipBlock.cidr }}
+{{- if .peer.ipBlock -}}
+The addresses {{ .peer.ipBlock.cidr }}
 {{- else -}}
-All pods{{ with $peer.podSelector }} with {{ toJson . }}{{ end }} in {{ $where }}
+All pods{{ with .peer.podSelector }} with {{ toJson . }}{{ end }} in {{ $where }}
 {{- end }}
 {{- end }}
 
-{{/* Takes (list path selector). */}}
+{{/* Takes (dict path selector). */}}
 {{- define "redisha.checkSelector" }}
-{{- $path := first . }}
-{{- $selector := last . }}
-{{- if and $selector (not (values $selector | compact)) }}
-  {{- include "redisha.refuse" (list $path $selector "an empty selector matches everything" "add a label; to allow all, leave the labels out") }}
+{{- if and .selector (not (values .selector | compact)) }}
+  {{- include "redisha.refuse" (dict
+    "path" .path
+    "got" .selector
+    "reason" "an empty selector matches everything"
+    "fix" "add a label; to allow all, leave the labels out"
+  ) }}
 {{- end }}
-{{- range $selector.matchExpressions }}
+{{- range .selector.matchExpressions }}
   {{- $operators := empty .values | ternary (list "Exists" "DoesNotExist") (list "In" "NotIn") }}
   {{- if not (has .operator $operators) }}
-    {{- include "redisha.refuse" (list $path . "Kubernetes would reject this selector" "use In or NotIn with values, or Exists or DoesNotExist without") }}
+    {{- include "redisha.refuse" (dict
+      "path" $.path
+      "got" .
+      "reason" "Kubernetes would reject this selector"
+      "fix" "use In or NotIn with values, or Exists or DoesNotExist without"
+    ) }}
   {{- end }}
 {{- end }}
 {{- end }}
 
-{{/* Refuses all but the first address of an IPv4 range. Takes (list path cidr). */}}
+{{/* Refuses all but the first address of an IPv4 range. Takes (dict path cidr). */}}
 {{- define "redisha.checkRange" }}
-{{- if contains ":" (last .) }}
-  {{- include "redisha.refuse" (list (first .) (last .) "the chart takes only IPv4" "for IPv6, install these values as a release file, with `cdk8s-redis-ha apply`") }}
+{{- if contains ":" .cidr }}
+  {{- include "redisha.refuse" (dict
+    "path" .path
+    "got" .cidr
+    "reason" "the chart takes only IPv4"
+    "fix" "for IPv6, install these values as a release file, with `cdk8s-redis-ha apply`"
+  ) }}
 {{- end }}
-{{- $numbers := regexFindAll `\d+` (last .) -1 }}
+{{- $numbers := regexFindAll `\d+` .cidr -1 }}
 {{- $bits := "" }}
 {{- range initial $numbers }}{{ $bits = printf "%s%08b" $bits (atoi .) }}{{ end }}
 {{- if contains "1" (substr (last $numbers | atoi) 32 $bits) }}
-  {{- include "redisha.refuse" (list (first .) (last .) "the address has bits set beyond the prefix length" "write the first address of the range") }}
+  {{- include "redisha.refuse" (dict
+    "path" .path
+    "got" .cidr
+    "reason" "the address has bits set beyond the prefix length"
+    "fix" "write the first address of the range"
+  ) }}
 {{- end }}
 {{- end }}

@@ -5,28 +5,37 @@
 {{- $user := $given.runAsUser | default 999 }}
 {{- $group := $given.runAsGroup | default $user }}
 {{- if and $given.assignedByPlatform (or $given.runAsUser $given.runAsGroup) }}
-  {{- include "redisha.refuse" (list "pod.securityContext" $given "the platform assigns the IDs" "leave the IDs or assignedByPlatform out") }}
+  {{- include "redisha.refuse" (dict
+    "path" "pod.securityContext"
+    "got" $given
+    "reason" "the platform assigns the IDs"
+    "fix" "leave the IDs or assignedByPlatform out"
+  ) }}
 {{- end }}
 {{- $secretNames := $pod.imagePullSecrets | default list }}
 {{- with and (not (hasKey $pod "imagePullSecrets")) (.root.Values.global).imagePullSecrets }}
   {{- if not (kindIs "slice" .) }}
-    {{- include "redisha.refuse" (list "global.imagePullSecrets" "" "must be a list" "write it like [regcred]") }}
+    {{- include "redisha.refuse" (dict
+      "path" "global.imagePullSecrets"
+      "reason" "must be a list"
+      "fix" "write it like [regcred]"
+    ) }}
   {{- end }}
   {{- /* Other charts accept both `- regcred` and `- name: regcred`. */}}
   {{- range . }}
     {{- $secretNames = append $secretNames (kindIs "map" . | ternary . (dict "name" .)).name }}
   {{- end }}
-  {{- include "redisha.checkGlobal" (list $ "RedisPodProps" "imagePullSecrets" $secretNames) }}
+  {{- include "redisha.checkGlobal" (dict "call" $ "type" "RedisPodProps" "key" "imagePullSecrets" "value" $secretNames) }}
 {{- end }}
 {{- $pullSecrets := list }}
 {{- range $secretNames }}
-  {{- $pullSecrets = append $pullSecrets (dict "name" (include "redisha.secretName" (list $.root .))) }}
+  {{- $pullSecrets = append $pullSecrets (dict "name" (include "redisha.secretName" (dict "root" $.root "name" .))) }}
 {{- end }}
 {{- $specFields := dict }}
 {{- range .facts.podSpecFields }}
-  {{- include "redisha.add" (list $specFields (pick $pod .)) }}
+  {{- include "redisha.add" (dict "to" $specFields "entries" (pick $pod .)) }}
 {{- end }}
-{{- include "redisha.add" (list $pod (dict
+{{- include "redisha.add" (dict "to" $pod "entries" (dict
   "specFields" $specFields
   "graceSeconds" (div (add $grace 999) 1000)
   "ids" (empty $given.assignedByPlatform | ternary (dict "runAsUser" $user "runAsGroup" $group "fsGroup" $group) dict)
@@ -41,7 +50,7 @@
   "exporter" .facts.resources.exporter
 }}
   {{- $given := get ($.v.resources | default dict) $container }}
-  {{- $_ := set $resources $container (include "redisha.resources" (list (print "resources." $container) $given $defaults) | fromYaml) }}
+  {{- $_ := set $resources $container (include "redisha.resources" (dict "path" (print "resources." $container) "given" $given "defaults" $defaults) | fromYaml) }}
 {{- end }}
 {{- $placement := include "redisha.placement" (dict
   "path" "placement"
@@ -50,35 +59,48 @@
   "size" .s.members
   "antiAffinity" (ternary "spread" "preferred" $isProduction)
 ) | fromYaml }}
-{{- include "redisha.add" (list .s (dict "pod" $pod "resources" $resources "placement" $placement)) }}
+{{- include "redisha.add" (dict "to" .s "entries" (dict "pod" $pod "resources" $resources "placement" $placement)) }}
 {{- end }}
 
-{{/* Requests and limits. A default yields to what is given. Takes (list path given defaults). */}}
+{{/* Requests and limits. A default yields to what is given. Takes (dict path given defaults). */}}
 {{- define "redisha.resources" }}
-{{- $path := first . }}
-{{- $given := index . 1 | default dict }}
-{{- $defaults := last . }}
-{{- $limit := $given.memoryLimit | default $defaults.memoryLimit }}
-{{- $memory := coalesce $given.memoryRequest $defaults.memoryRequest $limit }}
+{{- $given := .given | default dict }}
+{{- $limit := $given.memoryLimit | default .defaults.memoryLimit }}
+{{- $memory := coalesce $given.memoryRequest .defaults.memoryRequest $limit }}
 {{- if gt (include "redisha.bytes" $memory | int64) (include "redisha.bytes" $limit | int64) }}
   {{- if and $given.memoryRequest $given.memoryLimit }}
-    {{- include "redisha.refuse" (list (print $path ".memoryRequest") $memory "the request is larger than the limit" "lower the request or raise the limit") }}
+    {{- include "redisha.refuse" (dict
+      "path" (print .path ".memoryRequest")
+      "got" $memory
+      "reason" "the request is larger than the limit"
+      "fix" "lower the request or raise the limit"
+    ) }}
   {{- end }}
   {{- $limit = $given.memoryRequest | default $limit }}
   {{- $memory = $limit }}
 {{- end }}
-{{- $cpu := $given.cpuRequest | default $defaults.cpuRequest }}
+{{- $cpu := $given.cpuRequest | default .defaults.cpuRequest }}
 {{- $millicores := include "redisha.millicores" $cpu | int64 }}
 {{- if and $given.cpuLimit (gt $millicores (include "redisha.millicores" $given.cpuLimit | int64)) }}
   {{- if $given.cpuRequest }}
-    {{- include "redisha.refuse" (list (print $path ".cpuRequest") $cpu "the request is larger than the limit" "lower the request or raise the limit") }}
+    {{- include "redisha.refuse" (dict
+      "path" (print .path ".cpuRequest")
+      "got" $cpu
+      "reason" "the request is larger than the limit"
+      "fix" "lower the request or raise the limit"
+    ) }}
   {{- end }}
   {{- $cpu = $given.cpuLimit }}
 {{- end }}
 {{- $disk := $given.ephemeralStorageRequest }}
 {{- $diskLimit := $given.ephemeralStorageLimit }}
 {{- if and $diskLimit (gt (include "redisha.bytes" $disk | int64) (include "redisha.bytes" $diskLimit | int64)) }}
-  {{- include "redisha.refuse" (list (print $path ".ephemeralStorageRequest") $disk "the request is larger than the limit" "lower the request or raise the limit") }}
+  {{- include "redisha.refuse" (dict
+    "path" (print .path ".ephemeralStorageRequest")
+    "got" $disk
+    "reason" "the request is larger than the limit"
+    "fix" "lower the request or raise the limit"
+  ) }}
 {{- end }}
 requests:
   cpu: {{ quote $cpu }}
@@ -104,14 +126,23 @@ limits:
 {{- $several := gt .size 1 }}
 {{- range $given.tolerations }}
   {{- if and (not .key) (ne (.operator | default "") "Exists") }}
-    {{- include "redisha.refuse" (list (print $.path ".tolerations") . "has neither a taint key nor the Exists operator" "add the taint key") }}
+    {{- include "redisha.refuse" (dict
+      "path" (print $.path ".tolerations")
+      "got" .
+      "reason" "has neither a taint key nor the Exists operator"
+      "fix" "add the taint key"
+    ) }}
   {{- end }}
 {{- end }}
 
 {{- $apart := $given.antiAffinity | default (ternary .antiAffinity "none" $several) }}
 {{- if has $apart (list "required" "preferred") }}
   {{- if hasKey ($given.affinity | default dict) "podAntiAffinity" }}
-    {{- include "redisha.refuse" (list (print .path ".affinity.podAntiAffinity") "" "the release sets it, from antiAffinity" "set antiAffinity to spread or none, or leave it out") }}
+    {{- include "redisha.refuse" (dict
+      "path" (print .path ".affinity.podAntiAffinity")
+      "reason" "the release sets it, from antiAffinity"
+      "fix" "set antiAffinity to spread or none, or leave it out"
+    ) }}
   {{- end }}
   {{- $term := dict "labelSelector" $selector "topologyKey" "kubernetes.io/hostname" }}
   {{- $term = eq $apart "required" | ternary $term (dict "weight" 100 "podAffinityTerm" $term) }}
@@ -135,7 +166,12 @@ limits:
 {{- range $constraints }}
   {{- $pair := print .topologyKey " " .whenUnsatisfiable }}
   {{- if has $pair $seen }}
-    {{- include "redisha.refuse" (list (print $.path ".topologySpreadConstraints") $pair "two constraints have this topologyKey and whenUnsatisfiable" "remove one, or set zoneSpread: none for zones, or antiAffinity: none for nodes") }}
+    {{- include "redisha.refuse" (dict
+      "path" (print $.path ".topologySpreadConstraints")
+      "got" $pair
+      "reason" "two constraints have this topologyKey and whenUnsatisfiable"
+      "fix" "remove one, or set zoneSpread: none for zones, or antiAffinity: none for nodes"
+    ) }}
   {{- end }}
   {{- $seen = append $seen $pair }}
   {{- $_ := set . "labelSelector" (dig "labelSelector" $selector .) }}

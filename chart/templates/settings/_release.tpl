@@ -2,9 +2,19 @@
 {{- $root := .root }}
 {{- $v := .v }}
 {{- if and $v.namespace (ne $v.namespace $root.Release.Namespace) }}
-  {{- include "redisha.refuse" (list "namespace" $v.namespace (print "Helm installs into " $root.Release.Namespace) (print "add --namespace " $v.namespace ", or leave it out")) }}
+  {{- include "redisha.refuse" (dict
+    "path" "namespace"
+    "got" $v.namespace
+    "reason" (print "Helm installs into " $root.Release.Namespace)
+    "fix" (print "add --namespace " $v.namespace ", or leave it out")
+  ) }}
 {{- else if and $v.name $v.fullnameOverride (ne $v.name $v.fullnameOverride) }}
-  {{- include "redisha.refuse" (list "fullnameOverride" $v.fullnameOverride "name is set too" "keep one of them") }}
+  {{- include "redisha.refuse" (dict
+    "path" "fullnameOverride"
+    "got" $v.fullnameOverride
+    "reason" "name is set too"
+    "fix" "keep one of them"
+  ) }}
 {{- end }}
 
 {{- $derived := $root.Chart.IsRoot | ternary $root.Release.Name (print $root.Release.Name "-" $root.Chart.Name) }}
@@ -14,9 +24,19 @@
 {{- $name := coalesce $v.name $v.fullnameOverride (lower $derived) }}
 {{- include "redisha.checkFormat" (dict "types" .types "format" "releaseName" "path" "name" "value" $name) }}
 {{- if and $v.backup (gt (len $name) 45) }}
-  {{- include "redisha.refuse" (list "name" $name "must be at most 45 characters with backups" "set a shorter name") }}
+  {{- include "redisha.refuse" (dict
+    "path" "name"
+    "got" $name
+    "reason" "must be at most 45 characters with backups"
+    "fix" "set a shorter name"
+  ) }}
 {{- else if and (include "redisha.isOn" $v.proxy) (gt (len $name) 49) }}
-  {{- include "redisha.refuse" (list "name" $name "must be at most 49 characters with a proxy" "set a shorter name") }}
+  {{- include "redisha.refuse" (dict
+    "path" "name"
+    "got" $name
+    "reason" "must be at most 49 characters with a proxy"
+    "fix" "set a shorter name"
+  ) }}
 {{- end }}
 
 {{- $members := $v.members | default 3 | int }}
@@ -32,7 +52,7 @@
     "cdk8s-redis-ha/topology" "sentinel"
   ) }}
 {{- end }}
-{{- include "redisha.add" (list .s (dict
+{{- include "redisha.add" (dict "to" .s "entries" (dict
   "name" $name
   "namespace" $root.Release.Namespace
   "masterName" ($v.masterName | default $name)
@@ -64,7 +84,7 @@
     "metrics.sentinel" ($v.metrics).sentinel
     "metrics.sentinelPort" ($v.metrics).sentinelPort
   }}
-    {{- if $isGiven }}{{ include "redisha.refuse" (list $path "" $hint.reason $hint.fix) }}{{ end }}
+    {{- if $isGiven }}{{ include "redisha.refuse" (dict "path" $path "reason" $hint.reason "fix" $hint.fix) }}{{ end }}
   {{- end }}
 {{- end }}
 {{- end }}
@@ -77,7 +97,12 @@
 {{- $line := regexFind `^\d+\.\d+` $version }}
 {{- $patch := regexFind `^\d+\.\d+\.\d+` $version | splitList "." | last }}
 {{- if and $given.digest (not $patch) }}
-  {{- include "redisha.refuse" (list $path $version "a digest pins one patch release" "add the patch level of that image") }}
+  {{- include "redisha.refuse" (dict
+    "path" $path
+    "got" $version
+    "reason" "a digest pins one patch release"
+    "fix" "add the patch level of that image"
+  ) }}
 {{- end }}
 
 {{- $known := list }}
@@ -91,7 +116,12 @@
 {{- end }}
 {{- if not (or $isNewer (has $line $known)) }}
   {{- $problem := printf "this version is too old, or does not exist (allowed: %s and newer)" (join ", " $known) }}
-  {{- include "redisha.refuse" (list $path $version $problem (print "use " (get .facts.images $family).tag)) }}
+  {{- include "redisha.refuse" (dict
+    "path" $path
+    "got" $version
+    "reason" $problem
+    "fix" (print "use " (get .facts.images $family).tag)
+  ) }}
 {{- end }}
 {{- $id := print $family "-" ($isNewer | ternary .facts.newer $line) }}
 {{- $engine := get .facts.engines $id }}
@@ -99,19 +129,19 @@
 {{- $level := $patch | default "999" | atoi }}
 {{- $upgrade := printf "upgrade to the latest patch release, or to %s" (get .facts.images $family).tag }}
 {{- if $isNewer }}
-  {{- include "redisha.warn" (list .s (printf "%s %s is newer than the versions that this chart knows; check that it exists" $family $version)) }}
+  {{- include "redisha.warn" (dict "settings" .s "text" (printf "%s %s is newer than the versions that this chart knows; check that it exists" $family $version)) }}
 {{- else if and $engine.support (or (eq $engine.support "ended") (lt $engine.support (now | date "2006-01-02"))) }}
-  {{- include "redisha.warn" (list .s (printf "%s %s reached end of life and gets no security fixes; upgrade to a supported version" $family $version)) }}
+  {{- include "redisha.warn" (dict "settings" .s "text" (printf "%s %s reached end of life and gets no security fixes; upgrade to a supported version" $family $version)) }}
 {{- else if lt $level (int $engine.securePatch) }}
-  {{- include "redisha.warn" (list .s (printf "%s %s has known vulnerabilities; %s" $family $version $upgrade)) }}
+  {{- include "redisha.warn" (dict "settings" .s "text" (printf "%s %s has known vulnerabilities; %s" $family $version $upgrade)) }}
 {{- end }}
 
 {{- $official := list (print (get .facts.images $family).repository ":" $version) $given.digest | compact | join "@" }}
-{{- include "redisha.add" (list $engine (dict
+{{- include "redisha.add" (dict "to" $engine "entries" (dict
   "id" $id
   "family" $family
   "version" $version
-  "image" (include "redisha.mirrored" (list . ($given.image | default $official)))
+  "image" (include "redisha.mirrored" (dict "call" . "image" ($given.image | default $official)))
   "isVulnerable" (lt $level (dig "fixedIn" 1000 $engine | int))
 )) }}
 {{- $_ := set .s "engine" $engine }}
@@ -122,24 +152,24 @@
 {{- range $name, $given := dict "exporter" (.v.metrics).image "haproxy" (.v.proxy).image "rclone" (.v.backup).image }}
   {{- $default := get $.facts.images $name }}
   {{- $image := $given | default (print $default.repository ":" $default.tag) }}
-  {{- $_ := set $images $name (include "redisha.mirrored" (list $ $image)) }}
+  {{- $_ := set $images $name (include "redisha.mirrored" (dict "call" $ "image" $image)) }}
 {{- end }}
 {{- $_ := set .s "images" $images }}
 {{- end }}
 
-{{/* An image of Docker Hub on the mirror, if there is one. Others stay. Takes (list call image). */}}
+{{/* An image of Docker Hub on the mirror, if there is one. Others stay. Takes (dict call image). */}}
 {{- define "redisha.mirrored" }}
-{{- $registry := (first .).v.imageRegistry }}
-{{- with and (not $registry) ((first .).root.Values.global).imageRegistry }}
-  {{- include "redisha.checkGlobal" (list (first $) "RedisProps" "imageRegistry" .) }}
+{{- $registry := .call.v.imageRegistry }}
+{{- with and (not $registry) (.call.root.Values.global).imageRegistry }}
+  {{- include "redisha.checkGlobal" (dict "call" $.call "type" "RedisProps" "key" "imageRegistry" "value" .) }}
   {{- $registry = . }}
 {{- end }}
-{{- $host := regexFind `^(localhost|[a-zA-Z0-9-]+[.:][a-zA-Z0-9.:-]+)/` (last .) }}
-{{- $path := trimPrefix $host (last .) }}
+{{- $host := regexFind `^(localhost|[a-zA-Z0-9-]+[.:][a-zA-Z0-9.:-]+)/` .image }}
+{{- $path := trimPrefix $host .image }}
 {{- if and $registry (has $host (list "" "docker.io/")) }}
   {{- trimSuffix "/" $registry }}/{{ if not (contains "/" $path) }}library/{{ end }}{{ $path }}
 {{- else }}
-  {{- last . }}
+  {{- .image }}
 {{- end }}
 {{- end }}
 
@@ -156,17 +186,47 @@
 {{- $lag = $lag | default (sub $downAfter 1000) }}
 
 {{- if or (le $quorum $minority) (gt $quorum (max 1 (sub $members 1))) }}
-  {{- include "redisha.refuse" (list "failover.quorum" $quorum "must be a majority of the members that is left when one fails" "leave it out") }}
+  {{- include "redisha.refuse" (dict
+    "path" "failover.quorum"
+    "got" $quorum
+    "reason" "must be a majority of the members that is left when one fails"
+    "fix" "leave it out"
+  ) }}
 {{- else if or (lt $timeout $downAfter) (gt $timeout (max 10000 $downAfter)) }}
-  {{- include "redisha.refuse" (list "failover.timeout" $given.timeout "must be from downAfter to the larger of downAfter and 10s" "leave it out") }}
+  {{- include "redisha.refuse" (dict
+    "path" "failover.timeout"
+    "got" $given.timeout
+    "reason" "must be from downAfter to the larger of downAfter and 10s"
+    "fix" "leave it out"
+  ) }}
 {{- else if ge $minReplicas $members }}
-  {{- include "redisha.refuse" (list "failover.minReplicasToWrite" $minReplicas "the master has fewer replicas, and would never accept a write" "leave it out") }}
+  {{- include "redisha.refuse" (dict
+    "path" "failover.minReplicasToWrite"
+    "got" $minReplicas
+    "reason" "the master has fewer replicas, and would never accept a write"
+    "fix" "leave it out"
+  ) }}
 {{- else if and (lt $minReplicas $minority) (not $given.allowMinorityWrites) }}
-  {{- include "redisha.refuse" (list "failover.minReplicasToWrite" $minReplicas "a master on the minority side of a network partition would accept writes, and lose them" "leave it out, or set failover.allowMinorityWrites: true to accept the data loss") }}
+  {{- include "redisha.refuse" (dict
+    "path" "failover.minReplicasToWrite"
+    "got" $minReplicas
+    "reason" "a master on the minority side of a network partition would accept writes, and lose them"
+    "fix" "leave it out, or set failover.allowMinorityWrites: true to accept the data loss"
+  ) }}
 {{- else if and $given.minReplicasMaxLag (not $minReplicas) }}
-  {{- include "redisha.refuse" (list "failover.minReplicasMaxLag" $given.minReplicasMaxLag "the master needs no replicas, so their lag would have no effect" "leave it out") }}
+  {{- include "redisha.refuse" (dict
+    "path" "failover.minReplicasMaxLag"
+    "got" $given.minReplicasMaxLag
+    "reason" "the master needs no replicas, so their lag would have no effect"
+    "fix" "leave it out"
+  ) }}
 {{- else if ge $lag $downAfter }}
-  {{- include "redisha.refuse" (list "failover.minReplicasMaxLag" $given.minReplicasMaxLag "must be below downAfter, or an isolated master would lose writes" "leave it out") }}
+  {{- include "redisha.refuse" (dict
+    "path" "failover.minReplicasMaxLag"
+    "got" $given.minReplicasMaxLag
+    "reason" "must be below downAfter, or an isolated master would lose writes"
+    "fix" "leave it out"
+  ) }}
 {{- end }}
 {{- $_ := set .s "failover" (dict
   "quorum" $quorum

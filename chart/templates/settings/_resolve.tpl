@@ -11,7 +11,12 @@ Each adds its part to `s`.
   {{- $s := dict }}
   {{- if ne (toString .Values.enabled) "false" }}
     {{- if ne (.Values.kind | default "Redis") "Redis" }}
-      {{- include "redisha.refuse" (list "kind" .Values.kind "the chart has only the kind Redis" "for shards, install these values as a release file, with `cdk8s-redis-ha apply`") }}
+      {{- include "redisha.refuse" (dict
+        "path" "kind"
+        "got" .Values.kind
+        "reason" "the chart has only the kind Redis"
+        "fix" "for shards, install these values as a release file, with `cdk8s-redis-ha apply`"
+      ) }}
     {{- end }}
     {{- $types := .Files.Get "files/types.json" | fromJson }}
     {{- $given := omit .Values "global" }}
@@ -32,19 +37,18 @@ Each adds its part to `s`.
 {{- end }}
 {{- end }}
 
-{{/* Takes (list path got problem fix). An empty `got` is not shown. */}}
+{{/* Takes (dict path got reason fix). `got` is optional. */}}
 {{- define "redisha.refuse" }}
-{{- $got := index . 1 }}
-{{- $shown := eq (toString $got) "" | ternary "" (printf " (got %s)" (toRawJson $got)) }}
-{{- fail (printf "\n%s: %s%s; %s" (first .) (index . 2) $shown (last .)) }}
+{{- $shown := eq (get . "got" | toString) "" | ternary "" (printf " (got %s)" (toRawJson .got)) }}
+{{- fail (printf "\n%s: %s%s; %s" .path .reason $shown .fix) }}
 {{- end }}
 
-{{/* Adds a line to NOTES.txt. Takes (list settings text). */}}
+{{/* Adds a line to NOTES.txt. Takes (dict settings text). */}}
 {{- define "redisha.warn" }}
-{{- $_ := set (first .) "warnings" (append (first .).warnings (last .)) }}
+{{- $_ := set .settings "warnings" (append .settings.warnings .text) }}
 {{- end }}
 
-{{/* Adds entries to a map. Unlike `merge`, it keeps false and 0. Takes (list map entries). */}}
+{{/* Adds entries to a map. Unlike `merge`, it keeps false and 0. Takes (dict to entries). */}}
 {{- define "redisha.add" }}
-{{- range $key, $value := last . }}{{ $_ := set (first $) $key $value }}{{ end }}
+{{- range $key, $value := .entries }}{{ $_ := set $.to $key $value }}{{ end }}
 {{- end }}

@@ -12,10 +12,20 @@
   {{- $_ := set $tls "asksClients" (ne $tls.clientAuthentication "no") }}
   {{- $_ := set $tls "requiresClients" (eq $tls.clientAuthentication "yes") }}
   {{- if eq $tls.caKey $tls.privateKeyKey }}
-    {{- include "redisha.refuse" (list "tls.fromSecret.caKey" $tls.caKey "the same key as privateKeyKey, so applications would receive the private key" "put the CA certificate under its own key") }}
+    {{- include "redisha.refuse" (dict
+      "path" "tls.fromSecret.caKey"
+      "got" $tls.caKey
+      "reason" "the same key as privateKeyKey, so applications would receive the private key"
+      "fix" "put the CA certificate under its own key"
+    ) }}
   {{- else if and .s.engine.isVulnerable (not $tls.acceptRemoteCodeExecution) }}
     {{- $flaw := get .facts.vulnerabilities .s.engine.family }}
-    {{- include "redisha.refuse" (list "engine" .s.engine.version (printf "this version has %s: %s" $flaw.name $flaw.problem) (printf "use %s, or set acceptRemoteCodeExecution: true in the TLS settings" (get .facts.images .s.engine.family).tag)) }}
+    {{- include "redisha.refuse" (dict
+      "path" "engine"
+      "got" .s.engine.version
+      "reason" (printf "this version has %s: %s" $flaw.name $flaw.problem)
+      "fix" (printf "use %s, or set acceptRemoteCodeExecution: true in the TLS settings" (get .facts.images .s.engine.family).tag)
+    ) }}
   {{- end }}
 {{- end }}
 {{- if $tls.issuerRef }}
@@ -23,10 +33,15 @@
   {{- $duration := include "redisha.milliseconds" $tls.duration | int64 }}
   {{- $renewBefore := include "redisha.milliseconds" $tls.renewBefore | int64 }}
   {{- if ge $renewBefore $duration }}
-    {{- include "redisha.refuse" (list "tls.certManager.renewBefore" $tls.renewBefore "must be less than the duration" "leave it out") }}
+    {{- include "redisha.refuse" (dict
+      "path" "tls.certManager.renewBefore"
+      "got" $tls.renewBefore
+      "reason" "must be less than the duration"
+      "fix" "leave it out"
+    ) }}
   {{- end }}
   {{- range $tls.ipAddresses }}
-    {{- include "redisha.checkRange" (list "tls.certManager.ipAddresses" (print . "/32")) }}
+    {{- include "redisha.checkRange" (dict "path" "tls.certManager.ipAddresses" "cidr" (print . "/32")) }}
   {{- end }}
 {{- end }}
 {{- $_ := set .s "tls" $tls }}
@@ -64,7 +79,7 @@ the exporter and the proxy, and `client` the one that applications use by defaul
     {{- end }}
     {{- include "redisha.checkLogins" (concat (list $own $auth.logins.exporter $auth.logins.proxy) $users) }}
   {{- end }}
-  {{- include "redisha.add" (list $auth (dict
+  {{- include "redisha.add" (dict "to" $auth "entries" (dict
     "secret" $secret
     "isGenerated" (not $given.secret)
     "own" $own
@@ -73,7 +88,12 @@ the exporter and the proxy, and `client` the one that applications use by defaul
     "client" (first $users | default $own)
   )) }}
 {{- else if $auth.discovery }}
-  {{- include "redisha.refuse" (list "passwordlessDiscovery" true "the release has no passwords, so this would have no effect" "leave it out") }}
+  {{- include "redisha.refuse" (dict
+    "path" "passwordlessDiscovery"
+    "got" true
+    "reason" "the release has no passwords, so this would have no effect"
+    "fix" "leave it out"
+  ) }}
 {{- end }}
 {{- $_ := set .s "auth" $auth }}
 {{- end }}
@@ -84,10 +104,19 @@ the exporter and the proxy, and `client` the one that applications use by defaul
   {{- range $other := slice $ 0 $index }}
     {{- $keys := list $other.key (print $other.key "-other") (trimSuffix "-other" $other.key) }}
     {{- if eq $one.name $other.name }}
-      {{- include "redisha.refuse" (list "auth.acl.users" $one.name "two users have this name" "rename or remove one of them") }}
+      {{- include "redisha.refuse" (dict
+        "path" "auth.acl.users"
+        "got" $one.name
+        "reason" "two users have this name"
+        "fix" "rename or remove one of them"
+      ) }}
     {{- else if and (eq $one.secret $other.secret) (has $one.key $keys) }}
       {{- $problem := printf "the users %s and %s would share a password, so each could log in as the other" $other.name $one.name }}
-      {{- include "redisha.refuse" (list "auth.acl" "" $problem "give each user its own key, or its own Secret") }}
+      {{- include "redisha.refuse" (dict
+        "path" "auth.acl"
+        "reason" $problem
+        "fix" "give each user its own key, or its own Secret"
+      ) }}
     {{- end }}
   {{- end }}
 {{- end }}
@@ -100,7 +129,12 @@ the exporter and the proxy, and `client` the one that applications use by defaul
 {{- $rights := get .facts.access $access }}
 {{- if not (or $rights.onRedis .s.hasReplicas) }}
   {{- $hint := .facts.singleServerRefusal }}
-  {{- include "redisha.refuse" (list (print .path ".access") $access $hint.reason $hint.fix) }}
+  {{- include "redisha.refuse" (dict
+    "path" (print .path ".access")
+    "got" $access
+    "reason" $hint.reason
+    "fix" $hint.fix
+  ) }}
 {{- end }}
 {{- include "redisha.checkPatterns" (dict "user" $user "path" .path "rights" $rights "hello" .facts.helloChannel) }}
 
@@ -119,7 +153,7 @@ the exporter and the proxy, and `client` the one that applications use by defaul
 {{- end }}
 {{- if $rights.unlimited }}{{ $reach = list "~*" "&*" }}{{ end }}
 {{- if and $rights.onRedis (not $reach) }}
-  {{- include "redisha.warn" (list .s (printf "the user %s has no keys, so it cannot read or write anything; list them, or write keys: ['*']" $user.name)) }}
+  {{- include "redisha.warn" (dict "settings" .s "text" (printf "the user %s has no keys, so it cannot read or write anything; list them, or write keys: ['*']" $user.name)) }}
 {{- end }}
 
 {{- /* The servers can mistake a key for an option of SORT or XREADGROUP, and then not check it. */}}
@@ -131,7 +165,7 @@ the exporter and the proxy, and `client` the one that applications use by defaul
       {{- $isRisky = or $isRisky (eq (lower $pattern) .) (and (ne $start (lower $pattern)) (hasPrefix $start .)) }}
     {{- end }}
     {{- if $isRisky }}
-      {{- include "redisha.warn" (list $.s (printf "the user %s can get around the key pattern %s with sort and xreadgroup; begin the pattern with a fixed prefix, like '%s:'" $user.name $pattern $user.name)) }}
+      {{- include "redisha.warn" (dict "settings" $.s "text" (printf "the user %s can get around the key pattern %s with sort and xreadgroup; begin the pattern with a fixed prefix, like '%s:'" $user.name $pattern $user.name)) }}
     {{- end }}
   {{- end }}
 {{- end }}
@@ -143,7 +177,7 @@ the exporter and the proxy, and `client` the one that applications use by defaul
 {{- end }}
 {{- $rules := concat $reach $rights.rules (ternary $rights.rulesForAllKeys $rights.rulesForSomeKeys $writesAll) }}
 {{- $rules = concat $rules (list .facts.connectRules) (ternary (list "+client|setinfo") list .s.engine.hasSetInfo) }}
-{{- include "redisha.add" (list $user (dict "rules" (print (join " " $rules) $groupReads) "onRedis" $rights.onRedis)) }}
+{{- include "redisha.add" (dict "to" $user "entries" (dict "rules" (print (join " " $rules) $groupReads) "onRedis" $rights.onRedis)) }}
 {{- end }}
 
 {{/* Takes (dict user path rights hello). */}}
@@ -151,19 +185,34 @@ the exporter and the proxy, and `client` the one that applications use by defaul
 {{- range $field, $patterns := pick .user "keys" "readableKeys" "channels" }}
   {{- $path := print $.path "." $field }}
   {{- if or $.rights.unlimited (not $.rights.onRedis) }}
-    {{- include "redisha.refuse" (list $path $patterns "would have no effect with this access" "leave it out, or change the user's access") }}
+    {{- include "redisha.refuse" (dict
+      "path" $path
+      "got" $patterns
+      "reason" "would have no effect with this access"
+      "fix" "leave it out, or change the user's access"
+    ) }}
   {{- end }}
   {{- range $pattern := $patterns }}
     {{- if and (eq $field "channels") (ne . "*") }}
       {{- /* A class or an escape counts as anything, which errs on the safe side. */}}
       {{- $glob := regexReplaceAll `[[\\].*` . "*" | regexQuoteMeta | replace `\*` ".*" | replace `\?` "." }}
       {{- if regexMatch (printf "^%s$" $glob) $.hello }}
-        {{- include "redisha.refuse" (list $path . (printf "may match %s, and a client that publishes there can make any address the master" $.hello) "begin it with a fixed prefix, like 'orders:*'") }}
+        {{- include "redisha.refuse" (dict
+          "path" $path
+          "got" .
+          "reason" (printf "may match %s, and a client that publishes there can make any address the master" $.hello)
+          "fix" "begin it with a fixed prefix, like 'orders:*'"
+        ) }}
       {{- end }}
     {{- else if and (eq $field "readableKeys") (not $.rights.readsOnly) }}
       {{- range $.user.keys }}
         {{- if or (eq . $pattern) (and (regexMatch `^[^*?[\\]*\*+$` .) (hasPrefix (trimAll "*" .) $pattern)) }}
-          {{- include "redisha.refuse" (list $path $pattern (printf "keys includes %s, so the user could still change these keys" .) "list in keys only what the user may write") }}
+          {{- include "redisha.refuse" (dict
+            "path" $path
+            "got" $pattern
+            "reason" (printf "keys includes %s, so the user could still change these keys" .)
+            "fix" "list in keys only what the user may write"
+          ) }}
         {{- end }}
       {{- end }}
     {{- end }}

@@ -5,6 +5,6 @@
 {{- $scripts := .hasReplicas | ternary (list "verify.sh" "verify-sentinels.sh") (list "verify.sh") }}
 apiVersion: v1
 kind: ConfigMap
-metadata: {{- include "redisha.metadata" (list . (print .name "-test") "verification" (dict "annotations" $hook)) | nindent 2 }}
-data: {{- include "redisha.jobFiles" (list $ list $scripts) | indent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" (print .name "-test") "component" "verification" "own" (dict "annotations" $hook)) | nindent 2 }}
+data: {{- include "redisha.jobFiles" (dict "root" $ "memberFiles" list "scripts" $scripts) | indent 2 }}
 {{- end }}

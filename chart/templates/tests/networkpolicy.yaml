@@ -4,7 +4,7 @@
 {{- $hook := dict "helm.sh/hook" "test" "helm.sh/hook-weight" "-1" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded" }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
-metadata: {{- include "redisha.metadata" (list . (print .name "-test") "verification" (dict "annotations" $hook)) | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" (print .name "-test") "component" "verification" "own" (dict "annotations" $hook)) | nindent 2 }}
 spec:
   podSelector:
     matchLabels:
@@ -12,6 +12,6 @@ spec:
     matchExpressions:
       - { key: app.kubernetes.io/component, operator: In, values: [database, proxy] }
   policyTypes: [Ingress]
-  ingress: {{- include "redisha.ownRule" (list . "from" (list "verification") (empty .proxy | ternary .ports (append .ports 6380))) | indent 4 }}
+  ingress: {{- include "redisha.ownRule" (dict "settings" . "direction" "from" "components" (list "verification") "ports" (empty .proxy | ternary .ports (append .ports 6380))) | indent 4 }}
 {{- end }}
 {{- end }}

@@ -3,7 +3,7 @@
 {{- $own := dict "labels" .pod.labels "annotations" (merge (dict "helm.sh/hook" "test") (.pod.annotations | default dict)) }}
 apiVersion: v1
 kind: Pod
-metadata: {{- include "redisha.metadata" (list . (print .name "-test") "verification" $own) | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" (print .name "-test") "component" "verification" "own" $own) | nindent 2 }}
 spec:
   {{- include "redisha.jobPodDefaults" . | nindent 2 }}
   containers:
@@ -33,5 +33,5 @@ spec:
         - { name: config, mountPath: /etc/redis, readOnly: true }
         - { name: run, mountPath: /run/redis }
         {{- include "redisha.secretMounts" . | indent 8 }}
-  volumes: {{- include "redisha.jobVolumes" (list . (print .name "-test")) | nindent 4 }}
+  volumes: {{- include "redisha.jobVolumes" (dict "settings" . "configMap" (print .name "-test")) | nindent 4 }}
 {{- end }}

@@ -156,7 +156,7 @@ const probe = withChart('.', {
 test.each(HELMS)('%s judges all values around each limit as synth does', async (program) => {
   const limits = new Map(cases.map((each) => [JSON.stringify(each.limit), each]));
   const calls = [...limits.values()].flatMap(({ limit, units }) =>
-    listCandidates(limit).map((value) => [limit, units, '', value] as const),
+    listCandidates(limit).map((value) => ({ limit, units, value })),
   );
   const values = JSON.stringify({ enabled: false, global: { calls } });
   const { stdout, error } = await helm(['template', probe, '-f-'], values, program);
@@ -164,7 +164,7 @@ test.each(HELMS)('%s judges all values around each limit as synth does', async (
   const verdicts = stdout.match(/true|false/g) ?? [];
   expect(
     calls.filter(
-      ([limit, units, , value], index) => verdicts[index] !== `${!meetsLimit(limit, units, value)}`,
+      ({ limit, units, value }, index) => verdicts[index] !== `${!meetsLimit(limit, units, value)}`,
     ),
   ).toEqual([]);
 });

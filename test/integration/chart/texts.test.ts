@@ -7,11 +7,11 @@ const chart = withChart('charts/cdk8s-redis-ha', {
   'Chart.yaml': '{ apiVersion: v2, name: texts, version: 1.0.0 }',
   'values.yaml': 'cdk8s-redis-ha: { enabled: false }',
   'templates/text.yaml':
-    'text: {{ include "redisha.fill" (list .Values.text .Values.values) | toJson }}',
+    'text: {{ include "redisha.fill" .Values | toJson }}',
 });
 
 describe.each(HELMS)('%s', (program) => {
-  const fill = (text: string) => template({ text, values: VALUES }, { chart, program });
+  const fill = (text: string) => template({ template: text, values: VALUES }, { chart, program });
 
   test.each(FILLED)('%s', async (_, text, result) => {
     expect(await fill(text)).toEqual({ objects: [{ text: result }] });

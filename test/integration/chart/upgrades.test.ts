@@ -9,7 +9,7 @@ import { CHART, synth, template, withChart } from '../../support/chart/helm';
 
 const chart = withChart('.', {
   'templates/probe.yaml': `{{- include "redisha.resolve" . }}
-{{- include "redisha.checkUpgrade" (list . .Values.global.installed) }}`,
+{{- include "redisha.checkUpgrade" (dict "root" . "installed" .Values.global.installed) }}`,
 });
 const { rows } = JSON.parse(readFileSync(join(CHART, 'files/changes.json'), 'utf8'));
 
