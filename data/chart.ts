@@ -7,7 +7,7 @@ type Table<T> = { readonly [name: string]: T };
 
 /** Fields by their type. A choice's arguments are a type of their own, such as `Auth.acl`. */
 export const LEFT_OUT: Table<string> = {
-  RedisProps: 'restore copy verification migration standby',
+  RedisProps: 'restore copy verification migration',
   AclAccess: 'commands',
   RedisPodProps: 'initContainers sidecars',
   MetricsProps: 'readableKeys',

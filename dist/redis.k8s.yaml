@@ -13,7 +13,7 @@ metadata:
     app.kubernetes.io/version: 8.2.11
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-139821f7
+  name: redis-config-2bc26b84
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -604,7 +604,7 @@ data:
     elif replicates_member "$info"; then
       die 'catching up with the master, or writing its copy to disk'
     elif ! redis_info "$SELF" > /dev/null; then
-      # A standby or a migration starts without Sentinel, so init.sh has not checked this.
+      # A migration starts without Sentinel, so init.sh has not checked this.
       die "this pod can't reach its own Service yet, which needs hairpin traffic"
     fi
   reconcile.sh: |
@@ -777,7 +777,7 @@ data:
     }
 
     # The last resort is a guess, pod 0: see has_witnesses in init.sh. INITIAL_MASTER is set
-    # only in a release that has taken over from an outside master (a standby or a migration).
+    # only in a migration, once the release has taken over from the source.
     initial_master() {
       local master
       master=$(remembered_master)
@@ -1403,7 +1403,7 @@ data:
       has "$1" slave_priority:0
     }
 
-    # True of any replica, unless the release replicates from outside (a standby or a migration).
+    # True of any replica, except in a migration, where the members replicate from outside.
     replicates_member() {
       has "$MEMBERS" "$(field "$1" master_host)"
     }
@@ -1964,7 +1964,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-139821f7
+            name: redis-config-2bc26b84
           name: config
         - emptyDir:
             medium: Memory

@@ -76,7 +76,6 @@ export {
   ProxyTls,
   Redis,
   RedisProxy,
-  type StandbyProps,
 } from './sentinel';
 export type { CommonRedisProps, ReleaseProps } from './server';
 export {

@@ -10,19 +10,16 @@ export const promote: Command = {
   name: 'promote',
   summary: 'Choose a new master when the old one is lost for good',
   description:
-    'Promote a member when there is no master: in a standby release whose primary release is ' +
-    "gone, or after the most recent master is lost for good. The new master's data overwrites " +
-    'the data of all other members.\n\n' +
-    'The command shows what data each member has, and asks you to choose a member. In a ' +
-    'standby, it suggests the most up-to-date member, if that is known. To move a healthy ' +
-    'master, use switchover.\n\n' +
+    'Promote a member when there is no master, because the most recent master is lost for good. ' +
+    "The new master's data overwrites the data of all other members.\n\n" +
+    'The command shows what data each member has, and asks you to choose a member. To move a ' +
+    'healthy master, use switchover.\n\n' +
     'In a release with shards, choose one with --shard. A shard needs this command if its master ' +
     'is lost while its replicas are held back, as they are while it receives slots.',
   arguments: RELEASE_ARGUMENT,
   options: {
     '--to <pod>': 'the member to promote',
     '--shard <number>': 'the shard, in a release that has several',
-    '--two-masters': 'promote a standby even if its primary still has a master',
     ...JSON_OPTION,
   },
   changesCluster: true,
@@ -30,38 +27,31 @@ export const promote: Command = {
     'Compare the data of the members, and pick a member': 'promote -n shop',
     'Keep the data of redis-2': 'promote -n shop --to redis-2',
   },
-  run: async ([name], { to, shard, twoMasters, output }, session) => {
+  run: async ([name], { to, shard, output }, session) => {
     const { terminal } = session;
     const release = await findRelease(session.kubectl, name);
     const topology = selectTopology(release.descriptor);
     const group = selectShard(release, shard)?.statefulSet.metadata.name;
     const status = await topology.readStatus(release);
-    const options = { to: to as string | undefined, group, twoMasters: twoMasters === true };
+    const options = { to: to as string | undefined, group };
     const plan = await topology.planPromotion(release, status, options);
     if (plan.kind === 'has-master') {
       const text = `${plan.master} is the master already; nothing was changed.\n`;
       return { output: output ? formatJson({ master: plan.master }) : text };
     }
 
-    // `next` is the pod to promote, if the user has named one or one provably has all writes.
-    const { copies, notes, candidates, next } = plan;
+    const { copies, notes, candidates } = plan;
     if (session.dryRun && output)
-      return { output: formatJson({ next, candidates, copies, notes, dryRun: true }) };
+      return { output: formatJson({ next: options.to, candidates, copies, notes, dryRun: true }) };
     terminal.info([...formatCopies(copies), ...notes].join('\n'));
-    const pod = next ?? (await askForPod(candidates, session));
+    const pod = options.to ?? (await askForPod(candidates, session));
     const action = `Make ${pod} the master, and overwrite all other copies`;
     const confirmation = { namespace: release.namespace, nameToType: release.name };
     if (!(await session.confirm(action, confirmation))) return {};
 
-    const followUpAdvice = await topology.promote(
-      release,
-      status,
-      { ...options, to: pod },
-      terminal,
-    );
+    await topology.promote(release, pod, terminal);
     if (output) return { output: formatJson({ master: pod }) };
-    const text = `${pod} is the master now.\n`;
-    return { output: followUpAdvice ? `${text}${followUpAdvice}\n` : text };
+    return { output: `${pod} is the master now.\n` };
   },
 };
 

@@ -119,8 +119,6 @@ export async function observe(
     name: release.name,
     namespace: release.namespace,
     managedBy: findManagingTool(groups[0].statefulSet),
-    // Undefined, not false, keeps the field out of the JSON output.
-    hasSource: release.descriptor.source ? true : undefined,
     engine: engines.join(' and ') || undefined,
     members,
     certificateEnds: findFirstExpiry(answered),
@@ -206,7 +204,7 @@ function rotationWarnings(
     const command = cliCommand(namespace, 'rotate-password', user, '--release', name, '--finish');
     const page = guide('rotate-passwords/rotate-a-synced-secret');
     // `rotate-password` refuses a release that replicates from an external source.
-    const advice = descriptor.source
+    const advice = descriptor.migratesFrom
       ? `see ${page}`
       : `run \`${command}\`, or if another tool writes the Secret, see ${page}`;
     return `the user ${user} has two passwords; to revoke the old one, ${advice}`;

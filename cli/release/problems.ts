@@ -96,9 +96,9 @@ export function adviseRollback({ namespace, managedBy }: Observed): string {
   return cliCommand(namespace, 'apply', 'PREVIOUS_FILE');
 }
 
-/** The command that restores a backup. None if an external source would overwrite the data. */
-function adviseRestore({ name, namespace, hasSource }: Observed, backup: string) {
-  return hasSource ? undefined : cliCommand(namespace, 'restore', backup, name);
+/** The command that restores a backup. */
+function adviseRestore({ name, namespace }: Observed, backup: string) {
+  return cliCommand(namespace, 'restore', backup, name);
 }
 
 /** The command that applies a change. None if another tool manages the release. */

@@ -9,8 +9,6 @@ export interface Observed<Member = MemberStatus> {
   readonly namespace: string;
   /** Argo CD, Flux or Helm, if one of them manages the release. */
   readonly managedBy?: string;
-  /** Whether the release replicates from an outside server, as a standby or in a migration. */
-  readonly hasSource?: boolean;
   /** For example `redis 8.6.6`. */
   readonly engine?: string;
   readonly members: readonly Member[];

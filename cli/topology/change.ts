@@ -93,6 +93,5 @@ export const replacesPods = (change: Change) => differs(change, podTemplate);
 
 export const hasAuth = ({ descriptor }: RenderedRelease) => descriptor.auth !== 'none';
 export const hasTls = ({ descriptor }: RenderedRelease) => descriptor.tls;
-
-/** `migration` or `standby` if the release replicates from an external server. */
-export const sourceKind = ({ descriptor }: RenderedRelease) => descriptor.source;
+export const isMigrating = ({ descriptor }: RenderedRelease) =>
+  descriptor.migratesFrom !== undefined;

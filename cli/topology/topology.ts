@@ -4,7 +4,6 @@
 
 import type { ExecOptions, Kubectl, Pod } from '../kube';
 import type {
-  Descriptor,
   InstalledGroup,
   InstalledRelease,
   MemberStatus,
@@ -57,7 +56,7 @@ export interface SwitchoverResult {
 /** One member's copy of the data. */
 export interface Copy {
   readonly pod: string;
-  /** A word for the user, such as `synced` or `stale`. */
+  /** A word for the user, such as `replica` or `stale`. */
   readonly state: string;
   readonly keys?: number;
   /** The time of its last write, in ISO 8601. */
@@ -71,8 +70,6 @@ export interface PromotionOptions {
   readonly to?: string;
   /** The replica group that the user has chosen. */
   readonly group?: string;
-  /** Whether to promote a standby even if the release that it replicates from is running. */
-  readonly twoMasters: boolean;
 }
 
 export type PromotionPlan =
@@ -84,8 +81,6 @@ export type PromotionPlan =
       readonly notes: readonly string[];
       /** The pods to offer: those with data, unless they provably lack writes that another has. */
       readonly candidates: readonly string[];
-      /** The pod to promote: the user's choice, or one that provably has all writes. */
-      readonly next?: string;
     };
 
 /** One shard's RDB file in the tar archive that is the backup of a cluster. */
@@ -239,13 +234,8 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
     status: Status,
     options: PromotionOptions,
   ): Promise<PromotionPlan>;
-  /** Makes a member the master. Returns what the user must do next, if anything. */
-  promote(
-    release: InstalledRelease,
-    status: Status,
-    options: PromotionOptions & { readonly to: string },
-    steps: Steps,
-  ): Promise<string | undefined>;
+  /** Makes a member the master. */
+  promote(release: InstalledRelease, pod: string, steps: Steps): Promise<void>;
 
   /** The file name extension of its backups. */
   readonly backupExtension: 'rdb' | 'tar';
@@ -377,6 +367,6 @@ export interface StepType {
   readonly title?: string;
   /** The required permissions, as arguments for `kubectl auth can-i`. */
   readonly needs?: readonly string[];
-  /** The kind of external source that the release stops replicating from in this step. */
-  readonly endsSource?: Descriptor['source'];
+  /** Whether this step makes the release take over from the source of its migration. */
+  readonly endsMigration?: boolean;
 }

@@ -14,19 +14,14 @@ export interface Archiver {
   readonly files: StringMap;
   /** The files that the script needs from the members' ConfigMap. */
   readonly memberFiles: string[];
-}
-
-/** What differs between the backup of a `Redis` and that of a `RedisCluster`. */
-export interface BackupMethod {
-  /** Extra environment variables for the Job's script. */
+  /** Extra environment variables for the script. */
   readonly env: k8s.EnvVar[];
-  /** @default - none: the backup is the dump.rdb that backup.sh writes */
-  readonly archiver?: Archiver;
 }
 
 /**
  * Builds the backup CronJob.
  *
+ * @param archiver without one, the backup is the dump.rdb that backup.sh writes
  * @throws if a prop is invalid
  */
 export function resolveBackup(
@@ -34,7 +29,7 @@ export function resolveBackup(
   shared: JobSettings,
   props: BackupProps,
   dataset: Dataset,
-  method: BackupMethod,
+  archiver?: Archiver,
 ): JobManifests {
   const { schedule, to: store } = props;
   checkNotMemberVolume(release, store);
@@ -48,12 +43,15 @@ export function resolveBackup(
     'backup',
     store,
     props,
-    uploadEnv(shared, props, method),
+    uploadEnv(shared, props, archiver),
   );
   return jobManifests(release, shared, {
     ...template,
-    ...backupFiles(template.memberFiles, method),
-    env: [{ name: 'SYNC_TIMEOUT_SECONDS', value: String(syncTimeoutSeconds) }, ...method.env],
+    ...backupFiles(template.memberFiles, archiver),
+    env: [
+      { name: 'SYNC_TIMEOUT_SECONDS', value: String(syncTimeoutSeconds) },
+      ...(archiver?.env ?? []),
+    ],
     schedule: typeof schedule === 'string' ? schedule : schedule.expressionString,
     spec: {
       backoffLimit: ATTEMPTS - 1,
@@ -75,7 +73,7 @@ function deadlineSeconds(bytes: number): number {
 /** The Job's files. An archiver's script comes first, so that it runs in place of backup.sh. */
 function backupFiles(
   memberFiles: string[] | undefined,
-  { archiver }: BackupMethod,
+  archiver: Archiver | undefined,
 ): Pick<JobTemplate, 'files' | 'fileContents' | 'memberFiles'> {
   if (archiver === undefined) return { files: FILES, memberFiles };
   return {
@@ -89,7 +87,7 @@ function backupFiles(
 function uploadEnv(
   { group }: JobSettings,
   { retention = 14, pushgateway }: BackupProps,
-  { archiver }: BackupMethod,
+  archiver: Archiver | undefined,
 ): k8s.EnvVar[] {
   const env = [
     { name: 'RETENTION', value: String(retention) },

@@ -25,7 +25,6 @@ const UNSUPPORTED_PROPS: { readonly [prop: string]: { reason: string; fix: strin
     reason: 'redirects name cluster IPs, so clients must run inside Kubernetes',
     fix: 'leave it out, or use Redis instead of RedisCluster for access from outside',
   },
-  standby: NO_EXTERNAL_SOURCE,
   migration: NO_EXTERNAL_SOURCE,
   copy: NO_EXTERNAL_SOURCE,
   restore: {

@@ -25,11 +25,9 @@ export interface Descriptor {
   /** How clients log in: not at all, with one shared password, or as ACL users. */
   readonly auth: 'none' | 'password' | 'users';
   readonly tls: boolean;
-  /** Set if the members replicate from a server outside the release: the feature that does so. */
-  readonly source?: 'migration' | 'standby';
   /**
-   * The external servers' hosts, their port, and their master name, which may be empty:
-   * `HOST1,HOST2:PORT/mymaster`.
+   * Set during a migration: the source's hosts, their port, and their master name, which may be
+   * empty. For example, `old-0,old-1:26379/mymaster`, or `old:6379/` without Sentinels.
    */
-  readonly sourceAddress?: string;
+  readonly migratesFrom?: string;
 }

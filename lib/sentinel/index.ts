@@ -10,12 +10,11 @@ export {
   type ExternalRedisProps,
   type ExternalSentinelProps,
   type ExternalServerProps,
-  type MigrationProps,
-  type StandbyProps,
-} from './external-source';
+} from './external-redis';
 export { resolveFailover } from './failover';
 export type { FailoverProps } from './failover-props';
 export type { CopyProps, VerificationProps } from './jobs';
+export type { MigrationProps } from './migration';
 export type { MetricsProps } from './monitoring';
 export type { SentinelResourcesProps } from './pods';
 export { ORIGINATES_TLS_ANNOTATION, type ProxyProps, ProxyTls, RedisProxy } from './proxy';

@@ -61,7 +61,7 @@ export function memberContainers(
   encryption: EncryptionSettings,
   resources: Record<'redis' | 'sentinel', k8s.ResourceRequirements>,
 ): k8s.Container[] {
-  const { release, parts } = inputs;
+  const { release } = inputs;
   const redis = {
     ...redisContainer(inputs),
     resources: resources.redis,
@@ -76,9 +76,6 @@ export function memberContainers(
     failureThreshold: 3,
     terminationGracePeriodSeconds: 5,
   });
-  // A migration or a standby adds a script that keeps Sentinel from starting until a member is
-  // promoted. A liveness probe would keep restarting the container in the meantime.
-  const isSentinelDelayed = parts.some((part) => part.scripts?.sentinel !== undefined);
   const sentinel = {
     ...scriptContainer(inputs, 'sentinel', 'sentinel.sh'),
     ports: [{ name: 'tcp-sentinel', containerPort: release.sentinelPort }],
@@ -87,7 +84,9 @@ export function memberContainers(
     // pod is force-deleted, this gives Sentinel one more second to finish a failover. The lock is
     // shared (-s), because BusyBox can't take an exclusive one on NFS.
     lifecycle: preStop('flock', '-s', '/data/lock', 'true'),
-    livenessProbe: isSentinelDelayed ? undefined : sentinelProbe,
+    // In a migration, Sentinel does not start until the takeover. A liveness probe would keep
+    // restarting the container in the meantime.
+    livenessProbe: release.isMigrating ? undefined : sentinelProbe,
   };
   return [{ ...redis, lifecycle: preStop('sh', `${SCRIPTS_PATH}/stop-redis.sh`) }, sentinel];
 }

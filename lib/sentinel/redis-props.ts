@@ -2,9 +2,9 @@ import type { BackupProps, RestoreProps } from '../backup';
 import type { HINTS } from '../core';
 import type { RedisNetworkPolicyProps } from '../network';
 import type { CommonRedisProps, PlacementProps, RedisModule, RedisStorage } from '../server';
-import type { MigrationProps, StandbyProps } from './external-source';
 import type { FailoverProps } from './failover-props';
 import type { CopyProps, VerificationProps } from './jobs';
+import type { MigrationProps } from './migration';
 import type { MetricsProps } from './monitoring';
 import type { SentinelResourcesProps } from './pods';
 import type { ProxyProps } from './proxy';
@@ -199,17 +199,6 @@ export interface RedisProps extends CommonRedisProps {
    * with `backup`, `restore`, `copy` and `verification`; only with 3 or more members
    */
   readonly migration?: MigrationProps;
-
-  /**
-   * Makes this release a disaster recovery standby for a primary release in another cluster. While
-   * this prop is set, the standby replicates from the primary and has no client Services. Promote
-   * it with the CLI's `promote` command. Experimental: a minor version may change it.
-   *
-   * @default - the release has its own master
-   * @constraint incompatible with `migration`, `restore`, `copy` and `verification`; only with 3 or
-   * more members
-   */
-  readonly standby?: StandbyProps;
 
   /**
    * @deprecated Not a prop: the type says what to write instead.

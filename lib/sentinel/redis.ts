@@ -57,7 +57,7 @@ export class Redis extends Construct implements IRedis {
   public readonly headlessService?: ApiObject;
   /** The per-member Services (`<name>-0` and so on), in ordinal order. */
   public readonly memberServices: ApiObject[];
-  /** The `<name>` Service for clients. Undefined with `migration` or `standby`. */
+  /** The `<name>` Service for clients. Undefined with `migration`. */
   public readonly clientService?: ApiObject;
   /**
    * The `<name>-master` Service of a release with one member. Undefined with more members; with a
@@ -221,7 +221,7 @@ export class Redis extends Construct implements IRedis {
    * or as an `ApiObject`
    * @throws if the construct has no pods, only one of the workload and the release has a namespace,
    * the user does not exist, a required client certificate is missing, or the release has
-   * `migration` or `standby`; if the workload is part of a release
+   * `migration`; if the workload is part of a release
    * @example
    * redis.connect(deployment);
    */

@@ -19,7 +19,6 @@ export interface SentinelReleaseProps extends ReleaseProps {
   readonly proxy?: { readonly enabled?: boolean };
   readonly services?: { readonly master?: { readonly name?: string } };
   readonly migration?: object;
-  readonly standby?: object;
 }
 
 /** The names, ports and basic settings of a release whose master the Sentinels elect. */
@@ -58,8 +57,8 @@ export class SentinelRelease extends Release {
   /** Whether one host name always leads to the master: that of the one server, or of a proxy. */
   public readonly hasMasterService: boolean;
   public readonly development: boolean;
-  /** Which prop, if any, makes all members replicate from an external server. */
-  public readonly replicatesFrom?: 'migration' | 'standby';
+  /** Whether `migration` is set, so that all members replicate from an external server. */
+  public readonly isMigrating: boolean;
 
   /** @throws if the name or a failover setting is invalid */
   public constructor(id: string, namespace: string | undefined, props: SentinelReleaseProps) {
@@ -82,8 +81,7 @@ export class SentinelRelease extends Release {
     this.hasProxy = ifEnabled(props.proxy) !== undefined;
     this.hasMasterService = this.hasProxy || !this.hasSentinel;
     this.development = props.development ?? false;
-    if (props.standby) this.replicatesFrom = 'standby';
-    else if (props.migration) this.replicatesFrom = 'migration';
+    this.isMigrating = props.migration !== undefined;
   }
 
   /**
@@ -92,7 +90,7 @@ export class SentinelRelease extends Release {
    * example, a release named `redis` uses `redis-migration` until the migration ends.
    */
   public get policyName(): string {
-    return this.replicatesFrom === 'migration' ? `${this.name}-migration` : this.name;
+    return this.isMigrating ? `${this.name}-migration` : this.name;
   }
 
   /** The name of the proxy's Deployment and ConfigMap. */

@@ -31,7 +31,7 @@ import {
   type SecuritySettings,
 } from '../server';
 import { parseSentinelConfig, RESERVED_IN_REDIS } from './configuration';
-import { checkNotItself, resolveReplication } from './external-source';
+import { checkNotItself } from './external-redis';
 import {
   checkRestoredDataSurvives,
   findUnverifiedSourceWarnings,
@@ -39,6 +39,7 @@ import {
   resolveRestore,
   resolveVerification,
 } from './jobs';
+import { resolveMigration } from './migration';
 import { resolveMetrics, resolveMonitoring } from './monitoring';
 import { CONTAINER_NAMES, memberContainers, resolveSentinelResources } from './pods';
 import { type ProxySettings, resolveProxy } from './proxy';
@@ -129,10 +130,10 @@ export function resolveProps(
   const network = resolveNetwork(hasMetrics, jobLabels(release, props), props.networkPolicy);
   const proxy = proxyProps && resolveProxy(release, security, proxyProps, metrics.usesHttps);
 
-  // The Services. A migration or a standby leaves some of them out.
+  // The Services. A migration leaves some of them out.
   const allServices = resolveServices(release, props.services);
-  const replication = resolveReplication(release, encryption, allServices, props);
-  const services = replication?.services ?? allServices;
+  const migration = resolveMigration(release, encryption, allServices, props);
+  const services = migration?.services ?? allServices;
   checkSourcesAreExternal(release, services, props);
 
   // Monitoring.
@@ -159,7 +160,7 @@ export function resolveProps(
     encryption.podPart,
     exportersPodPart(metrics, security, resources.exporter, pod.imagePullPolicy),
     extras,
-    replication?.podPart ?? {},
+    migration?.podPart ?? {},
     jobs.restore?.podPart ?? {},
   ];
   checkMounts(parts, props.pod, props.metrics?.volumeMounts);
@@ -186,7 +187,7 @@ export function resolveProps(
     warnings: [
       ...warnings,
       ...sentinelConfig.warnings,
-      ...(replication?.warnings ?? []),
+      ...(migration?.warnings ?? []),
       ...findOpenServiceWarnings(
         { client: services.client, master: services.master, replicas: services.replicas },
         security,
@@ -214,7 +215,7 @@ function checkSourcesAreExternal(
   services: ServicesSettings,
   props: RedisProps,
 ): void {
-  for (const prop of ['migration', 'standby', 'copy'] as const) {
+  for (const prop of ['migration', 'copy'] as const) {
     const source = props[prop]?.from._settings;
     if (source) checkNotItself(`${prop}.from`, source, release, services);
   }
@@ -230,13 +231,11 @@ interface JobInputs {
 
 function resolveJobs(
   release: SentinelRelease,
-  { backup, restore, copy, verification, standby }: RedisProps,
+  { backup, restore, copy, verification }: RedisProps,
   { shared, dataset, metrics, proxy }: JobInputs,
 ): Pick<ResolvedProps, 'backup' | 'restore' | 'copy' | 'verification'> {
-  // Tells backup.sh that the release has no master of its own.
-  const backupEnv = standby ? [{ name: 'STANDBY', value: 'yes' }] : [];
   return {
-    backup: backup && resolveBackup(release, shared, backup, dataset, { env: backupEnv }),
+    backup: backup && resolveBackup(release, shared, backup, dataset),
     restore: restore && resolveRestore(release, shared, restore, dataset),
     copy: copy && resolveCopy(release, shared, copy),
     verification:
@@ -248,21 +247,15 @@ function resolveJobs(
 function describeRelease(
   release: SentinelRelease,
   security: SecuritySettings,
-  { migration, standby }: RedisProps,
+  { migration }: RedisProps,
 ): Descriptor {
   const descriptor = describeGroup(release, release.group, security);
-  const replication = migration ?? standby;
-  if (replication === undefined) return descriptor;
-  const { hosts, port, masterName = '' } = replication.from._settings;
-  return {
-    ...descriptor,
-    source: release.replicatesFrom,
-    // For example, `old-0,old-1:26379/mymaster`, or `old:6379/` for a source without Sentinels.
-    sourceAddress: `${hosts.join(',')}:${port}/${masterName}`,
-  };
+  if (migration === undefined) return descriptor;
+  const { hosts, port, masterName = '' } = migration.from._settings;
+  return { ...descriptor, migratesFrom: `${hosts.join(',')}:${port}/${masterName}` };
 }
 
-/** Adds the files of each pod part. A part may replace the README, as a standby's does. */
+/** Adds the files of each pod part. A part may replace the README, as a migration's does. */
 function withFilesOfParts(files: StringMap, parts: PodPart[]): StringMap {
   const readmes = parts.flatMap(({ readme }) => (readme === undefined ? [] : { README: readme }));
   return {

@@ -16,7 +16,6 @@ export function checkNeedsNoSentinel(props: RedisProps): void {
   const given = {
     proxy: ifEnabled(props.proxy),
     migration: props.migration,
-    standby: props.standby,
     'services.replicas': props.services?.replicas,
     masterName: props.masterName,
     failover: unlessEmpty(props.failover),

@@ -30,11 +30,11 @@ fail() {
 }
 
 # print_offset HOST MASTER: prints "OFFSET HOST" for a replica that is connected to that master. A
-# replica of a master that was replaced has stale data. A standby has no master of its own.
+# replica of a master that was replaced has stale data.
 print_offset() {
   local info
   info=$(redis_info "$1")
-  if is_linked "$info" && { has "$info" "master_host:$2" || [ "${STANDBY:-}" = yes ]; }; then
+  if is_linked "$info" && has "$info" "master_host:$2"; then
     echo "$(field "$info" slave_repl_offset) $1"
   fi
 }

@@ -19,7 +19,7 @@ remembered_master() {
 }
 
 # The last resort is a guess, pod 0: see has_witnesses in init.sh. INITIAL_MASTER is set
-# only in a release that has taken over from an outside master (a standby or a migration).
+# only in a migration, once the release has taken over from the source.
 initial_master() {
   local master
   master=$(remembered_master)

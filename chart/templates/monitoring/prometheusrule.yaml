@@ -20,7 +20,6 @@
   "down-after-seconds" (div (add .failover.downAfter 999) 1000)
   "min-replicas" .failover.minReplicas
   "max-lag-seconds" .failover.maxLagSeconds
-  "standby" false
   "development" $.Values.development
   "proxy" .proxy
   "proxy-metrics-service" (print .name "-proxy-metrics")

@@ -23,10 +23,8 @@ export function backupTasks(
 ): Task[] {
   const { release } = context;
   const cronJob = filterKind(after, 'CronJob').at(0);
-  // During a migration, all members replicate from an external server, so the release has no master
-  // to back up. A release with 0 replicas is stopped.
-  const canRun = release.replicas > 0 && release.descriptor.source !== 'migration';
-  if (cronJob === undefined || cronJob.spec.suspend || !canRun) return [];
+  const isStopped = release.replicas === 0;
+  if (cronJob === undefined || cronJob.spec.suspend || isStopped) return [];
   const blockedJobs = findBlockedJobs(live, cronJob);
   if (blockedJobs.length === 0 && isKnownToWork(cronJob, live)) return [];
   return [backupTask(context, blockedJobs)];

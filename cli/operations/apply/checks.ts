@@ -153,10 +153,10 @@ function mayProceedDespite(
     case 'failover': {
       // If a member is down, this problem is only a symptom, and the case `member` decides.
       const hasMemberDown = pods.filter(isReady).length < members.length;
-      // A standby or a migration has no master to fail over from.
-      const hasSource = before.descriptor.source !== undefined;
+      // A migration has no master to fail over from.
+      const isMigrating = before.descriptor.migratesFrom !== undefined;
       const isStateUnknown = !members.some(({ probed }) => probed);
-      return hasMemberDown || hasSource || isStateUnknown;
+      return hasMemberDown || isMigrating || isStateUnknown;
     }
     default:
       // A missing Secret is covered by `secretTasks`, and a failing disk by `checkDataSurvives`.

@@ -52,10 +52,10 @@ function checkNoDataIsLost(
 ): void {
   const refusal = (danger: string) =>
     new CommandError(`an earlier install left ${objectNames(claims)}, and ${danger}`, 2);
-  // A standby or a migration replaces its data with a copy from an external server.
-  if (descriptor.source)
+  // A migration replaces its data with a copy from an external server.
+  if (descriptor.migratesFrom)
     throw refusal(
-      `a ${descriptor.source} would overwrite their data; install with the earlier settings, or ` +
+      'a migration would overwrite their data; install with the earlier settings, or ' +
         'run uninstall --delete-data first',
     );
   // For example, `data-redis-3` is unused if the file now has 3 members instead of 5.

@@ -51,8 +51,8 @@ export async function readFinalFindings(
     .run(['auth', 'can-i', ...EXEC_PERMISSION.split(' ')])
     .catch(ignoreFailure());
   if (!mayExec || release.replicas === 0) return { problems: [], warnings: [] };
-  // A standby or a migration has no master, so waiting would never find it healthy.
-  const seconds = hasChanged && !release.descriptor.source ? SETTLE_SECONDS : 0;
+  // A migration has no master, so waiting would never find it healthy.
+  const seconds = hasChanged && !release.descriptor.migratesFrom ? SETTLE_SECONDS : 0;
   const status = await pollHealth(seconds, () => readCurrentStatus(context));
   const warnings = selectTopology(release.descriptor).findPlacementWarnings(status);
   return { problems: status.problems, warnings };

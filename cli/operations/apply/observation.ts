@@ -117,7 +117,7 @@ export const replacesExistingPods = ({ groups }: Observation) =>
   groups.some((group) => group.change !== undefined && group.replacesPods);
 
 export const endsMigration = ({ plan }: Observation) =>
-  plan?.steps.some(({ endsSource }) => endsSource === 'migration') ?? false;
+  plan?.steps.some((step) => step.endsMigration) ?? false;
 
 /** Whether applying the manifests again would change nothing. */
 export function isApplied(before: readonly KubeObject[], after: readonly KubeObject[]): boolean {

@@ -116,8 +116,8 @@ function formatKeptClaims(namespace: string | undefined, claims: readonly string
 }
 
 function hasNewConnectionSettings(release: RenderedRelease, changePlan: Plan | undefined): boolean {
-  // A migration or a standby replicates from an external server, and clients still connect to that.
-  if (release.descriptor.source) return false;
+  // A migration replicates from an external server, and clients still connect to that.
+  if (release.descriptor.migratesFrom) return false;
   const isInstall = changePlan === undefined;
   return isInstall || changePlan.steps.some(({ id }) => id === 'update-clients');
 }

@@ -126,7 +126,7 @@ function checkPasswordsDiffer({ passwords }: RenderedRelease, secrets: Secrets):
 /** Only passwords can be generated. A migration must use those of the server that it copies. */
 function checkCanGenerate({ passwords, descriptor, namespace }: RenderedRelease, key: SecretKey) {
   const isPassword = [...passwords.values()].some((password) => isSameKey(password, key));
-  if (isPassword && descriptor.source !== 'migration') return;
+  if (isPassword && descriptor.migratesFrom === undefined) return;
   throw new CommandError(
     `${formatKey(key)} does not exist in the namespace ${namespace}; create it first`,
   );

@@ -62,12 +62,12 @@ const SEPARATELY_PLANNED_STEPS: readonly string[] = [
 function listDueSteps({ release }: Context, observation: Observation): Step[] {
   const { plan, groups } = observation;
   const mustScale = groups.some((group) => needsScaling(group, release.members));
-  return (plan?.steps ?? []).filter(({ id, endsSource }) => {
-    if (SCALING_STEPS.includes(id)) return mustScale;
-    // A step that ends a migration or a standby comes before the apply. So if the StatefulSet has
+  return (plan?.steps ?? []).filter((step) => {
+    if (SCALING_STEPS.includes(step.id)) return mustScale;
+    // A step that ends a migration comes before the apply. So if the StatefulSet has
     // the new pod template already, the step is no longer due.
-    if (endsSource) return replacesExistingPods(observation);
-    return !SEPARATELY_PLANNED_STEPS.includes(id);
+    if (step.endsMigration) return replacesExistingPods(observation);
+    return !SEPARATELY_PLANNED_STEPS.includes(step.id);
   });
 }
 
@@ -104,7 +104,7 @@ export function canReplaceInOnePass(
   const needsOwnRollout =
     before.members !== release.members ||
     before.conf.persistence !== release.conf.persistence ||
-    before.descriptor.source !== undefined ||
+    before.descriptor.migratesFrom !== undefined ||
     restartsAll(plan);
   return replacesReadyPods && !needsOwnRollout;
 }
@@ -198,7 +198,7 @@ function groupTasks(context: Context, id: StepId, groups: readonly Group[]): Tas
 
 /** Converts a step from the table of changes into a task. */
 function stepTask(context: Context, step: Step): Task {
-  const { id, text, title, needs, actions, endsSource } = step;
+  const { id, text, title, needs, actions } = step;
   const isManual = actions.length === 0;
   if (isManual) return { text, isPrerequisite: !STEPS_DURING_ROLLOUT.includes(id) };
   return {
@@ -206,8 +206,8 @@ function stepTask(context: Context, step: Step): Task {
     title,
     needs,
     run: async (progress) => {
-      // With a master of its own, the release has already ended its migration or standby.
-      if (endsSource && (await hasMaster(context))) return;
+      // With a master of its own, the release has already ended its migration.
+      if (step.endsMigration && (await hasMaster(context))) return;
       for (const action of actions) await perform(context, action, progress);
     },
   };

@@ -68,7 +68,6 @@ async function canExpand(context: Context, claim: Claim): Promise<boolean> {
 }
 
 async function checkReplaceable({ kubectl, release }: Context, claim: Claim): Promise<void> {
-  const { source } = release.descriptor;
   const className = claim.spec.storageClassName;
   const storageClass = className
     ? await kubectl.get('storageclasses', className).catch(ignoreFailure('forbidden'))
@@ -80,7 +79,8 @@ async function checkReplaceable({ kubectl, release }: Context, claim: Claim): Pr
       2,
     );
   if (release.members === 1) throw refusal('has the only copy of the data');
-  if (source) throw refusal(`belongs to a ${source}, which has no master to copy from`);
+  if (release.descriptor.migratesFrom)
+    throw refusal('belongs to a migration, which has no master to copy from');
   if (!className || storageClass?.provisioner === 'kubernetes.io/no-provisioner')
     throw refusal('has no provisioner that could replace it');
 }

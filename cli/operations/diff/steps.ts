@@ -9,10 +9,10 @@ import {
   type Change,
   EXEC_PERMISSION,
   execAction,
+  isMigrating,
   kubectlAction,
   removedGroups,
   type StepType,
-  sourceKind,
   type Topology,
 } from '../../topology';
 import { changedJobs, missingSecrets, movedPasswords, servicesWithNewClass } from './findings';
@@ -43,7 +43,7 @@ function selectAllMembers({ objects }: RenderedRelease): string {
 }
 
 function applyActions({ before, after }: Change): Action[] {
-  const endsMigration = sourceKind(before) === 'migration' && sourceKind(after) === undefined;
+  const endsMigration = isMigrating(before) && !isMigrating(after);
   if (!endsMigration) return [{ kind: 'apply' }];
   // A migration takes over the Services of its source. A client-side apply would merge their old
   // and new selectors, so a server-side apply comes first. The client-side apply then records the

@@ -20,10 +20,10 @@ import {
   FULL_RESTART_STEPS,
   hasAuth,
   hasTls,
+  isMigrating,
   PLACEMENT_PROPS,
   type Row,
   replacesPods,
-  sourceKind,
   staysOn,
   type Topology,
 } from '../../topology';
@@ -98,7 +98,7 @@ function listExclusiveParts(change: Change): string[] {
   const parts: string[] = [];
   if (after.members !== before.members) parts.push('members');
   if (changesPersistence(change)) parts.push('persistence');
-  if (differs(change, sourceKind)) parts.push('migration or standby');
+  if (differs(change, isMigrating)) parts.push('migration');
   if (needsStep(change, 'restart-all')) parts.push('a restart of all pods');
   if (replaysWrongly(change)) parts.push('fewer databases or commands');
   if (changesPersistence(change) && isStopped) parts.push('a stopped release');
@@ -578,7 +578,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     reason: 'These changes cannot be part of the same rollout.',
     background:
       'A rollout can do only one of the following: change `members`, change persistence, end a ' +
-      'migration or standby, or restart all pods at once, as turning a password or TLS on or off ' +
+      'migration, or restart all pods at once, as turning a password or TLS on or off ' +
       'does. A rollout that turns off the ' +
       'append-only file cannot also lower `databases`, disable a write command, or change to an ' +
       'engine with fewer commands. To add members and drop a required anti-affinity, drop it in ' +

@@ -108,7 +108,7 @@ function describeCost(plan: Plan, handovers: number): string {
   if (stopsAll(plan.change) || restartsAll(plan))
     return `about ${RESTART_SECONDS} s of downtime, plus the time to load the data`;
   if (handovers === 0) return 'none; no ready member restarts';
-  if (after.descriptor.source) return 'the members restart one at a time';
+  if (after.descriptor.migratesFrom) return 'the members restart one at a time';
   const ownCost = plan.rows.find((row) => row.describeCost)?.describeCost?.(plan.change);
   if (ownCost !== undefined) return ownCost;
   const isScaled = before.members !== after.members;

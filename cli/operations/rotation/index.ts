@@ -157,10 +157,9 @@ function chooseUser(
 }
 
 function checkRotatable({ name, descriptor, members, isDurable }: RenderedRelease, force: boolean) {
-  // A release with a source replicates from servers outside it, as a standby does.
-  if (descriptor.source)
+  if (descriptor.migratesFrom)
     throw new CommandError(
-      `${name} is a ${descriptor.source}, and must have the passwords of its source; see ` +
+      `${name} is a migration, and must have the passwords of its source; see ` +
         guide('rotate-passwords/rotate-a-synced-secret'),
     );
   if (members === 1 && !isDurable && !force)

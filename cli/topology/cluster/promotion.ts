@@ -25,9 +25,8 @@ die 'the server did not take over; see its log'`;
 export async function planPromotion(
   _release: InstalledRelease,
   status: ClusterStatus,
-  { to, group, twoMasters }: PromotionOptions,
+  { to, group }: PromotionOptions,
 ): Promise<PromotionPlan> {
-  if (twoMasters) throw new CommandError(`${status.name} is not a standby; omit --two-masters`);
   checkProbed(status);
   const shard = findShard(status, group, to);
   const { master } = shard;
@@ -54,7 +53,6 @@ export async function planPromotion(
         'shard, that can include old keys. If it can come back, wait for it.',
     ],
     candidates,
-    next: to,
   };
 }
 
@@ -71,15 +69,10 @@ function toCopy({ name, role, keys, disconnectedAt }: ClusterMember, master?: st
   return { pod: name, state, keys, asOf: disconnectedAt };
 }
 
-export async function promote(
-  release: InstalledRelease,
-  _status: ClusterStatus,
-  { to }: PromotionOptions & { to: string },
-  steps: Steps,
-): Promise<undefined> {
+export async function promote(release: InstalledRelease, to: string, steps: Steps): Promise<void> {
   await steps.step(`Promoting ${to}`, async () => {
     // Plan again, which throws if the old master has come back while the user was deciding.
-    await planPromotion(release, await readStatus(release), { to, twoMasters: false });
+    await planPromotion(release, await readStatus(release), { to });
     await release.kubectl.exec(to, shellCommand(PROMOTE), { seconds: 120 });
     const isAgreed = await waitFor(AGREEMENT_TIMEOUT_SECONDS, async () => {
       const { master } = findShardOfPod(await readStatus(release), to);

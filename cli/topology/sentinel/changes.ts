@@ -1,5 +1,5 @@
 // What Sentinel adds to the table of changes (operations/diff/table.ts, which explains the rows):
-// its own rows and steps, including those for the proxy, migrations and standbys.
+// its own rows and steps, including those for the proxy and migrations.
 
 import { ORIGINATES_TLS_ANNOTATION } from '../../../lib/internal';
 import { guide } from '../../command';
@@ -21,8 +21,8 @@ import {
   FULL_RESTART_STEPS,
   hasAuth,
   hasTls,
+  isMigrating,
   PLACEMENT_PROPS,
-  sourceKind,
   staysOn,
 } from '../change';
 import type { Change, Row, StepType } from '../topology';
@@ -129,15 +129,8 @@ export const changeSteps: { readonly [id: string]: StepType } = {
       `${guide('move-a-running-redis')}.`,
     title: 'Taking over from the source',
     needs: [EXEC_PERMISSION],
-    endsSource: 'migration',
+    endsMigration: true,
     actions: ({ before }) => [execAction(`${before.name}-0`, scriptCommand('take-over.sh'))],
-  },
-  promote: {
-    text: `Promote the standby, unless you already have. See ${guide('keep-a-standby')}.`,
-    title: 'Promoting the standby',
-    needs: [EXEC_PERMISSION],
-    endsSource: 'standby',
-    actions: ({ before }) => [execAction(`${before.name}-0`, scriptCommand('promote.sh'))],
   },
 };
 
@@ -253,37 +246,30 @@ export const changeRows: readonly Row[] = [
   },
   {
     id: 'fewer-members-with-source',
-    title: 'Remove members from a standby, or during a migration',
+    title: 'Remove members during a migration',
     props: ['members'],
     reason: 'A removed member may hold the newest data, or may already be the master.',
-    alternative: 'End the standby or the migration first.',
-    when: ({ before, after }) => after.members < before.members && sourceKind(after) !== undefined,
+    alternative: 'End the migration first.',
+    when: ({ before, after }) => after.members < before.members && isMigrating(after),
   },
   {
     id: 'add-source',
-    title: 'Add `migration` or `standby` to an installed release',
-    props: ['{migration,standby}'],
+    title: 'Add `migration` to an installed release',
+    props: ['migration'],
     reason:
       'Only a new release can replicate from another server. An installed release already has ' +
       'its own master and data.',
-    alternative:
-      'Create a second release, or delete the StatefulSet and its PVCs first: ' +
-      `${guide('keep-a-standby/go-back')}.`,
-    when: ({ before, after }) =>
-      sourceKind(before) === undefined && sourceKind(after) !== undefined,
+    alternative: 'Create a second release, or delete the StatefulSet and its PVCs first.',
+    when: ({ before, after }) => !isMigrating(before) && isMigrating(after),
   },
   {
     id: 'other-source',
-    title: 'Change the source of a migration or standby',
-    props: ['{migration,standby}.from'],
+    title: 'Change the source of a migration',
+    props: ['migration.from'],
     steps: ['check-source'],
-    reason:
-      'Each new pod replaces its data with the data of the new source server. If that is not a ' +
-      'continuation of its data, each pod of a standby pauses until you resume it: ' +
-      `${guide('keep-a-standby/resume-a-paused-standby')}.`,
+    reason: 'Each new pod replaces its data with the data of the new source server.',
     when: (change) =>
-      staysOn(change, sourceKind) &&
-      differs(change, ({ descriptor }) => [descriptor.source, descriptor.sourceAddress]),
+      staysOn(change, isMigrating) && differs(change, ({ descriptor }) => descriptor.migratesFrom),
   },
   {
     id: 'end-migration',
@@ -294,20 +280,6 @@ export const changeRows: readonly Row[] = [
     background:
       'If you have already removed `migration` without a takeover, undo that first: add the ' +
       'setting back, then delete the PVC of the pod that restarted, and the pod itself.',
-    when: ({ before, after }) =>
-      sourceKind(before) === 'migration' && sourceKind(after) === undefined,
-  },
-  {
-    id: 'end-standby',
-    title: 'Remove `standby`',
-    props: ['standby'],
-    steps: ['promote'],
-    reason: 'A standby has no master until you promote it.',
-    background:
-      'If you have already removed `standby` ' +
-      'without a promotion, undo that first: add the setting back, then delete the PVC of the ' +
-      'pod that restarted, and the pod itself.',
-    when: ({ before, after }) =>
-      sourceKind(before) === 'standby' && sourceKind(after) === undefined,
+    when: ({ before, after }) => isMigrating(before) && !isMigrating(after),
   },
 ];

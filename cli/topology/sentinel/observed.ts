@@ -11,10 +11,6 @@ export interface SentinelMember extends MemberStatus {
   readonly heldBack?: boolean;
   /** While it has not started Redis: whether its volume is `empty`, `incomplete` or `complete`. */
   readonly disk?: string;
-  /** How many replicated writes it could not run since it started. */
-  readonly skippedWrites?: number;
-  /** In a standby: whether it has stopped replicating, because a sync would overwrite its data. */
-  readonly paused?: boolean;
   /** Whether its Sentinel reports the same master as the majority, and takes it for down. */
   readonly seesMasterDown?: boolean;
 }
@@ -32,14 +28,12 @@ export interface SentinelObserved extends Observed<SentinelMember> {
   readonly masterFor: number;
   /** How many reachable Sentinels report this master, and how many could fail over now. */
   readonly sentinels: { readonly agree: number; readonly canFailOver: number };
-  /** Set in a standby or a migration. */
+  /** Set in a migration, until the takeover. */
   readonly replicatesFrom?: {
     /** The external server, as HOST:PORT. */
     readonly source: string;
     /** The most seconds since a member last heard from it. Negative if none is connected. */
     readonly heard: number;
   };
-  /** If a standby replicates from this release: how many bytes each of its members is behind. */
-  readonly standbyLags: readonly number[];
   readonly proxies?: { readonly ready: number; readonly wanted: number };
 }

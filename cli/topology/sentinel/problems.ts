@@ -2,26 +2,15 @@
 // that any release can have, and sorts them by severity.
 
 import { cliCommand, guide } from '../../command';
-import {
-  areMostMembersUnprobed,
-  findProblems,
-  type Observed,
-  type Problem,
-  scriptCommand,
-} from '../../release';
+import { areMostMembersUnprobed, findProblems, type Observed, type Problem } from '../../release';
 import type { SentinelMember, SentinelObserved } from './observed';
-
-const STANDBY_PAGE = 'keep-a-standby';
 
 export function findSentinelProblems(status: SentinelObserved): Problem[] {
   if (status.replicatesFrom) {
     const { source } = status.replicatesFrom;
     return findProblems(status, {
       rootCauses: [],
-      replication: () => [
-        ...findSourceLinkProblems(status, source),
-        ...findCopiedDataProblems(status),
-      ],
+      replication: () => [...findSourceLinkProblems(status, source), ...findOverfullCache(status)],
       features: [],
     });
   }
@@ -77,56 +66,29 @@ function findLostVolume({
 
 const hasKeys = ({ keys = 0 }: SentinelMember) => keys > 0;
 
-/** Reports a standby or a migration that no longer replicates from its source. */
-function findSourceLinkProblems(
-  { members, namespace }: SentinelObserved,
-  source: string,
-): Problem[] {
-  const paused = members.filter((member) => member.paused).map(({ name }) => name);
-  if (paused.length > 0) {
-    const resume = scriptCommand('resume.sh').join(' ');
-    return [
-      {
-        what:
-          `replication is paused in ${paused.join(', ')}: the history of ${source} does not ` +
-          'continue their data. To keep that data, run the promote command. To overwrite it, ' +
-          `run: kubectl -n ${namespace} exec ${paused[0]} -c redis -- ${resume}`,
-        page: `${STANDBY_PAGE}/resume-a-paused-standby`,
-      },
-    ];
-  }
+/** Reports a migration that no longer replicates from its source. */
+function findSourceLinkProblems({ members }: SentinelObserved, source: string): Problem[] {
   const isConnected = members.some(({ connected }) => connected);
   const hasData = members.some(hasKeys);
   if (isConnected || !hasData) return [];
   return [
     {
       what: `no member is replicating from ${source}`,
-      page: `${STANDBY_PAGE}/fail-over-to-the-standby`,
+      page: 'move-a-running-redis/troubleshooting',
     },
   ];
 }
 
-/** Reports a standby or a migration that would lack some of its source's data as the master. */
-function findCopiedDataProblems({ members }: SentinelObserved): Problem[] {
-  const problems: Problem[] = [];
-  const incomplete = members.find(({ skippedWrites = 0 }) => skippedWrites > 0);
-  if (incomplete) {
-    problems.push({
-      what:
-        `${incomplete.name} has skipped ${incomplete.skippedWrites} writes, which its log names: ` +
-        'match the engine, modules and redisConfig of the source. With appendonly off, a restart ' +
-        'does not recover these writes: also replace its PVC while the source is running',
-      page: `${STANDBY_PAGE}/set-up-a-standby`,
-    });
-  }
+/** Reports a migration that would lack some of its source's data as the master. */
+function findOverfullCache({ members }: SentinelObserved): Problem[] {
   const overfull = members.find(isOverfullCache);
-  if (overfull) {
-    problems.push({
+  if (overfull === undefined) return [];
+  return [
+    {
       what: `${overfull.name} has more data than its maxmemory, and would evict keys as master`,
       page: 'choose-sizes',
-    });
-  }
-  return problems;
+    },
+  ];
 }
 
 /**

@@ -21,9 +21,9 @@ export const SENTINEL_PORT = 26379;
 export type SentinelStatus = SentinelObserved & Diagnosis;
 
 /**
- * The sections that this topology adds to the probe. The files source.sh and guard.sh exist only in
- * a standby or a migration, and one server has no Sentinel. Each pod tests for what it has, because
- * the pods differ during an update.
+ * The sections that this topology adds to the probe. The file source.sh exists only in a migration,
+ * and one server has no Sentinel. Each pod tests for what it has, because the pods differ during an
+ * update.
  */
 export const SENTINEL_SECTIONS = {
   shape: `${HAS_SENTINEL} || echo one-server`,
@@ -31,18 +31,10 @@ export const SENTINEL_SECTIONS = {
   quorum: `! ${HAS_SENTINEL} || query -p ${SENTINEL_PORT} SENTINEL CKQUORUM "$MASTER_NAME"`,
   // Until Redis has started: the volume's state and its last write, such as `complete 1798077610`.
   disk: `! ${HAS_SENTINEL} || [ -e "$REDIS_CONF" ] || disk_report "$LOCALHOST"`,
-  // A restart resets INFO's count of skipped writes, so guard.sh saves it in a file, as a line such
-  // as `unexpected_error_replies:3`. That line comes last, and overrides the one from INFO.
-  info: `query INFO; [ ! -e ${CONFIG_DIR}/guard.sh ] || grep -s . /data/skipped-writes`,
   // The external source's reply to INFO.
   source: `[ ! -e ${CONFIG_DIR}/source.sh ] ||
   (. ${CONFIG_DIR}/source.sh; address=$(live_source) && ask_source $address INFO)`,
-  // The user that the member logs in to its source as.
-  login: `[ ! -e ${CONFIG_DIR}/guard.sh ] || query CONFIG GET masteruser | tail -n 1`,
 };
-
-/** A probe for each member, in pod order. Undefined for a member that could not be probed. */
-type Probes = readonly (MemberProbe | undefined)[];
 
 /** The master that a majority of Sentinels report. */
 interface Election {
@@ -91,7 +83,6 @@ export async function readStatus(release: InstalledRelease): Promise<SentinelSta
     masterFor: Math.max(0, ...agreeingProbes.map(secondsAsMaster)),
     sentinels: { agree: agreeingProbes.length, canFailOver: answered.filter(hasQuorum).length },
     replicatesFrom: election ? undefined : findExternalSource(answered),
-    standbyLags: listStandbyLags(members, probes),
     proxies: proxy && { ready: proxy.status.readyReplicas ?? 0, wanted: proxy.spec.replicas },
     warnings: [
       ...observed.warnings,
@@ -188,9 +179,6 @@ function toSentinelMember(
     priority: info.number('slave_priority'),
     promotable: info.get('slave_priority') !== '0',
     heldBack: info.get('replica_announced') === '0',
-    skippedWrites: info.number('unexpected_error_replies'),
-    // A standby pauses replication by setting `masteruser` to `paused`, so that its login fails.
-    paused: probe.section('login') === 'paused',
   };
 }
 
@@ -199,19 +187,6 @@ function lagBehindSource(probe: MemberProbe): number | undefined {
   const sourceOffset = new Info(probe.section('source')).get('master_repl_offset');
   if (sourceOffset === undefined) return undefined;
   return Math.max(0, Number(sourceOffset) - probe.info.number('slave_repl_offset'));
-}
-
-/**
- * How far each member of a standby release is behind this release's master. A standby member that
- * is 10 bytes behind a replica, which is itself 5 bytes behind the master, is 15 bytes behind.
- */
-function listStandbyLags(members: readonly SentinelMember[], probes: Probes): number[] {
-  return members.flatMap((member, ordinal) => {
-    const replicas = probes[ordinal]?.info.replicas ?? [];
-    // The members of a standby announce themselves as POD.standby.invalid.
-    const standbys = replicas.filter(({ host }) => host.endsWith('.standby.invalid'));
-    return standbys.map((standby) => standby.lag + (member.lag ?? 0));
-  });
 }
 
 /** The external server that a release without its own master replicates from. */
@@ -227,7 +202,7 @@ function findExternalSource(probes: readonly MemberProbe[]): SentinelObserved['r
   };
 }
 
-/** Warns if the external source runs a newer version, because a replica skips unknown commands. */
+/** Warns if the external source runs a newer version, whose commands a member may not know. */
 function findSourceWarnings(probe: MemberProbe): string[] {
   const local = minorVersion(probe.info);
   const source = minorVersion(new Info(probe.section('source')));
@@ -236,7 +211,7 @@ function findSourceWarnings(probe: MemberProbe): string[] {
   const [sourceFamily] = source.split(' ');
   const isLocalOlder = local.localeCompare(source, 'en', { numeric: true }) < 0;
   if (localFamily !== sourceFamily || !isLocalOlder) return [];
-  return [`the source runs ${source}, and ${local} may skip its writes: upgrade this release`];
+  return [`the source runs ${source}, and ${local} may fail on its writes: upgrade this release`];
 }
 
 /** A server's engine without the patch version, such as `redis 8.6`. */

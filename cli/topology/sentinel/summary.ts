@@ -1,8 +1,7 @@
-// The lines at the top of `status` for a release with Sentinel. A standby is a release that
-// replicates from an external source. A release can be a standby, or be the source of one.
+// The lines at the top of `status` for a release with Sentinel.
 
 import { areMostMembersUnprobed } from '../../release';
-import { counted, duration, size } from '../../terminal';
+import { counted, duration } from '../../terminal';
 import type { Summary, SummaryLine } from '../topology';
 import type { SentinelMember } from './observed';
 import { HOW_TO_GROW } from './shape';
@@ -12,13 +11,12 @@ export function summarize(status: SentinelStatus): Summary {
   const master = findLiveMaster(status);
   const failover = master === undefined ? undefined : describeFailover(status);
   return {
-    // A release that is itself a standby or a migration has no master of its own.
-    master: status.replicatesFrom ? 'standby' : (master?.name ?? 'none'),
+    // A migration has no master of its own.
+    master: status.replicatesFrom ? 'external' : (master?.name ?? 'none'),
     roles: [masterOrSourceLine(status, master), ['failover', failover]],
     features: [
       ['host', status.masterAddress],
       ['proxies', describeProxies(status)],
-      ['standby', describeAttachedStandby(status)],
     ],
   };
 }
@@ -58,13 +56,6 @@ function describeFailover({ isOneServer, unhealthy, sentinels }: SentinelStatus)
 function describeProxies({ proxies }: SentinelStatus): string | undefined {
   if (proxies === undefined) return undefined;
   return `${proxies.ready} of ${proxies.wanted} ready`;
-}
-
-/** Describes another release that is a standby of this one, if there is one. */
-function describeAttachedStandby({ standbyLags }: SentinelStatus): string | undefined {
-  if (standbyLags.length === 0) return undefined;
-  const largestLag = size(Math.max(...standbyLags));
-  return `${standbyLags.length} of its members connected, at most ${largestLag} behind the master`;
 }
 
 function describeMissingMaster(status: SentinelStatus): string {

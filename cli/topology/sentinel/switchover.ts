@@ -97,7 +97,7 @@ function requireMovableMaster(status: SentinelStatus): string {
   if (replicatesFrom)
     throw new CommandError(
       `this release replicates from ${replicatesFrom.source} and has no master; ` +
-        'to take over, promote a standby, or apply a migration without "migration"',
+        'to take over, apply it without "migration"',
     );
   if (master === undefined)
     throw new CommandError('found no master to hand over from; run status to see why');

@@ -32,11 +32,9 @@ export function resolveClusterBackup(
   const membersPerShard = groups[0].memberNames.length;
   return resolveBackup(release, { ...shared, group }, props, dataset, {
     env: [{ name: 'SHARD_SIZE', value: String(membersPerShard) }],
-    archiver: {
-      files: Object.fromEntries(
-        ARCHIVER_FILES.map((file) => [file, textFile('cluster/backup', file)]),
-      ),
-      memberFiles: ['engine.sh', 'state.awk'],
-    },
+    files: Object.fromEntries(
+      ARCHIVER_FILES.map((file) => [file, textFile('cluster/backup', file)]),
+    ),
+    memberFiles: ['engine.sh', 'state.awk'],
   });
 }

@@ -42,14 +42,14 @@ function hostDestinations(release: SentinelRelease): Destination[] {
   return [server, proxyDestination(release)];
 }
 
-function checkHasMaster({ replicatesFrom }: SentinelRelease): void {
-  if (replicatesFrom === undefined) return;
+function checkHasMaster({ isMigrating }: SentinelRelease): void {
+  if (!isMigrating) return;
   refuse({
     prop: 'connect',
     reason:
       'the release replicates from another server, so it has no master or client Services yet',
-    got: replicatesFrom,
-    allowed: 'a release without migration or standby',
-    fix: `connect the application after you promote a member and remove ${replicatesFrom}`,
+    got: 'migration',
+    allowed: 'a release without migration',
+    fix: 'connect the application after you take over and remove migration',
   });
 }

@@ -7,7 +7,7 @@ import {
 import { isIP, type k8s, refuse, resolveSecretKey } from '../../core';
 import { groupDestination } from '../../network';
 import type { SecretReference } from '../../server';
-import type { SourceSettings } from '../external-source';
+import type { SourceSettings } from '../external-redis';
 import type { SentinelRelease } from '../release';
 import type { CopyProps } from './job-props';
 

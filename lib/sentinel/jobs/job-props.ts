@@ -1,6 +1,6 @@
 import type { RedisJobProps } from '../../backup';
 import type { SecretKeyReference } from '../../core';
-import type { ExternalRedis } from '../external-source';
+import type { ExternalRedis } from '../external-redis';
 
 /** Settings for the smoke test Job. */
 export interface VerificationProps extends RedisJobProps {

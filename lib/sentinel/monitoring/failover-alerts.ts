@@ -29,7 +29,6 @@ export const FAILOVER_ALERTS: Alert[] = [
   DOWN_ALERT,
   {
     name: 'RedisNoMaster',
-    unless: ['standby'],
     severity: 'critical',
     // At least one server responds, but none as master. If none responds, RedisDown fires instead.
     expression: `count(${redisSeries('redis_up')} == 1) unless ${MASTER_COUNT}`,
@@ -138,7 +137,6 @@ export const FAILOVER_ALERTS: Alert[] = [
 export const PROXY_ALERT: Alert = {
   name: 'RedisProxyWithoutMaster',
   when: ['proxy'],
-  unless: ['standby'],
   severity: 'critical',
   expression: `absent(${proxySeries('haproxy_backend_active_servers', 'proxy="master"')} > 0)`,
   seconds: FAILOVER_SECONDS,

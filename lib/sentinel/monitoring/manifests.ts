@@ -46,7 +46,6 @@ export function resolveMonitoring(
     'down-after-seconds': Math.ceil(downAfterMilliseconds / 1000),
     'min-replicas': release.failover.minReplicasToWrite,
     'max-lag-seconds': release.failover.minReplicasMaxLagSeconds,
-    standby: release.replicatesFrom === 'standby',
     development: release.development,
     proxy: release.hasProxy,
     'proxy-metrics-service': release.proxyMetricsServiceName,

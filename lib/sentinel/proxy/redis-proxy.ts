@@ -37,9 +37,9 @@ export class RedisProxy extends Construct {
 
   /** The `<name>-proxy-<hash>` ConfigMap with `haproxy.cfg`. */
   public readonly configMap: ApiObject;
-  /** The `<name>-master` Service, for writes. Undefined with `migration` or `standby`. */
+  /** The `<name>-master` Service, for writes. Undefined with `migration`. */
   public readonly masterService?: ApiObject;
-  /** The `<name>-replicas` Service, for reads. Undefined with `migration` or `standby`. */
+  /** The `<name>-replicas` Service, for reads. Undefined with `migration`. */
   public readonly replicasService?: ApiObject;
   /** The `<name>-proxy-metrics` Service. Undefined with `migration`. */
   public readonly metricsService?: ApiObject;

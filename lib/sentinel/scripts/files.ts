@@ -155,11 +155,11 @@ function maxClientMemory(memoryLimit: number): number {
 /**
  * Whether a stopping master may promote a replica itself. If that promotion loses to a failover,
  * the promoted replica must not have accepted writes, so a master must need a majority. A migration
- * or a standby has a server outside the release, which only Sentinel would tell of the new master.
+ * has a server outside the release, which only Sentinel would tell of the new master.
  */
-function allowsShortcut({ failover, members, replicatesFrom }: SentinelRelease): boolean {
+function allowsShortcut({ failover, members, isMigrating }: SentinelRelease): boolean {
   const writesNeedMajority = failover.minReplicasToWrite >= Math.floor(members / 2);
-  return writesNeedMajority && replicatesFrom === undefined;
+  return writesNeedMajority && !isMigrating;
 }
 
 /** Renders `release.env`: the release's settings as shell variables. */

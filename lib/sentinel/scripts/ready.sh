@@ -18,6 +18,6 @@ elif ! is_held_back "$info"; then
 elif replicates_member "$info"; then
   die 'catching up with the master, or writing its copy to disk'
 elif ! redis_info "$SELF" > /dev/null; then
-  # A standby or a migration starts without Sentinel, so init.sh has not checked this.
+  # A migration starts without Sentinel, so init.sh has not checked this.
   die "this pod can't reach its own Service yet, which needs hairpin traffic"
 fi

@@ -126,7 +126,7 @@ has_priority_zero() {
   has "$1" slave_priority:0
 }
 
-# True of any replica, unless the release replicates from outside (a standby or a migration).
+# True of any replica, except in a migration, where the members replicate from outside.
 replicates_member() {
   has "$MEMBERS" "$(field "$1" master_host)"
 }

@@ -165,11 +165,6 @@ const causes: [alerts: string[], what: string, state: State, rules?: string][] =
     { differ: { redis_connected_slave_lag_seconds: 9 } },
   ],
   [
-    ['RedisStandbyLags'],
-    'a standby gets nothing',
-    { differ: { redis_connected_slave_offset_bytes: 5 } },
-  ],
-  [
     ['RedisBackupFails'],
     'the newest backup has failed',
     { differ: { kube_job_status_start_time: 4 } },

@@ -44,7 +44,6 @@ interface View extends Named {
   readonly unseen: readonly number[];
   readonly epoch: number;
   readonly masterAddress: string;
-  readonly replicationOffset: number;
 }
 
 /**
@@ -63,7 +62,6 @@ function scrape(release: Named, state: State, number: number): Samples {
     unseen,
     epoch,
     masterAddress: `10.0.0.${masters[0]}`,
-    replicationOffset: 1000 * number,
   };
   const samples: Samples = {};
   const set: SetSample = (metric, value, labels) => {
@@ -111,7 +109,7 @@ function scrapeMember(set: SetSample, view: View, ordinal: number): void {
 }
 
 function scrapeRedis(set: SetSample, view: View, ordinal: number, redis: Labels): void {
-  const { masters, answering, masterAddress, replicationOffset } = view;
+  const { masters, answering, masterAddress } = view;
   const role = masters.includes(ordinal) ? 'master' : 'slave';
   set('redis_instance_info', 1, { ...redis, role, run_id: `${ordinal}` });
   const replicas = answering.filter((other) => !masters.includes(other));
@@ -129,12 +127,6 @@ function scrapeRedis(set: SetSample, view: View, ordinal: number, redis: Labels)
     'redis_rdb_last_bgsave_status',
   ])
     set(status, 1, redis);
-  set('redis_master_repl_offset', replicationOffset, redis);
-  if (role === 'slave')
-    set('redis_connected_slave_offset_bytes', replicationOffset - 100, {
-      ...redis,
-      slave_ip: 'redis-0.standby.invalid',
-    });
   set('redis_memory_used_bytes', 4e8, redis);
   set('redis_memory_max_bytes', 5e8, redis);
   set('redis_db_keys', 1000, { ...redis, db: 'db0' });

@@ -44,7 +44,3 @@ namespace: shop
 name: migrated
 masterName: mymaster
 migration: { from: { sentinel: { hosts: [old] } } }
----
-namespace: shop
-name: standby
-standby: { from: { server: { host: primary } } }

@@ -79,7 +79,7 @@ const cases = [...PLACES, ...CLUSTER_PLACES].flatMap(({ owner, ...place }) => {
       const inChart =
         name in (Object(chartTypes.structs)[owner] ?? {}) &&
         !(place.path in CHART_KEYS) && // such as `namespace`, which Helm sets and checks
-        !/^(restore|copy|migration|standby)\b/.test(place.path);
+        !/^(restore|copy|migration)\b/.test(place.path);
       return {
         ...place,
         key,

@@ -94,7 +94,7 @@ test.concurrent.each(mutants)('valid values, except that $title', ({ values }) =
 );
 
 test.concurrent.each([
-  [{ standby: {} }, /standby: the chart does not have .*`cdk8s-redis-ha apply`/],
+  [{ migration: {} }, /migration: the chart does not have .*`cdk8s-redis-ha apply`/],
   [{ pod: { sidecars: [] } }, /pod\.sidecars: the chart does not have/],
   [{ kind: 'RedisCluster' }, /kind: .*for shards/],
   [{ replicas: 3 }, /replicas: unknown key.*write members: 3/],

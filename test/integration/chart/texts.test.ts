@@ -6,8 +6,7 @@ import { FILLED, MISTAKES, VALUES } from '../../support/templates';
 const chart = withChart('charts/cdk8s-redis-ha', {
   'Chart.yaml': '{ apiVersion: v2, name: texts, version: 1.0.0 }',
   'values.yaml': 'cdk8s-redis-ha: { enabled: false }',
-  'templates/text.yaml':
-    'text: {{ include "redisha.fill" .Values | toJson }}',
+  'templates/text.yaml': 'text: {{ include "redisha.fill" .Values | toJson }}',
 });
 
 describe.each(HELMS)('%s', (program) => {

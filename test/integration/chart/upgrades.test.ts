@@ -129,7 +129,7 @@ const UNCHECKED = {
   'the API server refuses it': 'load-balancer-class',
   'no values make this change':
     'kind stop-deletes-volumes add-restore job ip-family missing-members selector ' +
-    'fewer-members-with-source add-source other-source end-migration end-standby',
+    'fewer-members-with-source add-source other-source end-migration',
 };
 const unchecked = Object.values(UNCHECKED).flatMap((ids) => ids.split(' '));
 

@@ -50,7 +50,7 @@ const CLUSTERS: Record<string, Json> = {
 const CONSENTS = /\.(allowMinorityWrites|acceptRemoteCodeExecution)$/;
 
 /** Props that their type shares with others, and that are refused in every release. */
-const REFUSED = /^(standby.from.sentinel|(migration|standby).*username$|services.client.nodePort)/;
+const REFUSED = /^(migration.*username$|services.client.nodePort)/;
 
 interface Leaf {
   readonly path: string;

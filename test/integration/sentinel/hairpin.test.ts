@@ -40,12 +40,12 @@ test('status.sh shows a master that has lost hairpin as running', () =>
     expect(output).toContain(`redis-${master} is master: choose nothing now`);
   }));
 
-test('a standby is not ready without hairpin, and says why', async () => {
+test('a migration is not ready without hairpin, and says why', async () => {
   const { release, servers } = createWithSource('redis-8.2', 'redis-8.2', false);
   try {
-    release.apply({ standby: { from: servers.replicas } });
+    release.apply({ migration: { from: servers.source } });
     release.network.dropHairpin(0);
-    release.start(); // all members, because an empty one waits for the others' answers
+    release.start(0);
     await withLogs(release, async () => {
       const probe = async () => (await release.script(0, 'ready.sh')).output;
       await until('the reason', 60, async () => REASON.test(await probe()), probe, 500);

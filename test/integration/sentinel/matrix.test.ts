@@ -47,7 +47,7 @@ const SAMPLE: Partial<Case>[] = [
     auth: 'discovery',
     renamed: 'dangerous',
   },
-  { engine: 'valkey-9.1', tls: 'on', standby: 'on', backup: 'on' },
+  { engine: 'valkey-9.1', tls: 'on', backup: 'on' },
 ];
 
 const lacking = unavailableChoices();

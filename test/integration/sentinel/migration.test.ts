@@ -7,10 +7,9 @@ import { until } from '../../support/servers/poll';
 import type { LocalRelease } from '../../support/servers/release';
 import {
   createWithSource,
-  makeWriteFail,
   SOURCE_MASTER,
   type SourceServers,
-  startReplicating,
+  startMigration,
 } from '../../support/servers/source-servers';
 import { withRelease } from '../../support/servers/with-release';
 
@@ -19,7 +18,7 @@ let servers: SourceServers;
 
 async function start(engine: string, sourceEngine: string, withSentinels: boolean): Promise<void> {
   ({ release, servers } = createWithSource(engine, sourceEngine, withSentinels));
-  await startReplicating(release, servers, { migration: { from: servers.source } });
+  await startMigration(release, servers);
 }
 
 async function end(): Promise<void> {
@@ -188,7 +187,12 @@ describe('valkey 9.1 migrates from redis 7.0 without sentinels', () => {
   });
 
   test('a member that cannot run a write starts over instead of skipping it', async () => {
-    await makeWriteFail(release, 2, 'list');
+    // With a key of another type than the source has, the write to the list fails.
+    await release.ask(2, async (redis) => {
+      await redis.config('SET', 'replica-read-only', 'no');
+      await redis.set('list', 'text');
+      await redis.config('SET', 'replica-read-only', 'yes');
+    });
     await atSource((redis) => redis.lpush('list', 'item'));
     await until('the write', 60, () => release.ask(2, (redis) => redis.lindex('list', 0)));
   });

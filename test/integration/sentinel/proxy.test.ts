@@ -3,25 +3,14 @@ import { request as plainRequest } from 'node:http';
 import { request as encryptedRequest } from 'node:https';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
-import type { Redis as Client } from 'ioredis';
 import { Auth, ClientAuthentication, ProxyTls, Tls } from '../../../lib';
 import { describeReport, openPlainWriter, type TlsOptions } from '../../support/load';
 import { notRun } from '../../support/not-run';
 import { Authority } from '../../support/servers/certificates';
 import { programFolder, requireEngine } from '../../support/servers/engines';
 import { expectHandover } from '../../support/servers/events';
-import type { Pod } from '../../support/servers/kubelet';
 import { until } from '../../support/servers/poll';
-import {
-  LocalRelease,
-  type LocalReleaseProps,
-  PASSWORD,
-  PROXY,
-} from '../../support/servers/release';
-
-/** The number of the standby's address. */
-const STANDBY = 110;
+import { LocalRelease, type LocalReleaseProps, PASSWORD } from '../../support/servers/release';
 
 interface Variant extends Omit<LocalReleaseProps, 'engine'> {
   readonly name: string;
@@ -127,63 +116,6 @@ else {
       }
     },
   );
-
-  describe('a standby behind the replicas port', () => {
-    let release: LocalRelease;
-    let standby: Pod;
-    afterEach(async () => {
-      await standby?.crash();
-      await release.close();
-    });
-
-    const linkOfStandby = async () =>
-      (await release.askAt(release.network.address(STANDBY), 6379, (redis) => redis.role()))[3];
-
-    /** Starts a primary, and a server that connects as a standby's member does. */
-    async function start(failover = {}): Promise<number> {
-      const redis = { proxy: {}, auth: Auth.none(), failover };
-      release = new LocalRelease({ engine: requireEngine('redis-8.2'), programs, redis });
-      release.runProxy();
-      release.start();
-      const command = [
-        ...['redis-server', '--dir', '/run', '--protected-mode', 'no', '--repl-rdb-channel', 'no'],
-        ...['--replicaof', release.proxyAddress, '6380'],
-        ...['--replica-announce-ip', 'redis-0.standby.invalid'],
-      ];
-      const containers = [{ name: 'redis', command }];
-      standby = release.run('standby', STANDBY, { containers, volumes: [] });
-      const master = await release.settled();
-      await until('the standby', 60, async () => (await linkOfStandby()) === 'connected');
-      return master;
-    }
-
-    test('does not let a master that is cut off accept writes', async () => {
-      const master = await start();
-      const others = [0, 1, 2].filter((each) => each !== master);
-      for (const number of [master, PROXY]) release.network.cut(number, others);
-      // Instead of waiting for timeouts. The standby then reconnects every second.
-      const dropReplicas = (redis: Client) => redis.call('CLIENT', 'KILL', 'TYPE', 'replica');
-      for (const ordinal of [master, ...others]) await release.ask(ordinal, dropReplicas);
-      for (const end = Date.now() + 7000; Date.now() < end; await sleep(200))
-        await expect(release.ask(master, (redis) => redis.set('lost', 1))).rejects.toThrow(
-          'NOREPLICAS',
-        );
-    });
-
-    test('stays connected to a master without replicas, if that accepts writes', async () => {
-      const master = await start({ allowMinorityWrites: true, minReplicasToWrite: 0 });
-      for (const ordinal of [0, 1, 2]) if (ordinal !== master) await release.crash(ordinal);
-      await until('the standby on the master', 60, async () =>
-        (await release.ask(master, (redis) => redis.info())).includes('invalid,port=6379,state=on'),
-      );
-      const syncs = async () =>
-        (await release.ask(master, (redis) => redis.info('stats'))).match(/^sync_.*/gm);
-      const before = await syncs();
-      await sleep(3000);
-      expect(await syncs()).toEqual(before);
-      expect(await linkOfStandby()).toBe('connected');
-    });
-  });
 
   test('the liveness probe restarts the proxy before its certificate expires', async () => {
     const secrets = {

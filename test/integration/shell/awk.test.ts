@@ -143,26 +143,6 @@ const TABLES: Record<string, Table> = {
       'has no row for an error': [['LOADING the dataset', ''], []],
     },
   },
-  'sentinel/external-source/certain-choice.awk': {
-    rows: {
-      'takes the first of one history': [['a ip synced 5 x', 'b ip synced 4 x'], ['a']],
-      'doubts two histories': [['a ip synced 5 x', 'b ip synced 4 y'], []],
-      'doubts a silent member': [['a ip synced 5 x', 'b ip down 0 x'], []],
-      'takes no empty copy': [['a ip synced 0 x'], []],
-    },
-  },
-  'sentinel/external-source/objection.awk': {
-    variables: { chosen: 'a' },
-    rows: {
-      'accepts a smaller copy': [['a ip synced 1', 'b ip synced 5'], []],
-      'accepts an empty release': [['a ip synced 0', 'b ip synced 0'], []],
-      'makes no second master': [['a ip synced 1', 'b ip master 1'], /^b .* master/],
-      'takes no stranger': [['b ip synced 1'], /not a member/],
-      'takes no silent member': [['a ip down 0'], /down/],
-      'erases no keys': [['a ip synced 0', 'b ip synced 1'], /erase .* b/],
-      'erases no copy that is loading': [['a ip synced 0', 'b ip loading 0'], /erase .* b/],
-    },
-  },
   'sentinel/jobs/different-counts.awk': {
     rows: {
       'accepts ranges that touch': [['source db0 3 5', 'release db0 5 7'], []],

@@ -12,7 +12,7 @@ import {
   replicasOf,
   TOOK_SHORTCUT,
 } from '../../support/servers/shortcut';
-import { createWithSource, startReplicating } from '../../support/servers/source-servers';
+import { createWithSource, startMigration } from '../../support/servers/source-servers';
 import { withLogs, withRelease } from '../../support/servers/with-release';
 
 const NO_SHORTCUT = 'this release has no shortcut';
@@ -85,37 +85,17 @@ test('a rollout from scripts without the shortcut loses nothing', () =>
     expect((await load.finish()).lost).toBe(0);
   }));
 
-describe('a release with a source', () => {
-  let setup: ReturnType<typeof createWithSource>;
-  beforeEach(() => {
-    setup = createWithSource('redis-8.2', 'redis-8.2', false);
-  });
-  afterEach(async () => {
-    await setup.servers.close();
-    await setup.release.close();
-  });
-
-  test('a standby that was promoted leaves a planned stop to Sentinel', () => {
-    const { release, servers } = setup;
-    return withLogs(release, async () => {
-      await until('a key to keep', 60, () =>
-        release.askAt(servers.hosts[0], 6379, (redis) => redis.set('greeting', 'hello')),
-      );
-      await startReplicating(release, servers, { standby: { from: servers.replicas } });
-      await servers.close();
-      const promote = () => release.script(0, 'promote.sh');
-      await until('the promotion', 60, async () => (await promote()).code === 0);
-      await expectOrderedFailover(release);
-    });
-  });
-
-  test('a migration that has taken over leaves a planned stop to Sentinel', () => {
-    const { release, servers } = setup;
-    return withLogs(release, async () => {
-      await startReplicating(release, servers, { migration: { from: servers.source } });
+test('a migration that has taken over leaves a planned stop to Sentinel', async () => {
+  const { release, servers } = createWithSource('redis-8.2', 'redis-8.2', false);
+  try {
+    await withLogs(release, async () => {
+      await startMigration(release, servers);
       const takeOver = () => release.script(0, 'take-over.sh');
       await until('the takeover', 60, async () => (await takeOver()).code === 0);
       await expectOrderedFailover(release);
     });
-  });
+  } finally {
+    await servers.close();
+    await release.close();
+  }
 });

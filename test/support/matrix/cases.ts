@@ -20,8 +20,6 @@ const tls = (props: Fragment) => ({
 export const CLAIM = 'backups';
 /** The file with which a release that has `restore` starts. */
 export const FIRST_BACKUP = 'first.rdb';
-/** The host that a standby follows. A life puts the address of a real server in its place. */
-const SOURCE_HOST = '192.0.2.1';
 
 export const DIMENSIONS = {
   topology: {
@@ -65,7 +63,6 @@ export const DIMENSIONS = {
     on: { backup: { schedule: '@daily', to: { volume: CLAIM }, retention: 1 } },
   },
   restore: { off: {}, on: { restore: { from: { volume: CLAIM }, backup: FIRST_BACKUP } } },
-  standby: { off: {}, on: { standby: { from: { server: { host: SOURCE_HOST } } } } },
   renamed: {
     none: {},
     dangerous: disabled('FLUSHALL', 'FLUSHDB', 'KEYS', 'DEBUG'),
@@ -141,7 +138,7 @@ const neighbours = (firstMember: string) => ({
 });
 
 /** The release file of a case: the release, and a small neighbour that uses the same store. */
-export function releaseFile(choices: Case, source = SOURCE_HOST): string {
+export function releaseFile(choices: Case): string {
   const release: { [field: string]: unknown } = { name: 'redis', namespace: 'shop' };
   for (const name of NAMES) {
     const { redisConfig, ...rest } = (DIMENSIONS[name] as Record<string, Fragment>)[choices[name]];
@@ -152,11 +149,6 @@ export function releaseFile(choices: Case, source = SOURCE_HOST): string {
   if (choices.topology !== 'sentinel' && release.redisConfig) {
     const leftOut = { databases: undefined, 'no-appendfsync-on-rewrite': undefined };
     release.redisConfig = { ...release.redisConfig, ...leftOut };
-  }
-  if (choices.standby === 'on') {
-    const passwordSecret = { secret: 'source', key: 'password' };
-    const server = { host: source, passwordSecret, tls: choices.tls !== 'off' };
-    release.standby = { from: { server } };
   }
   const neighbour = neighbours(release.kind ? 'redis-shard0-0' : 'redis-0')[choices.neighbour];
   const small = { members: 1, auth: { none: {} }, engine: release.engine };
@@ -172,9 +164,9 @@ export interface Synthesized {
 }
 
 /** The releases of a case, or the message with which synth refuses it. */
-export function synthesize(choices: Case, source?: string): Synthesized[] | string {
+export function synthesize(choices: Case): Synthesized[] | string {
   try {
-    const releases = readReleases(releaseFile(choices, source), 'release.yaml');
+    const releases = readReleases(releaseFile(choices), 'release.yaml');
     const [conflict] = releases[0].redis.node.root.node.validate();
     return conflict ?? releases;
   } catch (error) {

@@ -5,7 +5,6 @@ import { Redis as Client } from 'ioredis';
 import { BackupStore, type RedisProps } from '../../../lib';
 import { type Ledger, type Load, openPlainWriter, readBack } from '../load';
 import { runJob } from '../servers/job';
-import { type Pod, writeFiles } from '../servers/kubelet';
 import { until } from '../servers/poll';
 import { LocalRelease } from '../servers/release';
 import { type Case, CLAIM, FIRST_BACKUP, type Synthesized, synthesize } from './cases';
@@ -35,9 +34,7 @@ export async function runLifecycle(choices: Case): Promise<void> {
   }
 }
 
-/** The number of the address of the server that a standby follows. */
-const SOURCE = 50;
-/** A key that the release has before its first write, from a restore or from a standby's source. */
+/** A key that the release has before its first write, from a restore. */
 const INHERITED = 'load:inherited';
 
 const answer = <T>(question: () => Promise<T>) => until('an answer', 60, question);
@@ -47,8 +44,7 @@ class Lifecycle {
   private readonly setup: Setup;
   private readonly releases: LocalRelease[] = [];
   private release: LocalRelease;
-  private props: RedisProps;
-  private source?: Pod;
+  private readonly props: RedisProps;
   /** The writes that the release must have now. */
   private ledgers: Ledger[] = [];
   private hasInherited = false;
@@ -106,7 +102,6 @@ class Lifecycle {
   }
 
   async close(): Promise<void> {
-    await this.source?.crash();
     await Promise.all(this.releases.map((release) => release.close()));
     this.setup.close();
   }
@@ -115,8 +110,8 @@ class Lifecycle {
     return Array.from({ length: this.release.members }, (_, ordinal) => ordinal);
   }
 
-  private synthesized(source?: string): Synthesized[] {
-    const releases = synthesize(this.choices, source);
+  private synthesized(): Synthesized[] {
+    const releases = synthesize(this.choices);
     if (typeof releases === 'string') throw new Error(releases);
     return releases;
   }
@@ -129,8 +124,7 @@ class Lifecycle {
 
   private async start(): Promise<void> {
     const { choices, release } = this;
-    if (choices.standby === 'on') await this.followAndPromote();
-    else release.start();
+    release.start();
     if (choices.restore === 'on') {
       await this.makeFirstBackup();
       await this.setup.job(release, 'restore');
@@ -154,53 +148,6 @@ class Lifecycle {
       client.disconnect();
       server.kill('SIGKILL');
     }
-  }
-
-  /** The standby gets the data of a source, loses that source, is promoted, and drops the prop. */
-  private async followAndPromote(): Promise<void> {
-    const { release } = this;
-    const host = release.network.address(SOURCE);
-    release.apply(this.synthesized(host)[0].props);
-    this.source = this.runSource();
-    const login = { password: 'of-the-source' };
-    await until('the source', 60, () =>
-      release.askAt(host, 6379, (redis) => redis.set(INHERITED, 'yes'), login),
-    );
-    this.hasInherited = true;
-    release.start();
-    for (const ordinal of this.ordinals)
-      await until(`redis-${ordinal} is a ready standby`, 60, () => release.probe(ordinal));
-    if (this.choices.backup === 'on') await this.setup.job(release, 'backup');
-
-    this.event = 'promotion of the standby';
-    await this.source.crash();
-    const promote = ['sh', '/etc/redis/promote.sh', 'redis-0'];
-    const { code, output } = await release.pod(0).container('redis').exec(promote);
-    strictEqual(code, 0, output);
-    await this.expectAllWrites();
-
-    this.event = 'rolling update of the promoted standby';
-    this.props = { ...this.props, standby: undefined };
-    release.apply(this.props);
-    for (const ordinal of this.ordinals.reverse()) {
-      await release.stop(ordinal);
-      await this.comeBack(true, this.choices.storage === 'emptyDir' ? [ordinal] : []);
-      await release.settled();
-    }
-  }
-
-  private runSource(): Pod {
-    const files = writeFiles(join(this.setup.folder, 'source'), { ...this.setup.certificate });
-    const encrypted = [
-      ...['--port', '0', '--tls-port', '6379', '--tls-ca-cert-file', join(files, 'ca.crt')],
-      ...['--tls-cert-file', join(files, 'tls.crt'), '--tls-key-file', join(files, 'tls.key')],
-    ];
-    const command = [
-      ...[this.setup.engine.engine.server, '--dir', files, '--requirepass', 'of-the-source'],
-      ...['--repl-diskless-sync-delay', '0', ...(this.choices.tls === 'off' ? [] : encrypted)],
-    ];
-    const containers = [{ name: 'redis', command }];
-    return this.release.run('source', SOURCE, { containers, volumes: [] });
   }
 
   /**

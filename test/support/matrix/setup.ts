@@ -71,7 +71,7 @@ export class Setup {
   readonly folder = mkdtempSync(join(tmpdir(), 'matrix-'));
   readonly claims = { [CLAIM]: join(this.folder, CLAIM) };
   private readonly authority = new Authority(this.folder);
-  readonly certificate = this.authority.sign({ name: SERVER_NAME, serial: 1 });
+  private readonly certificate = this.authority.sign({ name: SERVER_NAME, serial: 1 });
   readonly engine: InstalledEngine;
 
   constructor(private readonly choices: Case) {
@@ -94,7 +94,6 @@ export class Setup {
           'exporter-password': `${PASSWORD} of the exporter`,
           'proxy-password': `${PASSWORD} of the proxy`,
         },
-        source: { password: 'of-the-source' },
         'redis-tls': { ...this.certificate },
       },
       client: {

@@ -27,8 +27,6 @@ export interface ScenarioContext {
   issueCertificate(secret: string, ca: string): void;
   /** The acknowledged writes that a member does not have. */
   lostOn(ordinal: number): Promise<number>;
-  /** Ends the servers that the release replicates from, once it has all their writes. */
-  stopSource(): Promise<void>;
 }
 
 type Hook = (context: ScenarioContext) => Promise<unknown> | unknown;
@@ -130,11 +128,15 @@ const modulePath = ({ folder }: LocalRelease) => join(folder, 'example.so');
 
 const passwordSecret = { secret: 'redis', key: 'redis-password' };
 
-const sourceAt = ({ network }: LocalRelease, number: number) => ({
-  from: ExternalRedis.server({
-    host: network.address(number),
-    passwordSecret,
-  }),
+/** A migration from the master that the Sentinel at this address names. */
+const migrationFrom = ({ network }: LocalRelease, number: number) => ({
+  migration: {
+    from: ExternalRedis.sentinel({
+      hosts: [network.address(number)],
+      masterName: 'redis',
+      passwordSecret,
+    }),
+  },
 });
 
 /** The master is one of the members that go away. */
@@ -514,17 +516,10 @@ export const SCENARIOS: readonly Scenario[] = [
   {
     name: 'a migration',
     engine: 'redis-8.2',
-    props: ({ network }) => ({
-      migration: {
-        from: ExternalRedis.sentinel({
-          hosts: [network.address(100)],
-          masterName: 'redis',
-          passwordSecret,
-        }),
-      },
-    }),
+    props: (release) => migrationFrom(release, 100),
     hasSource: true,
     changes: [
+      { rows: ['other-source'], to: (release) => migrationFrom(release, 101) },
       {
         rows: ['end-migration'],
         to: { migration: undefined },
@@ -533,27 +528,13 @@ export const SCENARIOS: readonly Scenario[] = [
       },
       {
         rows: ['add-source'],
-        to: (release) => ({ standby: sourceAt(release, 110) }),
+        to: (release) => migrationFrom(release, 110),
         // The new pod stays a member of its release, and ignores the source.
         withoutSteps: async ({ controller, release }) => {
           await controller.replace(2);
           expect(await controller.isReady(2)).toBe(true);
           await release.settled();
         },
-      },
-    ],
-  },
-  {
-    name: 'a standby',
-    engine: 'redis-8.2',
-    props: (release) => ({ standby: sourceAt(release, 101) }),
-    hasSource: true,
-    changes: [
-      { rows: ['other-source'], to: (release) => ({ standby: sourceAt(release, 102) }) },
-      {
-        rows: ['end-standby'],
-        to: { standby: undefined },
-        prepare: (context) => context.stopSource(),
       },
     ],
   },

@@ -82,7 +82,7 @@ class ScenarioRun implements ScenarioContext {
     await this.performSteps(change, plan, () => release.apply(props, engine));
     if (plan.verdict !== 'impossible') Object.assign(this, { props, engine });
 
-    const reconnects = plan.steps.some(({ id }) => id === 'update-clients' || id === 'promote');
+    const reconnects = plan.steps.some(({ id }) => id === 'update-clients');
     // The writers of one server connect to its pod, and so cannot follow the master.
     const hasGrown = members === 1 && release.members > 1;
     if (reconnects || hasGrown) await this.write();
@@ -156,15 +156,14 @@ class ScenarioRun implements ScenarioContext {
   /** Starts new writers, in place of the last ones. */
   private async write(): Promise<void> {
     await this.loads.at(-1)?.stop();
-    const { migration, standby } = this.props;
-    const hosts = migration || standby ? this.source?.hosts : undefined;
+    const hosts = this.props.migration ? this.source?.hosts : undefined;
     const sentinels = hosts?.map((host) => ({ host, port: 26379 }));
     const { connection } = this.release;
     const load = await this.release.load({
       writers: 2,
       pauseMilliseconds: 20,
       // The Service of a migration leads to the old Sentinels first, and to the new ones later.
-      sentinels: [...(sentinels ?? []), ...(standby ? [] : connection.sentinels)],
+      sentinels: [...(sentinels ?? []), ...connection.sentinels],
     });
     this.loads.push(load);
     await load.steady();
@@ -176,7 +175,7 @@ class ScenarioRun implements ScenarioContext {
     await this.loads.at(-1)?.steady();
     await this.loads.at(-1)?.stop();
     await this.allHaveAllWrites();
-    if (this.props.standby) return;
+    if (this.props.migration) return;
     await release.settled();
     if (release.members === 1) return;
     for (let ordinal = 0; ordinal < release.members; ordinal++)
@@ -217,11 +216,6 @@ class ScenarioRun implements ScenarioContext {
     const authority = this.authorities.get(name) ?? new Authority(this.release.folder, name);
     this.authorities.set(name, authority);
     return authority;
-  }
-
-  async stopSource(): Promise<void> {
-    await this.allHaveAllWrites();
-    await this.source?.close();
   }
 }
 

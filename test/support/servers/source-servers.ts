@@ -1,4 +1,4 @@
-import { ExternalRedis, type RedisProps } from '../../../lib';
+import { ExternalRedis } from '../../../lib';
 import { type InstalledEngine, installedEngine } from './engines';
 import type { Pod } from './kubelet';
 import { until } from './poll';
@@ -19,8 +19,6 @@ export class SourceServers {
   readonly hosts: string[];
   /** The source of a migration. */
   readonly source: ExternalRedis;
-  /** The source of a standby. */
-  readonly replicas: ExternalRedis;
   private readonly pods: Pod[];
   /** Starts one more server as a replica of a host, and returns its address. */
   readonly addReplica: (host: string, engine: InstalledEngine) => string;
@@ -32,8 +30,7 @@ export class SourceServers {
   ) {
     const numbers = withSentinels ? [SOURCE_MASTER, 101, 102] : [SOURCE_MASTER];
     this.hosts = numbers.map((number) => release.network.address(number));
-    const [master, replica] = this.hosts;
-    this.replicas = ExternalRedis.server({ host: replica ?? master, passwordSecret });
+    const [master] = this.hosts;
     this.source = withSentinels
       ? ExternalRedis.sentinel({
           hosts: ['198.18.0.0', master],
@@ -80,27 +77,11 @@ export class SourceServers {
     await Promise.all(this.pods.map((pod) => pod.container('redis').exec(command)));
   }
 
-  async crash(number: number): Promise<void> {
-    await this.pods[number].crash();
-  }
-
-  /** Restarts the master, which is then empty unless the test has saved a snapshot. */
-  async recreate(): Promise<void> {
-    const container = this.pods[0].container('redis');
-    const before = container.restarts;
-    container.signal('KILL');
-    await until('the end of the source', 60, () => container.restarts > before);
-  }
-
   /** Publishes what a Sentinel of the source announces, here after nine failovers. */
   announce(): Promise<unknown> {
     const [host] = this.hosts;
     const hello = `${host},26379,${'a'.repeat(40)},9,redis,${host},6379,9`;
     return this.release.askAt(host, 6379, (redis) => redis.publish('__sentinel__:hello', hello));
-  }
-
-  signal(signal: 'STOP' | 'CONT'): void {
-    this.pods[0].container('redis').signal(signal);
   }
 
   async close(): Promise<void> {
@@ -125,24 +106,11 @@ export function createWithSource(
   return { release, servers: new SourceServers(release, sourceEngine, withSentinels) };
 }
 
-export async function startReplicating(
-  release: LocalRelease,
-  servers: SourceServers,
-  props: RedisProps,
-): Promise<void> {
-  release.apply(props);
+export async function startMigration(release: LocalRelease, servers: SourceServers): Promise<void> {
+  release.apply({ migration: { from: servers.source } });
   release.start();
   const isReady = () => release.pods.every((pod) => pod?.container('redis').started);
   await until('all members replicate', 60, isReady, () => `${servers.logs}\n${release.logs()}`);
-}
-
-/** Gives a member a key of another type than the source has, so that a write to the list fails. */
-export function makeWriteFail(release: LocalRelease, ordinal: number, list: string) {
-  return release.ask(ordinal, async (redis) => {
-    await redis.config('SET', 'replica-read-only', 'no');
-    await redis.set(list, 'text');
-    await redis.config('SET', 'replica-read-only', 'yes');
-  });
 }
 
 function redisConf(master?: string): string {

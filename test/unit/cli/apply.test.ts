@@ -475,13 +475,17 @@ test.each([
   expect(cluster.violations).toEqual([]);
 });
 
-test.each([
-  ['migration', 'take-over.sh'],
-  ['standby', 'promote.sh'],
-])('a %s ends only after %s has succeeded, or if it has a master', async (source, script) => {
+async function installMigration(settings = {}): Promise<void> {
   cluster.add('Secret', 'redis', { data: { 'redis-password': btoa('old') } });
-  await install({ [source]: SOURCE });
-  Object.assign(cluster, { master: 'the source', first: { [script]: failed('too far behind') } });
+  await install({ migration: SOURCE, ...settings });
+}
+
+test('a migration ends only after take-over.sh has succeeded, or if it has a master', async () => {
+  await installMigration();
+  Object.assign(cluster, {
+    master: 'the source',
+    first: { 'take-over.sh': failed('too far behind') },
+  });
   expect((await apply()).stderr).toContain('too far behind');
   expect(verbs()).not.toContain('apply');
   cluster.master = 'redis-1';
@@ -606,7 +610,7 @@ describe('stops with its reason, before it changes anything:', () => {
     cluster.tick();
   };
   const uninstalled = spoiled(() => ['StatefulSet', 'Pod'].map((kind) => without(kind)));
-  const standby = { standby: SOURCE };
+  const migration = { migration: SOURCE };
   const tracked = { annotations: { 'argocd.argoproj.io/tracking-id': 'shop' } };
   const S3 = { s3: { bucket: 'backups', region: 'eu-west-1', secret: 's3' } };
   const moved = { auth: { fromSecret: { secret: 'moved' } } };
@@ -648,15 +652,15 @@ describe('stops with its reason, before it changes anything:', () => {
     ],
     [/add --checked/, uninstalled, {}],
     [/does not use all of them/, uninstalled, SMALL_SERVER],
-    [/standby would overwrite/, uninstalled, standby],
-    [/is not possible/, () => install({ ...standby, members: 5 }), standby],
+    [/migration would overwrite/, uninstalled, migration],
+    [/is not possible/, () => installMigration({ members: 5 }), migration],
     [/is not possible/, install, { engine: { valkey: '9.1' } }],
     [/no default StorageClass;/, spoiled(() => without('StorageClass')), DOUBLED],
-    [/Secret redis does not exist/, () => {}, { migration: SOURCE }],
+    [/Secret redis does not exist/, () => {}, migration],
     [/Secret redis does not exist/, () => install().then(() => without('Secret')), moved],
     [/no quorum/, spoiled(() => Object.assign(cluster, { obstacle: 'no quorum' })), TUNED],
     [/redis-1 /, spoiled(() => Object.assign(cluster, { haltedPod: 'redis-1' })), TUNED],
-    [/no master to copy from/, () => install(standby), { ...standby, ...DOUBLED }],
+    [/no master to copy from/, installMigration, { ...migration, ...DOUBLED }],
     [
       /no provisioner/,
       spoiled(() =>
@@ -926,7 +930,6 @@ test.each([
 test.each<[RegExp, object, () => unknown]>([
   [/has no password/, { auth: { none: {} } }, () => {}],
   [/specify one of the users default, exporter, app/, USERS, () => {}],
-  [/passwords of its source/, { standby: SOURCE }, () => {}],
   [/has no key/, {}, () => delete secret()['redis-password']],
   [
     /an update/,
@@ -958,6 +961,12 @@ test.each<[RegExp, object, () => unknown]>([
   await install(settings);
   prepare();
   expect((await run(['rotate-password', '--yes'])).stderr).toMatch(message);
+  expect(cluster.writes).toEqual([]);
+});
+
+test('rotate-password refuses a migration', async () => {
+  await installMigration();
+  expect((await run(['rotate-password', '--yes'])).stderr).toMatch(/passwords of its source/);
   expect(cluster.writes).toEqual([]);
 });
 

@@ -120,7 +120,7 @@ const from = ExternalRedis.server({ host: 'old.shop.svc' });
 const ephemeral = { members: 1, storage: RedisStorage.emptyDir() };
 const one = { members: 1 };
 const grown = { members: 3, proxy: {} };
-const standby = { standby: { from } };
+const migration = { migration: { from } };
 const snapshots = { redisConfig: { appendonly: 'no', save: '300 1' } };
 
 const cache = { redisConfig: { appendonly: 'no' } };
@@ -392,9 +392,9 @@ const SIBLINGS: ChangeCase[] = [
     after: { ...cache, masterName: 'other' },
   },
   {
-    name: 'the end of a standby and more members',
-    rows: 'combined end-standby more-members',
-    before: standby,
+    name: 'the end of a migration and more members',
+    rows: 'combined end-migration more-members',
+    before: migration,
     after: { members: 5 },
   },
   { name: 'an added restore', rows: 'add-restore', before: {}, after: restore({}) },
@@ -492,24 +492,17 @@ const SIBLINGS: ChangeCase[] = [
     after: { members: 1, redisConfig: { ...snapshots.redisConfig, appendonly: '"yes"' } },
   },
   {
-    name: 'fewer members of a standby',
+    name: 'fewer members of a migration',
     rows: 'fewer-members-with-source fewer-members',
-    before: { ...standby, members: 5 },
-    after: standby,
+    before: { ...migration, members: 5 },
+    after: migration,
   },
   { name: 'an added migration', rows: 'add-source', before: {}, after: { migration: { from } } },
-  { name: 'an added standby', rows: 'add-source', before: {}, after: { standby: { from } } },
   {
-    name: 'a migration to a standby',
+    name: 'another source of a migration',
     rows: 'other-source',
-    before: { migration: { from } },
-    after: { standby: { from } },
-  },
-  {
-    name: 'another source of a standby',
-    rows: 'other-source',
-    before: standby,
-    after: { standby: { from: ExternalRedis.server({ host: 'new.shop.svc' }) } },
+    before: migration,
+    after: { migration: { from: ExternalRedis.server({ host: 'new.shop.svc' }) } },
   },
   {
     name: 'another issuer',

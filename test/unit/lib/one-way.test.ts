@@ -35,7 +35,6 @@ const RELEASES: Record<string, () => RedisProps> = {
     verification: {},
   }),
   migration: () => ({ ...shared(), migration: { from } }),
-  standby: () => ({ ...shared(), standby: { from }, backup }),
 };
 
 const objectsIn = (scope: IConstruct) =>
@@ -126,9 +125,9 @@ test('a patch of the ConfigMap that does not apply gives the error of cdk8s', ()
   );
 });
 
-test.each(['migration', 'standby'])('no application connects to a release with %s', (prop) => {
+test('no application connects to a release during a migration', () => {
   const chart = new Chart(new App(), 'test');
-  const redis = new Redis(chart, 'redis', { [prop]: { from } });
+  const redis = new Redis(chart, 'redis', { migration: { from } });
   const pod = new ApiObject(chart, 'app', {
     apiVersion: 'v1',
     kind: 'Pod',

@@ -102,11 +102,11 @@ const NEEDED = new RegExp(
     '^services.master.name$',
     '^engine.*version$',
     'users.(name|keys|readableKeys|channels|access.*)$',
-    '^(migration|standby).*(username|masterName)$',
+    '^migration.*(username|masterName)$',
   ].join('|'),
 );
 
-const all = cases('', 'RedisProps').filter(([path]) => !path.startsWith('standby.from.sentinel'));
+const all = cases('', 'RedisProps');
 
 test.each(all)('a token in %s', (path, type, make) => {
   const synth = () => render(inContext(path, make()), 'redis', 'shop').objects;

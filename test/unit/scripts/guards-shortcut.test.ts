@@ -256,7 +256,6 @@ const WITHOUT_SHORTCUT: Record<string, RedisProps> = {
     members: 5,
     failover: { minReplicasToWrite: 1, allowMinorityWrites: true },
   },
-  'a standby': { standby: { from } },
   'a migration': { migration: { from } },
 };
 

@@ -3,7 +3,6 @@ import { textFile } from '../../../lib/core';
 import { render } from '../../support';
 import {
   EMPTY,
-  type Fields,
   filesOf,
   HELD_BACK,
   master,
@@ -16,7 +15,7 @@ import {
   when,
 } from '../../support/stage';
 
-// What backups, restores, copies, migrations and standbys refuse to do. See support/stage/.
+// What backups, restores, copies and migrations refuse to do. See support/stage/.
 
 const filesWith = (props: RedisProps) => filesOf(render(props).objects);
 const NAMED = 'SENTINEL GET-MASTER-ADDR';
@@ -288,80 +287,6 @@ describe('migration:', () => {
       'one of our Sentinels stays active': when('peer:26379 SENTINEL REMOVE', null),
       'it cannot list the old Sentinels': when('self CLIENT LIST', null),
     });
-});
-
-describe('standby:', () => {
-  const files = filesWith({ standby: { from } });
-  const copy = (changes: Fields = {}) => unlinked({ master_host: 'source', ...changes });
-
-  stage(files, 'guard.sh', {
-    before: 'echo ours 100 > source-position',
-    replies: { 'source INFO': master(), '* INFO': copy() },
-    sleeps: 0,
-  }).unless('lets Redis connect', ['self CONFIG SET masteruser  masterauth'], {
-    'the primary is behind': when('source INFO', master({ master_repl_offset: 99 })),
-    'the primary branched off earlier': when(
-      'source INFO',
-      master({ master_replid: 'new', master_replid2: 'ours', second_repl_offset: 100 }),
-    ),
-    'the primary is loading': when('source INFO', master({ loading: 1 })),
-    'the primary has no master': when('source INFO', unlinked()),
-  });
-
-  const login = 'self CONFIG SET masteruser  masterauth';
-  stage(files, 'guard.sh', {
-    replies: { 'source INFO': master(), '* INFO': copy(EMPTY) },
-    sleeps: 0,
-  })
-    .does('lets an empty member follow one that replicates', [login], {
-      replies: { 'peer INFO': null, 'third INFO': replica({ master_host: 'source' }) },
-    })
-    .unless('lets an empty member connect', [login], {
-      'another has data and does not replicate': when('peer INFO', copy()),
-      'another is silent': when('peer INFO', null),
-    });
-
-  const afterLogin = (first: Reply, later: Reply) => ({ first, after: login, later });
-  const recreated = master({ master_replid: 'new' });
-  stage(files, 'guard.sh', {
-    before: 'echo ours 100 > source-position',
-    replies: {
-      'self CONFIG GET masteruser': afterLogin('resumed', 'paused'),
-      'source INFO': afterLogin(recreated, master({ master_replid: 'newer' })),
-      '* INFO': copy(),
-    },
-    sleeps: 3,
-  }).unless('stays resumed when another member makes the primary change its ID', [login, login], {
-    'the primary has restarted': when(
-      'source INFO',
-      afterLogin(recreated, master({ master_replid: 'newer', run_id: 'def' })),
-    ),
-  });
-
-  const replies = { source: null, '* INFO': copy() };
-  stage(files, 'promote.sh', { replies })
-    .does(
-      'takes the newest copy',
-      ['third REPLICAOF NO ONE'],
-      when('third INFO', copy({ slave_repl_offset: 101 })),
-    )
-    .unless('chooses a copy', ['* REPLICAOF NO ONE'], {
-      'it is a dry run': { args: '--dry-run' },
-      'the histories differ': when('peer INFO', copy({ master_replid: 'other' })),
-      'a member does not say whether it skipped writes': {
-        replies: { 'peer INFO persistence': copy(), 'peer INFO': null },
-      },
-      'a member does not say so for its earlier runs': when('peer CONFIG GET', null),
-      'all have restarted': {
-        replies: { ...replies, '* INFO': copy({ master_link_down_since_seconds: -1 }) },
-      },
-      'all are empty': { replies: { ...replies, '* INFO': copy(EMPTY) } },
-    });
-  stage(files, 'promote.sh', { replies, args: 'redis-0' }).unless('obeys', ['* REPLICAOF NO ONE'], {
-    'another member is the master': when('peer INFO', master()),
-    'the named copy is loading': when('self INFO', copy({ loading: 1 })),
-    'the named copy would erase keys': when('self INFO', copy(EMPTY)),
-  });
 });
 
 describe('adopt:', () => {

@@ -16,7 +16,7 @@ import {
   RDB,
   restore,
 } from '../../../support/cli/backup-restore';
-import { ONE_SERVER, cluster as releaseCluster, statefulSet } from '../../../support/cli/cluster';
+import { ONE_SERVER, cluster as releaseCluster } from '../../../support/cli/cluster';
 import {
   type Answer,
   type Call,
@@ -59,7 +59,7 @@ const exited = (code: number, text = '') =>
   failed(`${text}\ncommand terminated with exit code ${code}\n`);
 
 const unsynced: Cluster = { probe: (text) => text.replace('status:up', 'status:down') };
-const standby: Cluster = {
+const migration: Cluster = {
   probe: () => `=== members\n${ADDRESSES.join(' ')}
 === info\nrole:slave\nmaster_host:east.example.com\ndb0:keys=7\n`,
 };
@@ -88,7 +88,7 @@ describe('restore', () => {
     ['the save is cut short', { instead: when('dump.sh', RDB.subarray(0, 15)) }, /transfer failed/],
     ['the test load says nothing', { instead: when('load.sh', '') }, /did not respond/],
     ['a replica is not in sync', unsynced, /redis-1 is not ready/],
-    ['it is a standby', standby, /would overwrite/],
+    ['it is a migration', migration, /would overwrite/],
     ['a node is down', { isNodeDown: true }, /redis-2 is unavailable \(its node n2/],
     ['an update is under way', { instead: when('statefulsets.apps', [UPDATING]) }, /an update/],
     ['Jobs are forbidden', { instead: when('create', forbidden('create', 'jobs')) }, /create jobs/],
@@ -344,7 +344,7 @@ describe('backup', () => {
       sources: [],
     },
     { name: 'the master is lost', state: { isMasterLost: true }, sources: [] },
-    { name: 'the release is a standby', state: standby, sources: [] },
+    { name: 'the release is a migration', state: migration, sources: [] },
   ])('downloads from no replica that may be outdated: $name', async ({ state, sources }) => {
     const calls = fakeKubectl(cluster(state));
     await run(['backup', 'download', '--to', at('now.rdb')]);
@@ -460,33 +460,10 @@ describe('promote', () => {
     expect(chosen(calls)).toEqual([]);
   });
 
-  it.each([
-    ['choice=redis-1', { next: 'redis-1', notes: [] }],
-    ['warning=too small', { notes: ['WARNING: too small'] }],
-  ])('plans for a standby whose script prints %s', async (last, plan) => {
-    const instead = ({ line }: Call) => {
-      if (!line.endsWith('/promote.sh --two-masters --dry-run')) return undefined;
-      return `pod=redis-1 state=synced keys=7 as_of=-\n${last}\n`;
-    };
-    fakeKubectl(cluster({ ...standby, instead }));
-    const { output = '' } = await run('promote --two-masters --dry-run -o json'.split(' '));
-    expect(JSON.parse(output)).toEqual({
-      ...plan,
-      dryRun: true,
-      candidates: ['redis-0', 'redis-1', 'redis-2'],
-      copies: [{ pod: 'redis-1', state: 'synced', keys: 7 }],
-    });
-  });
-
-  it.each([
-    ['standby', ['redis-1 --dry-run', 'redis-1']],
-    ['migration', []],
-  ])('allows no second master beside the source of a %s', async (source, runs) => {
-    skipWaits();
-    const instead = when('statefulsets.apps', [statefulSet('shop', {}, { source })]);
-    const calls = fakeKubectl(cluster({ ...standby, instead }));
-    await run(['promote', '--yes', '--to', 'redis-1']);
-    expect(calls.flatMap(({ line }) => /\/promote\.sh (.*)$/.exec(line)?.[1] ?? [])).toEqual(runs);
+  it('allows no second master beside the source of a migration', async () => {
+    const calls = fakeKubectl(cluster(migration));
+    expect((await run(['promote', '--yes', '--to', 'redis-1'])).stderr).toContain('take over');
+    expect(chosen(calls)).toEqual([]);
   });
 
   it('promotes a replica while the first member keeps crashing', async () => {

@@ -253,7 +253,7 @@ describe('promote', () => {
     const status: Json = await readStatus();
     const empty = { ...status.members[3], name: 'redis-shard1-2', keys: 0 };
     status.members.push(empty);
-    const options = { to: empty.name, group: empty.group, twoMasters: false };
+    const options = { to: empty.name, group: empty.group };
     await expect(planPromotion({} as Json, status, options)).rejects.toThrow(/redis-shard1-1$/);
   });
 

@@ -293,7 +293,7 @@ test.each<[string, Faults, RegExp]>([
   expect(output).toMatch(expected);
 });
 
-test('a standby names its source, and is well without a master', async () => {
+test('a migration names its source, and is well without a master', async () => {
   const replica = (ordinal: number) =>
     answer(ordinal, { master: 3 })
       .replace(/(?<==== sentinel\n)[^=]*/, '\n')
@@ -322,10 +322,6 @@ test('a standby names its source, and is well without a master', async () => {
   const cache = 'maxmemory_policy:allkeys-lru\r\nmem_not_counted_for_evict:0\r\nmaxmemory:100';
   expect(await withInfo(`${cache}\r\nused_memory:101`)).toContain('All is well');
   expect(await withInfo(`${cache}\r\nused_memory:150`)).toMatch(/redis-1 .* would evict keys/);
-  expect(await withInfo('unexpected_error_replies:4')).toContain('redis-1 has skipped 4 writes');
-  expect(await withInfo('', '=== login\npaused\n')).toMatch(
-    /paused in redis-1.* kubectl -n shop exec redis-1 -c redis -- sh .etc.redis.resume.sh/,
-  );
   const own = 'redis_version:8.2.11';
   expect(await withInfo(own, 'redis_version:8.10.0\r\n')).toContain('source runs redis 8.10');
   expect(await withInfo(own, 'redis_version:8.2.12\r\n')).not.toContain('source runs');
@@ -336,23 +332,9 @@ test('a standby names its source, and is well without a master', async () => {
     ),
   });
   expect(await run(['status'])).toEqual({
-    output: expect.stringMatching(/no member is replicating.*\n.*keep-a-standby/),
+    output: expect.stringMatching(/no member is replicating.*\n.*move-a-running-redis/),
     code: 2,
   });
-});
-
-test('a release says how far its standby is behind the master', async () => {
-  kubectl({
-    answers: {
-      1: answer(1).replace(
-        '# Server',
-        'slave9:ip=redis-0.standby.invalid,port=6379,state=online,offset=70,lag=0',
-      ),
-    },
-  });
-  expect((await run(['status'])).output).toMatch(
-    /^standby +1 of its members connected, at most 40 B behind the master$/m,
-  );
 });
 
 test('a backup that is under way is shown, and is no problem', async () => {
@@ -609,17 +591,6 @@ test.each([
     first: { '^logs': '' },
   });
   expect((await run(['status'])).output).toContain(command);
-});
-
-test('an empty standby is not told to restore, which it would refuse', async () => {
-  kubectl({
-    statefulSets: [statefulSet('shop', {}, { source: 'standby' })],
-    answers: [0, 1, 2].map((ordinal) => answer(ordinal, { keys: 0 })),
-    backups: { lastSuccessfulTime: '2026-12-24T02:00:09Z' },
-  });
-  const { output } = await run(['status']);
-  expect(output).toContain('the release has no keys, but it has a backup');
-  expect(output).not.toContain('restore latest');
 });
 
 test('without the permission to read Secrets, an event names the cause', async () => {

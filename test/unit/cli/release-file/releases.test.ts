@@ -277,8 +277,8 @@ describe('kind', () => {
       /:2:1: proxy: .*cluster support.*\n.*:3:1: members: .*membersPerShard/,
     ],
     [
-      'kind: RedisCluster\nstandby: { from: { server: { host: a } } }',
-      /standby: .*backup and restore/,
+      'kind: RedisCluster\nmigration: { from: { server: { host: a } } }',
+      /migration: .*backup and restore/,
     ],
     ['kind: RedisCluster\nshard: 4', /shard: unknown field.*write shards/],
     ['kind: RedisCluster\nengine: { redis: "8.2" }', /:2:11: engine.redis: .*use \{ redis:/],

@@ -19,8 +19,6 @@ test('synth refuses only these pairs of options, each with the fix', () => {
     'members 1, auth discovery',
     'members 1, proxy on',
     'members 1, metrics sentinel',
-    'members 1, standby on',
-    'restore on, standby on',
   ]);
 });
 
@@ -31,7 +29,7 @@ test.each(['shards', 'shards of 1', 'shards of 3'])('%s refuse only these option
   expect(choices).toEqual([
     ...['engine redis-8.2', 'engine redis-7.0', 'engine redis-8.0', 'engine valkey-8.1'],
     ...['members 1', 'members 5', 'storage emptyDir', 'persistence snapshots', 'persistence none'],
-    ...['auth discovery', 'proxy on', 'metrics sentinel', 'restore on', 'standby on'],
+    ...['auth discovery', 'proxy on', 'metrics sentinel', 'restore on'],
     ...['renamed config', 'neighbour colliding name'],
   ]);
 });

@@ -187,7 +187,7 @@ test('a backup takes its name, file names, members and ports from its replica gr
   };
   const props = { schedule: '@daily', to: BackupStore.volume('backups') };
   const dataset = { memoryLimit: 2 ** 30, modules: [], extras: {} };
-  const { job, networkPolicy } = resolveBackup(release, shared, props, dataset, { env: [] });
+  const { job, networkPolicy } = resolveBackup(release, shared, props, dataset);
   const { initContainers, containers } = job.spec.jobTemplate.spec.template.spec;
   expect(job.metadata).toMatchObject({ name: 'redis-a-backup', labels: { group: 'a' } });
   expect(containers[0].env).toContainEqual({ name: 'RELEASE', value: 'redis-a' });

@@ -142,7 +142,6 @@ describe('what needs Sentinel', () => {
   it.each<[string, RedisProps]>([
     ['proxy', { proxy: {} }],
     ['migration', { migration: { from } }],
-    ['standby', { standby: { from } }],
     ['services.replicas', { services: { replicas: {} } }],
     ['masterName', { masterName: 'mymaster' }],
     ['failover', { failover: { quorum: 2 } }],

@@ -1,10 +1,9 @@
 import { BackupStore, ExternalRedis, RedisCluster } from '../../../../../lib';
-import { textFile } from '../../../../../lib/core';
 import { LIBRARY_FILES, SHARED_SCRIPTS } from '../../../../../lib/server';
 import { createChart, render } from '../../../../support';
 
 const store = BackupStore.volume('backups');
-const standby = { from: ExternalRedis.server({ host: 'redis.example.com' }) };
+const migration = { from: ExternalRedis.server({ host: 'redis.example.com' }) };
 
 /** Runs `build` as if a contributor had added an entry to one of the library's lists of files. */
 function withEntry<T>(list: T[], entry: T, build: () => unknown): void {
@@ -22,7 +21,7 @@ describe('two files of one name are an error', () => {
     ['init.sh', "Sentinel's scripts", () => render()],
     ['redis.conf', 'a rendered file', () => render()],
     ['ready.sh', 'one server', () => render({ members: 1 })],
-    ['promote.sh', 'a standby', () => render({ standby })],
+    ['take-over.sh', 'a migration', () => render({ migration })],
     ['fetch-backup.sh', 'a restore', () => render({ restore: { from: store } })],
     ['stop.sh', 'shards', () => new RedisCluster(createChart(), 'redis')],
   ])('%s, of %s', (name, _, build) => {
@@ -37,10 +36,4 @@ describe('two files of one name are an error', () => {
       `two files of one ConfigMap are named "${name}"`,
     );
   });
-});
-
-it("keeps a standby's own promote.sh and README", () => {
-  const { files } = render({ standby });
-  expect(files['promote.sh']).toBe(textFile('sentinel/external-source', 'promote.sh'));
-  expect(files.README).not.toBe(render().files.README);
 });

@@ -3,7 +3,6 @@ import {
   AlertFormat,
   type AlertsProps,
   Auth,
-  ExternalRedis,
   MaxmemoryPolicy,
   RedisStorage,
   Tls,
@@ -60,12 +59,6 @@ it('follow the settings of the release', () => {
   // down-after, two elections, two scrapes
   expect(find(five, 'RedisNoMaster').for).toBe('150s');
   expect(find(rules(), 'RedisNoMaster').for).toBe('74s');
-});
-
-it('report a standby that has paused', () => {
-  const standby = { from: ExternalRedis.server({ host: 'east.example.com' }) };
-  const alert = find(rules({ standby }), 'RedisReplicaDisconnected');
-  expect(alert.annotations.description).toContain('paused');
 });
 
 it('leave out what the release does not have', () => {

@@ -38,7 +38,7 @@ describe('haproxy.cfg', () => {
   it.each<[number, string, boolean]>([
     [3, `${ONE_GOOD},slave0:ip=10.0.0.2;port=6379,`, true],
     [3, `${ONE_GOOD},slave0:ip=fd00::2;port=6379,`, true],
-    // A standby alone does not make a master the real one.
+    // A backup alone does not make a master the real one.
     [3, `${ONE_GOOD},slave0:ip=cafe.invalid;port=6379,`, false],
     [3, `${ONE_GOOD},slave0:ip=cafe.invalid;port=6379,slave1:ip=10.0.0.2;port=6379,`, true],
     [3, 'role:master,connected_slaves:1,min_slaves_good_slaves:0,slave0:ip=10.0.0.2;', false],
@@ -52,7 +52,7 @@ describe('haproxy.cfg', () => {
     [3, 'role:master,connected_slaves:0,master_failover_state:no-failover,', true],
     [3, 'role:master,connected_slaves:0,replicas_waiting_psync:0,', true],
     [3, 'role:master,connected_slaves:2,slave0:ip=', true],
-    // A member of a standby or a migration is a replica, even if others replicate from it.
+    // A member of a migration is a replica, even if others replicate from it.
     [3, 'role:slave,master_link_status:up,connected_slaves:1,slave0:ip=', false],
   ])('with %d members, sends writes to a server that reports %s: %s', (members, info, expected) => {
     const [, check] =
@@ -72,9 +72,11 @@ describe('haproxy.cfg', () => {
     [{}, false],
     [{ members: 5 }, false],
     [{ failover: { allowMinorityWrites: true, minReplicasToWrite: 0 } }, true],
-  ])('sends a standby to a master only if that cannot unblock writes: %j', (props, expected) => {
+  ])('sends readers to a master only if it needs no replicas: %j', (props, expected) => {
     const [, check] = /listen replicas.*?rstring "(.*?)"/s.exec(conf(rendered({}, props))) ?? [];
     expect(new RegExp(check).test('role:master\r\nconnected_slaves:0\r\nmaster_')).toBe(expected);
+    const withBackup = 'connected_slaves:1\r\nslave0:ip=backup.invalid,port=1\r\nmaster_';
+    expect(new RegExp(check).test(`role:master\r\n${withBackup}`)).toBe(expected);
     const withMember = 'slave0:ip=backup.invalid,port=1\r\nslave1:ip=10.0.0.1,port=1\r\nmaster_';
     expect(`role:master\r\nconnected_slaves:2\r\n${withMember}`).not.toMatch(new RegExp(check));
     expect('role:slave\r\nmaster_link_status:up\r\n').toMatch(new RegExp(check));

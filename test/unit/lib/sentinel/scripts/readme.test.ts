@@ -39,10 +39,6 @@ const RELEASES: Release[] = [
 const WITH_OTHER_CARDS: Release[] = [
   { name: 'a restore', props: { ...SECURED, restore: { from: BackupStore.volume('backups') } } },
   {
-    name: 'a standby',
-    props: { standby: { from: ExternalRedis.server({ host: 'redis-replicas.east.example.com' }) } },
-  },
-  {
     name: 'a migration',
     props: {
       migration: {

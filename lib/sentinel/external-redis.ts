@@ -1,7 +1,7 @@
-import { checkType, refuse, resolveSecretKey, type SecretKeyReference } from '../../core';
-import type { SecretReference } from '../../server';
-import type { SentinelRelease } from '../release';
-import type { ServicesSettings } from '../services';
+import { checkType, refuse, resolveSecretKey, type SecretKeyReference } from '../core';
+import type { SecretReference } from '../server';
+import type { SentinelRelease } from './release';
+import type { ServicesSettings } from './services';
 
 /** The credentials and TLS setting for a server outside this release. */
 export interface ExternalRedisProps {
@@ -91,7 +91,7 @@ export interface SourceSettings extends Login {
   readonly masterName?: string;
 }
 
-/** An existing Redis or Valkey server: the source of a `copy`, `migration` or `standby`. */
+/** An existing Redis or Valkey server: the source of a `copy` or a `migration`. */
 export class ExternalRedis {
   /**
    * A server at a fixed address.

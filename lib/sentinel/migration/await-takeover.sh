@@ -1,5 +1,5 @@
 #!/bin/sh
-# Called by: Kubernetes, as the command of the container "sentinel" in a standby or a migration.
+# Called by: Kubernetes, as the command of the container "sentinel" in a migration.
 # Changes:   waits until a member is the master, resets SENTINEL_FILE, and runs sentinel.sh.
 #            Until then this release has no Sentinels, and no failover of its own.
 . /etc/redis/source.sh

@@ -1,5 +1,5 @@
-# shellcheck disable=SC2030,SC2031,SC2034
-# Sourced by: the scripts of a standby and of a migration.
+# shellcheck disable=SC2034
+# Sourced by: the scripts of a migration.
 # Changes:    nothing by itself. The source is the external server that this release replicates
 #             from until it takes over. An ADDRESS is two words: host and port.
 . /etc/redis/startup.sh
@@ -7,12 +7,6 @@
 . /etc/redis/source.env
 
 readonly SENTINEL_FILE=/data/sentinel/sentinel.conf
-
-# The counter of skipped_writes as a line of INFO, if a standby's data has a gap. See guard.sh.
-readonly SKIPPED_WRITES=/data/skipped-writes
-
-# A standby's primary is far away. If it were taken for lost, promote.sh would make a second master.
-readonly PRIMARY_REPLY_SECONDS=5
 
 source_password() {
   head -n 1 /run/secrets/source/password 2> /dev/null | tr -d '\n'
@@ -24,7 +18,6 @@ ask_source() (
   port=$2
   shift 2
   CLI_OPTIONS=$SOURCE_OPTIONS
-  [ "$STANDBY" != yes ] || REPLY_SECONDS=$PRIMARY_REPLY_SECONDS
   REDISCLI_AUTH=$(source_password)
   export REDISCLI_AUTH
   [ -n "$REDISCLI_AUTH" ] || unset REDISCLI_AUTH
@@ -72,10 +65,10 @@ live_source() {
   fi
   info=$(source_info "$address")
   role=$(field "$info" role)
-  if [ "$STANDBY" != yes ] && has "$info" "config_file:$REDIS_CONF"; then
+  if has "$info" "config_file:$REDIS_CONF"; then
     # If its pods restarted after the takeover, they would choose a master among themselves.
     echo "$address belongs to a cdk8s-redis-ha release. Use the copy setting instead."
-  elif is_master "$info" || { [ "$STANDBY" = yes ] && is_linked "$info"; }; then
+  elif is_master "$info"; then
     echo "$address"
     return
   else
@@ -93,53 +86,3 @@ is_monitored() {
 # at the source, whose announcements a lagging member replays to our Sentinels. All of them must
 # start with the same epoch, so each Redis keeps it in a setting that only Redis Cluster uses.
 readonly EPOCH_SETTING=cluster-link-sendbuf-limit
-
-# set_epoch HOST EPOCH
-set_epoch() {
-  redis_ok "$1" CONFIG SET "$EPOCH_SETTING" "$2"
-}
-
-# invalid_login USER: prints directives with which Redis can't connect. The primary rejects such a
-# long password without counting a failed login, which could raise an alert there.
-invalid_login() {
-  printf 'masteruser %s\nmasterauth %017000d\n' "$1" 0
-}
-
-# has_login HOST USER: see guard.sh for the users.
-has_login() {
-  has "$(redis "$1" CONFIG GET masteruser)" "$2"
-}
-
-# leave_standby HOST: until now the member had a standby's login and address.
-leave_standby() {
-  printf '%s' "${REDISCLI_AUTH:-}" |
-    redis_ok "$1" -x CONFIG SET replica-announce-ip "$1" masteruser '' masterauth
-}
-
-# skipped_writes INFO: a replica skips a write that it can't run, such as an unknown command, and
-# still reports that it is in sync. Only this counter and its log show the gap.
-skipped_writes() {
-  field "$1" unexpected_error_replies
-}
-
-# lack_of_room INFO: prints nothing if the data fits. A replica ignores maxmemory, and as master it
-# would evict keys or reject writes.
-lack_of_room() {
-  local used limit
-  limit=$(field "$1" maxmemory)
-  [ "${limit:-0}" != 0 ] || return 0
-  used=$(($(field "$1" used_memory) - $(field "$1" mem_not_counted_for_evict)))
-  [ "$used" -lt "$limit" ] ||
-    echo "the data needs $((used >> 20)) MiB, and maxmemory is $((limit >> 20)) MiB"
-}
-
-# pod_at HOST: the name of the member with this address.
-pod_at() {
-  local position
-  position=$(list_members | grep -nxF "$1")
-  echo "${POD_NAME%-*}-$((${position%%:*} - 1))"
-}
-
-refuse() {
-  die "nothing changed: $*"
-}

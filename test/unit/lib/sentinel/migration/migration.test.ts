@@ -65,21 +65,8 @@ it("protects its members, and replaces none of the source's objects", () => {
   expect(release.object('PodDisruptionBudget', 'redis-migration').spec.selector).toEqual(selector);
 });
 
-it('has metrics and alerts as a standby, except those that need a master', () => {
-  const props = {
-    metrics: { alerts: {} },
-    standby: { from: ExternalRedis.server({ host: 'redis.example.com' }) },
-  };
-  const standby = render(props, 'redis', 'shop');
-  expect(standby.object('Service', 'redis-metrics')).toBeDefined();
-  expect(
-    standby.objects.some(({ kind, metadata }) => kind === 'Service' && metadata.name === 'redis'),
-  ).toBe(false);
-  const alerts = JSON.stringify(standby.object('PrometheusRule', 'redis').spec);
-  expect(alerts).toContain('RedisReplicaDisconnected');
-  expect(alerts).not.toContain('RedisNoMaster');
-  expect(Object.keys(standby.files)).toContain('promote.sh');
-  expect(Object.keys(standby.files)).not.toContain('take-over.sh');
+it('has a README that says how to take over', () => {
+  expect(migrating().files.README).toContain('take-over.sh');
 });
 
 it('lets the members connect to the ports of the source, anywhere', () => {
@@ -148,7 +135,7 @@ describe.each<[string, RedisProps]>([
 ])('with %s', (_, props) => {
   const names = ['', '-0', '-2', '-3', '-headless', '-master', '-replicas', '-primary', '-node-0'];
 
-  it.each(['migration', 'standby', 'copy'])('a %s can name any Service but its own', (prop) => {
+  it.each(['migration', 'copy'])('a %s can name any Service but its own', (prop) => {
     const readsFrom = (host: string) =>
       render({ ...props, [prop]: { from: ExternalRedis.server({ host }) } }, 'redis', 'shop');
     const own = readsFrom('old')

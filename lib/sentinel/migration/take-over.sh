@@ -29,6 +29,11 @@ require_room() {
   [ -z "$reason" ] || refuse "$reason. Raise the memory limit."
 }
 
+# set_epoch HOST EPOCH
+set_epoch() {
+  redis_ok "$1" CONFIG SET "$EPOCH_SETTING" "$2"
+}
+
 # roll_back SENTINELS REASON
 roll_back() {
   in_parallel "$1" resume_sentinel

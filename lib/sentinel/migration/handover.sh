@@ -13,6 +13,28 @@ readonly POLL_SECONDS=0.05
 # More votes than there are Sentinels.
 readonly UNREACHABLE_QUORUM=1000
 
+# lack_of_room INFO: prints nothing if the data fits. A replica ignores maxmemory, and as master it
+# would evict keys or reject writes.
+lack_of_room() {
+  local used limit
+  limit=$(field "$1" maxmemory)
+  [ "${limit:-0}" != 0 ] || return 0
+  used=$(($(field "$1" used_memory) - $(field "$1" mem_not_counted_for_evict)))
+  [ "$used" -lt "$limit" ] ||
+    echo "the data needs $((used >> 20)) MiB, and maxmemory is $((limit >> 20)) MiB"
+}
+
+# pod_at HOST: the name of the member with this address.
+pod_at() {
+  local position
+  position=$(list_members | grep -nxF "$1")
+  echo "${POD_NAME%-*}-$((${position%%:*} - 1))"
+}
+
+refuse() {
+  die "nothing changed: $*"
+}
+
 # role_after_failover ADDRESS: waits until its FAILOVER is over. Fails after the last poll.
 role_after_failover() {
   local info polls=0

@@ -5,7 +5,7 @@
 #            members its replicas. Resumes its Sentinels, and stops those of this release.
 . /etc/redis/handover.sh
 
-# Prints the ADDRESS of each replica that is not a member, a backup or a standby.
+# Prints the ADDRESS of each replica that is neither a member nor a backup.
 external_replicas() {
   local host port
   redis_info "$LOCALHOST" | sed -n 's/^slave[0-9]*:ip=\([^,]*\),port=\([0-9]*\),.*/\1 \2/p' |
@@ -40,7 +40,9 @@ require_all_data() {
   has_priority_zero "$info" ||
     refuse "$1 does not answer, or has restarted and may lack writes. To go back anyway, run" \
       'CONFIG SET replica-priority 0 there first.'
-  count=$(skipped_writes "$info")
+  # A replica skips a write that it can't run, and still reports that it is in sync. Only this
+  # counter and its log show the gap.
+  count=$(field "$info" unexpected_error_replies)
   [ "$count" = 0 ] ||
     refuse "$1 has skipped ${count:-an unknown number of} writes of this release; see its log." \
       'To go back and LOSE them, run CONFIG RESETSTAT there first.'

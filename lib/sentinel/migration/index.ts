@@ -1,0 +1,2 @@
+export { resolveMigration } from './migration';
+export type { MigrationProps } from './migration-props';
