@@ -118,7 +118,8 @@ pair() {
     orphan=$(find_orphan "$1")
     if [ -n "$orphan" ]; then
       # It has the last copy. It takes over once it has seen that its master is gone.
-      gone=$(first id "address == \"$orphan\" && !known && slots && flags ~ /,(fail|noaddr)/" views)
+      gone=$(first id \
+        "address == \"$orphan\" && !answered && slots && flags ~ /,(fail|noaddr)/" views)
       [ -z "$gone" ] || order "$orphan" FAILOVER TAKEOVER
       return
     fi
@@ -143,13 +144,13 @@ pair_all() {
 # Ghosts are nodes that are no members: the former selves of lost volumes, and removed shards.
 forget_ghosts() {
   local lost ghost
-  if [ -n "$(first id "address == \"$seed\" && !known && slots" views)" ]; then
+  if [ -n "$(first id "address == \"$seed\" && !answered && slots" views)" ]; then
     lost=$(first shard 'share && !slots && master == "-"')
     report_any lost-shard "${lost:+shard $lost has lost its volumes}" &&
       report removed-shard "a shard above $((MEMBER_COUNT / SHARD_SIZE - 1)) still owns slots"
     return
   fi
-  for ghost in $(pick 'address "/" id' '!known && !slots && flags !~ /handshake/' views); do
+  for ghost in $(pick 'address "/" id' '!answered && !slots && flags !~ /handshake/' views); do
     order "${ghost%/*}" FORGET "${ghost#*/}"
   done
 }
@@ -163,7 +164,7 @@ require_agreement() {
 # Only ever acts on a new cluster: a server refuses a slot that any node owns, dead or alive.
 create() {
   [ "$(sum slots 1)" -lt "$SLOTS" ] || return 0
-  pick 'address, low, low + share - 1' 'share && !slots && master == "-"' |
+  pick 'address, first_slot, first_slot + share - 1' 'share && !slots && master == "-"' |
     while read -r member low high; do
       order "$member" ADDSLOTSRANGE "$low" "$high"
     done

@@ -1,47 +1,58 @@
-# Reads:  the replies of all nodes to CLUSTER NODES, and then this member's file "nodes.conf".
-# Prints: nodes.conf as it was before an unannounced move. Fails if there was none, or if a silent
-#         node may know of it.
+# Undoes a move of slots to this member that it saved, but did not live to announce.
 #
-# Of two lines with one slot, the server takes the first. So the other masters' lines get the slots
-# that they claim, and this member's line comes last.
+# Reads:  the replies of the other nodes to CLUSTER NODES, and then this member's "nodes.conf".
+#         Both have a line for each node: ID ADDRESS FLAGS MASTER PING PONG EPOCH LINK SLOTS...
+# Prints: a nodes.conf that gives the slots back. It is only valid if the exit code is 0.
+
+# What follows the LINK column, which is "connected" or "disconnected".
+function slots_in(line) {
+  sub(/.*connected/, "", line)
+  return line
+}
 
 {
   id = $1
   flags = $3
   epoch = $7 + 0
-  is_node = /connected/
-  slots = $0
-  sub(/.*connected/, "", slots)
 }
 
+# The replies: note what the other nodes know.
 FILENAME != "nodes.conf" {
   if (epoch > announced_epoch[id]) announced_epoch[id] = epoch
-  if (flags ~ /myself/) answers++
-  if (flags == "myself,master") claimed_slots[id] = slots # a released master
+  # Each reply has one line in which the node describes itself.
+  if (flags ~ /myself/) reply_count++
+  # A master that is held back also has the flag "nofailover", and its claim does not count.
+  if (flags == "myself,master") claimed_slots[id] = slots_in($0)
   next
 }
 
+# This member's line in nodes.conf: go back to the epoch that the others know. The line is printed
+# last, because the server gives a slot to the first line that has it.
 flags ~ /myself/ {
+  known_epoch = announced_epoch[id] + 0
+  is_unannounced = epoch > known_epoch
+  $7 = known_epoch
   own_line = $0
-  own_id = id
-  saved_epoch = epoch
   next
 }
 
-flags ~ /^master/ && (id in claimed_slots) && claimed_slots[id] != slots {
-  $0 = $0 claimed_slots[id]
-  is_disputed = 1
+# Another node's line: add the slots that it claims, if they differ from the saved ones.
+/connected/ {
+  other_node_count++
+  has_claim = flags ~ /^master/ && (id in claimed_slots)
+  if (has_claim && claimed_slots[id] != slots_in($0)) {
+    is_disputed = 1
+    print $0 claimed_slots[id]
+    next
+  }
 }
 
-{
-  print
-  other_nodes += is_node
-}
+# All other lines stay as they are.
+{ print }
 
 END {
-  epoch = announced_epoch[own_id] + 0
-  $0 = own_line
-  $7 = epoch
-  print
-  exit !(answers >= other_nodes && is_disputed && epoch < saved_epoch)
+  print own_line
+  if (reply_count < other_node_count) exit 1 # a silent node may know of the move
+  if (!is_unannounced) exit 1 # the move is known, so it stands
+  if (!is_disputed) exit 1 # there is nothing to give back
 }

@@ -50,7 +50,7 @@ const TABLES: Record<string, Table> = {
   },
   'cluster/scripts/columns.awk': {
     variables: { all_slots: 16384, shard_count: 3, ids: 'a b' },
-    query: '{ print pod, zone, master, ranges, (known > 0), low, share }',
+    query: '{ print pod, zone, master, ranges, answered, first_slot, share }',
     rows: {
       'gives the last shard the rest': [
         ['2 p ip n z b ip master - 1 ,7'],
