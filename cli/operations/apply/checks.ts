@@ -4,9 +4,9 @@ import { CommandError } from '../../errors';
 import {
   hasStartedServer,
   ignoreFailure,
+  isAllowed,
   isReady,
   type Kubectl,
-  KubectlError,
   type KubeObject,
   objectNames,
   type Pod,
@@ -249,14 +249,4 @@ export async function checkPermissions({ kubectl }: Context, tasks: readonly Tas
   throw new CommandError(
     `you lack permissions for this change in the namespace ${namespace}: ${denied.join(', ')}`,
   );
-}
-
-async function isAllowed(kubectl: Kubectl, permission: string): Promise<boolean> {
-  try {
-    await kubectl.run(['auth', 'can-i', ...permission.split(' ')]);
-    return true;
-  } catch (error) {
-    if (error instanceof KubectlError && error.stdout.startsWith('no')) return false;
-    throw error;
-  }
 }

@@ -16,7 +16,7 @@ import { backupTasks } from './backups';
 import { checkCrds, checkGroups, checkPermissions } from './checks';
 import { existingClaimTasks } from './existing-claims';
 import { leftoverTasks } from './leftovers';
-import { minReplicasTasks } from './members';
+import { minReplicasTasks } from './min-replicas';
 import { endsMigration, type Observation, observe, replacesExistingPods } from './observation';
 import { namespaceTasks, referenceTasks } from './references';
 import { watchPending } from './rollout';

@@ -72,7 +72,7 @@ export async function applyRelease(
     : cliCommand(namespace, 'apply', 'PREVIOUS_FILE');
   await runTasks(plan.tasks, session, undoCommand);
   const { problems, warnings } = await terminal.step(`Checking ${name}`, () =>
-    readFinalFindings(context, hasWork),
+    readFinalFindings(context, { hasChanged: hasWork }),
   );
 
   print(`${name} in ${namespace} is ${describeState(hasWork, problems)}.`, problems);

@@ -217,7 +217,7 @@ async function perform(context: Context, action: Action, progress: Progress): Pr
   const { kubectl, timeoutSeconds } = context;
   switch (action.kind) {
     case 'switchover':
-      return makeMaster(context, action.to);
+      return makeMaster(context, { to: action.to, acceptsLongPause: context.force });
     case 'kubectl':
       return kubectl.run(action.args, { seconds: timeoutSeconds });
     case 'wait':

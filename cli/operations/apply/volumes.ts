@@ -160,7 +160,12 @@ async function replaceVolume(
     // The master must keep its volume until another member is the master. The switchover may itself
     // delete the pod, which then comes back with the old PVC. So the pod is deleted in any case.
     const [successor] = release.memberNames.filter((member) => member !== master);
-    await makeMaster(context, successor, deleteClaimAndPod);
+    await makeMaster(context, {
+      to: successor,
+      // Replacing the volumes must not stop halfway.
+      acceptsLongPause: true,
+      afterHandover: deleteClaimAndPod,
+    });
   } else if (stillExists) {
     await deleteClaimAndPod();
   }
