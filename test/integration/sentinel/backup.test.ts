@@ -12,6 +12,7 @@ import { vanishingHashes } from '../../support/servers/copied-data';
 import { programFolder } from '../../support/servers/engines';
 import { type JobOptions, type JobResult, runJob, startJob } from '../../support/servers/job';
 import { writeFiles } from '../../support/servers/kubelet';
+import { TEST_HOST } from '../../support/servers/network';
 import { until } from '../../support/servers/poll';
 import { JOB, type LocalRelease, type LocalReleaseProps } from '../../support/servers/release';
 import { withRelease } from '../../support/servers/with-release';
@@ -46,8 +47,8 @@ function backups(): void {
   /** Starts the store. With a limit, it can't write a larger file, as if its disk were full. */
   async function startStore(release: LocalRelease, limit = 'unlimited'): Promise<void> {
     server?.kill('SIGKILL');
-    const address = `${release.network.address(253)}:9000`;
-    const certificate = authority.sign({ name: release.network.address(253), serial: 1 });
+    const address = `${release.network.address(TEST_HOST)}:9000`;
+    const certificate = authority.sign({ name: release.network.address(TEST_HOST), serial: 1 });
     const files = writeFiles(join(folder, 'certificate'), { ...certificate });
     const tls = ['--cert', join(files, 'tls.crt'), '--key', join(files, 'tls.key')];
     const options = [
@@ -89,7 +90,7 @@ function backups(): void {
       const store = BackupStore.s3({
         bucket: 'backups',
         prefix: 'redis/shop',
-        endpoint: `https://${network.address(253)}:9000`,
+        endpoint: `https://${network.address(TEST_HOST)}:9000`,
         secret: 'store',
         caSecret: { secret: 'authority', key: 'certificate' },
       });
@@ -98,7 +99,7 @@ function backups(): void {
         schedule: '@daily',
         to: store,
         retention: 2,
-        pushgateway: `http://${network.address(253)}:9091`,
+        pushgateway: `http://${network.address(TEST_HOST)}:9091`,
       };
       return { backup, restore: restores ? { from: store } : undefined };
     };
@@ -165,7 +166,7 @@ function backups(): void {
         pushed = `${request.method} ${request.url}\n${await text(request)}`;
         response.end();
       });
-      gateway.listen(9091, release.network.address(253)).unref();
+      gateway.listen(9091, release.network.address(TEST_HOST)).unref();
       const { message, log } = await backUp(release);
       expect(log).toContain('1 vectorset');
       const [file] = readdirSync(bucket);

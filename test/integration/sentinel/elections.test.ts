@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { TEST_HOST } from '../../support/servers/network';
 import { until } from '../../support/servers/poll';
 import { type LocalRelease, PASSWORD } from '../../support/servers/release';
 import { withRelease } from '../../support/servers/with-release';
@@ -113,7 +114,7 @@ test('a master that comes back from a cut does not win with its old data', async
       .container('redis')
       .exec(script("for i = 1, 40000 do redis.call('SET', 'key' .. i, i) end"));
     await release.settled();
-    for (const other of [0, 1, 2, 253]) if (other !== old) release.network.cut(old, [other]);
+    for (const other of [0, 1, 2, TEST_HOST]) if (other !== old) release.network.cut(old, [other]);
     // Its offset is the highest from now on.
     await release
       .pod(old)

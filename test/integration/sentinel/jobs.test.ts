@@ -11,6 +11,7 @@ import { fill, picture, vanishingHashes } from '../../support/servers/copied-dat
 import { type InstalledEngine, installedEngine } from '../../support/servers/engines';
 import { type Component, startJob } from '../../support/servers/job';
 import type { Pod } from '../../support/servers/kubelet';
+import { TEST_HOST } from '../../support/servers/network';
 import { until } from '../../support/servers/poll';
 import { LocalRelease, type LocalReleaseProps, PASSWORD } from '../../support/servers/release';
 
@@ -128,7 +129,7 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
     });
     metrics = createServer((_, answer) => answer.end('redis_up 1\n')).listen(
       9121,
-      release.network.address(253),
+      release.network.address(TEST_HOST),
     );
     source = startSource(release, each);
     release.start();

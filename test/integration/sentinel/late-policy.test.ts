@@ -14,6 +14,7 @@ import { renderStandIn } from '../../support/chart/stand-in';
 import { requireEngine } from '../../support/servers/engines';
 import { runJob } from '../../support/servers/job';
 import { type Container, writeFiles } from '../../support/servers/kubelet';
+import { TEST_HOST } from '../../support/servers/network';
 import { until } from '../../support/servers/poll';
 import { LocalRelease } from '../../support/servers/release';
 import { LocalShards } from '../../support/servers/shards';
@@ -27,7 +28,7 @@ jest.setTimeout(400_000);
 
 const REFUSAL_SECONDS = 10;
 /** The number of the address of the test itself, which also serves the bucket. */
-const STORE = 253;
+const STORE = TEST_HOST;
 /** An RDB file with one key. A checksum of zero is not verified. */
 const DUMP = Buffer.from(`REDIS0009\xfe\x00\x00\x03key\x05value\xff${'\x00'.repeat(8)}`, 'latin1');
 

@@ -12,8 +12,9 @@ import { Running, readDenials, resolveEnv } from '../../support/clients/running'
 import { notRun } from '../../support/not-run';
 import { Authority } from '../../support/servers/certificates';
 import { installedEngine } from '../../support/servers/engines';
+import { TEST_HOST } from '../../support/servers/network';
 import { until } from '../../support/servers/poll';
-import { LocalRelease } from '../../support/servers/release';
+import { LocalRelease, PROXY } from '../../support/servers/release';
 import { withRelease } from '../../support/servers/with-release';
 import { folder as clients } from '../languages/packages';
 
@@ -203,8 +204,8 @@ else {
 
   test('each writes again after the node of the master is lost', async () => {
     await injectFault('node', async (master) => {
-      const others = [0, 1, 2, 253].filter((other) => other !== master);
-      release.network.cut(master, [...others, Number(release.proxyAddress.split('.')[3]) - 1]);
+      const others = [0, 1, 2, TEST_HOST].filter((other) => other !== master);
+      release.network.cut(master, [...others, PROXY]);
       await Promise.all(running.map((each) => each.writes()));
       release.network.heal();
     });

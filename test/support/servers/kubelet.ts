@@ -9,7 +9,7 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Namespace } from './network';
+import type { Namespace } from './namespace';
 
 /** The fields of a container in a manifest that matter here. */
 export interface ContainerManifest {

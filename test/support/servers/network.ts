@@ -1,127 +1,105 @@
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { randomInt } from 'node:crypto';
+import { Namespace } from './namespace';
+
+/** The host number of the test process itself, with its clients and fake services. */
+export const TEST_HOST = 253;
+
+/** The router's address. It is the same on every link, because the links do not see each other. */
+const GATEWAY = '169.254.1.1';
+
+const MAX_SUBNET_ATTEMPTS = 20;
+
+/** The name of the router's end of its link to a host. */
+const routerDevice = (host: number) => `host${host}`;
 
 /**
- * The network of a release on this machine: each pod has a network namespace of its own, and a
- * router joins them. The test itself runs in the namespace of the machine. A pod has the address of
- * its Service, which a new pod takes over.
+ * The network of a release on this machine. Each pod has a network namespace of its own, and the
+ * test runs in that of the machine. All are linked to a router, whose rules simulate the faults.
+ *
+ * A `host` is a number from 0 to `TEST_HOST` that stands for an address, such as a member's
+ * ordinal. Like the address of a Service, it passes from a pod to its replacement.
  */
 export class Network {
-  private readonly router = namespace();
-  private readonly link: string;
-  private readonly prefix: string;
-  private readonly cuts: string[] = [];
-  /** The newest pod of each address. */
+  private readonly router = new Namespace();
+  private readonly subnet = claimSubnet(this.router);
+  /** The router's rules that `heal` removes. */
+  private faultRules: string[] = [];
+  /** The newest pod of each host. */
   private readonly pods = new Map<number, Namespace>();
-  private readonly withoutHairpin = new Set<number>();
+  private readonly hostsWithoutHairpin = new Set<number>();
 
   constructor() {
-    // 198.18.0.0/15 is reserved for tests of networks, so no host has such an address.
-    for (let attempt = 0; ; attempt++) {
-      const number = (process.pid * 7 + attempt + Math.floor(Math.random() * 512)) % 512;
-      this.prefix = `198.${18 + Math.floor(number / 256)}.${number % 256}.`;
-      this.link = `redis-${number}`;
-      try {
-        ip(
-          'link',
-          'add',
-          this.link,
-          'type',
-          'veth',
-          'peer',
-          'name',
-          'outside',
-          'netns',
-          this.router.pid,
-        );
-        break;
-      } catch (error) {
-        if (attempt === 20) throw error;
-      }
-    }
-    ip('address', 'add', `${this.prefix}254/32`, 'dev', this.link);
-    ip('link', 'set', this.link, 'up');
-    ip(
-      'route',
-      'add',
-      `${this.prefix}0/24`,
-      'via',
-      GATEWAY,
-      'dev',
-      this.link,
-      'onlink',
-      'src',
-      `${this.prefix}254`,
-    );
-    inside(this.router.pid, 'sh', '-c', 'echo 1 > /proc/sys/net/ipv4/ip_forward');
-    this.connect(this.router.pid, 'outside', `${this.prefix}254`);
+    const { prefix, device } = this.subnet;
+    const testAddress = this.address(TEST_HOST);
+    machineIp(`address add ${testAddress}/32 dev ${device}`);
+    machineIp(`link set ${device} up`);
+    machineIp(`route add ${prefix}.0/24 via ${GATEWAY} dev ${device} onlink src ${testAddress}`);
+    this.router.run(['sh', '-c', 'echo 1 > /proc/sys/net/ipv4/ip_forward']);
+    this.router.ip('link set lo up');
+    this.routeTo(TEST_HOST);
   }
 
-  address(number: number): string {
-    return `${this.prefix}${number + 1}`;
+  /** Host 0 has the address that ends in 1, because 0 names the subnet. */
+  address(host: number): string {
+    return `${this.subnet.prefix}.${host + 1}`;
   }
 
-  /**
-   * A new network namespace with this address. A pod that has the address loses it, as after a
-   * forced deletion.
-   */
-  join(number: number): Namespace {
-    const pod = namespace();
-    const port = `pod${number}`;
+  /** Adds a pod. The host's previous pod loses the address, as after a forced deletion. */
+  join(host: number): Namespace {
+    const pod = new Namespace();
     try {
-      this.ip('link', 'del', port);
-    } catch {} // the first pod
-    this.ip('link', 'add', port, 'type', 'veth', 'peer', 'name', 'eth0', 'netns', pod.pid);
-    this.connect(this.router.pid, port, this.address(number));
-    batch(
-      pod.pid,
+      this.router.ip(`link del ${routerDevice(host)}`);
+    } catch {
+      // There was no previous pod, or its link has ended with it.
+    }
+    this.router.ip(`link add ${routerDevice(host)} type veth peer name eth0 netns ${pod.pid}`);
+    this.routeTo(host);
+    pod.ip(
       'link set lo up',
-      `address add ${this.address(number)}/32 dev eth0`,
+      `address add ${this.address(host)}/32 dev eth0`,
       'link set eth0 up',
       `route add default via ${GATEWAY} dev eth0 onlink`,
     );
-    this.pods.set(number, pod);
-    if (this.withoutHairpin.has(number)) this.dropHairpin(number);
+    this.pods.set(host, pod);
+    if (this.hostsWithoutHairpin.has(host)) this.dropHairpin(host);
     return pod;
   }
 
-  /** From now on, a connection from the pod with this address to the same address hangs. */
-  dropHairpin(number: number): void {
-    this.withoutHairpin.add(number);
-    const pod = this.pods.get(number);
-    if (pod === undefined) return;
-    batch(
-      pod.pid,
-      `route replace ${this.address(number)}/32 dev eth0 table 10`,
-      `rule add priority 10 iif lo to ${this.address(number)} table 10`,
-      // Local addresses are looked up first, unless their rule is moved.
+  /** Until `restoreHairpin`, a connection from the host to its own address hangs. */
+  dropHairpin(host: number): void {
+    this.hostsWithoutHairpin.add(host);
+    this.pods.get(host)?.ip(
+      // An extra routing table sends these packets out of the pod, where nobody answers.
+      `route replace ${this.address(host)}/32 dev eth0 table 10`,
+      `rule add priority 10 iif lo to ${this.address(host)} table 10`,
+      // Local addresses are looked up first, so move their rule behind the new one.
       'rule add priority 20 table local',
       'rule del priority 0',
     );
   }
 
-  restoreHairpin(number: number): void {
-    this.withoutHairpin.delete(number);
-    const pod = this.pods.get(number);
-    if (pod !== undefined) batch(pod.pid, 'rule del priority 10');
+  restoreHairpin(host: number): void {
+    this.hostsWithoutHairpin.delete(host);
+    this.pods.get(host)?.ip('rule del priority 10');
+  }
+
+  /** Until `heal`, no packet passes between the host and the others, as when a cable is pulled. */
+  cut(host: number, others: readonly number[]): void {
+    this.addRulesBetween(host, others, 'blackhole');
   }
 
   /**
-   * Until `heal`, no packet passes between the address and the others, as when a cable is pulled.
-   * 253 is the test itself.
-   */
-  cut(number: number, others: readonly number[], action = 'blackhole'): void {
-    const rule = (from: number, to: number) =>
-      `from ${this.address(from)} to ${this.address(to)} ${action}`;
-    this.addRules(others.flatMap((other) => [rule(number, other), rule(other, number)]));
-  }
-
-  /**
-   * Until `heal`, connections between the address and the others fail at once. Some hang instead,
+   * Until `heal`, connections between the host and the others fail at once. Some hang instead,
    * because the router limits the rate of its errors.
    */
-  refuse(number: number, others: readonly number[]): void {
-    this.cut(number, others, 'prohibit');
+  refuse(host: number, others: readonly number[]): void {
+    this.addRulesBetween(host, others, 'prohibit');
+  }
+
+  /** Until `heal`, the host and the others can't reach each other's port 6379. */
+  rejectClients(host: number, others: readonly number[]): void {
+    this.addRulesBetween(host, others, 'ipproto tcp dport 6379 prohibit');
   }
 
   /** Until `heal`, one connection hangs, as when a Service has sent it to a pod that is gone. */
@@ -129,88 +107,68 @@ export class Network {
     this.addRules([`from ${address} ipproto tcp sport ${port} blackhole`]);
   }
 
-  /** Until `heal`, the address and the others can't reach each other's port 6379. */
-  rejectClients(number: number, others: readonly number[]): void {
-    this.cut(number, others, 'ipproto tcp dport 6379 prohibit');
-  }
-
   heal(): void {
-    batch(this.router.pid, ...this.cuts.splice(0).map((rule) => `rule del ${rule}`));
-  }
-
-  private addRules(rules: readonly string[]): void {
-    batch(this.router.pid, ...rules.map((rule) => `rule add ${rule}`));
-    this.cuts.push(...rules);
+    this.router.ip(...this.faultRules.map((rule) => `rule del ${rule}`));
+    this.faultRules = [];
   }
 
   /** Limits the traffic to a pod, until `unthrottle` or the end of that pod. */
-  throttle(number: number, megabits: number): void {
+  throttle(host: number, megabits: number): void {
     const limit = ['tbf', 'rate', `${megabits}mbit`, 'burst', '32k', 'latency', '30ms'];
-    inside(this.router.pid, 'tc', 'qdisc', 'replace', 'dev', `pod${number}`, 'root', ...limit);
+    this.router.run(['tc', 'qdisc', 'replace', 'dev', routerDevice(host), 'root', ...limit]);
   }
 
-  unthrottle(number: number): void {
-    inside(this.router.pid, 'tc', 'qdisc', 'del', 'dev', `pod${number}`, 'root');
+  unthrottle(host: number): void {
+    this.router.run(['tc', 'qdisc', 'del', 'dev', routerDevice(host), 'root']);
   }
 
-  /** The link of this machine vanishes with the router. */
+  /** Ends the router, and with it all links, including the machine's. */
   close(): void {
     this.router.end();
   }
 
-  private connect(pid: string, device: string, address: string): void {
-    batch(
-      pid,
-      'link set lo up',
+  private addRulesBetween(host: number, others: readonly number[], action: string): void {
+    const rule = (from: number, to: number) =>
+      `from ${this.address(from)} to ${this.address(to)} ${action}`;
+    this.addRules(others.flatMap((other) => [rule(host, other), rule(other, host)]));
+  }
+
+  private addRules(rules: readonly string[]): void {
+    this.router.ip(...rules.map((rule) => `rule add ${rule}`));
+    this.faultRules.push(...rules);
+  }
+
+  private routeTo(host: number): void {
+    const device = routerDevice(host);
+    this.router.ip(
       `address add ${GATEWAY}/32 dev ${device}`,
       `link set ${device} up`,
-      `route add ${address}/32 dev ${device}`,
+      `route add ${this.address(host)}/32 dev ${device}`,
     );
   }
+}
 
-  private ip(...words: string[]): void {
-    inside(this.router.pid, 'ip', ...words);
+/**
+ * Picks a free /24 subnet, and links the machine to the router. The machine's device is named after
+ * the subnet, so it cannot be created while another test has that subnet.
+ */
+function claimSubnet(router: Namespace): { prefix: string; device: string } {
+  const routerEnd = `name ${routerDevice(TEST_HOST)} netns ${router.pid}`;
+  for (let attempt = 1; ; attempt++) {
+    // 198.18.0.0/15 is reserved for network tests, so no real host has such an address.
+    const subnet = randomInt(512);
+    const prefix = `198.${18 + Math.floor(subnet / 256)}.${subnet % 256}`;
+    const device = `redis-${subnet}`;
+    try {
+      machineIp(`link add ${device} type veth peer ${routerEnd}`);
+      return { prefix, device };
+    } catch (error) {
+      if (attempt === MAX_SUBNET_ATTEMPTS) throw error;
+    }
   }
 }
 
-/** The router's address at each of its ends, which do not see each other. */
-const GATEWAY = '169.254.1.1';
-
-/** A network namespace, which exists as long as its process. */
-export interface Namespace {
-  readonly pid: string;
-  end(): void;
-}
-
-function namespace(): Namespace {
-  // It ends with this process, however that ends.
-  const holder: ChildProcess = spawn(
-    'setpriv',
-    ['--pdeathsig', 'KILL', 'unshare', '--net', 'sleep', 'infinity'],
-    { stdio: 'ignore' },
-  );
-  const pid = String(holder.pid);
-  // `unshare` has done its part then.
-  while (!readFileSync(`/proc/${pid}/cmdline`, 'utf8').startsWith('sleep'))
-    if (/^State:\s+Z/m.test(readFileSync(`/proc/${pid}/status`, 'utf8')))
-      throw new Error('cannot create a network namespace: these tests need root');
-  return { pid, end: () => void holder.kill('SIGKILL') };
-}
-
-/** Commands of `ip` in one process: each new process stops the clients of the test for a moment. */
-function batch(pid: string, ...commands: string[]): void {
-  execFileSync('nsenter', ['--target', pid, '--net', 'ip', '-batch', '-'], {
-    input: `${commands.join('\n')}\n`,
-    stdio: 'pipe',
-  });
-}
-
-function inside(pid: string, ...command: string[]): void {
-  execFileSync('nsenter', ['--target', pid, '--net', ...command], {
-    stdio: ['ignore', 'ignore', 'pipe'],
-  });
-}
-
-function ip(...words: string[]): void {
-  execFileSync('ip', words, { stdio: ['ignore', 'ignore', 'pipe'] });
+/** Runs an `ip` command in the machine's namespace. */
+function machineIp(command: string): void {
+  execFileSync('ip', command.split(' '), { stdio: 'pipe' });
 }

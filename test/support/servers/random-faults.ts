@@ -2,6 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Ledger } from '../load';
+import { TEST_HOST } from './network';
 import type { LocalWorkloads } from './workloads';
 
 /** The length of each schedule. */
@@ -42,7 +43,7 @@ export async function cutOff(
   numbers: readonly number[],
   milliseconds: number,
 ): Promise<void> {
-  const others = [...release.addresses, 253].filter((other) => !numbers.includes(other));
+  const others = [...release.addresses, TEST_HOST].filter((other) => !numbers.includes(other));
   for (const number of numbers) release.network.cut(number, others);
   await sleep(milliseconds);
   release.network.heal();

@@ -9,7 +9,7 @@ import { createChart } from '..';
 import { field, Load, type LoadOptions, type ShardsLoadOptions, type TlsOptions } from '../load';
 import type { InstalledEngine } from './engines';
 import { type ContainerManifest, Pod, writeFiles } from './kubelet';
-import { Network } from './network';
+import { Network, TEST_HOST } from './network';
 import { until } from './poll';
 
 /** Every character that a shell, a conf file or a protocol could read wrong. */
@@ -437,7 +437,7 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
     const others = [
       [variable(this.name), this.network.address(0)],
       [variable(`${this.name}-restore`), this.network.address(JOB)],
-      [variable(`${this.name}-metrics`), this.network.address(253)],
+      [variable(`${this.name}-metrics`), this.network.address(TEST_HOST)],
     ]; // the test itself has metrics
     if (members.length === 1)
       others.push([variable(`${this.name}-master`), this.network.address(0)]);

@@ -1,0 +1,35 @@
+import { execFileSync, spawn } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+
+/** A Linux network namespace. It exists as long as a process that sleeps in it. */
+export class Namespace {
+  // With --pdeathsig, the holder ends with this process, however that ends.
+  private readonly holder = spawn(
+    'setpriv',
+    ['--pdeathsig', 'KILL', 'unshare', '--net', 'sleep', 'infinity'],
+    { stdio: 'ignore' },
+  );
+  readonly pid = String(this.holder.pid);
+
+  constructor() {
+    const readProcess = (file: string) => readFileSync(`/proc/${this.pid}/${file}`, 'utf8');
+    // The namespace exists once `unshare` has replaced itself with `sleep`.
+    while (!readProcess('cmdline').startsWith('sleep')) {
+      const hasExited = /^State:\s+Z/m.test(readProcess('status'));
+      if (hasExited) throw new Error('cannot create a network namespace: these tests need root');
+    }
+  }
+
+  run(command: string[], input?: string): void {
+    execFileSync('nsenter', ['--target', this.pid, '--net', ...command], { input, stdio: 'pipe' });
+  }
+
+  /** Runs `ip` commands in one process, because each new process briefly stalls the clients. */
+  ip(...commands: string[]): void {
+    this.run(['ip', '-batch', '-'], `${commands.join('\n')}\n`);
+  }
+
+  end(): void {
+    this.holder.kill('SIGKILL');
+  }
+}
