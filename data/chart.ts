@@ -1,22 +1,28 @@
 // The settings that the Helm chart has: every prop that is not left out here.
 // test/integration/chart/effects.test.ts fails for a prop that the templates don't render.
 
-import { CLASSES, STRUCTS } from './props';
+import { CLASSES, type Fields, namedArgumentTypes, STRUCTS } from './props';
 
 type Table<T> = { readonly [name: string]: T };
 
 /** Fields by their type. A choice's arguments are a type of their own, such as `Auth.acl`. */
-export const LEFT_OUT: Table<string> = {
-  RedisProps: 'restore copy verification migration',
-  AclAccess: 'commands',
-  RedisPodProps: 'initContainers sidecars',
-  MetricsProps: 'readableKeys',
-  AlertsProps: 'format',
-  RedisNetworkPolicyProps: 'allowTo',
-  'Peer.of': 'ipBlock',
-  ServicesProps: 'ipFamilies ipFamilyPolicy',
-  BackupProps: 'resources rcloneResources scratchVolume pushgateway serviceAccountName',
-  'BackupStore.s3': 'roleArn caSecret',
+export const LEFT_OUT: Table<readonly string[]> = {
+  RedisProps: ['restore', 'copy', 'verification', 'migration'],
+  AclAccess: ['commands'],
+  RedisPodProps: ['initContainers', 'sidecars'],
+  MetricsProps: ['readableKeys'],
+  AlertsProps: ['format'],
+  RedisNetworkPolicyProps: ['allowTo'],
+  'Peer.of': ['ipBlock'],
+  ServicesProps: ['ipFamilies', 'ipFamilyPolicy'],
+  BackupProps: [
+    'resources',
+    'rcloneResources',
+    'scratchVolume',
+    'pushgateway',
+    'serviceAccountName',
+  ],
+  'BackupStore.s3': ['roleArn', 'caSecret'],
 };
 
 /** What the chart offers in place of a setting, by its type and name. */
@@ -28,35 +34,36 @@ export const ALTERNATIVES: Table<string> = {
   'BackupProps.serviceAccountName': 'set pod.serviceAccountName',
 };
 
+/** A value that only the chart's schema checks. */
+export const ANY = { name: 'any' };
+
 /** The fields of a type as a values file has them, with their types. */
-function readFields(type: string): Table<string> | undefined {
+function readFields(type: string): Fields | undefined {
   const [name, factory] = type.split('.');
   if (factory === undefined && name in CLASSES)
-    return Object.fromEntries(Object.keys(CLASSES[name]).map((each) => [each, `${name}.${each}`]));
+    return Object.fromEntries(
+      Object.keys(CLASSES[name]).map((each) => [each, { name: `${name}.${each}` }]),
+    );
   if (factory === undefined) return STRUCTS[name];
-  if (type === 'Peer.of') return { podSelector: 'any', namespaceSelector: 'any', ipBlock: 'any' };
-  const { props, ...leading } = CLASSES[name][factory];
-  return { ...leading, ...(props && STRUCTS[elementType(props)]) };
+  if (type === 'Peer.of') return { podSelector: ANY, namespaceSelector: ANY, ipBlock: ANY };
+  return namedArgumentTypes(CLASSES[name][factory]);
 }
 
-/** A type without its marks for required, list and map. */
-export const elementType = (type: string) => type.replace(/(\[\]|\{\})?!?$/, '');
-
-export const words = (text?: string) => text?.split(' ') ?? [];
-
 /** The supported fields of a type, and of all types that they lead to. */
-function collectTypes(type: string): Table<Table<string>> {
+function collectTypes(type: string): Table<Fields> {
   const all = readFields(type);
   if (all === undefined) return {};
-  const leftOut = words(LEFT_OUT[type]);
+  const leftOut = LEFT_OUT[type] ?? [];
   const gone = leftOut.find((name) => !(name in all));
   if (gone) throw new Error(`data/chart.ts: ${type}.${gone} does not exist; remove it`);
   // Helm sets the namespace, so the values can only repeat it: see `CHART_KEYS`.
   const omitted = type === 'RedisProps' ? [...leftOut, 'namespace'] : leftOut;
   const fields = Object.entries(all).filter(([name]) => !omitted.includes(name));
-  const nested = fields.map(([, field]) => collectTypes(elementType(field)));
+  const nested = fields.map(([, field]) => collectTypes(field.name));
   return Object.assign({ [type]: Object.fromEntries(fields) }, ...nested);
 }
+
+export const ADOPT_TIMEOUT_SECONDS = 240;
 
 /** The keys that only a values file has. */
 export const CHART_KEYS = {
@@ -84,8 +91,8 @@ export const CHART_KEYS = {
     type: 'object',
     description:
       'With `{}`, the upgrade that replaces bitnami/redis or bitnami/valkey keeps the data: see ' +
-      'docs/how-to/move-your-data.md. Its `timeoutSeconds`, 240 by default, limits the copy, and ' +
-      "must be below Helm's `--timeout`.",
+      `docs/how-to/move-your-data.md. Its \`timeoutSeconds\`, ${ADOPT_TIMEOUT_SECONDS} by default, ` +
+      "limits the copy, and must be below Helm's `--timeout`.",
     properties: { timeoutSeconds: { type: 'integer', minimum: 1 } },
     additionalProperties: false,
   },
@@ -118,7 +125,7 @@ export const CHOICES = Object.keys(CLASSES).filter((name) => name in TYPES);
 /** The argument of a choice that may stand for all of them, as in `fromSecret: redis`. */
 export const SHORTHANDS = Object.fromEntries(
   CHOICES.flatMap((name) =>
-    Object.entries(TYPES[name]).flatMap(([choice, type]) => {
+    Object.entries(TYPES[name]).flatMap(([choice, { name: type }]) => {
       const [first] = Object.keys(CLASSES[name][choice]);
       return first in TYPES[type] ? [[type, first]] : [];
     }),

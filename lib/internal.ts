@@ -2,6 +2,7 @@
 export { refuseUnsupported } from './cluster';
 export {
   checkType,
+  checkValue,
   closestMatch,
   DESCRIPTOR_ANNOTATION,
   DESCRIPTOR_VERSION,

@@ -181,19 +181,17 @@ Refuses a change to the installed release that a rolling update can't make. Take
   {{- end }}
   {{- $removed := list }}
   {{- range untilStep $s.members (int $old.group.members) 1 }}{{ $removed = append $removed (print $s.name "-" .) }}{{ end }}
-  {{- range $name, $value := dict
-    "NAME" $s.name
-    "NAMESPACE" $s.namespace
-    "MEMBERS" $s.members
-    "PODS" (join " " $s.memberNames)
-    "REMOVED_PODS" (join " " $removed)
-    "MIN_REPLICAS" $s.failover.minReplicas
-    "SIZE" ($s.storage.claim).size
-    "CONFIRM" (include "redisha.confirmation" .root)
+  {{- $values := dict
+    "name" $s.name
+    "namespace" $s.namespace
+    "members" $s.members
+    "pods" (join " " $s.memberNames)
+    "removed-pods" (join " " $removed)
+    "min-replicas" $s.failover.minReplicas
+    "size" ($s.storage.claim).size
+    "confirm" (include "redisha.confirmation" .root)
   }}
-    {{- $text = replace (print "@" $name "@") (toString $value) $text }}
-  {{- end }}
-  {{- fail $text }}
+  {{- include "redisha.fillValues" (dict "text" $text "values" $values) | fail }}
 {{- end }}
 {{- end }}
 

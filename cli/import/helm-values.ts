@@ -1,7 +1,7 @@
 // An imported release can also be installed with this project's Helm chart. With `--adopt`, that
 // chart replaces the old one in a single `helm upgrade`, and takes over its names and its data.
 
-import { elementType, LEFT_OUT, TYPES, words } from '../../data/chart';
+import { LEFT_OUT, TYPES } from '../../data/chart';
 import { isTree, type Path, type Tree, toList, toTree, valueAt } from './tree';
 
 /** The props of a release that our Helm chart does not support. */
@@ -14,15 +14,14 @@ export function listPropsNotInChart(release: Tree): string[] {
 /** The dotted paths of the fields that our chart lacks, in a struct or in a list of structs. */
 function listLeftOutFields(type: string, value: unknown, parentPath: Path): string[] {
   const structs = toList(value).filter(isTree);
-  // `LEFT_OUT` has, for each struct, the names of those fields in one string.
-  const unsupportedFields = words(LEFT_OUT[type]);
+  const unsupportedFields = LEFT_OUT[type] ?? [];
   const paths: string[] = [];
   for (const [field, fieldValue] of structs.flatMap(Object.entries)) {
     const path = [...parentPath, field];
     const fieldType = TYPES[type]?.[field];
     if (unsupportedFields.includes(field)) paths.push(path.join('.'));
-    else if (typeof fieldType === 'string')
-      paths.push(...listLeftOutFields(elementType(fieldType), fieldValue, path));
+    else if (fieldType !== undefined)
+      paths.push(...listLeftOutFields(fieldType.name, fieldValue, path));
   }
   return paths;
 }

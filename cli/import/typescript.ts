@@ -1,8 +1,17 @@
 // Writes releases as a TypeScript app, for `import --as typescript`. It is the inverse of
 // cli/release-file/values.ts, and reads the types of the props from the same tables.
 
-import { CLASSES, ENUMS, K8S_FIELDS, K8S_SPELLINGS, STRUCTS } from '../../data/props';
-import { hasParameterNames, toPositional, withoutRequiredMark } from '../release-file';
+import {
+  CLASSES,
+  ENUMS,
+  elementType,
+  type Fields,
+  K8S_FIELDS,
+  K8S_SPELLINGS,
+  STRUCTS,
+  type Type,
+} from '../../data/props';
+import { hasParameterNames, toPositional } from '../release-file';
 import { sortProps } from './file';
 import { isEmpty, isTree, type Tree } from './tree';
 
@@ -46,38 +55,36 @@ function formatRelease(
   imports.add(String(kind));
   const chartArguments = ['app', formatScalar(chart.id)];
   if (namespace !== undefined) chartArguments.push(`{ namespace: ${formatScalar(namespace)} }`);
-  const releaseProps = formatValue(`${kind}Props`, props, imports);
+  const releaseProps = formatValue({ name: `${kind}Props` }, props, imports);
   return `const ${chart.variable} = new Chart(${chartArguments.join(', ')});
 new ${kind}(${chart.variable}, ${formatScalar(name)}, ${releaseProps});`;
 }
 
-/** @param type the type's name in `data/props.ts`, which ends in `[]` for a list, `{}` for a map */
-function formatValue(type: string, value: unknown, imports: Imports): string {
-  if (Array.isArray(value)) {
-    const elementType = type.replace(/\[\]$/, '');
-    return formatList(value.map((element) => formatValue(elementType, element, imports)));
-  }
-  if (type === 'Quantity' || type === 'IntOrString') {
+function formatValue(type: Type, value: unknown, imports: Imports): string {
+  if (Array.isArray(value))
+    return formatList(value.map((element) => formatValue(elementType(type), element, imports)));
+  const { name, collection } = type;
+  if (collection !== undefined)
+    return isTree(value) ? formatStructOrMap(type, value, imports) : formatScalar(value);
+  if (name === 'Quantity' || name === 'IntOrString') {
     imports.add('k8s');
     const factory = typeof value === 'number' ? 'fromNumber' : 'fromString';
-    return `k8s.${type}.${factory}(${formatScalar(value)})`;
+    return `k8s.${name}.${factory}(${formatScalar(value)})`;
   }
-  if (isTree(value) && Object.hasOwn(CLASSES, type)) return formatFactoryCall(type, value, imports);
+  if (isTree(value) && Object.hasOwn(CLASSES, name)) return formatFactoryCall(name, value, imports);
   if (isTree(value)) return formatStructOrMap(type, value, imports);
-  if (Object.hasOwn(ENUMS, type)) return formatEnumMember(type, value, imports);
+  if (Object.hasOwn(ENUMS, name)) return formatEnumMember(name, value, imports);
   return formatScalar(value);
 }
 
-function formatStructOrMap(type: string, value: Tree, imports: Imports): string {
-  const isMap = type.endsWith('{}');
-  const fields = STRUCTS[type] ?? K8S_FIELDS[type] ?? {};
+function formatStructOrMap(type: Type, value: Tree, imports: Imports): string {
+  const isMap = type.collection === 'map';
+  const fields = STRUCTS[type.name] ?? K8S_FIELDS[type.name] ?? {};
   const properties = Object.entries(value).map(([yamlKey, fieldValue]) => {
     // cdk8s spells a few Kubernetes fields differently: `hostIP` is `hostIp`.
     const name = Object.hasOwn(fields, yamlKey) ? yamlKey : (K8S_SPELLINGS[yamlKey] ?? yamlKey);
     const key = IDENTIFIER.test(name) ? name : formatScalar(name);
-    const fieldType = isMap
-      ? type.replace(/\{\}$/, '')
-      : withoutRequiredMark(fields[name] ?? 'any');
+    const fieldType = isMap ? elementType(type) : (fields[name] ?? { name: 'any' });
     return `${key}: ${formatValue(fieldType, fieldValue, imports)}`;
   });
   return formatObject(properties);
@@ -104,12 +111,8 @@ function formatFactoryCall(type: string, value: Tree, imports: Imports): string 
 }
 
 /** @param parameters the type of each of the factory's parameters, by name */
-function formatArguments(
-  parameters: { readonly [name: string]: string },
-  given: unknown,
-  imports: Imports,
-): string[] {
-  const types = Object.values(parameters).map(withoutRequiredMark);
+function formatArguments(parameters: Fields, given: unknown, imports: Imports): string[] {
+  const types = Object.values(parameters);
   const isBlank = given === null || (isTree(given) && isEmpty(given));
   if (types.length === 0 || isBlank) return [];
   // A file gives either the first argument alone, as in `fromSecret: redis`, or named arguments, as

@@ -1,6 +1,6 @@
 export { parseDocuments } from './documents';
 export { inYaml } from './notation';
-export { hasParameterNames, toPositional, withoutRequiredMark } from './parameters';
+export { hasParameterNames, toPositional } from './parameters';
 export { splitPath } from './paths';
 export { catchRefusal } from './refusals';
 export { type FileRelease, type Problem, readReleases, YamlFileError } from './releases';

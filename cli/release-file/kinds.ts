@@ -1,7 +1,6 @@
-import { STRUCTS } from '../../data/props';
+import { type Fields, STRUCTS } from '../../data/props';
 import { Redis, RedisCluster } from '../../lib';
 import { refuse, refuseUnsupported } from '../../lib/internal';
-import type { Types } from './parameters';
 
 /** The constructs that a release file can describe, by the value of `kind`. */
 export const KINDS = { Redis, RedisCluster };
@@ -14,7 +13,7 @@ export type Release = InstanceType<(typeof KINDS)[Kind]>;
 const KIND_NAMES = Object.keys(KINDS) as Kind[];
 
 /** The types of a kind's props. */
-export function propTypes(kind: Kind): Types {
+export function propTypes(kind: Kind): Fields {
   return STRUCTS[`${kind}Props`];
 }
 

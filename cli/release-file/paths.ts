@@ -1,8 +1,7 @@
 // The library names a prop by its path in TypeScript, such as `storage.size`. In a release file,
 // the path also has the factory, and messages must show it: `storage.persistentVolumeClaim.size`.
 
-import { CLASSES, STRUCTS } from '../../data/props';
-import { namedArgumentTypes } from './parameters';
+import { CLASSES, namedArgumentTypes, STRUCTS } from '../../data/props';
 import { isMap, type PlainMap } from './plain';
 
 /** A prop's location in a release file. */
@@ -107,7 +106,7 @@ export function withFilePaths(message: string, factories: Factories): string {
  */
 function listFactoriesWithField(prop: string, field: string): string[] {
   if (!Object.hasOwn(STRUCTS.RedisProps, prop)) return [];
-  const factories = CLASSES[STRUCTS.RedisProps[prop]] ?? {};
+  const factories = CLASSES[STRUCTS.RedisProps[prop].name] ?? {};
   return Object.keys(factories).filter((factory) =>
     Object.hasOwn(namedArgumentTypes(factories[factory]), field),
   );

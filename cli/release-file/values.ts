@@ -1,19 +1,29 @@
 // Converts the plain values of a release file to the props that a TypeScript app would pass:
 // `storage: { emptyDir: {} }` becomes `storage: RedisStorage.emptyDir()`. The tables in
-// data/props.ts say which type each value must have, in the notation that parameters.ts describes.
+// data/props.ts say which type each value must have.
 
-import { CLASSES, ENUMS, EXAMPLES, K8S_FIELDS, K8S_SPELLINGS, STRUCTS } from '../../data/props';
-import * as library from '../../lib';
-import { checkType, describeUnknownField, type Refusal, refuse } from '../../lib/internal';
-import { checkPropSuitsKind, parseKind, propTypes } from './kinds';
 import {
-  hasParameterNames,
-  isRequired,
+  CLASSES,
+  ENUMS,
+  EXAMPLES,
+  elementType,
+  type Fields,
+  K8S_FIELDS,
+  K8S_SPELLINGS,
   namedArgumentTypes,
-  type Types,
-  toPositional,
-  withoutRequiredMark,
-} from './parameters';
+  STRUCTS,
+  type Type,
+} from '../../data/props';
+import * as library from '../../lib';
+import {
+  checkType,
+  checkValue,
+  describeUnknownField,
+  type Refusal,
+  refuse,
+} from '../../lib/internal';
+import { checkPropSuitsKind, parseKind, propTypes } from './kinds';
+import { hasParameterNames, toPositional } from './parameters';
 import { appendField, appendKey } from './paths';
 import { isMap, type PlainMap } from './plain';
 import { MAX_REFUSALS, toRefusal } from './refusals';
@@ -49,57 +59,60 @@ export class Reader {
   /** Returns the props of a release, and its kind. */
   public readRelease(given: PlainMap): PlainMap {
     const kind = parseKind(given.kind);
-    const types = { kind: 'string', ...propTypes(kind) };
+    const types = { kind: { name: 'string' }, ...propTypes(kind) };
     const explainUnknownKey = (key: string) => checkPropSuitsKind(kind, key, given[key]);
     return this.readFields(types, given, '', explainUnknownKey);
   }
 
-  private readValue(type: string, given: unknown, path: string): unknown {
+  private readValue(type: Type, given: unknown, path: string): unknown {
     return this.attempt(() => {
-      if (Object.hasOwn(CLASSES, type)) return this.readInstance(type, given, path);
+      const isInstance = type.collection === undefined && Object.hasOwn(CLASSES, type.name);
+      if (isInstance) return this.readInstance(type.name, given, path);
       const refusalsBefore = this.refusals.length;
       const value = this.convert(type, given, path);
-      // A part that was refused is now missing, which `checkType` would report as another error.
+      // A part that was refused is now missing, which `checkValue` would report as another error.
       const isComplete = this.refusals.length === refusalsBefore;
-      if (isComplete) checkType(type, path, value);
+      if (isComplete) checkValue(type, path, value);
       return value;
     });
   }
 
-  /** A value that does not have the form of its type stays as it is, for `checkType` to refuse. */
-  private convert(type: string, given: unknown, path: string): unknown {
-    if (type.endsWith('[]') && Array.isArray(given)) return this.readList(type, given, path);
-    if (type.endsWith('{}') && isMap(given)) return this.readMap(type, given, path);
+  /** A value that does not have the form of its type stays as it is, for `checkValue` to refuse. */
+  private convert(type: Type, given: unknown, path: string): unknown {
+    const { name, collection } = type;
+    if (collection === 'list')
+      return Array.isArray(given) ? this.readList(type, given, path) : given;
+    if (collection === 'map') return isMap(given) ? this.readMap(type, given, path) : given;
     // cdk8s wraps the values of these two types in an object.
-    if (type === 'Quantity' || type === 'IntOrString')
+    if (name === 'Quantity' || name === 'IntOrString')
       return { value: asStringOrNumber(given, path) };
-    if (Object.hasOwn(ENUMS, type)) return toEnumValue(type, given);
+    if (Object.hasOwn(ENUMS, name)) return toEnumValue(name, given);
     if (!isMap(given)) return given;
-    const fields = STRUCTS[type] ?? K8S_FIELDS[type];
+    const fields = STRUCTS[name] ?? K8S_FIELDS[name];
     if (fields !== undefined) return this.readFields(fields, given, path);
     // Some props take an object or a string in TypeScript, such as a Secret or its name. A file can
     // have only the string, so this refuses the map.
-    if (OBJECT_TYPE.test(type)) checkType('string', path, given);
+    if (OBJECT_TYPE.test(name)) checkType('string', path, given);
     return given;
   }
 
-  private readList(type: string, given: readonly unknown[], path: string): unknown[] {
-    const elementType = type.replace(/\[\]$/, '');
-    return given.map((element, index) => this.readValue(elementType, element, `${path}[${index}]`));
+  private readList(type: Type, given: readonly unknown[], path: string): unknown[] {
+    return given.map((element, index) =>
+      this.readValue(elementType(type), element, `${path}[${index}]`),
+    );
   }
 
-  private readMap(type: string, given: PlainMap, path: string): PlainMap {
-    const valueType = type.replace(/\{\}$/, '');
+  private readMap(type: Type, given: PlainMap, path: string): PlainMap {
     const entries = Object.entries(given).map(([key, value]) => [
       key,
-      this.readValue(valueType, value, `${path}['${key}']`),
+      this.readValue(elementType(type), value, `${path}['${key}']`),
     ]);
     return Object.fromEntries(entries);
   }
 
   /** @param explainUnknownKey throws a more helpful refusal for some unknown keys */
   private readFields(
-    types: Types,
+    types: Fields,
     given: PlainMap,
     path: string,
     explainUnknownKey?: (key: string) => void,
@@ -114,8 +127,7 @@ export class Reader {
           refuseUnknownKey(path, key, withYamlKeys(types));
         });
       } else {
-        const type = withoutRequiredMark(types[name]);
-        fields.set(name, this.readValue(type, value, appendField(path, key)));
+        fields.set(name, this.readValue(types[name], value, appendField(path, key)));
       }
     }
     return Object.fromEntries(fields);
@@ -144,10 +156,10 @@ export class Reader {
    * first argument alone (`fromSecret: redis`), or named arguments
    * (`fromSecret: { secret: redis }`).
    */
-  private readArguments(parameters: Types, given: unknown, path: string): unknown[] {
+  private readArguments(parameters: Fields, given: unknown, path: string): unknown[] {
     const types = Object.values(parameters);
     const isEmpty = given === null || (isMap(given) && Object.keys(given).length === 0);
-    if (isEmpty && !types.some(isRequired)) return [];
+    if (isEmpty && !types.some((type) => type.isRequired)) return [];
     if (types.length === 0) {
       const factory = path.split('.').at(-1);
       const fix = `write ${factory}: {}`;
@@ -155,15 +167,15 @@ export class Reader {
     }
     if (isMap(given) && hasParameterNames(parameters, given))
       return this.readNamedArguments(parameters, given, path);
-    return [this.readValue(withoutRequiredMark(types[0]), given, path)];
+    return [this.readValue(types[0], given, path)];
   }
 
-  private readNamedArguments(parameters: Types, given: PlainMap, path: string): unknown[] {
+  private readNamedArguments(parameters: Fields, given: PlainMap, path: string): unknown[] {
     const types = namedArgumentTypes(parameters);
     const refusalsBefore = this.refusals.length;
     const fields = this.readFields(types, given, path);
     const missing = Object.keys(parameters).find(
-      (name) => isRequired(parameters[name]) && !Object.hasOwn(given, name),
+      (name) => parameters[name].isRequired && !Object.hasOwn(given, name),
     );
     // A misspelled key has already been refused as unknown, and needs no second message.
     const wasFieldRefused = this.refusals.length > refusalsBefore;
@@ -188,7 +200,7 @@ function selectFactory(
   const entries = isMap(given) ? Object.entries(given) : [];
   for (const [key] of entries) {
     if (factories.includes(key)) continue;
-    const allowedKeys = Object.fromEntries(factories.map((name) => [name, type]));
+    const allowedKeys = Object.fromEntries(factories.map((name) => [name, { name: type }]));
     refuseUnknownKey(path, key, allowedKeys);
   }
   if (entries.length !== 1)
@@ -236,11 +248,11 @@ function toYamlKey(name: string): string {
   return YAML_KEYS.get(name) ?? name;
 }
 
-function withYamlKeys(types: Types): Types {
+function withYamlKeys(types: Fields): Fields {
   return Object.fromEntries(Object.entries(types).map(([name, type]) => [toYamlKey(name), type]));
 }
 
 /** @param types the keys that are allowed at `path`, as a file spells them */
-function refuseUnknownKey(path: string, key: string, types: Types): never {
+function refuseUnknownKey(path: string, key: string, types: Fields): never {
   return refuse(describeUnknownField(appendKey(path, key), key, types));
 }

@@ -1,6 +1,6 @@
 // Valid values of the props, for the generated tests that each prop has an effect.
 
-import { CLASSES, ENUMS, LIMITS, STRUCTS } from '../../data/props';
+import { CLASSES, ENUMS, elementType, LIMITS, STRUCTS, type Type } from '../../data/props';
 import { meetsLimit, UNITS } from '../../lib/core/checks/limits';
 import { resolveLimits } from '../../lib/core/checks/resolve-limits';
 
@@ -16,7 +16,6 @@ const SAMPLES: Record<string, unknown[]> = {
   string: ['aaa', 'bbb'],
   Secret: ['aaa', 'bbb'],
   Claim: ['aaa', 'bbb'],
-  'string{}': each((name) => ({ key: name })),
   boolean: [true, false],
   number: [2001, 2002],
   Size: ['20Gi', '30Gi'],
@@ -84,7 +83,7 @@ export const listAround = (bound: number | string, steps: number[]) =>
 function pickInRange(owner: string, field: string, type: string, preferred: unknown[] = []) {
   if (type !== 'number' && !(type in UNITS)) return undefined;
   const [choice, factory] = owner.split('.');
-  const struct = CLASSES[choice]?.[factory]?.props?.replace('!', '');
+  const struct = CLASSES[choice]?.[factory]?.props?.name;
   const declared = LIMITS[`${owner}.${field}`] ?? LIMITS[`${struct}.${field}`];
   // The bounds of the type itself, such as one byte, make no useful samples.
   const limits = resolveLimits('', declared).all;
@@ -102,13 +101,15 @@ function pickInRange(owner: string, field: string, type: string, preferred: unkn
 }
 
 /** Different valid values of a field; undefined if they must be made from its own fields. */
-export function findSamples(owner: string, field: string, written: string): unknown[] | undefined {
-  const type = written.replace('!', '');
+export function findSamples(owner: string, field: string, type: Type): unknown[] | undefined {
   const named = SAMPLES[`${owner}.${field}`] ?? SAMPLES[field];
-  const samples = pickInRange(owner, field, type, named) ?? named ?? SAMPLES[type];
+  if (type.collection === 'map') return named ?? each((name) => ({ key: name }));
+  if (type.collection === 'list')
+    return named ?? findSamples('', '', elementType(type))?.map((value) => [value]);
+  const { name } = type;
+  const samples = pickInRange(owner, field, name, named) ?? named ?? SAMPLES[name];
   if (samples) return samples;
-  if (type in ENUMS) return Object.values(ENUMS[type]);
-  if (type in STRUCTS || type in CLASSES) return undefined;
-  if (type.endsWith('[]')) return findSamples('', '', type.slice(0, -2))?.map((value) => [value]);
-  throw new Error(`add two values of the type ${type} to test/support/samples.ts`);
+  if (name in ENUMS) return Object.values(ENUMS[name]);
+  if (name in STRUCTS || name in CLASSES) return undefined;
+  throw new Error(`add two values of the type ${name} to test/support/samples.ts`);
 }

@@ -1,29 +1,44 @@
 // The table of changes for `helm upgrade`: the same rows and steps, with commands for a release
-// that Helm owns. templates/_upgrade.tpl finds the rows that apply.
+// that Helm owns. templates/_upgrade.tpl finds the rows that apply, and fills in the values.
 
 import { listRows, listSteps } from '../../cli/operations/diff';
 import { sentinel } from '../../cli/topology/sentinel';
 import { withPaths } from '../docs/links';
 
-const KUBECTL = 'kubectl -n @NAMESPACE@';
+const KUBECTL = 'kubectl -n {{namespace}}';
 
-type ByStep = Partial<Record<string, string>>;
+type ByStep<T> = Partial<Record<string, T>>;
 
 /** How a step is done without the command line's `apply`. */
-const COMMANDS: ByStep = {
-  switchover: `Delete the master's pod until \`${KUBECTL} exec @NAME@-0 -- sh /etc/redis/cli.sh ROLE\` says master, or run \`cdk8s-redis-ha switchover @NAME@ -n @NAMESPACE@ --to @NAME@-0\`.`,
-  'lower-min-replicas': `\n     for pod in @PODS@; do ${KUBECTL} exec $pod -c redis -- sh /etc/redis/cli.sh CONFIG SET min-replicas-to-write @MIN_REPLICAS@; done`,
-  'scale-down': `\n     ${KUBECTL} scale statefulset @NAME@ --replicas=@MEMBERS@\n     ${KUBECTL} delete pod @REMOVED_PODS@ --ignore-not-found`,
-  'expand-volumes': `\n     for pod in @PODS@; do ${KUBECTL} patch pvc data-$pod --patch='{"spec":{"resources":{"requests":{"storage":"@SIZE@"}}}}'; done`,
-  'orphan-pods': `\n     ${KUBECTL} delete statefulset @NAME@ --cascade=orphan`,
-  'restart-all': `\n     ${KUBECTL} delete pods -l cdk8s-redis-ha/release=@NAME@,app.kubernetes.io/component=database`,
-  wait: `\n     ${KUBECTL} rollout status statefulset/@NAME@ --timeout=15m`,
-  'delete-snapshots': `\n     for pod in @PODS@; do ${KUBECTL} exec $pod -c redis -- rm -f /data/dump.rdb; done`,
+const COMMANDS: ByStep<string[]> = {
+  'lower-min-replicas': [
+    `for pod in {{pods}}; do ${KUBECTL} exec $pod -c redis -- sh /etc/redis/cli.sh CONFIG SET min-replicas-to-write {{min-replicas}}; done`,
+  ],
+  'scale-down': [
+    `${KUBECTL} scale statefulset {{name}} --replicas={{members}}`,
+    `${KUBECTL} delete pod {{removed-pods}} --ignore-not-found`,
+  ],
+  'expand-volumes': [
+    `for pod in {{pods}}; do ${KUBECTL} patch pvc data-$pod --patch='{"spec":{"resources":{"requests":{"storage":"{{size}}"}}}}'; done`,
+  ],
+  'orphan-pods': [`${KUBECTL} delete statefulset {{name}} --cascade=orphan`],
+  'restart-all': [
+    `${KUBECTL} delete pods -l cdk8s-redis-ha/release={{name}},app.kubernetes.io/component=database`,
+  ],
+  wait: [`${KUBECTL} rollout status statefulset/{{name}} --timeout=15m`],
+  'delete-snapshots': [
+    `for pod in {{pods}}; do ${KUBECTL} exec $pod -c redis -- rm -f /data/dump.rdb; done`,
+  ],
+};
+
+/** The same in words, for a step that is not a list of commands. */
+const INSTRUCTIONS: ByStep<string> = {
+  switchover: `Delete the master's pod until \`${KUBECTL} exec {{name}}-0 -- sh /etc/redis/cli.sh ROLE\` says master, or run \`cdk8s-redis-ha switchover {{name}} -n {{namespace}} --to {{name}}-0\`.`,
 };
 
 /** The steps that Helm does in another way. */
-const TEXTS: ByStep = {
-  apply: 'Run this `helm upgrade` again, without --wait or --atomic, and add: --set @CONFIRM@',
+const TEXTS: ByStep<string> = {
+  apply: 'Run this `helm upgrade` again, without --wait or --atomic, and add: --set {{confirm}}',
   'create-secrets': 'If you have named your own Secrets, create the keys that the new pods need.',
   'check-memory':
     'Check that `used_memory` in `INFO memory` is at least 10% below the new `maxmemory`.',
@@ -35,10 +50,9 @@ export function describeChanges() {
     ({ steps, alternative }) => steps !== undefined || alternative !== undefined,
   );
   const steps = listSteps(sentinel).map(([id, { text }]) => {
-    const command = COMMANDS[id] ?? '';
-    // A sentence continues the text. A command starts with its own line break.
-    const space = /^\w/.test(command) ? ' ' : '';
-    return { id, text: withPaths(`${TEXTS[id] ?? text}${space}${command}`) };
+    const sentences = [TEXTS[id] ?? text, INSTRUCTIONS[id]].filter(Boolean).join(' ');
+    const commands = COMMANDS[id] ?? [];
+    return { id, text: withPaths([sentences, ...commands].join('\n     ')) };
   });
   const entries = rows.map(({ id, title, reason, steps: ids, alternative }) => [
     id,

@@ -3,18 +3,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { spellings } from '../../cli/release-file/notation';
-import {
-  CHART_KEYS,
-  CHOICES,
-  elementType,
-  LEFT_OUT,
-  PASSWORD,
-  SHORTHANDS,
-  TYPES,
-  words,
-} from '../../data/chart';
-import { ENUMS } from '../../data/props';
+import { CHART_KEYS, CHOICES, LEFT_OUT, PASSWORD, SHORTHANDS, TYPES } from '../../data/chart';
+import { ENUMS, K8S_FIELDS, type Type } from '../../data/props';
 import { linkPaths } from '../docs/links';
+import { SCALARS } from './tables';
 
 /** A part of release.schema.json, which has the docstrings in the notation of YAML. */
 interface Schema {
@@ -29,8 +21,7 @@ interface Schema {
 
 interface Key {
   readonly name: string;
-  /** As in `TYPES`. */
-  readonly type: string;
+  readonly type: Type;
   readonly schema: Schema;
 }
 
@@ -42,7 +33,8 @@ const SENTENCE_BREAK = /(?<=\.) (?=[A-Z])/;
 const read = (file: string) => fs.readFileSync(path.join(__dirname, file), 'utf8');
 
 /** The start of the names of a key's fields: `auth.`, or `users[].` for a list. */
-const prefixBelow = ({ name, type }: Key) => (type.includes('[]') ? `${name}[].` : `${name}.`);
+const prefixBelow = ({ name, type }: Key) =>
+  type.collection === 'list' ? `${name}[].` : `${name}.`;
 
 function listKeys(): Key[] {
   const release = JSON.parse(read('../../release.schema.json'));
@@ -54,20 +46,18 @@ function listKeys(): Key[] {
   const visit = (parent: string, schema: Schema, prefix: string): Key[] =>
     Object.entries(TYPES[parent] ?? {}).flatMap(([field, type]) => {
       const key = { name: prefix + field, type, schema: findFields(schema)?.[field] ?? {} };
-      return [key, ...visit(elementType(type), key.schema, prefixBelow(key))];
+      return [key, ...visit(type.name, key.schema, prefixBelow(key))];
     });
   return visit('RedisProps', release.else, '');
 }
 
-function describeType(type: string): string {
-  if (type.includes('[]')) return 'list';
-  const name = elementType(type);
+function describeType({ name, collection }: Type): string {
+  if (collection !== undefined) return collection;
   if (name in ENUMS) return [...spellings(name).values()].join(' | ');
   if (name in SHORTHANDS) return `map, or just its ${SHORTHANDS[name]}`;
   if (CHOICES.includes(name)) return 'one of the keys below';
-  if (/^(Size|Duration|Cpu|Secret|Claim|Cron)$/.test(name)) return 'string';
-  const isStruct = /^[A-Z]/.test(name);
-  const isMap = isStruct || type.includes('{}') || name.startsWith('any');
+  if (name in SCALARS && SCALARS[name].kinds.includes('string')) return 'string';
+  const isMap = name in TYPES || name in K8S_FIELDS || name === 'any';
   return isMap ? 'map' : name;
 }
 
@@ -78,7 +68,7 @@ function renderRow({ name, type, schema }: Key): string {
   const [firstLine] = about.split('\n');
   const sentences = firstLine.split(SENTENCE_BREAK);
   const allowed = paragraphs.filter((paragraph) => paragraph.startsWith('Allowed: '));
-  const hasRange = /^(number|Duration)/.test(type);
+  const hasRange = type.name === 'number' || type.name === 'Duration';
   const summary = sentences.slice(0, 2);
   const description = hasRange ? [...summary, ...allowed] : summary;
   const cells = [
@@ -94,7 +84,7 @@ function renderRow({ name, type, schema }: Key): string {
 }
 
 function listLeftOut(type: string, heading: string): string[] {
-  const names = words(LEFT_OUT[elementType(type)]).map((name) => `\`${name}\``);
+  const names = (LEFT_OUT[type] ?? []).map((name) => `\`${name}\``);
   return names.length > 0 ? [`- ${heading}${names.join(', ')}`] : [];
 }
 
@@ -103,13 +93,13 @@ export function renderReadme(): string {
   const chartKeys = Object.entries({ 'auth.password': PASSWORD, ...CHART_KEYS }).map(
     ([name, schema]) => ({
       name,
-      type: schema.type,
+      type: { name: schema.type },
       schema,
     }),
   );
   const leftOut = [
     ...listLeftOut('RedisProps', ''),
-    ...keys.flatMap(({ name, type }) => listLeftOut(type, `In \`${name}\`: `)),
+    ...keys.flatMap(({ name, type }) => listLeftOut(type.name, `In \`${name}\`: `)),
   ];
   const rows = [...keys, ...chartKeys].map(renderRow);
   return `${read('introduction.md')}

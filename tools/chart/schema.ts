@@ -7,7 +7,8 @@
 
 import type { SchemaObject as Schema } from 'ajv';
 import { spellings } from '../../cli/release-file/notation';
-import { CHART_KEYS, elementType, PASSWORD, SHORTHANDS, TYPES } from '../../data/chart';
+import { ANY, CHART_KEYS, PASSWORD, SHORTHANDS, TYPES } from '../../data/chart';
+import { elementType, type Type } from '../../data/props';
 import { toJson } from '../json';
 import { read } from '../repository';
 import { SCALARS } from './tables';
@@ -47,10 +48,10 @@ function convertScalar(schema: Schema, type: string): Schema {
 }
 
 /** One of the forms in which a factory's arguments can be written. A shorthand comes first. */
-function convertForm(form: Schema, index: number, type: string): Schema {
-  const isShorthand = index === 0 && type in SHORTHANDS;
+function convertForm(form: Schema, index: number, type: Type): Schema {
+  const isShorthand = index === 0 && type.name in SHORTHANDS;
   if (!isShorthand) return convert(form, type);
-  const shorthand = convert(form, TYPES[type][SHORTHANDS[type]]);
+  const shorthand = convert(form, TYPES[type.name][SHORTHANDS[type.name]]);
   return shorthand.type ? shorthand : { ...shorthand, not: { type: 'object' } };
 }
 
@@ -62,7 +63,7 @@ function convertStruct({ description, properties }: Schema, type: string): Schem
   return { description, type: 'object', properties: fields };
 }
 
-function convertSubschemas(schema: Schema, type: string): Schema {
+function convertSubschemas(schema: Schema, type: Type): Schema {
   const { properties, additionalProperties: others, anyOf, allOf, items, propertyNames } = schema;
   return {
     ...schema,
@@ -79,24 +80,25 @@ function convertSubschemas(schema: Schema, type: string): Schema {
 function addDefinition(name: string): void {
   if (name in definitions) return;
   definitions[name] = {}; // ends the recursion of a definition that refers to itself
-  definitions[name] = convert(release.definitions[name], name);
+  definitions[name] = convert(release.definitions[name], { name });
 }
 
-/** @param chartType the value's type as in `TYPES`, if the templates check it */
-function convert({ errorMessage, default: _, ...schema }: Schema, chartType = ''): Schema {
-  const type = chartType.replace('!', '');
-  if (type in SCALARS) return convertScalar(schema, type);
+/** @param type the value's type, if the templates check it */
+function convert({ errorMessage, default: _, ...schema }: Schema, type: Type = ANY): Schema {
+  if (type.collection !== undefined) return convertSubschemas(schema, type);
+  if (type.name in SCALARS) return convertScalar(schema, type.name);
   if (errorMessage) return { if: schema, else: { deprecationMessage: errorMessage } };
   const name = schema.$ref?.split('/').pop();
-  if (name && type in TYPES && type !== name) return convert(release.definitions[name], type);
+  if (name && type.name in TYPES && type.name !== name)
+    return convert(release.definitions[name], type);
   if (name) addDefinition(name);
-  if (schema.properties && type in TYPES) return convertStruct(schema, type);
+  if (schema.properties && type.name in TYPES) return convertStruct(schema, type.name);
   return convertSubschemas(schema, type);
 }
 
 export function renderSchema(): string {
   // The schema's `then` is for RedisCluster, and its `else` for Redis.
-  const { properties } = convert(release.else, 'RedisProps');
+  const { properties } = convert(release.else, { name: 'RedisProps' });
   const { description } = CHART_KEYS.fullnameOverride;
   const { Auth, SecretFormat } = definitions;
   return toJson({

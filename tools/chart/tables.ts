@@ -2,14 +2,14 @@
 
 import { inYaml, spellings } from '../../cli/release-file/notation';
 import {
+  ADOPT_TIMEOUT_SECONDS,
   ALTERNATIVES,
+  ANY,
   CHART_KEYS,
   CHOICES,
-  elementType,
   LEFT_OUT,
   SHORTHANDS,
   TYPES,
-  words,
 } from '../../data/chart';
 import type { Limit } from '../../data/limit';
 import { CLASSES, ENUMS, LIMITS } from '../../data/props';
@@ -46,6 +46,8 @@ import {
   exporterRules,
 } from '../../lib/server/security/rules';
 
+const words = (text: string) => text.split(' ');
+
 const byName = <T>(names: string[], value: (name: string) => T) =>
   Object.fromEntries(names.map((name) => [name, value(name)]));
 
@@ -58,10 +60,10 @@ function describeLimits() {
   const formats: Record<string, Limit[]> = byName(['labelSelector'], readFormat);
   for (const [owner, fields] of Object.entries(TYPES)) {
     const [choice, factory] = owner.split('.');
-    const struct = elementType(CLASSES[choice]?.[factory]?.props ?? owner);
+    const struct = CLASSES[choice]?.[factory]?.props?.name ?? owner;
     for (const [field, type] of Object.entries(fields)) {
       const key = `${owner}.${field}`;
-      const resolved = resolveLimits(type, LIMITS[key] ?? LIMITS[`${struct}.${field}`]);
+      const resolved = resolveLimits(type.name, LIMITS[key] ?? LIMITS[`${struct}.${field}`]);
       const used = byName(resolved.formats, readFormat);
       if (resolved.own.length > 0) used[key] = resolved.own;
       if (resolved.all.length > 0) limits[key] = Object.keys(used);
@@ -93,7 +95,7 @@ function describeScalar(type: string) {
 /** What each scalar type of the chart accepts, and the library's hint for any other value. */
 export const SCALARS = byName(
   Object.values(TYPES)
-    .flatMap((fields) => Object.values(fields).map(elementType))
+    .flatMap((fields) => Object.values(fields).map(({ name }) => name))
     .filter((type) => type in PLAIN_TYPES || type in ENUMS),
   describeScalar,
 );
@@ -110,13 +112,16 @@ function describeHints() {
 function describeLeftOut() {
   const alternatives: Partial<Record<string, string>> = ALTERNATIVES;
   const keys = Object.entries(LEFT_OUT).flatMap(([type, names]) =>
-    words(names).map((name) => `${type}.${name}`),
+    names.map((name) => `${type}.${name}`),
   );
   return byName(keys, (key) => alternatives[key] ?? '');
 }
 
 export function describeTypes() {
-  const chartKeys = { ...byName(Object.keys(CHART_KEYS), () => 'any'), fullnameOverride: 'string' };
+  const chartKeys = {
+    ...byName(Object.keys(CHART_KEYS), () => ANY),
+    fullnameOverride: TYPES.RedisProps.name,
+  };
   return {
     structs: { ...TYPES, RedisProps: { ...TYPES.RedisProps, ...chartKeys } },
     choices: CHOICES,
@@ -323,6 +328,7 @@ export const describeFacts = () => ({
   images: core.IMAGES,
   engines: describeEngines(),
   newer: NEWER,
+  adoptTimeoutSeconds: ADOPT_TIMEOUT_SECONDS,
   vulnerabilities: VULNERABILITIES,
   descriptorVersion: core.DESCRIPTOR_VERSION,
   access: byName(Object.keys(TYPES.AclAccess), (name) => Object(AclAccess)[name]()._rights()),

@@ -4,6 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import zlib from 'node:zlib';
 import type * as spec from '@jsii/spec';
+import type { Type } from '../../data/props';
 
 const { name: library, types = {} }: spec.Assembly = JSON.parse(
   zlib.gunzipSync(fs.readFileSync(path.join(__dirname, '../..', '.jsii.gz'))).toString(),
@@ -38,21 +39,31 @@ const TEXTS: Record<string, string> = {
   [`${library}.ICpuAmount`]: 'Cpu',
 };
 
+/** The members of the union named `scalar`, which is the value of a directive. */
+export const SCALAR_TYPES = ['string', 'number', 'boolean'];
+
 /** Whether a release file has a string for this type. */
 export const isText = (type: string) => Object.values(TEXTS).includes(type);
 
-/** A type as text, like in data/props.ts: `[]` is a list, `{}` is a map. */
-export function compactType(type: spec.TypeReference): string {
+/** The type of a prop or a parameter. */
+export function describeType({ type, optional }: spec.Parameter): Type {
+  const isRequired = optional ? undefined : true;
+  if (!('collection' in type)) return { name: typeName(type), isRequired };
+  const { kind, elementtype } = type.collection;
+  return { name: typeName(elementtype), collection: kind === 'array' ? 'list' : 'map', isRequired };
+}
+
+function unionName(choices: string[]): string {
+  const text = choices.find(isText);
+  if (text !== undefined) return text;
+  if (choices.join() === SCALAR_TYPES.join()) return 'scalar';
+  throw new Error(`a prop cannot be a union of ${choices.join(', ')}`);
+}
+
+function typeName(type: spec.TypeReference): string {
   if ('primitive' in type) return type.primitive;
-  if ('collection' in type) {
-    const { kind, elementtype } = type.collection;
-    const suffix = kind === 'array' ? '[]' : '{}';
-    return compactType(elementtype) + suffix;
-  }
-  if ('union' in type) {
-    const choices = type.union.types.map(compactType);
-    return choices.find(isText) ?? choices.join(' | ');
-  }
+  if ('collection' in type) throw new Error('a prop cannot be a collection of collections');
+  if ('union' in type) return unionName(type.union.types.map(typeName));
   const { fqn } = type as spec.NamedTypeReference;
   if (fqn in TEXTS) return TEXTS[fqn];
   const { name } = types[fqn];

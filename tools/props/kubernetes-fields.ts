@@ -1,42 +1,41 @@
 // The fields of the Kubernetes structs in the props, from the types and the schema in imports/.
 
 import type * as spec from '@jsii/spec';
+import type { Fields, Type } from '../../data/props';
 import type { Schema } from '../import/schema';
 import { read } from '../repository';
-import { allProps, compactType, typeNamed } from './assembly';
+import { allProps, describeType, typeNamed } from './assembly';
 
 const definitions: Record<string, Schema> = JSON.parse(read('imports/k8s.schema.json')).definitions;
 
 /** Integers and enums, which are plain numbers and strings in TypeScript. */
-function narrowType(schema: Schema): string | undefined {
-  const { type, enum: choices } = schema.items ?? schema;
-  const list = schema.items ? '[]' : '';
-  if (type === 'integer') return `integer${list}`;
-  if (!choices) return undefined;
-  return choices.map((choice) => `'${choice}'`).join(' | ') + list;
+function narrowType(declared: Type, schema: Schema): Type {
+  const { type, enum: oneOf } = schema.items ?? schema;
+  return type === 'integer' ? { ...declared, name: 'integer' } : { ...declared, oneOf };
 }
 
-/** The type of each field that a manifest may set. A `!` marks a required one. */
-function describeFields(struct: spec.InterfaceType): Record<string, string> {
-  const fields: Record<string, string> = {};
+/** The type of each field that a manifest may set. */
+function describeFields(struct: spec.InterfaceType): Fields {
+  const fields: Record<string, Type> = {};
   for (const field of allProps(struct)) {
     const [definition, key] = field.docs?.custom?.schema.split('#') ?? [];
     const schema = definitions[definition].properties?.[key];
     if (schema === undefined) continue; // only the API server writes it
-    const type = narrowType(schema) ?? compactType(field.type);
-    fields[field.name] = field.optional ? type : `${type}!`;
+    fields[field.name] = narrowType(describeType(field), schema);
   }
   return fields;
 }
 
-/** The named types among these fields: `Container` for `Container[]!`, none for `string`. */
-export function listNamedTypes(fields: Record<string, string>): string[] {
-  return Object.values(fields).flatMap((type) => type.match(/^[A-Z]\w+/) ?? []);
+/** The named types among these fields: `Container`, but not `string`. */
+export function listNamedTypes(fields: Fields): string[] {
+  return Object.values(fields)
+    .map(({ name }) => name)
+    .filter((name) => typeNamed(name) !== undefined);
 }
 
 /** By struct, the type of each field: for these structs, and for all that they contain. */
 export function describeKubernetesFields(roots: Iterable<string>) {
-  const structs: Record<string, Record<string, string>> = {};
+  const structs: Record<string, Fields> = {};
   const names = new Set(roots);
   // A loop over a Set also visits the names that are added meanwhile.
   for (const name of names) {

@@ -5,10 +5,10 @@ import Ajv, { type SchemaObject as Schema } from 'ajv';
 import { parse } from 'yaml';
 import { inYaml } from '../../cli/release-file/notation';
 import type { Declaration, Limit } from '../../data/limit';
-import { K8S_FIELDS } from '../../data/props';
+import { elementType, K8S_FIELDS, type Type } from '../../data/props';
 import { MAX_INT32 } from '../../lib/core';
 import { resolveLimits } from '../../lib/core/checks/resolve-limits';
-import { allProps, compactType, typeNamed } from './assembly';
+import { allProps, describeType, typeNamed } from './assembly';
 
 const isLimit = new Ajv({ allowUnionTypes: true }).compile({
   type: 'object',
@@ -46,7 +46,7 @@ function resolveReference(declaration: Declaration): Declaration[] {
 /** The limits of a prop, or of a parameter of a factory. */
 export function readLimits(item: spec.Parameter, factory?: spec.Method): Declaration[] {
   const declared = parseLimitTag(item, factory).flatMap(resolveReference);
-  for (const limit of resolveLimits(compactType(item.type), declared).all)
+  for (const limit of resolveLimits(describeType(item).name, declared).all)
     if (!isLimit(JSON.parse(JSON.stringify(limit))))
       throw new Error(
         `the @limit of ${item.name} does not fit data/limit.ts (quote text that has a comma): ` +
@@ -67,27 +67,27 @@ export function describeConstraints(prop: spec.Property): string {
 }
 
 /** JSON Schema cannot compare values with units, so editors do not check those bounds. */
-export const limitSchemas = (limits: readonly Limit[], type: string) =>
+export const limitSchemas = (limits: readonly Limit[], type: Type) =>
   limits.map((limit) => limitSchema(limit, type));
 
-function limitSchema(limit: Limit, declaredType: string): Schema {
-  const type = declaredType.replace('!', '');
+function limitSchema(limit: Limit, type: Type): Schema {
   const { field, keys, nonEmpty, pattern, maxLength, minimum, maximum } = limit;
   // The YAML language server shows this in place of its own message.
   const errorMessage = inYaml(`${limit.reason} (allowed: ${limit.allowed}); ${limit.fix}`);
   if (nonEmpty && !field) return { not: { enum: [[], {}] }, errorMessage };
-  if (type.endsWith('[]')) return { type: 'array', items: limitSchema(limit, type.slice(0, -2)) };
-  if (type.endsWith('{}')) {
+  if (type.collection === 'list')
+    return { type: 'array', items: limitSchema(limit, elementType(type)) };
+  if (type.collection === 'map') {
     const keyword = keys ? 'propertyNames' : 'additionalProperties';
-    return { type: 'object', [keyword]: limitSchema(limit, 'string') };
+    return { type: 'object', [keyword]: limitSchema(limit, { name: 'string' }) };
   }
   if (field) {
     const [name, ...rest] = field.split('.');
-    const inner = limitSchema({ ...limit, field: rest.join('.') }, K8S_FIELDS[type][name]);
+    const inner = limitSchema({ ...limit, field: rest.join('.') }, K8S_FIELDS[type.name][name]);
     return { type: 'object', properties: { [name]: inner } };
   }
   const not = exclusionSchema(limit);
-  if (type !== 'number' && type !== 'integer')
+  if (type.name !== 'number' && type.name !== 'integer')
     return { type: 'string', pattern, maxLength, not, errorMessage };
   return { type: limit.whole ? 'integer' : 'number', minimum, maximum, not, errorMessage };
 }

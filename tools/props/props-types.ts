@@ -5,7 +5,7 @@
 import type * as spec from '@jsii/spec';
 import * as library from '../../lib';
 import { toJson } from '../json';
-import { allProps, compactType, factoryMethods, isText, typeNamed, yamlName } from './assembly';
+import { allProps, describeType, factoryMethods, typeNamed, yamlName } from './assembly';
 import { describeKubernetesFields, listNamedTypes } from './kubernetes-fields';
 import { readLimits } from './limits';
 
@@ -21,14 +21,9 @@ const STRUCTS = [
   'CommonConnectProps',
 ];
 
-/** The types of props or parameters. A `!` marks a required one. */
-function typesByName(items: spec.Parameter[] = []): Record<string, string> {
-  const entries = items.map(({ name, type, optional }) => {
-    const text = compactType(type);
-    return [name, optional ? text : `${text}!`];
-  });
-  return Object.fromEntries(entries);
-}
+/** The types of props or parameters. */
+const typesByName = (items: spec.Parameter[] = []) =>
+  Object.fromEntries(items.map((item) => [item.name, describeType(item)]));
 
 const factoryTypes = (type: spec.Type) =>
   Object.fromEntries(
@@ -72,9 +67,7 @@ function listExamples(type: spec.Type): Record<string, string> {
 /** The types that a struct's props or a class's factories take. */
 function listUsedTypes(type: spec.Type): string[] {
   const parameters = factoryMethods(type).map((factory) => factory.parameters);
-  return [allProps(type), ...parameters]
-    .flatMap((items) => listNamedTypes(typesByName(items)))
-    .filter((name) => !isText(name));
+  return [allProps(type), ...parameters].flatMap((items) => listNamedTypes(typesByName(items)));
 }
 
 /** The library's types that `STRUCTS` contain, and the Kubernetes types that those refer to. */

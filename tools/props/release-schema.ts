@@ -6,14 +6,15 @@ import type { SchemaObject as Schema } from 'ajv';
 import { parse } from 'yaml';
 import { inYaml, spellings } from '../../cli/release-file/notation';
 import type { Declaration } from '../../data/limit';
-import { ENUMS, K8S_FIELDS } from '../../data/props';
+import { ENUMS, elementType, K8S_FIELDS, type Type } from '../../data/props';
 import { readFormat, resolveLimits } from '../../lib/core/checks/resolve-limits';
 import {
   allProps,
-  compactType,
+  describeType,
   factoryMethods,
   isText,
   library,
+  SCALAR_TYPES,
   typeNamed,
   yamlName,
 } from './assembly';
@@ -23,10 +24,10 @@ import { describeConstraints, limitSchemas, readLimits } from './limits';
 const definitions: Record<string, Schema> = {};
 
 /** The schema of a prop or a parameter, with its limits. */
-function limitedSchema(type: string, declared: Declaration[]): Schema {
-  const { formats, own } = resolveLimits(type, declared);
+function limitedSchema(type: Type, declared: Declaration[]): Schema {
+  const { formats, own } = resolveLimits(type.name, declared);
   const references = formats.map((format) => {
-    const name = type.endsWith('[]') ? `${format}ListFormat` : `${format}Format`;
+    const name = type.collection === 'list' ? `${format}ListFormat` : `${format}Format`;
     definitions[name] = { allOf: limitSchemas(readFormat(format), type) };
     return { $ref: `#/definitions/${name}` };
   });
@@ -34,21 +35,22 @@ function limitedSchema(type: string, declared: Declaration[]): Schema {
   return { ...valueSchema(type), allOf: allOf.length > 0 ? allOf : undefined };
 }
 
-/** The schema of a value, by its type as text. */
-function valueSchema(type: string): Schema {
-  if (type.endsWith('[]')) return { type: 'array', items: valueSchema(type.slice(0, -2)) };
-  if (type.endsWith('{}'))
-    return { type: 'object', additionalProperties: valueSchema(type.slice(0, -2)) };
-  if (type === 'any') return {};
-  if (isText(type)) return { type: 'string' };
-  if (type.startsWith("'")) return { enum: type.split(' | ').map((quoted) => quoted.slice(1, -1)) };
-  if (type.includes(' | ')) return { type: type.split(' | ') };
-  if (/^[a-z]/.test(type)) return { type };
-  if (!(type in definitions)) {
-    definitions[type] = {}; // ends the recursion of a type that refers to itself
-    Object.assign(definitions[type], typeSchema(typeNamed(type)));
+function valueSchema(type: Type): Schema {
+  const { name, collection, oneOf } = type;
+  if (collection === 'list') return { type: 'array', items: valueSchema(elementType(type)) };
+  if (collection === 'map')
+    return { type: 'object', additionalProperties: valueSchema(elementType(type)) };
+  if (oneOf !== undefined) return { enum: oneOf };
+  if (name === 'any') return {};
+  if (name === 'scalar') return { type: SCALAR_TYPES };
+  if (isText(name)) return { type: 'string' };
+  const isPrimitive = typeNamed(name) === undefined;
+  if (isPrimitive) return { type: name };
+  if (!(name in definitions)) {
+    definitions[name] = {}; // ends the recursion of a type that refers to itself
+    Object.assign(definitions[name], typeSchema(typeNamed(name)));
   }
-  return { $ref: `#/definitions/${type}` };
+  return { $ref: `#/definitions/${name}` };
 }
 
 function typeSchema(type: spec.Type): Schema {
@@ -66,7 +68,7 @@ function structSchema(struct: spec.Type): Schema {
     props.map((prop) => [
       prop.name,
       {
-        ...limitedSchema(compactType(prop.type), readLimits(prop)),
+        ...limitedSchema(describeType(prop), readLimits(prop)),
         ...describeProp(prop),
       },
     ]),
@@ -82,9 +84,9 @@ function k8sSchema(struct: spec.Type): Schema {
     struct.docs?.summary,
     fields.map((field) => [
       yamlName(field),
-      { ...valueSchema(types[field.name].replace('!', '')), description: field.docs?.summary },
+      { ...valueSchema(types[field.name]), description: field.docs?.summary },
     ]),
-    fields.filter(({ name }) => types[name].endsWith('!')).map(yamlName),
+    fields.filter(({ name }) => types[name].isRequired).map(yamlName),
   );
 }
 
@@ -124,19 +126,19 @@ function instanceSchema(type: spec.Type): Schema {
 function argumentsSchema(factory: spec.Method, mayBeBlank: boolean): Schema {
   const { parameters = [] } = factory;
   const parameterSchema = (parameter: spec.Parameter) =>
-    limitedSchema(compactType(parameter.type), readLimits(parameter, factory));
+    limitedSchema(describeType(parameter), readLimits(parameter, factory));
   const [first, ...others] = parameters;
   if (first === undefined) return { type: ['object', 'null'], maxProperties: 0 };
-  const type = compactType(first.type);
+  const type = describeType(first);
   const required = parameters.filter(({ optional }) => !optional).map(({ name }) => name);
   const byName = parameters.flatMap((parameter): [string, Schema][] =>
     parameter.name === 'props'
-      ? Object.entries(structSchema(typeNamed(compactType(parameter.type))).properties)
+      ? Object.entries(structSchema(typeNamed(describeType(parameter).name)).properties)
       : [[parameter.name, { ...parameterSchema(parameter), description: docstring(parameter) }]],
   );
-  const isStruct = others.length === 0 && typeNamed(type)?.kind === 'interface';
+  const isStruct = others.length === 0 && typeNamed(type.name)?.kind === 'interface';
   // An empty map is read as the names of parameters, and so lacks a required one.
-  const size = type.endsWith('{}') && required.length > 0 ? { minProperties: 1 } : {};
+  const size = type.collection === 'map' && required.length > 0 ? { minProperties: 1 } : {};
   const forms: Schema[] = [{ ...parameterSchema(first), ...size }];
   if (!isStruct) forms.push(objectSchema('', byName, required));
   if (required.length === 0 && mayBeBlank) forms.push({ type: 'null' });

@@ -75,7 +75,7 @@ spec:
                 {{- else }}
                 - { name: STORE, value: /store }
                 {{- end }}
-                - { name: RETENTION, value: "{{ .backup.retention | default 14 }}" }
+                - { name: RETENTION, value: "{{ .backup.retention | default 14 | int }}" }
                 - name: NAMESPACE
                   valueFrom:
                     fieldRef: { apiVersion: v1, fieldPath: metadata.namespace }

@@ -23,7 +23,7 @@
       "pods" $pods
       "family" (include "redisha.findServerContainer" (first $servers) | fromJson).name
       "fence" 1000
-      "timeoutSeconds" (.v.adopt.timeoutSeconds | default 240)
+      "timeoutSeconds" (.v.adopt.timeoutSeconds | default .facts.adoptTimeoutSeconds)
     ) }}
   {{- else if lookup "apps/v1" "StatefulSet" $s.namespace $s.name }}
     {{- include "redisha.warn" (dict "settings" $s "text" "adopt: no old servers are left; remove it") }}

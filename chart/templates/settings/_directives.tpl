@@ -92,7 +92,7 @@ Takes (dict path key value inSentinel), and adds: name, text (all that follows i
 setting (the name, and the first argument if the directive may be repeated), argument (the next one).
 */}}
 {{- define "redisha.parseDirective" }}
-{{- $value := kindIs "bool" .value | ternary (empty .value | ternary "no" "yes") (toString .value) }}
+{{- $value := kindIs "bool" .value | ternary (empty .value | ternary "no" "yes") (include "redisha.text" .value) }}
 {{- $key := .inSentinel | ternary (regexReplaceAll `(?i)^ *sentinel +` .key "") .key }}
 {{- $words := splitList " " $key | compact }}
 {{- $argument := `("[^"]*"|'[^']*'|[^ "']+)` }}

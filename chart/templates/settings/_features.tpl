@@ -93,7 +93,7 @@
 {{- $proxy := dict }}
 {{- if include "redisha.isOn" .v.proxy }}
   {{- $given := .v.proxy }}
-  {{- $replicas := $given.replicas | default 2 }}
+  {{- $replicas := $given.replicas | default 2 | int }}
   {{- $originates := eq ($given.tls | default "") "originate" }}
   {{- $resources := include "redisha.resources" (dict "path" "proxy.resources" "given" $given.resources "defaults" .facts.resources.proxy) | fromYaml }}
   {{- $available := sub (include "redisha.bytes" $resources.limits.memory) .facts.proxy.baseBytes }}

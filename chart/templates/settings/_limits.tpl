@@ -1,10 +1,10 @@
 {{/*
 Checks a value against limits from files/types.json, as lib/core/checks/limits.ts does. The limits
 are declared beside the library's props. Takes (dict types format path value type); `type` is
-needed only for a value with a unit.
+the name of the type, and is needed only for a value with a unit.
 */}}
 {{- define "redisha.checkFormat" }}
-{{- $units := get .types.units (regexFind `^\w*` (.type | default "")) }}
+{{- $units := get .types.units (.type | default "") }}
 {{- range get .types.formats .format }}
   {{- include "redisha.checkLimit" (dict "limit" . "units" $units "path" $.path "value" $.value) }}
 {{- end }}
@@ -49,7 +49,7 @@ needed only for a value with a unit.
 
 {{/* Whether one value breaks a limit. Takes (dict limit units path value). */}}
 {{- define "redisha.breaks" }}
-{{- $text := toString .value }}
+{{- $text := include "redisha.text" .value }}
 {{- $numbers := dict }}
 {{- with pick .limit "minimum" "maximum" }}
   {{- range $name, $each := set . "value" $.value }}

@@ -64,7 +64,7 @@ dot in their names. Takes (dict files officialModules name).
 {{- range $file := .modules }}
   {{- range $folders }}
     {{- if or (not (isAbs $file)) (hasPrefix (print . "/") (print (clean $file) "/")) }}
-      {{- $fix := "put the module in the image, or install these values as a release file, with `cdk8s-redis-ha apply`" }}
+      {{- $fix := (print "put the module in the image, or " (include "redisha.useReleaseFile" .)) }}
       {{- include "redisha.refuse" (dict
         "path" "backup"
         "got" $file

@@ -163,7 +163,7 @@ All pods{{ with .peer.podSelector }} with {{ toJson . }}{{ end }} in {{ $where }
     "path" .path
     "got" .cidr
     "reason" "the chart takes only IPv4"
-    "fix" "for IPv6, install these values as a release file, with `cdk8s-redis-ha apply`"
+    "fix" (print "for IPv6, " (include "redisha.useReleaseFile" .))
   ) }}
 {{- end }}
 {{- $numbers := regexFindAll `\d+` .cidr -1 }}

@@ -25,7 +25,7 @@
   {{- range . }}
     {{- $secretNames = append $secretNames (kindIs "map" . | ternary . (dict "name" .)).name }}
   {{- end }}
-  {{- include "redisha.checkGlobal" (dict "call" $ "type" "RedisPodProps" "key" "imagePullSecrets" "value" $secretNames) }}
+  {{- include "redisha.checkGlobal" (dict "root" $.root "types" $.types "struct" "RedisPodProps" "given" (dict "imagePullSecrets" $secretNames)) }}
 {{- end }}
 {{- $pullSecrets := list }}
 {{- range $secretNames }}

@@ -141,33 +141,33 @@
   "id" $id
   "family" $family
   "version" $version
-  "image" (include "redisha.mirrored" (dict "call" . "image" ($given.image | default $official)))
+  "image" (include "redisha.mirrored" (dict "registry" .s.registry "image" ($given.image | default $official)))
   "isVulnerable" (lt $level (dig "fixedIn" 1000 $engine | int))
 )) }}
 {{- $_ := set .s "engine" $engine }}
 {{- end }}
 
 {{- define "redisha.resolve.images" }}
+{{- $registry := .v.imageRegistry }}
+{{- with and (not $registry) (.root.Values.global).imageRegistry }}
+  {{- include "redisha.checkGlobal" (dict "root" $.root "types" $.types "struct" "RedisProps" "given" (dict "imageRegistry" .)) }}
+  {{- $registry = . }}
+{{- end }}
 {{- $images := dict }}
 {{- range $name, $given := dict "exporter" (.v.metrics).image "haproxy" (.v.proxy).image "rclone" (.v.backup).image }}
   {{- $default := get $.facts.images $name }}
   {{- $image := $given | default (print $default.repository ":" $default.tag) }}
-  {{- $_ := set $images $name (include "redisha.mirrored" (dict "call" $ "image" $image)) }}
+  {{- $_ := set $images $name (include "redisha.mirrored" (dict "registry" $registry "image" $image)) }}
 {{- end }}
-{{- $_ := set .s "images" $images }}
+{{- include "redisha.add" (dict "to" .s "entries" (dict "registry" $registry "images" $images)) }}
 {{- end }}
 
-{{/* An image of Docker Hub on the mirror, if there is one. Others stay. Takes (dict call image). */}}
+{{/* An image of Docker Hub on the mirror, if there is one. Others stay. Takes (dict registry image). */}}
 {{- define "redisha.mirrored" }}
-{{- $registry := .call.v.imageRegistry }}
-{{- with and (not $registry) (.call.root.Values.global).imageRegistry }}
-  {{- include "redisha.checkGlobal" (dict "call" $.call "type" "RedisProps" "key" "imageRegistry" "value" .) }}
-  {{- $registry = . }}
-{{- end }}
 {{- $host := regexFind `^(localhost|[a-zA-Z0-9-]+[.:][a-zA-Z0-9.:-]+)/` .image }}
 {{- $path := trimPrefix $host .image }}
-{{- if and $registry (has $host (list "" "docker.io/")) }}
-  {{- trimSuffix "/" $registry }}/{{ if not (contains "/" $path) }}library/{{ end }}{{ $path }}
+{{- if and .registry (has $host (list "" "docker.io/")) }}
+  {{- trimSuffix "/" .registry }}/{{ if not (contains "/" $path) }}library/{{ end }}{{ $path }}
 {{- else }}
   {{- .image }}
 {{- end }}
@@ -178,8 +178,8 @@
 {{- $given := .v.failover | default dict }}
 {{- $members := .s.members }}
 {{- $minority := div $members 2 }}
-{{- $quorum := $given.quorum | default (add1 $minority) }}
-{{- $minReplicas := dig "minReplicasToWrite" $minority $given }}
+{{- $quorum := $given.quorum | default (add1 $minority) | int }}
+{{- $minReplicas := dig "minReplicasToWrite" $minority $given | int }}
 {{- $lag := include "redisha.milliseconds" $given.minReplicasMaxLag | int64 }}
 {{- $downAfter := include "redisha.milliseconds" $given.downAfter | int64 | default (max 4000 (add $lag 1000)) }}
 {{- $timeout := include "redisha.milliseconds" $given.timeout | int64 | default (max 5000 $downAfter) }}

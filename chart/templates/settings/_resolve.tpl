@@ -15,7 +15,7 @@ Each adds its part to `s`.
         "path" "kind"
         "got" .Values.kind
         "reason" "the chart has only the kind Redis"
-        "fix" "for shards, install these values as a release file, with `cdk8s-redis-ha apply`"
+        "fix" (print "for shards, " (include "redisha.useReleaseFile" .))
       ) }}
     {{- end }}
     {{- $types := .Files.Get "files/types.json" | fromJson }}
@@ -25,11 +25,11 @@ Each adds its part to `s`.
       {{- $choices := omit $given.auth "password" }}
       {{- $_ := set $given "auth" (without (values $choices) nil | empty | ternary nil $choices) }}
     {{- end }}
-    {{- $read := dict "root" . "types" $types "type" "RedisProps" "path" "" "given" $given }}
-    {{- include "redisha.read" $read }}
+    {{- $type := dict "name" "RedisProps" }}
+    {{- $values := include "redisha.read" (dict "root" . "types" $types "type" $type "path" "" "given" $given) | mustFromJson }}
     {{- $_ := set $s "warnings" list }}
-    {{- $call := dict "s" $s "v" $read.result "types" $types "facts" (.Files.Get "files/facts.json" | fromJson) "root" . }}
-    {{- range list "identity" "singleServer" "engine" "images" "failover" "tls" "metrics" "auth" "password" "modules" "directives" "memory" "pods" "extras" "proxy" "network" "backup" "files" "adopt" }}
+    {{- $call := dict "s" $s "v" $values "types" $types "facts" (.Files.Get "files/facts.json" | fromJson) "root" . }}
+    {{- range list "identity" "singleServer" "images" "engine" "failover" "tls" "metrics" "auth" "password" "modules" "directives" "memory" "pods" "extras" "proxy" "network" "backup" "files" "adopt" }}
       {{- include (print "redisha.resolve." .) $call }}
     {{- end }}
   {{- end }}
@@ -41,6 +41,11 @@ Each adds its part to `s`.
 {{- define "redisha.refuse" }}
 {{- $shown := eq (get . "got" | toString) "" | ternary "" (printf " (got %s)" (toRawJson .got)) }}
 {{- fail (printf "\n%s: %s%s; %s" .path .reason $shown .fix) }}
+{{- end }}
+
+{{/* The fix for whatever only the library can do. */}}
+{{- define "redisha.useReleaseFile" -}}
+install these values as a release file, with `cdk8s-redis-ha apply`
 {{- end }}
 
 {{/* Adds a line to NOTES.txt. Takes (dict settings text). */}}

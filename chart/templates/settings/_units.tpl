@@ -33,3 +33,8 @@
 {{- define "redisha.millicores" }}
 {{- mulf (trimSuffix "m" .) (hasSuffix "m" . | ternary 1 1000) | int64 }}
 {{- end }}
+
+{{/* A scalar as text. Helm reads numbers as floats, and would print 1000000 as 1e+06. */}}
+{{- define "redisha.text" }}
+{{- if and (kindIs "float64" .) (eq . (floor .)) }}{{ int64 . }}{{ else }}{{ toString . }}{{ end }}
+{{- end }}

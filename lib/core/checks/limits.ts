@@ -13,7 +13,6 @@ import {
 } from '../kubernetes';
 import { hasToken, refuse } from '../refusal';
 import { resolveLimits } from './resolve-limits';
-import { baseType } from './type-notation';
 
 /** A limit on a field inside a struct. */
 type FieldLimit = Limit & { readonly field: string };
@@ -28,7 +27,7 @@ export const UNITS: { readonly [type: string]: Units } = {
 /**
  * Checks a value against its limits. Its type must have been checked already.
  *
- * @param type the prop's type, such as `Size` or `string[]`
+ * @param type the name of the prop's type, such as `Size`
  * @param declared the limits that the prop's docstring declares
  * @throws with the message of the first limit that the value breaks
  */
@@ -38,8 +37,7 @@ export function checkLimits(
   value: unknown,
   declared?: readonly Declaration[],
 ): void {
-  for (const limit of resolveLimits(type, declared).all)
-    checkLimit(limit, baseType(type), path, value);
+  for (const limit of resolveLimits(type, declared).all) checkLimit(limit, type, path, value);
 }
 
 /** Checks any value, such as a derived name, against one of the named formats in formats.ts. */

@@ -1,6 +1,6 @@
 import { Construct, type IConstruct } from 'constructs';
 import { hasToken, refuse } from '../refusal';
-import { fieldPath } from './type-notation';
+import { fieldPath } from './fields';
 
 /**
  * Searches the props for Secrets and PVCs that are given as constructs, and checks that they are

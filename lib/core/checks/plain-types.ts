@@ -29,7 +29,7 @@ export const PLAIN_TYPES: { readonly [type: string]: PlainType } = {
     accepts: Number.isSafeInteger,
     fix: () => 'write a whole number, without quotes',
   },
-  'string | number | boolean': {
+  scalar: {
     allowed: 'a string, a number, true or false',
     accepts: (value) =>
       typeof value === 'string' || typeof value === 'boolean' || Number.isFinite(value),

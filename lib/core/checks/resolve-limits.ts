@@ -4,7 +4,6 @@
 import type { Declaration, Limit } from '../../../data/limit';
 import { MAX_INT32 } from '../refusal';
 import { FORMATS } from './formats';
-import { baseType } from './type-notation';
 
 /** The limits of one prop. */
 export interface ResolvedLimits {
@@ -17,14 +16,14 @@ export interface ResolvedLimits {
 }
 
 /**
- * @param type the prop's type, such as `Size` or `string[]`
+ * @param type the name of the prop's type, such as `Size`
  * @param declared the prop's declarations. Each is the name of a format (`'objectName'`), a format
  * for one field (`{ field: 'ip', format: 'ipAddress' }`), or a limit (`{ minimum: 1 }`).
  */
 export function resolveLimits(type: string, declared: readonly Declaration[] = []): ResolvedLimits {
   const formats: string[] = [];
   const inline: Partial<Limit>[] = [];
-  if (Object.hasOwn(FORMATS, baseType(type))) formats.push(baseType(type));
+  if (Object.hasOwn(FORMATS, type)) formats.push(type);
   for (const declaration of declared) {
     if (typeof declaration === 'string') formats.push(declaration);
     else if ('format' in declaration) inline.push(...readFormatForField(declaration));

@@ -1,22 +1,11 @@
 // Type-checks props at run time, for JavaScript and YAML users, who have no compiler.
 
-import { CLASSES, ENUMS, LIMITS, STRUCTS } from '../../../data/props';
+import { CLASSES, ENUMS, elementType, LIMITS, STRUCTS, type Type } from '../../../data/props';
 import { refuse } from '../refusal';
+import { exampleField, exampleValue, fieldPath, listFields } from './fields';
 import { checkLimits } from './limits';
 import { hasMethod, PLAIN_TYPES, type PlainType } from './plain-types';
 import { closestMatch } from './spelling';
-import {
-  elementType,
-  exampleField,
-  exampleValue,
-  fieldPath,
-  isList,
-  isMap,
-  isRequired,
-  isUnion,
-  listFields,
-  valueType,
-} from './type-notation';
 import { describeUnknownField } from './unknown-fields';
 
 /** An object from the user, whose fields have not been checked yet. */
@@ -33,20 +22,24 @@ export const INVALID_CHOICE = {
 /**
  * Checks a value, and everything in it.
  *
- * @param type a type from `data/props.ts`: the name of a struct, class, enum or plain type, with
- * `[]` for a list or `{}` for a map, or a union such as `'Always' | 'Never'`
+ * @param type the name of a struct, class, enum or plain type
  * @param path the path of the prop, as the user writes it
  * @throws if the value has another type, or a prop in it breaks one of its limits
  */
 export function checkType(type: string, path: string, value: unknown): void {
   if (type === 'any') return;
-  if (isList(type)) checkList(elementType(type), path, value);
-  else if (isMap(type)) checkMap(elementType(type), path, value);
-  else if (isUnion(type)) checkUnion(type, path, value);
-  else if (Object.hasOwn(PLAIN_TYPES, type)) checkPlain(PLAIN_TYPES[type], path, value);
+  if (Object.hasOwn(PLAIN_TYPES, type)) checkPlain(PLAIN_TYPES[type], path, value);
   else if (Object.hasOwn(ENUMS, type)) checkEnum(type, path, value);
   else if (Object.hasOwn(CLASSES, type)) checkInstance(type, path, value);
   else checkStruct(type, path, value);
+}
+
+/** Like `checkType()`, for the type of a field, which may be a list, a map or a union. */
+export function checkValue(type: Type, path: string, value: unknown): void {
+  if (type.collection === 'list') checkList(elementType(type), path, value);
+  else if (type.collection === 'map') checkMap(elementType(type), path, value);
+  else if (type.oneOf !== undefined) checkUnion(type.oneOf, path, value);
+  else checkType(type.name, path, value);
 }
 
 /**
@@ -59,15 +52,15 @@ export function checkArguments(factory: string, path: string, given: UncheckedOb
   const [className, method] = factory.split('.');
   for (const [name, value] of Object.entries(given)) {
     const type = CLASSES[className][method][name];
-    if (value === undefined && !isRequired(type)) continue;
-    checkProp(`${factory}.${name}`, valueType(type), `${path}.${name}`, value);
+    if (value === undefined && !type.isRequired) continue;
+    checkProp(`${factory}.${name}`, type, `${path}.${name}`, value);
   }
 }
 
 /** @param limitsKey the prop's key in `LIMITS`, such as `RedisProps.members` */
-function checkProp(limitsKey: string, type: string, path: string, value: unknown): void {
-  checkType(type, path, value);
-  checkLimits(type, path, value, LIMITS[limitsKey]);
+function checkProp(limitsKey: string, type: Type, path: string, value: unknown): void {
+  checkValue(type, path, value);
+  checkLimits(type.name, path, value, LIMITS[limitsKey]);
 }
 
 function checkPlain({ allowed, accepts, fix }: PlainType, path: string, value: unknown): void {
@@ -83,8 +76,8 @@ interface Choice {
   readonly code: string;
 }
 
-function checkUnion(type: string, path: string, value: unknown): void {
-  const choices = type.split(' | ').map((code) => ({ name: code.replaceAll("'", ''), code }));
+function checkUnion(names: readonly string[], path: string, value: unknown): void {
+  const choices = names.map((name) => ({ name, code: `'${name}'` }));
   if (!choices.some(({ name }) => name === value)) refuseChoice(path, value, choices);
 }
 
@@ -107,9 +100,10 @@ function refuseChoice(path: string, value: unknown, choices: readonly Choice[]):
   });
 }
 
-function checkList(typeOfElements: string, path: string, value: unknown): void {
+function checkList(typeOfElements: Type, path: string, value: unknown): void {
   if (!Array.isArray(value)) {
-    const lacksOnlyBrackets = typeOfElements === 'string' && typeof value === 'string';
+    const takesAnyString = typeOfElements.name === 'string' && typeOfElements.oneOf === undefined;
+    const lacksOnlyBrackets = takesAnyString && typeof value === 'string';
     const example = lacksOnlyBrackets ? `'${value}'` : exampleValue(typeOfElements);
     refuse({
       prop: path,
@@ -120,10 +114,10 @@ function checkList(typeOfElements: string, path: string, value: unknown): void {
     });
   }
   for (const [index, element] of value.entries())
-    checkType(typeOfElements, `${path}[${index}]`, element);
+    checkValue(typeOfElements, `${path}[${index}]`, element);
 }
 
-function checkMap(typeOfValues: string, path: string, map: unknown): void {
+function checkMap(typeOfValues: Type, path: string, map: unknown): void {
   if (!isObject(map))
     refuse({
       prop: path,
@@ -142,7 +136,7 @@ function checkMap(typeOfValues: string, path: string, map: unknown): void {
         allowed: 'any key except constructor and __proto__',
         fix: 'use another key',
       });
-    checkType(typeOfValues, `${path}['${key}']`, value);
+    checkValue(typeOfValues, `${path}['${key}']`, value);
   }
 }
 
@@ -160,7 +154,7 @@ function checkInstance(type: string, path: string, value: unknown): void {
     reason: `must be an instance of ${type}`,
     got: value,
     allowed: `the result of ${calls.join(', ')}`,
-    fix: `write it like ${exampleValue(type)}`,
+    fix: `write it like ${exampleValue({ name: type })}`,
   });
 }
 
@@ -171,9 +165,8 @@ function checkStruct(struct: string, path: string, value: unknown): void {
   if (isDisabledFeature) checkHasNoSettings(path, value);
   for (const [name, type] of Object.entries(listFields(struct))) {
     const prop = fieldPath(path, name);
-    if (value[name] !== undefined)
-      checkProp(`${struct}.${name}`, valueType(type), prop, value[name]);
-    else if (isRequired(type))
+    if (value[name] !== undefined) checkProp(`${struct}.${name}`, type, prop, value[name]);
+    else if (type.isRequired)
       refuse({
         prop,
         reason: 'a required field is missing',
@@ -193,7 +186,7 @@ function refuseNonObject(struct: string, path: string, value: unknown): never {
     allowed: describeStruct(struct),
     fix: isMeantAsEnabledField
       ? `write { enabled: ${value} }`
-      : `write it like ${exampleValue(struct)}`,
+      : `write it like ${exampleValue({ name: struct })}`,
   });
 }
 

@@ -2,11 +2,10 @@
 // Helm chart share these hints. Their examples use TypeScript syntax, which the command line and
 // the chart's generator convert to YAML.
 
-import { STRUCTS } from '../../../data/props';
+import { type Fields, STRUCTS } from '../../../data/props';
 import { IMAGES } from '../images';
 import type { Refusal } from '../refusal';
 import { closestMatch } from './spelling';
-import type { Fields } from './type-notation';
 
 /**
  * The hints for the most common mistakes. The props interfaces also declare each mistaken field,
@@ -82,7 +81,7 @@ const GROUP_PROPS = ['placement', 'pod', 'failover'];
 export function listHints(fields: Fields): Map<string, string> {
   const hints = new Map<string, string>();
   for (const group of GROUP_PROPS) {
-    const groupType = fields[group];
+    const groupType = fields[group]?.name;
     const groupFields = STRUCTS[groupType] ?? {};
     for (const name of Object.keys(groupFields)) hints.set(name, `write ${group}.${name}`);
   }

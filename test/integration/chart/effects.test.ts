@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { CHART_KEYS, CHOICES, elementType, TYPES } from '../../../data/chart';
+import { CHART_KEYS, CHOICES, TYPES } from '../../../data/chart';
+import { elementType, type Type } from '../../../data/props';
 import type { Json } from '../../support';
 import { expectSame, synth, template } from '../../support/chart/helm';
 import { findSamples } from '../../support/samples';
@@ -34,26 +35,25 @@ function listKeys(type: string): Key[] {
   const fields = Object.entries(TYPES[type]);
   if (fields.length === 0) return [{ path: [], samples: [{}] }];
   return fields.flatMap(([name, field]) =>
-    elementType(field) in TYPES
-      ? listKeys(elementType(field)).map((key) => ({ ...key, path: [name, ...key.path] }))
+    field.name in TYPES
+      ? listKeys(field.name).map((key) => ({ ...key, path: [name, ...key.path] }))
       : { path: [name], samples: findSamples(type, name, field) ?? [] },
   );
 }
 
 /** A copy of `base` with a value at a path, and with the required fields along that path. */
-function withValue(written: string, base: Json, path: readonly string[], value: unknown): Json {
+function withValue(type: Type, base: Json, path: readonly string[], value: unknown): Json {
   if (path.length === 0) return value;
-  const type = elementType(written);
-  if (written.includes('[]')) return [withValue(type, undefined, path, value)];
+  if (type.collection === 'list') return [withValue(elementType(type), undefined, path, value)];
   const [name, ...rest] = path;
-  const siblings = CHOICES.includes(type) ? {} : { ...fillRequired(type), ...base };
-  return { ...siblings, [name]: withValue(TYPES[type][name], base?.[name], rest, value) };
+  const siblings = CHOICES.includes(type.name) ? {} : { ...fillRequired(type.name), ...base };
+  return { ...siblings, [name]: withValue(TYPES[type.name][name], base?.[name], rest, value) };
 }
 
 function fillRequired(type: string): Json {
   const entries = listKeys(type).flatMap(({ path: [name, ...rest], samples }) => {
     const field = TYPES[type][name];
-    return field.endsWith('!') ? [[name, withValue(field, undefined, rest, samples[0])]] : [];
+    return field.isRequired ? [[name, withValue(field, undefined, rest, samples[0])]] : [];
   });
   // Of a field's keys, the first one makes its value.
   return Object.fromEntries(entries.reverse());
@@ -61,7 +61,7 @@ function fillRequired(type: string): Json {
 
 function findValuesThatNeed({ path, samples }: Key): Json {
   for (const release of RELEASES) {
-    const set = (value: unknown) => withValue('RedisProps', release, path, value);
+    const set = (value: unknown) => withValue({ name: 'RedisProps' }, release, path, value);
     const without = synth(set(undefined));
     for (const values of samples.map(set)) {
       const { objects } = synth(values);

@@ -4,7 +4,7 @@ import valuesSchema from '../../../chart/values.schema.json';
 import { inYaml } from '../../../cli/release-file/notation';
 import { CHART_KEYS } from '../../../data/chart';
 import type { Limit } from '../../../data/limit';
-import { CLASSES, K8S_FIELDS, LIMITS } from '../../../data/props';
+import { CLASSES, elementType, K8S_FIELDS, LIMITS, type Type } from '../../../data/props';
 import { meetsLimit, UNITS } from '../../../lib/core/checks/limits';
 import { resolveLimits } from '../../../lib/core/checks/resolve-limits';
 import releaseSchema from '../../../release.schema.json';
@@ -42,17 +42,16 @@ function listCandidates({ minimum, maximum, maxLength, whole, noneOf = [] }: Lim
 }
 
 /** A value of a type, which has the given one where the limit looks. */
-function embed(limit: Limit, written: string, value: unknown): unknown {
-  const type = written.replace('!', '');
-  if (limit.nonEmpty && !limit.field) return type.endsWith('[]') ? [] : {};
-  if (type.endsWith('[]')) return [embed(limit, type.slice(0, -2), value)];
-  if (type.endsWith('{}')) return limit.keys ? { [`${value}`]: 'shop' } : { team: value };
+function embed(limit: Limit, type: Type, value: unknown): unknown {
+  if (limit.nonEmpty && !limit.field) return type.collection === 'list' ? [] : {};
+  if (type.collection === 'list') return [embed(limit, elementType(type), value)];
+  if (type.collection === 'map') return limit.keys ? { [`${value}`]: 'shop' } : { team: value };
   if (!limit.field) return value;
   const [name, ...rest] = limit.field.split('.');
-  const required = Object.entries(K8S_FIELDS[type])
-    .filter(([, each]) => each.endsWith('!'))
-    .map(([key, each]) => [key, each.split("'")[1] ?? (key === 'ip' ? '192.0.2.7' : 'shop')]);
-  const inner = embed({ ...limit, field: rest.join('.') }, K8S_FIELDS[type][name], value);
+  const required = Object.entries(K8S_FIELDS[type.name])
+    .filter(([, each]) => each.isRequired)
+    .map(([key, each]) => [key, each.oneOf?.[0] ?? (key === 'ip' ? '192.0.2.7' : 'shop')]);
+  const inner = embed({ ...limit, field: rest.join('.') }, K8S_FIELDS[type.name][name], value);
   return { ...Object.fromEntries(required), [name]: inner };
 }
 
@@ -60,10 +59,10 @@ const cases = [...PLACES, ...CLUSTER_PLACES].flatMap(({ owner, ...place }) => {
   if (owner === undefined) return [];
   const name = place.path.replace(/.*\./, '');
   const [choice, factory] = owner.split('.');
-  const struct = CLASSES[choice]?.[factory]?.props?.replace('!', '');
+  const struct = CLASSES[choice]?.[factory]?.props?.name;
   const key = [owner, struct].map((each) => `${each}.${name}`).find((each) => each in LIMITS) ?? '';
-  const { all } = resolveLimits(place.type, LIMITS[key]);
-  const units = UNITS[place.type];
+  const { all } = resolveLimits(place.type.name, LIMITS[key]);
+  const units = UNITS[place.type.name];
   // The type of a Kubernetes field refuses a fraction before its limit does.
   return all
     .filter(({ field, whole }) => !(field && whole))

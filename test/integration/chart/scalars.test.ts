@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import Ajv from 'ajv';
 import chartTypes from '../../../chart/files/types.json';
 import valuesSchema from '../../../chart/values.schema.json';
@@ -13,43 +11,35 @@ const ajv = new Ajv({ strict: false });
 const [inRelease, inValues] = [releaseSchema, valuesSchema].map((each) => ajv.compile(each));
 
 /** Values that the strict schema of a release file refuses, and the chart's schema lets through. */
-const files = PLACES.filter(({ type }) => type === 'factory' || type in chartTypes.scalars)
+const files = PLACES.filter(
+  ({ type }) => type.name === 'factory' || type.name in chartTypes.scalars,
+)
+  .filter(({ type }) => type.collection === undefined)
   .filter(({ path }) => path !== 'namespace') // It must equal Helm's, which is checked later.
   .flatMap((place) => ['Not Valid!', 7, true, ['shop'], { shop: 7 }].map(place.with))
   .filter((file) => !inRelease(file) && inValues(file));
 
-const read = (name: string) => readFileSync(join(CHART, 'templates/settings', name), 'utf8');
-
-// One run judges all files: a refusal is printed, and the walk of a refused scalar ends there.
+// One run judges all files, because `helm lint` logs a refusal and goes on. Here, a refused scalar
+// reads as an empty string.
 const probe = withChart('.', {
-  'templates/settings/_resolve.tpl': read('_resolve.tpl').replace('{{- fail ', 'REFUSED{{ print '),
-  'templates/settings/_values.tpl': read('_values.tpl').replace(
-    /"redisha.refuseValue".*/,
-    '$&{{ $result = "" }}{{ $type = "" }}',
-  ),
-  'templates/probe.yaml': `{{ define "a value is refused: see above" }}{{ end }}
+  'templates/probe.yaml': `{{ define "a value is refused: see above" }}{{ if .hint.kinds }}""{{ end }}{{ end }}
 {{- $types := .Files.Get "files/types.json" | fromJson }}
-{{- $_ := set $types "choices" list }}
-refused:
 {{- range .Values.global.files }}
-{{- $call := dict "types" $types "type" "RedisProps" "path" "" "given" . }}
-- {{ include "redisha.read" $call | contains "REFUSED" }}
+{{- fail "NEXT FILE" }}
+{{- $_ := include "redisha.read" (dict "types" $types "type" (dict "name" "RedisProps") "path" "" "given" .) }}
 {{- end }}`,
 });
 
 describe.each(HELMS)('%s', (program) => {
   test('the templates refuse each wrong value that the schema lets through', async () => {
     const values = { enabled: false, global: { files: [{ members: 3 }, ...files] } };
-    const { stdout, error } = await helm(
-      ['template', probe, '-f-'],
-      JSON.stringify(values),
-      program,
-    );
+    const { stderr, error } = await helm(['lint', probe, '-f-'], JSON.stringify(values), program);
     expect(error).toBeUndefined();
-    const [valid, ...verdicts] = stdout.match(/true|false/g) ?? [];
-    expect(valid).toBe('false');
+    const [, ...logs] = stderr.split(/.*NEXT FILE.*\n/);
+    const [ofValidFile, ...refusals] = logs;
+    expect(ofValidFile).toBe('');
     expect(files.length).toBeGreaterThan(800);
-    expect(files.filter((_, index) => verdicts[index] !== 'true')).toEqual([]);
+    expect(files.filter((_, index) => !refusals[index])).toEqual([]);
   });
 
   test.concurrent.each([

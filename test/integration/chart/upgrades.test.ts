@@ -157,7 +157,7 @@ test('every row with steps or an alternative has a pair here, or a reason not to
 test('a change with steps passes only with the number of this revision', async () => {
   const steps = await upgrade({}, OPEN);
   expect(steps).toMatch(/--set confirmRevision=1\n.*kubectl -n shop delete pods -l /s);
-  expect(steps).not.toMatch(/@[A-Z_]+@/);
+  expect(steps).not.toContain('{{');
   expect(await upgrade({}, { ...OPEN, confirmRevision: 1 })).toBe('');
   expect(await upgrade({}, { ...OPEN, confirmRevision: 7 })).not.toBe('');
 });

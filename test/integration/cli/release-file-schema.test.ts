@@ -19,7 +19,11 @@ test.each([...PLACES, ...CLUSTER_PLACES])('the schema and synth agree on $path',
     if (isUnderlined && problem === undefined) disagreements.push(`${given} works`);
     if (!isUnderlined && KNOWABLE.test(problem ?? '')) disagreements.push(`${given}: ${problem}`);
     // A range can depend on other props, but no prop takes these.
-    if (place.type === 'number' && !isUnderlined && [-1, 1.5, 2 ** 31].includes(value as number))
+    if (
+      place.type.name === 'number' &&
+      !isUnderlined &&
+      [-1, 1.5, 2 ** 31].includes(value as number)
+    )
       disagreements.push(`${given} is not underlined`);
   }
   expect(disagreements).toEqual([]);

@@ -1,4 +1,4 @@
-import { CLASSES, STRUCTS } from '../../../data/props';
+import { CLASSES, elementType, type Fields, STRUCTS, type Type } from '../../../data/props';
 import * as library from '../../../lib';
 import { findRefusal } from '../../../lib/core/refusal';
 import { createChart, type Json } from '../../support';
@@ -58,32 +58,29 @@ interface Leaf {
   readonly values: Json[];
 }
 
-function leaves(written: string, owner: string, field: string): Leaf[] {
-  const type = written.replace('!', '');
+function leaves(type: Type, owner: string, field: string): Leaf[] {
   const samples = findSamples(owner, field, type);
   if (samples) return [{ path: '', values: samples }];
-  if (type.endsWith('[]'))
-    return leaves(type.slice(0, -2), '', '').map((leaf) => wrapped(leaf, '', (value) => [value]));
-  if (STRUCTS[type]) return fieldLeaves(type, STRUCTS[type]);
-  return Object.entries(CLASSES[type]).flatMap(([factory, parameters]) =>
-    fieldLeaves(`${type}.${factory}`, parameters).map((leaf) =>
-      wrapped(leaf, `.${factory}`, (value) => ({ [`${type}.${factory}`]: value })),
+  if (type.collection === 'list')
+    return leaves(elementType(type), '', '').map((leaf) => wrapped(leaf, '', (value) => [value]));
+  if (STRUCTS[type.name]) return fieldLeaves(type.name, STRUCTS[type.name]);
+  return Object.entries(CLASSES[type.name]).flatMap(([factory, parameters]) =>
+    fieldLeaves(`${type.name}.${factory}`, parameters).map((leaf) =>
+      wrapped(leaf, `.${factory}`, (value) => ({ [`${type.name}.${factory}`]: value })),
     ),
   );
 }
 
 const REQUIRED = Symbol('only if the release has no value');
 
-function fieldLeaves(owner: string, fields: Record<string, string>): Leaf[] {
+function fieldLeaves(owner: string, fields: Fields): Leaf[] {
   const all = Object.entries(fields).map(([name, type]) => ({
     name,
     type,
     found: leaves(type, owner, name),
   }));
   const required = Object.fromEntries(
-    all
-      .filter(({ type }) => type.endsWith('!'))
-      .map(({ name, found }) => [name, found[0].values[0]]),
+    all.filter(({ type }) => type.isRequired).map(({ name, found }) => [name, found[0].values[0]]),
   );
   return all.flatMap(({ name, found }) =>
     found.map((leaf) =>
@@ -156,7 +153,7 @@ describe.each(CONSTRUCTS)('$construct', ({ construct, releases, refused }) => {
     expect(output(releases[name])).toBeDefined();
   });
 
-  const cases = leaves(`${construct}Props`, '', '').map(({ path, values }) => ({
+  const cases = leaves({ name: `${construct}Props` }, '', '').map(({ path, values }) => ({
     path: path.slice(1),
     values,
   }));

@@ -22,11 +22,11 @@ export interface Outcome {
 
 /** Runs Helm, whatever its exit code. */
 export const helm = (words: readonly string[], input = '', program = HELMS[0]) =>
-  new Promise<{ stdout: string; error?: string }>((resolve) => {
+  new Promise<{ stdout: string; stderr: string; error?: string }>((resolve) => {
     // Helm would leave a cache in ~/.kube for each API server.
     const env = { ...process.env, KUBECACHEDIR: '/dev/null' };
     const child = execFile(program, words, { env, maxBuffer: 2 ** 26 }, (error, stdout, stderr) =>
-      resolve({ stdout, error: error ? `${stderr || error.message}` : undefined }),
+      resolve({ stdout, stderr, error: error ? `${stderr || error.message}` : undefined }),
     );
     child.stdin?.on('error', () => undefined).end(input);
   });

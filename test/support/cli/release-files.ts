@@ -1,5 +1,12 @@
 import { readReleases, YamlFileError } from '../../../cli/release-file';
-import { CLASSES, STRUCTS } from '../../../data/props';
+import {
+  CLASSES,
+  elementType,
+  type Fields,
+  namedArgumentTypes,
+  STRUCTS,
+  type Type,
+} from '../../../data/props';
 
 // Release files for generated tests, made from the table of the props: a new prop is in them.
 
@@ -17,15 +24,12 @@ export function findProblems(file: string | object): string[] {
 /** A place in a release file. */
 export interface Place {
   readonly path: string;
-  /** As in `data/props.ts`. */
-  readonly type: string;
+  readonly type: Type;
   /** The struct or factory that has the prop, as in `Auth.acl`; none for an element. */
   readonly owner?: string;
   /** A release that has a value at this place, and whatever else the place requires. */
   with(value: unknown): object;
 }
-
-type Types = { readonly [name: string]: string };
 
 /** Valid values by the name of a field, or else by its type. */
 const VALID: { readonly [nameOrType: string]: unknown } = {
@@ -38,33 +42,28 @@ const VALID: { readonly [nameOrType: string]: unknown } = {
   EngineFamily: 'redis',
 };
 
-function valid(name: string, type: string): unknown {
-  if (name in VALID || type in VALID) return VALID[name] ?? VALID[type];
-  if (type.endsWith('[]')) return [valid('', type.slice(0, -2))];
-  if (type.endsWith('{}')) return { app: 'shop' };
-  if (type in STRUCTS) return required(STRUCTS[type]);
-  if (!(type in CLASSES)) return 'shop';
-  const [[factory, parameters]] = Object.entries(CLASSES[type]);
-  return { [factory]: required(readFields(parameters)) };
+function valid(name: string, type: Type): unknown {
+  if (name in VALID) return VALID[name];
+  if (type.collection === 'list') return [valid('', elementType(type))];
+  if (type.collection === 'map') return { app: 'shop' };
+  if (type.name in STRUCTS) return required(STRUCTS[type.name]);
+  if (!(type.name in CLASSES)) return VALID[type.name] ?? 'shop';
+  const [[factory, parameters]] = Object.entries(CLASSES[type.name]);
+  return { [factory]: required(namedArgumentTypes(parameters)) };
 }
 
-const required = (fields: Types) =>
+const required = (fields: Fields) =>
   Object.fromEntries(
     Object.entries(fields)
-      .filter(([, type]) => type.endsWith('!'))
-      .map(([name, type]) => [name, valid(name, type.slice(0, -1))]),
+      .filter(([, type]) => type.isRequired)
+      .map(([name, type]) => [name, valid(name, type)]),
   );
 
-const readFields = ({ props, ...leading }: Types): Types => ({
-  ...leading,
-  ...STRUCTS[props?.replace('!', '')],
-});
-
-function inFields(fields: Types, parent: Place, owner = parent.type): Place[] {
+function inFields(fields: Fields, parent: Place, owner = parent.type.name): Place[] {
   return Object.entries(fields).flatMap(([name, type]) =>
     below({
       path: `${parent.path}${parent.path && '.'}${name}`,
-      type: type.replace('!', ''),
+      type,
       owner,
       with: (value) => parent.with({ ...required(fields), [name]: value }),
     }),
@@ -76,22 +75,26 @@ const entered = new Set<string>();
 
 function below(place: Place): Place[] {
   const { path, type } = place;
-  const child = (step: string, childType: string, wrap: (value: unknown) => unknown): Place => ({
+  const child = (step: string, childType: Type, wrap: (value: unknown) => unknown): Place => ({
     path: path + step,
     type: childType,
     with: (value) => place.with(wrap(value)),
   });
-  if (type.endsWith('[]')) return [place, ...below(child('[0]', type.slice(0, -2), (v) => [v]))];
-  if (type.endsWith('{}')) return [place, child("['hz']", type.slice(0, -2), (hz) => ({ hz }))];
-  if (entered.has(type) || !(type in STRUCTS || type in CLASSES)) return [place];
-  entered.add(type);
-  if (type in STRUCTS) return [place, ...inFields(STRUCTS[type], place)];
-  const factories = Object.entries(CLASSES[type]).flatMap(([name, parameters]) => {
-    const factory = child(`.${name}`, 'factory', (value) => ({ [name]: value }));
+  if (type.collection === 'list')
+    return [place, ...below(child('[0]', elementType(type), (v) => [v]))];
+  if (type.collection === 'map')
+    return [place, child("['hz']", elementType(type), (hz) => ({ hz }))];
+  if (entered.has(type.name) || !(type.name in STRUCTS || type.name in CLASSES)) return [place];
+  entered.add(type.name);
+  if (type.name in STRUCTS) return [place, ...inFields(STRUCTS[type.name], place)];
+  const factories = Object.entries(CLASSES[type.name]).flatMap(([name, parameters]) => {
+    const factory = child(`.${name}`, { name: 'factory' }, (value) => ({ [name]: value }));
     // `Peer.of()` takes a struct of Kubernetes, without the name of its parameter.
     return [
       factory,
-      ...(name === 'of' ? [] : inFields(readFields(parameters), factory, `${type}.${name}`)),
+      ...(name === 'of'
+        ? []
+        : inFields(namedArgumentTypes(parameters), factory, `${type.name}.${name}`)),
     ];
   });
   return [place, ...factories];
@@ -106,16 +109,16 @@ function inContext(fields: { [name: string]: unknown }): object {
 
 /** Every place of a release file, but the fields of Kubernetes structs. */
 export const PLACES = inFields(
-  { namespace: 'string', ...STRUCTS.RedisProps },
-  { path: '', type: 'RedisProps', with: (value) => inContext(Object(value)) },
+  { namespace: { name: 'string' }, ...STRUCTS.RedisProps },
+  { path: '', type: { name: 'RedisProps' }, with: (value) => inContext(Object(value)) },
 );
 
 /** The top level of a RedisCluster, and the structs that only it has. */
 export const CLUSTER_PLACES = inFields(
-  { kind: 'string', ...STRUCTS.RedisClusterProps },
+  { kind: { name: 'string' }, ...STRUCTS.RedisClusterProps },
   {
     path: '',
-    type: 'RedisClusterProps',
+    type: { name: 'RedisClusterProps' },
     with: (value) => ({ kind: 'RedisCluster', namespace: 'shop', ...Object(value) }),
   },
 );

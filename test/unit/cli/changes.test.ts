@@ -62,11 +62,10 @@ describe('the table and the props', () => {
   ];
 
   /** The paths of all settings, as a release file spells them. */
-  function listPaths(path: string, type: string): string[] {
-    const name = type.replaceAll(/[^\w |]/g, '');
+  function listPaths(path: string, name: string): string[] {
     const below = (fields: object) =>
       Object.entries(fields).flatMap(([field, each]) =>
-        listPaths(field === 'props' ? path : `${path}.${field}`, each),
+        listPaths(field === 'props' ? path : `${path}.${field}`, each.name),
       );
     if (WHOLE.includes(name)) return [path];
     if (name in STRUCTS) return below(STRUCTS[name]);

@@ -1,4 +1,12 @@
-import { CLASSES, ENUMS, EXAMPLES, STRUCTS } from '../../../data/props';
+import {
+  CLASSES,
+  ENUMS,
+  EXAMPLES,
+  elementType,
+  type Fields,
+  STRUCTS,
+  type Type,
+} from '../../../data/props';
 import * as library from '../../../lib';
 import { type Json, refusal, render } from '../../support';
 
@@ -21,7 +29,7 @@ const VALID: Json = {
 };
 
 /** The required fields of a struct or parameters of a factory, with valid values. */
-function required(owner: string, fields: Record<string, string>): Json {
+function required(owner: string, fields: Fields): Json {
   const valid = (name: string, type: string) => {
     if (owner === 'valkey') return '9.1.4';
     const example = EXAMPLES[`${owner}.${name}`] ?? EXAMPLES[type];
@@ -30,22 +38,21 @@ function required(owner: string, fields: Record<string, string>): Json {
   };
   return Object.fromEntries(
     Object.entries(fields)
-      .filter(([, type]) => type.endsWith('!'))
-      .map(([name, type]) => [name, valid(name, type.slice(0, -1))]),
+      .filter(([, type]) => type.isRequired)
+      .map(([name, type]) => [name, valid(name, type.name)]),
   );
 }
 
 /** Synth parses the values of other types, such as sizes and enums. */
-const COPIED = /^(string|Secret|Claim|Cron)\b/;
+const COPIED = /^(string|scalar|Secret|Claim|Cron)$/;
 
 type Case = [path: string, type: string, make: () => Json];
 
 /** For each string within a type, a value that has the token there. */
-function cases(path: string, written: string): Case[] {
-  const type = written.replace('!', '');
+function cases(path: string, type: Type): Case[] {
   const wrap = (inner: Case[], around: (value: Json) => Json) =>
     inner.map(([at, leaf, make]): Case => [at, leaf, () => around(make())]);
-  const inFields = (at: string, owner: string, fields: Record<string, string>) =>
+  const inFields = (at: string, owner: string, fields: Fields) =>
     Object.entries(fields).flatMap(([name, field]) =>
       wrap(cases(name === 'props' ? at : `${at}.${name}`, field), (value) => ({
         ...required(at.endsWith('valkey()') ? 'valkey' : owner, fields),
@@ -53,18 +60,19 @@ function cases(path: string, written: string): Case[] {
       })),
     );
   const key = { redisConfig: 'loglevel', sentinelConfig: 'loglevel' }[path.slice(1)] ?? 'team';
-  if (type.endsWith('[]')) return wrap(cases(path, type.slice(0, -2)), (value) => [value]);
-  if (type.endsWith('{}')) return wrap(cases(path, type.slice(0, -2)), (v) => ({ [key]: v }));
-  if (STRUCTS[type]) return inFields(path, type, STRUCTS[type]);
-  if (CLASSES[type]) {
-    return Object.entries(CLASSES[type]).flatMap(([factory, parameters]) =>
-      wrap(inFields(`${path}.${factory}()`, type, parameters), (values) =>
-        classes[type][factory](...Object.keys(parameters).map((name) => values[name])),
+  if (type.collection === 'list') return wrap(cases(path, elementType(type)), (value) => [value]);
+  if (type.collection === 'map') return wrap(cases(path, elementType(type)), (v) => ({ [key]: v }));
+  if (STRUCTS[type.name]) return inFields(path, type.name, STRUCTS[type.name]);
+  if (CLASSES[type.name]) {
+    return Object.entries(CLASSES[type.name]).flatMap(([factory, parameters]) =>
+      wrap(inFields(`${path}.${factory}()`, type.name, parameters), (values) =>
+        classes[type.name][factory](...Object.keys(parameters).map((name) => values[name])),
       ),
     );
   }
-  const isText = COPIED.test(type) || ['Size', 'Duration', 'Cpu'].includes(type) || type in ENUMS;
-  return isText ? [[path.slice(1), type, () => TOKEN]] : [];
+  const isText =
+    COPIED.test(type.name) || ['Size', 'Duration', 'Cpu'].includes(type.name) || type.name in ENUMS;
+  return isText ? [[path.slice(1), type.name, () => TOKEN]] : [];
 }
 
 /** What some props need in order to have an effect. */
@@ -106,7 +114,7 @@ const NEEDED = new RegExp(
   ].join('|'),
 );
 
-const all = cases('', 'RedisProps');
+const all = cases('', { name: 'RedisProps' });
 
 test.each(all)('a token in %s', (path, type, make) => {
   const synth = () => render(inContext(path, make()), 'redis', 'shop').objects;

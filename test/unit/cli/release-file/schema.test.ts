@@ -1,11 +1,10 @@
 import { parse } from 'yaml';
-import { ENUMS } from '../../../../data/props';
 import schema from '../../../../release.schema.json';
-import { inSchema, VALUES, valuesAt } from '../../../support/cli/release-file-schema';
+import { inSchema, valuesAt } from '../../../support/cli/release-file-schema';
 import { findProblems, PLACES } from '../../../support/cli/release-files';
 
 test('most places take one of the values, or the agreement would prove little', () => {
-  const typed = PLACES.filter(({ type }) => type !== 'string' && (type in VALUES || type in ENUMS));
+  const typed = PLACES.filter(({ type }) => type.name !== 'string' && valuesAt(type).length > 0);
   const never = typed.filter((place) =>
     valuesAt(place.type).every((value) => findProblems(place.with(value)).length > 0),
   );
