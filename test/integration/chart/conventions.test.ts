@@ -243,7 +243,7 @@ describe('values.yaml', () => {
     expect(Object.keys(examples)).toContain('tls');
     // The example of `storage` overrides the global storage class.
     const release = { imageRegistry: global.imageRegistry, ...examples };
-    expect(await expectSame(release, program)).toBe('equal');
+    expect(await expectSame(release, { program })).toBe('equal');
 
     const values = { global, cache: { enabled: false }, queue: { ...examples, name: 'redis' } };
     const { objects } = await template(values, { chart: parent, program });

@@ -20,7 +20,8 @@ const cases = sample.map((values, index) => ({
 }));
 
 test.concurrent.each(cases)('generated values $index, with $keys', async ({ values, program }) => {
-  await expectSame(values, program);
+  // With these flags, Helm always checks the schema itself.
+  await expectSame(values, { program, flags: ['--skip-tests'] });
 });
 
 test('most of the generated values are valid', () => {
@@ -68,7 +69,7 @@ test.concurrent.each<Json>([
 });
 
 test.concurrent.each(HELMS)('%s: no values', async (program) => {
-  expect(await expectSame({}, program)).toBe('equal');
+  expect(await expectSame({}, { program })).toBe('equal');
 });
 
 test.each([

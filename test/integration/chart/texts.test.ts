@@ -5,6 +5,8 @@ import { FILLED, MISTAKES, VALUES } from '../../support/templates';
 
 const chart = withChart('charts/cdk8s-redis-ha', {
   'Chart.yaml': '{ apiVersion: v2, name: texts, version: 1.0.0 }',
+  // Helm is slow to compile the schema, which has nothing to check here.
+  'charts/cdk8s-redis-ha/values.schema.json': '{}',
   'values.yaml': 'cdk8s-redis-ha: { enabled: false }',
   'templates/text.yaml': 'text: {{ include "redisha.fill" .Values | toJson }}',
 });

@@ -8,6 +8,8 @@ import { CHART, synth, template, withChart } from '../../support/chart/helm';
 // StatefulSet comes from a value, and lookup.test.ts has the real `lookup`.
 
 const chart = withChart('.', {
+  // These values are valid, and Helm is slow to compile the schema.
+  'values.schema.json': '{}',
   'templates/probe.yaml': `{{- include "redisha.resolve" . }}
 {{- include "redisha.checkUpgrade" (dict "root" . "installed" .Values.global.installed) }}`,
 });

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Json } from '..';
-import { type Outcome, template } from './helm';
+import { type Outcome, schemaFlags, template } from './helm';
 
 // As much of an API server as `helm template --dry-run=server` needs. Helm 3 asks only about the
 // kinds that the chart looks up. Helm 4 also wants the version, and every kind that is rendered.
@@ -69,6 +69,7 @@ export async function templateOn(
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const flags = [
     '--skip-tests',
+    ...schemaFlags(values, chart),
     '--dry-run=server',
     '--disable-openapi-validation',
     '--is-upgrade', // an install would refuse the objects that exist

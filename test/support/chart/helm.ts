@@ -2,8 +2,10 @@ import { execFile } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import Ajv from 'ajv';
 import { App } from 'cdk8s';
-import { parseAllDocuments } from 'yaml';
+import { parse } from 'yaml';
+import valuesSchema from '../../../chart/values.schema.json';
 import { readReleases, YamlFileError } from '../../../cli/release-file';
 import type { Json } from '..';
 
@@ -20,16 +22,49 @@ export interface Outcome {
   readonly refusal?: string;
 }
 
+const HELM_ENV = {
+  // Helm would leave a cache in ~/.kube for each API server.
+  KUBECACHEDIR: '/dev/null',
+  // Garbage collection would take a quarter of such a short run.
+  GOGC: 'off',
+  GOMEMLIMIT: '256MiB',
+};
+
 /** Runs Helm, whatever its exit code. */
 export const helm = (words: readonly string[], input = '', program = HELMS[0]) =>
   new Promise<{ stdout: string; stderr: string; error?: string }>((resolve) => {
-    // Helm would leave a cache in ~/.kube for each API server.
-    const env = { ...process.env, KUBECACHEDIR: '/dev/null' };
+    const env = { ...process.env, ...HELM_ENV };
     const child = execFile(program, words, { env, maxBuffer: 2 ** 26 }, (error, stdout, stderr) =>
       resolve({ stdout, stderr, error: error ? `${stderr || error.message}` : undefined }),
     );
     child.stdin?.on('error', () => undefined).end(input);
   });
+
+const ajv = new Ajv({ strict: false, inlineRefs: false, code: { optimize: false } });
+
+/**
+ * Helm takes as long to compile the schema as to render, so it does that only for values that the
+ * schema refuses. The generated values in differential.test.ts show that it accepts the others.
+ */
+export function schemaFlags(values: Json, chart = CHART): string[] {
+  const isValid = chart === CHART && ajv.validate(valuesSchema, values);
+  return isValid ? ['--skip-schema-validation'] : [];
+}
+
+/** Most objects are the same in each run, and JSON is much faster to parse than YAML. */
+const jsonByYaml = new Map<string, string>();
+
+function parseObject(yaml: string): Json {
+  const json = jsonByYaml.get(yaml) ?? JSON.stringify(parse(yaml, { version: '1.1' }));
+  jsonByYaml.set(yaml, json);
+  return JSON.parse(json);
+}
+
+interface Options {
+  readonly chart?: string;
+  readonly flags?: readonly string[];
+  readonly program?: string;
+}
 
 /**
  * Runs `helm template` for the Helm release `redis`.
@@ -38,7 +73,7 @@ export const helm = (words: readonly string[], input = '', program = HELMS[0]) =
  */
 export async function template(
   values: Json,
-  { chart = CHART, flags = ['--skip-tests'], program = HELMS[0] } = {},
+  { chart = CHART, flags = ['--skip-tests', ...schemaFlags(values, chart)], program }: Options = {},
 ): Promise<Outcome> {
   const words = ['template', 'redis', chart, `--namespace=${values.namespace ?? 'shop'}`];
   const { stdout, error } = await helm(
@@ -48,8 +83,12 @@ export async function template(
   );
   if (error && !/execution error at|meet the specifications/.test(error)) throw new Error(error);
   if (error) return { refusal: error };
-  const documents = parseAllDocuments(stdout, { version: '1.1' });
-  return { objects: documents.map((each) => each.toJS()).filter(Boolean) };
+  return {
+    objects: stdout
+      .split(/^---\n/m)
+      .map(parseObject)
+      .filter(Boolean),
+  };
 }
 
 /** Reads values as a release file. */
@@ -76,8 +115,8 @@ export function comparable(objects: Json[] = []): object {
 }
 
 /** Fails unless both refuse the values, or both render the same objects. */
-export async function expectSame(values: Json, program?: string): Promise<'equal' | 'refused'> {
-  const [library, chart] = [synth(values), await template(values, { program })];
+export async function expectSame(values: Json, options?: Options): Promise<'equal' | 'refused'> {
+  const [library, chart] = [synth(values), await template(values, options)];
   const verdict = ({ refusal }: Outcome, other: Outcome) =>
     other.refusal ? undefined : refusal && `${refusal}\n${JSON.stringify(values)}`;
   expect({ library: verdict(library, chart), chart: verdict(chart, library) }).toEqual({});
