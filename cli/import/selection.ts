@@ -1,6 +1,6 @@
 // Decides what to import: which part of the values, and which chart and version they are for.
 
-import { refuse } from '../../lib/internal';
+import { isOlder, parseVersion, refuse } from '../../lib/internal';
 import { BITNAMI_REDIS_CLUSTER, CHARTS, type Chart, type VersionRange } from './charts';
 import type { StatedChart } from './source';
 import { isTree, merge, type Tree, valueAt } from './tree';
@@ -180,5 +180,5 @@ function disambiguate(
 }
 
 function isAtLeast(version: string, minimum: string): boolean {
-  return version.localeCompare(minimum, 'en', { numeric: true }) >= 0;
+  return !isOlder(parseVersion(version), parseVersion(minimum));
 }

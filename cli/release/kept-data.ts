@@ -1,6 +1,7 @@
 // `uninstall` keeps the members' PVCs, and records on them which settings wrote their data. When
 // the release is installed again, `apply` compares its settings with that record.
 
+import { isOlder, parseVersion } from '../../lib/internal';
 import type { Claim } from '../kube';
 import { size } from '../terminal';
 import { type RenderedRelease, toEngine } from './rendered-release';
@@ -63,14 +64,9 @@ export function compareWithKeptData(
 
 function isSameEngineOrUpgrade(kept: DataSettings['engine'], { engine }: RenderedRelease): boolean {
   if (kept.family !== String(engine.family)) return false;
-  const keptVersion = minorVersion(kept.version);
-  const isDowngrade =
-    keptVersion.localeCompare(minorVersion(engine.version), 'en', { numeric: true }) > 0;
+  const isDowngrade = isOlder(parseVersion(engine.version), parseVersion(kept.version));
   return !isDowngrade && engine.canRead(toEngine(kept.family, kept.version));
 }
-
-/** `8.6` for `8.6.6`. */
-const minorVersion = (version: string) => version.split('.', 2).join('.');
 
 /** Whether all data that fit under the old `maxmemory` fits under the new one. 0 is no limit. */
 function hasRoom(oldLimit: number, newLimit: number): boolean {

@@ -42,7 +42,7 @@ export interface PolicyTraits {
 
 /** The versions of a chart that read the same keys, and have the same defaults. */
 export interface VersionRange {
-  /** The first version, such as `18.11`. */
+  /** The first version, without a patch level, such as `18.11`. */
   readonly since: string;
   readonly keys: Keys;
   /** The chart's defaults that the clients, the data or the scheduling of pods depend on. */

@@ -1,4 +1,4 @@
-import { newestVersion } from '../../../lib/internal';
+import { isOlder, newestVersion, parseVersion } from '../../../lib/internal';
 import type { Conversion } from '../conversion';
 
 /** Shards need a server that moves slots atomically, which Redis does since this version. */
@@ -29,8 +29,9 @@ export function convertShards(conversion: Conversion): void {
 
   // The upgrade is to Redis and not to the default engine, because Valkey cannot read the data of
   // Redis 7.4 or later.
-  const version = String(conversion.get('engine.redis'));
-  const isTooOld = version.localeCompare(OLDEST_REDIS, 'en', { numeric: true }) < 0;
+  const version = conversion.get('engine.redis');
+  const isTooOld =
+    typeof version === 'string' && isOlder(parseVersion(version), parseVersion(OLDEST_REDIS));
   if (isTooOld) conversion.set('engine.redis', newestVersion('redis', ANY_VERSION));
   conversion.steps.push(
     `Shards need Redis ${OLDEST_REDIS} or later, so \`engine\` may be an upgrade: test your ` +

@@ -1,28 +1,21 @@
 // What a change of the engine means for the data and the commands of a running release.
 
+import { isOlder, parseVersion } from '../../../lib/internal';
 import type { RenderedRelease } from '../../release';
 import { type Change, differs } from '../../topology';
 import { skipsFullSync } from './findings';
 
 export const readsOldData = ({ before, after }: Change) => after.engine.canRead(before.engine);
 
-function parseVersion({ engine }: RenderedRelease): { major: number; minor: number } {
-  const [major, minor = 0] = engine.version.split('.').map((part) => Number.parseInt(part, 10));
-  return { major, minor };
-}
-
 /** Whether the new engine may lack commands that the old one has. */
 export function losesCommands({ before, after }: Change): boolean {
   if (before.engine.family === 'valkey' && after.engine.family === 'redis') return true;
   // Valkey began as Redis 7.2, so the versions of both families are comparable.
-  const from = parseVersion(before);
-  const to = parseVersion(after);
-  if (to.major !== from.major) return to.major < from.major;
-  return to.minor < from.minor;
+  return isOlder(parseVersion(after.engine.version), parseVersion(before.engine.version));
 }
 
 const isRedis8 = (release: RenderedRelease) =>
-  release.engine.family === 'redis' && parseVersion(release).major >= 8;
+  release.engine.family === 'redis' && parseVersion(release.engine.version).major >= 8;
 
 /**
  * Whether HINCRBYFLOAT writes can be lost while a rollout mixes two engines. A replica with an

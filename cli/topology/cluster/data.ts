@@ -3,7 +3,7 @@
 // release, and a plain RDB file is a backup of all slots.
 
 import { EventEmitter, once } from 'node:events';
-import { textFile } from '../../../lib/internal';
+import { isOlder, parseVersion, textFile } from '../../../lib/internal';
 import { cliCommand } from '../../command';
 import { CommandError } from '../../errors';
 import {
@@ -166,9 +166,7 @@ function describeLoadFailure({ descriptor }: InstalledRelease, backup?: BackupFi
   const reader = descriptor.engine;
   const writer = backup?.engine;
   if (writer === undefined) return damaged;
-  // The release's version may be just `8.6`, which must not count as older than 8.6.2.
-  const latestPatch = `${reader.version}.999`;
-  const isWriterNewer = writer.version.localeCompare(latestPatch, 'en', { numeric: true }) > 0;
+  const isWriterNewer = isOlder(parseVersion(reader.version), parseVersion(writer.version));
   if (writer.family === reader.family && !isWriterNewer) return damaged;
 
   const examples =

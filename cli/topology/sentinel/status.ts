@@ -1,6 +1,7 @@
 // Reads the status of a release with Sentinel. A probe is one `kubectl exec` that reads a member's
 // whole state. Its output has a named section for each piece of shell code.
 
+import { isOlder, parseVersion } from '../../../lib/internal';
 import { ReadErrors } from '../../kube';
 import {
   CONFIG_DIR,
@@ -204,17 +205,12 @@ function findExternalSource(probes: readonly MemberProbe[]): SentinelObserved['r
 
 /** Warns if the external source runs a newer version, whose commands a member may not know. */
 function findSourceWarnings(probe: MemberProbe): string[] {
-  const local = minorVersion(probe.info);
-  const source = minorVersion(new Info(probe.section('source')));
+  const local = probe.info.engine;
+  const source = new Info(probe.section('source')).engine;
   if (!local || !source) return [];
-  const [localFamily] = local.split(' ');
-  const [sourceFamily] = source.split(' ');
-  const isLocalOlder = local.localeCompare(source, 'en', { numeric: true }) < 0;
+  const [localFamily, localVersion] = local.split(' ');
+  const [sourceFamily, sourceVersion] = source.split(' ');
+  const isLocalOlder = isOlder(parseVersion(localVersion), parseVersion(sourceVersion));
   if (localFamily !== sourceFamily || !isLocalOlder) return [];
   return [`the source runs ${source}, and ${local} may fail on its writes: upgrade this release`];
-}
-
-/** A server's engine without the patch version, such as `redis 8.6`. */
-function minorVersion({ engine }: Info): string | undefined {
-  return engine?.replace(/\.\d+$/, '');
 }

@@ -4,3 +4,4 @@ export { Engine, EngineFamily, type EngineProps } from './engine';
 export { type Server, unverifiedWarning, validateName } from './known-names';
 export { isModuleFile, moduleFiles, RedisModule } from './modules';
 export { newestVersion } from './newest-version';
+export { isOlder, parseVersion } from './versions';

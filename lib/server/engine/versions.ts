@@ -162,10 +162,10 @@ export function secureVersion(line: EngineLine): string {
   return `${formatLine(line)}.${securePatchLevel(line)}`;
 }
 
-/** Parses a valid version, such as `8.2`, `8.2.11` or `8.2.11-alpine`. */
+/** Parses a valid version, such as `8`, `8.2`, `8.2.11` or `8.2.11-alpine`. */
 export function parseVersion(text: string): Version {
   const [numbers] = text.split('-');
-  const [major, minor, patch] = numbers.split('.').map(Number);
+  const [major, minor = 0, patch] = numbers.split('.').map(Number);
   return { major, minor, patch };
 }
 
