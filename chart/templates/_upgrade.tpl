@@ -39,7 +39,7 @@ the StatefulSet. Takes the chart's context.
 
 {{/*
 The IDs of the rows in files/changes.json that apply, one in each line. Takes (dict old new facts),
-where a side is a descriptor together with its state and `hasSentinel`.
+where a side is a descriptor together with its state.
 */}}
 {{- define "redisha.findChanges" }}
 {{- $old := .old }}
@@ -50,14 +50,15 @@ where a side is a descriptor together with its state and `hasSentinel`.
 {{- $keepsTls := and $old.tls $new.tls }}
 {{- $clients := print $old.clientAuthentication " " $new.clientAuthentication }}
 {{- $isSingle := eq (int $new.group.members) 1 }}
-{{- $grows := and (not $old.hasSentinel) $new.hasSentinel }}
-{{- $goesBack := and $isSingle (gt (int $old.group.members) 1) }}
+{{- $wasSingle := eq (int $old.group.members) 1 }}
+{{- $grows := and $wasSingle (not $isSingle) }}
+{{- $goesBack := and $isSingle (not $wasSingle) }}
 {{- $restarts := dict
   "password" (ne (eq $old.auth "none") (eq $new.auth "none"))
   "acl" (and $keepsAuth $differs.auth)
   "tls" $differs.tls
   "client-auth-switch" (has $clients (list "no yes" "yes no"))
-  "master-name" (and (or $differs.masterName $differs.hasSentinel) (not $grows) (not $goesBack))
+  "master-name" (and $differs.masterName (not $grows) (not $goesBack))
   "discovery" (and $keepsAuth $differs.discovery)
 }}
 {{- $restartsAll := has true (values $restarts) }}
@@ -96,7 +97,7 @@ where a side is a descriptor together with its state and `hasSentinel`.
 
 {{- $unloads := false }}
 {{- range $old.modules }}{{ $unloads = or $unloads (not (has . $new.modules)) }}{{ end }}
-{{- $keepsHost := and (or $old.proxy (not $old.hasSentinel)) (or $new.proxy $isSingle) }}
+{{- $keepsHost := and (or $old.proxy $wasSingle) (or $new.proxy $isSingle) }}
 {{- /* The backlog of a server's first replicas takes too little room to stop its growth. */}}
 {{- $losesRoom := and (lt $new.room $old.room) (gt (int $old.group.members) 1) }}
 {{- $scales := ne $old.group.members $new.group.members }}
@@ -146,10 +147,6 @@ Refuses a change to the installed release that a rolling update can't make. Take
 {{- $old := fromJson $state }}
 {{- include "redisha.add" (dict "to" $old "entries" (dig "annotations" "cdk8s-redis-ha/chart" "{}" .installed.metadata | fromJson)) }}
 {{- include "redisha.add" (dict "to" $old "entries" (get .installed.spec.template.metadata.annotations "cdk8s-redis-ha/descriptor" | fromJson)) }}
-{{- $containers := list }}
-{{- range .installed.spec.template.spec.containers }}{{ $containers = append $containers .name }}{{ end }}
-{{- $_ := set $old "hasSentinel" (has "sentinel" $containers) }}
-{{- $_ := set $new "hasSentinel" $s.hasReplicas }}
 {{- $facts := .root.Files.Get "files/facts.json" | fromJson }}
 {{- $table := .root.Files.Get "files/changes.json" | fromJson }}
 

@@ -26,7 +26,7 @@ import {
   staysOn,
 } from '../change';
 import type { Change, Row, StepType } from '../topology';
-import { findMasterAddress, hasSentinel } from './shape';
+import { findMasterAddress } from './shape';
 import { SENTINEL_PORT } from './status';
 
 /** Reads the name from a line such as `sentinel monitor mymaster 10.0.0.1 6379 2`. */
@@ -44,12 +44,12 @@ const hasPasswordlessDiscovery = ({ passwords }: RenderedRelease) => passwords.h
 
 const findProxy = (release: RenderedRelease) => release.find('Deployment')?.spec.template;
 
-const isOneServer = ({ pod }: RenderedRelease) => !hasSentinel(pod);
+const isOneServer = ({ members }: RenderedRelease) => members === 1;
 
 /** Whether one server becomes several members with Sentinel. */
 const grows = ({ before, after }: Change) => isOneServer(before) && !isOneServer(after);
 
-const goesBackToOne = ({ before, after }: Change) => before.members > 1 && after.members === 1;
+const goesBackToOne = ({ before, after }: Change) => !isOneServer(before) && isOneServer(after);
 
 /** Whether clients can reach the master under one host name. */
 const hasMasterAddress = (release: RenderedRelease) =>
@@ -199,8 +199,7 @@ export const changeRows: readonly Row[] = [
     reason:
       'The old Sentinels do not know the new name, so a rolling update stops at the first pod.',
     when: (change) => differs(change, masterName) && !grows(change) && !goesBackToOne(change),
-    describe: ({ before, after }) =>
-      `${masterName(before)} -> ${masterName(after) ?? 'none, because Sentinel is removed'}`,
+    describe: ({ before, after }) => `${masterName(before)} -> ${masterName(after)}`,
   },
   {
     id: 'discovery',

@@ -1,17 +1,13 @@
 // A `Redis` has one of two shapes: several members with a Sentinel beside each, or one server.
 
 import { ENDPOINT_LABEL } from '../../../lib/internal';
-import type { PodSpec, Resources } from '../../kube';
+import type { Resources } from '../../kube';
 import { CONFIG_DIR } from '../../release';
 
 /** The fix for anything that needs Sentinel or a replica. */
 export const HOW_TO_GROW = 'set members: 3 and proxy: {}';
 
-/** While a release grows from one server, only its new pods have a Sentinel. */
-export const hasSentinel = ({ containers }: PodSpec) =>
-  containers.some(({ name }) => name === 'sentinel');
-
-/** The same as a shell condition, in a member's pod. */
+/** A shell condition. While a release grows from one server, only its new pods have a Sentinel. */
 export const HAS_SENTINEL = `[ -e ${CONFIG_DIR}/sentinel.conf ]`;
 
 /** The address of the Service for writes, whose name is a setting: `redis-master.shop.svc:6379`. */

@@ -175,14 +175,6 @@ test('a growth that leaves less memory for the data is refused with its steps', 
   expect(refusal).toMatch(/used_memory.*--set confirmRevision=1/s);
 });
 
-test('one member that still has a Sentinel loses it only after its clients have moved', async () => {
-  const { objects } = await template({ maxmemory: '200Mi' });
-  const three = objects?.find(({ kind }) => kind === 'StatefulSet');
-  const installed = JSON.parse(JSON.stringify(three).replace('members\\":3', 'members\\":1'));
-  const { refusal } = await template({ ...ONE, global: { installed } }, { chart });
-  expect(refusal?.match(/\[[a-z-]+\]/g)).toEqual(['[master-name]']);
-});
-
 test('going back to one member cannot be confirmed', async () => {
   const refusal = await upgrade(GROWN, { ...ONE, confirmRevision: 1 });
   expect(refusal).toMatch(/\[back-to-one\].*backup/s);
