@@ -7,7 +7,7 @@ import { root } from '../../support/releases';
 const app = join(folder, 'app');
 beforeAll(() => install(app, devDependencies, '--prefer-offline'));
 
-test('the tarball has every module, the docs, and nothing else', () => {
+test('the tarball has every module, the examples, and nothing else', () => {
   const sources = ['lib', 'data', 'imports'].flatMap((from) =>
     readdirSync(join(root, from), { recursive: true, encoding: 'utf8' }).map(
       (file) => `${from}/${file}`,
@@ -20,18 +20,14 @@ test('the tarball has every module, the docs, and nothing else', () => {
   const files = sources
     .filter((file) => /(?<!\.schema)\.json$/.test(file))
     .map((file) => `build/${file}`);
-  const pages = ['docs', 'examples'].flatMap((from) =>
-    readdirSync(join(root, from), { recursive: true, withFileTypes: true })
-      .filter((entry) => entry.isFile())
-      .filter((entry) => !entry.name.endsWith('measurements.json')) // the raw data of two pages
-      .map((entry) => relative(root, join(entry.parentPath, entry.name))),
-  );
+  const examples = readdirSync(join(root, 'examples'), { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => relative(root, join(entry.parentPath, entry.name)));
   const others = [
-    ...pages,
+    ...examples,
     'build/cli/main.js',
     'API.md',
     'CHANGELOG.md',
-    'CONTRIBUTING.md',
     'SECURITY.md',
     'LICENSE',
     'README.md',
@@ -41,7 +37,7 @@ test('the tarball has every module, the docs, and nothing else', () => {
   // The assembly is there after `npm run prepack`, which `npm pack` runs and this test skips.
   const paths = packed.files.map(({ path }) => path).filter((path) => !path.startsWith('.jsii'));
   expect(paths.sort()).toEqual([...modules, ...files, ...others].sort());
-  expect(packed.unpackedSize).toBeLessThan(5_000_000);
+  expect(packed.unpackedSize).toBeLessThan(4_400_000);
 });
 
 test('it brings only its peers', () => {
@@ -62,6 +58,11 @@ test('its type declarations have no @limit tags, and keep their other tags', () 
 });
 
 describe('a ten-line app with the pinned peers', () => testApp(app));
+
+test('its command has the guides', () => {
+  const command = join(app, 'node_modules', '.bin', name);
+  expect(run(app, command, 'docs', 'operate/roll-back')).toMatch(/^## Roll back/);
+});
 
 test('its command writes the same YAML of a release file, and can end early', () => {
   writeFileSync(join(app, 'release.yaml'), 'name: redis\n');
