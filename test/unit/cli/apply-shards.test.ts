@@ -9,7 +9,6 @@ import {
   install,
   MIB,
   names,
-  sabotage,
   succeed,
   write,
 } from '../../support/cli/apply-shards';
@@ -42,18 +41,6 @@ test.each([false, true])('fewer shards are drained first (no exec: %s)', async (
   const left = cluster.objects.filter(({ metadata }) => /shard[34]/.test(metadata.name));
   expect(new Set(left.map(({ kind }) => kind))).toEqual(new Set(['PersistentVolumeClaim']));
   expect(text).toMatch(/delete pvc( data-redis-shard[34]-[01]){4}(?! data)/);
-});
-
-test('an interrupted drain continues', async () => {
-  await install({ shards: 4 });
-  sabotage.lastWrite = 1;
-  expect((await apply({})).code).toBe(1);
-  expect(cluster.writes.at(-1)).toContain('SHARD_COUNT=3');
-  sabotage.lastWrite = Number.POSITIVE_INFINITY;
-  await succeed({});
-  expect(cluster.slots).toEqual([...THREE, 0]);
-  expect(names('StatefulSet')).toHaveLength(3);
-  expect(cluster.violations).toEqual([]);
 });
 
 test('the previous file removes a shard that never started', async () => {

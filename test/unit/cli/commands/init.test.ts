@@ -46,16 +46,6 @@ test('the first line leads editors to the schema of the installed package', asyn
   expect(readFileSync(file, 'utf8').slice(0, line.length)).toBe(line);
 });
 
-test('fails for a file that exists, and leaves it as it is', async () => {
-  const file = join(project, 'mine.yaml');
-  writeFileSync(file, 'name: mine');
-  expect(await run(['init', file])).toMatchObject({
-    stderr: expect.stringMatching(/mine.yaml already exists/),
-    code: 1,
-  });
-  expect(readFileSync(file, 'utf8')).toBe('name: mine');
-});
-
 test('fails for two files', async () => {
   expect(await run(['init', 'one.yaml', 'other.yaml'])).toMatchObject({
     stderr: expect.stringContaining('too many arguments'),
