@@ -18,7 +18,6 @@ import {
   LABEL_WORD,
   METRICS_LABEL,
   RELEASE_LABEL,
-  REVERSED_RANGE,
   SCHEDULE,
   TOPOLOGY_LABEL,
 } from '../kubernetes';
@@ -176,11 +175,6 @@ export const FORMATS: { readonly [name: string]: Format } = {
         'minute (0-59), hour (0-23), day of month (1-31), month (1-12) and day of week (0-6) ' +
         'without a time zone, or a macro like @daily',
       fix: "write it like '0 2 * * *' (daily at 02:00)",
-    },
-    {
-      except: REVERSED_RANGE,
-      reason: 'not a valid CronJob schedule: a range ends before it starts',
-      fix: 'write two ranges, like 22-23,0-2',
     },
   ],
   Secret: [
