@@ -27,7 +27,7 @@ import { status } from './commands/status';
 import { switchover } from './commands/switchover';
 import { synth } from './commands/synth';
 import { uninstall } from './commands/uninstall';
-import { CommandError } from './errors';
+import { CommandError, ExitCode } from './errors';
 import { YamlFileError } from './release-file';
 import { type Options, Session } from './session';
 import { type Streams, Terminal, wrapped } from './terminal';
@@ -226,13 +226,16 @@ function formatExamples(examples: readonly (readonly [purpose: string, line: str
 
 function formatFailure(error: unknown, columns: number): CommandResult {
   // Commander has printed its help or its message.
-  if (error instanceof CommanderError) return error.exitCode === 0 ? {} : { code: 1 };
-  if (error instanceof YamlFileError) return { stderr: `${error.message}\n`, code: 1 };
+  if (error instanceof CommanderError) return error.exitCode === 0 ? {} : { code: ExitCode.ERROR };
+  if (error instanceof YamlFileError) return { stderr: `${error.message}\n`, code: ExitCode.ERROR };
   if (error instanceof CommandError) {
     const message = wrapped(`${PROGRAM}: ${error.message}`, columns);
     return { stderr: `${message}\n`, code: error.exitCode };
   }
-  return { stderr: `${PROGRAM}: ${describeError(error as NodeJS.ErrnoException)}\n`, code: 1 };
+  return {
+    stderr: `${PROGRAM}: ${describeError(error as NodeJS.ErrnoException)}\n`,
+    code: ExitCode.ERROR,
+  };
 }
 
 const FILE_ERRORS: { readonly [code: string]: string } = {

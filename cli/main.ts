@@ -1,8 +1,7 @@
 #!/usr/bin/env node
 import { run } from '.';
+import { ExitCode } from './errors';
 import { stopKubectl } from './kube';
-
-const INTERRUPTED_EXIT_CODE = 130;
 
 /** `release.yaml:12:3:` at the start of a line. */
 const FILE_POSITION = /^\S+:\d+:\d+:/gm;
@@ -16,14 +15,14 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 
 // The progress spinner listens for these signals, which turns off Node's default of exiting.
 for (const signal of ['SIGINT', 'SIGTERM'])
-  process.on(signal, () => process.exit(INTERRUPTED_EXIT_CODE));
+  process.on(signal, () => process.exit(ExitCode.INTERRUPTED));
 
 // When the spinner reads Ctrl-C as a keypress, it exits the process with 0. That must not look like
 // a success, so an exit with 0 is replaced by the command's exit code, if it has returned one.
 let commandExitCode: number | undefined;
 process.on('exit', (code) => {
   stopKubectl();
-  if (code === 0) process.exitCode = commandExitCode ?? INTERRUPTED_EXIT_CODE;
+  if (code === 0) process.exitCode = commandExitCode ?? ExitCode.INTERRUPTED;
   else process.exitCode = code;
 });
 

@@ -1,6 +1,6 @@
 import type { Readable, Writable } from 'node:stream';
 import * as clack from '@clack/prompts';
-import { CommandError } from './errors';
+import { CommandError, ExitCode } from './errors';
 import { wrap } from './text';
 
 interface Tty {
@@ -150,7 +150,7 @@ export class Terminal {
     if (!this.isInteractive) throw new CommandError('cannot prompt without a terminal: add --yes');
     const answer = await prompt();
     // A prompt returns a symbol when the user cancels it.
-    if (typeof answer === 'symbol') throw new CommandError('interrupted', 130);
+    if (typeof answer === 'symbol') throw new CommandError('interrupted', ExitCode.INTERRUPTED);
     return answer;
   }
 }

@@ -1,9 +1,17 @@
 // What the CLI needs beyond the public API. The package does not export this module.
-export { refuseUnsupported } from './cluster';
 export {
+  ATOMIC_SLOT_MIGRATION_SINCE,
+  MANAGER_REPORT_FILE,
+  managerName,
+  refuseUnsupported,
+  SLOT_COUNT,
+} from './cluster';
+export {
+  COMPONENT_LABEL,
   checkType,
   checkValue,
   closestMatch,
+  DEFAULT_CONTAINER_ANNOTATION,
   DESCRIPTOR_ANNOTATION,
   DESCRIPTOR_VERSION,
   type Descriptor,
@@ -11,21 +19,29 @@ export {
   ENDPOINT_LABEL,
   findRefusal,
   formatBytes,
+  HOST_LABEL,
   IMAGES,
+  INSTANCE_LABEL,
   MEBIBYTE,
   mayShareNamespace,
   parseBytes,
   QUIET_CONTEXT,
   RELEASE_LABEL,
   type Refusal,
+  RUN_PATH,
   refusalParts,
   refuse,
+  SCRIPTS_PATH,
+  TLS_CA_FILE,
+  TLS_CERT_FILE,
   textFile,
+  ZONE_LABEL,
 } from './core';
-export { ORIGINATES_TLS_ANNOTATION, resolveFailover } from './sentinel';
+export { ORIGINATES_TLS_ANNOTATION, resolveFailover, SENTINEL_PORT } from './sentinel';
 export {
   type Buffers,
   type DataFiles,
+  DEFAULT_PASSWORD_KEY,
   engineWarning,
   getsCompactPlan,
   globCovers,
@@ -36,6 +52,9 @@ export {
   POD_SPEC_FIELDS,
   parseVersion,
   planSizes,
+  REDIS_PORT,
+  secondPasswordKey,
   smallestMaxmemory,
+  userPasswordKey,
   volumeNeeded,
 } from './server';

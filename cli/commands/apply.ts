@@ -1,5 +1,5 @@
 import { type Command, type CommandResult, formatJson, JSON_OPTION } from '../command';
-import { CommandError } from '../errors';
+import { CommandError, ExitCode } from '../errors';
 import {
   type ApplyResult,
   type ApplySettings,
@@ -72,7 +72,7 @@ async function applyAll(
   }
   const result = options.output ? { output: formatJson(results) } : {};
   const hasProblems = results.some(({ problems }) => problems.length > 0);
-  return hasProblems ? { ...result, code: 2 } : result;
+  return hasProblems ? { ...result, code: ExitCode.NEEDS_ATTENTION } : result;
 }
 
 /**

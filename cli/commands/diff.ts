@@ -1,5 +1,5 @@
 import type { Command } from '../command';
-import { CommandError } from '../errors';
+import { CommandError, ExitCode } from '../errors';
 import {
   describeInput,
   diffCluster,
@@ -47,7 +47,7 @@ export const diff: Command = {
         isPlainApplyEnough(changes) && changes.takenOver.length === 0 && risks.length === 0;
       return {
         output: formatDiff(changes, describeInput(newInput.file, newInput), risks),
-        code: isSafe ? 0 : 2,
+        code: isSafe ? ExitCode.SUCCESS : ExitCode.NEEDS_ATTENTION,
       };
     } catch (error) {
       if (error instanceof CommandError) throw error;

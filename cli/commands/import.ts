@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { findRefusal } from '../../lib/internal';
 import type { Command } from '../command';
-import { CommandError } from '../errors';
+import { CommandError, ExitCode } from '../errors';
 import { checkOutput, readInput, writeOutput } from '../files';
 import {
   CHARTS,
@@ -61,12 +61,12 @@ export const importCommand: Command = {
       throw new CommandError('--adopt writes values for the Helm chart: leave out --as');
     const imported = await convert(files, options);
     const text = options.as === 'typescript' ? formatTypescript([imported.release]) : imported.file;
-    const report = formatReport(imported, options.verbose === true);
+    const report = formatReport(imported, { isVerbose: options.verbose === true });
     writeFiles({ text, report }, files, options);
     return {
       output: options.output === undefined ? text : '',
       stderr: options.report === undefined ? report : '',
-      code: needsDecision(imported) ? 2 : 0,
+      code: needsDecision(imported) ? ExitCode.NEEDS_ATTENTION : ExitCode.SUCCESS,
     };
   },
 };

@@ -1,5 +1,5 @@
 import { type Command, formatJson, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
-import { CommandError } from '../errors';
+import { CommandError, ExitCode } from '../errors';
 import { findRelease } from '../release';
 import type { Session } from '../session';
 import { table } from '../terminal';
@@ -68,7 +68,10 @@ function formatCopies(copies: readonly Copy[]): string[] {
 
 function askForPod(pods: readonly string[], { terminal, yes, dryRun }: Session): Promise<string> {
   if (yes || dryRun || !terminal.isInteractive)
-    throw new CommandError(`nothing was changed: choose ${pods.join(' or ')} with --to`, 2);
+    throw new CommandError(
+      `nothing was changed: choose ${pods.join(' or ')} with --to`,
+      ExitCode.NEEDS_ATTENTION,
+    );
   const choices = pods.map((pod) => ({ label: pod, value: pod }));
   return terminal.select('Which copy do you want to keep?', choices);
 }

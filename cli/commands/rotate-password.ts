@@ -1,4 +1,5 @@
 import { type Command, formatJson, JSON_OPTION } from '../command';
+import { ExitCode } from '../errors';
 import { type RotationResult, runRotation } from '../operations/rotation';
 import { formatProblems } from '../operations/status';
 import { findRelease } from '../release';
@@ -32,7 +33,7 @@ If it is interrupted, run it again to continue.`,
     const result = await runRotation(release, options, session);
     const isDryRun = result === undefined;
     if (isDryRun) return output ? { output: formatJson({ dryRun: true }) } : {};
-    const code = result.problems.length > 0 ? 2 : 0;
+    const code = result.problems.length > 0 ? ExitCode.NEEDS_ATTENTION : ExitCode.SUCCESS;
     if (output) return { output: formatJson(result), code };
     const { columns } = session.terminal;
     const text = wrapped(describeResult(result), columns);

@@ -6,7 +6,7 @@ import {
   JSON_OPTION,
   RELEASE_ARGUMENT,
 } from '../command';
-import { CommandError } from '../errors';
+import { CommandError, ExitCode } from '../errors';
 import {
   formatOverview,
   formatStatus,
@@ -85,7 +85,9 @@ async function showAllReleases(
 }
 
 function exitCode(readings: readonly StatusReading[]): number {
-  return readings.every((reading) => hasNothingToReport(reading.status)) ? 0 : 2;
+  return readings.every((reading) => hasNothingToReport(reading.status))
+    ? ExitCode.SUCCESS
+    : ExitCode.NEEDS_ATTENTION;
 }
 
 /** Refreshes until Ctrl-C or a closed pipe, even while the release or cluster is unavailable. */

@@ -1,4 +1,5 @@
 import { type Command, formatJson, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
+import { ExitCode } from '../errors';
 import { formatProblems } from '../operations/status';
 import { findRelease, type InstalledRelease } from '../release';
 import type { Session } from '../session';
@@ -58,7 +59,10 @@ not while slots are moving. After an election in that shard, the command first w
     // `problem` says why the switchover did not go as planned. `problems` is what `status` shows.
     const { problem: switchoverProblem, problems: statusProblems } = result;
     if (switchoverProblem !== undefined) terminal.warn(`${switchoverProblem}.`);
-    const code = switchoverProblem === undefined && statusProblems.length === 0 ? 0 : 2;
+    const code =
+      switchoverProblem === undefined && statusProblems.length === 0
+        ? ExitCode.SUCCESS
+        : ExitCode.NEEDS_ATTENTION;
     if (output) return { output: formatJson(result), code };
     return {
       output: describeResult(plan, result) + formatProblems(statusProblems, terminal.columns),

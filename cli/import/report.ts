@@ -17,7 +17,7 @@ export function needsDecision({ refusals, entries }: ImportedRelease): boolean {
  *
  * @param isVerbose whether to list the keys that need no attention too
  */
-export function formatReport(imported: ImportedRelease, isVerbose = false): string {
+export function formatReport(imported: ImportedRelease, { isVerbose = false } = {}): string {
   const { origin, release, entries, refusals, steps } = imported;
   const details = isVerbose
     ? formatDetails(entries)

@@ -1,6 +1,6 @@
 // Turns what a failed kubectl prints into an error with a kind and a one-sentence message.
 
-import { CommandError } from '../errors';
+import { CommandError, ExitCode } from '../errors';
 import { stripLogPrefix } from './pods';
 
 export type Failure =
@@ -42,7 +42,7 @@ export class KubectlError extends CommandError {
     public readonly stderr = '',
     public readonly stdout = '',
   ) {
-    const exitCode = failure === 'invalid' ? 2 : 1;
+    const exitCode = failure === 'invalid' ? ExitCode.NEEDS_ATTENTION : ExitCode.ERROR;
     super(message, exitCode);
   }
 

@@ -1,7 +1,7 @@
 // Names, selects and matches the objects of releases, in manifests or on a cluster.
 
-import { RELEASE_LABEL } from '../../lib/internal';
-import { COMPONENT_LABEL, filterKind, type KubeObject, type StatefulSet } from './objects';
+import { COMPONENT_LABEL, RELEASE_LABEL } from '../../lib/internal';
+import { filterKind, type KubeObject, type StatefulSet } from './objects';
 
 /** The name of the release that an object belongs to. */
 export const releaseName = (object: KubeObject | null) => object?.metadata?.labels?.[RELEASE_LABEL];

@@ -73,8 +73,6 @@ export function filterKind<Kind extends KubeObject['kind']>(
   return objects.filter((object): object is OfKind => object.kind === kind);
 }
 
-export const COMPONENT_LABEL = 'app.kubernetes.io/component';
-
 /** One of the conditions in an object's status. */
 export const findCondition = (object: Pod | Node | Job | undefined, name: string) =>
   object?.status?.conditions?.find(({ type }) => type === name);

@@ -1,5 +1,5 @@
+import { COMPONENT_LABEL } from '../../lib/internal';
 import {
-  COMPONENT_LABEL,
   containerStatuses,
   findCondition,
   type Job,

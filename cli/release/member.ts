@@ -1,16 +1,14 @@
 // How the command line runs redis-cli and the release's scripts in a member's pod.
 
+import { RUN_PATH, SCRIPTS_PATH } from '../../lib/internal';
 import { CommandError } from '../errors';
 import type { ExecOptions, Kubectl } from '../kube';
 import { Info } from './info';
 
-/** Where a release's pods mount its ConfigMap. */
-export const CONFIG_DIR = '/etc/redis';
-
 /** The command that runs a script from the ConfigMap. */
 export const scriptCommand = (name: string, ...args: readonly string[]) => [
   'sh',
-  `${CONFIG_DIR}/${name}`,
+  `${SCRIPTS_PATH}/${name}`,
   ...args,
 ];
 
@@ -23,11 +21,11 @@ export const redisCliCommand = (...args: readonly string[]) => scriptCommand('cl
  * @param name the value of `$0`, which `args` follow as `$1` and so on
  */
 export function shellCommand(code: string, name = 'sh', ...args: readonly string[]): string[] {
-  return ['sh', '-c', `. ${CONFIG_DIR}/library.sh\n${code}`, name, ...args];
+  return ['sh', '-c', `. ${SCRIPTS_PATH}/library.sh\n${code}`, name, ...args];
 }
 
 /** Where a member keeps the passwords that it started with, in a file for each user. */
-const PASSWORDS_DIR = '/run/redis/passwords';
+const PASSWORDS_DIR = `${RUN_PATH}/passwords`;
 
 /** The arguments for kubectl that print the password that a member was started with. */
 export function printPasswordArguments(pod: string, user: string): string[] {

@@ -1,6 +1,7 @@
 // Reads a release's pods, Jobs and servers into the status that all topologies share. Each
 // member is read with a probe: one `kubectl exec`, whose output has named sections.
 
+import { ZONE_LABEL } from '../../lib/internal';
 import { cliCommand, guide } from '../command';
 import {
   type CronJob,
@@ -337,7 +338,7 @@ function memberStatus(reading: MemberReading, hasAddressChanged: boolean): Membe
     placementConflict: findPlacementConflict(pod),
     logTail,
     node: pod?.spec.nodeName,
-    zone: node?.metadata.labels?.['topology.kubernetes.io/zone'],
+    zone: node?.metadata.labels?.[ZONE_LABEL],
     restarts: containers.reduce((sum, { restartCount }) => sum + restartCount, 0),
     ...(probe && serverStatus(probe)),
   };

@@ -2,7 +2,7 @@
 // stopping a pod unsafe. Among the problems that `status` lists, the blockers have a `risk`.
 
 import { cliCommand } from '../command';
-import { CommandError } from '../errors';
+import { CommandError, ExitCode } from '../errors';
 import { waitFor } from '../wait';
 import type { MemberStatus, Problem, ReleaseStatus } from './status';
 
@@ -55,7 +55,7 @@ export function checkPreflight(
   throw new CommandError(
     `nothing was changed, because ${blocker.what}.\nNext: \`${next}\`\n` +
       'To stop a pod anyway, add --force.',
-    2,
+    ExitCode.NEEDS_ATTENTION,
   );
 }
 

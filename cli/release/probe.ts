@@ -2,6 +2,7 @@
 // `kubectl exec` for each pod. Its output has named sections. It is not a Kubernetes probe.
 
 import { X509Certificate } from 'node:crypto';
+import { RUN_PATH, TLS_CA_FILE, TLS_CERT_FILE } from '../../lib/internal';
 import { Info } from './info';
 import { redisCliCommand, shellCommand } from './member';
 
@@ -40,10 +41,10 @@ done`,
   // Prints `no` until the start script writes the configuration, just before it starts the server.
   started: '[ -e "$REDIS_CONF" ] || echo no',
   // The socket exists only while the member waits for a backup or loads it.
-  restore: '[ ! -S /run/redis/socket ] || echo waits',
+  restore: `[ ! -S ${RUN_PATH}/socket ] || echo waits`,
   volume: 'df -Pk /data | tail -n 1',
-  certificate: 'cat /run/tls/tls.crt 2> /dev/null; echo',
-  authorities: 'cat /run/tls/ca.crt 2> /dev/null',
+  certificate: `cat ${TLS_CERT_FILE} 2> /dev/null; echo`,
+  authorities: `cat ${TLS_CA_FILE} 2> /dev/null`,
 };
 
 /** The line that begins a section, such as `=== info`. */

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { Engine, EngineFamily } from '../../lib';
+import { HOST_LABEL } from '../../lib/internal';
 import {
   type Claim,
   filterKind,
@@ -145,9 +146,7 @@ export class RenderedRelease {
   get spreadsOverNodes(): boolean {
     return (this.pod.topologySpreadConstraints ?? []).some(
       ({ topologyKey, whenUnsatisfiable, maxSkew }) =>
-        topologyKey === 'kubernetes.io/hostname' &&
-        whenUnsatisfiable === 'DoNotSchedule' &&
-        maxSkew === 1,
+        topologyKey === HOST_LABEL && whenUnsatisfiable === 'DoNotSchedule' && maxSkew === 1,
     );
   }
 

@@ -8,6 +8,7 @@ import {
   mergeFiles,
   type ReplicaGroup,
   refuse,
+  SCRIPTS_PATH,
   type StringMap,
   textFile,
 } from '../core';
@@ -24,8 +25,8 @@ import {
   podSpec,
   type Release,
   type ResourceDefaults,
+  RUN_MOUNT,
   resourceRequirements,
-  SCRIPTS_PATH,
   type SecuritySettings,
 } from '../server';
 import type { RedisJobProps } from './job-props';
@@ -182,8 +183,6 @@ function configMapData(shared: JobSettings, job: JobTemplate): StringMap {
 export function jobLabels(release: Release, group: ReplicaGroup, component: string): StringMap {
   return { ...group.selectorLabels, ...release.componentLabels(component) };
 }
-
-const RUN_MOUNT: k8s.VolumeMount = { name: 'run', mountPath: '/run/redis' };
 
 function jobPodSpec(
   release: Release,

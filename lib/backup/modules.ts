@@ -2,7 +2,7 @@
 // as the members. This file finds what the Job's pod must copy from the member pods to have them.
 
 import { posix } from 'node:path';
-import { type k8s, type PodPart, refuse } from '../core';
+import { DATA_PATH, type k8s, type PodPart, refuse } from '../core';
 
 /** What a Job's server needs to load the modules that the members get from `pod.volumes`. */
 export interface ModuleVolumes {
@@ -14,9 +14,6 @@ export interface ModuleVolumes {
 
 /** The volume and container names that backup and restore Jobs already use. */
 const RESERVED_NAMES = ['backup', 'restore', 'upload', 'download', 'store', 'authority', 'cluster'];
-
-/** The mount path of a member's data volume. Relative module paths are resolved from here. */
-const DATA_PATH = '/data';
 
 /**
  * Selects the user's volumes, mounts and init containers that provide module files. For the module

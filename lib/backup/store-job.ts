@@ -10,6 +10,7 @@ import {
   type PodPart,
   parseBytes,
   refuse,
+  SCRIPTS_PATH,
   sizeText,
 } from '../core';
 import { groupDestination } from '../network';
@@ -18,7 +19,6 @@ import {
   containerSecurityContext,
   type Release,
   resourceRequirements,
-  SCRIPTS_PATH,
 } from '../server';
 import type { JobSettings, JobTemplate } from './job';
 import type { StoreClientProps } from './job-props';

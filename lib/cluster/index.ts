@@ -1,4 +1,5 @@
 export type { IClusterConnection } from './connection';
+export { MANAGER_REPORT_FILE } from './manager';
 export { RedisCluster } from './redis-cluster';
 export type {
   ClusterFailoverProps,
@@ -6,4 +7,5 @@ export type {
   RedisClusterProps,
 } from './redis-cluster-props';
 export { refuseUnsupported } from './refusals';
+export { ATOMIC_SLOT_MIGRATION_SINCE, managerName, SLOT_COUNT } from './release';
 export { RedisShard } from './shard';

@@ -2,7 +2,7 @@
 // slots between the shards.
 
 import type { ApiObjectProps } from 'cdk8s';
-import { envFromField, k8s } from '../core';
+import { envFromField, k8s, RUN_PATH, SCRIPTS_PATH } from '../core';
 import {
   CONFIG_MOUNT,
   containerSecurityContext,
@@ -12,19 +12,20 @@ import {
   passwordVolume,
   podSpec,
   type ResourceDefaults,
-  SCRIPTS_PATH,
+  RUN_MOUNT,
   type SecuritySettings,
   serviceAddress,
 } from '../server';
 import type { ClusterRelease } from './release';
+
+/** Where manager.sh says what is left to do. It is empty if nothing is. */
+export const MANAGER_REPORT_FILE = `${RUN_PATH}/problem`;
 
 export const MANAGER_RESOURCES: ResourceDefaults = {
   cpuRequest: '50m',
   memoryRequest: '16Mi',
   memoryLimit: '64Mi',
 };
-
-const RUN_MOUNT: k8s.VolumeMount = { name: 'run', mountPath: '/run/redis' };
 
 /** What the manager's pod is made from. */
 export interface ManagerSettings {
@@ -97,7 +98,7 @@ function managerContainer({ release, pod, security, resources }: ManagerSettings
     // manager.sh writes the reason why it is not ready to /run/redis/problem. The probe prints that
     // file for `kubectl describe`, and exits with its line count, so it passes only if it is empty.
     readinessProbe: {
-      exec: { command: ['awk', '{ print } END { exit NR }', '/run/redis/problem'] },
+      exec: { command: ['awk', '{ print } END { exit NR }', MANAGER_REPORT_FILE] },
       periodSeconds: 5,
       timeoutSeconds: 5,
       failureThreshold: 2,

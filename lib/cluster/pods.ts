@@ -1,4 +1,12 @@
-import { checkNames, envFromField, type k8s, type ReplicaGroup } from '../core';
+import {
+  checkNames,
+  envFromField,
+  HOST_LABEL,
+  type k8s,
+  type ReplicaGroup,
+  SCRIPTS_PATH,
+  ZONE_LABEL,
+} from '../core';
 import {
   type ContainerInputs,
   type EncryptionSettings,
@@ -8,11 +16,8 @@ import {
   redisContainer,
   redisProbes,
   resolvePlacement,
-  SCRIPTS_PATH,
 } from '../server';
 import type { ClusterRelease } from './release';
-
-const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 
 /**
  * The node and zone of a member, which the cluster's manager pod uses to spread the masters. Before
@@ -20,7 +25,7 @@ const HOSTNAME_LABEL = 'kubernetes.io/hostname';
  */
 const LOCATION_ENV = [
   envFromField('NODE_NAME', 'spec.nodeName'),
-  envFromField('NODE_ZONE', "metadata.labels['topology.kubernetes.io/zone']"),
+  envFromField('NODE_ZONE', `metadata.labels['${ZONE_LABEL}']`),
 ];
 
 /** @throws if the user sets a variable that the scripts read */
@@ -62,11 +67,11 @@ export function placeShard(
 ): PlacementSettings {
   const placement = resolvePlacement(group, props, development);
   const userConstraints = props?.topologySpreadConstraints ?? [];
-  if (userConstraints.some(({ topologyKey }) => topologyKey === HOSTNAME_LABEL)) return placement;
+  if (userConstraints.some(({ topologyKey }) => topologyKey === HOST_LABEL)) return placement;
   const constraints = placement.topologySpreadConstraints ?? [];
   const spreadOverNodes = {
     maxSkew: 1,
-    topologyKey: HOSTNAME_LABEL,
+    topologyKey: HOST_LABEL,
     whenUnsatisfiable: 'ScheduleAnyway',
     labelSelector: { matchLabels: release.selectorLabels },
   };

@@ -6,8 +6,16 @@ import {
   refuse,
   requireWholeNumber,
 } from '../core';
-import { Engine, Release } from '../server';
+import { Engine, isOlder, parseVersion, Release } from '../server';
 import type { RedisClusterProps } from './redis-cluster-props';
+
+/** The first line of each family that moves hash slots in one step, which shards require. */
+export const ATOMIC_SLOT_MIGRATION_SINCE = { redis: '8.4', valkey: '9.0' };
+
+/** The number of hash slots in every cluster. */
+export const SLOT_COUNT = 16384;
+
+export const managerName = (release: string) => `${release}-manager`;
 
 /** The label with a member's shard number. */
 const SHARD_LABEL = 'cdk8s-redis-ha/shard';
@@ -22,7 +30,7 @@ const MAX_SHARDS = 32;
 export class ClusterRelease extends Release {
   /** The port of the cluster bus, on which the servers gossip and vote. */
   public readonly busPort = 16379;
-  public readonly managerName = `${this.name}-manager`;
+  public readonly managerName = managerName(this.name);
   /** The manager's selector labels. */
   public readonly managerLabels = this.componentLabels('manager');
 
@@ -80,14 +88,16 @@ export class ClusterRelease extends Release {
 }
 
 function checkAtomicSlotMigration(engine: Engine): void {
-  if (engine._migratesSlotsAtomically) return;
+  const oldest = ATOMIC_SLOT_MIGRATION_SINCE[engine.family];
+  if (!isOlder(parseVersion(engine.version), parseVersion(oldest))) return;
+  const { redis, valkey } = ATOMIC_SLOT_MIGRATION_SINCE;
   refuse({
     prop: 'engine.version',
     reason:
       `${engine.family} ${engine.version} moves slots key by key, which can corrupt values in a ` +
       'failover',
     got: engine.version,
-    allowed: 'valkey 9.0 or newer, or redis 8.4 or newer',
+    allowed: `valkey ${valkey} or newer, or redis ${redis} or newer`,
     fix: `leave the engine out to use valkey ${IMAGES.valkey.tag}, or use Engine.redis('8.8.3')`,
   });
 }

@@ -1,6 +1,8 @@
 import { checkFormat, checkType } from './checks';
 import {
   applyMirror,
+  COMPONENT_LABEL,
+  INSTANCE_LABEL,
   nameFromId,
   RELEASE_LABEL,
   type StringMap,
@@ -53,8 +55,8 @@ export class ReleaseIdentity {
     this.imageRegistry = inputs.imageRegistry;
     this.selectorLabels = {
       'app.kubernetes.io/name': 'redis',
-      'app.kubernetes.io/instance': this.name,
-      'app.kubernetes.io/component': 'database',
+      [INSTANCE_LABEL]: this.name,
+      [COMPONENT_LABEL]: 'database',
       [RELEASE_LABEL]: this.name,
       [TOPOLOGY_LABEL]: this.topology,
     };
@@ -85,7 +87,7 @@ export class ReleaseIdentity {
 
   /** The labels that select the pods of another component, such as a Job. */
   public componentLabels(component: string): StringMap {
-    return { ...this.selectorLabels, 'app.kubernetes.io/component': component };
+    return { ...this.selectorLabels, [COMPONENT_LABEL]: component };
   }
 
   /** Applies the registry mirror, if any, to an image. */

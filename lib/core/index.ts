@@ -5,6 +5,7 @@ export * from './identity';
 export * from './images';
 export * from './ip';
 export * from './kubernetes';
+export * from './paths';
 export * from './refusal';
 export * from './replica-group';
 export * from './template';

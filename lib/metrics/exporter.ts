@@ -1,4 +1,4 @@
-import { envFromSecret, type k8s, type PodPart } from '../core';
+import { envFromSecret, type k8s, type PodPart, TLS_CERT_FILE, TLS_KEY_FILE } from '../core';
 import {
   containerSecurityContext,
   exporterProbes,
@@ -15,15 +15,15 @@ const DISABLE_CONFIG_GET: k8s.EnvVar = { name: 'REDIS_EXPORTER_CONFIG_COMMAND', 
 // The exporter connects over the pod's loopback interface, so it skips certificate verification.
 const TLS_CLIENT_ENV: k8s.EnvVar[] = [
   { name: 'REDIS_EXPORTER_SKIP_TLS_VERIFICATION', value: 'true' },
-  { name: 'REDIS_EXPORTER_TLS_CLIENT_CERT_FILE', value: '/run/tls/tls.crt' },
-  { name: 'REDIS_EXPORTER_TLS_CLIENT_KEY_FILE', value: '/run/tls/tls.key' },
+  { name: 'REDIS_EXPORTER_TLS_CLIENT_CERT_FILE', value: TLS_CERT_FILE },
+  { name: 'REDIS_EXPORTER_TLS_CLIENT_KEY_FILE', value: TLS_KEY_FILE },
 ];
 
 // Serves the metrics over HTTPS. The exporter reads these files for each connection, so a renewed
 // certificate needs no restart.
 const TLS_SERVER_ENV: k8s.EnvVar[] = [
-  { name: 'REDIS_EXPORTER_TLS_SERVER_CERT_FILE', value: '/run/tls/tls.crt' },
-  { name: 'REDIS_EXPORTER_TLS_SERVER_KEY_FILE', value: '/run/tls/tls.key' },
+  { name: 'REDIS_EXPORTER_TLS_SERVER_CERT_FILE', value: TLS_CERT_FILE },
+  { name: 'REDIS_EXPORTER_TLS_SERVER_KEY_FILE', value: TLS_KEY_FILE },
 ];
 
 // The `/scrape` endpoint lets any client read keys, or have the password sent to any host. This is

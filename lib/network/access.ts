@@ -1,9 +1,9 @@
 import type { IConstruct } from 'constructs';
-import { refuse } from '../core';
+import { COMPONENT_LABEL, refuse } from '../core';
 import type { Release } from '../server';
 import { isPlusIsolated, type PlusPeer, type PlusPods, toPlusPods } from './cdk8s-plus';
 import { type Clients, checkHasNamespace } from './clients';
-import { allowEgress, COMPONENT_LABEL } from './egress';
+import { allowEgress } from './egress';
 import type { Destination } from './network-policy';
 import type { Peer } from './peer';
 import { invalidWorkloadRefusal, type PodAdditions, requireApiObject, Workload } from './workload';

@@ -1,11 +1,9 @@
 import { ApiObject, Names } from 'cdk8s';
-import { isDnsName, k8s } from '../core';
+import { COMPONENT_LABEL, isDnsName, k8s } from '../core';
 import type { Release } from '../server';
 import { type Destination, dnsPortRules, portRules } from './network-policy';
 import { namespaceLabel, selectNamespace } from './peer';
 import type { Workload } from './workload';
-
-export const COMPONENT_LABEL = 'app.kubernetes.io/component';
 
 /** Allows queries to the cluster's DNS pods: in `kube-system`, or `openshift-dns` on OpenShift. */
 const TO_DNS: k8s.NetworkPolicyEgressRule = {

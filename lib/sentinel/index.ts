@@ -20,4 +20,5 @@ export type { SentinelResourcesProps } from './pods';
 export { ORIGINATES_TLS_ANNOTATION, type ProxyProps, ProxyTls, RedisProxy } from './proxy';
 export { Redis } from './redis';
 export type { RedisProps } from './redis-props';
+export { SENTINEL_PORT } from './release';
 export type { MasterServiceProps, ServicesProps } from './services-props';

@@ -1,4 +1,4 @@
-import { type k8s, parseBytes } from '../core';
+import { type k8s, parseBytes, SCRIPTS_PATH } from '../core';
 import {
   type ContainerInputs,
   type EncryptionSettings,
@@ -10,7 +10,6 @@ import {
   redisContainer,
   redisProbes,
   resourceRequirements,
-  SCRIPTS_PATH,
   scriptContainer,
 } from '../server';
 import type { SentinelRelease } from './release';

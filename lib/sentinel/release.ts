@@ -9,6 +9,8 @@ import { Release, type ReleaseProps } from '../server';
 import { type FailoverSettings, resolveFailover } from './failover';
 import type { FailoverProps } from './failover-props';
 
+export const SENTINEL_PORT = 26379;
+
 /** The props of `Redis` that `SentinelRelease` reads. */
 export interface SentinelReleaseProps extends ReleaseProps {
   readonly members?: number;
@@ -23,7 +25,7 @@ export interface SentinelReleaseProps extends ReleaseProps {
 
 /** The names, ports and basic settings of a release whose master the Sentinels elect. */
 export class SentinelRelease extends Release {
-  public readonly sentinelPort = 26379;
+  public readonly sentinelPort = SENTINEL_PORT;
   /** The proxy's read port. Its write port is the Redis port. */
   public readonly proxyReplicasPort = 6380;
   /** The ports to which members and clients connect. */

@@ -48,7 +48,7 @@ function fromValues(text: string, options: ImportOptions): Result {
   return {
     files: {
       'report.txt': formatReport(imported),
-      'keys.txt': formatReport(imported, true),
+      'keys.txt': formatReport(imported, { isVerbose: true }),
       ...(options.adopt
         ? { 'values.yaml': imported.file }
         : { 'release.yaml': imported.file, 'main.ts': formatTypescript([imported.release]) }),

@@ -41,8 +41,8 @@ describe('a shared file', () => {
     const HELP = /^ {2}(description|options|examples):[\s\S]*?(?=^ {2}\w+:)/gm;
     /** The option, and the variables that pass its value on. A word in a sentence is neither. */
     const OPTION = /--shard\b|\bselectShard\b|(?<![a-z] )\bshards?\b(?![.-]txt| (?!as )[a-z])/g;
-    /** Data that only a topology reads, and the engines' features. */
-    const DATA = /readonly (slots|shards\?): string;|_migratesSlotsAtomically/g;
+    /** Data that only a topology reads. */
+    const DATA = /readonly (slots|shards\?): string;/g;
     const found = shared.flatMap((file) =>
       [COMMENT, HELP, DATA, OPTION]
         .reduce((text, allowed) => text.replaceAll(allowed, ''), read(file))

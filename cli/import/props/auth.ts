@@ -1,5 +1,6 @@
 // Converts a chart's passwords and ACL users to the `auth` prop.
 
+import { DEFAULT_PASSWORD_KEY } from '../../../lib/internal';
 import type { Conversion } from '../conversion';
 import type { Setting } from '../settings';
 import { isOn, type Tree } from '../tree';
@@ -141,7 +142,7 @@ function convertAcl(
     conversion.set('auth', auth, ...sources);
     return;
   }
-  const { secret, key: internalKey = 'redis-password' } = passwordSecret ?? {};
+  const { secret, key: internalKey = DEFAULT_PASSWORD_KEY } = passwordSecret ?? {};
   const reusesSecret = isDefaultUnrestricted && !isDefaultPasswordless && Boolean(secret);
   const acl = reusesSecret ? { secret, internalKey, users: userProps } : { users: userProps };
   conversion.set('auth', { acl }, ...sources);

@@ -1,12 +1,12 @@
 // Converts a chart's NetworkPolicy settings to the `networkPolicy` prop.
 
-import { RELEASE_LABEL } from '../../../lib/internal';
+import { REDIS_PORT, RELEASE_LABEL, SENTINEL_PORT } from '../../../lib/internal';
 import type { Chart, PolicyTraits } from '../charts';
 import type { Conversion } from '../conversion';
 import type { Setting } from '../settings';
 import { isEmpty, isOn, type Tree, treesIn } from '../tree';
 import { listAdmittedPeers, opensPort, type Port, selectPeers } from './peers';
-import { listPortNumbers, METRICS_PORT, SENTINEL_PORT, SERVER_PORT } from './ports';
+import { listPortNumbers, METRICS_PORT } from './ports';
 
 const ALLOW_FROM = 'networkPolicy.allowFrom';
 
@@ -80,7 +80,7 @@ function findServerPort({ settings }: Conversion): number {
   const ports = settings
     .filter(({ key, rule }) => rule === 'port' && !isForOtherPort(key))
     .flatMap(({ value }) => listPortNumbers(value));
-  return ports[0] ?? SERVER_PORT;
+  return ports[0] ?? REDIS_PORT;
 }
 
 /** Every pod. If a Service is exposed, also every address, because outside clients are not pods. */

@@ -1,10 +1,10 @@
+import { HOST_LABEL, ZONE_LABEL } from '../../../lib/internal';
 import type { Conversion } from '../conversion';
 import type { Setting } from '../settings';
 import { isEmpty, isOn, isTree, type Tree, toTree, treesIn, valueAt } from '../tree';
 
-const HOST_LABEL = 'kubernetes.io/hostname';
 /** The zone label, and its name before Kubernetes 1.17. */
-const ZONE_LABELS = ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone'];
+const ZONE_LABELS = [ZONE_LABEL, 'failure-domain.beta.kubernetes.io/zone'];
 
 /**
  * Converts affinity and topology spread constraints. Their label selectors are not copied, because
@@ -79,7 +79,7 @@ function listConstraints(value: unknown): Tree[] {
   return [
     {
       maxSkew: Number(value.maxSkew || 1),
-      topologyKey: value.topologyKey || 'topology.kubernetes.io/zone',
+      topologyKey: value.topologyKey || ZONE_LABEL,
       whenUnsatisfiable: value.whenUnsatisfiable || 'ScheduleAnyway',
     },
   ];

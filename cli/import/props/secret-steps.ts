@@ -1,6 +1,7 @@
 // A release reads its passwords from a Secret, and never creates one. These steps of the import
 // report tell the user what to put in that Secret.
 
+import { DEFAULT_PASSWORD_KEY, userPasswordKey } from '../../../lib/internal';
 import type { Conversion } from '../conversion';
 import { shellWord } from '../shell';
 import { treesIn } from '../tree';
@@ -28,7 +29,7 @@ export function addPasswordSecretStep(conversion: Conversion, chartSecret?: Char
     return;
   }
   const name = shellWord(conversion.get('name'));
-  const key = shellWord(conversion.get('auth.fromSecret.key') ?? 'redis-password');
+  const key = shellWord(conversion.get('auth.fromSecret.key') ?? DEFAULT_PASSWORD_KEY);
   if (chartSecret === undefined) {
     conversion.steps.push(`Put the server's password in the Secret ${name}, under the key ${key}.`);
     return;
@@ -60,7 +61,7 @@ export function addAclSecretStep(conversion: Conversion): void {
   const keys: string[] = [];
   if (existingSecret === undefined) keys.push("internal-password (the default user's)");
   for (const user of treesIn(conversion.get('auth.acl.users'))) {
-    if (user.secret === undefined) keys.push(shellWord(`${user.name}-password`));
+    if (user.secret === undefined) keys.push(shellWord(userPasswordKey(String(user.name))));
   }
   if (conversion.get('metrics.enabled') !== false) keys.push('exporter-password (new)');
   if (conversion.get('proxy') !== undefined) keys.push('proxy-password (new)');

@@ -1,8 +1,13 @@
-import { isOlder, newestVersion, parseVersion } from '../../../lib/internal';
+import {
+  ATOMIC_SLOT_MIGRATION_SINCE,
+  isOlder,
+  newestVersion,
+  parseVersion,
+} from '../../../lib/internal';
 import type { Conversion } from '../conversion';
 
 /** Shards need a server that moves slots atomically, which Redis does since this version. */
-const OLDEST_REDIS = '8.4';
+const OLDEST_REDIS = ATOMIC_SLOT_MIGRATION_SINCE.redis;
 
 /** The version prefix that matches every version. */
 const ANY_VERSION = '';

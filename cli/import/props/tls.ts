@@ -1,7 +1,8 @@
+import { REDIS_PORT, SENTINEL_PORT } from '../../../lib/internal';
 import type { Conversion } from '../conversion';
 import type { Setting } from '../settings';
 import { isOn } from '../tree';
-import { listPortNumbers, SENTINEL_PORT, SERVER_PORT } from './ports';
+import { listPortNumbers } from './ports';
 
 /**
  * Converts TLS and ports. If the values name a Secret, `tls.fromSecret` is already set.
@@ -43,7 +44,7 @@ export function convertTls(conversion: Conversion, oldName: string): void {
 
 function reportCustomPorts(conversion: Conversion, setting?: Setting): void {
   const ports = listPortNumbers(setting?.value);
-  if (ports.some((port) => port !== SERVER_PORT && port !== SENTINEL_PORT))
+  if (ports.some((port) => port !== REDIS_PORT && port !== SENTINEL_PORT))
     conversion.reportDangerous(
       setting,
       'Redis listens on 6379 and Sentinel on 26379: update the clients',

@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { cliCommand } from '../../command';
-import { CommandError } from '../../errors';
+import { CommandError, ExitCode } from '../../errors';
 import { type CronJob, filterKind, type Job, type KubeObject, objectNames } from '../../kube';
 import { findRelease, jobStatus, listNewestFirst } from '../../release';
 import type { Progress } from '../../terminal';
@@ -69,7 +69,7 @@ async function testBackup({ kubectl, release }: Context, progress: Progress): Pr
     throw new CommandError(
       `${release.name} is running, but its backups do not work: ${error.message}\n` +
         `Correct "backup" in the file and apply it, or fix the store and run \`${retry}\`.`,
-      2,
+      ExitCode.NEEDS_ATTENTION,
     );
   }
 }

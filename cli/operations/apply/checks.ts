@@ -1,6 +1,6 @@
 // Preflight checks that stop an apply before it changes anything. Each throws a CommandError.
 
-import { CommandError } from '../../errors';
+import { CommandError, ExitCode } from '../../errors';
 import {
   hasStartedServer,
   ignoreFailure,
@@ -197,12 +197,15 @@ async function checkOrphans({ context, pods }: Group, { steps }: Plan): Promise<
   throw new CommandError(
     `the pods of ${name} have no StatefulSet; apply a file with the previous number of members ` +
       'first',
-    2,
+    ExitCode.NEEDS_ATTENTION,
   );
 }
 
 const dataLossError = (cause: string) =>
-  new CommandError(`${cause}, so this change could lose data; repair it first, or use --force`, 2);
+  new CommandError(
+    `${cause}, so this change could lose data; repair it first, or use --force`,
+    ExitCode.NEEDS_ATTENTION,
+  );
 
 /** Checks that a copy of the data outlives the pods that this change stops. */
 async function checkDataSurvives({ context, pods, claims }: Group, change: Change): Promise<void> {

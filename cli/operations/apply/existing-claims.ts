@@ -1,6 +1,6 @@
 // Protects the data on PVCs that already exist when a release is installed.
 
-import { CommandError } from '../../errors';
+import { CommandError, ExitCode } from '../../errors';
 import { type Claim, hasReleaseLabel, type KubeObject, objectNames } from '../../kube';
 import { compareWithKeptData, type RenderedRelease } from '../../release';
 import { type Context, prerequisite, type Task } from './task';
@@ -34,7 +34,7 @@ function reuseTasks({ release, force }: Context, claims: readonly Claim[]): Task
     throw new CommandError(
       `the data on ${objectNames(claims)} was written with other settings ` +
         `(${[...mismatches].join('; ')}). Install with those, and change them afterward`,
-      2,
+      ExitCode.NEEDS_ATTENTION,
     );
   const areAllRecorded = comparisons.every((settings) => settings !== undefined);
   if (areAllRecorded) return [];
@@ -51,7 +51,10 @@ function checkNoDataIsLost(
   claims: readonly Claim[],
 ): void {
   const refusal = (danger: string) =>
-    new CommandError(`an earlier install left ${objectNames(claims)}, and ${danger}`, 2);
+    new CommandError(
+      `an earlier install left ${objectNames(claims)}, and ${danger}`,
+      ExitCode.NEEDS_ATTENTION,
+    );
   // A migration replaces its data with a copy from an external server.
   if (descriptor.migratesFrom)
     throw refusal(

@@ -1,6 +1,6 @@
 // Reads the state of the cluster that an apply bases its tasks on.
 
-import { CommandError } from '../../errors';
+import { CommandError, ExitCode } from '../../errors';
 import {
   type Claim,
   filterDeclared,
@@ -75,7 +75,7 @@ export async function observe(
     throw new CommandError(
       `${managingTool} manages ${release.name}, so make the change there; diff shows the steps that ` +
         'it needs',
-      2,
+      ExitCode.NEEDS_ATTENTION,
     );
 
   const after = hasNamespace ? await dryRun(kubectl, before, manifests) : manifests;

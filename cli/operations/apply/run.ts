@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { cliCommand, kubectlLine } from '../../command';
-import { CommandError } from '../../errors';
+import { CommandError, ExitCode } from '../../errors';
 import { objectNames } from '../../kube';
 import type { Problem, RenderedRelease } from '../../release';
 import type { Session } from '../../session';
@@ -53,7 +53,10 @@ export async function applyRelease(
   const hasWork = steps.length > 0;
   if (changePlan?.verdict === 'impossible') {
     print(formatSummary(plan.changes));
-    throw new CommandError(`this change to ${name} is not possible; nothing was changed`, 2);
+    throw new CommandError(
+      `this change to ${name} is not possible; nothing was changed`,
+      ExitCode.NEEDS_ATTENTION,
+    );
   }
   if (hasWork) {
     print(formatPlan(plan));
@@ -153,14 +156,17 @@ async function confirmPlan(
   if (isDeepStrictEqual(listTaskTexts(latest), listTaskTexts(plan))) return true;
   throw new CommandError(
     `${name} now needs different steps, so nothing was changed; run this command again`,
-    2,
+    ExitCode.NEEDS_ATTENTION,
   );
 }
 
 async function confirmPrerequisites({ mayAsk, terminal }: Session): Promise<void> {
   const question = 'Have you done the "Up to you" steps that must come first?';
   if (mayAsk && (await terminal.agrees(question))) return;
-  throw new CommandError('nothing was changed; do the "Up to you" steps, then add --checked', 2);
+  throw new CommandError(
+    'nothing was changed; do the "Up to you" steps, then add --checked',
+    ExitCode.NEEDS_ATTENTION,
+  );
 }
 
 /** @param undoCommand suggested if the apply gets stuck */

@@ -1,8 +1,8 @@
 // Checks the Secrets that the members use, and creates the passwords that are missing.
 
-import { RELEASE_LABEL } from '../../../lib/internal';
+import { RELEASE_LABEL, secondPasswordKey } from '../../../lib/internal';
 import { guide, kubectlLine } from '../../command';
-import { CommandError } from '../../errors';
+import { CommandError, ExitCode } from '../../errors';
 import { ignoreFailure, type Kubectl, type Pod, type Resources } from '../../kube';
 import {
   isSameKey,
@@ -96,7 +96,7 @@ function checkCopy({ from, to }: PasswordCopy, secrets: Secrets): void {
     throw new CommandError(
       `${formatKey(to)} differs from ${formatKey(from)}, so old and new pods would reject ` +
         `each other; see ${guide('rotate-passwords')}`,
-      2,
+      ExitCode.NEEDS_ATTENTION,
     );
 }
 
@@ -106,8 +106,7 @@ function checkPasswordsDiffer({ passwords }: RenderedRelease, secrets: Secrets):
   for (const [user, mainKey] of passwords) {
     // The internal user `members` is meant to use the password of `default`.
     if (user === 'members') continue;
-    // During a rotation, a user has a second password: `app-other` next to the key `app`.
-    const secondKey = { ...mainKey, key: `${mainKey.key}-other` };
+    const secondKey = { ...mainKey, key: mainKey.key && secondPasswordKey(mainKey.key) };
     for (const key of [mainKey, secondKey]) {
       // The servers use only the first line of a key's value as the password.
       const [password] = atob(storedValue(key, secrets) ?? '').split('\n');
@@ -161,7 +160,7 @@ function checkNotInUse(
     throw new CommandError(
       `nothing was changed, because ${formatKey(key)} is gone, and the running pods still use ` +
         `that password. ${fix}\nHelp: ${guide('rotate-passwords/recover-a-password')}`,
-      2,
+      ExitCode.NEEDS_ATTENTION,
     );
   }
 }

@@ -3,7 +3,7 @@
 
 import { RELEASE_LABEL } from '../../../lib/internal';
 import { kubectlLine } from '../../command';
-import { CommandError } from '../../errors';
+import { CommandError, ExitCode } from '../../errors';
 import {
   filterKind,
   findPodSpec,
@@ -46,7 +46,7 @@ export async function checkSkippedObjects(
   throw new CommandError(
     `${name} needs your ${missing.kind} ${missing.metadata.name}, which apply skips; create it ` +
       `with kubectl first. This applies all objects that belong to no release:\n  \`${command}\``,
-    2,
+    ExitCode.NEEDS_ATTENTION,
   );
 }
 

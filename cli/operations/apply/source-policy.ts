@@ -1,6 +1,6 @@
 // Keeps the source of a migration, such as a Helm chart's Redis, behind its NetworkPolicy.
 
-import { RELEASE_LABEL } from '../../../lib/internal';
+import { INSTANCE_LABEL, RELEASE_LABEL } from '../../../lib/internal';
 import { filterKind, hasReleaseLabel, type KubeObject, type Resources } from '../../kube';
 import type { Context, Task } from './task';
 
@@ -44,7 +44,7 @@ function copyForSource({ apiVersion, kind, metadata, spec }: NetworkPolicy, rele
       name: `${metadata.name}-source`,
       namespace: metadata.namespace,
       // With this label, the user finds it among the remaining objects of the source's chart.
-      labels: { 'app.kubernetes.io/instance': releaseName },
+      labels: { [INSTANCE_LABEL]: releaseName },
     },
     spec: { ...spec, podSelector: { ...spec.podSelector, matchExpressions } },
   };

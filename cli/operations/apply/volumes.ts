@@ -1,6 +1,6 @@
 // Enlarges the members' PVCs. If their StorageClass cannot expand them, they are replaced.
 
-import { CommandError } from '../../errors';
+import { CommandError, ExitCode } from '../../errors';
 import { type Claim, ignoreFailure, KubectlError, objectNames, parseQuantity } from '../../kube';
 import { claimName, requestedSize } from '../../release';
 import type { Progress } from '../../terminal';
@@ -76,7 +76,7 @@ async function checkReplaceable({ kubectl, release }: Context, claim: Claim): Pr
     new CommandError(
       `${claim.metadata.name} cannot be expanded, and ${obstacle}; keep the storage size at ` +
         `${requestedSize(claim)}, or copy the data to a second release`,
-      2,
+      ExitCode.NEEDS_ATTENTION,
     );
   if (release.members === 1) throw refusal('has the only copy of the data');
   if (release.descriptor.migratesFrom)

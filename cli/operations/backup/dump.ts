@@ -21,6 +21,8 @@ import type { InstalledRelease } from '../../release';
 import { type Progress, size } from '../../terminal';
 import { type ArchivePart, type BackupSource, formatIndex } from '../../topology';
 
+const PROGRESS_INTERVAL_MS = 2000;
+
 /** An RDB file ends with this byte and a checksum of 8 bytes. */
 const RDB_EOF = 0xff;
 const RDB_TRAILER_BYTES = 9;
@@ -51,7 +53,7 @@ export function createProgressStream(progress: Progress, total?: number): PassTh
   return new PassThrough({
     transform(chunk, _, done) {
       bytes += chunk.length;
-      if (Date.now() - reportedAt > 2000) {
+      if (Date.now() - reportedAt > PROGRESS_INTERVAL_MS) {
         reportedAt = Date.now();
         progress(total === undefined ? size(bytes) : `${size(bytes)} of ${size(total)}`);
       }

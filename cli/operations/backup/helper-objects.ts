@@ -1,14 +1,13 @@
 // The Kubernetes objects of a helper: a temporary pod in which the command line runs commands.
 
-import { ENDPOINT_LABEL, RELEASE_LABEL } from '../../../lib/internal';
 import {
   COMPONENT_LABEL,
-  type Container,
-  type Job,
-  type PodSpec,
-  type PodTemplate,
-  type Resources,
-} from '../../kube';
+  DEFAULT_CONTAINER_ANNOTATION,
+  ENDPOINT_LABEL,
+  REDIS_PORT,
+  RELEASE_LABEL,
+} from '../../../lib/internal';
+import type { Container, Job, PodSpec, PodTemplate, Resources } from '../../kube';
 import type { InstalledRelease } from '../../release';
 import type { HelperServer } from '../../topology';
 import { selects } from './selector';
@@ -66,7 +65,7 @@ function podMetadata(job: string, { template, server }: HelperPlan) {
   const componentLabel: Record<string, string> = server ? { [COMPONENT_LABEL]: 'helper' } : {};
   return {
     labels: { ...labels, ...componentLabel, [HELPER_LABEL]: job },
-    annotations: { ...annotations, 'kubectl.kubernetes.io/default-container': 'helper' },
+    annotations: { ...annotations, [DEFAULT_CONTAINER_ANNOTATION]: 'helper' },
   };
 }
 
@@ -167,7 +166,7 @@ export function helperPolicies(
   const helper = { matchLabels: { [HELPER_LABEL]: job.metadata.name } };
   const client = connectsToMembers ? helper : members;
   const server = connectsToMembers ? members : helper;
-  const ports = [{ port: 6379, protocol: 'TCP' }];
+  const ports = [{ port: REDIS_PORT, protocol: 'TCP' }];
 
   const policies: object[] = [];
   if (restrictedDirections.includes('Ingress')) {

@@ -1,9 +1,10 @@
 // Lists and reads the backups in a release's store: the bucket or PVC that its CronJob uploads to.
 
 import type { Writable } from 'node:stream';
-import { CommandError } from '../../errors';
+import { SCRIPTS_PATH } from '../../../lib/internal';
+import { CommandError, ExitCode } from '../../errors';
 import { rewordFailure } from '../../kube';
-import { CONFIG_DIR, type InstalledRelease, parseBackupName, rcloneCause } from '../../release';
+import { type InstalledRelease, parseBackupName, rcloneCause } from '../../release';
 import type { Session } from '../../session';
 import { counted, type Steps } from '../../terminal';
 import { selectTopology } from '../../topology';
@@ -35,7 +36,7 @@ export interface StoredBackup {
  * for 15 seconds, because a NetworkPolicy may admit a new pod late. rclone's own retries would take
  * minutes to report a wrong address.
  */
-export const LIST_SCRIPT = `. ${CONFIG_DIR}/store.sh
+export const LIST_SCRIPT = `. ${SCRIPTS_PATH}/store.sh
 list() { rclone lsf --files-only --format sp --contimeout 10s --low-level-retries 2 "$STORE"; }
 give_up_at=$(($(date +%s) + 15))
 until files=$(list); do
@@ -172,5 +173,8 @@ async function chooseLatest(
       choices,
     );
   const labels = choices.map(({ label }) => label).join(' or ');
-  throw new CommandError(`the latest backup has lost most keys; specify ${labels}`, 2);
+  throw new CommandError(
+    `the latest backup has lost most keys; specify ${labels}`,
+    ExitCode.NEEDS_ATTENTION,
+  );
 }

@@ -1,7 +1,7 @@
 // Reads the objects that are on the cluster, and what an apply would make of them.
 
 import { guide } from '../../command';
-import { CommandError } from '../../errors';
+import { CommandError, ExitCode } from '../../errors';
 import {
   firstStatefulSets,
   type Kubectl,
@@ -51,14 +51,14 @@ function checkOwner({ before, after }: Pair): void {
     throw new CommandError(
       `another tool created the StatefulSet ${name}; choose another name (import does so ` +
         `with --names new), and see ${guide('move-your-data')}`,
-      2,
+      ExitCode.NEEDS_ATTENTION,
     );
   // Synth also checks for name conflicts, but only among the releases that it renders together.
   if (owner !== undefined && owner !== releaseName(after))
     throw new CommandError(
       `the ${before.kind} ${name} belongs to the release ${owner}, and ${releaseName(after)} ` +
         'would replace it; choose another name',
-      2,
+      ExitCode.NEEDS_ATTENTION,
     );
 }
 

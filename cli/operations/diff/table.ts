@@ -54,7 +54,9 @@ const DEFAULT_SIZE_NOTE =
 
 const MEMORY_PROPS = ['maxmemory', 'development', 'resources.redis.{memoryLimit,memoryRequest}'];
 
-const databaseCount = ({ conf }: RenderedRelease) => conf.number('databases') ?? 16;
+const DEFAULT_DATABASES = 16;
+
+const databaseCount = ({ conf }: RenderedRelease) => conf.number('databases') ?? DEFAULT_DATABASES;
 const hasRestore = (release: RenderedRelease) => release.hasService(`${release.name}-restore`);
 const changesPersistence = (change: Change) => differs(change, ({ conf }) => conf.persistence);
 

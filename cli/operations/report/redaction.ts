@@ -1,7 +1,8 @@
 // Masks what must not leave the cluster: passwords, and the keys and values in the database.
 
 import type { EnvVar } from 'kubernetes-types/core/v1';
-import { COMPONENT_LABEL, type Container, type ContainerStatus, type KubeObject } from '../../kube';
+import { COMPONENT_LABEL } from '../../../lib/internal';
+import type { Container, ContainerStatus, KubeObject } from '../../kube';
 import type { Topology } from '../../topology';
 
 const MASK = '[redacted]';

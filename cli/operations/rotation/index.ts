@@ -10,7 +10,7 @@
 // An interrupted rotation can continue, because the Secret and the pods show how far it has come.
 
 import { cliCommand, guide } from '../../command';
-import { CommandError } from '../../errors';
+import { CommandError, ExitCode } from '../../errors';
 import {
   checkProbed,
   type InstalledRelease,
@@ -165,7 +165,7 @@ function checkRotatable({ name, descriptor, members, isDurable }: RenderedReleas
   if (members === 1 && !isDurable && !force)
     throw new CommandError(
       `the only pod of ${name} would lose its data when it restarts; add --force to accept that`,
-      2,
+      ExitCode.NEEDS_ATTENTION,
     );
 }
 
@@ -182,7 +182,10 @@ async function waitUntilRestartable(
     return waitForPreflight(read, shouldIgnoreBlocker);
   });
   if (status.update && !force)
-    throw new CommandError('an update is under way; finish it or roll it back first', 2);
+    throw new CommandError(
+      'an update is under way; finish it or roll it back first',
+      ExitCode.NEEDS_ATTENTION,
+    );
   return status;
 }
 
@@ -197,7 +200,7 @@ async function checkCanFinish(installed: InstalledRelease, password: Password, f
     'nothing was changed, because these pods started with the old password: ' +
       `${clients.join(', ')}. ` +
       'Restart them first. If they have read the new one since, add --force.',
-    2,
+    ExitCode.NEEDS_ATTENTION,
   );
 }
 

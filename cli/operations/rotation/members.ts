@@ -1,7 +1,7 @@
 // Restarts the members, so that they read the changed passwords from the Secret.
 
 import { isDeepStrictEqual } from 'node:util';
-import { CommandError } from '../../errors';
+import { CommandError, ExitCode } from '../../errors';
 import {
   findRelease,
   type InstalledRelease,
@@ -65,7 +65,7 @@ export async function restartOutdatedMembers(
     if (unhealthy)
       throw new CommandError(
         `cannot continue, because ${unhealthy}; see status, then run this again`,
-        2,
+        ExitCode.NEEDS_ATTENTION,
       );
     const outdated = await listOutdatedMembers(release, password);
     const next = chooseNextPods(release, outdated, members);
@@ -75,7 +75,7 @@ export async function restartOutdatedMembers(
   }
   throw new CommandError(
     'new pods do not get the passwords from the Secret; has it changed again?',
-    2,
+    ExitCode.NEEDS_ATTENTION,
   );
 }
 

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
-import { RELEASE_LABEL } from '../../../lib/internal';
+import { RELEASE_LABEL, secondPasswordKey } from '../../../lib/internal';
 import { guide } from '../../command';
-import { CommandError } from '../../errors';
+import { CommandError, ExitCode } from '../../errors';
 import type { Kubectl, Resources } from '../../kube';
 import {
   findManagingTool,
@@ -75,7 +75,7 @@ export class Password {
       throw new CommandError(
         `${writer} writes the Secret ${location.secret}, so change the password at its source; ` +
           `see ${guide('rotate-passwords/rotate-a-synced-secret')}`,
-        2,
+        ExitCode.NEEDS_ATTENTION,
       );
     // The members log in to each other as the user `default`.
     const isDefault = isSameKey(location, passwords.get('default') ?? location);
@@ -126,7 +126,7 @@ export class Password {
   }
 
   private get secondKey(): string {
-    return `${this.key}-other`;
+    return secondPasswordKey(this.key);
   }
 
   private get first(): string | undefined {

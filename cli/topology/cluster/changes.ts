@@ -1,6 +1,7 @@
 // What RedisCluster adds to the table of changes (operations/diff/table.ts, which explains the
 // rows): its own rows and steps, and overrides for the rows that all topologies share.
 
+import { managerName, REDIS_PORT } from '../../../lib/internal';
 import { guide } from '../../command';
 import { parseQuantity } from '../../kube';
 import { type RenderedRelease, requestedSize } from '../../release';
@@ -19,7 +20,6 @@ import type { Change, Row, StepType } from '../topology';
 import {
   activeShardCount,
   drainsShards,
-  managerName,
   managerVariable,
   readUndrained,
   removesShards,
@@ -40,7 +40,7 @@ export function describeConnection(release: RenderedRelease): string[][] {
   const { name, namespace, descriptor } = release;
   const tlsNote = descriptor.tls ? ', with TLS' : '';
   return [
-    ['Cluster', `${name}.${namespace}.svc:6379${tlsNote}`],
+    ['Cluster', `${name}.${namespace}.svc:${REDIS_PORT}${tlsNote}`],
     ...describeLogins(release, INTERNAL_USERS),
   ];
 }

@@ -3,7 +3,7 @@
 // release, and a plain RDB file is a backup of all slots.
 
 import { EventEmitter, once } from 'node:events';
-import { isOlder, parseVersion, textFile } from '../../../lib/internal';
+import { isOlder, MEBIBYTE, parseVersion, textFile } from '../../../lib/internal';
 import { cliCommand } from '../../command';
 import { CommandError } from '../../errors';
 import {
@@ -22,7 +22,6 @@ import { areSlotsMoving, type ClusterStatus, readStatus } from './status';
 
 /** How long the members get to become ready after a restore. */
 const READY_TIMEOUT_SECONDS = 120;
-const MEBIBYTE = 2 ** 20;
 /** The ACL user that the helper pod logs in as. It exists only while other users are blocked. */
 export const LOADER = 'cdk8s-redis-ha:restore';
 

@@ -1,3 +1,4 @@
+import { REDIS_PORT } from '../../../lib/internal';
 import type { ExecOptions, Pod } from '../../kube';
 import { type InstalledRelease, parseFields, shellCommand } from '../../release';
 import type { Topology } from '../topology';
@@ -47,7 +48,7 @@ async function readRole(
 
 /** Shards that share the slots, and a manager that brings them to the declared layout. */
 export const cluster: Topology<ClusterStatus> = {
-  servers: { redis: 6379 },
+  servers: { redis: REDIS_PORT },
   containers: { manager: ['manager'] },
   clientOptions: ['-c'],
   reportCommands: { 'cluster.nodes': ['CLUSTER', 'NODES'], 'cluster.info': ['CLUSTER', 'INFO'] },

@@ -1,13 +1,8 @@
 // The manager is the pod that joins the members into a cluster and moves slots between the shards.
 // This file reads its state.
 
-import {
-  COMPONENT_LABEL,
-  type Deployment,
-  filterKind,
-  podState,
-  type ReadErrors,
-} from '../../kube';
+import { COMPONENT_LABEL, MANAGER_REPORT_FILE } from '../../../lib/internal';
+import { type Deployment, filterKind, podState, type ReadErrors } from '../../kube';
 import { type InstalledRelease, readLogTail } from '../../release';
 import { printable } from '../../text';
 
@@ -44,7 +39,6 @@ export interface ManagerStatus {
  * Where the manager writes its state and a text, such as `waiting: no member answers`. The file is
  * empty when there is nothing left to do.
  */
-const REPORT_FILE = '/run/redis/problem';
 
 const UNKNOWN: ManagerStatus = { state: 'unknown', text: 'not seen' };
 
@@ -92,7 +86,7 @@ export async function readManager(
   }
 
   const options = { container: 'manager', seconds: 15 };
-  const read = kubectl.exec(pod.metadata.name, ['cat', REPORT_FILE], options);
+  const read = kubectl.exec(pod.metadata.name, ['cat', MANAGER_REPORT_FILE], options);
   const report = await errors.attempt(subject, read);
   if (report === undefined) return { ...UNKNOWN, shardCount };
   return { ...parseReport(report.trim()), shardCount };

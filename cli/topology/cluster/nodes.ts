@@ -1,7 +1,5 @@
 // Parses and compares the replies to CLUSTER NODES.
 
-export const SLOT_COUNT = 16384;
-
 /** Consecutive slots, including both ends. */
 export type SlotRange = readonly [first: number, last: number];
 

@@ -1,6 +1,7 @@
 // The problems that only a cluster can have. `findProblems` merges them with those that any release
 // can have. The manager is the pod that joins the members and moves slots between the shards.
 
+import { managerName } from '../../../lib/internal';
 import { cliCommand, kubectlLine } from '../../command';
 import {
   adviseApply,
@@ -109,7 +110,7 @@ function findManagerDown({ manager }: ClusterObserved): Problem[] {
 function findManagerBlocked(status: ClusterObserved): Problem[] {
   const { name, namespace, manager, shards, backups } = status;
   if (!isBlocked(manager)) return [];
-  const log = kubectlLine(namespace, 'logs', `deployment/${name}-manager`);
+  const log = kubectlLine(namespace, 'logs', `deployment/${managerName(name)}`);
   const lostShards = shards
     .filter(({ slots, draining }) => slots === 0 && !draining)
     .map(({ shard }) => shard);

@@ -1,17 +1,15 @@
 // What `diff` and `apply` need to know to change the number of shards. The manager is the pod that
 // moves the slots. Before a shard is removed, it is drained: all its slots move to other shards.
 
+import { managerName, SLOT_COUNT } from '../../../lib/internal';
 import { ignoreFailure, type Kubectl } from '../../kube';
 import { findRelease, type RenderedRelease } from '../../release';
 import { counted } from '../../terminal';
 import { listSets } from '../change';
 import type { Change, LiveState, Pending } from '../topology';
 import { isWorking, runsCurrentRevision } from './manager';
-import { SLOT_COUNT } from './nodes';
 import { ownsSlots, type ShardStatus } from './observed';
 import { type ClusterStatus, readStatus } from './status';
-
-export const managerName = (release: string) => `${release}-manager`;
 
 /** The value of an environment variable in the manager's Deployment. */
 export function managerVariable(release: RenderedRelease, variable: string): string | undefined {

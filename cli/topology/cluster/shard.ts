@@ -1,7 +1,8 @@
 // Derives the status of one shard from its members and from CLUSTER NODES. Here, a node is an entry
 // of CLUSTER NODES, not a Kubernetes node.
 
-import { type ClusterNode, countSlots, SLOT_COUNT, type View } from './nodes';
+import { SLOT_COUNT } from '../../../lib/internal';
+import { type ClusterNode, countSlots, type View } from './nodes';
 import type { ClusterMember, ShardStatus } from './observed';
 
 /** The number at the end of a shard's StatefulSet name: 2 for `cache-shard2`. */

@@ -1,6 +1,7 @@
 // Sets of slots, as ascending lists of their numbers.
 
-import { parseRange, SLOT_COUNT, type SlotRange } from './nodes';
+import { SLOT_COUNT } from '../../../lib/internal';
+import { parseRange, type SlotRange } from './nodes';
 
 export const ALL_SLOTS = Array.from({ length: SLOT_COUNT }, (_, slot) => slot);
 

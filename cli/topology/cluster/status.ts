@@ -1,10 +1,10 @@
 // Reads the status of a cluster. A probe is one `kubectl exec` that reads a member's whole state.
 // A view is what one member knows of the cluster: its reply to CLUSTER NODES.
 
+import { SCRIPTS_PATH, SLOT_COUNT } from '../../../lib/internal';
 import { CommandError } from '../../errors';
 import { ReadErrors } from '../../kube';
 import {
-  CONFIG_DIR,
   type Diagnosis,
   findUnhealthyReason,
   type InstalledGroup,
@@ -15,15 +15,7 @@ import {
 } from '../../release';
 import { counted } from '../../terminal';
 import { isWorking, readManager } from './manager';
-import {
-  chooseView,
-  countSlots,
-  findSelf,
-  ownershipKey,
-  parseNodes,
-  SLOT_COUNT,
-  type View,
-} from './nodes';
+import { chooseView, countSlots, findSelf, ownershipKey, parseNodes, type View } from './nodes';
 import type { ClusterMember, ClusterObserved, ShardStatus } from './observed';
 import { findClusterProblems, findPlacementWarnings } from './problems';
 import { shardNumber, shardStatus } from './shard';
@@ -33,7 +25,7 @@ export type ClusterStatus = ClusterObserved & Diagnosis;
 /** The sections that this topology adds to the probe, each with the shell code that prints it. */
 const SECTIONS = {
   // Prints `yes` while the member sends or receives slots, or does not answer.
-  moving: `(. ${CONFIG_DIR}/engine.sh; is_still "$LOCALHOST" || echo yes)`,
+  moving: `(. ${SCRIPTS_PATH}/engine.sh; is_still "$LOCALHOST" || echo yes)`,
   nodes: 'query CLUSTER NODES',
 };
 

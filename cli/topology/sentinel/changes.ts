@@ -1,7 +1,7 @@
 // What Sentinel adds to the table of changes (operations/diff/table.ts, which explains the rows):
 // its own rows and steps, including those for the proxy and migrations.
 
-import { ORIGINATES_TLS_ANNOTATION } from '../../../lib/internal';
+import { ORIGINATES_TLS_ANNOTATION, SENTINEL_PORT } from '../../../lib/internal';
 import { guide } from '../../command';
 import { filterKind } from '../../kube';
 import {
@@ -27,7 +27,6 @@ import {
 } from '../change';
 import type { Change, Row, StepType } from '../topology';
 import { findMasterAddress } from './shape';
-import { SENTINEL_PORT } from './status';
 
 /** Reads the name from a line such as `sentinel monitor mymaster 10.0.0.1 6379 2`. */
 function masterName({ pod, objects }: RenderedRelease): string | undefined {

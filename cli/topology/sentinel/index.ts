@@ -1,3 +1,4 @@
+import { REDIS_PORT, SENTINEL_PORT } from '../../../lib/internal';
 import { CommandError } from '../../errors';
 import { type ExecOptions, isReady, type Pod } from '../../kube';
 import { type InstalledRelease, shellCommand } from '../../release';
@@ -15,7 +16,7 @@ import { backupSources, findRestoreObstacle, planRestore } from './data';
 import { findPlacementWarnings } from './problems';
 import { planPromotion, promote } from './promotion';
 import { HAS_SENTINEL } from './shape';
-import { readStatus, SENTINEL_PORT, type SentinelStatus } from './status';
+import { readStatus, type SentinelStatus } from './status';
 import { summarize } from './summary';
 import { planSwitchover, switchOver } from './switchover';
 
@@ -39,7 +40,7 @@ async function readRole(
 
 /** One master and its replicas, with a Sentinel beside each, or one server without Sentinel. */
 export const sentinel: Topology<SentinelStatus> = {
-  servers: { redis: 6379, sentinel: SENTINEL_PORT },
+  servers: { redis: REDIS_PORT, sentinel: SENTINEL_PORT },
   containers: { database: ['sentinel', 'sentinel-exporter'], proxy: ['haproxy'] },
   clientOptions: [],
   reportCommands: {},

@@ -1,7 +1,7 @@
 // The command `promote` with Sentinel. It makes a member the master in a release whose master is
 // lost, and that Sentinel cannot fail over.
 
-import { CommandError } from '../../errors';
+import { CommandError, ExitCode } from '../../errors';
 import { checkProbed, type InstalledRelease, parseFields, scriptCommand } from '../../release';
 import type { Steps } from '../../terminal';
 import { waitFor } from '../../wait';
@@ -63,7 +63,10 @@ export async function promote(release: InstalledRelease, to: string, steps: Step
       return master === to;
     });
     if (!isAgreed)
-      throw new CommandError(`${to} is promoted, but too few Sentinels report it; see status`, 2);
+      throw new CommandError(
+        `${to} is promoted, but too few Sentinels report it; see status`,
+        ExitCode.NEEDS_ATTENTION,
+      );
   });
 }
 

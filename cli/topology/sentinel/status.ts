@@ -1,10 +1,9 @@
 // Reads the status of a release with Sentinel. A probe is one `kubectl exec` that reads a member's
 // whole state. Its output has a named section for each piece of shell code.
 
-import { isOlder, parseVersion } from '../../../lib/internal';
+import { isOlder, parseVersion, SCRIPTS_PATH, SENTINEL_PORT } from '../../../lib/internal';
 import { ReadErrors } from '../../kube';
 import {
-  CONFIG_DIR,
   type Diagnosis,
   findUnhealthyReason,
   Info,
@@ -16,8 +15,6 @@ import {
 import type { SentinelMember, SentinelObserved } from './observed';
 import { findPlacementWarnings, findSentinelProblems } from './problems';
 import { findMasterAddress, HAS_SENTINEL } from './shape';
-
-export const SENTINEL_PORT = 26379;
 
 export type SentinelStatus = SentinelObserved & Diagnosis;
 
@@ -33,8 +30,8 @@ export const SENTINEL_SECTIONS = {
   // Until Redis has started: the volume's state and its last write, such as `complete 1798077610`.
   disk: `! ${HAS_SENTINEL} || [ -e "$REDIS_CONF" ] || disk_report "$LOCALHOST"`,
   // The external source's reply to INFO.
-  source: `[ ! -e ${CONFIG_DIR}/source.sh ] ||
-  (. ${CONFIG_DIR}/source.sh; address=$(live_source) && ask_source $address INFO)`,
+  source: `[ ! -e ${SCRIPTS_PATH}/source.sh ] ||
+  (. ${SCRIPTS_PATH}/source.sh; address=$(live_source) && ask_source $address INFO)`,
 };
 
 /** The master that a majority of Sentinels report. */

@@ -1,7 +1,8 @@
 // A planned move of the master with Sentinel. The chosen replica gets the best priority, and the
 // master's pod is deleted. While that pod stops, it hands over to that replica.
 
-import { CommandError } from '../../errors';
+import { MEBIBYTE } from '../../../lib/internal';
+import { CommandError, ExitCode } from '../../errors';
 import { ignoreFailure } from '../../kube';
 import {
   checkPreflight,
@@ -21,7 +22,7 @@ import { HOW_TO_GROW } from './shape';
 import { readStatus, type SentinelStatus } from './status';
 
 /** A replica that is further behind may take more than a second to catch up. */
-const MAX_LAG_BYTES = 16 * 2 ** 20;
+const MAX_LAG_BYTES = 16 * MEBIBYTE;
 
 /** Sentinel prefers the replica with the lowest `replica-priority`, but never promotes 0. */
 const LOWEST_PRIORITY = 1;
@@ -80,7 +81,7 @@ export function planSwitchover(
     if (cause !== undefined)
       throw new CommandError(
         `writes could stop for more than a second, because ${cause}; see status, or add --force`,
-        2,
+        ExitCode.NEEDS_ATTENTION,
       );
   }
   return { from, to, force, deletesPod: true };

@@ -11,8 +11,8 @@ import {
   redisSeries,
   releaseValue,
 } from '../../metrics';
+import { SLOT_COUNT } from '../release';
 
-const SLOTS = 16384;
 const REPORTS_CLUSTER_DOWN = `${redisSeries('redis_cluster_state')} == 0`;
 const KNOWS_OTHER_MEMBERS = `${redisSeries('redis_cluster_known_nodes')} > 1`;
 
@@ -28,9 +28,9 @@ export const SLOT_ALERTS: Alert[] = [
     name: 'RedisSlotsUnavailable',
     severity: 'critical',
     // Takes the maximum over all members, because a new or isolated member knows too few slots.
-    expression: `${SLOTS} - max(${redisSeries('redis_cluster_slots_ok')}) > 0`,
+    expression: `${SLOT_COUNT} - max(${redisSeries('redis_cluster_slots_ok')}) > 0`,
     seconds: FAILOVER_SECONDS,
-    summary: `{{ $value }} of ${SLOTS} slots have no working master`,
+    summary: `{{ $value }} of ${SLOT_COUNT} slots have no working master`,
     description: 'Commands on their keys fail. Run status, which names the shard.',
   },
   {

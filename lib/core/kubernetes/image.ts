@@ -1,11 +1,11 @@
 // The grammar of image references, from the OCI distribution project (reference/reference.go).
 
 /** One part of a hostname: `docker` in `docker.io`. */
-const HOST_LABEL = '[a-zA-Z0-9-]+';
+const HOSTNAME_PART = '[a-zA-Z0-9-]+';
 /** `docker.io` */
-const HOST_WITH_DOT = `${HOST_LABEL}(?:\\.${HOST_LABEL})+`;
+const HOST_WITH_DOT = `${HOSTNAME_PART}(?:\\.${HOSTNAME_PART})+`;
 /** `registry:5000` */
-const HOST_WITH_PORT = `${HOST_LABEL}(?:\\.${HOST_LABEL})*:[0-9]+`;
+const HOST_WITH_PORT = `${HOSTNAME_PART}(?:\\.${HOSTNAME_PART})*:[0-9]+`;
 /** Apart from `localhost`, a name without a dot or a port is a path, not a host. */
 const HOST = `(?:localhost|${HOST_WITH_DOT}|${HOST_WITH_PORT})`;
 /** `redis` or `redis_exporter` */

@@ -19,6 +19,12 @@ export const ENDPOINT_LABEL = 'cdk8s-redis-ha/endpoint';
 /** The label with the release's topology. */
 export const TOPOLOGY_LABEL = 'cdk8s-redis-ha/topology';
 
+// Labels that Kubernetes defines.
+export const HOST_LABEL = 'kubernetes.io/hostname';
+export const ZONE_LABEL = 'topology.kubernetes.io/zone';
+export const COMPONENT_LABEL = 'app.kubernetes.io/component';
+export const INSTANCE_LABEL = 'app.kubernetes.io/instance';
+
 /** The pattern of a label's value, and of its key without the prefix: `my-app_1.0`. */
 export const LABEL_WORD = '[a-zA-Z0-9]([\\w.-]{0,61}[a-zA-Z0-9])?';
 

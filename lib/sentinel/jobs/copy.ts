@@ -4,7 +4,7 @@ import {
   jobManifests,
   RETRY_UNLESS_FATAL,
 } from '../../backup';
-import { isIP, type k8s, refuse, resolveSecretKey } from '../../core';
+import { isIP, type k8s, refuse, resolveSecretKey, SOURCE_SECRETS_PATH } from '../../core';
 import { groupDestination } from '../../network';
 import type { SecretReference } from '../../server';
 import type { SourceSettings } from '../external-redis';
@@ -14,7 +14,7 @@ import type { CopyProps } from './job-props';
 /** Where the Job reads the source server's password and CA certificate. */
 const SOURCE_MOUNT: k8s.VolumeMount = {
   name: 'source',
-  mountPath: '/run/secrets/source',
+  mountPath: SOURCE_SECRETS_PATH,
   readOnly: true,
 };
 

@@ -1,7 +1,14 @@
 // During a migration, the release has no master of its own: every member replicates from an
 // external server, the source, until one of them takes over.
 
-import { hasToken, type k8s, type PodPart, refuse, textFile } from '../../core';
+import {
+  hasToken,
+  type k8s,
+  type PodPart,
+  refuse,
+  SOURCE_SECRETS_PATH,
+  textFile,
+} from '../../core';
 import { egressAnywhere } from '../../network';
 import {
   ClientAuthentication,
@@ -39,7 +46,7 @@ interface MigratingReleaseProps {
 /** The end of several error messages. It points to copying, the alternative to replication. */
 const OR_COPY_THE_DATA = 'or copy the data: `npx cdk8s-redis-ha docs copy-data`';
 
-const SOURCE_MOUNT = { name: 'source', mountPath: '/run/secrets/source', readOnly: true };
+const SOURCE_MOUNT = { name: 'source', mountPath: SOURCE_SECRETS_PATH, readOnly: true };
 
 const SCRIPTS = [
   'source.sh',

@@ -15,12 +15,12 @@ import {
 } from '../../metrics';
 import { SENTINEL_ENDPOINT } from './metrics';
 
-const sentinelSeries = serviceSeries(METRICS_SERVICE, SENTINEL_ENDPOINT);
+export const sentinelSeries = serviceSeries(METRICS_SERVICE, SENTINEL_ENDPOINT);
 const proxySeries = serviceSeries(releaseValue('proxy-metrics-service'));
 
 const MASTER_STATUS = sentinelSeries('redis_sentinel_master_status');
 const CONFIG_EPOCH = sentinelSeries('redis_sentinel_master_config_epoch');
-const MASTER_COUNT = `count(${redisSeries('redis_instance_info', 'role="master"')})`;
+export const MASTER_COUNT = `count(${redisSeries('redis_instance_info', 'role="master"')})`;
 /** A series from kube-state-metrics for each scheduled member, with the label `node`. */
 const PODS = `kube_pod_info{namespace="${NAMESPACE}",pod=~"${RELEASE_NAME}-[0-9]+",node!=""}`;
 

@@ -1,17 +1,7 @@
 // The alerts for the replicas of a release with Sentinels.
 
-import {
-  type Alert,
-  FULL_SYNC_ALERT,
-  METRICS_SERVICE,
-  REPLICAS,
-  redisSeries,
-  releaseValue,
-  serviceSeries,
-} from '../../metrics';
-import { SENTINEL_ENDPOINT } from './metrics';
-
-const sentinelSeries = serviceSeries(METRICS_SERVICE, SENTINEL_ENDPOINT);
+import { type Alert, FULL_SYNC_ALERT, REPLICAS, redisSeries, releaseValue } from '../../metrics';
+import { MASTER_COUNT, sentinelSeries } from './failover-alerts';
 
 const MIN_REPLICAS = releaseValue('min-replicas');
 const MAX_LAG_SECONDS = releaseValue('max-lag-seconds');
@@ -26,7 +16,6 @@ const ONLINE_REPLICA_LAGS = redisSeries(
  * sample, so `vector(0)` supplies the zero.
  */
 const IN_SYNC_REPLICAS = `(count(${ONLINE_REPLICA_LAGS} <= ${MAX_LAG_SECONDS}) or vector(0))`;
-const MASTER_COUNT = `count(${redisSeries('redis_instance_info', 'role="master"')})`;
 
 /** Alerts for replication, and for the writes that depend on it. */
 export const REPLICATION_ALERTS: Alert[] = [

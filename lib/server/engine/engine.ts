@@ -11,6 +11,7 @@ import {
   isNewer,
   isOlder,
   type KnownVulnerability,
+  MODULES_SINCE,
   NEWEST_REDIS_FORMAT_VALKEY_READS,
   newestLine,
   parseVersion,
@@ -216,20 +217,7 @@ export class Engine {
    * @internal
    */
   public get _hasModules(): boolean {
-    return this.hasFeature({ family: 'redis', from: { major: 8, minor: 0 } });
-  }
-
-  /**
-   * Whether the server moves a range of cluster hash slots to another shard in one step, rather
-   * than key by key.
-   *
-   * @internal
-   */
-  public get _migratesSlotsAtomically(): boolean {
-    return (
-      this.hasFeature({ family: 'redis', from: { major: 8, minor: 4 } }) ||
-      this.hasFeature({ family: 'valkey', from: { major: 9, minor: 0 } })
-    );
+    return this.hasFeature({ family: 'redis', from: parseVersion(MODULES_SINCE) });
   }
 
   /**

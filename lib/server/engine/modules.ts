@@ -1,5 +1,6 @@
 import { refuse } from '../../core';
 import type { Engine } from './engine';
+import { MODULES_SINCE } from './versions';
 
 /** A module bundled with the official Redis image since Redis 8.0. */
 export enum RedisModule {
@@ -29,7 +30,7 @@ export function moduleFiles(engine: Engine, modules: readonly RedisModule[] = []
       prop: 'modules',
       reason: `${engine.family} ${engine.version} does not include the Redis modules`,
       got: modules.join(', '),
-      allowed: 'redis 8.0 or newer',
+      allowed: `redis ${MODULES_SINCE} or newer`,
       fix:
         "use Engine.redis('8.6'), or load a file from your image: redisConfig: { loadmodule: " +
         "'/usr/lib/valkey/libjson.so' }",

@@ -141,6 +141,9 @@ export const VERSIONED_DIRECTIVES: { readonly [directive: string]: EngineFeature
   },
 };
 
+/** The first Redis line whose official image has modules. */
+export const MODULES_SINCE = '8.0';
+
 /** The lines of one family, from the oldest to the newest. */
 export function familyLines(family: string): EngineLine[] {
   return LINES.filter((line) => line.family === family);

@@ -1,11 +1,16 @@
-import { envFromField, type k8s, type PodPart, type ReplicaGroup } from '../../core';
+import {
+  DATA_PATH,
+  envFromField,
+  type k8s,
+  type PodPart,
+  type ReplicaGroup,
+  RUN_PATH,
+  SCRIPTS_PATH,
+} from '../../core';
 import type { Release } from '../release';
 import type { PodSettings } from './pod';
 import { containerSecurityContext } from './security-context';
 import { DATA_VOLUME } from './storage';
-
-/** The mount path of the ConfigMap with the scripts and config files. */
-export const SCRIPTS_PATH = '/etc/redis';
 
 /** The ConfigMap mount. */
 export const CONFIG_MOUNT: k8s.VolumeMount = {
@@ -14,7 +19,9 @@ export const CONFIG_MOUNT: k8s.VolumeMount = {
   readOnly: true,
 };
 
-const DATA_MOUNT: k8s.VolumeMount = { name: DATA_VOLUME, mountPath: '/data' };
+export const RUN_MOUNT: k8s.VolumeMount = { name: 'run', mountPath: RUN_PATH };
+
+const DATA_MOUNT: k8s.VolumeMount = { name: DATA_VOLUME, mountPath: DATA_PATH };
 
 /** A reference that Kubernetes expands to a Service's cluster IP: `$(REDIS_0_SERVICE_HOST)`. */
 export function serviceAddress(service: string): string {
@@ -81,7 +88,7 @@ export function scriptContainer(
 function memberMounts(parts: readonly PodPart[], container: string): k8s.VolumeMount[] {
   // Each container has its own in-memory directory for its config file and the passwords that it
   // started with.
-  const runMount = { name: 'run', mountPath: '/run/redis', subPath: container };
+  const runMount = { ...RUN_MOUNT, subPath: container };
   const addedMounts = parts.flatMap((part) => part.memberMounts ?? []);
   return [CONFIG_MOUNT, DATA_MOUNT, runMount, ...addedMounts];
 }

@@ -1,17 +1,27 @@
 import { posix } from 'node:path';
-import type { k8s, PodPart } from '../../core';
-import { indexOfDuplicate, refuse } from '../../core';
+import {
+  DATA_PATH,
+  indexOfDuplicate,
+  type k8s,
+  PASSWORDS_PATH,
+  type PodPart,
+  RUN_PATH,
+  refuse,
+  SCRIPTS_PATH,
+  SOURCE_SECRETS_PATH,
+  TLS_PATH,
+} from '../../core';
 import type { RedisPodProps } from './pod-props';
 
 /** The root, and the paths at which the release mounts its own volumes. */
 export const RESERVED_PATHS = [
   '/',
-  '/data',
-  '/etc/redis',
-  '/run/redis',
-  '/run/secrets/redis',
-  '/run/tls',
-  '/run/secrets/source',
+  DATA_PATH,
+  SCRIPTS_PATH,
+  RUN_PATH,
+  PASSWORDS_PATH,
+  TLS_PATH,
+  SOURCE_SECRETS_PATH,
 ];
 
 /** The volumes that every member pod has. */

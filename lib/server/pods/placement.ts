@@ -1,4 +1,12 @@
-import { indexOfDuplicate, type k8s, type ReplicaGroup, refuse, type StringMap } from '../../core';
+import {
+  HOST_LABEL,
+  indexOfDuplicate,
+  type k8s,
+  type ReplicaGroup,
+  refuse,
+  type StringMap,
+  ZONE_LABEL,
+} from '../../core';
 
 /** Whether members may share a node. */
 export enum AntiAffinity {
@@ -99,9 +107,6 @@ export interface PlacementProps {
    */
   readonly priorityClassName?: string;
 }
-
-const HOST_LABEL = 'kubernetes.io/hostname';
-const ZONE_LABEL = 'topology.kubernetes.io/zone';
 
 /** A pod's scheduling fields. */
 export type PlacementSettings = Pick<

@@ -1,4 +1,4 @@
-import { k8s } from '../../core';
+import { k8s, SCRIPTS_PATH } from '../../core';
 import type { Release } from '../release';
 import { cliOptions, type EncryptionSettings } from '../security';
 
@@ -27,7 +27,7 @@ export function redisProbes(
   downAfterMs: number,
 ): Probes {
   return {
-    startupProbe: execProbe(['sh', '/etc/redis/ready.sh'], {
+    startupProbe: execProbe(['sh', `${SCRIPTS_PATH}/ready.sh`], {
       periodSeconds: 1,
       // At one probe per second, a member may take a day to start.
       failureThreshold: SECONDS_PER_DAY,
@@ -36,7 +36,7 @@ export function redisProbes(
       periodSeconds: LIVENESS_PERIOD_SECONDS,
       failureThreshold: livenessFailureThreshold(downAfterMs),
     }),
-    readinessProbe: execProbe(['sh', '/etc/redis/ready.sh'], {
+    readinessProbe: execProbe(['sh', `${SCRIPTS_PATH}/ready.sh`], {
       periodSeconds: 20,
       failureThreshold: 2,
     }),

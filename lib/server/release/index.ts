@@ -1,2 +1,2 @@
-export { Release } from './release';
+export { REDIS_PORT, Release } from './release';
 export type { ReleaseProps } from './release-props';

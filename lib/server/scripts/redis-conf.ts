@@ -1,4 +1,11 @@
-import { MEBIBYTE, type TemplateValues, textFile } from '../../core';
+import {
+  MEBIBYTE,
+  type TemplateValues,
+  TLS_CA_FILE,
+  TLS_CERT_FILE,
+  TLS_KEY_FILE,
+  textFile,
+} from '../../core';
 import { clientMemory, roundDownToMebibytes, type ServerSettings } from '../configuration';
 import type { Release } from '../release';
 import type { EncryptionSettings } from '../security';
@@ -71,9 +78,9 @@ export function listenDirectives(
   return `port 0
 tls-port ${port}
 tls-replication yes
-tls-cert-file /run/tls/tls.crt
-tls-key-file /run/tls/tls.key
-tls-ca-cert-file /run/tls/ca.crt
+tls-cert-file ${TLS_CERT_FILE}
+tls-key-file ${TLS_KEY_FILE}
+tls-ca-cert-file ${TLS_CA_FILE}
 tls-auth-clients ${clientAuthentication}`;
 }
 

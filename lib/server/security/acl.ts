@@ -5,7 +5,7 @@ import { AclAccess, type AclRights } from './access';
 import type { AclProps, AclUserProps } from './acl-props';
 import { readOnlyRule, readWriteRule } from './acl-syntax';
 import { globCovers, matchesEverything } from './glob';
-import { checkSecretKeys } from './secret-keys';
+import { checkSecretKeys, DEFAULT_PASSWORD_KEY, userPasswordKey } from './secret-keys';
 import type { SecretReference } from './secret-reference';
 
 /** A validated application user. */
@@ -34,7 +34,7 @@ export interface ApplicationUser {
 
 const DEFAULT_APPLICATION_USER: AclUserProps = {
   name: 'app',
-  key: 'redis-password',
+  key: DEFAULT_PASSWORD_KEY,
   keys: ['*'],
   channels: ['*'],
 };
@@ -68,7 +68,7 @@ function resolveUser(path: string, user: AclUserProps, defaultSecret: string): A
     name: user.name,
     secret: {
       name: secretName(user.secret ?? defaultSecret),
-      key: user.key ?? `${user.name}-password`,
+      key: user.key ?? userPasswordKey(user.name),
     },
     mayLogInToRedis: rights.onRedis,
     listedRules: rights.listed,

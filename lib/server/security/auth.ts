@@ -4,6 +4,7 @@ import {
   type Descriptor,
   type INamedSecret,
   type k8s,
+  PASSWORDS_PATH,
   type PodPart,
   refuse,
   secretName,
@@ -11,6 +12,7 @@ import {
 import type { Release } from '../release';
 import { type ApplicationUser, resolveApplicationUsers } from './acl';
 import type { AclProps } from './acl-props';
+import { DEFAULT_PASSWORD_KEY, userPasswordKey } from './secret-keys';
 import type { SecretReference } from './secret-reference';
 import type { EncryptionSettings } from './tls';
 import { type Password, passwordVolume } from './volume';
@@ -61,7 +63,7 @@ export class Auth {
     checkArguments('Auth.fromSecret', 'auth', { secret });
     checkType('AuthProps', 'auth', props);
     const name = secret === undefined ? undefined : secretName(secret);
-    const key = props.key ?? 'redis-password';
+    const key = props.key ?? DEFAULT_PASSWORD_KEY;
     return new Auth({ secretName: name, key }, { secret });
   }
 
@@ -162,7 +164,7 @@ function aclCredentials(
   const users = resolveApplicationUsers(acl, internalPassword);
   const componentLogins = components.map((component) => ({
     user: component,
-    secret: { name: internalPassword.name, key: `${component}-password` },
+    secret: { name: internalPassword.name, key: userPasswordKey(component) },
   }));
   const passwords = [
     ...passwordsOfInternalUsers(internalPassword, internalUser),
@@ -249,6 +251,6 @@ export function resolveCredentials(
 // Mount passwords as files, because environment variables leak through /proc and crash reports.
 export const PASSWORD_MOUNT: k8s.VolumeMount = {
   name: 'auth',
-  mountPath: '/run/secrets/redis',
+  mountPath: PASSWORDS_PATH,
   readOnly: true,
 };

@@ -5,8 +5,17 @@
 import { indexOfDuplicate, refuse } from '../../core';
 import type { SecretReference } from './secret-reference';
 
+/** The key of the release's own password, unless the props name another. */
+export const DEFAULT_PASSWORD_KEY = 'redis-password';
+
+/** The key of a user's password, unless the props name another. */
+export const userPasswordKey = (user: string) => `${user}-password`;
+
+/** The key that holds a second valid password during a rotation. */
+export const secondPasswordKey = (key: string) => `${key}-other`;
+
 /** The keys with the passwords of the exporter and the proxy, in the release's Secret. */
-const COMPONENT_KEYS = ['exporter-password', 'proxy-password'];
+const COMPONENT_KEYS = ['exporter', 'proxy'].map(userPasswordKey);
 
 const SEPARATE_KEY_FIX = "give the user its own key, like '<name>-password', or its own Secret";
 
@@ -48,8 +57,8 @@ function checkNotInternalKey(internalKey: SecretReference, userKeys: SecretRefer
     reason: "this is the release's own password, so the application could run any command",
     got: userKeys[index].key,
     allowed:
-      `in the same Secret, any key except ${internalKey.key}, ${internalKey.key}-other, and a ` +
-      `key with ${internalKey.key} as its -other key`,
+      `in the same Secret, any key except ${internalKey.key}, ` +
+      `${secondPasswordKey(internalKey.key)}, and a key with ${internalKey.key} as its -other key`,
     fix: SEPARATE_KEY_FIX,
   });
 }
@@ -94,5 +103,5 @@ function isSameKey(a: SecretReference, b: SecretReference): boolean {
 }
 
 function secondKey({ name, key }: SecretReference): SecretReference {
-  return { name, key: `${key}-other` };
+  return { name, key: secondPasswordKey(key) };
 }

@@ -7,6 +7,10 @@ import {
   type PodPart,
   refuse,
   secretName,
+  TLS_CA_FILE,
+  TLS_CERT_FILE,
+  TLS_KEY_FILE,
+  TLS_PATH,
 } from '../../core';
 import type { Release } from '../release';
 import { buildCertificate, type CertManagerProps, checkCertificate } from './certificate';
@@ -211,13 +215,13 @@ export function cliOptions(
 ): string[] {
   if (!enabled) return [];
   const options = ['--tls'];
-  if (verifyCertificate) options.push('--cacert', '/run/tls/ca.crt');
+  if (verifyCertificate) options.push('--cacert', TLS_CA_FILE);
   else options.push('--insecure');
   if (clientAuthentication !== ClientAuthentication.NONE) {
-    options.push('--cert', '/run/tls/tls.crt', '--key', '/run/tls/tls.key');
+    options.push('--cert', TLS_CERT_FILE, '--key', TLS_KEY_FILE);
   }
   return options;
 }
 
 /** The certificate mount, with fixed filenames. */
-const TLS_MOUNT: k8s.VolumeMount = { name: 'tls', mountPath: '/run/tls', readOnly: true };
+const TLS_MOUNT: k8s.VolumeMount = { name: 'tls', mountPath: TLS_PATH, readOnly: true };

@@ -1,4 +1,5 @@
 import type { k8s } from '../../core';
+import { secondPasswordKey } from './secret-keys';
 import type { SecretReference } from './secret-reference';
 
 /** A user's password, as a Secret key. */
@@ -35,5 +36,5 @@ function passwordFiles(passwords: Password[], secretName: string): k8s.KeyToPath
 }
 
 function secondPasswordFile({ key, path }: k8s.KeyToPath): k8s.KeyToPath {
-  return { key: `${key}-other`, path: `${path}.other` };
+  return { key: secondPasswordKey(key), path: `${path}.other` };
 }

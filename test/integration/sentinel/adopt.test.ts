@@ -16,13 +16,13 @@ import { PASSWORD } from '../../support/servers/release';
 // The chart's Job on real servers. unit/scripts/guards-transfers.test.ts has its guards.
 
 test('redis-7.0 is adopted by redis-8.2 with every write, with Sentinels', () =>
-  expectAdoption('redis-7.0', 'redis-8.2', true, {}));
+  expectAdoption('redis-7.0', 'redis-8.2', 'sentinel', {}));
 
 test('a standalone redis-8.2 is adopted by one server with every write', () =>
-  expectAdoption('redis-8.2', 'redis-8.2', false, { members: 1 }));
+  expectAdoption('redis-8.2', 'redis-8.2', 'server', { members: 1 }));
 
 test('data that the release cannot read leaves the old server untouched', async () => {
-  await prepare('redis-8.2', 'valkey-8.1', false, {});
+  await prepare('redis-8.2', 'valkey-8.1', 'server', {});
   expect(await adopt().ended).toEqual({ code: 1, log: expect.stringMatching(/RDB|load/) });
   expect(await call(servers.hosts[0], 'INFO', 'commandstats')).not.toContain('config|set');
   expect(await write()).toBe('OK');
@@ -31,7 +31,7 @@ test('data that the release cannot read leaves the old server untouched', async 
 describe('a Job that has fenced two of three servers', () => {
   /** The script runs each command through `timeout`. This one first runs `interruption`. */
   async function interrupt(interruption: string) {
-    await prepare('redis-8.2', 'redis-8.2', true, {});
+    await prepare('redis-8.2', 'redis-8.2', 'sentinel', {});
     await call(servers.hosts[1], 'CONFIG', 'SET', 'min-replicas-to-write', '1');
     const script = `#!/bin/sh
       case "$*" in *"${servers.hosts[2]} CONFIG SET"*1000) ${interruption} ;; esac

@@ -41,7 +41,7 @@ test('status.sh shows a master that has lost hairpin as running', () =>
   }));
 
 test('a migration is not ready without hairpin, and says why', async () => {
-  const { release, servers } = createWithSource('redis-8.2', 'redis-8.2', false);
+  const { release, servers } = createWithSource('redis-8.2', 'redis-8.2', 'server');
   try {
     release.apply({ migration: { from: servers.source } });
     release.network.dropHairpin(0);

@@ -99,7 +99,7 @@ async function start(release: LocalWorkloads): Promise<void> {
 }
 
 function startSource(release: LocalRelease): SourceServers {
-  const servers = new SourceServers(release, requireEngine('redis-8.2'), false);
+  const servers = new SourceServers(release, requireEngine('redis-8.2'), 'server');
   cleanups.push(() => servers.close());
   return servers;
 }
@@ -107,10 +107,10 @@ function startSource(release: LocalRelease): SourceServers {
 /** Starts a helper pod of the command line, with DUMP in /run/input. */
 async function startHelper(
   release: LocalWorkloads,
-  connectsToMembers: boolean,
+  server: { connectsToMembers: boolean },
 ): Promise<Container> {
   const { template } = release.member(0).statefulSet.spec;
-  const plan = { template, container: 'redis', scratch: 'data', server: { connectsToMembers } };
+  const plan = { template, container: 'redis', scratch: 'data', server };
   const { spec } = JSON.parse(JSON.stringify(helperJob(release, 'helper', plan))).spec.template;
   spec.containers[0].volumeMounts.push({ name: 'input', mountPath: '/run/input' });
   const input = mkdtempSync(join(release.folder, 'input-'));
@@ -128,7 +128,7 @@ const piped = (code: string, command: string[]) => ['sh', '-c', `${code} | "$@"`
 /** Runs the script of an application's init container in a pod with the address of the Jobs. */
 async function expectInitToOutlast(release: LocalWorkloads, script: string, env: string[]) {
   await start(release);
-  const pod = await startHelper(release, true);
+  const pod = await startHelper(release, { connectsToMembers: true });
   const variables = [...env, `REDIS_PASSWORD=${PASSWORD}`, `REDIS_SENTINEL_PASSWORD=${PASSWORD}`];
   await expectToOutlast(release, () => pod.exec(['env', ...variables, 'sh', '-c', script]));
 }
@@ -224,7 +224,7 @@ const SCENARIOS: Record<string, () => Promise<void>> = {
   async 'load.sh'() {
     const { release } = await createRelease();
     await start(release);
-    const helper = await startHelper(release, false);
+    const helper = await startHelper(release, { connectsToMembers: false });
     const loaded = await helper.exec(piped('cat /run/input/dump.rdb', loadCommand(DUMP.length)));
     expect(loaded.output).toContain('keys=1');
     const master = release.pod(await release.settled()).container('redis');
@@ -235,7 +235,7 @@ const SCENARIOS: Record<string, () => Promise<void>> = {
   async 'distribute.sh'() {
     const release = createShards();
     await start(release);
-    const helper = await startHelper(release, true);
+    const helper = await startHelper(release, { connectsToMembers: true });
     const TARGETS = `${release.network.address(0)}/0-16383`;
     const check = distributeCommand('check', { BYTES: '', FILES: '', TARGETS });
     await expectToOutlast(release, () => helper.exec(piped('true', check)));

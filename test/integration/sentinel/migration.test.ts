@@ -8,6 +8,7 @@ import type { LocalRelease } from '../../support/servers/release';
 import {
   createWithSource,
   SOURCE_MASTER,
+  type SourceKind,
   type SourceServers,
   startMigration,
 } from '../../support/servers/source-servers';
@@ -16,8 +17,8 @@ import { withRelease } from '../../support/servers/with-release';
 let release: LocalRelease;
 let servers: SourceServers;
 
-async function start(engine: string, sourceEngine: string, withSentinels: boolean): Promise<void> {
-  ({ release, servers } = createWithSource(engine, sourceEngine, withSentinels));
+async function start(engine: string, sourceEngine: string, sourceKind: SourceKind): Promise<void> {
+  ({ release, servers } = createWithSource(engine, sourceEngine, sourceKind));
   await startMigration(release, servers);
 }
 
@@ -64,7 +65,7 @@ async function nothingLost(name: string, load: Load): Promise<void> {
 }
 
 describe('redis 8.2 migrates from a master with three sentinels', () => {
-  beforeAll(() => start('redis-8.2', 'redis-8.2', true));
+  beforeAll(() => start('redis-8.2', 'redis-8.2', 'sentinel'));
   afterAll(end);
 
   const sentinels = () => servers.hosts.map((host) => ({ host, port: 26379 }));
@@ -158,7 +159,7 @@ describe('redis 8.2 migrates from a master with three sentinels', () => {
 });
 
 describe('valkey 9.1 migrates from redis 7.0 without sentinels', () => {
-  beforeAll(() => start('valkey-9.1', 'redis-7.0', false));
+  beforeAll(() => start('valkey-9.1', 'redis-7.0', 'server'));
   afterAll(end);
 
   /** A client of a Service whose pods change: after an error it tries the other address. */
@@ -278,7 +279,7 @@ test('does not replicate from another release, whose old data could later win', 
 });
 
 describe('a member that lags', () => {
-  beforeAll(() => start('redis-8.2', 'redis-8.2', false));
+  beforeAll(() => start('redis-8.2', 'redis-8.2', 'server'));
   afterAll(end);
 
   const configureLaggard = (...words: string[]) =>

@@ -86,7 +86,7 @@ test('a rollout from scripts without the shortcut loses nothing', () =>
   }));
 
 test('a migration that has taken over leaves a planned stop to Sentinel', async () => {
-  const { release, servers } = createWithSource('redis-8.2', 'redis-8.2', false);
+  const { release, servers } = createWithSource('redis-8.2', 'redis-8.2', 'server');
   try {
     await withLogs(release, async () => {
       await startMigration(release, servers);

@@ -70,7 +70,10 @@ class Lifecycle {
     const survivesStop = !isAlone || isPersistent;
     const master = await this.release.settled();
     await this.release.stop(master);
-    await this.comeBack(survivesStop, choices.storage === 'emptyDir' ? [master] : []);
+    await this.comeBack(
+      { keepsData: survivesStop },
+      choices.storage === 'emptyDir' ? [master] : [],
+    );
     for (const load of loads) await load.acknowledged(20);
     await this.finish(loads, survivesStop);
     await this.expectAllWrites();
@@ -80,13 +83,16 @@ class Lifecycle {
     await this.finish(await this.write());
     await this.expectAllWrites();
     await this.release.killRedis(await this.release.settled());
-    await this.comeBack(!isAlone || hasAof);
+    await this.comeBack({ keepsData: !isAlone || hasAof });
     await this.expectAllWrites();
 
     this.event = 'stop of all pods';
     await this.finish(await this.write());
     await Promise.all(this.ordinals.map((ordinal) => this.release.stop(ordinal)));
-    await this.comeBack(isPersistent, choices.storage === 'emptyDir' ? this.ordinals : []);
+    await this.comeBack(
+      { keepsData: isPersistent },
+      choices.storage === 'emptyDir' ? this.ordinals : [],
+    );
     await this.finish(await this.write());
     await this.expectAllWrites();
 
@@ -156,7 +162,10 @@ class Lifecycle {
    * @param keepsData whether the settings promise that the data survives the event
    * @param emptied the members whose volumes ended with their pods
    */
-  private async comeBack(keepsData: boolean, emptied: number[] = []): Promise<void> {
+  private async comeBack(
+    { keepsData }: { keepsData: boolean },
+    emptied: number[] = [],
+  ): Promise<void> {
     for (const ordinal of emptied) await this.release.loseVolume(ordinal);
     this.release.start();
     if (keepsData) return;

@@ -11,7 +11,7 @@ import { openPlainWriter } from '../load';
 import { startJob } from './job';
 import { until } from './poll';
 import type { LocalRelease } from './release';
-import { createWithSource, type SourceServers } from './source-servers';
+import { createWithSource, type SourceKind, type SourceServers } from './source-servers';
 
 jest.setTimeout(300_000);
 
@@ -38,11 +38,11 @@ export const readMinimums = () =>
 export async function prepare(
   source: string,
   engine: string,
-  hasSentinels: boolean,
+  sourceKind: SourceKind,
   props: RedisProps,
 ) {
   programs = mkdtempSync(join(tmpdir(), 'programs-'));
-  ({ release, servers } = createWithSource(engine, source, hasSentinels, programs));
+  ({ release, servers } = createWithSource(engine, source, sourceKind, programs));
   const [family, version] = engine.split('-');
   const proxy = props.members === 1 ? undefined : {};
   const values = { adopt: {}, proxy, engine: { [family]: version }, ...props };
@@ -63,10 +63,10 @@ export const adopt = () =>
 export async function expectAdoption(
   source: string,
   engine: string,
-  hasSentinels: boolean,
+  sourceKind: SourceKind,
   props: RedisProps,
 ): Promise<void> {
-  await prepare(source, engine, hasSentinels, props);
+  await prepare(source, engine, sourceKind, props);
   const [host] = servers.hosts;
   const connect = () => openPlainWriter({ host, port: 6379 }, release.connection);
   const load = await release.load({ connect, writers: 2 });

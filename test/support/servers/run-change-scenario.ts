@@ -39,7 +39,7 @@ class ScenarioRun implements ScenarioContext {
 
   async start(): Promise<void> {
     const { release, scenario } = this;
-    if (scenario.hasSource) this.source = new SourceServers(release, this.engine, true);
+    if (scenario.hasSource) this.source = new SourceServers(release, this.engine, 'sentinel');
     const props = this.propsAfter(scenario.props ?? {});
     if (props.tls) this.issueCertificate('redis-tls', 'first');
     // The tests of the restore Job cover how such a release gets its data.

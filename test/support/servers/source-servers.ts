@@ -4,6 +4,9 @@ import type { Pod } from './kubelet';
 import { until } from './poll';
 import { LocalRelease, PASSWORD } from './release';
 
+/** One server, or three with Sentinels. */
+export type SourceKind = 'server' | 'sentinel';
+
 const passwordSecret = { secret: 'redis', key: 'redis-password' };
 const password = JSON.stringify(PASSWORD); // as a conf file has it
 
@@ -26,8 +29,9 @@ export class SourceServers {
   constructor(
     private readonly release: LocalRelease,
     sourceEngine: InstalledEngine,
-    withSentinels: boolean,
+    sourceKind: SourceKind,
   ) {
+    const withSentinels = sourceKind === 'sentinel';
     const numbers = withSentinels ? [SOURCE_MASTER, 101, 102] : [SOURCE_MASTER];
     this.hosts = numbers.map((number) => release.network.address(number));
     const [master] = this.hosts;
@@ -93,7 +97,7 @@ export class SourceServers {
 export function createWithSource(
   engineName: string,
   sourceName: string,
-  withSentinels: boolean,
+  sourceKind: SourceKind,
   programs?: string,
 ) {
   const [engine, sourceEngine] = [engineName, sourceName].map((name) => {
@@ -103,7 +107,7 @@ export function createWithSource(
     return found;
   });
   const release = new LocalRelease({ engine, programs });
-  return { release, servers: new SourceServers(release, sourceEngine, withSentinels) };
+  return { release, servers: new SourceServers(release, sourceEngine, sourceKind) };
 }
 
 export async function startMigration(release: LocalRelease, servers: SourceServers): Promise<void> {

@@ -38,8 +38,8 @@ function describeNetwork(app: Synthesized) {
   const members = sets.flatMap((each) => pods(each, ''));
   const [member] = members;
   const ports = Object.entries(member.ports as Record<string, number>);
-  const numbers = (areMetrics: boolean) =>
-    ports.filter(([name]) => name.startsWith('http-') === areMetrics).map(([, port]) => port);
+  const metrics = ports.filter(([name]) => name.startsWith('http-')).map(([, port]) => port);
+  const servicePorts = ports.map(([, port]) => port).filter((port) => !metrics.includes(port));
   const component = (name: string) =>
     ofKind('Deployment')
       .filter(isOwn)
@@ -49,10 +49,10 @@ function describeNetwork(app: Synthesized) {
     release: member.labels?.['cdk8s-redis-ha/release'],
     home,
     members,
-    metrics: numbers(true),
-    servicePorts: numbers(false),
+    metrics,
+    servicePorts,
     // The cluster bus has no password, so it is only for members.
-    clientPorts: numbers(false).filter((port) => port !== 16379),
+    clientPorts: servicePorts.filter((port) => port !== 16379),
     proxies: component('proxy'),
     managers: component('manager'),
     jobs: ofKind('Job').flatMap((job) => pods(job, '')),

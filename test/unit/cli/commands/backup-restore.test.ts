@@ -34,7 +34,7 @@ const UPDATING = {
 };
 
 /** Plays replace.sh, and records whether the old data was saved when it got its order. */
-function replaceScript(canFreeze = true): { savedAtOrder?: boolean } {
+function replaceScript({ canFreeze = true } = {}): { savedAtOrder?: boolean } {
   const seen: { savedAtOrder?: boolean } = {};
   const { exec } = Kubectl.prototype;
   jest.spyOn(Kubectl.prototype, 'exec').mockImplementation(async function (this: Kubectl, ...args) {
@@ -118,7 +118,7 @@ describe('restore', () => {
 
   it('saves nothing until writes have stopped', async () => {
     fakeKubectl(cluster());
-    replaceScript(false);
+    replaceScript({ canFreeze: false });
     const { code } = await run([...restore(), '--yes']);
     expect(code).toBe(1);
     expect(readdirSync(folder)).toEqual(['dump.rdb']);

@@ -12,7 +12,7 @@ const at = (key: string, value: unknown) =>
   key.split('.').reduceRight((below, step) => ({ [step]: below }), value) as Tree;
 const of = (chart: string, ...values: Tree[]) =>
   imported(JSON.stringify(merge(...values)), { chart });
-const texts = (found: ImportedRelease) => found.file + formatReport(found, true);
+const texts = (found: ImportedRelease) => found.file + formatReport(found, { isVerbose: true });
 
 const PASSWORD = 'Hunter2Marked';
 
@@ -230,7 +230,9 @@ test('the report names each user that is left out or loses permissions', () => {
   expect(valueAt(found.release, ['auth', 'acl', 'users'])).toMatchObject([{ name: 'writer' }]);
   expect(dangerousKeys(found)).toHaveLength(2);
   for (const { username } of users)
-    expect(formatReport(found, true).replaceAll(/\s+/g, ' ')).toContain(`(user ${username})`);
+    expect(formatReport(found, { isVerbose: true }).replaceAll(/\s+/g, ' ')).toContain(
+      `(user ${username})`,
+    );
 });
 
 test.each([

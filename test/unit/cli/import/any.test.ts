@@ -80,7 +80,7 @@ test.each(
         const values = merge(mode, ...given.map(([key, own]) => nest(key.split('.'), own)));
         const found = imported(JSON.stringify(values), { chart: name });
         expect(formatTypescript([found.release])).toMatch(/new Redis(Cluster)?\(/);
-        const report = formatReport(found, true);
+        const report = formatReport(found, { isVerbose: true });
         const reported = found.entries.filter(({ isChartDefault }) => !isChartDefault);
         for (const { path } of leaves(values).filter((leaf) => !isEmpty(leaf.value))) {
           const isCovering = (key: string) =>

@@ -253,7 +253,7 @@ sentinel_password: battery-staple
 
   test('do not leave the file, and the report has the command that makes the Secret', () => {
     const found = imported(text);
-    const texts = formatReport(found, true) + JSON.stringify(found);
+    const texts = formatReport(found, { isVerbose: true }) + JSON.stringify(found);
     for (const secret of secrets) expect(texts).not.toContain(secret);
     expect(formatReport(found)).toMatch(
       /"\$password" \| kubectl create secret generic redis --from-file=redis-password=/,
@@ -357,7 +357,9 @@ test('the report lists harmless and converted keys only if it is verbose', () =>
   const found = imported(`${bitnami}rbac: { create: true }`);
   expect(needsDecision(found)).toBe(false);
   expect(formatReport(found)).not.toMatch(/rbac|masterSet/);
-  expect(formatReport(found, true)).toMatch(/sentinel\.masterSet -> masterName.*rbac: /s);
+  expect(formatReport(found, { isVerbose: true })).toMatch(
+    /sentinel\.masterSet -> masterName.*rbac: /s,
+  );
 });
 
 test('without Sentinel, the chart has a master with keys and a Service of its own', () => {

@@ -154,7 +154,9 @@ redis:
     });
     expect(outcomes(found, 'global')).toEqual(['harmless']);
     expect(needsDecision(found)).toBe(false);
-    expect(formatReport(found, true)).not.toMatch(/web|helm uninstall|enabled is false/);
+    expect(formatReport(found, { isVerbose: true })).not.toMatch(
+      /web|helm uninstall|enabled is false/,
+    );
     expect(found.steps.join()).toMatch(/parent chart's own values.*Do not uninstall the parent/);
   });
 

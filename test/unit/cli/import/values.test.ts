@@ -21,7 +21,7 @@ test('the median report fits a screen of 24 lines', () => {
 });
 
 describe.each(fixtures)('$file', ({ text, result }) => {
-  const report = formatReport(result, true);
+  const report = formatReport(result, { isVerbose: true });
 
   test('the report and the release file are as committed', () => {
     expect(report).toMatchSnapshot('report');
