@@ -53,6 +53,7 @@ export function moduleVolumes(
 
 /** True for `/modules/bloom.so` in `/modules`, and for the relative `bloom.so` in `/data`. */
 function isInDirectory(path: string, directory: string): boolean {
+  // The server resolves a relative module path from its data directory.
   const absolutePath = posix.resolve(DATA_PATH, path);
   return !posix.relative(directory, absolutePath).startsWith('..');
 }

@@ -1,5 +1,4 @@
 import {
-  type Dataset,
   type JobManifests,
   type JobSettings,
   type RestoreSettings,
@@ -22,15 +21,11 @@ import {
   describeGroup,
   isDurable,
   type MemberSettings,
-  resolveCredentials,
-  resolveEncryption,
   resolveExtras,
   resolvePlacement,
   resolvePod,
-  resolveServer,
   type SecuritySettings,
 } from '../server';
-import { parseSentinelConfig, RESERVED_IN_REDIS } from './configuration';
 import { checkNotItself } from './external-redis';
 import {
   checkRestoredDataSurvives,
@@ -40,15 +35,15 @@ import {
   resolveVerification,
 } from './jobs';
 import { resolveMigration } from './migration';
-import { resolveMetrics, resolveMonitoring } from './monitoring';
-import { CONTAINER_NAMES, memberContainers, resolveSentinelResources } from './pods';
+import { resolveMonitoring } from './monitoring';
+import { CONTAINER_NAMES, memberContainers } from './pods';
 import { type ProxySettings, resolveProxy } from './proxy';
 import type { RedisProps } from './redis-props';
 import { SentinelRelease } from './release';
-import { filesForJobs, memberFiles } from './scripts';
+import { type ResolvedServers, resolveServers } from './resolved-servers';
+import { filesForJobs } from './scripts';
 import { resolveServices, type ServicesSettings } from './services';
-import { checkNeedsNoSentinel, checkUsersNeedNoSentinel } from './single-server';
-import { internalUsers, renderUsers } from './users';
+import { checkNeedsNoSentinel } from './single-server';
 
 /** The Jobs that a release can have. Each is both a prop name and a label value. */
 const JOB_COMPONENTS = ['verification', 'copy', 'backup', 'restore'] as const;
@@ -87,95 +82,44 @@ export function resolveProps(
   if (props.members === 1) checkNeedsNoSentinel(props);
   const release = new SentinelRelease(id, namespace, props);
   checkNamespaces(release.namespace, props);
-  const proxyProps = ifEnabled(props.proxy);
 
-  // The members.
-  const placement = resolvePlacement(release.group, props.placement, props.development);
-  const pod = resolvePod(props.pod);
-  const encryption = resolveEncryption(release, props.tls, extraServiceNames(release));
-  const metrics = resolveMetrics(release, encryption, props.metrics, props.resources?.exporter);
-  const credentials = resolveCredentials(
-    release,
-    props.auth,
-    internalUsers(release, metrics.enabled),
-    metrics.readableKeys,
-  );
-  if (!release.hasSentinel) checkUsersNeedNoSentinel(credentials.users);
-  const usersAcl = renderUsers(release, credentials, metrics.readableKeys);
-  const security = { credentials, encryption };
-  const { settings, storage, resources, warnings } = resolveServer(release, props, security, {
-    reserved: RESERVED_IN_REDIS,
-    isSingleServer: !release.hasSentinel,
-    // The one server gets a full sync only from a backup.
-    receivesFullSyncs: release.hasSentinel || props.restore !== undefined,
-  });
-  const sentinelConfig = parseSentinelConfig(
-    props.sentinelConfig ?? {},
-    { engine: release.engine, modules: [] },
-    release.masterName,
-  );
-  const sentinelResources = resolveSentinelResources(props.resources?.sentinel);
-  const persistent = storage.claimTemplate !== undefined;
-  const files = memberFiles(release, {
-    settings,
-    security,
-    persistent,
-    sentinelDirectives: sentinelConfig.directives,
-    sentinelMemoryLimit: sentinelResources.memoryLimit,
-    usersAcl,
-  });
+  const servers = resolveServers(release, props);
+  const { security, metrics } = servers;
+  const pods = resolvePods(release, props, metrics);
 
-  // The network and the proxy. The proxy has metrics even if the members have no exporters.
+  // The proxy has metrics even if the members have no exporters.
   const hasMetrics = metrics.enabled || release.hasProxy;
   const network = resolveNetwork(hasMetrics, jobLabels(release, props), props.networkPolicy);
+  const proxyProps = ifEnabled(props.proxy);
   const proxy = proxyProps && resolveProxy(release, security, proxyProps, metrics.usesHttps);
 
-  // The Services. A migration leaves some of them out.
+  // A migration leaves some of the Services out.
   const allServices = resolveServices(release, props.services);
-  const migration = resolveMigration(release, encryption, allServices, props);
+  const migration = resolveMigration(release, security.encryption, allServices, props);
   const services = migration?.services ?? allServices;
   checkSourcesAreExternal(release, services, props);
 
-  // Monitoring.
   const monitoring = resolveMonitoring(release, metrics, services.metrics, {
     maxmemoryPolicy: props.maxmemoryPolicy ?? 'noeviction',
-    hasClaims: persistent,
+    hasClaims: servers.persistent,
     security,
   });
+  const jobs = resolveJobs(release, props, { servers, pods, network, proxy });
 
-  // The Jobs.
-  if (props.restore) checkRestoredDataSurvives(release, isDurable({ persistent, settings }));
-  const extras = resolveExtras(props.pod, {
-    names: CONTAINER_NAMES,
-    ports: [...release.ports, ...metrics.ports],
-  });
-  const jobFiles = filesForJobs(release, files);
-  const shared = { group: release.group, pod, placement, security, network, files: jobFiles };
-  const dataset = { memoryLimit: resources.memoryLimit, modules: settings.modules, extras };
-  const jobs = resolveJobs(release, props, { shared, dataset, metrics, proxy });
-
-  // The members' pods. Each part holds the volumes, containers and files that one feature adds.
+  // Each part holds the volumes, containers and files that one feature adds to the members.
   const parts = [
-    credentials.podPart,
-    encryption.podPart,
-    exportersPodPart(metrics, security, resources.exporter, pod.imagePullPolicy),
-    extras,
+    security.credentials.podPart,
+    security.encryption.podPart,
+    exportersPodPart(metrics, security, servers.resources.exporter, pods.pod.imagePullPolicy),
+    pods.extras,
     migration?.podPart ?? {},
     jobs.restore?.podPart ?? {},
   ];
-  checkMounts(parts, props.pod, props.metrics?.volumeMounts);
-
-  const containerInputs = { release, group: release.group, pod, parts };
-  const containers = memberContainers(containerInputs, encryption, {
-    redis: resources.redis,
-    sentinel: sentinelResources.container,
-  });
-  const descriptor = describeRelease(release, security, props);
-  const podLabels = release.hasSentinel ? {} : release.masterEndpointLabels;
+  const members = resolveMembers(release, props, { servers, pods, parts });
 
   return {
     release,
-    members: { ...containerInputs, descriptor, storage, placement, podLabels, containers },
+    members,
     security,
     network,
     services,
@@ -183,10 +127,9 @@ export function resolveProps(
     monitoring,
     proxy,
     ...jobs,
-    files: requireLiteralFiles(withFilesOfParts(files, parts)),
+    files: requireLiteralFiles(withFilesOfParts(servers.files, parts)),
     warnings: [
-      ...warnings,
-      ...sentinelConfig.warnings,
+      ...servers.warnings,
       ...(migration?.warnings ?? []),
       ...findOpenServiceWarnings(
         { client: services.client, master: services.master, replicas: services.replicas },
@@ -197,11 +140,23 @@ export function resolveProps(
   };
 }
 
-/** The Services for clients without Sentinel support, which the certificate must also name. */
-function extraServiceNames(release: SentinelRelease): string[] | undefined {
-  if (release.hasProxy) return release.proxyServiceNames;
-  if (!release.hasSentinel) return [release.masterServiceName];
-  return undefined;
+/** What the pods of the members and of the Jobs have in common. */
+interface ResolvedPods extends Pick<MemberSettings, 'pod' | 'placement'> {
+  /** The user's own containers, volumes and variables. */
+  readonly extras: PodPart;
+}
+
+function resolvePods(
+  release: SentinelRelease,
+  props: RedisProps,
+  metrics: MetricsSettings,
+): ResolvedPods {
+  const taken = { names: CONTAINER_NAMES, ports: [...release.ports, ...metrics.ports] };
+  return {
+    placement: resolvePlacement(release.group, props.placement, props.development),
+    pod: resolvePod(props.pod),
+    extras: resolveExtras(props.pod, taken),
+  };
 }
 
 /** The pod labels of each Job that the release has. */
@@ -223,23 +178,48 @@ function checkSourcesAreExternal(
 
 /** The resolved settings that the Jobs depend on. */
 interface JobInputs {
-  readonly shared: JobSettings;
-  readonly dataset: Dataset;
-  readonly metrics: MetricsSettings;
+  readonly servers: ResolvedServers;
+  readonly pods: ResolvedPods;
+  readonly network: NetworkSettings;
   readonly proxy?: ProxySettings;
 }
 
 function resolveJobs(
   release: SentinelRelease,
   { backup, restore, copy, verification }: RedisProps,
-  { shared, dataset, metrics, proxy }: JobInputs,
+  { servers, pods, network, proxy }: JobInputs,
 ): Pick<ResolvedProps, 'backup' | 'restore' | 'copy' | 'verification'> {
+  if (restore) checkRestoredDataSurvives(release, isDurable(servers));
+  const { security, metrics, resources, settings } = servers;
+  const { pod, placement, extras } = pods;
+  const files = filesForJobs(release, servers.files);
+  const shared: JobSettings = { group: release.group, pod, placement, security, network, files };
+  const dataset = { memoryLimit: resources.memoryLimit, modules: settings.modules, extras };
   return {
     backup: backup && resolveBackup(release, shared, backup, dataset),
     restore: restore && resolveRestore(release, shared, restore, dataset),
     copy: copy && resolveCopy(release, shared, copy),
     verification:
       verification && resolveVerification(release, shared, verification, metrics, proxy),
+  };
+}
+
+function resolveMembers(
+  release: SentinelRelease,
+  props: RedisProps,
+  { servers, pods, parts }: { servers: ResolvedServers; pods: ResolvedPods; parts: PodPart[] },
+): MemberSettings {
+  checkMounts(parts, props.pod, props.metrics?.volumeMounts);
+  const containerInputs = { release, group: release.group, pod: pods.pod, parts };
+  const resources = { redis: servers.resources.redis, sentinel: servers.sentinelResources };
+  return {
+    ...containerInputs,
+    containers: memberContainers(containerInputs, servers.security.encryption, resources),
+    descriptor: describeRelease(release, servers.security, props),
+    storage: servers.storage,
+    placement: pods.placement,
+    // A single server is always the master, so the master Service selects its pod.
+    podLabels: release.hasSentinel ? {} : release.masterEndpointLabels,
   };
 }
 
