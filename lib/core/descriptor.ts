@@ -27,7 +27,7 @@ export interface Descriptor {
   readonly tls: boolean;
   /**
    * Set during a migration: the source's hosts, their port, and their master name, which may be
-   * empty. For example, `old-0,old-1:26379/mymaster`, or `old:6379/` without Sentinels.
+   * empty: `HOST1,HOST2:PORT/mymaster`.
    */
   readonly migratesFrom?: string;
 }

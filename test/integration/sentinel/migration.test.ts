@@ -1,10 +1,15 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Redis as Client } from 'ioredis';
-import { ExternalRedis } from '../../../lib';
+import { ExternalRedis, Tls } from '../../../lib';
 import { describeReport, type Load, openPlainWriter, type Writer } from '../../support/load';
+import { Authority } from '../../support/servers/certificates';
 import { requireEngine } from '../../support/servers/engines';
+import type { Pod } from '../../support/servers/kubelet';
+import { writeFiles } from '../../support/servers/kubelet';
 import { until } from '../../support/servers/poll';
-import type { LocalRelease } from '../../support/servers/release';
+import { LocalRelease, PASSWORD } from '../../support/servers/release';
 import {
   createWithSource,
   SOURCE_MASTER,
@@ -309,5 +314,75 @@ describe('a member that lags', () => {
     await release.ask(0, (redis) => redis.set('later', 1));
     expect(await run('go-back.sh')).toMatch(/nothing changed: redis-2 .*lagging/);
     expect(await masters()).toEqual([0]);
+  });
+});
+
+describe('a migration from a source that requires client certificates', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'migration-'));
+  const authority = new Authority(folder);
+  const certificate = { ...authority.sign({ name: 'redis.shop.svc', serial: 1 }) };
+  const tls = Tls.fromSecret('redis-tls');
+  let source: Pod;
+
+  beforeAll(() => {
+    release = new LocalRelease({
+      engine: requireEngine('valkey-9.1'),
+      secrets: { redis: { 'redis-password': PASSWORD }, 'redis-tls': certificate },
+      client: { password: PASSWORD, tls: authority.client('redis.shop.svc') },
+    });
+    const files = writeFiles(join(folder, 'source'), certificate);
+    const command = [
+      ...['valkey-server', '--dir', files, '--requirepass', PASSWORD],
+      ...['--port', '0', '--tls-port', '6379', '--tls-replication', 'yes'],
+      ...['--tls-cert-file', 'tls.crt', '--tls-key-file', 'tls.key'],
+      ...['--tls-ca-cert-file', 'ca.crt', '--repl-diskless-sync-delay', '0'],
+    ];
+    const containers = [{ name: 'redis', command }];
+    source = release.run('source', SOURCE_MASTER, { containers, volumes: [] });
+  });
+  afterAll(async () => {
+    await source.crash();
+    await release.close();
+    rmSync(folder, { recursive: true });
+  });
+
+  async function loseFirstMember(): Promise<void> {
+    await release.crash(0);
+    await release.loseVolume(0);
+  }
+
+  async function expectFirstMemberToFollow(): Promise<void> {
+    expect(await release.settled()).toBe(2);
+    expect(await release.ask(0, (redis) => redis.get('greeting'))).toBe('hello');
+  }
+
+  test('takes over in any member', async () => {
+    const host = release.network.address(SOURCE_MASTER);
+    await until('the source', 60, () =>
+      release.askAt(host, 6379, (redis) => redis.set('greeting', 'hello')),
+    );
+    const passwordSecret = { secret: 'redis', key: 'redis-password' };
+    const from = ExternalRedis.server({ host, passwordSecret, tls: true });
+    release.apply({ tls, migration: { from } });
+    release.start();
+    const takesOver = async () => (await release.script(2, 'take-over.sh')).code === 0;
+    await until('the takeover', 60, takesOver, () => release.logs(), 500);
+    await expectFirstMemberToFollow();
+  });
+
+  test('a member without any record of the takeover joins', async () => {
+    await loseFirstMember();
+    release.start(0);
+    await expectFirstMemberToFollow();
+  });
+
+  test('the takeover outranks a Sentinel that starts alone, and assumes pod 0', async () => {
+    release.apply({ tls });
+    await loseFirstMember();
+    release.network.cut(0, [1, 2]);
+    release.start(0);
+    await until('the wrong guess', 60, async () => (await release.named(0)) === 0);
+    release.network.heal();
+    await expectFirstMemberToFollow();
   });
 });
