@@ -34,7 +34,6 @@ export {
   SCRIPTS_PATH,
   TLS_CA_FILE,
   TLS_CERT_FILE,
-  textFile,
   ZONE_LABEL,
 } from './core';
 export { ORIGINATES_TLS_ANNOTATION, resolveFailover, SENTINEL_PORT } from './sentinel';

@@ -1,3 +1,6 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '../../tools/repository';
 /** A script without comments, indentation and blank lines. */
 export const shellCode = (text: string) =>
   text
@@ -22,3 +25,15 @@ export function findUnmetTimings(
   expect(requirements).not.toEqual([]);
   return requirements.flatMap(([, each]) => (evaluate(each) ? [] : [each]));
 }
+
+/** The scripts and conf templates of the library, the command line and the chart, by path. */
+export const POD_FILES: Record<string, string> = Object.fromEntries(
+  ['lib', 'cli', 'chart/scripts']
+    .flatMap((folder) =>
+      readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map(
+        (file) => `${folder}/${file}`,
+      ),
+    )
+    .filter((path) => /\.(sh|awk|conf|lua|cfg|acl|env)$/.test(path))
+    .map((path) => [path, readFileSync(join(root, path), 'utf8')]),
+);

@@ -45,7 +45,6 @@ export function copyLibraryFiles(): StringMap {
     ...copy('files/jobs', 'sentinel/jobs', [
       'verify.sh',
       'verify-sentinels.sh',
-      'adopt.sh',
       'single-topology.sh',
     ]),
   };

@@ -1,11 +1,16 @@
-// Two modules of data/ read files of the repository. What we publish has their values instead.
+// Some modules of data/ read files of the repository. What we publish has their values instead.
 
 import { basename } from 'node:path';
 import type { Plugin } from 'esbuild';
+import * as cliScripts from '../../data/cli-scripts';
 import * as files from '../../data/files';
 import * as pages from '../../data/pages';
 
-const MODULES: Record<string, object> = { 'files.ts': files, 'pages.ts': pages };
+const MODULES: Record<string, object> = {
+  'cli-scripts.ts': cliScripts,
+  'files.ts': files,
+  'pages.ts': pages,
+};
 
 /** JavaScript with the same exports as a module of data/, such as `files.ts`. */
 export function embeddedModule(name: string): string {
@@ -16,7 +21,7 @@ export function embeddedModule(name: string): string {
 export const embedFiles: Plugin = {
   name: 'embed-files',
   setup(build) {
-    build.onLoad({ filter: /[\\/]data[\\/](files|pages)\.ts$/ }, ({ path }) => ({
+    build.onLoad({ filter: /[\\/]data[\\/](cli-scripts|files|pages)\.ts$/ }, ({ path }) => ({
       contents: embeddedModule(basename(path)),
     }));
   },

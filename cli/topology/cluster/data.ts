@@ -3,7 +3,8 @@
 // release, and a plain RDB file is a backup of all slots.
 
 import { EventEmitter, once } from 'node:events';
-import { isOlder, MEBIBYTE, parseVersion, textFile } from '../../../lib/internal';
+import { SCRIPTS } from '../../../data/cli-scripts';
+import { isOlder, MEBIBYTE, parseVersion } from '../../../lib/internal';
 import { cliCommand } from '../../command';
 import { CommandError } from '../../errors';
 import {
@@ -39,7 +40,7 @@ function toBackupSource(
   const memory = findMaster(status, shard).memory?.used ?? 0;
   return {
     pod: String(pod),
-    command: shellCommand(textFile('backup', 'dump.sh'), 'dump.sh'),
+    command: shellCommand(SCRIPTS['dump.sh'], 'dump.sh'),
     part: { file: `shard${shard.shard}.rdb`, memory, slots: formatSlots(listSlots(shard.ranges)) },
   };
 }
@@ -279,7 +280,7 @@ function listReplicas(
 // text of its script.
 
 export function gateCommand(): string[] {
-  return shellCommand(textFile('cluster/backup', 'gate.sh'), 'gate.sh', LOADER);
+  return shellCommand(SCRIPTS['gate.sh'], 'gate.sh', LOADER);
 }
 
 /**
@@ -290,8 +291,8 @@ export function distributeCommand(
   task: string,
   variables: { readonly [name: string]: string },
 ): string[] {
-  const environment = { ...variables, LUA: textFile('cluster/backup', 'distribute.lua') };
-  const scripts = [textFile('backup', 'server.sh'), textFile('cluster/backup', 'distribute.sh')];
+  const environment = { ...variables, LUA: SCRIPTS['distribute.lua'] };
+  const scripts = [SCRIPTS['server.sh'], SCRIPTS['distribute.sh']];
   return [
     'env',
     ...Object.entries(environment).map(([name, value]) => `${name}=${value}`),

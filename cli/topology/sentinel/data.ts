@@ -1,7 +1,7 @@
 // Backup and restore for a `Redis`, with Sentinel or as one server.
 
 import { EventEmitter, once } from 'node:events';
-import { textFile } from '../../../lib/internal';
+import { SCRIPTS } from '../../../data/cli-scripts';
 import { guide } from '../../command';
 import { CommandError } from '../../errors';
 import { checkProbed, type InstalledRelease, parseFields, shellCommand } from '../../release';
@@ -16,22 +16,22 @@ import { runningMaster, type SentinelStatus } from './status';
  * same goes for group.sh, which a single server does not carry.
  */
 function sendScripts(scripts: string[], name: string, ...args: string[]): string[] {
-  const code = [textFile('server/scripts', 'group.sh'), ...scripts].join('\n');
+  const code = [SCRIPTS['group.sh'], ...scripts].join('\n');
   return shellCommand(code, name, ...args);
 }
 
 export function dumpCommand(): string[] {
-  return sendScripts([textFile('backup', 'dump.sh')], 'dump.sh');
+  return sendScripts([SCRIPTS['dump.sh']], 'dump.sh');
 }
 
 export function loadCommand(bytes: number): string[] {
-  const scripts = [textFile('backup', 'server.sh'), textFile('backup', 'load.sh')];
+  const scripts = [SCRIPTS['server.sh'], SCRIPTS['load.sh']];
   return sendScripts(scripts, 'load.sh', String(bytes));
 }
 
 /** @param source the address of the helper pod, which the master syncs from */
 export function replaceCommand(source: string): string[] {
-  return sendScripts([textFile('sentinel/operations', 'replace.sh')], 'replace.sh', source);
+  return sendScripts([SCRIPTS['replace.sh']], 'replace.sh', source);
 }
 
 /** Prefers the replica with the least lag, which spares the master a fork. */

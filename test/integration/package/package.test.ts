@@ -15,7 +15,8 @@ test('the tarball has every module, the examples, and nothing else', () => {
   );
   const modules = sources
     .filter((file) => /(?<!\.d)\.ts$/.test(file))
-    .filter((file) => file !== 'data/pages.ts') // bundled with the command line
+    // These are bundled with the command line.
+    .filter((file) => !['data/cli-scripts.ts', 'data/pages.ts'].includes(file))
     .flatMap((file) => ['.js', '.d.ts'].map((end) => `build/${file.replace(/\.ts$/, end)}`));
   const files = sources
     .filter((file) => /(?<!\.schema)\.json$/.test(file))

@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { SCRIPTS } from '../../../data/cli-scripts';
 import { AclAccess, Auth, BackupStore } from '../../../lib';
 import { textFile } from '../../../lib/core';
 import { requireEngine } from '../../support/servers/engines';
@@ -122,18 +123,18 @@ test('a backup fails if its file does not load', async () => {
   expect(job).toMatchObject({ code: 1, log: expect.stringContaining('fails to load') });
 });
 
-const evaluate = (folder: string, name: string, ...args: string[]) =>
-  release.ask(master, (redis) => redis.eval(textFile(folder, name), 0, ...args), PATIENCE);
+const evaluate = (script: string, ...args: string[]) =>
+  release.ask(master, (redis) => redis.eval(script, 0, ...args), PATIENCE);
 
 test("copy.lua does not continue from another server's cursor", () =>
-  expect(evaluate('sentinel/jobs', 'copy.lua', 'sha', 'copy abc 0 0 0')).rejects.toThrow(
+  expect(evaluate(textFile('sentinel/jobs', 'copy.lua'), 'sha', 'copy abc 0 0 0')).rejects.toThrow(
     'restarted',
   ));
 
 test("distribute.lua leaves out keys beyond a file's slots", async () => {
   await call(master, 'SET a 1'); // in slot 15495
   async function count(slots: string): Promise<string> {
-    const reply = await evaluate('cluster/backup', 'distribute.lua', '0', slots, 'target/0-16383');
+    const reply = await evaluate(SCRIPTS['distribute.lua'], '0', slots, 'target/0-16383');
     const [, keys] = String(reply).split(' ');
     return keys;
   }

@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { helperJob } from '../../../cli/operations/backup/helper-objects';
@@ -11,6 +11,7 @@ import { textFile } from '../../../lib/core';
 import { templateOn } from '../../support/chart/api-server';
 import { HELMS } from '../../support/chart/helm';
 import { renderStandIn } from '../../support/chart/stand-in';
+import { POD_FILES } from '../../support/scripts';
 import { requireEngine } from '../../support/servers/engines';
 import { runJob } from '../../support/servers/job';
 import { type Container, writeFiles } from '../../support/servers/kubelet';
@@ -259,10 +260,8 @@ test.each(Object.keys(SCENARIOS))('%s outlasts refused connections', (name) => S
 test('every script of a Job, an init container or a helper pod has a scenario', () => {
   const runsInNewPod =
     /^\. \/etc\/redis\/(job|store)\.sh|^# Called by: .*(init container|helper pod)/m;
-  const lib = join(__dirname, '../../../lib');
-  const scripts = readdirSync(lib, { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.sh'))
-    .filter((file) => runsInNewPod.test(readFileSync(join(lib, file), 'utf8')))
-    .map((file) => basename(file));
+  const scripts = Object.keys(POD_FILES)
+    .filter((path) => runsInNewPod.test(POD_FILES[path]))
+    .map((path) => basename(path));
   expect(scripts.filter((script) => !(script in SCENARIOS))).toEqual([]);
 });

@@ -1,9 +1,10 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { root } from '../../../tools/repository';
 import { notRun } from '../../support/not-run';
+import { POD_FILES } from '../../support/scripts';
 import { programFolder } from '../../support/servers/engines';
 
 const FAILS = Symbol('exit code 1');
@@ -199,10 +200,6 @@ const TABLES: Record<string, Table> = {
 
 const library = join(root, 'lib');
 const read = (file: string) => readFileSync(join(library, file), 'utf8');
-const list = (extension: string) =>
-  readdirSync(library, { recursive: true, encoding: 'utf8' }).filter((file) =>
-    file.endsWith(extension),
-  );
 const toText = (lines: string[]) => lines.map((line) => `${line}\n`).join('');
 
 function run([awk, ...args]: string[], file: string, table: Table, input: string[]) {
@@ -241,12 +238,13 @@ describe.each([['mawk'], ['busybox', 'awk']].map((command) => ({ command })))(
 );
 
 test('each awk file has a table', () => {
-  expect(Object.keys(TABLES)).toEqual(list('.awk').sort());
+  const files = Object.keys(POD_FILES).filter((path) => path.endsWith('.awk'));
+  expect(Object.keys(TABLES).map((file) => `lib/${file}`)).toEqual(files.sort());
 });
 
 test('no script has an awk program of more than three lines', () => {
-  const programs = list('.sh').flatMap(
-    (file) => read(file).match(/(?<!\.)\bawk [^|\n]*?'[^']*'(?! ')/g) ?? [],
-  );
+  const programs = Object.keys(POD_FILES)
+    .filter((path) => path.endsWith('.sh'))
+    .flatMap((path) => POD_FILES[path].match(/(?<!\.)\bawk [^|\n]*?'[^']*'(?! ')/g) ?? []);
   expect(programs.filter((program) => program.split('\n').length > 3)).toEqual([]);
 });

@@ -10,7 +10,7 @@
 // It also has the script's output. Patterns match the start of a line, and * stands for any text.
 
 import { isDeepStrictEqual } from 'node:util';
-import { textFile } from '../../../lib/core';
+import { SCRIPTS } from '../../../data/cli-scripts';
 import type { Json } from '..';
 import { notRun } from '../not-run';
 import { isKnownCommand } from './commands';
@@ -39,8 +39,8 @@ export function filesOf(manifests: Json[]): Files {
 }
 
 /** A script that the command line sends to a pod. */
-export function sentScript(folder: string, name: string, prelude = ''): Files {
-  return { [name]: `. /etc/redis/library.sh\n${prelude}\n${textFile(folder, name)}` };
+export function sentScript(name: keyof typeof SCRIPTS, prelude = ''): Files {
+  return { [name]: `. /etc/redis/library.sh\n${prelude}\n${SCRIPTS[name]}` };
 }
 
 /** Defines tests of a script. Their scenes are changes to `base`. */

@@ -274,7 +274,7 @@ describe('backup and restore:', () => {
     'it lacks a file': { stubs: 'tar() { has "$*" shard0.rdb || command tar "$@"; }' },
   });
 
-  stage({ ...files, ...sentScript('cluster/backup', 'gate.sh') }, 'gate.sh', {
+  stage({ ...files, ...sentScript('gate.sh') }, 'gate.sh', {
     env,
     args: 'loader',
     replies: {
@@ -298,7 +298,7 @@ describe('backup and restore:', () => {
 
   const distribute = {
     ...files,
-    ...sentScript('cluster/backup', 'distribute.sh', files['server.sh']),
+    ...sentScript('distribute.sh', files['server.sh']),
   };
   const restore = {
     env: {

@@ -1,6 +1,6 @@
 import { BackupStore, ExternalRedis, type RedisProps } from '../../../lib';
-import { textFile } from '../../../lib/core';
 import { render } from '../../support';
+import { POD_FILES } from '../../support/scripts';
 import {
   EMPTY,
   filesOf,
@@ -49,7 +49,7 @@ describe('backup and restore:', () => {
       }),
     });
 
-  stage({ ...files, ...sentScript('backup', 'dump.sh') }, 'dump.sh', {
+  stage({ ...files, ...sentScript('dump.sh') }, 'dump.sh', {
     before: 'echo old > dump.rdb; echo new > next',
     // The snapshot ends while the script waits.
     stubs: 'SERVER=valkey-server; sleep() { record sleep; mv /data/next /data/dump.rdb; }',
@@ -142,7 +142,7 @@ describe('backup and restore:', () => {
 
   const REPLACE = 'self REPLICAOF helper';
   const FREEZE = 'self CONFIG SET min-replicas-to-write 99';
-  stage({ ...files, ...sentScript('sentinel/operations', 'replace.sh') }, 'replace.sh', {
+  stage({ ...files, ...sentScript('replace.sh') }, 'replace.sh', {
     args: 'helper',
     input: 'r',
     replies: {
@@ -291,7 +291,7 @@ describe('migration:', () => {
 
 describe('adopt:', () => {
   const backup = { schedule: '@daily', to: BackupStore.volume('backups') };
-  const files = { ...filesWith({ backup }), 'adopt.sh': textFile('sentinel/jobs', 'adopt.sh') };
+  const files = { ...filesWith({ backup }), 'adopt.sh': POD_FILES['chart/scripts/adopt.sh'] };
   const MINIMUM = 'CONFIG GET min-replicas-to-write';
   const FENCE = 'peer CONFIG SET min-replicas-to-write 1001';
   const onceFenced = (first: Reply, later: Reply) => ({ first, after: FENCE, later });

@@ -1,19 +1,15 @@
-import { FILES } from '../../../../../data/files';
 import { Engine, type RedisProps, Tls } from '../../../../../lib';
 import { render } from '../../../../support';
-import { shellCode as code, findUnmetTimings } from '../../../../support/scripts';
+import { shellCode as code, findUnmetTimings, POD_FILES } from '../../../../support/scripts';
 
 const renderScripts = (props: RedisProps = {}) =>
   Object.entries(render(props).files).filter(([name]) => name.endsWith('.sh'));
 
-const ALL = Object.entries(FILES as Record<string, string>);
+const ALL = Object.entries(POD_FILES);
 
 it('no script or conf template has a line of more than 100 columns', () => {
-  const long = ALL.filter(([name]) => /\.(sh|awk|conf|lua|cfg|acl|env)$/.test(name)).flatMap(
-    ([name, text]) =>
-      text
-        .split('\n')
-        .flatMap((line, index) => (line.length > 100 ? [`${name}:${index + 1}`] : [])),
+  const long = ALL.flatMap(([name, text]) =>
+    text.split('\n').flatMap((line, index) => (line.length > 100 ? [`${name}:${index + 1}`] : [])),
   );
   expect(long).toEqual([]);
 });
@@ -56,7 +52,9 @@ describe('timing.sh', () => {
 
   it('has every wait: no other script of the runtime contains a duration', () => {
     const literal = /\b(sleep|timeout|retry|PAUSE|info-period) "?[1-9.0]|^\w+_(MS|SECONDS)=/m;
-    const others = ALL.filter(([name]) => /^\w+\/scripts\/(?!(single\/)?timing).*\.sh$/.test(name));
+    const others = ALL.filter(([name]) =>
+      /^lib\/\w+\/scripts\/(?!(single\/)?timing).*\.sh$/.test(name),
+    );
     const found = others.filter(([, text]) =>
       literal.test(code(text).replace('shutdown-timeout 0', '')),
     );

@@ -5,8 +5,8 @@ import { refusal, render } from '../../../../support';
 
 const root = join(__dirname, '../../../../..');
 
-/** The lines of code in lib and cli. The importer talks to no server. */
-const lines = ['lib', 'cli']
+/** The lines of code that may talk to a server. The importer talks to none. */
+const lines = ['lib', 'cli', 'chart/scripts']
   .flatMap((folder) =>
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((file) =>
       join(folder, file),

@@ -6,6 +6,7 @@
 #
 # The fence is FENCE added to min-replicas-to-write. CLIENT PAUSE would end by itself, and Sentinel
 # takes it for a crash. Replicas are fenced too, because a stopping master may have one promoted.
+# shellcheck disable=SC1091,SC2154,SC3043 # the other files are in the ConfigMap; `local`
 . /etc/redis/job.sh
 . /etc/redis/server.sh
 

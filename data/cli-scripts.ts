@@ -1,0 +1,20 @@
+// Read from the repository. The bundled command line contains the values instead
+// (tools/package/embed.ts), and the library does not use them.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+const read = (path: string) => readFileSync(join(__dirname, '..', path), 'utf8');
+
+/** The scripts that the command line sends to pods, which do not mount them. */
+export const SCRIPTS = {
+  'dump.sh': read('cli/topology/dump.sh'),
+  'load.sh': read('cli/topology/sentinel/load.sh'),
+  'replace.sh': read('cli/topology/sentinel/replace.sh'),
+  'gate.sh': read('cli/topology/cluster/gate.sh'),
+  'distribute.sh': read('cli/topology/cluster/distribute.sh'),
+  'distribute.lua': read('cli/topology/cluster/distribute.lua'),
+  // The library's functions that those call.
+  'group.sh': read('lib/server/scripts/group.sh'),
+  'server.sh': read('lib/backup/server.sh'),
+};
