@@ -42,11 +42,6 @@ export const codeLines = (text = '') =>
     .map((line) => line.trim())
     .filter((line) => line !== '' && !line.startsWith('#'));
 
-function isOverridden(line: string, laterLines: readonly string[]): boolean {
-  if (CUMULATIVE_DIRECTIVE.test(line)) return false;
-  return laterLines.some((later) => settingName(later) === settingName(line));
-}
-
 /** A server's configuration file. */
 export class Conf {
   /** The lines that take effect. The user's directives come last, and override the defaults. */
@@ -54,7 +49,11 @@ export class Conf {
 
   constructor(text?: string) {
     const lines = codeLines(text);
-    this.lines = lines.filter((line, index) => !isOverridden(line, lines.slice(index + 1)));
+    const names = lines.map(settingName);
+    const isLastOfName = (index: number) => names.lastIndexOf(names[index]) === index;
+    this.lines = lines.filter(
+      (line, index) => CUMULATIVE_DIRECTIVE.test(line) || isLastOfName(index),
+    );
   }
 
   /**

@@ -59,7 +59,7 @@ export function readManifests(path: string, namespace: string | undefined): Mani
 
   const app = new App();
   const releases = files.flatMap((file) => readReleases(file.text, file.path, app));
-  const objects = parseObjects({ path, text: app.synthYaml() });
+  const objects = app.charts.flatMap((chart) => chart.toJson());
   return {
     ...splitObjects(path, objects, namespace),
     isReleaseFile: true,

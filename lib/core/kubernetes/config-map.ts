@@ -63,9 +63,10 @@ export class VersionedConfigMap extends ApiObject {
     // The user's JSON patches can change the files, so the hash is taken from `toJson()`. But
     // `toJson()` itself reads the name. To avoid endless recursion, that nested read gets the hash
     // of the unpatched files.
+    const unpatchedName = appendHash(metadata.name, data);
     let isRendering = false;
     const getName = () => {
-      if (isRendering) return appendHash(metadata.name, data);
+      if (isRendering) return unpatchedName;
       isRendering = true;
       try {
         return appendHash(metadata.name, this.toJson().data);
