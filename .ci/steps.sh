@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # How `run` and `nightly` run their steps, count them, and end.
 set -uo pipefail
-export CI=true NO_COLOR=1
+export CI=true TEST_STRICT=1 NO_COLOR=1
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 work=$(mktemp -d)

@@ -33,6 +33,7 @@ jobs:
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: npm ci && npm run synth
       - run: npm test
+        env: { TEST_STRICT: 1 }
 
   lint:
     name: Lint, generated files and the site

@@ -79,6 +79,7 @@ jobs:
       - name: Run the tests
         run: sudo -E env "PATH=$PATH" tools/testing/jobs.sh run "$FOLDER"
         env:
+          TEST_STRICT: 1
           TEST_EXCUSE: TEST_VALUES
           TEST_SEED: ${{ inputs.schedule == 'nightly' && github.run_number || 1 }}
           FOLDER: ${{ matrix.folder }}

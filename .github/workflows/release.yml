@@ -52,6 +52,7 @@ jobs:
             "jsii.targets.java.maven.groupId=io.github.$owner" \
             "jsii.targets.go.moduleName=github.com/$GITHUB_REPOSITORY-go"
       - run: npm test
+        env: { TEST_STRICT: 1 }
       - run: npm run build
       - run: npx jsii-pacmak --targets js python java go
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0

@@ -14,6 +14,22 @@ const project = {
   modulePathIgnorePatterns: ['<rootDir>/dist/', '<rootDir>/build/', '<rootDir>/site/'],
   moduleNameMapper: { '^cdk8s-redis-ha$': '<rootDir>/lib' },
   setupFilesAfterEnv: ['<rootDir>/test/support/setup.ts'],
+  // In Jest's sandbox, each use of a global is a slow lookup, and cdk8s and yaml make millions.
+  sandboxInjectedGlobals: [
+    'Array',
+    'BigInt',
+    'Boolean',
+    'JSON',
+    'Map',
+    'Math',
+    'Number',
+    'Object',
+    'RegExp',
+    'Set',
+    'String',
+    'Symbol',
+    'Uint8Array',
+  ],
   // These packages are ES modules, which Jest can't require as they are.
   transformIgnorePatterns: [
     '/node_modules/(?!commander/|@clack/|@bomb|sisteransi/|fast-(string|wrap)-)',
@@ -21,7 +37,13 @@ const project = {
   transform: {
     '\\.ts$|node_modules/.*\\.m?js$': [
       '@swc/jest',
-      { jsc: { parser: { syntax: 'typescript' }, target: 'es2022' }, module: { type: 'commonjs' } },
+      {
+        jsc: { parser: { syntax: 'typescript' }, target: 'es2022' },
+        module: { type: 'commonjs' },
+        // Not inline, where each test file would scan them again with the code.
+        sourceMaps: true,
+        inlineSourcesContent: false,
+      },
     ],
   },
 };
@@ -34,7 +56,7 @@ const project = {
 const tier = {
   ...project,
   globalSetup: '<rootDir>/test/support/temporary-folder.ts',
-  reporters: ['default', '<rootDir>/test/support/ci-reporter.js'],
+  reporters: ['default', '<rootDir>/test/support/not-run-reporter.js'],
   maxWorkers: '100%',
   // On a busy machine, a worker can need more than the default half second to exit.
   workerGracefulExitTimeout: 30_000,

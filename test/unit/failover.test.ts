@@ -19,7 +19,7 @@ function describeOutcome({ longestStallMs, lost, acknowledged }: LoadReport): st
 
 const setup = setUpFailover();
 
-if (setup.state === 'unavailable') notRun(`no failover was tested: ${setup.reason}`);
+if (setup.state === 'unavailable') notRun(setup.reason);
 else
   test('a planned stop loses no write, and a crash none that WAIT confirmed', async () => {
     const { sandbox, server } = setup;

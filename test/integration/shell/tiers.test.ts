@@ -37,23 +37,21 @@ test('CI has a job for every test file that npm test leaves out', () => {
   expect(testFiles.filter((file) => !hasJob(file))).toEqual(['main.test.ts']);
 });
 
-describe('a test that cannot run', () => {
-  const failover = ['test/unit/failover.test.ts'];
-  const withoutPrograms = { PATH: '/nonexistent' };
-
-  test('fails in CI', () => {
-    expect(runJest(failover, { ...withoutPrograms, CI: 'true' })).toMatchObject({
-      status: 1,
-      stderr: expect.stringContaining('no failover was tested'),
-    });
+test.each([
+  { TEST_STRICT: '1', status: 1 },
+  { TEST_STRICT: '', status: 0 },
+])('tests that cannot run give each reason once: %j', ({ TEST_STRICT, status }) => {
+  const files = ['unit/failover', 'unit/scripts/guards-members', 'unit/harness/stage'];
+  const result = runJest(['--runInBand', ...files], {
+    PATH: '/nonexistent',
+    CI: 'true',
+    TEST_STRICT,
   });
-
-  test('passes elsewhere, and says so', () => {
-    expect(runJest(failover, { ...withoutPrograms, CI: '' })).toMatchObject({
-      status: 0,
-      stderr: expect.stringContaining('no failover was tested'),
-    });
-  });
+  expect(result.stderr.match(/^Not run: .*/gm)?.sort()).toEqual([
+    expect.stringContaining('failover'),
+    expect.stringContaining('scripts'),
+  ]);
+  expect(result.status).toBe(status);
 });
 
 test('a test of real servers fails on a machine without them', () => {

@@ -14,7 +14,7 @@ import { SCRIPTS } from '../../../data/cli-scripts';
 import type { Json } from '..';
 import { notRun } from '../not-run';
 import { isKnownCommand } from './commands';
-import { type Files, hasLinuxPrograms, type Outcome, runScript } from './run';
+import { type Files, type Outcome, runScript, whyUnavailable } from './run';
 import { type ChangingReply, NOW, type Reply, type Scene } from './scene';
 
 export { EMPTY, type Fields, HELD_BACK, master, replica, unlinked } from './info';
@@ -25,7 +25,8 @@ export const WITH_DATA = `mkdir appendonlydir; touch -d @${NOW} appendonlydir/a.
 /** What a broken script prints, such as `sh: 3: is_mastr: not found`. */
 const SHELL_ERROR = /not found|parameter not set|unbound variable|syntax error|^sed: |^m?awk: /im;
 
-const canRun = hasLinuxPrograms();
+const unavailable = whyUnavailable();
+if (unavailable) notRun(unavailable);
 
 /** A scene that differs in one reply. */
 export function when(command: string, reply: Reply | ChangingReply): Scene {
@@ -45,10 +46,8 @@ export function sentScript(name: keyof typeof SCRIPTS, prelude = ''): Files {
 
 /** Defines tests of a script. Their scenes are changes to `base`. */
 export function stage(files: Files, script: string, base: Scene) {
-  if (!canRun) notRun(`${script} needs flock, and the date, stat and sha256sum of Linux`);
-
   function define(what: string, scene: Scene, check: (trace: string) => void): void {
-    if (!canRun) return;
+    if (unavailable) return;
     test(`${script} ${what}`, async () => check(await play(files, script, base, scene)));
   }
 

@@ -6,6 +6,7 @@ import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { NEEDS_LINUX } from '../not-run';
 import type { Scene } from './scene';
 import { writeStubs } from './stubs';
 
@@ -30,10 +31,12 @@ const CONTAINER_LOG = '/proc/1/fd/2';
 /** Only tells a hang from a slow machine. */
 const TIMEOUT_MILLISECONDS = 120_000;
 
-/** Whether this machine's programs take the options that those in the images take. */
-export function hasLinuxPrograms(): boolean {
+/** Why scripts cannot run here, if this machine's programs differ from those in the images. */
+export function whyUnavailable(): string | undefined {
   const probe = 'command -v flock && command -v sha256sum && date -d @0 && stat -c %a /';
-  return spawnSync('sh', ['-c', probe]).status === 0;
+  if (spawnSync('sh', ['-c', probe]).status === 0) return undefined;
+  if (process.platform !== 'linux') return NEEDS_LINUX;
+  return 'the tests of the scripts lack programs. Install util-linux and coreutils';
 }
 
 export async function runScript(files: Files, script: string, scene: Scene): Promise<Outcome> {

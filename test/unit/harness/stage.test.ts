@@ -1,15 +1,14 @@
 import { existsSync } from 'node:fs';
-import { notRun } from '../../support/not-run';
 import { master, play, type Scene, when } from '../../support/stage';
-import { hasLinuxPrograms } from '../../support/stage/run';
+import { whyUnavailable } from '../../support/stage/run';
 
 function trace(script: string, changes: Scene = {}): Promise<string> {
   const files = { 'library.sh': '', 'test.sh': `. /etc/redis/library.sh\n${script}` };
   return play(files, 'test.sh', when('* INFO', master()), changes);
 }
 
-if (!hasLinuxPrograms()) notRun('staged scripts need the programs of Linux');
-else
+// Otherwise, the stage has reported why it cannot run.
+if (whyUnavailable() === undefined)
   describe('a staged script', () => {
     test('gets only the sections of INFO that it asks for', async () => {
       const lines = await trace('cli INFO server keyspace');
