@@ -18,9 +18,9 @@ export function run(cwd: string, program: string, ...args: string[]): string {
 export const [packed] = JSON.parse(
   run(root, 'npm', 'pack', '--json', '--ignore-scripts', '--pack-destination', folder),
 ) as [{ filename: string; files: { path: string }[]; unpackedSize: number }];
-export const expected = synthesize('minimal', join('examples', 'minimal', 'main')).files.get(
-  'redis.k8s.yaml',
-);
+export const expected = synthesize('minimal', join('examples', 'minimal', 'main')).files[
+  'redis.k8s.yaml'
+];
 
 /** Creates a project that has the package and these versions of its peers. */
 export function install(

@@ -1,9 +1,16 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import {
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
-import { importFixtures } from '../unit/cli/import/support';
 
 export const root = join(__dirname, '..', '..');
 
@@ -23,7 +30,7 @@ export interface Manifest {
 /** A synthesized app: its name, the bytes of its files, its objects. */
 export interface Synthesized {
   readonly name: string;
-  readonly files: ReadonlyMap<string, string>;
+  readonly files: Readonly<Record<string, string>>;
   readonly objects: readonly Manifest[];
 }
 
@@ -70,21 +77,33 @@ function synthesizeAll(
 
 /** A folder of YAML files. */
 export function read(name: string, folder: string): Synthesized {
-  const files = new Map(
+  const files = Object.fromEntries(
     readdirSync(folder).map((file) => [file, readFileSync(join(folder, file), 'utf8')]),
   );
-  const objects = [...files.values()].flatMap((text) =>
+  const objects = Object.values(files).flatMap((text) =>
     parseAllDocuments(text).map((document) => document.toJS() as Manifest),
   );
   return { name, files, objects };
 }
 
-/** The app of the repository and every example. */
-export function all(environment?: NodeJS.ProcessEnv): Synthesized[] {
+/** The app of the repository and every example, with these environment variables. */
+export function synthesizeExamples(environment?: NodeJS.ProcessEnv): Synthesized[] {
   return synthesizeAll(
     [['main', 'main'], ...examples.map((name) => [name, join('examples', name, 'main')] as const)],
     environment,
   );
+}
+
+/** The same, synthesized once for all test files: each run has its own temporary directory. */
+export function all(): Synthesized[] {
+  const shared = join(tmpdir(), 'examples.json');
+  if (!existsSync(shared)) {
+    // Another worker must not read half of the file.
+    const draft = `${shared}.${process.pid}`;
+    writeFileSync(draft, JSON.stringify(synthesizeExamples()));
+    renameSync(draft, shared);
+  }
+  return JSON.parse(readFileSync(shared, 'utf8'));
 }
 
 /** Every object of every app with a title for the test's name. */
@@ -109,6 +128,3 @@ export const markdown = [
     .filter((file) => file.endsWith('.md'))
     .map((file) => join('docs', file)),
 );
-
-/** The releases that import makes of the fixtures, except those that synth refuses. */
-export const imported = () => importFixtures().filter(({ result }) => result.refusals.length === 0);

@@ -2,12 +2,17 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-/** Gives the run its own temporary directory, so that even a failed test leaves nothing behind. */
+/**
+ * Gives each run an empty temporary directory, also with `jest --watch`. So even a failed test
+ * leaves nothing behind, and no run sees the files of another.
+ */
 export default function useTemporaryFolder(): void {
-  // `jest --watch` calls this again for each run.
-  if (process.env.TEST_TMPDIR) return;
+  process.env.TEST_TMPDIR ??= createFolderUntilExit();
+  process.env.TMPDIR = mkdtempSync(join(process.env.TEST_TMPDIR, 'run-'));
+}
+
+function createFolderUntilExit(): string {
   const folder = mkdtempSync(join(tmpdir(), 'test-'));
-  process.env.TEST_TMPDIR = folder;
-  process.env.TMPDIR = folder;
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+  return folder;
 }

@@ -28,8 +28,9 @@ test('no name collides with one of cdk8s-plus', () => {
 
 test('no name shadows a global of Node.js or of a browser', () => {
   const browser = read(packageFolder('typescript'), 'lib', 'lib.dom.d.ts');
-  const isGlobal = (name: string) =>
-    name in globalThis || new RegExp(`^(interface|type|declare var) ${name}\\b`, 'm').test(browser);
+  const declarations = [...browser.matchAll(/^(?:interface|type|declare var) (\w+)/gm)];
+  const declared = new Set(declarations.map(([, name]) => name));
+  const isGlobal = (name: string) => name in globalThis || declared.has(name);
   expect(isGlobal('Storage')).toBe(true);
   expect(exported.filter(isGlobal)).toEqual([]);
 });

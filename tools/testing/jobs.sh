@@ -10,7 +10,7 @@ needs() {
   case $1 in
     test/e2e | test/nightly/e2e-*) echo cluster ;;
     test/integration/sentinel | test/integration/shards) echo servers ;;
-    test/nightly/languages | test/nightly/programs) echo nothing ;;
+    test/nightly/languages | test/nightly/programs | test/nightly/sweeps) echo nothing ;;
     test/nightly/*) echo servers ;;
     *) echo nothing ;;
   esac

@@ -63,7 +63,7 @@ app.synth();`,
   );
   run(process.execPath, 'main.js');
   const { files, objects } = read('plain', join(folder, 'dist'));
-  plain = [...files.values()].join('---\n');
+  plain = Object.values(files).join('---\n');
   expected = byName(objects);
 });
 

@@ -46,7 +46,7 @@ export function home(name: string): string {
 
 export const yaml = (cwd: string, file: string) => readFileSync(join(cwd, 'dist', file), 'utf8');
 export const expected = (example: string, file: string) =>
-  synthesize(example, join('examples', example, 'main')).files.get(file);
+  synthesize(example, join('examples', example, 'main')).files[file];
 export const there = (program: string, ...args: string[]) =>
   spawnSync(program, args, { stdio: 'ignore' }).status === 0;
 

@@ -1,9 +1,7 @@
-import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { run } from '../../../cli';
-import { bundle } from '../../../tools/package/bundle';
 
 const folder = mkdtempSync(join(tmpdir(), 'files-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -40,18 +38,4 @@ test('synth replaces its earlier output', async () => {
   await inFolder('synth release.yaml --output out.k8s.yaml');
   await inFolder('synth edited.yaml --output out.k8s.yaml');
   expect(readFileSync(join(folder, 'out.k8s.yaml'), 'utf8')).toContain('name: edited');
-});
-
-test.each([
-  ['synth -', 'name: late', 'name: late-headless'],
-  ['import - --chart bitnami/redis@20.1.0', 'fullnameOverride: late', 'name: late'],
-])('%s waits for a slow command that writes to standard input', async (command, input, output) => {
-  const program = join(folder, 'main.js');
-  await bundle(program);
-  // The padding exceeds the pipe's buffer, so the pause begins only once the program is reading.
-  const writer = `yes '#' | head -n 100000; sleep 0.2; echo '${input}'`;
-  const line = `(${writer}) | "$0" "$1" ${command}`;
-  const { stdout, status } = spawnSync('sh', ['-c', line, process.execPath, program]);
-  expect(status).toBe(0);
-  expect(String(stdout)).toContain(output);
 });

@@ -1,39 +1,9 @@
-// What someone who knows Kubernetes or another chart types before reading the reference.
-
 import * as library from '../../../lib';
 import { createChart, type Json, refusal } from '../../support';
 import { findProblems } from '../../support/cli/release-files';
-import { complaints } from '../manifests/compiler';
+import { FIRST_MISTAKES } from '../../support/first-mistakes';
 
 const { k8s, Redis, RedisStorage } = library;
-
-/** `props` is valid in TypeScript and in YAML. The hints are valid in their own notation. */
-const MISTAKES = [
-  { kind: 'Redis', props: '{ replicas: 3 }', hint: 'members: 3' },
-  { kind: 'RedisCluster', props: '{ replicas: 3 }', hint: 'membersPerShard: 2' },
-  {
-    kind: 'Redis',
-    props: "{ password: 'hunter2' }",
-    hint: "auth: Auth.fromSecret('redis')",
-    yamlHint: "auth: { fromSecret: 'redis' }",
-  },
-  {
-    kind: 'RedisCluster',
-    props: "{ persistence: { size: '8Gi' } }",
-    hint: "storage: RedisStorage.persistentVolumeClaim({ size: '8Gi' })",
-    yamlHint: "storage: { persistentVolumeClaim: { size: '8Gi' } }",
-  },
-  {
-    kind: 'Redis',
-    props: "{ resources: { requests: { cpu: '1' } } }",
-    hint: "resources: { redis: { cpuRequest: '250m', memoryRequest: '512Mi' } }",
-  },
-  {
-    kind: 'Redis',
-    props: "{ resources: { limits: { memory: '2Gi' } } }",
-    hint: "resources: { redis: { memoryLimit: '1Gi' } }",
-  },
-];
 
 function construct(kind: string, props: string): unknown {
   const code = `return new ${kind}(chart, 'redis', ${props})`;
@@ -43,7 +13,7 @@ function construct(kind: string, props: string): unknown {
   );
 }
 
-describe.each(MISTAKES)('$props for $kind', ({ kind, props, hint, yamlHint = hint }) => {
+describe.each(FIRST_MISTAKES)('$props for $kind', ({ kind, props, hint, yamlHint = hint }) => {
   test('gets a hint that works, without the list of props or the value', () => {
     const message = refusal(() => construct(kind, props));
     expect(message).toContain(`write ${hint}`);
@@ -57,18 +27,6 @@ describe.each(MISTAKES)('$props for $kind', ({ kind, props, hint, yamlHint = hin
     expect(findProblems(`{ kind: ${kind}, ${yamlHint} }`)).toEqual([]);
   });
 });
-
-test('the compiler, which speaks first, gives the same hints', () => {
-  const lines = MISTAKES.map(({ kind, props }) => `new ${kind}(chart, 'redis', ${props});`);
-  const source = [
-    `import { Redis, RedisCluster } from ${JSON.stringify(require.resolve('../../../lib').replace(/\.ts$/, ''))};`,
-    "declare const chart: import('cdk8s').Chart;",
-    ...lines,
-  ].join('\n');
-  expect(complaints(new Map([['main.ts', source]]))).toEqual(
-    MISTAKES.map(({ hint }) => expect.stringContaining(`write ${hint}`)),
-  );
-}, 120_000);
 
 test.each([
   { field: 'requests', hint: "cpuRequest: '250m'" },

@@ -6,7 +6,7 @@ import { App } from 'cdk8s';
 import { formatTypescript } from '../../../cli/import';
 import { readReleases } from '../../../cli/release-file';
 import * as library from '../../../lib';
-import { imported } from '../../support/releases';
+import { importAcceptedFixtures } from '../cli/import/support';
 
 // `import --as typescript`: the app writes the same bytes as the release file. That it compiles,
 // docs-code.test.ts proves.
@@ -38,7 +38,7 @@ function run(app: string): string {
   }
 }
 
-test.each(imported())(
+test.each(importAcceptedFixtures())(
   'the app from $file writes what its release file does',
   ({ file, result }) => {
     const app = new App();

@@ -16,7 +16,7 @@ function faults(text: string) {
   return validate.errors;
 }
 
-const apps = new Map(all().map(({ name, files }) => [name, [...files.values()].join()]));
+const apps = new Map(all().map(({ name, files }) => [name, Object.values(files).join()]));
 
 // Each example is an app in TypeScript and a release file. An app may have more objects, of an
 // application beside the release.
@@ -32,6 +32,12 @@ test.each(examples)('%s: the release file makes the bytes of the app', async (na
 
 test.each(examples)('%s: release.schema.json has all of the release file', (name) => {
   expect(faults(readFileSync(join(root, 'examples', name, 'release.yaml'), 'utf8'))).toBeNull();
+});
+
+test.each(examples)('examples/README.md has a line for %s', (name) => {
+  expect(readFileSync(join(root, 'examples', 'README.md'), 'utf8')).toContain(
+    `| [${name}](${name}/main.ts) | [YAML](${name}/release.yaml) |`,
+  );
 });
 
 const page = readFileSync(join(root, 'docs', 'how-to', 'write-a-release-file.md'), 'utf8');

@@ -1,13 +1,13 @@
-import { execFileSync } from 'node:child_process';
-import { all, root, titled } from '../../support/releases';
+import { ApiObject } from 'cdk8s';
+import { Auth, Redis } from '../../../lib';
+import { createChart } from '../../support';
+import { all, synthesizeExamples, titled } from '../../support/releases';
 import { allContainers, findPodSpec } from './pod-security';
 
 // The test puts a known password in every place from which a synth could read one, and searches
 // everything that the synth writes.
 
 const planted = 'planted-1f0a2b3c4d5e6f70';
-// in plain text, and as a Secret holds it
-const forms = [planted, Buffer.from(planted).toString('base64').replace(/=+$/, '')];
 
 /** The variables from which scripts, servers, exporter and clients would read a password. */
 const variables = (
@@ -15,40 +15,28 @@ const variables = (
   'SPRING_DATA_REDIS_PASSWORD'
 ).split(' ');
 
-test('a synth takes no value from its environment', () => {
-  for (const { files } of all(Object.fromEntries(variables.map((name) => [name, planted]))))
-    for (const text of files.values())
-      for (const form of forms) expect(text.includes(form)).toBe(false);
+test('a second synth writes the same bytes, and takes no value from its environment', () => {
+  const environment = Object.fromEntries(variables.map((name) => [name, planted]));
+  const apps = synthesizeExamples(environment);
+  expect(apps.map(({ files }) => files)).toEqual(all().map(({ files }) => files));
 });
 
 test('only a Secret of the same app has its password', () => {
-  const program = `
-    require('tsx/cjs');
-    const { ApiObject, App, Chart } = require('cdk8s');
-    const { Auth, Redis } = require('./lib');
-    const app = new App();
-    const chart = new Chart(app, 'shop', { namespace: 'shop' });
-    new ApiObject(chart, 'secret', {
-      apiVersion: 'v1',
-      kind: 'Secret',
-      metadata: { name: 'redis' },
-      stringData: { 'redis-password': process.argv[1] },
-    });
-    const redis = new Redis(chart, 'redis', { auth: Auth.fromSecret('redis') });
-    new ApiObject(chart, 'pod', { apiVersion: 'v1', kind: 'Pod', spec: {
-      containers: [
-        { name: 'app', env: [...redis.connection.env(), ...redis.connection.springEnv()] },
-        redis.connection.waitForMaster(),
-      ],
-    } });
-    console.log(JSON.stringify(chart.toJson()));
-  `;
-  const objects = JSON.parse(
-    execFileSync(process.execPath, ['-e', program, planted], { cwd: root, encoding: 'utf8' }),
-  ) as {
-    kind: string;
-  }[];
-  const holding = objects
+  const chart = createChart('shop');
+  new ApiObject(chart, 'secret', {
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: { name: 'redis' },
+    stringData: { 'redis-password': planted },
+  });
+  const { connection } = new Redis(chart, 'redis', { auth: Auth.fromSecret('redis') });
+  const containers = [
+    { name: 'app', env: [...connection.env(), ...connection.springEnv()] },
+    connection.waitForMaster(),
+  ];
+  new ApiObject(chart, 'pod', { apiVersion: 'v1', kind: 'Pod', spec: { containers } });
+  const holding = chart
+    .toJson()
     .filter((object) => JSON.stringify(object).includes(planted))
     .map(({ kind }) => kind);
   expect(holding).toEqual(['Secret']);

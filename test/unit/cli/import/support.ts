@@ -66,3 +66,7 @@ export function synthesize({ file }: ImportedRelease) {
 
 /** The values that enable Sentinel in bitnami/redis. */
 export const bitnami = 'sentinel: { enabled: true, masterSet: shop }\n';
+
+/** The releases that import makes of the fixtures, except those that synth refuses. */
+export const importAcceptedFixtures = () =>
+  importFixtures().filter(({ result }) => result.refusals.length === 0);

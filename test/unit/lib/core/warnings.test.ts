@@ -1,9 +1,8 @@
-import { spawnSync } from 'node:child_process';
+import { App, Chart } from 'cdk8s';
+import { Auth, Redis, RedisCluster } from '../../../../lib';
 
-const APP = `
-  require('tsx/cjs');
-  const { App, Chart } = require('cdk8s');
-  const { Auth, Redis, RedisCluster } = require('./lib');
+test('an app prints each warning once, but none of a quiet or referenced release', () => {
+  const warn = jest.spyOn(console, 'warn').mockImplementation();
   const app = new App();
   const auth = Auth.acl({ users: [{ name: 'idle' }] });
   new Redis(new Chart(app, 'one'), 'cache', { auth });
@@ -13,11 +12,6 @@ const APP = `
   quiet.node.setContext('cdk8s-redis-ha:quiet', true);
   new Redis(quiet, 'quiet', { auth });
   app.synthYaml();
-`;
-
-test('an app prints each warning once, but none of a quiet or referenced release', () => {
-  const cwd = `${__dirname}/../../../..`;
-  const { status, stderr } = spawnSync(process.execPath, ['-e', APP], { cwd, encoding: 'utf8' });
-  expect(status).toBe(0);
-  expect(stderr.match(/^.*(?=: .*idle)/gm)).toEqual(['[WARNING] cache', '[WARNING] shards']);
+  const printed = warn.mock.calls.join('\n');
+  expect(printed.match(/^.*(?=: .*idle)/gm)).toEqual(['[WARNING] cache', '[WARNING] shards']);
 });

@@ -1,7 +1,13 @@
 import fc from 'fast-check';
-import { RedisModule, type RedisProps, RedisStorage, StorageMedium } from '../../../../../lib';
+import {
+  Redis,
+  RedisModule,
+  type RedisProps,
+  RedisStorage,
+  StorageMedium,
+} from '../../../../../lib';
 import { findRefusal } from '../../../../../lib/core/refusal';
-import { type Json, refusal, render } from '../../../../support';
+import { createChart, type Json, refusal, render } from '../../../../support';
 
 const claim = (size: string) => RedisStorage.persistentVolumeClaim({ size });
 const limit = (memoryLimit: string) => ({ resources: { redis: { memoryLimit } } });
@@ -142,7 +148,7 @@ describe('defaults adapt to what the user has set', () => {
         value;
     }
     try {
-      render(props);
+      new Redis(createChart(), 'redis', props);
     } catch (error) {
       const found = findRefusal(error);
       if (found === undefined) throw error;

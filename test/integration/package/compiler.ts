@@ -16,7 +16,10 @@ export function complaints(files: ReadonlyMap<string, string>): string[] {
     }
     const config = {
       extends: join(root, 'tsconfig.json'),
-      compilerOptions: { noUnusedLocals: false },
+      compilerOptions: {
+        noUnusedLocals: false,
+        paths: { 'cdk8s-redis-ha': [join(root, 'build/lib/index.d.ts')] },
+      },
       include: [],
       files: [...files.keys()],
     };

@@ -2,13 +2,15 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatTypescript } from '../../../cli/import';
 import * as library from '../../../lib';
+import { FIRST_MISTAKES } from '../../support/first-mistakes';
 import { readBlocks } from '../../support/markdown';
-import { imported, markdown, root } from '../../support/releases';
+import { markdown, root } from '../../support/releases';
+import { importAcceptedFixtures } from '../../unit/cli/import/support';
 import { complaints } from './compiler';
 
 // The TypeScript of the documentation, of the docstrings and of imports compiles with the current
 // types, each block as a separate file: a reader may copy it. One program for all of them, because
-// the types of Kubernetes take ten seconds.
+// the types of Kubernetes take seconds to load.
 
 interface Block {
   readonly page: string;
@@ -125,9 +127,21 @@ test('the TypeScript in the documentation, in the docstrings and of imports comp
     `${block.page}.${block.line}.ts`,
     `${preamble(block)}${'\n'.repeat(block.line - 1)}${block.code}`,
   ]);
-  const apps = imported().map(({ file, result }): [string, string] => [
+  const apps = importAcceptedFixtures().map(({ file, result }): [string, string] => [
     `${file}.0.ts`,
     formatTypescript([result.release]),
   ]);
   expect(complaints(new Map([...files, ...apps]))).toEqual([]);
+});
+
+test('the compiler, which speaks first, gives the hints of synth', () => {
+  const lines = FIRST_MISTAKES.map(({ kind, props }) => `new ${kind}(chart, 'redis', ${props});`);
+  const source = [
+    "import { Redis, RedisCluster } from 'cdk8s-redis-ha';",
+    "declare const chart: import('cdk8s').Chart;",
+    ...lines,
+  ].join('\n');
+  expect(complaints(new Map([['main.ts', source]]))).toEqual(
+    FIRST_MISTAKES.map(({ hint }) => expect.stringContaining(`write ${hint}`)),
+  );
 });
