@@ -17,6 +17,8 @@ import {
 
 const parentWith = (alias: string) =>
   withChart('charts/cdk8s-redis-ha', {
+    // These values are valid, and Helm is slow to compile the schema.
+    'charts/cdk8s-redis-ha/values.schema.json': '{}',
     'Chart.yaml': JSON.stringify({
       apiVersion: 'v2',
       name: 'shop',
