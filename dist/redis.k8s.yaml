@@ -13,7 +13,7 @@ metadata:
     app.kubernetes.io/version: 8.2.11
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-2bc26b84
+  name: redis-config-a03cc99f
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -663,15 +663,15 @@ data:
     replica-announce-ip @SELF@
     tcp-keepalive 60
 
-    # The rest of the container's memory limit is for buffers, and for forks under moderate write load.
-    maxmemory 535mb
+    # The rest of the container's memory limit is for buffers, and for what a save copies.
+    maxmemory 536mb
     maxmemory-policy noeviction
 
     # Limits for the buffers of all clients but replicas, for one reply, and for one value. A client
     # that exceeds them gets an error or is disconnected. Redis has no such limit for scripts.
-    maxmemory-clients 48mb
-    client-output-buffer-limit normal 48mb 0 0
-    proto-max-bulk-len 48mb
+    maxmemory-clients 64mb
+    client-output-buffer-limit normal 64mb 0 0
+    proto-max-bulk-len 64mb
 
     # Persistence: the append-only file, how often it is synced to disk, and snapshots.
     appendonly yes
@@ -686,7 +686,7 @@ data:
 
     # After a short disconnect a replica gets only what it missed; after a restart, a full sync at once.
     repl-backlog-size 32mb
-    client-output-buffer-limit replica 256mb 128mb 60
+    client-output-buffer-limit replica 256mb 0 0
     repl-diskless-sync-delay 0
     repl-timeout 15
     repl-ping-replica-period 5
@@ -721,7 +721,9 @@ data:
     # Whether a stopping master may promote a replica itself.
     SHORTCUT=yes
     # The scripts that run beside Sentinel.
-    HELPERS='failover.sh report-disk.sh'
+    SENTINEL_HELPERS='failover.sh report-disk.sh'
+    # The scripts that run beside Redis.
+    HELPERS='reconcile.sh'
   replica.conf: |
     # Added to redis.conf on a replica. Held back until reconcile.sh finds it in sync.
     replicaof @MASTER@ 6379
@@ -759,8 +761,9 @@ data:
     #!/bin/sh
     # Called by: Kubernetes, as the command of the container "sentinel".
     # Changes:   rewrites Sentinel's file on the volume, keeping the last master and the epochs. Like
-    #            any Sentinel's file, it contains the password. Runs Sentinel and the HELPERS of
-    #            release.env, and stays PID 1 to hold SIGTERM back: see exit_after_failover.
+    #            any Sentinel's file, it contains the password. Runs Sentinel and the
+    #            SENTINEL_HELPERS of release.env, and stays PID 1 to hold SIGTERM back: see
+    #            exit_after_failover.
     . /etc/redis/startup.sh
 
     SAVED_CONF=/data/sentinel/sentinel.conf
@@ -833,7 +836,7 @@ data:
 
       log "starting Sentinel; the master is $master"
       trap exit_after_failover TERM
-      for helper in $HELPERS; do
+      for helper in $SENTINEL_HELPERS; do
         sh "/etc/redis/$helper" &
       done
       "$SERVER" "$conf" --sentinel &
@@ -1428,10 +1431,12 @@ data:
         'CONFIG SET shutdown-timeout 0'
     }
 
-    # Runs Redis with REDIS_CONF, and reconcile.sh beside it. The shell stays PID 1, because Redis
+    # Runs Redis with REDIS_CONF, and the HELPERS beside it. The shell stays PID 1, because Redis
     # would not reap the orphans that BusyBox's `timeout` leaves behind.
     run_redis() {
-      sh /etc/redis/reconcile.sh 9>&- &
+      for helper in $HELPERS; do
+        sh "/etc/redis/$helper" 9>&- &
+      done
       "$SERVER" "$REDIS_CONF" &
       trap 'confirm_writes; kill $!; wait $!; exit $?' TERM
       wait $!
@@ -1964,7 +1969,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-2bc26b84
+            name: redis-config-a03cc99f
           name: config
         - emptyDir:
             medium: Memory

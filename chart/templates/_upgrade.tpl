@@ -27,7 +27,7 @@ the StatefulSet. Takes the chart's context.
   "disabled" $disabled
   "modules" $modules
   "maxmemory" .memory.maxmemory
-  "room" (sub .memory.maxmemory (ternary .memory.backlog 0 .hasReplicas))
+  "room" (sub .memory.maxmemory .memory.backlog)
   "size" (include "redisha.bytes" $claim.size | int64)
   "volume" (pick $claim "storageClassName" "accessModes")
   "runAsUser" (.pod.ids.runAsUser | default 0)

@@ -15,6 +15,7 @@ import {
   type Kubectl,
   type Node,
   type Pod,
+  parseQuantity,
   podRevision,
   podState,
   type ReadErrors,
@@ -340,7 +341,7 @@ function memberStatus(reading: MemberReading, hasAddressChanged: boolean): Membe
     node: pod?.spec.nodeName,
     zone: node?.metadata.labels?.[ZONE_LABEL],
     restarts: containers.reduce((sum, { restartCount }) => sum + restartCount, 0),
-    ...(probe && serverStatus(probe)),
+    ...(probe && serverStatus(probe, pod)),
   };
 }
 
@@ -350,8 +351,14 @@ function parseDiskUsage(line: string): Usage | undefined {
   return total > 0 ? { used: used * 1024, limit: total * 1024 } : undefined;
 }
 
+/** The `redis` container's memory limit in bytes, or 0 if it has none. */
+function memoryLimit(pod: Pod | undefined): number {
+  const container = pod?.spec.containers.find(({ name }) => name === 'redis');
+  return parseQuantity(container?.resources?.limits?.memory ?? 0);
+}
+
 /** The part of a member's status that comes from its probe. */
-function serverStatus(probe: MemberProbe): Partial<MemberStatus> {
+function serverStatus(probe: MemberProbe, pod: Pod | undefined): Partial<MemberStatus> {
   const { info } = probe;
   // These are known even if the server does not respond.
   const fromFiles = {
@@ -368,6 +375,7 @@ function serverStatus(probe: MemberProbe): Partial<MemberStatus> {
     minReplicas: Number(probe.section('replicas')) || 0,
     evicts: info.get('maxmemory_policy')?.startsWith('allkeys-'),
     memory: { used: info.usedMemory, limit: info.number('maxmemory') },
+    residentMemory: { used: info.number('used_memory_rss'), limit: memoryLimit(pod) },
     clients: { used: info.number('connected_clients'), limit: info.number('maxclients') },
     persistenceFails: WRITE_STATUS_FIELDS.some((field) => info.get(field) === 'err'),
   };

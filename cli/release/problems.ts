@@ -1,5 +1,6 @@
 // Turns what was observed about a release into the problems that `status` lists.
 
+import { HIGH_RESIDENT_SHARE } from '../../lib/internal';
 import { cliCommand, kubectlLine } from '../command';
 import type { PlacementConflict } from '../kube';
 import { counted } from '../terminal';
@@ -305,6 +306,12 @@ function findCapacityProblems(member: MemberStatus): Problem[] {
   }
   if (!member.evicts && exceeds(member.memory, 0.95))
     problems.push({ what: describeFullMemory(member), page: 'alerts/RedisMemoryNearLimit' });
+  if (exceeds(member.residentMemory, HIGH_RESIDENT_SHARE)) {
+    problems.push({
+      what: `the resident memory of ${name} is near its limit, so a save can get it OOM-killed`,
+      page: 'alerts/RedisResidentMemoryHigh',
+    });
+  }
   if (exceeds(member.clients, 0.9)) {
     problems.push({
       what: `${name} is close to maxclients`,

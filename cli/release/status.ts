@@ -103,6 +103,8 @@ export interface MemberStatus extends PodState {
   readonly evicts?: boolean;
   readonly keys?: number;
   readonly memory?: Usage;
+  /** What the server's process occupies of its container's memory limit. */
+  readonly residentMemory?: Usage;
   readonly volume?: Usage;
   readonly clients?: Usage;
   /** Whether the last AOF or RDB write failed. */

@@ -9,7 +9,7 @@ const chart = new Chart(app, 'shop', { namespace: 'shop' });
 const queue = new Redis(chart, 'queue', {
   members: 1,
   maxmemory: '100Mi',
-  resources: { redis: { memoryLimit: '256Mi' } }, // leaves room for replication, too
+  resources: { redis: { memoryLimit: '256Mi' } },
   storage: RedisStorage.persistentVolumeClaim({ size: '2Gi' }),
 });
 

@@ -9,7 +9,7 @@ new Redis(chart, 'orders', {
   storage: RedisStorage.persistentVolumeClaim({ size: '48Gi', storageClassName: 'fast' }),
   auth: Auth.fromSecret('orders-redis'),
   resources: {
-    redis: { cpuRequest: '1', cpuLimit: '2', memoryRequest: '14Gi', memoryLimit: '14Gi' },
+    redis: { cpuRequest: '1', cpuLimit: '2', memoryRequest: '16Gi', memoryLimit: '16Gi' },
   },
   maxmemory: '8Gi',
   placement: {

@@ -6,7 +6,7 @@ members: 5
 storage: { persistentVolumeClaim: { size: 48Gi, storageClassName: fast } }
 auth: { fromSecret: orders-redis }
 resources:
-  redis: { cpuRequest: '1', cpuLimit: '2', memoryRequest: 14Gi, memoryLimit: 14Gi }
+  redis: { cpuRequest: '1', cpuLimit: '2', memoryRequest: 16Gi, memoryLimit: 16Gi }
 maxmemory: 8Gi
 placement:
   antiAffinity: REQUIRED

@@ -94,6 +94,7 @@ export function resolveProps(
   const network = resolveNetwork(metrics.enabled, jobLabels, props.networkPolicy);
   const monitoring = resolveMonitoring(release, metrics, PLAIN_SERVICE, {
     maxmemoryPolicy: settings.maxmemoryPolicy,
+    memoryLimit: settings.memoryLimit,
     hasClaims: true,
     security,
   });

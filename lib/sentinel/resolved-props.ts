@@ -101,6 +101,7 @@ export function resolveProps(
 
   const monitoring = resolveMonitoring(release, metrics, services.metrics, {
     maxmemoryPolicy: props.maxmemoryPolicy ?? 'noeviction',
+    memoryLimit: servers.resources.memoryLimit,
     hasClaims: servers.persistent,
     security,
   });

@@ -16,19 +16,20 @@ export interface CommonRedisProps extends ReleaseProps {
   readonly development?: boolean;
 
   /**
-   * Each member's `maxmemory` directive, as a Kubernetes quantity: `512Mi`. About 90% to 95% of it
-   * is available for data. The replication backlog and the server's overhead use the rest.
+   * Each member's `maxmemory` directive, as a Kubernetes quantity: `512Mi`. It covers the data
+   * and the replication backlog. A value above the default causes a warning.
    *
-   * @default - as much as safely fits in the memory limit, such as 535Mi with a limit of 1Gi. If
+   * @default - half the memory limit minus 8Mi, plus the backlog: 536Mi with a limit of 1Gi. If
    * you set a volume size but no memory limit, `maxmemory` is also reduced to fit the volume.
-   * @constraint at least 14Mi, and small enough for the memory limit and the volume, if you set
-   * them
+   * @constraint at least 13Mi; at most about two thirds of the memory limit, and small enough for
+   * the volume, if you set them
    * @see https://redis.io/docs/latest/develop/reference/eviction/
    */
   readonly maxmemory?: Size | string;
 
   /**
-   * The eviction policy that applies when memory usage reaches `maxmemory`.
+   * The eviction policy that applies when memory usage reaches `maxmemory`. A policy that evicts
+   * also turns on active defragmentation, unless `redisConfig` sets `activedefrag`.
    *
    * @default MaxmemoryPolicy.NOEVICTION
    * @see https://redis.io/docs/latest/develop/reference/eviction/

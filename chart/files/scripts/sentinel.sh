@@ -1,8 +1,9 @@
 #!/bin/sh
 # Called by: Kubernetes, as the command of the container "sentinel".
 # Changes:   rewrites Sentinel's file on the volume, keeping the last master and the epochs. Like
-#            any Sentinel's file, it contains the password. Runs Sentinel and the HELPERS of
-#            release.env, and stays PID 1 to hold SIGTERM back: see exit_after_failover.
+#            any Sentinel's file, it contains the password. Runs Sentinel and the
+#            SENTINEL_HELPERS of release.env, and stays PID 1 to hold SIGTERM back: see
+#            exit_after_failover.
 . /etc/redis/startup.sh
 
 SAVED_CONF=/data/sentinel/sentinel.conf
@@ -75,7 +76,7 @@ main() {
 
   log "starting Sentinel; the master is $master"
   trap exit_after_failover TERM
-  for helper in $HELPERS; do
+  for helper in $SENTINEL_HELPERS; do
     sh "/etc/redis/$helper" &
   done
   "$SERVER" "$conf" --sentinel &

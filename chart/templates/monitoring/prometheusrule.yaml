@@ -10,6 +10,7 @@
   "groups" 1
   "several-groups" false
   "claims" (and .storage.claim (printf "data-%s-[0-9]+" .name))
+  "memory-limit" .memory.limit
   "evicts" (ne .maxmemoryPolicy "noeviction")
   "evicts-any-key" (hasPrefix "allkeys-" .maxmemoryPolicy)
   "password" .auth.secret

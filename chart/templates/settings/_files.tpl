@@ -9,12 +9,19 @@
 {{- if $s.hasReplicas }}
   {{- $_ := set $files "sentinel.conf" (include "redisha.sentinelConf" (dict "settings" $s "template" ($read.Get "files/sentinel.conf"))) }}
 {{- end }}
-{{- $conditions := dict "replicas" $s.hasReplicas "append-only" $s.data.appendOnly "valkey" (eq $s.engine.family "valkey") "tls" $s.tls "reload-tls" (and $s.tls (not $s.hasReplicas)) }}
-{{- $helpers := list }}
+{{- $conditions := dict
+  "replicas" $s.hasReplicas
+  "append-only" $s.data.appendOnly
+  "valkey" (eq $s.engine.family "valkey")
+  "tls" $s.tls
+  "reload-tls" (and $s.tls (not $s.hasReplicas))
+  "defrag" (and (ne $s.maxmemoryPolicy "noeviction") (not (hasKey $s.directives "activedefrag")))
+}}
+{{- $helpers := dict "redis" list "sentinel" list }}
 {{- range .facts.fixedFiles }}
   {{- if include "redisha.isSelected" (dict "entry" . "values" $conditions) }}
     {{- $_ := set $files .name ($read.Get (print "files/scripts/" (.source | default .name))) }}
-    {{- if .isHelper }}{{ $helpers = append $helpers .name }}{{ end }}
+    {{- if .runsIn }}{{ $_ := set $helpers .runsIn (append (get $helpers .runsIn) .name) }}{{ end }}
   {{- end }}
 {{- end }}
 {{- $_ := set $files "release.env" (include "redisha.releaseEnv" (dict "settings" $s "template" ($read.Get "files/release-env.txt") "helpers" $helpers)) }}
@@ -35,22 +42,22 @@
 {{- define "redisha.redisConf" }}
 {{- $Mi := 1048576 }}
 {{- with $s := .settings }}
-{{- $mebibytes := div .memory.maxmemory $Mi }}
-{{- $buffer := max .memory.replicaBuffer .memory.backlog }}
+{{- $evicts := ne .maxmemoryPolicy "noeviction" }}
 {{- $values := dict
   "listen" (include "redisha.listen" (dict "tls" .tls "port" 6379))
   "own-address" (and .hasReplicas "@SELF@")
   "maxmemory" (include "redisha.confSize" .memory.maxmemory)
   "maxmemory-policy" .maxmemoryPolicy
-  "clients" (max 8 (min (div $mebibytes 8) 48) (div $mebibytes 16) | printf "%dmb")
+  "ignored-fragmentation" (and $evicts (include "redisha.confSize" .memory.ignoredFragmentation))
+  "urgent-fragmentation" (and $evicts 30)
+  "clients" (include "redisha.confSize" .memory.clientBuffers)
   "shutdown" (ternary "nosave force" "force" .data.appendOnly)
   "rewrite-percentage" 50
   "rewrite-min-size" (include "redisha.confSize" (min .memory.maxmemory (mul 64 $Mi)))
   "min-replicas-to-write" .failover.minReplicas
   "min-replicas-max-lag" (and .failover.minReplicas .failover.maxLagSeconds)
-  "backlog" (and .hasReplicas (include "redisha.confSize" .memory.backlog))
-  "replica-buffer" (and .hasReplicas (include "redisha.confSize" $buffer))
-  "replica-buffer-soft" (div $buffer (mul 2 $Mi) | printf "%dmb")
+  "backlog" (include "redisha.confSize" .memory.backlog)
+  "replica-buffer" (include "redisha.confSize" .memory.replicaBuffer)
   "delete-copies" (and (not .data.appendOnly) (not .data.snapshots) "yes")
 }}
 {{- include "redisha.fillConf" (dict "template" $.template "values" $values "lacks" .engine.lacks "added" .addedLines.redisConfig) }}
@@ -112,7 +119,8 @@
   "down-after" .failover.downAfter
   "replicas-for-handover" (min (add1 .failover.minReplicas) (sub .members 1))
   "shortcut" (ge (int .failover.minReplicas) (div .members 2))
-  "helpers" (join " " $.helpers)
+  "helpers" (join " " $.helpers.redis)
+  "sentinel-helpers" (join " " $.helpers.sentinel)
 )) }}
 {{- end }}
 {{- end }}

@@ -1,4 +1,7 @@
-{{/* maxmemory, the buffers, the memory limit and the volume, each derived from those that are given. */}}
+{{/*
+maxmemory, the buffers, the memory limit and the volume, each derived from those that are given.
+The data gets half the limit minus 8 MiB. lib/server/configuration/memory.ts explains the shares.
+*/}}
 {{- define "redisha.resolve.memory" }}
 {{- $Mi := 1048576 }}
 {{- $data := .s.data }}
@@ -25,44 +28,64 @@
 {{- $limit := include "redisha.bytes" $given.memoryLimit | int64 }}
 {{- $isClaim := eq $storage.choice "persistentVolumeClaim" }}
 {{- $isDurable := and $isClaim (or $data.appendOnly $data.snapshots) }}
-{{- /* One server keeps room for later replicas, unless its limit is for a cache or a given maxmemory. */}}
-{{- $_ := set $data "isCompact" (and (not .s.hasReplicas) $limit (or (not $isDurable) .v.maxmemory)) }}
 {{- $defaultLimit := mul $Mi (empty .v.development | ternary 1024 256) }}
-{{- $usual := max $defaultLimit (include "redisha.bytes" $given.memoryRequest) }}
-{{- $backlog := div (add $data.backlog $Mi -1) $Mi | mul $Mi }}
-{{- $smallest := add (mul 12 $Mi) ($backlog | default (mul 2 $Mi)) }}
-
-{{- $max := include "redisha.bytes" .v.maxmemory | int64 }}
-{{- if and (not .v.maxmemory) $limit }}
-  {{- $max = max $smallest (include "redisha.largest" (list "redisha.memoryNeeded" $data (sub $limit $inMemory))) }}
-{{- else if not .v.maxmemory }}
-  {{- /* Larger buffers raise the limit, and a small volume lowers maxmemory. */}}
-  {{- $plain := dict "maxmemory" (include "redisha.largest" (list "redisha.memoryNeeded" dict $usual)) }}
-  {{- include "redisha.addBuffers" $plain }}
-  {{- $max = add (sub $plain.maxmemory $plain.backlog) ($backlog | default $plain.backlog) }}
-  {{- if le (include "redisha.memoryNeeded" (list $max $data) | int64) $usual }}
-    {{- $max = include "redisha.largest" (list "redisha.memoryNeeded" $data $usual) | int64 }}
-  {{- end }}
-  {{- if and $volume (eq $usual $defaultLimit) }}
-    {{- $max = min $max (max $smallest (include "redisha.largest" (list "redisha.volumeNeeded" $data $volume))) }}
-  {{- end }}
-{{- end }}
-
-{{- $needed := add (include "redisha.memoryNeeded" (list $max $data)) $inMemory }}
-{{- $onDisk := include "redisha.volumeNeeded" (list $max $data) | int64 }}
-{{- if lt $max $smallest }}
-  {{- include "redisha.refuse" (dict
-    "path" "maxmemory"
-    "got" .v.maxmemory
-    "reason" "leaves too little memory for data"
-    "fix" (print "raise it to at least " (include "redisha.quantity" $smallest))
-  ) }}
-{{- else if and $limit (gt $needed $limit) }}
+{{- $usualLimit := max $defaultLimit (include "redisha.bytes" $given.memoryRequest) }}
+{{- $buffers := pick $data "backlog" "replicaBuffer" }}
+{{- $smallestRoom := mul 12 $Mi }}
+{{- $smallestLimit := include "redisha.memoryNeeded" (dict "room" $smallestRoom "buffers" $buffers) | add $inMemory }}
+{{- if and $limit (lt $limit $smallestLimit) }}
   {{- include "redisha.refuse" (dict
     "path" "resources.redis.memoryLimit"
     "got" $given.memoryLimit
-    "reason" "the container would exceed it"
-    "fix" (printf "raise it to at least %s, or lower maxmemory and the buffers" (include "redisha.quantity" $needed))
+    "reason" "leaves too little memory for data"
+    "fix" (print "raise it to at least " (include "redisha.quantity" $smallestLimit))
+  ) }}
+{{- end }}
+
+{{- /* One server gets the same volume and room as several members, so that it can grow into them. */}}
+{{- $replicatedMax := include "redisha.bytes" .v.maxmemory | int64 }}
+{{- if and (not .v.maxmemory) $limit }}
+  {{- $room := include "redisha.roomForData" (dict "memory" (sub $limit $inMemory) "buffers" $buffers) }}
+  {{- $replicatedMax = include "redisha.maxmemoryFor" (dict "room" $room "buffers" $buffers) }}
+{{- else if not .v.maxmemory }}
+  {{- /* Larger buffers raise the limit, and a small volume lowers maxmemory. */}}
+  {{- $room := include "redisha.roomForData" (dict "memory" $usualLimit "buffers" dict) }}
+  {{- $replicatedMax = include "redisha.maxmemoryFor" (dict "room" $room "buffers" $buffers) }}
+  {{- if and $volume (eq $usualLimit $defaultLimit) }}
+    {{- $smallest := include "redisha.maxmemoryFor" (dict "room" $smallestRoom "buffers" $buffers) }}
+    {{- $largest := include "redisha.largestMaxmemory" (dict "volume" $volume "data" $data) }}
+    {{- $replicatedMax = min $replicatedMax (max $largest $smallest) }}
+  {{- end }}
+{{- end }}
+{{- /* The inverse of redisha.maxmemoryFor. */}}
+{{- $backlog := $buffers.backlog | default (div (add $replicatedMax (mul 8 $Mi)) (mul 17 $Mi) | mul $Mi) }}
+{{- $room := sub $replicatedMax $backlog }}
+{{- if not .s.hasReplicas }}
+  {{- $backlog = $buffers.backlog | default $Mi }}
+  {{- if .v.maxmemory }}{{ $room = sub $replicatedMax $backlog }}{{ end }}
+{{- end }}
+
+{{- $needed := include "redisha.memoryNeeded" (dict "room" $room "buffers" $buffers) | add $inMemory }}
+{{- $roundedUp := div (add $needed (mul 64 $Mi) -1) (mul 64 $Mi) | mul 64 $Mi }}
+{{- $limit = $limit | default (ternary $usualLimit $roundedUp (le $needed $usualLimit)) }}
+{{- $available := sub $limit $inMemory }}
+{{- $safeRoom := include "redisha.roomForData" (dict "memory" $available "buffers" $buffers) | int64 }}
+{{- $largestRoom := div $available (mul 6 $Mi) | mul $Mi | add $safeRoom }}
+{{- $raiseLimit := printf "raise resources.redis.memoryLimit to %s, or leave maxmemory out" (include "redisha.quantity" $needed) }}
+{{- $onDisk := include "redisha.volumeNeeded" (dict "maxmemory" $replicatedMax "data" $data) | int64 }}
+{{- if lt $room $smallestRoom }}
+  {{- include "redisha.refuse" (dict
+    "path" "maxmemory"
+    "got" .v.maxmemory
+    "reason" "leaves too little memory for data beside the replication backlog"
+    "fix" (print "raise it to at least " (include "redisha.quantity" (add $smallestRoom (max $backlog $Mi))))
+  ) }}
+{{- else if gt $room $largestRoom }}
+  {{- include "redisha.refuse" (dict
+    "path" "maxmemory"
+    "got" .v.maxmemory
+    "reason" "the container would exceed its memory limit"
+    "fix" $raiseLimit
   ) }}
 {{- else if and $volume (gt $onDisk $volume) }}
   {{- include "redisha.refuse" (dict
@@ -71,19 +94,20 @@
     "reason" "the volume is too small for the data files, and a full volume makes a member fail"
     "fix" (printf "raise the size to at least %s, or lower maxmemory" (include "redisha.quantity" $onDisk))
   ) }}
+{{- else if gt $room $safeRoom }}
+  {{- $risk := "maxmemory: a full server can be OOM-killed while it saves or syncs; " }}
+  {{- include "redisha.warn" (dict "settings" .s "text" (print $risk $raiseLimit)) }}
 {{- end }}
 
-{{- $roundedUp := div (add $needed (mul 64 $Mi) -1) (mul 64 $Mi) | mul 64 $Mi }}
-{{- $memory := merge (dict "maxmemory" $max) (pick $data "backlog" "replicaBuffer") }}
-{{- include "redisha.addBuffers" $memory }}
-{{- $_ := set $memory "limit" ($limit | default (ternary $usual $roundedUp (le $needed $usual))) }}
-{{- if not (or .s.hasReplicas $data.isCompact .v.maxmemory) }}
-  {{- /* A server allocates its backlog when it gets a replica, and counts it toward maxmemory. */}}
-  {{- $_ := set $memory "maxmemory" (sub $max $memory.backlog) }}
-{{- end }}
-{{- if and (not .s.hasReplicas) $limit (not .v.maxmemory) }}
-  {{- include "redisha.warnOfSmallShare" (list .s $memory) }}
-{{- end }}
+{{- $sixteenth := div $available (mul 16 $Mi) | mul $Mi }}
+{{- $memory := dict
+  "limit" $limit
+  "maxmemory" (add $room $backlog)
+  "backlog" $backlog
+  "replicaBuffer" (div $available (mul 4 $Mi) | mul $Mi)
+  "clientBuffers" (max $sixteenth (mul 8 $Mi))
+  "ignoredFragmentation" $sixteenth
+}}
 
 {{- $defaultVolume := mul $Mi (empty .v.development | ternary 8192 1024) }}
 {{- range until 20 }}{{ if lt $defaultVolume $onDisk }}{{ $defaultVolume = mul $defaultVolume 2 }}{{ end }}{{ end }}
@@ -102,61 +126,36 @@
 )) }}
 {{- end }}
 
-{{/* Warns if a limit below 1Gi leaves less than half for data. Takes (list settings memory). */}}
-{{- define "redisha.warnOfSmallShare" }}
-{{- $s := first . }}
-{{- with last . }}
-{{- if and (lt .limit 1073741824) (lt (mul 2 .maxmemory) .limit) }}
-  {{- $limit := mod .limit 1048576 | empty | ternary (include "redisha.quantity" .limit) (print .limit " bytes") }}
-  {{- $problem := printf "resources.redis.memoryLimit: %s leaves only %s for data" $limit (include "redisha.quantity" .maxmemory) }}
-  {{- if and $s.data.isCompact (or $s.data.appendOnly $s.data.snapshots) }}
-    {{- $fix := "to get more, raise the limit, or save nothing, with redisConfig: { appendonly: 'no' }" }}
-    {{- include "redisha.warn" (dict "settings" $s "text" (printf "%s, because the rest is kept for saving to disk; %s" $problem $fix)) }}
-  {{- else if $s.data.isCompact }}
-    {{- include "redisha.warn" (dict "settings" $s "text" (print $problem "; to get more, raise the limit")) }}
-  {{- else }}
-    {{- $largest := include "redisha.largest" (list "redisha.memoryNeeded" (dict "isCompact" true "appendOnly" true) .limit) | int64 }}
-    {{- $fix := print "to get more, raise the limit, or set maxmemory to at most " (include "redisha.quantity" $largest) }}
-    {{- include "redisha.warn" (dict "settings" $s "text" (printf "%s, because the rest is kept for saving to disk and for adding members later; %s" $problem $fix)) }}
-  {{- end }}
-{{- end }}
-{{- end }}
-{{- end }}
-
-{{/* Takes (dict maxmemory backlog replicaBuffer), and sets each buffer that is 0 or missing. */}}
-{{- define "redisha.addBuffers" }}
+{{/* A buffer that is larger than its share takes the excess from the room. Takes (dict memory buffers). */}}
+{{- define "redisha.roomForData" }}
 {{- $Mi := 1048576 }}
-{{- $max := .maxmemory }}
-{{- $backlog := max (min (div $max 10) (mul 32 $Mi)) (div $max 20) (mul 2 $Mi) | min (mul 512 $Mi) }}
-{{- $buffer := max (min $max (mul 32 $Mi)) (min (div $max 2) (mul 256 $Mi)) (div $max 4) }}
-{{- $_ := set . "backlog" (.backlog | default (div $backlog $Mi | mul $Mi)) }}
-{{- $_ := set . "replicaBuffer" (.replicaBuffer | default (div $buffer $Mi | mul $Mi)) }}
+{{- $besideBacklog := sub (div (mul .memory 17) 32) .buffers.backlog }}
+{{- $besideReplicaBuffer := sub (div (mul .memory 3) 4) .buffers.replicaBuffer }}
+{{- $half := min (div .memory 2) $besideBacklog $besideReplicaBuffer }}
+{{- sub (div $half $Mi) 8 | mul $Mi }}
 {{- end }}
 
-{{/* The memory limit that a maxmemory needs. Takes (list maxmemory data). */}}
+{{/* The inverse of redisha.roomForData. Each division rounds up. Takes (dict room buffers). */}}
 {{- define "redisha.memoryNeeded" }}
 {{- $Mi := 1048576 }}
-{{- $max := first . }}
-{{- $plan := dict "maxmemory" $max "backlog" (last .).backlog "replicaBuffer" (last .).replicaBuffer }}
-{{- include "redisha.addBuffers" $plan }}
-{{- /* In fortieths of a byte, to stay exact: data is 1.1 times maxmemory, and a fork copies a part of it. */}}
-{{- $data := mul 44 $max }}
-{{- $smallestCopy := min $data (mul 40 64 $Mi) }}
-{{- if (last .).isCompact }}
-  {{- $savesData := or (last .).appendOnly (last .).snapshots }}
-  {{- $copyOnWrite := max (div $data 2) (empty $savesData | ternary 0 $smallestCopy) }}
-  {{- div (add (mul 40 7 $Mi) $data $copyOnWrite 39) 40 }}
-{{- else }}
-  {{- $server := min (add (mul 40 16 $Mi) (mul 5 $max)) (mul 40 64 $Mi) }}
-  {{- $copyOnWrite := max (div $data 4) $smallestCopy }}
-  {{- add (div (add $server $data $copyOnWrite 39) 40) (max (sub $plan.replicaBuffer $plan.backlog) 0) }}
-{{- end }}
+{{- $half := div (add .room $Mi -1) $Mi | add 8 | mul $Mi }}
+{{- $withBacklog := div (add $half .buffers.backlog | mul 32 | add 16) 17 }}
+{{- $withReplicaBuffer := div (add $half .buffers.replicaBuffer | mul 4 | add 2) 3 }}
+{{- $needed := max (mul 64 $Mi) (mul 2 $half) $withBacklog $withReplicaBuffer }}
+{{- div (add $needed $Mi -1) $Mi | mul $Mi }}
 {{- end }}
 
-{{/* The volume that a maxmemory needs. Takes (list maxmemory data). */}}
+{{/* The room plus the backlog, which is 1/32 of the memory that the room needs. Takes (dict room buffers). */}}
+{{- define "redisha.maxmemoryFor" }}
+{{- $Mi := 1048576 }}
+{{- $memory := add .room (mul 8 $Mi) | mul 2 }}
+{{- add .room (.buffers.backlog | default (div $memory (mul 32 $Mi) | mul $Mi)) }}
+{{- end }}
+
+{{/* The volume that a maxmemory needs. Takes (dict maxmemory data). */}}
 {{- define "redisha.volumeNeeded" }}
-{{- $max := first . }}
-{{- with last . }}
+{{- $max := .maxmemory }}
+{{- with .data }}
   {{- if .appendOnly }}
     {{- $newFile := add $max (max $max 67108864) }}
     {{- $oldFile := max (div (add (mul $newFile (add 100 .rewritePercentage)) 99) 100) .rewriteMinSize }}
@@ -167,13 +166,13 @@
 {{- end }}
 {{- end }}
 
-{{/* The largest maxmemory, in whole mebibytes, whose need fits. Takes (list needTemplate data available). */}}
-{{- define "redisha.largest" }}
+{{/* The largest maxmemory, in whole mebibytes, whose data files fit a volume. Takes (dict volume data). */}}
+{{- define "redisha.largestMaxmemory" }}
 {{- $found := 0 }}
 {{- $step := 4398046511104 }}
 {{- range until 23 }}
-  {{- $need := include (first $) (list (add $found $step) (index $ 1)) | int64 }}
-  {{- if le $need (last $) }}{{ $found = add $found $step }}{{ end }}
+  {{- $needed := include "redisha.volumeNeeded" (dict "maxmemory" (add $found $step) "data" $.data) | int64 }}
+  {{- if le $needed $.volume }}{{ $found = add $found $step }}{{ end }}
   {{- $step = div $step 2 }}
 {{- end }}
 {{- $found }}

@@ -4,14 +4,17 @@
 import {
   type Buffers,
   type DataFiles,
+  DEFAULT_MEMORY_LIMIT,
   formatBytes,
-  getsCompactPlan,
+  largestRoom,
   MEBIBYTE,
+  maxmemoryFor,
   memoryNeeded,
-  memoryPlan,
   parseBytes,
-  planSizes,
-  smallestMaxmemory,
+  roomForData,
+  roundUp,
+  SINGLE_SERVER_BACKLOG,
+  SMALLEST_ROOM,
   volumeNeeded,
 } from '../../../lib/internal';
 import type { Conversion } from '../conversion';
@@ -27,6 +30,7 @@ const EMPTY_DIR_SIZE_PROPS = [
 ];
 
 const GIBIBYTE = 1024 * MEBIBYTE;
+const DEFAULT_ROOM = roomForData(DEFAULT_MEMORY_LIMIT, {});
 
 /** A size with a unit: `512Mi`, `1.5G`. */
 const QUANTITY = /^\d{1,6}(\.\d+)?(k|Ki|[MG]i?)$/;
@@ -36,17 +40,6 @@ interface ChartMemory {
   readonly limit?: number;
   readonly request?: number;
   readonly maxmemory?: number;
-}
-
-/** What a release needs to hold as much data as the chart could, in bytes. */
-interface RequiredSizes {
-  /** How much data the chart could hold. */
-  readonly data: number;
-  readonly maxmemory: number;
-  readonly memoryLimit: number;
-  readonly volume: number;
-  /** Whether the file needs no memory limit, because the one that the release chooses suffices. */
-  readonly isDefaultLimitEnough: boolean;
 }
 
 export function adjustSizes(conversion: Conversion): void {
@@ -59,107 +52,74 @@ export function adjustSizes(conversion: Conversion): void {
   if (Object.values(memory).some(Number.isNaN)) return;
   const config = toTree(conversion.get('redisConfig'));
   const hasReplicas = conversion.get('members') !== 1;
-  const files = readDataFiles(config, hasReplicas);
-  const given = {
-    memoryLimit: memory.limit,
-    maxmemory: conversion.get('maxmemory') as string | undefined,
-    hasEmptyDir: conversion.get('storage.emptyDir') !== undefined,
-  };
-  const isCompact = !hasReplicas && getsCompactPlan(given, files);
-  const savesData = files.appendOnly || files.snapshots;
-  const buffers = { ...readBuffers(config), isCompact, savesData };
-  const required = computeRequiredSizes(memory, buffers, files);
+  const buffers = readBuffers(config);
+  const data = estimateData(memory);
+  // A backlog that the user has set was a part of the chart's memory too, and needs no extra room.
+  const room =
+    data === undefined
+      ? DEFAULT_ROOM
+      : Math.max(roundUp(data, MEBIBYTE) - (buffers.backlog ?? 0), SMALLEST_ROOM);
+  const purpose = hasReplicas ? 'saving and replication' : 'buffers and saving';
+  const reason = `${formatBytes(data ?? room)} of data also need room for ${purpose}`;
+  const needed = memoryNeeded(room, buffers);
 
-  if (memory.maxmemory !== undefined && required.maxmemory > memory.maxmemory) {
-    const reason = 'it includes a larger replication backlog';
-    conversion.adjustProp('maxmemory', formatBytes(required.maxmemory), reason);
+  const backlog = buffers.backlog ?? (hasReplicas ? undefined : SINGLE_SERVER_BACKLOG);
+  const maxmemory =
+    memory.maxmemory === undefined
+      ? maxmemoryFor(roomForData(needed, buffers), buffers)
+      : roundUp(maxmemoryFor(room, { backlog }), MEBIBYTE);
+  if (memory.maxmemory !== undefined && maxmemory > memory.maxmemory) {
+    conversion.adjustProp('maxmemory', formatBytes(maxmemory), 'it includes a larger backlog');
   }
-  raiseVolume(conversion, required);
-  if (!required.isDefaultLimitEnough) raiseMemoryLimit(conversion, memory, required);
+  raiseVolume(conversion, volumeNeeded(maxmemory, readDataFiles(config, hasReplicas)), reason);
+  const volumeInMemory = memoryVolumeSize(conversion);
+  if (room > acceptedRoom(memory, volumeInMemory, buffers)) {
+    raiseMemoryLimit(conversion, memory, needed + volumeInMemory, reason);
+  }
 }
 
-function computeRequiredSizes(
-  memory: ChartMemory,
+/** The most room for data that a release can have without a change to the chart's limit. */
+function acceptedRoom(
+  { limit, maxmemory }: ChartMemory,
+  volumeInMemory: number,
   buffers: Buffers,
-  files: DataFiles,
-): RequiredSizes {
-  const deriveMaxmemory = (memoryLimit: number) =>
-    planSizes({ memoryLimit }, buffers, files).memory.maxmemory;
-  // What a release uses if its file has neither a memory limit nor maxmemory.
-  const defaultMaxmemory = planSizes({}, buffers, files).memory.maxmemory;
-  const data = estimateData(memory, defaultMaxmemory);
-  const maxmemory = data === undefined ? defaultMaxmemory : findMaxmemory(data, buffers);
-  const memoryLimit = roundUp(memoryNeeded(memoryPlan(buffers, maxmemory)), MEBIBYTE);
-
-  // A release derives a missing limit from maxmemory, and a missing maxmemory from the limit.
-  const hasMaxmemory = memory.maxmemory !== undefined;
-  const isDefaultLimitEnough =
-    memory.limit === undefined && (hasMaxmemory || maxmemory <= defaultMaxmemory);
-  const isDerivedFromLimit = !hasMaxmemory && !isDefaultLimitEnough;
-  const effectiveMaxmemory = isDerivedFromLimit ? deriveMaxmemory(memoryLimit) : maxmemory;
-  return {
-    data: data ?? defaultMaxmemory,
-    maxmemory,
-    memoryLimit,
-    volume: volumeNeeded(effectiveMaxmemory, files),
-    isDefaultLimitEnough,
-  };
+): number {
+  // A release derives a missing limit from maxmemory.
+  if (limit === undefined) return maxmemory === undefined ? DEFAULT_ROOM : Number.POSITIVE_INFINITY;
+  const memory = limit - volumeInMemory;
+  if (memory < memoryNeeded(SMALLEST_ROOM, buffers)) return 0;
+  return maxmemory === undefined ? roomForData(memory, buffers) : largestRoom(memory, buffers);
 }
 
 /** How much data the chart could hold; undefined if the release's default size will do. */
-function estimateData(memory: ChartMemory, defaultMaxmemory: number): number | undefined {
-  const { maxmemory, limit, request } = memory;
+function estimateData({ maxmemory, limit, request }: ChartMemory): number | undefined {
   if (maxmemory !== undefined) return maxmemory;
   if (limit !== undefined) return limit;
   // Without a limit, the request is the only sign of how much data there is.
-  return request !== undefined && request > defaultMaxmemory ? request : undefined;
+  return request !== undefined && request > DEFAULT_ROOM ? request : undefined;
 }
 
-/** The smallest maxmemory that has room for this much data beside the release's backlog. */
-function findMaxmemory(data: number, buffers: Buffers): number {
-  // The replication backlog counts toward maxmemory. If the user has set `repl-backlog-size`, it
-  // did so in the chart too, and needs no extra room. Otherwise the release sizes the backlog from
-  // maxmemory, hence the search in steps of 1Mi.
-  const chartBacklog = buffers.backlog ?? 0;
-  const addedBacklog = (maxmemory: number) => memoryPlan(buffers, maxmemory).backlog - chartBacklog;
-  let maxmemory = Math.max(roundUp(data, MEBIBYTE), smallestMaxmemory(buffers));
-  // A compact plan is for a server that has no replicas, and so no backlog.
-  if (buffers.isCompact) return maxmemory;
-  while (maxmemory - addedBacklog(maxmemory) < data) maxmemory += MEBIBYTE;
-  return maxmemory;
-}
-
-function raiseVolume(conversion: Conversion, required: RequiredSizes): void {
+function raiseVolume(conversion: Conversion, needed: number, reason: string): void {
   const props = conversion.get('storage.emptyDir') ? EMPTY_DIR_SIZE_PROPS : CLAIM_SIZE_PROPS;
   for (const prop of props) {
     const size = toBytes(conversion.get(prop));
-    if (size !== undefined && size < required.volume)
-      conversion.adjustProp(
-        prop,
-        formatBytes(roundUp(required.volume, GIBIBYTE)),
-        explainIncrease(conversion, required),
-      );
+    if (size !== undefined && size < needed)
+      conversion.adjustProp(prop, formatBytes(roundUp(needed, GIBIBYTE)), reason);
   }
 }
 
 function raiseMemoryLimit(
   conversion: Conversion,
   { limit, request }: ChartMemory,
-  required: RequiredSizes,
+  newLimit: number,
+  reason: string,
 ): void {
-  const newLimit = required.memoryLimit + memoryVolumeSize(conversion);
-  const currentLimit = limit ?? 0;
-  if (newLimit <= currentLimit) return;
   // The request defaults to the limit. Pin it to the old limit, so the pods still fit their nodes:
   // if the limit rises from 1Gi to 2Gi, they still request 1Gi.
   if (request === undefined) conversion.set(REQUEST_PROP, conversion.get(LIMIT_PROP));
   const wasGuaranteed = limit !== undefined && (request === undefined || request === limit);
   const caveat = wasGuaranteed ? '; the request stays, so the QoS class is Burstable' : '';
-  conversion.adjustProp(
-    LIMIT_PROP,
-    formatBytes(newLimit),
-    explainIncrease(conversion, required) + caveat,
-  );
+  conversion.adjustProp(LIMIT_PROP, formatBytes(newLimit), reason + caveat);
 }
 
 /** The size of a data volume that is in memory, and so counts toward the memory limit. */
@@ -168,12 +128,6 @@ function memoryVolumeSize(conversion: Conversion): number {
   if (medium !== 'MEMORY') return 0;
   // A missing or malformed size adds nothing.
   return toBytes(sizeLimit) || 0;
-}
-
-function explainIncrease(conversion: Conversion, { data }: RequiredSizes): string {
-  const isOneServer = conversion.get('members') === 1;
-  const purpose = isOneServer ? 'buffers and saving' : 'saving and replication';
-  return `${formatBytes(data)} of data also need room for ${purpose}`;
 }
 
 function readBuffers(config: Tree): Buffers {
@@ -210,8 +164,4 @@ export function parseDirectiveSize(args: unknown): number | undefined {
 function toBytes(size: unknown): number | undefined {
   if (size === undefined) return undefined;
   return QUANTITY.test(String(size)) ? parseBytes(String(size)) : Number.NaN;
-}
-
-function roundUp(bytes: number, unit: number): number {
-  return Math.ceil(bytes / unit) * unit;
 }

@@ -3,11 +3,7 @@
 import type { RenderedRelease } from '../../release';
 import { type Change, HEADROOM, type MemoryFit, maxmemory } from '../../topology';
 
-/** The size of the replication backlog, which a server allocates only once it has a replica. */
-function backlogSize({ conf, members }: RenderedRelease): number {
-  if (members <= 1) return 0;
-  return conf.number('repl-backlog-size') ?? 0;
-}
+const backlogSize = ({ conf }: RenderedRelease) => conf.number('repl-backlog-size') ?? 0;
 
 const backlogGrowth = ({ before, after }: Change) =>
   Math.max(backlogSize(after) - backlogSize(before), 0);

@@ -147,8 +147,8 @@ export const changeRows: readonly Row[] = [
     reason:
       'The new members copy the data, then the old pod is replaced and the Sentinels elect a ' +
       'master. No acknowledged write is lost. The client Service, which has the name of the ' +
-      'release, now also leads to read-only replicas. The replication backlog ' +
-      '(`repl-backlog-size`) takes a part of `maxmemory`.',
+      'release, now also leads to read-only replicas. If you have set `maxmemory`, a larger ' +
+      'replication backlog (`repl-backlog-size`) takes a part of it.',
     background:
       `Writes stop once, for about \`failover.downAfter\` plus ${ELECTION_SECONDS} seconds. With ` +
       '`proxy: {}`, clients keep the host `<name>-master`. If `diff` compares with the cluster, ' +

@@ -2,6 +2,7 @@ import { fillTemplate, mergeFiles, type StringMap, selectEntries, textFile } fro
 import {
   cliOptions,
   fillConf,
+  helperNames,
   type RuntimeSettings,
   readFiles,
   renderRedisConf,
@@ -47,14 +48,14 @@ export function clusterFiles(
 ): StringMap {
   const { settings, security } = runtime;
   const { encryption } = security;
-  // The scripts that run in the background, beside the server.
-  const helpers = encryption.enabled ? ['reconcile.sh', 'tls.sh'] : ['reconcile.sh'];
   const scripts = [...MEMBER_SCRIPTS, ...MANAGER_SCRIPTS, 'reconcile.sh'];
   const sharedFiles = selectEntries(SHARED_SCRIPTS, {
     replicas: true,
     'append-only': settings.appendOnly,
     'reload-tls': encryption.enabled,
+    defrag: settings.enablesDefrag,
   });
+  const helpers = ['reconcile.sh', ...helperNames(sharedFiles, 'redis')];
   // A master needs no replica to accept writes. Otherwise, a shard with two members would reject
   // writes in every rolling update.
   const minReplicasSettings = { minReplicasToWrite: 0, minReplicasMaxLagSeconds: 0 };

@@ -1,5 +1,6 @@
 // The alerts that every topology has.
 
+import { HIGH_RESIDENT_SHARE } from '../../server';
 import { type Alert, redisSeries as redis, serviceSeries } from './alert';
 import { BACKUP_ALERTS } from './backup';
 import { CERTIFICATE_ALERTS } from './certificate';
@@ -15,6 +16,7 @@ const WRITE_ERRORS = redis('redis_errors_total', 'err=~"MISCONF|NOREPLICAS|OOM"'
 const CLAIM_NAMES = releaseValue('claims');
 const CLAIM_SELECTOR = `{namespace="${NAMESPACE}",persistentvolumeclaim=~"${CLAIM_NAMES}"}`;
 const MEMORY_USAGE = `${redis('redis_memory_used_bytes')} / ${redis('redis_memory_max_bytes')}`;
+const RESIDENT_MEMORY = `max by (pod) (${redis('redis_memory_used_rss_bytes')})`;
 const HOURLY_EVICTIONS = `sum(increase(${redis('redis_evicted_keys_total')}[1h]))`;
 const KEYS_IN_LARGEST_POD = `max(sum by (pod) (${redis('redis_db_keys')}))`;
 const HOURLY_FULL_SYNCS = `sum(increase(${redis('redis_replica_resyncs_full')}[1h]))`;
@@ -66,6 +68,16 @@ export const SERVER_ALERTS: Alert[] = [
     description:
       'At 100%, writes fail with OOM. Stop the client that is filling it, delete data, or ' +
       'raise maxmemory.',
+  },
+  {
+    name: 'RedisResidentMemoryHigh',
+    severity: 'warning',
+    expression: `${RESIDENT_MEMORY} / ${releaseValue('memory-limit')} > ${HIGH_RESIDENT_SHARE}`,
+    seconds: 300,
+    summary: '{{ $labels.pod }} occupies {{ $value | humanizePercentage }} of its memory limit',
+    description:
+      'The next save or full sync can get it OOM-killed. The usual cause is fragmentation. Raise ' +
+      'the memory limit.',
   },
   {
     ...EVICTS_KEYS,

@@ -5,6 +5,8 @@ import type { Release, SecuritySettings } from '../../server';
 export interface ServerAlertSettings {
   /** The directive `maxmemory-policy`. */
   readonly maxmemoryPolicy: string;
+  /** The `redis` container's memory limit, in bytes. */
+  readonly memoryLimit: number;
   /** Whether the data is on PVCs, whose usage the kubelet reports. */
   readonly hasClaims: boolean;
   readonly security: SecuritySettings;
@@ -18,7 +20,7 @@ export interface ServerAlertSettings {
 export function sharedAlertValues(
   { name, namespace, groups, metricsServiceName }: Release,
   scrapeSeconds: number,
-  { maxmemoryPolicy, hasClaims, security }: ServerAlertSettings,
+  { maxmemoryPolicy, memoryLimit, hasClaims, security }: ServerAlertSettings,
 ): TemplateValues {
   // A regular expression for the names of the members' PVCs, such as `data-redis-0`.
   const claimPattern = groups.map((group) => `data-${group.name}-[0-9]+`).join('|');
@@ -33,6 +35,7 @@ export function sharedAlertValues(
     // `claims` and `certificate` are undefined in a release without PVCs or TLS. So an alert that
     // uses one of them also names it in `when`.
     claims: hasClaims ? claimPattern : undefined,
+    'memory-limit': memoryLimit,
     evicts: maxmemoryPolicy !== 'noeviction',
     'evicts-any-key': maxmemoryPolicy.startsWith('allkeys-'),
     password: security.credentials.internalPassword !== undefined,

@@ -12,6 +12,7 @@ import {
   type FixedFile,
   fillConf,
   formatSize,
+  helperNames,
   listenDirectives,
   type RuntimeSettings,
   readFiles,
@@ -31,7 +32,7 @@ export interface SentinelRuntimeSettings extends RuntimeSettings {
   readonly usersAcl: string;
 }
 
-/** The files of a member with a Sentinel. A helper runs in the background, beside Sentinel. */
+/** The files of a member with a Sentinel. */
 const MEMBER_FILES: FixedFile[] = [
   { name: 'README', source: 'readme.txt' },
   { name: 'disk.sh', source: 'disk-aof.sh', when: ['append-only'] },
@@ -39,13 +40,13 @@ const MEMBER_FILES: FixedFile[] = [
   { name: 'topology.sh' },
   { name: 'timing.sh' },
   { name: 'init.sh' },
-  { name: 'reconcile.sh' },
+  { name: 'reconcile.sh', runsIn: 'redis' },
   { name: 'ready.sh' },
   { name: 'sentinel.sh' },
-  { name: 'failover.sh', isHelper: true },
-  { name: 'report-disk.sh', isHelper: true },
-  { name: 'valkey.sh', when: ['valkey'], isHelper: true },
-  { name: 'tls.sh', when: ['tls'], isHelper: true },
+  { name: 'failover.sh', runsIn: 'sentinel' },
+  { name: 'report-disk.sh', runsIn: 'sentinel' },
+  { name: 'valkey.sh', when: ['valkey'], runsIn: 'sentinel' },
+  { name: 'tls.sh', when: ['tls'], runsIn: 'sentinel' },
   { name: 'stop-redis.sh' },
   { name: 'shortcut.sh' },
   { name: 'step-down.sh' },
@@ -57,7 +58,7 @@ const MEMBER_FILES: FixedFile[] = [
   { name: 'replica.conf' },
 ];
 
-/** The files of the one server. A helper runs in the background, beside Redis. */
+/** The files of the one server. */
 const SINGLE_SERVER_FILES: FixedFile[] = [
   { name: 'README', source: 'single/readme.txt' },
   { name: 'disk.sh', source: 'single/disk-aof.sh', when: ['append-only'] },
@@ -89,16 +90,15 @@ export function memberFiles(release: SentinelRelease, runtime: SentinelRuntimeSe
     valkey: release.engine.family === 'valkey',
     tls: encryption.enabled,
     'reload-tls': encryption.enabled && !release.hasSentinel,
+    defrag: settings.enablesDefrag,
   };
   const sharedFiles = selectEntries(SHARED_SCRIPTS, features);
   const ownFiles = selectEntries(FIXED_FILES, features);
-  const helpers = [...sharedFiles, ...ownFiles].filter(({ isHelper }) => isHelper);
-  const helperNames = helpers.map(({ name }) => name);
   const renderedFiles = {
     'redis.conf': renderRedisConf(release, settings, encryption, minReplicasSettings),
     ...(release.hasSentinel && { 'sentinel.conf': renderSentinelConf(release, runtime) }),
     'users.acl': runtime.usersAcl,
-    'release.env': renderReleaseEnv(release, runtime, helperNames),
+    'release.env': renderReleaseEnv(release, runtime, [...sharedFiles, ...ownFiles]),
   };
   return mergeFiles(
     readFiles('server/scripts', sharedFiles),
@@ -166,7 +166,7 @@ function allowsShortcut({ failover, members, isMigrating }: SentinelRelease): bo
 function renderReleaseEnv(
   release: SentinelRelease,
   runtime: SentinelRuntimeSettings,
-  helpers: string[],
+  files: FixedFile[],
 ): string {
   const { failover, members } = release;
   const { encryption } = runtime.security;
@@ -181,7 +181,8 @@ function renderReleaseEnv(
     // and 3 of five.
     'replicas-for-handover': Math.min(failover.minReplicasToWrite + 1, members - 1),
     shortcut: allowsShortcut(release),
-    helpers: helpers.join(' '),
+    helpers: helperNames(files, 'redis').join(' '),
+    'sentinel-helpers': helperNames(files, 'sentinel').join(' '),
   });
   return renderSharedEnv(release, runtime, options) + sentinelEnv;
 }

@@ -151,10 +151,12 @@ confirm_writes() {
     'CONFIG SET shutdown-timeout 0'
 }
 
-# Runs Redis with REDIS_CONF, and reconcile.sh beside it. The shell stays PID 1, because Redis
+# Runs Redis with REDIS_CONF, and the HELPERS beside it. The shell stays PID 1, because Redis
 # would not reap the orphans that BusyBox's `timeout` leaves behind.
 run_redis() {
-  sh /etc/redis/reconcile.sh 9>&- &
+  for helper in $HELPERS; do
+    sh "/etc/redis/$helper" 9>&- &
+  done
   "$SERVER" "$REDIS_CONF" &
   trap 'confirm_writes; kill $!; wait $!; exit $?' TERM
   wait $!

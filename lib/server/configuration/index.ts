@@ -9,16 +9,18 @@ export {
 export { MaxmemoryPolicy, resolveMaxmemoryPolicy } from './maxmemory-policy';
 export {
   type Buffers,
-  clientMemory,
+  HIGH_RESIDENT_SHARE,
+  largestRoom,
+  maxmemoryFor,
   memoryNeeded,
-  memoryPlan,
-  roundDownToMebibytes,
-  smallestMaxmemory,
+  roomForData,
+  roundUp,
+  SINGLE_SERVER_BACKLOG,
+  SMALLEST_ROOM,
 } from './memory';
 export { checkNotReserved, RESERVED_DIRECTIVES, type Reservation } from './reserved';
 export * from './settings';
-export { getsCompactPlan } from './single-server';
-export { type GivenSizes, type GivenVolume, planSizes } from './sizes';
+export { DEFAULT_MEMORY_LIMIT, type GivenSizes, type GivenVolume } from './sizes';
 export { checkValueType, integerType, TEXT_TYPE, validateDirective } from './types';
 export { validateSafety } from './unsafe';
 export { type DataFiles, volumeNeeded } from './volume';

@@ -1,11 +1,10 @@
 import { refuse } from '../../core';
 import { closestLines, type Engine, type Server } from '../engine';
 import type { Directive, UserDirective, UserDirectives } from './directives';
-import type { MaxmemoryPolicy } from './maxmemory-policy';
+import { MaxmemoryPolicy } from './maxmemory-policy';
 import type { Buffers } from './memory';
 import { loadedModules, parseRedisConfig } from './redis-config';
 import type { Reservation } from './reserved';
-import { findSmallShareWarnings, planSingleServer } from './single-server';
 import { type GivenSizes, planSizes, type Sizes } from './sizes';
 import { parseBufferSize, parseRedisSize } from './values';
 import { defaultRewriteThresholds, type RewriteThresholds } from './volume';
@@ -28,6 +27,9 @@ export interface ServerSettings extends Sizes {
   /** The default thresholds for an AOF rewrite. `addedDirectives` may override them. */
   readonly rewrites: RewriteThresholds;
   readonly maxmemoryPolicy: string;
+  readonly evicts: boolean;
+  /** Whether defrag.sh turns on active defragmentation. The user's own `activedefrag` wins. */
+  readonly enablesDefrag: boolean;
   /** Whether the append-only file is enabled. */
   readonly appendOnly: boolean;
   /** Whether periodic snapshots (`save`) are enabled. */
@@ -36,7 +38,6 @@ export interface ServerSettings extends Sizes {
   readonly addedDirectives: Directive[];
   /** All module files that Redis loads, including those from `loadmodule`. */
   readonly modules: string[];
-  readonly warnings: string[];
 }
 
 /**
@@ -54,12 +55,18 @@ export function resolveSettings(inputs: ServerInputs): ServerSettings {
   // Snapshots are off by default, and with `save ""`. `save 3600 1` turns them on.
   const savePoints = firstArgument(directives, 'save') ?? '';
   const snapshots = savePoints !== '';
-  const plan = inputs.isSingleServer ? planSingleServer : planSizes;
-  const sizes = plan(inputs.sizes, givenBuffers(directives), {
+  const files = {
     appendOnly,
     snapshots,
     receivesFullSyncs: inputs.receivesFullSyncs,
     rewrites: appendOnly ? givenRewriteThresholds(directives) : {},
+  };
+  const buffers = givenBuffers(directives);
+  const sizes = planSizes({
+    ...inputs.sizes,
+    buffers,
+    files,
+    isSingleServer: inputs.isSingleServer,
   });
 
   checkTimeoutExceedsPingPeriod(directives);
@@ -68,17 +75,19 @@ export function resolveSettings(inputs: ServerInputs): ServerSettings {
   const hasModules = modules.length > 0 || hasBuiltInModules(inputs.engine);
   if (appendOnly && hasModules) checkRdbPreambleEnabled(directives);
 
-  const sizeWarnings = inputs.isSingleServer ? findSmallShareWarnings(inputs.sizes, sizes) : [];
+  const evicts = inputs.maxmemoryPolicy !== MaxmemoryPolicy.NOEVICTION;
   const moduleDirectives = inputs.modules.map((file) => ({ name: 'loadmodule', text: file }));
   return {
     ...sizes,
     rewrites: defaultRewriteThresholds(sizes.memory.maxmemory),
     maxmemoryPolicy: inputs.maxmemoryPolicy,
+    evicts,
+    enablesDefrag: evicts && firstArgument(directives, 'activedefrag') === undefined,
     appendOnly,
     snapshots,
     addedDirectives: [...moduleDirectives, ...directives],
     modules,
-    warnings: [...warnings, ...sizeWarnings],
+    warnings: [...warnings, ...sizes.warnings],
   };
 }
 

@@ -2,20 +2,27 @@
 // that the user has not set from the others.
 
 import type { Size } from 'cdk8s';
-import { formatBytes, formatExactBytes, MEBIBYTE, refuse } from '../../core';
+import { formatBytes, formatExactBytes, MEBIBYTE, parseBytes, refuse } from '../../core';
 import {
   type Buffers,
+  largestRoom,
+  type MaxmemoryParts,
   type MemorySettings,
+  maxmemoryFor,
   memoryNeeded,
-  memoryPlan,
+  memorySettings,
+  roomForData,
   roundUp,
-  smallestMaxmemory,
+  SINGLE_SERVER_BACKLOG,
+  SMALLEST_MEMORY,
+  SMALLEST_ROOM,
+  splitMaxmemory,
 } from './memory';
-import { findLargestSize, planForLimit } from './memory-limit';
-import { type DataFiles, describeDataFiles, volumeNeeded } from './volume';
+import { type DataFiles, describeDataFiles, largestMaxmemoryFor, volumeNeeded } from './volume';
 
 const GIBIBYTE = 1024 * MEBIBYTE;
-const DEFAULTS = { memoryLimit: GIBIBYTE, volume: 8 * GIBIBYTE };
+export const DEFAULT_MEMORY_LIMIT = GIBIBYTE;
+const DEFAULTS = { memoryLimit: DEFAULT_MEMORY_LIMIT, volume: 8 * GIBIBYTE };
 const DEVELOPMENT_DEFAULTS = { memoryLimit: 256 * MEBIBYTE, volume: GIBIBYTE };
 
 /** A data volume whose size the user has set. */
@@ -35,8 +42,13 @@ export interface GivenSizes {
   readonly maxmemory?: Size | string;
   /** Undefined for the default volume and for one without a size limit. */
   readonly volume?: GivenVolume;
-  /** Whether the data volume ends with the pod. */
-  readonly hasEmptyDir?: boolean;
+}
+
+/** All that the sizes depend on. */
+interface SizeInputs extends GivenSizes {
+  readonly buffers: Buffers;
+  readonly files: DataFiles;
+  readonly isSingleServer?: boolean;
 }
 
 /** Mutually consistent sizes, in bytes. */
@@ -45,89 +57,80 @@ export interface Sizes {
   readonly memory: MemorySettings;
   /** The volume size to use if `storage` is unset. */
   readonly defaultVolume: number;
+  readonly warnings: string[];
 }
 
 /**
  * Derives each size that the user has not set:
  *
  * - The memory limit grows from its default to cover `maxmemory`, the buffers and the request.
- * - `maxmemory` is the largest that fits the memory limit. If the user has sized only the volume,
- *   it also shrinks to fit that.
+ * - `maxmemory` follows from the memory limit. If the user has sized only the volume, it also
+ *   shrinks to fit that.
  * - The volume grows from its default to hold the data files.
  *
  * @throws if the sizes that the user has set do not fit together
  */
-export function planSizes(given: GivenSizes, buffers: Buffers, files: DataFiles): Sizes {
-  const defaults = given.development ? DEVELOPMENT_DEFAULTS : DEFAULTS;
-  const memory = chooseMemoryPlan(given, buffers, files, defaults.memoryLimit);
-  if (given.volume && !fitsVolume(memory.maxmemory, given.volume, files)) {
-    refuseVolume(given.volume, memory, buffers, files);
-  }
+export function planSizes(inputs: SizeInputs): Sizes {
+  const { buffers, files, volume } = inputs;
+  const defaults = inputs.development ? DEVELOPMENT_DEFAULTS : DEFAULTS;
+  checkMemoryLimit(inputs);
+  // One server gets the same volume and room as several members, so that it can grow into them.
+  const replicatedMaxmemory = chooseMaxmemory(inputs, defaults.memoryLimit);
+  const parts = divideMaxmemory(inputs, replicatedMaxmemory);
+  checkSmallestRoom(parts);
+  const memoryLimit = inputs.memoryLimit ?? deriveMemoryLimit(inputs, parts, defaults.memoryLimit);
+  const warnings = validateLargeRoom(inputs, parts, memoryLimit);
+  if (volume) checkVolume(volume, replicatedMaxmemory, buffers, files);
   return {
-    memory,
-    memoryLimit: given.memoryLimit ?? deriveMemoryLimit(given, memory, defaults.memoryLimit),
-    defaultVolume: deriveVolumeSize(memory, files, defaults.volume),
+    memoryLimit,
+    memory: memorySettings(memoryLimit - memoryUsedBy(volume), parts),
+    defaultVolume: deriveVolumeSize(replicatedMaxmemory, files, defaults.volume),
+    warnings,
   };
 }
 
-function chooseMemoryPlan(
-  given: GivenSizes,
-  buffers: Buffers,
-  files: DataFiles,
-  defaultLimit: number,
-): MemorySettings {
-  const { memoryLimit, memoryRequest = 0, maxmemory, volume } = given;
+/** The `maxmemory` of a member with replicas. */
+function chooseMaxmemory(inputs: SizeInputs, defaultLimit: number): number {
+  const { memoryLimit, memoryRequest = 0, maxmemory, volume, buffers, files } = inputs;
+  if (maxmemory !== undefined) return parseBytes(maxmemory);
   if (memoryLimit !== undefined) {
-    const volumeInMemory = memoryUsedBy(volume);
-    return planForLimit({ ...buffers, limit: memoryLimit, volumeInMemory, maxmemory });
+    return maxmemoryFor(roomForData(memoryLimit - memoryUsedBy(volume), buffers), buffers);
   }
-  if (maxmemory !== undefined) {
-    // Any maxmemory fits, because deriveMemoryLimit() then raises the limit to cover it.
-    return planForLimit({ ...buffers, limit: Number.POSITIVE_INFINITY, maxmemory });
-  }
+  // Large buffers take nothing from this room, because deriveMemoryLimit() adds memory for them.
+  const usual = maxmemoryFor(roomForData(Math.max(defaultLimit, memoryRequest), {}), buffers);
   // A user who requests more than the default limit wants that memory used, so maxmemory does not
   // shrink to fit the volume.
-  if (memoryRequest > defaultLimit) return planForSoftLimit(memoryRequest, buffers);
-
-  const plan = planForSoftLimit(defaultLimit, buffers);
-  if (volume === undefined || fitsVolume(plan.maxmemory, volume, files)) return plan;
-  // If no maxmemory fits the volume, return the smallest plan. planSizes() then refuses the volume,
-  // and names the size that this plan needs.
-  const reducedMaxmemory =
-    largestMaxmemoryFor(volume, buffers, files) ?? smallestMaxmemory(buffers);
-  return memoryPlan(buffers, reducedMaxmemory);
+  if (volume === undefined || memoryRequest > defaultLimit) return usual;
+  // If not even the smallest maxmemory fits, checkVolume() names the size that it needs.
+  const smallest = maxmemoryFor(SMALLEST_ROOM, buffers);
+  return Math.min(usual, Math.max(largestMaxmemoryFor(volume.size, files), smallest));
 }
 
-/**
- * Plans the memory for a soft limit: one that the user has not set, and that may therefore be
- * raised. If the user has enlarged the buffers, the plan may exceed the soft limit, so that the
- * data gets as much room as with the default buffers.
- *
- * For example, 1Gi normally gives a maxmemory of 535Mi: 32Mi of backlog and 503Mi for data. With a
- * backlog of 256Mi, maxmemory becomes 503Mi + 256Mi = 759Mi, which needs more than 1Gi.
- */
-function planForSoftLimit(limit: number, buffers: Buffers): MemorySettings {
-  const defaultPlan = planForLimit({ limit });
-  const roomForData = defaultPlan.maxmemory - defaultPlan.backlog;
-  const backlog = roundUp(buffers.backlog ?? defaultPlan.backlog, MEBIBYTE);
-  const planWithSameRoom = memoryPlan(buffers, roomForData + backlog);
-  if (memoryNeeded(planWithSameRoom) > limit) return planWithSameRoom;
-  return planForLimit({ ...buffers, limit });
+function divideMaxmemory(inputs: SizeInputs, replicatedMaxmemory: number): MaxmemoryParts {
+  const replicated = splitMaxmemory(replicatedMaxmemory, inputs.buffers);
+  if (!inputs.isSingleServer) return replicated;
+  const backlog = inputs.buffers.backlog ?? SINGLE_SERVER_BACKLOG;
+  if (inputs.maxmemory === undefined) return { room: replicated.room, backlog };
+  return splitMaxmemory(replicatedMaxmemory, { backlog });
 }
 
-/** The default limit or the request, whichever is larger, unless the plan needs even more. */
-function deriveMemoryLimit(given: GivenSizes, plan: MemorySettings, defaultLimit: number): number {
-  const softLimit = Math.max(defaultLimit, given.memoryRequest ?? 0);
-  const needed = memoryNeeded(plan) + memoryUsedBy(given.volume);
-  return needed <= softLimit ? softLimit : roundUp(needed, 64 * MEBIBYTE);
+/** The default limit or the request, whichever is larger, unless the data needs even more. */
+function deriveMemoryLimit(inputs: SizeInputs, { room }: MaxmemoryParts, defaultLimit: number) {
+  const usual = Math.max(defaultLimit, inputs.memoryRequest ?? 0);
+  const needed = limitNeeded(inputs, room);
+  return needed <= usual ? usual : roundUp(needed, 64 * MEBIBYTE);
+}
+
+function limitNeeded({ buffers, volume }: SizeInputs, room: number): number {
+  return memoryNeeded(room, buffers) + memoryUsedBy(volume);
 }
 
 /**
  * Doubles the default size until the data files fit. The size cannot change after installation.
  * With such large steps, most changes to the memory settings result in the same size.
  */
-function deriveVolumeSize(plan: MemorySettings, files: DataFiles, defaultSize: number): number {
-  const needed = volumeNeeded(plan.maxmemory, files);
+function deriveVolumeSize(maxmemory: number, files: DataFiles, defaultSize: number): number {
+  const needed = volumeNeeded(maxmemory, files);
   let size = defaultSize;
   while (size < needed) size *= 2;
   return size;
@@ -137,34 +140,75 @@ function memoryUsedBy(volume: GivenVolume | undefined): number {
   return volume?.inMemory ? volume.size : 0;
 }
 
-function fitsVolume(maxmemory: number, volume: GivenVolume, files: DataFiles): boolean {
-  return volumeNeeded(maxmemory, files) <= volume.size;
+function checkMemoryLimit(inputs: SizeInputs): void {
+  const smallest = limitNeeded(inputs, SMALLEST_ROOM);
+  if (inputs.memoryLimit === undefined || inputs.memoryLimit >= smallest) return;
+  const fixes = ['raise it'];
+  if (inputs.volume?.inMemory) fixes.push('shrink the memory-backed volume');
+  if (memoryNeeded(SMALLEST_ROOM, inputs.buffers) > SMALLEST_MEMORY) {
+    fixes.push('lower the replication buffers in redisConfig');
+  }
+  refuse({
+    prop: 'resources.redis.memoryLimit',
+    reason: 'leaves too little memory for data',
+    got: formatExactBytes(inputs.memoryLimit),
+    allowed: `at least ${formatBytes(smallest)}`,
+    fix: fixes.join(', or '),
+  });
 }
 
-/** The largest maxmemory whose data files fit a volume; undefined if there is none. */
-function largestMaxmemoryFor(
-  volume: GivenVolume,
-  buffers: Buffers,
-  files: DataFiles,
-): number | undefined {
-  const smallest = smallestMaxmemory(buffers);
-  if (!fitsVolume(smallest, volume, files)) return undefined;
-  return findLargestSize(smallest, (maxmemory) => fitsVolume(maxmemory, volume, files));
+function checkSmallestRoom({ room, backlog }: MaxmemoryParts): void {
+  if (room >= SMALLEST_ROOM) return;
+  const smallest = SMALLEST_ROOM + Math.max(backlog, MEBIBYTE);
+  refuse({
+    prop: 'maxmemory',
+    reason: 'leaves too little memory for data beside the replication backlog',
+    got: formatExactBytes(room + backlog),
+    allowed: `at least ${formatBytes(smallest)}`,
+    fix: 'raise it, or leave it out to derive it from the memory limit',
+  });
 }
 
-function refuseVolume(
+/**
+ * @returns a warning if an explicit `maxmemory` claims more room than the limit gives
+ * @throws if it claims more than `largestRoom()`
+ */
+function validateLargeRoom(inputs: SizeInputs, parts: MaxmemoryParts, limit: number): string[] {
+  const { room, backlog } = parts;
+  const memory = limit - memoryUsedBy(inputs.volume);
+  if (room <= roomForData(memory, inputs.buffers)) return [];
+  const fix =
+    `raise resources.redis.memoryLimit to ${formatBytes(limitNeeded(inputs, room))}, ` +
+    'or leave maxmemory out';
+  const largest = largestRoom(memory, inputs.buffers);
+  if (room <= largest) {
+    return [`maxmemory: a full server can be OOM-killed while it saves or syncs; ${fix}`];
+  }
+  const bound = maxmemoryFor(largest, inputs.isSingleServer ? { backlog } : inputs.buffers);
+  return refuse({
+    prop: 'maxmemory',
+    reason: 'the container would exceed its memory limit',
+    got: formatExactBytes(room + backlog),
+    allowed: `at most ${formatExactBytes(bound)} with a limit of ${formatExactBytes(limit)}`,
+    fix,
+  });
+}
+
+function checkVolume(
   volume: GivenVolume,
-  { maxmemory }: MemorySettings,
+  maxmemory: number,
   buffers: Buffers,
   files: DataFiles,
-): never {
+): void {
   const needed = volumeNeeded(maxmemory, files);
+  if (needed <= volume.size) return;
   const suggestedSize = needed > GIBIBYTE ? roundUp(needed, GIBIBYTE) : needed;
   const fixes = [`raise the size to ${formatBytes(suggestedSize)}`];
-  const largestMaxmemory = largestMaxmemoryFor(volume, buffers, files);
-  if (largestMaxmemory !== undefined)
-    fixes.push(`set maxmemory to at most ${largestMaxmemory / MEBIBYTE}Mi`);
-  return refuse({
+  const largest = largestMaxmemoryFor(volume.size, files);
+  if (largest >= maxmemoryFor(SMALLEST_ROOM, buffers)) {
+    fixes.push(`set maxmemory to at most ${largest / MEBIBYTE}Mi`);
+  }
+  refuse({
     prop: volume.prop,
     reason:
       `the volume is too small for ${describeDataFiles(files)}, and a full ` +

@@ -60,6 +60,16 @@ function volumeForAppendOnly(maxmemory: number, rewrites: Partial<RewriteThresho
   return oldFile + newFile + snapshot;
 }
 
+/** The largest maxmemory, in whole mebibytes, whose data files fit a volume; 0 if none does. */
+export function largestMaxmemoryFor(volumeSize: number, files: DataFiles): number {
+  let largest = 0;
+  // A binary search, whose first step is 4 TiB.
+  for (let step = 2 ** 42; step >= MEBIBYTE; step /= 2) {
+    if (volumeNeeded(largest + step, files) <= volumeSize) largest += step;
+  }
+  return largest;
+}
+
 /** Describes what fills the volume, for error messages. */
 export function describeDataFiles({ appendOnly, snapshots }: DataFiles): string {
   if (appendOnly) return 'two append-only files (during a rewrite) and a snapshot';

@@ -13,7 +13,6 @@ export function givenSizes(
     memoryLimit: optionalBytes(redis.memoryLimit),
     memoryRequest: optionalBytes(redis.memoryRequest),
     volume: storage && givenVolume(storage, redis),
-    hasEmptyDir: storage !== undefined && storage._volume().claimTemplate === undefined,
   };
 }
 

@@ -45,12 +45,12 @@ export interface RedisContainerResources {
   readonly memoryRequest?: Size | string;
 
   /**
-   * The memory limit. For Redis, `maxmemory`, the replication backlog and the buffer sizes are
-   * derived from it.
+   * The memory limit. For Redis, the room for data is half of it minus 8Mi, and the buffers are
+   * fixed shares of it.
    *
    * @default - depends on the container, and is never less than `memoryRequest`
    * @limit { minimum: 16Mi, reason: no process would start with so little memory,
-   *   allowed: 'at least 16Mi, and for Redis with replicas or a PVC 61Mi' }
+   *   allowed: 'at least 16Mi, and for Redis 64Mi' }
    * @constraint for Redis, large enough for `maxmemory`
    * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
    */

@@ -19,7 +19,7 @@ interface ConfOptions {
 
 /**
  * Fills a server's config file, line by line. A line with an undefined value is omitted: without a
- * `backlog` value, there is no line for `repl-backlog-size {{backlog}}`. A paragraph that has only
+ * `tls` value, there is no line for `tls-cluster {{tls}}`. A paragraph that has only
  * comments left is omitted too. Words like `@SELF@` are left for the pod to fill in.
  */
 export function fillConf(

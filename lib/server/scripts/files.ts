@@ -29,8 +29,8 @@ export interface FixedFile extends Conditional {
   readonly name: string;
   /** Its name in the repository, if that differs. */
   readonly source?: string;
-  /** Whether it is a script that runs in the background. */
-  readonly isHelper?: boolean;
+  /** For a helper, which is a script in the background: the container that runs it. */
+  readonly runsIn?: string;
 }
 
 /**
@@ -46,8 +46,14 @@ export const SHARED_SCRIPTS: FixedFile[] = [
   { name: 'startup.sh', when: ['replicas'] },
   { name: 'aof.sh', when: ['replicas', 'append-only'] },
   { name: 'snapshots.sh', when: ['replicas'], unless: ['append-only'] },
-  { name: 'tls.sh', source: 'reload-tls.sh', when: ['reload-tls'], isHelper: true },
+  { name: 'tls.sh', source: 'reload-tls.sh', when: ['reload-tls'], runsIn: 'redis' },
+  { name: 'defrag.sh', when: ['defrag'], runsIn: 'redis' },
 ];
+
+/** The names of the helpers that a container runs. */
+export function helperNames(files: FixedFile[], container: string): string[] {
+  return files.filter(({ runsIn }) => runsIn === container).map(({ name }) => name);
+}
 
 /**
  * Returns the text of each file, by its name in the ConfigMap.

@@ -1,6 +1,7 @@
 export { fillConf } from './conf';
 export {
   type FixedFile,
+  helperNames,
   isDurable,
   LIBRARY_FILES,
   type RuntimeSettings,

@@ -6,7 +6,7 @@ import {
   TLS_KEY_FILE,
   textFile,
 } from '../../core';
-import { clientMemory, roundDownToMebibytes, type ServerSettings } from '../configuration';
+import type { ServerSettings } from '../configuration';
 import type { Release } from '../release';
 import type { EncryptionSettings } from '../security';
 import { fillConf } from './conf';
@@ -26,12 +26,11 @@ export interface ReplicationSettings {
  */
 export function renderRedisConf(
   release: Release,
-  { appendOnly, memory, snapshots, rewrites, maxmemoryPolicy, addedDirectives }: ServerSettings,
+  settings: ServerSettings,
   encryption: EncryptionSettings,
   replication: ReplicationSettings | undefined,
 ): string {
-  // The server would raise a buffer limit below the backlog to the backlog's size anyway.
-  const replicaBuffer = Math.max(memory.replicaBuffer, memory.backlog);
+  const { appendOnly, memory, snapshots, rewrites, maxmemoryPolicy, addedDirectives } = settings;
   const hasReplicas = replication !== undefined;
   const savesData = appendOnly || snapshots;
   // An undefined value leaves its line out of the file.
@@ -40,16 +39,17 @@ export function renderRedisConf(
     'own-address': hasReplicas ? '@SELF@' : undefined,
     maxmemory: formatSize(memory.maxmemory),
     'maxmemory-policy': maxmemoryPolicy,
-    clients: formatSize(clientMemory(memory.maxmemory)),
+    'ignored-fragmentation': settings.evicts ? formatSize(memory.ignoredFragmentation) : undefined,
+    'urgent-fragmentation': settings.evicts ? 30 : undefined,
+    clients: formatSize(memory.clientBuffers),
     // For `shutdown-on-sigterm`. With an append-only file, a last snapshot would only delay the
     // exit.
     shutdown: appendOnly ? 'nosave force' : 'force',
     'rewrite-percentage': rewrites.percentage,
     'rewrite-min-size': formatSize(rewrites.minSize),
     ...minReplicasValues(replication),
-    backlog: hasReplicas ? formatSize(memory.backlog) : undefined,
-    'replica-buffer': hasReplicas ? formatSize(replicaBuffer) : undefined,
-    'replica-buffer-soft': formatSize(roundDownToMebibytes(replicaBuffer / 2)),
+    backlog: formatSize(memory.backlog),
+    'replica-buffer': formatSize(memory.replicaBuffer),
     // For `rdb-del-sync-files`. Without persistence, a replica must not keep the file of a full
     // sync, or it would load that outdated data at its next start.
     'delete-copies': savesData ? undefined : 'yes',

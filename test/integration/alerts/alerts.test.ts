@@ -192,6 +192,12 @@ const causes: [alerts: string[], what: string, state: State, rules?: string][] =
     { differ: { redis_memory_used_bytes: 4.6e8 } },
   ],
   [
+    ['RedisResidentMemoryHigh'],
+    'a cache is fragmented',
+    { differ: { redis_memory_used_rss_bytes: 8.5e8 } },
+    cache,
+  ],
+  [
     ['RedisEvictsKeys'],
     'a cache evicts all that it has within an hour',
     { differ: { redis_evicted_keys_total: 50 } },

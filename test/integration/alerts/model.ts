@@ -128,6 +128,8 @@ function scrapeRedis(set: SetSample, view: View, ordinal: number, redis: Labels)
   ])
     set(status, 1, redis);
   set('redis_memory_used_bytes', 4e8, redis);
+  // As much as a full server with the default limit has.
+  set('redis_memory_used_rss_bytes', 6.5e8, redis);
   set('redis_memory_max_bytes', 5e8, redis);
   set('redis_db_keys', 1000, { ...redis, db: 'db0' });
   for (const counter of [

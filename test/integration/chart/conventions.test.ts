@@ -206,21 +206,10 @@ const users = ['*:a', 'GET', 'gets', 'co*', 'shop:*', '*'].map((pattern, index) 
   name: `user${index}`,
   keys: [pattern],
 }));
-const oneServer = (memoryLimit: string, more = {}) => ({
-  members: 1,
-  resources: { redis: { memoryLimit } },
-  ...more,
-});
 
 test.each<[string, Json]>([
   ['key patterns', { auth: { acl: { users } } }],
-  ['a small limit', oneServer('128Mi')],
-  ['a small limit in bytes', oneServer('200M')],
-  ["a cache's small limit", oneServer('64Mi', { storage: { emptyDir: {} } })],
-  [
-    'a small limit without persistence',
-    oneServer('32Mi', { storage: { emptyDir: {} }, redisConfig: { appendonly: 'no' } }),
-  ],
+  ['a high maxmemory', { maxmemory: '150Mi', resources: { redis: { memoryLimit: '256Mi' } } }],
 ])('the notes warn of %s as the library does', async (_, given) => {
   const values = JSON.stringify(given);
   const [{ redis }] = readReleases(values, 'values.yaml');

@@ -44,9 +44,9 @@ test.concurrent.each<Json>([
   { backup: { schedule: '@daily', to: { volume: 'backups' } } },
   { proxy: { enabled: false }, metrics: { sentinel: false } },
   limited('128Mi'),
-  { ...limited('128Mi'), maxmemory: '55Mi' },
-  { ...limited('64Mi'), redisConfig: { appendonly: 'no' } },
-  { ...limited('64Mi'), storage: { emptyDir: {} } },
+  { ...limited('128Mi'), maxmemory: '78Mi' },
+  { ...limited('64Mi'), maxmemoryPolicy: 'allkeys-lru' },
+  { maxmemoryPolicy: 'allkeys-lru', redisConfig: { activedefrag: false } },
 ])('one server: %j', async (values) => {
   expect(await expectSame({ members: 1, ...values })).toBe('equal');
 });

@@ -242,10 +242,10 @@ function backups(): void {
           await release.ask(ordinal, (client) => client.config('SET', 'maxmemory', '100mb'));
         const fill =
           "for key = 1, 2000 do redis.call('SET', ARGV[1] .. ':' .. key, string.rep('x', 100)) end";
-        for (let part = 0; part < 80; part++)
+        for (let part = 0; part < 110; part++)
           await release.ask(master, (client) => client.eval(fill, 0, part));
         expect((await backUp(release, { only: ['backup'] })).log).toContain(
-          'saved and loaded 160000 keys',
+          'saved and loaded 220000 keys',
         );
       },
       {

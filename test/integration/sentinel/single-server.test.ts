@@ -136,10 +136,10 @@ describe('within a memory limit of 64Mi', () => {
     }
   }
 
-  test.each(['redis-8.2', 'valkey-8.1'])('%s holds 32 MiB if it saves nothing', (engine) =>
+  test.each(['redis-8.2', 'valkey-8.1'])('%s fills its room of 24 MiB', (engine) =>
     withinLimit(engine, { redisConfig: { appendonly: false } }, async (client) => {
-      expect((await fill(client)) * VALUE.length).toBeGreaterThan(32_000_000);
-      expect(await info(client, 'used_memory_dataset')).toBeGreaterThan(32 * MEBIBYTE);
+      expect((await fill(client)) * VALUE.length).toBeGreaterThan(23_000_000);
+      expect(await info(client, 'used_memory_dataset')).toBeGreaterThan(23 * MEBIBYTE);
     }),
   );
 

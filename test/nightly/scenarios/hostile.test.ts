@@ -109,8 +109,7 @@ test.each(SERVERS)('%s: client buffers do not take Sentinel to its memory limit'
 );
 
 test.each(SERVERS)('%s: nor do they take a full Redis to its limit', async (engine, auth) => {
-  // As much data as each of three members has by default.
-  const redis = { ...ONE, auth, maxmemory: '535Mi', redisConfig: { appendonly: false } };
+  const redis = { ...ONE, auth, redisConfig: { appendonly: false } };
   await withRelease(engine, { redis }, async (release) => {
     const ask = (...words: [string, ...(string | number)[]]) =>
       release.ask(0, (client) => client.call(...words), { commandTimeout: 20_000 });

@@ -563,7 +563,10 @@ export function cluster(faults: Faults = {}): Script {
     fake.add('Service', `redis-${ordinal}`, { spec: { clusterIP } });
     fake.add('Pod', `redis-${ordinal}`, {
       metadata: { labels: { 'controller-revision-hash': revisions[ordinal] } },
-      spec: { nodeName: faults.nodeNames?.[ordinal] ?? `node-${ordinal}` },
+      spec: {
+        nodeName: faults.nodeNames?.[ordinal] ?? `node-${ordinal}`,
+        containers: [{ name: 'redis', resources: { limits: { memory: '1Gi' } } }],
+      },
       status: {
         phase: 'Running',
         containerStatuses: [{ restartCount: ordinal, state: {} }],

@@ -15,11 +15,13 @@ export class Outside {
       image,
       command: ['sleep', 'infinity'],
       securityContext: { runAsUser: 0 },
+      volumeMounts: [{ name: 'cgroup', mountPath: '/cgroup', readOnly: true }],
     };
     const spec = {
       hostPID: true,
       terminationGracePeriodSeconds: 0,
       containers: [container],
+      volumes: [{ name: 'cgroup', hostPath: { path: '/sys/fs/cgroup' } }],
     };
     await kubectl(`apply -n ${this.namespace} -f -`, {
       apiVersion: 'apps/v1',

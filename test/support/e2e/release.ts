@@ -38,7 +38,7 @@ export class ClusterRelease extends TestRelease<RedisProps> {
 
   private async findSentinels(): Promise<void> {
     const sentinels = await Promise.all(
-      MEMBERS.map(async (member) => ({ host: await this.address(member), port: 26379 })),
+      this.members.map(async (member) => ({ host: await this.address(member), port: 26379 })),
     );
     this.connection = { ...this.connection, sentinels };
   }

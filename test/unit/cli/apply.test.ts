@@ -224,8 +224,6 @@ async function interrupt(settings: object, last: RegExp) {
 }
 
 const SNAPSHOTS = { redisConfig: { appendonly: 'no', save: '300 1' } };
-/** Without `maxmemory`, the output would begin with a warning about the small memory limit. */
-const SMALL_SERVER = { members: 1, maxmemory: '100Mi' };
 const CACHE = { redisConfig: { appendonly: 'no' } };
 
 test.each<[object, object]>([
@@ -651,7 +649,7 @@ describe('stops with its reason, before it changes anything:', () => {
       { redisConfig: { hz: 20 } },
     ],
     [/add --checked/, uninstalled, {}],
-    [/does not use all of them/, uninstalled, SMALL_SERVER],
+    [/does not use all of them/, uninstalled, { members: 1 }],
     [/migration would overwrite/, uninstalled, migration],
     [/is not possible/, () => installMigration({ members: 5 }), migration],
     [/is not possible/, install, { engine: { valkey: '9.1' } }],
@@ -675,7 +673,7 @@ describe('stops with its reason, before it changes anything:', () => {
       spoiled(() => Object.assign(cluster, { first: { '^patch pvc': failed('exceeded quota') } })),
       DOUBLED,
     ],
-    [/only copy/, () => install(SMALL_SERVER), { ...SMALL_SERVER, ...DOUBLED }],
+    [/only copy/, () => install({ members: 1 }), { members: 1, ...DOUBLED }],
     [
       /differs/,
       spoiled(() => cluster.add('Secret', 'moved', { data: { 'redis-password': 'eA==' } })),

@@ -383,11 +383,14 @@ test('calls nothing wrong that it may not see, and nothing well', async () => {
   expect(code).toBe(2);
 });
 
-test('a full cache is well', async () => {
-  kubectl({
-    answers: [answer(0, { used: 99 }).replace('# Server', 'maxmemory_policy:allkeys-lru')],
-  });
-  expect((await run(['status'])).code).toBe(0);
+test('a full cache is well, until its resident memory nears the limit', async () => {
+  const withResident = (bytes: number) => {
+    const fields = `maxmemory_policy:allkeys-lru\r\nused_memory_rss:${bytes}`;
+    kubectl({ answers: [answer(0, { used: 99 }).replace('# Server', fields)] });
+    return run(['status']);
+  };
+  expect((await withResident(6.5e8)).code).toBe(0);
+  expect((await withResident(8.5e8)).output).toMatch(/RedisResidentMemoryHigh/i);
 });
 
 test('fails for a release of a chart, and says where it can go', async () => {

@@ -104,7 +104,7 @@ describe('a value is written as given', () => {
     [
       'a maxmemory in quotes',
       'commonConfiguration: maxmemory "400mb"\nreplica: { resources: { limits: { memory: 1Gi } } }',
-      { maxmemory: '432Mi', resources: { redis: { memoryLimit: '1Gi' } } },
+      { maxmemory: '425Mi', resources: { redis: { memoryLimit: '1Gi' } } },
     ],
     [
       'a policy in quotes',
@@ -384,7 +384,7 @@ test('a placeholder does not turn persistence off', () => {
 test("redis-ha's customConfig replaces config, and with it the eviction policy", () => {
   const text = 'redis: { customConfig: maxmemory 100mb, config: { hz: 20 } }';
   const found = imported(text, { chart: 'redis-ha' });
-  expect(found.release).toHaveProperty('maxmemory', '111Mi');
+  expect(found.release).toHaveProperty('maxmemory', '106Mi');
   expect(found.release).not.toHaveProperty('maxmemoryPolicy');
   expect(outcomes(found, 'redis.config')).toEqual(['harmless']);
 });

@@ -89,51 +89,25 @@ describe.each<[string, RedisProps]>([
 });
 
 describe('the memory', () => {
-  it.each<[string, RedisProps, number]>([
-    ['the defaults', {}, 503],
-    ['64Mi and an emptyDir', { ...limit('64Mi'), ...EMPTY_DIR }, 25],
-    ['64Mi and no files', { ...limit('64Mi'), ...NO_FILES }, 34],
-    ['256Mi and a PVC', limit('256Mi'), 97],
-    ['256Mi, a PVC and a maxmemory', { ...limit('256Mi'), maxmemory: '150Mi' }, 150],
-  ])('with %s', (_, props, expected) => {
-    expect(mebibytes({ members: 1, ...props }, 'maxmemory')).toBe(expected);
-  });
-
   it.each<RedisProps>([
     {},
     { development: true },
     EMPTY_DIR,
     NO_FILES,
     limit('256Mi'),
-    limit('2304Mi'), // where the default volume doubles
+    { ...limit('64Mi'), ...EMPTY_DIR, ...NO_FILES },
+    limit('2600Mi'), // where the default volume doubles
     { resources: { redis: { memoryRequest: '4Gi' } } },
     { storage: RedisStorage.persistentVolumeClaim({ size: '1Gi' }) },
   ])('leaves the same room and volume as three members do: %j', (props) => {
-    const room = mebibytes(props, 'maxmemory') - mebibytes(props, 'repl-backlog-size');
-    expect(mebibytes({ members: 1, ...props }, 'maxmemory')).toBe(room);
+    const room = (members: number) =>
+      mebibytes({ ...props, members }, 'maxmemory') -
+      mebibytes({ ...props, members }, 'repl-backlog-size');
+    expect(room(1)).toBe(room(3));
     expect(one(props).statefulSet.volumeClaimTemplates).toEqual(
       render(props).statefulSet.volumeClaimTemplates,
     );
   });
-
-  it('has a warning with a way to get more, which works', () => {
-    expect(one(limit('256Mi')).redis.warnings).toEqual([
-      expect.stringMatching(/256Mi leaves only 97Mi for data.* maxmemory to at most 150Mi$/),
-    ]);
-    expect(one({ ...limit('256Mi'), maxmemory: '150Mi' }).redis.warnings).toEqual([]);
-    expect(refusal(() => one({ ...limit('256Mi'), maxmemory: '151Mi' }))).toMatch(/^maxmemory: /);
-    expect(one({ ...limit('64Mi'), ...EMPTY_DIR }).redis.warnings).toEqual([
-      expect.stringMatching(/leaves only 25Mi for data.* appendonly: 'no' }$/),
-    ]);
-    expect(one({ ...limit('36Mi'), ...NO_FILES }).redis.warnings).toEqual([
-      expect.stringMatching(/leaves only 17Mi for data; to get more, raise the limit$/),
-    ]);
-  });
-
-  it.each<RedisProps>([{}, { development: true }, limit('1Gi'), { ...limit('64Mi'), ...NO_FILES }])(
-    'has no warning with %j',
-    (props) => expect(one(props).redis.warnings).toEqual([]),
-  );
 });
 
 describe('what needs Sentinel', () => {

@@ -80,7 +80,7 @@ it('leave out what the release does not have', () => {
 
 it('take a full memory for normal where the server makes room', () => {
   const about = (maxmemoryPolicy?: MaxmemoryPolicy) =>
-    names({ maxmemoryPolicy }).filter((name) => /Memory|Evicts/.test(name));
+    names({ maxmemoryPolicy }).filter((name) => /MemoryNearLimit|Evicts/.test(name));
   expect(about()).toEqual(['RedisMemoryNearLimit']);
   expect(about(MaxmemoryPolicy.VOLATILE_LRU)).toEqual(['RedisMemoryNearLimit', 'RedisEvictsKeys']);
   expect(about(MaxmemoryPolicy.ALLKEYS_LFU)).toEqual(['RedisEvictsKeys']);

@@ -26,14 +26,14 @@ function sizes(props: RedisProps): string {
 }
 
 test.each<[string, RedisProps, string]>([
-  ['nothing', {}, '1Gi 535mb 8Gi'],
-  ['development', { development: true }, '256Mi 107mb 1Gi'],
-  ['a limit', limit('2Gi'), '2Gi 1259mb 8Gi'],
-  ['a large limit', limit('4Gi'), '4Gi 2560mb 16Gi'],
-  ['a large limit of a cache', { ...limit('4Gi'), ...cache }, '4Gi 2560mb 8Gi'],
-  ['a request', { resources: { redis: { memoryRequest: '4Gi' } } }, '4Gi 2560mb 16Gi'],
-  ['a small request', { resources: { redis: { memoryRequest: '100Mi' } } }, '1Gi 535mb 8Gi'],
-  ['maxmemory', { maxmemory: '2560Mi' }, '4Gi 2560mb 16Gi'],
+  ['nothing', {}, '1Gi 536mb 8Gi'],
+  ['development', { development: true }, '256Mi 128mb 1Gi'],
+  ['a limit', limit('2Gi'), '2Gi 1080mb 8Gi'],
+  ['a large limit', limit('4Gi'), '4Gi 2168mb 16Gi'],
+  ['a large limit of a cache', { ...limit('4Gi'), ...cache }, '4Gi 2168mb 8Gi'],
+  ['a request', { resources: { redis: { memoryRequest: '4Gi' } } }, '4Gi 2168mb 16Gi'],
+  ['a small request', { resources: { redis: { memoryRequest: '100Mi' } } }, '1Gi 536mb 8Gi'],
+  ['maxmemory', { maxmemory: '2168Mi' }, '4Gi 2168mb 16Gi'],
   ['a small maxmemory', { maxmemory: '100Mi' }, '1Gi 100mb 8Gi'],
   ['a small volume', { storage: claim('1Gi') }, '1Gi 170mb 1Gi'],
   [
@@ -41,26 +41,26 @@ test.each<[string, RedisProps, string]>([
     { storage: claim('900Mi'), redisConfig: { appendonly: 'no', save: '60 1' } },
     '1Gi 300mb 900Mi',
   ],
-  ['the volume of a cache', { storage: claim('535Mi'), ...cache }, '1Gi 535mb 535Mi'],
+  ['the volume of a cache', { storage: claim('535Mi'), ...cache }, '1Gi 536mb 535Mi'],
   [
     'the volume of a single cache',
     { storage: claim('1Mi'), members: 1, ...cache },
-    '1Gi 503mb 1Mi',
+    '1Gi 505mb 1Mi',
   ],
-  ['a volume in memory', { storage: inMemory('4Gi') }, '5Gi 535mb -'],
-  ['a volume in memory and a limit', { storage: inMemory('4Gi'), ...limit('5Gi') }, '5Gi 535mb -'],
+  ['a volume in memory', { storage: inMemory('4Gi') }, '5Gi 536mb -'],
+  ['a volume in memory and a limit', { storage: inMemory('4Gi'), ...limit('5Gi') }, '5Gi 536mb -'],
   [
     'a volume without a limit',
     { storage: RedisStorage.emptyDir(), ...limit('4Gi') },
-    '4Gi 2560mb -',
+    '4Gi 2168mb -',
   ],
   [
     'a limit for ephemeral storage',
     { storage: RedisStorage.emptyDir(), resources: { redis: { ephemeralStorageLimit: '1Gi' } } },
     '1Gi 170mb -',
   ],
-  ['a large backlog', { redisConfig: { 'repl-backlog-size': '1gb' } }, '2176Mi 1527mb 16Gi'],
-  ['late rewrites', { redisConfig: { 'auto-aof-rewrite-min-size': '8gb' } }, '1Gi 535mb 16Gi'],
+  ['a large backlog', { redisConfig: { 'repl-backlog-size': '1gb' } }, '2944Mi 1528mb 16Gi'],
+  ['late rewrites', { redisConfig: { 'auto-aof-rewrite-min-size': '8gb' } }, '1Gi 536mb 16Gi'],
 ])('the sizes adapt to %s', (_, props, expected) => {
   expect(sizes(props)).toBe(expected);
 });
