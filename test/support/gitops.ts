@@ -1,4 +1,4 @@
-import type { Json } from '.';
+import type { Manifest } from './manifests';
 
 // How GitOps tools read an object's annotations. Argo CD 3.5 was observed to do this; for Flux,
 // it is what the source of its kustomize-controller says.
@@ -6,17 +6,17 @@ import type { Json } from '.';
 /** Argo CD passes the cluster's kinds to `helm template`, and creates no test hooks. */
 export const ARGO_CD_FLAGS = ['--skip-tests', '--api-versions=apps/v1/StatefulSet'];
 
-export const hasSyncOption = ({ metadata }: Json, option: string): boolean =>
+export const hasSyncOption = ({ metadata }: Manifest, option: string): boolean =>
   (metadata.annotations?.['argocd.argoproj.io/sync-options'] ?? '').split(/ *, */).includes(option);
 
 /** Whether a tool deletes a live object that has left the manifests. */
 export const PRUNES = {
-  'Argo CD': (object: Json) => !hasSyncOption(object, 'Prune=false'),
-  Flux: ({ metadata }: Json) =>
+  'Argo CD': (object: Manifest) => !hasSyncOption(object, 'Prune=false'),
+  Flux: ({ metadata }: Manifest) =>
     metadata.annotations?.['kustomize.toolkit.fluxcd.io/prune'] !== 'disabled',
 };
 
-export const reference = ({ kind, metadata }: Json) => `${kind}/${metadata.name}`;
+export const reference = ({ kind, metadata }: Manifest) => `${kind}/${metadata.name}`;
 
-export const findLeftovers = (live: Json[], rendered: Json[]): Json[] =>
+export const findLeftovers = (live: Manifest[], rendered: Manifest[]): Manifest[] =>
   live.filter((object) => !rendered.map(reference).includes(reference(object)));

@@ -3,50 +3,45 @@ import { Redis, type RedisProps } from '../../lib';
 import { QUIET_CONTEXT } from '../../lib/internal';
 import type { SentinelReleaseProps } from '../../lib/sentinel/release';
 import { SentinelRelease } from '../../lib/sentinel/release';
+import { find, type Kind, type Manifest, named } from './manifests';
 
-// biome-ignore lint/suspicious/noExplicitAny: the manifest tier checks the schema of manifests
-export type Json = any;
+export * from './manifests';
 
 /** A synthesized release, and functions to read its objects. */
 export class Rendered {
-  readonly objects: Json[];
+  readonly objects: Manifest[];
 
   constructor(readonly redis: Redis) {
     this.objects = Testing.synth(Chart.of(redis));
   }
 
   /** The one object of a kind and name; the name defaults to that of the release. */
-  object(kind: string, name: string = this.redis.name): Json {
-    const found = this.objects.filter(
-      (object) => object.kind === kind && object.metadata.name === name,
-    );
-    expect(found).toHaveLength(1);
-    return found[0];
+  object<K extends Kind>(kind: K, name: string = this.redis.name) {
+    return find(this.objects, kind, name);
   }
 
   names(): string[] {
     return this.objects.map((object) => `${object.kind} ${object.metadata.name}`);
   }
 
-  get statefulSet(): Json {
+  get statefulSet() {
     return this.object('StatefulSet').spec;
   }
 
-  get pod(): Json {
+  get pod() {
     return this.statefulSet.template.spec;
   }
 
-  container(name: string): Json {
-    return [...this.pod.containers, ...(this.pod.initContainers ?? [])].find(
-      (container: Json) => container.name === name,
-    );
+  container(name: string) {
+    return named([...this.pod.containers, ...(this.pod.initContainers ?? [])], name);
   }
 
   /** The ConfigMap of the members, whose name ends with a hash. */
-  get configMap(): Json {
-    return this.objects.find(
-      ({ kind, metadata }) =>
-        kind === 'ConfigMap' && metadata.name.startsWith(`${this.redis.name}-config-`),
+  get configMap() {
+    const prefix = `${this.redis.name}-config-`;
+    return find(
+      this.objects.filter(({ metadata }) => metadata.name.startsWith(prefix)),
+      'ConfigMap',
     );
   }
 

@@ -11,21 +11,9 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
+import type { Kind, Manifest } from './manifests';
 
 export const root = join(__dirname, '..', '..');
-
-/** One object of a synthesized app, as `kubectl apply` reads it. */
-export interface Manifest {
-  readonly apiVersion: string;
-  readonly kind: string;
-  readonly metadata: {
-    readonly name: string;
-    readonly namespace?: string;
-    readonly labels?: Record<string, string>;
-  };
-  // biome-ignore lint/suspicious/noExplicitAny: the schema test checks the fields
-  [field: string]: any;
-}
 
 /** A synthesized app: its name, the bytes of its files, its objects. */
 export interface Synthesized {
@@ -106,13 +94,18 @@ export function all(): Synthesized[] {
   return JSON.parse(readFileSync(shared, 'utf8'));
 }
 
-/** Every object of every app with a title for the test's name. */
-export function titled(apps: readonly Synthesized[]): [string, Manifest][] {
+/** The objects of every app, or those of some kinds, with a title for the test's name. */
+export function titled<K extends Kind>(
+  apps: readonly Synthesized[],
+  kinds?: K[],
+): [string, Manifest<K>][] {
   return apps.flatMap((app) =>
-    app.objects.map((object): [string, Manifest] => [
-      `${app.name}: ${object.kind} ${object.metadata.name}`,
-      object,
-    ]),
+    app.objects
+      .filter((object) => kinds?.includes(object.kind as K) ?? true)
+      .map((object): [string, Manifest<K>] => [
+        `${app.name}: ${object.kind} ${object.metadata.name}`,
+        object as Manifest<K>,
+      ]),
   );
 }
 

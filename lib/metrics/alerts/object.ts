@@ -18,7 +18,7 @@ interface Rule {
   readonly annotations: StringMap;
 }
 
-interface RuleGroup {
+export interface RuleGroup {
   readonly name: string;
   readonly rules: Rule[];
 }

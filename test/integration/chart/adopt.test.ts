@@ -1,41 +1,39 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Json } from '../../support';
 import { templateOn } from '../../support/chart/api-server';
 import { HELMS, synth, template } from '../../support/chart/helm';
 import { installed, object, officialValkey, redisHa } from '../../support/chart/old-charts';
 import { renderStandIn } from '../../support/chart/stand-in';
+import { type Manifest, named, ofKind } from '../../support/manifests';
 
 const VALUES = { adopt: {}, proxy: {} };
 const OURS = installed(synth({ name: 'redis', proxy: {} }).objects ?? []);
 
-const ofKind = (objects: Json[] | undefined, kind: string) =>
-  objects?.filter((each) => each.kind === kind) ?? [];
 const claim = (ordinal: number) => object('PersistentVolumeClaim', `data-redis-${ordinal}`);
-const readVariable = (job: Json, name: string): string =>
-  job.spec.template.spec.containers[0].env.find((each: Json) => each.name === name).value;
+const readVariable = (job: Manifest<'Job'>, name: string): string =>
+  named(job.spec.template.spec.containers[0].env, name).value;
 
-let old: Json[];
+let old: Manifest[];
 beforeAll(async () => {
   old = await renderStandIn();
 });
 
 /** The stand-in with a second StatefulSet. */
-function withReplicas(changes: object): Json[] {
+function withReplicas(changes: object): Manifest[] {
   const [{ spec }] = ofKind(old, 'StatefulSet');
   const replicas = object('StatefulSet', 'redis-replicas', { spec: { ...spec, ...changes } });
   return [...old, ...installed([replicas])];
 }
 
 describe.each(HELMS)('%s', (program) => {
-  const upgrade = (objects: Json[], values = {}) =>
+  const upgrade = (objects: Manifest[], values = {}) =>
     templateOn(objects, { ...VALUES, ...values }, { program });
 
   test('without a cluster to ask, adopt is refused', async () => {
     expect((await template(VALUES, { program })).refusal).toMatch(/no-cluster.*move-your-data/);
   });
 
-  test.each<[string, string, () => Json[] | Promise<Json[]>, object]>([
+  test.each<[string, string, () => Manifest[] | Promise<Manifest[]>, object]>([
     ['nothing to adopt', 'no-source', () => [], {}],
     ['redis-ha', 'other-chart', () => redisHa('old'), {}],
     ['a Deployment', 'other-chart', () => officialValkey('old'), {}],
@@ -82,7 +80,8 @@ describe.each(HELMS)('%s', (program) => {
   });
 
   test('the Job fences every old pod', async () => {
-    const [job] = ofKind((await upgrade(withReplicas({ replicas: 2 }))).objects, 'Job');
+    const { objects = [] } = await upgrade(withReplicas({ replicas: 2 }));
+    const [job] = ofKind(objects, 'Job');
     expect(readVariable(job, 'OLD_SERVERS').split(' ')).toEqual(
       ['master-0', 'replicas-0', 'replicas-1'].map((pod) => `redis-${pod}.redis-headless`),
     );
@@ -90,7 +89,7 @@ describe.each(HELMS)('%s', (program) => {
 
   test('the PVC is the one that member 0 would get', async () => {
     const storage = { persistentVolumeClaim: { size: '20Gi', storageClassName: 'fast' } };
-    const { objects } = await upgrade(old, { storage });
+    const { objects = [] } = await upgrade(old, { storage });
     const [{ spec }] = ofKind(objects, 'StatefulSet');
     expect(ofKind(objects, 'PersistentVolumeClaim')).toMatchObject([
       {
@@ -107,7 +106,7 @@ describe.each(HELMS)('%s', (program) => {
   });
 
   test('the guide has the same command as the log', async () => {
-    const [job] = ofKind((await upgrade(old)).objects, 'Job');
+    const [job] = ofKind((await upgrade(old)).objects ?? [], 'Job');
     const guide = readFileSync(join(__dirname, '../../../docs/how-to/move-your-data.md'), 'utf8');
     expect(guide).toContain(readVariable(job, 'LIFT_COMMAND'));
   });

@@ -4,7 +4,6 @@ import { App } from 'cdk8s';
 import { parse } from 'yaml';
 import { readReleases } from '../../../cli/release-file';
 import { EnvStyle, type Redis } from '../../../lib';
-import type { Json } from '../../support';
 import {
   CHART,
   comparable,
@@ -15,6 +14,7 @@ import {
   template,
   withChart,
 } from '../../support/chart/helm';
+import { find, podSpec, type Values } from '../../support/manifests';
 import { faults } from '../../unit/manifests/schema';
 
 // What Helm users expect of any chart.
@@ -34,7 +34,7 @@ env: {{- include "redisha.env" (set . "chart" $.Subcharts.queue) | nindent 2 }}
 });
 
 describe.each(HELMS)('%s', (program) => {
-  const inParent = (values: Json) => template(values, { chart: parent, program });
+  const inParent = (values: Values) => template(values, { chart: parent, program });
 
   test.each([
     { name: 'the chart', chart: CHART },
@@ -74,7 +74,7 @@ describe.each(HELMS)('%s', (program) => {
     const expected = [
       { ...shared, name: 'redis-cache', auth: { none: {} }, members: 5 },
       { ...shared, name: 'jobs' },
-    ].flatMap((values) => synth(values).objects);
+    ].flatMap((values) => synth(values).objects ?? []);
     expect(comparable(objects)).toEqual(comparable(expected));
   });
 
@@ -86,7 +86,7 @@ describe.each(HELMS)('%s', (program) => {
 
 const USERS = { auth: { acl: { users: [{ name: 'shop' }, { name: 'report', secret: 'own' }] } } };
 const TLS = { tls: { fromSecret: 'certificate' } };
-const RELEASES: Json[] = [
+const RELEASES: (Values & { auth?: Values })[] = [
   {},
   { proxy: {} },
   { auth: { none: {} }, ...TLS, proxy: {} },
@@ -97,23 +97,25 @@ const RELEASES: Json[] = [
 const STYLES = [undefined, ...Object.values(EnvStyle)];
 
 /** What `redisha.env` gives a parent chart; undefined if it refuses. */
-async function readParentEnv(connect: Json, queue: Json): Promise<Json> {
+async function readParentEnv(connect: Values, queue: Values): Promise<unknown> {
   const { objects } = await template({ connect, queue }, { chart: parent });
-  return objects?.find(({ metadata }) => metadata.name === 'redis-queue-client').env;
+  const client: Values | undefined = objects?.find(
+    ({ metadata }) => metadata.name === 'redis-queue-client',
+  );
+  return client?.env;
 }
 
-test.concurrent.each(RELEASES.flatMap((release) => STYLES.map((style) => [style, release])))(
-  'a parent gets the variables that connect() gives: %s, %j',
-  async (style, release) => {
-    const connect = { style, prefix: 'MY_', user: release.auth?.acl && 'report' };
-    const file = JSON.stringify({ ...release, name: 'redis-queue', namespace: 'shop' });
-    const [{ redis }] = readReleases(file, 'values.yaml', new App());
-    const readLibrary = () => (redis as Redis).connection.env(connect);
-    const env = await readParentEnv(connect, release);
-    if (env === undefined) expect(readLibrary).toThrow(/env\.style/);
-    else expect(env).toEqual(readLibrary());
-  },
-);
+test.concurrent.each(
+  RELEASES.flatMap((release) => STYLES.map((style) => [style, release] as const)),
+)('a parent gets the variables that connect() gives: %s, %j', async (style, release) => {
+  const connect = { style, prefix: 'MY_', user: release.auth?.acl ? 'report' : undefined };
+  const file = JSON.stringify({ ...release, name: 'redis-queue', namespace: 'shop' });
+  const [{ redis }] = readReleases(file, 'values.yaml', new App());
+  const readLibrary = () => (redis as Redis).connection.env(connect);
+  const env = await readParentEnv(connect, release);
+  if (env === undefined) expect(readLibrary).toThrow(/env\.style/);
+  else expect(env).toEqual(readLibrary());
+});
 
 test("a parent's variables name a host, and stay the same when one server grows", async () => {
   const connect = { prefix: 'MY_' };
@@ -130,7 +132,7 @@ test('a parent cannot connect as a user that does not exist', async () => {
   expect(refusal).toMatch(/no such user/);
 });
 
-test.each<Json>([
+test.each<Values>([
   { ...TLS, proxy: { tls: 'originate' }, placement: { priorityClassName: 'high' } },
   { ...TLS, members: 1 },
 ])(
@@ -138,17 +140,15 @@ test.each<Json>([
   async (values) => {
     const { objects = [] } = await template(values, { flags: [] });
     const hooks = objects.filter(({ metadata }) => metadata.annotations?.['helm.sh/hook']);
-    const [configMap, policy, pod] = ['ConfigMap', 'NetworkPolicy', 'Pod'].map((kind) =>
-      hooks.find((each) => each.kind === kind),
-    );
+    const configMap = find(hooks, 'ConfigMap', 'redis-test');
     expect(faults(configMap)).toEqual([]);
-    expect(faults(policy)).toEqual([]);
+    expect(faults(find(hooks, 'NetworkPolicy'))).toEqual([]);
 
-    const library: Json = comparable(synth({ ...values, verification: {} }).objects);
-    const spec = JSON.stringify(library['Job redis-verification'].spec.template.spec);
-    expect(configMap.data).toEqual(library['ConfigMap redis-verification'].data);
+    const library = synth({ ...values, verification: {} }).objects ?? [];
+    const spec = JSON.stringify(podSpec(find(library, 'Job', 'redis-verification')));
+    expect(configMap.data).toEqual(find(library, 'ConfigMap', 'redis-verification').data);
     // The test must end before Helm's default timeout.
-    expect(pod.spec).toEqual(
+    expect(find(hooks, 'Pod').spec).toEqual(
       JSON.parse(spec.replace('redis-verification', 'redis-test').replace('"300"', '"240"')),
     );
   },
@@ -175,7 +175,7 @@ test("the notes say how to connect, and have the library's warnings", async () =
 const NAME_LABEL = 'kubernetes.io/metadata.name';
 const allowing = (...allowFrom: object[]) => ({ networkPolicy: { allowFrom } });
 
-test.each<[Json, RegExp]>([
+test.each<[Values, RegExp]>([
   [{}, /proxy\.enabled.*kv:6379.*READONLY.*namespace shop.*networkPolicy\.allowFrom/s],
   [{ proxy: {} }, /writes.*kv-master\.shop\.svc:6379.*kv:6379.*READONLY/s],
   [{ members: 1 }, /^(?!.*(Sentinel|READONLY)).*writes.*kv-master\.shop\.svc:6379/s],
@@ -207,7 +207,7 @@ const users = ['*:a', 'GET', 'gets', 'co*', 'shop:*', '*'].map((pattern, index) 
   keys: [pattern],
 }));
 
-test.each<[string, Json]>([
+test.each<[string, Values]>([
   ['key patterns', { auth: { acl: { users } } }],
   ['a high maxmemory', { maxmemory: '150Mi', resources: { redis: { memoryLimit: '256Mi' } } }],
 ])('the notes warn of %s as the library does', async (_, given) => {

@@ -2,9 +2,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { parse } from 'yaml';
 import type { ImportedRelease } from '../../../cli/import';
-import type { Json } from '../../support';
 import { expectSame, HELMS, synth, template } from '../../support/chart/helm';
 import { sampleValues } from '../../support/chart/values';
+import type { Values } from '../../support/manifests';
 import { notRun } from '../../support/not-run';
 import { imported, importFixtures } from '../../unit/cli/import/support';
 
@@ -36,7 +36,7 @@ test('the valid ones include single servers', () => {
 
 const limited = (memoryLimit: string) => ({ resources: { redis: { memoryLimit } } });
 
-test.concurrent.each<Json>([
+test.concurrent.each<Values>([
   {},
   { development: true, metrics: { alerts: {}, dashboard: {}, serviceMonitor: {} } },
   { networkPolicy: { allowFrom: [] }, metrics: { enabled: false } },
@@ -51,7 +51,7 @@ test.concurrent.each<Json>([
   expect(await expectSame({ members: 1, ...values })).toBe('equal');
 });
 
-test.concurrent.each<Json>([
+test.concurrent.each<Values>([
   { proxy: {} },
   { services: { replicas: {} } },
   { masterName: 'mymaster' },
@@ -86,7 +86,7 @@ test.each([
 
 /** Whether the chart renders an import unedited. `import` must have said so. */
 async function renders({ file, refusals, notInChart }: ImportedRelease): Promise<boolean> {
-  const values: Json = { name: 'redis', ...parse(file) };
+  const values: Values = { name: 'redis', ...parse(file) };
   if (notInChart.length > 0)
     expect((await template(values)).refusal).toMatch(/the chart (does not|has only)/);
   else expect(await expectSame(values)).toBe(refusals.length > 0 ? 'refused' : 'equal');

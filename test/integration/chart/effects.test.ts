@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { CHART_KEYS, CHOICES, TYPES } from '../../../data/chart';
 import { elementType, type Type } from '../../../data/props';
-import type { Json } from '../../support';
 import { expectSame, synth, template } from '../../support/chart/helm';
+import type { Values } from '../../support/manifests';
 import { findSamples } from '../../support/samples';
 
 // Every key that the chart accepts has an effect. For each key, this finds a release that synth
@@ -11,7 +11,7 @@ import { findSamples } from '../../support/samples';
 const balanced = { type: 'LoadBalancer' };
 
 /** Releases with what some keys need beside them. */
-const RELEASES: Json[] = [
+const RELEASES: Values[] = [
   {},
   {
     members: 5,
@@ -42,15 +42,16 @@ function listKeys(type: string): Key[] {
 }
 
 /** A copy of `base` with a value at a path, and with the required fields along that path. */
-function withValue(type: Type, base: Json, path: readonly string[], value: unknown): Json {
+function withValue(type: Type, base: unknown, path: readonly string[], value: unknown): unknown {
   if (path.length === 0) return value;
   if (type.collection === 'list') return [withValue(elementType(type), undefined, path, value)];
   const [name, ...rest] = path;
-  const siblings = CHOICES.includes(type.name) ? {} : { ...fillRequired(type.name), ...base };
-  return { ...siblings, [name]: withValue(TYPES[type.name][name], base?.[name], rest, value) };
+  const fields = base as Values | undefined;
+  const siblings = CHOICES.includes(type.name) ? {} : { ...fillRequired(type.name), ...fields };
+  return { ...siblings, [name]: withValue(TYPES[type.name][name], fields?.[name], rest, value) };
 }
 
-function fillRequired(type: string): Json {
+function fillRequired(type: string): Values {
   const entries = listKeys(type).flatMap(({ path: [name, ...rest], samples }) => {
     const field = TYPES[type][name];
     return field.isRequired ? [[name, withValue(field, undefined, rest, samples[0])]] : [];
@@ -59,9 +60,10 @@ function fillRequired(type: string): Json {
   return Object.fromEntries(entries.reverse());
 }
 
-function findValuesThatNeed({ path, samples }: Key): Json {
+function findValuesThatNeed({ path, samples }: Key) {
   for (const release of RELEASES) {
-    const set = (value: unknown) => withValue({ name: 'RedisProps' }, release, path, value);
+    const set = (value: unknown) =>
+      withValue({ name: 'RedisProps' }, release, path, value) as Values;
     const without = synth(set(undefined));
     for (const values of samples.map(set)) {
       const { objects } = synth(values);
@@ -85,7 +87,7 @@ test.concurrent.each(keys)('%s has the same effect as in synth', async (_, key) 
 });
 
 /** For each key that only the chart has, a value that changes the outcome. */
-const OWN_SAMPLES: Json = {
+const OWN_SAMPLES: Values = {
   adopt: {},
   enabled: false,
   fullnameOverride: 'other',
@@ -99,6 +101,6 @@ const OWN_SAMPLES: Json = {
 const ownKeys = Object.keys(CHART_KEYS).filter((key) => key !== 'confirmRevision');
 
 test.concurrent.each(ownKeys)('%s has an effect', async (key) => {
-  const render = (values: Json) => template(values, { flags: ['--namespace=shop'] });
+  const render = (values: Values) => template(values, { flags: ['--namespace=shop'] });
   expect(await render({ [key]: OWN_SAMPLES[key] })).not.toEqual(await render({}));
 });

@@ -1,6 +1,7 @@
 import { parse } from 'yaml';
 import { expectSame, HELMS, template } from '../../support/chart/helm';
 import { ARGO_CD_FLAGS, PRUNES } from '../../support/gitops';
+import type { Values } from '../../support/manifests';
 import { findCode } from '../../support/markdown';
 
 /** The spec of the guide's manifest that contains a text. */
@@ -9,7 +10,7 @@ const example = (text: string) => parse(findCode('docs/how-to/gitops.md', 'yaml'
 const PASSWORD = { auth: { password: 'chosen-in-the-values' } };
 
 describe.each(HELMS)('Argo CD with %s', (program) => {
-  const render = (values: object) => template(values, { program, flags: ARGO_CD_FLAGS });
+  const render = (values: Values) => template(values, { program, flags: ARGO_CD_FLAGS });
 
   test.each([
     [{}, /redis-password.*auth\.fromSecret/],

@@ -1,10 +1,10 @@
 // Helm deletes a hook as its delete policy says, and creates hooks in the order of their weights.
 // Without a policy, it keeps the object until it creates the same hook again.
 
-import type { Json } from '../../support';
 import { templateOn } from '../../support/chart/api-server';
 import { HELMS, template } from '../../support/chart/helm';
 import { renderStandIn } from '../../support/chart/stand-in';
+import type { Manifest } from '../../support/manifests';
 
 interface Hook {
   readonly events: string;
@@ -17,7 +17,7 @@ const [program] = HELMS;
 const DELETED_AFTER_SUCCESS = 'before-hook-creation,hook-succeeded';
 
 /** All hooks among the objects, by kind and name. */
-function hooksOf(objects: Json[] = []): Record<string, Hook> {
+function hooksOf(objects: Manifest[] = []): Record<string, Hook> {
   const hooks: Record<string, Hook> = {};
   for (const { kind, metadata } of objects) {
     const { annotations = {} } = metadata;

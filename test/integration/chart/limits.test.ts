@@ -122,7 +122,7 @@ const chartCases = cases
 test.concurrent.each(chartCases)('the chart: $path: $limit.reason', async (each) => {
   const { path, limit, value, file } = each;
   const program = HELMS[chartCases.indexOf(each) % HELMS.length];
-  const { refusal = '' } = await template(file, { program });
+  const { refusal = '' } = await template({ ...file }, { program });
   for (const part of [
     'values/check.yaml',
     `\n${path}`,

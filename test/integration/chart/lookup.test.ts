@@ -1,37 +1,31 @@
-import type { Json } from '../../support';
 import { templateOn } from '../../support/chart/api-server';
 import { HELMS, type Outcome, synth, template } from '../../support/chart/helm';
+import { object } from '../../support/chart/old-charts';
+import { type Kind, type Manifest, ofKind, type Values } from '../../support/manifests';
 
 // What the chart does with the objects that it finds on a cluster.
 
-const ofKind = ({ objects, refusal }: Outcome, kind: string): Json[] => {
+const rendered = <K extends Kind>({ objects, refusal }: Outcome, kind: K) => {
   if (objects === undefined) throw new Error(refusal);
-  return objects.filter((each) => each.kind === kind);
+  return ofKind(objects, kind);
 };
 
-const withMetadata = (object: Json, metadata: object) => ({
+const withMetadata = <T extends Manifest>(object: T, metadata: object) => ({
   ...object,
   metadata: { ...object.metadata, ...metadata },
 });
-const annotated = (object: Json, annotations: object) =>
+const annotated = <T extends Manifest>(object: T, annotations: object) =>
   withMetadata(object, { annotations: { ...object.metadata.annotations, ...annotations } });
 
 /** An object as Helm stores it, unless it is a hook. */
-const ownedBy = (release: string, object: Json) =>
+const ownedBy = <T extends Manifest>(release: string, object: T) =>
   annotated(object, { 'meta.helm.sh/release-name': release });
-
-const core = (kind: string, name: string, rest: object) => ({
-  apiVersion: 'v1',
-  kind,
-  metadata: { name, namespace: 'shop' },
-  ...rest,
-});
 
 const USERS = { auth: { acl: {} } };
 const OPEN = { auth: { none: {} } };
 const PROXY = { proxy: {} };
 const DATA = { 'redis-password': btoa('old'), unrelated: btoa('kept') };
-const SECRET = core('Secret', 'redis', { data: DATA });
+const SECRET = object('Secret', 'redis', { data: DATA });
 
 let installed: Outcome;
 beforeAll(async () => {
@@ -39,11 +33,12 @@ beforeAll(async () => {
 });
 
 describe.each(HELMS)('%s', (program) => {
-  const render = (objects: Json[], values: Json = {}) => templateOn(objects, values, { program });
+  const render = (objects: Manifest[], values: Values = {}) =>
+    templateOn(objects, values, { program });
 
   describe('the Secret', () => {
-    const secrets = async (objects: Json[], values?: Json) =>
-      ofKind(await render(objects, values), 'Secret');
+    const secrets = async (objects: Manifest[], values?: Values) =>
+      rendered(await render(objects, values), 'Secret');
 
     test('gets long passwords, which differ between users and between installs', async () => {
       const both = [...(await secrets([], USERS)), ...(await secrets([], USERS))];
@@ -95,20 +90,20 @@ describe.each(HELMS)('%s', (program) => {
 
   describe('an upgrade', () => {
     const RENAMED = { name: 'other' };
-    const own = (set: Json) => ownedBy('redis', set);
-    const sibling = (set: Json) =>
+    const own = (set: Manifest<'StatefulSet'>) => ownedBy('redis', set);
+    const sibling = (set: Manifest<'StatefulSet'>) =>
       annotated(own(set), { 'cdk8s-redis-ha/chart': JSON.stringify({ alias: 'queue' }) });
 
-    test.each<[string, (set: Json) => Json, Json, string[]]>([
+    test.each<[string, (set: Manifest<'StatefulSet'>) => Manifest, Values, string[]]>([
       ['rolls', own, { redisConfig: { timeout: 9 } }, []],
       ['removes the password', own, OPEN, ['password']],
       ['renames the release', own, RENAMED, ['name']],
-      ['takes over from kubectl', () => ofKind(synth({}), 'StatefulSet')[0], OPEN, ['password']],
+      ['takes over from kubectl', () => rendered(synth({}), 'StatefulSet')[0], OPEN, ['password']],
       ['is beside another Helm release', (set) => ownedBy('other', set), RENAMED, []],
       ['is beside another subchart', sibling, RENAMED, []],
       ['has a namesake elsewhere', (set) => withMetadata(own(set), { namespace: 'a' }), OPEN, []],
     ])('that %s gets its verdict', async (_, store, values, rows) => {
-      const sets = ofKind(installed, 'StatefulSet').map(store);
+      const sets = rendered(installed, 'StatefulSet').map(store);
       const { refusal } = await render(sets, { ...PROXY, ...values });
       if (rows.length === 0) expect(refusal).toBeUndefined();
       for (const row of rows) expect(refusal).toContain(`[${row}]`);
@@ -121,14 +116,19 @@ describe.each(HELMS)('%s', (program) => {
     ['are not taken from another owner', 'other', true, false],
   ])('the previous ConfigMaps %s', async (_, owner, areUsed, areKept) => {
     const values = { ...PROXY, members: 5 };
-    const [old, next] = [installed, synth(values)].map((each) => ofKind(each, 'ConfigMap'));
+    const [old, next] = [installed, synth(values)].map((each) => rendered(each, 'ConfigMap'));
     // That of a parent chart, which renders it itself.
-    const used = [...(areUsed ? old : []), ...next, core('ConfigMap', 'app', { data: { a: 'b' } })];
+    const used = [
+      ...(areUsed ? old : []),
+      ...next,
+      object('ConfigMap', 'app', { data: { a: 'b' } }),
+    ];
     const volumes = [{}, ...used.map(({ metadata: { name } }) => ({ configMap: { name } }))];
-    const pods = ['redis-0', 'redis-1'].map((name) => core('Pod', name, { spec: { volumes } }));
+    const pods = ['redis-0', 'redis-1'].map((name) => object('Pod', name, { spec: { volumes } }));
     const stored = [...old, ...used].map((each) => ownedBy(owner, each));
-    const contents = (all: Json[]) => all.map(({ metadata, data }) => [metadata.name, data]).sort();
-    expect(contents(ofKind(await render([...pods, ...stored], values), 'ConfigMap'))).toEqual(
+    const contents = (all: Manifest<'ConfigMap'>[]) =>
+      all.map(({ metadata, data }) => [metadata.name, data]).sort();
+    expect(contents(rendered(await render([...pods, ...stored], values), 'ConfigMap'))).toEqual(
       contents([...(areKept ? old : []), ...next]),
     );
   });

@@ -1,6 +1,7 @@
-import type { Json } from '../../support';
 import { templateOn } from '../../support/chart/api-server';
 import { comparable, HELMS, helm, synth, template, withChart } from '../../support/chart/helm';
+import { object } from '../../support/chart/old-charts';
+import type { Manifest, Values } from '../../support/manifests';
 
 // The keys that only the chart has, for parent charts and for values that were written for others.
 
@@ -24,7 +25,7 @@ const inClass = (storageClassName: string) => ({
 });
 
 /** The values of a parent chart in the Helm release `redis`, and the release file that they mean. */
-const MEANINGS: [Json, Json][] = [
+const MEANINGS: [Values, Values][] = [
   [{ kv: { nameOverride: 'app-redis', proxy: {} } }, { name: 'redis-app-redis', proxy: {} }],
   [{ kv: { nameOverride: 'redis' } }, { name: 'redis' }],
   [{ kv: { nameOverride: 'app', fullnameOverride: 'cache' } }, { name: 'cache' }],
@@ -50,17 +51,14 @@ const GLOBAL = { global: { redis: { password: CHOSEN } } };
 const NAMED = { auth: { fromSecret: 'redis' } };
 
 const store = (password: string, second?: string) => [
-  {
-    apiVersion: 'v1',
-    kind: 'Secret',
-    metadata: { name: 'redis', namespace: 'shop' },
+  object('Secret', 'redis', {
     data: { 'redis-password': btoa(password), 'redis-password-other': second && btoa(second) },
-  },
+  }),
 ];
-const isSecret = ({ kind }: Json) => kind === 'Secret';
+const isSecret = ({ kind }: Values) => kind === 'Secret';
 
 describe.each(HELMS)('%s', (program) => {
-  const render = (objects: Json[], values: Json) => templateOn(objects, values, { program });
+  const render = (objects: Manifest[], values: Values) => templateOn(objects, values, { program });
 
   test.each(MEANINGS)('%j means %j', async (values, release) => {
     const { objects, refusal } = await template(values, { chart: parent, program });
@@ -89,10 +87,10 @@ describe.each(HELMS)('%s', (program) => {
     const secret = objects.find(isSecret);
     expect(secret).toMatchObject({ immutable: true, data: { 'redis-password': btoa(CHOSEN) } });
     // A hook would be deleted and created again.
-    expect(secret.metadata.annotations).not.toHaveProperty(['helm.sh/hook']);
+    expect(secret?.metadata.annotations).not.toHaveProperty(['helm.sh/hook']);
   });
 
-  test.each<[string, Json[], Json]>([
+  test.each<[string, Manifest[], Values]>([
     ['the stored password', store(CHOSEN), GIVEN],
     ['the second password of a rotation', store(OTHER, CHOSEN), GIVEN],
     ['a password instead of a choice', [], { auth: { acl: null, password: CHOSEN } }],
@@ -103,7 +101,7 @@ describe.each(HELMS)('%s', (program) => {
     expect((await render(objects, values)).refusal).toBeUndefined();
   });
 
-  test.each<{ name: string; path: string; values: Json; objects: Json[] }>([
+  test.each<{ name: string; path: string; values: Values; objects: Manifest[] }>([
     {
       name: 'that differs from the stored one',
       path: 'auth.password',

@@ -7,12 +7,12 @@ import { parse, parseAllDocuments } from 'yaml';
 import { STRUCTS } from '../../../data/props';
 import { Redis } from '../../../lib';
 import { parseBytes } from '../../../lib/core';
-import { type Json, Rendered, render } from '../../support';
+import { find, type Manifest, named, ofKind, podSpec, Rendered, render } from '../../support';
 import { expectSame, template } from '../../support/chart/helm';
 import { findCode, listPages, readSettingsExamples } from '../../support/markdown';
 import { notRun } from '../../support/not-run';
 import { read, root } from '../../support/releases';
-import { Network, podSpec } from '../../unit/lib/network/network';
+import { Network } from '../../unit/lib/network/network';
 import { reaches } from '../../unit/manifests/reachability';
 
 // The recipes of docs/how-to/, with the real tools.
@@ -21,11 +21,11 @@ const folder = mkdtempSync(join(tmpdir(), 'tools-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const releases = join(__dirname, 'every-prop.yaml');
-const parseObjects = (text: string): Json[] =>
+const parseObjects = (text: string): Manifest[] =>
   parseAllDocuments(text, { version: '1.1' })
     .map((document) => document.toJS())
     .filter((object) => object !== null);
-const byName = (objects: readonly Json[]) =>
+const byName = (objects: readonly Manifest[]) =>
   Object.fromEntries(
     objects.map((each) => [`${each.kind} ${each.metadata.namespace}/${each.metadata.name}`, each]),
   );
@@ -49,7 +49,7 @@ function withTool(tool: string, tests: () => void): void {
 }
 
 let plain: string;
-let expected: Json;
+let expected: Record<string, Manifest>;
 beforeAll(() => {
   write(
     'main.js',
@@ -80,7 +80,7 @@ withTool('helm', () => {
     const text = run('helm', 'template', 'kv', join(root, 'chart'), '--values=cache.yaml');
     const objects = parseObjects(text);
     const requests: number[] = objects
-      .filter(({ spec }) => spec?.replicas)
+      .filter((object) => object.kind === 'StatefulSet' || object.kind === 'Deployment')
       .flatMap((workload) => Array(workload.spec.replicas).fill(podSpec(workload)))
       .flatMap(({ containers }) => containers)
       .map(({ resources }) => parseBytes(resources.requests.memory));
@@ -126,13 +126,13 @@ test('a directory named templates is not escaped outside of a Helm chart', () =>
   expect(objects).toEqual(render({ metrics: { dashboard: {} } }).objects);
 });
 
-const withoutReadiness = (objects: Json[]) =>
-  podSpec(objects.find(({ kind }) => kind === 'StatefulSet'))
-    .containers.filter(({ readinessProbe }: Json) => !readinessProbe)
-    .map(({ name }: Json) => name);
+const withoutReadiness = (objects: Manifest[]) =>
+  podSpec(find(objects, 'StatefulSet'))
+    .containers.filter(({ readinessProbe }) => !readinessProbe)
+    .map(({ name }) => name);
 
 withTool('kustomize', () => {
-  function build(kustomization: string, manifests: string): Json[] {
+  function build(kustomization: string, manifests: string): Manifest[] {
     write('base/kustomization.yaml', kustomization);
     write('base/dist/redis.k8s.yaml', manifests);
     return parseObjects(run('kustomize', 'build', 'base'));
@@ -165,17 +165,17 @@ test.each(['169.254.7.127', 'fd16:9254:7127:1337:ffff:ffff:ffff:ffff'])(
   (address) => {
     const { redis } = render({ proxy: {}, metrics: { sentinel: true } }, 'redis', 'shop');
     const network = new Network(App.of(redis));
-    const own = network.objects.filter(({ kind }) => kind === 'NetworkPolicy');
+    const own = ofKind(network.objects, 'NetworkPolicy');
     const mesh = parse(recipe('restrict-the-network.md', 'yaml', '15008'));
     const probed = ['redis', 'redis-proxy'].flatMap((name) =>
-      podSpec(network.workload(name)).containers.flatMap((container: Json) =>
+      podSpec(network.workload(name)).containers.flatMap((container) =>
         [container.startupProbe, container.livenessProbe, container.readinessProbe]
           .flatMap((probe) => (probe?.httpGet ?? probe?.tcpSocket)?.port ?? [])
-          .map((port) => container.ports.find((each: Json) => each.name === port).containerPort)
-          .map((port) => [network.pod(name), port]),
+          .map((port) => named(container.ports, String(port)).containerPort)
+          .map((port) => [network.pod(name), port] as const),
       ),
     );
-    const allowed = (policies: Json[]) =>
+    const allowed = (policies: Manifest<'NetworkPolicy'>[]) =>
       probed.filter(([pod, port]) => reaches(policies, { name: 'kubelet', address }, pod, port));
     expect(probed.length).toBeGreaterThan(2);
     expect(allowed(own)).toEqual([]);

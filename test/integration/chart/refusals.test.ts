@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { parse } from 'yaml';
 import { CLASSES, ENUMS } from '../../../data/props';
-import type { Json } from '../../support';
 import { comparable, synth, template } from '../../support/chart/helm';
 import { sampleValues } from '../../support/chart/values';
+import type { Values } from '../../support/manifests';
 
 // Whatever synth refuses, the chart refuses.
 
@@ -13,7 +13,7 @@ import { sampleValues } from '../../support/chart/values';
 const notation = Object.fromEntries(
   Object.entries(CLASSES).map(([type, factories]) => {
     const entries = Object.entries(factories).map(([factory, parameters]) => {
-      const write = (...given: Json[]) => {
+      const write = (...given: Values[]) => {
         const named = Object.keys(parameters).map((name, index) =>
           ['props', 'peer'].includes(name) ? given[index] : { [name]: given[index] },
         );
@@ -34,7 +34,7 @@ const PLACES = {
 };
 
 /** A line of refused.txt as values, unless it is about something that only code can do. */
-function toValues(line: string): Json[] {
+function toValues(line: string): Values[] {
   if (/^\w+: /.test(line)) return line.includes('---') ? [] : [parse(line.replaceAll('\\n', '\n'))];
   const [, place = '$&'] =
     Object.entries(PLACES).find(([type]) => line.startsWith(`${type}.`)) ?? [];
@@ -51,7 +51,7 @@ const examples = readFileSync(join(__dirname, '../../unit/lib/refused.txt'), 'ut
   .flatMap((line) => toValues(line).map((values) => ({ line, values })));
 
 /** The chart may accept less than synth, but what it accepts must be the same release. */
-async function expectNoMore(values: Json): Promise<void> {
+async function expectNoMore(values: Values): Promise<void> {
   const { objects } = await template(values);
   if (objects === undefined) return;
   const library = synth(values);
@@ -73,16 +73,16 @@ const ODD = [
 ];
 
 /** The paths of everything in a value. */
-const listPaths = (value: Json, parent: string[] = []): string[][] =>
-  Object.keys(typeof value === 'object' ? value : {}).flatMap((key) => [
+const listPaths = (value: unknown, parent: string[] = []): string[][] =>
+  Object.entries(typeof value === 'object' ? { ...value } : {}).flatMap(([key, child]) => [
     [...parent, key],
-    ...listPaths(value[key], [...parent, key]),
+    ...listPaths(child, [...parent, key]),
   ]);
 
 const mutants = sampleValues(100)
   .filter((values) => Object.keys(values).length > 0 && synth(values).objects)
   .map((valid, seed) => {
-    const choice = fc.tuple(fc.constantFrom(...listPaths(valid)), fc.constantFrom<Json>(...ODD));
+    const choice = fc.tuple(fc.constantFrom(...listPaths(valid)), fc.constantFrom<unknown>(...ODD));
     const [[path, odd]] = fc.sample(fc.noBias(choice), { seed, numRuns: 1 });
     const values = JSON.parse(JSON.stringify(valid));
     path.slice(0, -1).reduce((parent, key) => parent[key], values)[path[path.length - 1]] = odd;

@@ -1,4 +1,3 @@
-import type { Json } from '../../support';
 import { templateOn } from '../../support/chart/api-server';
 import { HELMS, synth, withChart } from '../../support/chart/helm';
 import {
@@ -12,6 +11,7 @@ import {
   redisHa,
   secret,
 } from '../../support/chart/old-charts';
+import type { Manifest, Values } from '../../support/manifests';
 
 // An upgrade from another chart is refused for exactly the harm that it would do.
 
@@ -38,8 +38,8 @@ const OWN_SECRET = [...bitnami(name, { existingSecret: 'own' }), secret('own', '
 const CLAIM = object('PersistentVolumeClaim', 'data-old-1');
 
 const ours = (name: string) => installed(synth({ name, proxy: {} }).objects ?? []);
-const kept = (objects: Json[]) => installed(objects, {}, { 'helm.sh/resource-policy': 'keep' });
-const terminating = (each: Json) => ({
+const kept = (objects: Manifest[]) => installed(objects, {}, { 'helm.sh/resource-policy': 'keep' });
+const terminating = (each: Manifest) => ({
   ...each,
   metadata: { ...each.metadata, deletionTimestamp: '2026-01-01T00:00:00Z' },
 });
@@ -49,7 +49,7 @@ const reading = (secret?: string, key?: string) => ({
 });
 const writingTo = (name: string) => ({ services: { master: { name } } });
 
-type Case = [title: string, objects: Json[], values: Json, objections: string];
+type Case = [title: string, objects: Manifest[], values: Values, objections: string];
 
 const TOP_LEVEL: Case[] = [
   ['Bitnami, with the same names', STANDALONE, SAME, 'empty'],

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { diffFiles } from '../../../cli/operations/diff';
-import type { Json } from '../../support';
 import { CHART, synth, template, withChart } from '../../support/chart/helm';
+import type { Values } from '../../support/manifests';
 
 // `helm upgrade` finds the same rows of the table of changes as `diff`. Here the installed
 // StatefulSet comes from a value, and lookup.test.ts has the real `lookup`.
@@ -15,7 +15,7 @@ const chart = withChart('.', {
 });
 const { rows } = JSON.parse(readFileSync(join(CHART, 'files/changes.json'), 'utf8'));
 
-async function upgrade(before: Json, after: Json): Promise<string> {
+async function upgrade(before: Values, after: Values): Promise<string> {
   const installed = (await template(before)).objects?.find(({ kind }) => kind === 'StatefulSet');
   return (await template({ ...after, global: { installed } }, { chart })).refusal ?? '';
 }
@@ -41,7 +41,7 @@ const SNAPSHOTS = { appendonly: false, save: '60 1' };
 const ORIGINATE = { ...tls('REQUIRED'), proxy: { tls: 'originate' } };
 
 /** Each pair is tried in both directions. */
-const PAIRS: [Json, Json][] = [
+const PAIRS: [Values, Values][] = [
   [{}, { redisConfig: { timeout: 30 }, proxy: {}, pod: { labels: { a: 'b' } } }],
   [{}, OPEN],
   [{}, { auth: { acl: {} } }],
@@ -95,9 +95,9 @@ const PAIRS: [Json, Json][] = [
     { pod: { env: [{ name: 'TZ', value: 'UTC' }] } },
     { pod: { volumes: [{ name: 'more', emptyDir: {} }] } },
     { services: { master: { name: 'writes', type: 'NodePort', nodePort: 30379 } } },
-  ].map((more): [Json, Json] => [SINGLE, { ...SINGLE, ...more }]),
+  ].map((more): [Values, Values] => [SINGLE, { ...SINGLE, ...more }]),
   ...[{}, CACHE, SMALL, { ...CACHE, ...SMALL }, { maxmemory: '200Mi' }, tls('NONE')].map(
-    (both): [Json, Json] => [
+    (both): [Values, Values] => [
       { ...both, ...ONE },
       { ...both, ...GROWN },
     ],
@@ -135,7 +135,7 @@ const UNCHECKED = {
 };
 const unchecked = Object.values(UNCHECKED).flatMap((ids) => ids.split(' '));
 
-function findRows(before: Json, after: Json): string[] {
+function findRows(before: Values, after: Values): string[] {
   const [old, next] = [before, after].map((values) => synth(values).objects ?? []);
   const found = diffFiles(old, next).changes.plans.flatMap((plan) => plan.rows);
   return found.map(({ id }) => id).filter((id) => id in rows && !unchecked.includes(id));
@@ -164,7 +164,7 @@ test('a change with steps passes only with the number of this revision', async (
   expect(await upgrade({}, { ...OPEN, confirmRevision: 7 })).not.toBe('');
 });
 
-test.each<Json>([{}, { development: true }, CACHE, SMALL, { auth: { acl: {} }, ...tls('NONE') }])(
+test.each<Values>([{}, { development: true }, CACHE, SMALL, { auth: { acl: {} }, ...tls('NONE') }])(
   'one server grows in one upgrade: %j',
   async (both) => expect(await upgrade({ ...both, ...ONE }, { ...both, ...GROWN })).toBe(''),
 );

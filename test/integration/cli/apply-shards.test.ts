@@ -10,7 +10,7 @@ test.each<[string, object, object]>([
   const installed = JSON.stringify({ objects: cluster.objects, slots: cluster.slots });
   const state = () => [
     cluster.slots,
-    ...['StatefulSet', 'Service', 'Pod'].map((kind) => names(kind).sort()),
+    ...(['StatefulSet', 'Service', 'Pod'] as const).map((kind) => names(kind).sort()),
   ];
   await succeed(to);
   const [expected, writes] = [state(), cluster.writes.length];

@@ -4,7 +4,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
-import { type Manifest, root } from '../../support/releases';
+import type { Manifest } from '../../support/manifests';
+import { root } from '../../support/releases';
 
 // The files that the release workflow attaches work without the repository and without npm.
 

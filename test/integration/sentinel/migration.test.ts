@@ -268,7 +268,7 @@ test('does not replicate from another release, whose old data could later win', 
     source.apply({ migration: { from } });
     const { spec } = source.manifest('StatefulSet', 'redis').spec.template;
     for (const { env } of spec.containers)
-      env?.push({ name: 'MEMBERS', value: source.network.address(1) });
+      env?.push({ name: 'MEMBERS', value: source.network.address(1) } as (typeof env)[number]);
     const pod = source.run('redis-0', 1, spec, { data: join(source.folder, 'data-target') });
     try {
       const target = pod.container('redis');

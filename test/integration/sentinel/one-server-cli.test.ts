@@ -3,6 +3,7 @@
 import { run } from '../../../cli';
 import { cluster, type Faults, ONE_SERVER } from '../../support/cli/cluster';
 import { type Call, failed, fakeKubectl } from '../../support/cli/kubectl';
+import { ofKind } from '../../support/manifests';
 import { until } from '../../support/servers/poll';
 import type { LocalRelease } from '../../support/servers/release';
 import { withRelease } from '../../support/servers/with-release';
@@ -14,7 +15,7 @@ async function runAgainst(release: LocalRelease, faults: Faults, args: string[])
     const { code, output } = await container.exec(words.slice(words.indexOf('--') + 1));
     return code === 0 ? output : failed(output);
   };
-  const services = release.manifests.filter(({ kind }) => kind === 'Service');
+  const services = ofKind(release.manifests, 'Service');
   const withAddresses = services.map((service) => {
     const ordinal = release.numbers.find((number) => service.metadata.name === `redis-${number}`);
     const clusterIP = ordinal === undefined ? undefined : release.network.address(ordinal);

@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { BackupStore } from '../../../lib';
-import { type Json, render } from '../../support';
+import { named, render } from '../../support';
 import { notRun } from '../../support/not-run';
 import { programFolder } from '../../support/servers/engines';
 
@@ -62,8 +62,8 @@ else {
     });
     const rendered = render({ backup: { schedule: '@daily', to, serviceAccountName: 'backup' } });
     const { spec } = rendered.object('CronJob', 'redis-backup').spec.jobTemplate.spec.template;
-    const { env: variables, volumeMounts } = spec.containers.at(-1);
-    const env = Object.fromEntries(variables.map(({ name, value }: Json) => [name, value]));
+    const { env: variables, volumeMounts } = named(spec.containers, 'upload');
+    const env = Object.fromEntries(variables.map(({ name, value }) => [name, value]));
     const tokenAt = (path: string) => {
       mkdirSync(dirname(join(root, path)), { recursive: true });
       writeFileSync(join(root, path), TOKEN);
@@ -71,8 +71,7 @@ else {
     };
     // What the kubelet mounts, and what the webhooks of EKS inject.
     for (const { name, mountPath } of volumeMounts) {
-      const [source] =
-        spec.volumes.find((each: Json) => each.name === name).projected?.sources ?? [];
+      const [source] = named(spec.volumes, name).projected?.sources ?? [];
       if (source?.serviceAccountToken) tokenAt(`${mountPath}/${source.serviceAccountToken.path}`);
     }
     const added = {

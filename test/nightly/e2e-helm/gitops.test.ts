@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Engine } from '../../../lib';
-import type { Json } from '../../support';
 import { CHART, HELMS, helm, type Outcome, synth, template } from '../../support/chart/helm';
 import { cliSession, GENTLE, sessionWith } from '../../support/e2e/cli-session';
 import { run } from '../../support/e2e/command';
@@ -15,6 +14,7 @@ import {
   reference,
 } from '../../support/gitops';
 import { OldKeys } from '../../support/load';
+import type { Manifest } from '../../support/manifests';
 import { until } from '../../support/servers/poll';
 
 // kubectl and Helm do what Argo CD 3.5 was observed to do, with label tracking and pruning.
@@ -22,12 +22,12 @@ import { until } from '../../support/servers/poll';
 const KINDS = 'statefulsets,deployments,services,configmaps,pdb,networkpolicies';
 const CREATE_SECRET = 'create secret generic redis --from-literal=redis-password=gitops';
 
-async function listTracked(release: TestRelease, kinds: string): Promise<Json[]> {
+async function listTracked(release: TestRelease, kinds: string): Promise<Manifest[]> {
   const list = await release.kubectl(`get ${kinds} -l app.kubernetes.io/instance=redis -o json`);
   return JSON.parse(list).items;
 }
 
-async function deleteAll(release: TestRelease, objects: Json[]): Promise<void> {
+async function deleteAll(release: TestRelease, objects: Manifest[]): Promise<void> {
   if (objects.length > 0) await release.kubectl(['delete', ...objects.map(reference)]);
 }
 

@@ -1,7 +1,7 @@
 import { CLASSES, elementType, type Fields, STRUCTS, type Type } from '../../../data/props';
 import * as library from '../../../lib';
 import { findRefusal } from '../../../lib/core/refusal';
-import { createChart, type Json } from '../../support';
+import { createChart, isMap, type Values } from '../../support';
 import { findSamples } from '../../support/samples';
 
 // No setting is ignored: in each of several very different releases, two values of a prop give two
@@ -11,7 +11,7 @@ import { findSamples } from '../../support/samples';
 const store = { 'BackupStore.s3': { props: { bucket: 'backups' } } };
 const from = { 'ExternalRedis.server': { props: { host: 'old' } } };
 const balanced = { type: 'LoadBalancer' };
-const RELEASES: Record<string, Json> = {
+const RELEASES: Record<string, Values> = {
   default: {},
   smallest: {
     members: 1,
@@ -35,7 +35,7 @@ const RELEASES: Record<string, Json> = {
   migrating: { masterName: 'mymaster', migration: { from } },
 };
 
-const CLUSTERS: Record<string, Json> = {
+const CLUSTERS: Record<string, Values> = {
   smallest: { development: true, membersPerShard: 1, auth: { 'Auth.none': {} } },
   largest: {
     engine: { 'Engine.redis': { version: '8.8.3' } },
@@ -55,7 +55,7 @@ const REFUSED = /^(migration.*username$|services.client.nodePort)/;
 interface Leaf {
   readonly path: string;
   /** The value of its type with each sample at this leaf, and with all required fields. */
-  readonly values: Json[];
+  readonly values: unknown[];
 }
 
 function leaves(type: Type, owner: string, field: string): Leaf[] {
@@ -89,31 +89,33 @@ function fieldLeaves(owner: string, fields: Fields): Leaf[] {
   );
 }
 
-function wrapped({ path, values }: Leaf, step: string, wrap: (value: Json) => Json): Leaf {
+function wrapped({ path, values }: Leaf, step: string, wrap: (value: unknown) => unknown): Leaf {
   return { path: `${step}${path}`, values: values.map(wrap) };
 }
 
-const isMap = (value: Json) => value?.constructor === Object;
-const findFactory = (value: Json) => Object.keys(value).find((key) => /^[A-Z]\w+\.\w+$/.test(key));
+const findFactory = (value: Values) =>
+  Object.keys(value).find((key) => /^[A-Z]\w+\.\w+$/.test(key));
 
-function merged(base: Json, added: Json): Json {
+function merged(base: unknown, added: unknown): unknown {
   if (Array.isArray(added)) return added.map((element) => merged(undefined, element));
   if (!isMap(added)) return added;
   const kept = isMap(base) && findFactory(base) === findFactory(added) ? base : {};
-  const result = { ...(added[REQUIRED] && merged({}, added[REQUIRED])), ...kept };
+  const result = { ...(merged({}, Reflect.get(added, REQUIRED)) as Values), ...kept };
   for (const key of Object.keys(added)) result[key] = merged(kept[key], added[key]);
   return result;
 }
 
-function made(value: Json): Json {
+function made(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(made);
   if (!isMap(value)) return value;
   const call = findFactory(value);
   if (call === undefined)
     return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, made(field)]));
   const [type, factory] = call.split('.');
-  const parameters = Object.keys(CLASSES[type][factory]).map((name) => made(value[call][name]));
-  return (library as Json)[type][factory](...parameters);
+  const parameters = Object.keys(CLASSES[type][factory]).map((name) =>
+    made((value[call] as Values)[name]),
+  );
+  return Reflect.get(library, type)[factory](...parameters);
 }
 
 const CONSTRUCTS = [
@@ -123,18 +125,19 @@ const CONSTRUCTS = [
 
 describe.each(CONSTRUCTS)('$construct', ({ construct, releases, refused }) => {
   /** A release's output; undefined if it is refused, which must leave its chart empty. */
-  function output(props: Json) {
+  function output(props: unknown) {
     const chart = createChart('shop');
     let warnings: string[];
     try {
-      warnings = new (library as Json)[construct](chart, 'redis', made(props)).warnings;
+      const Release = construct === 'Redis' ? library.Redis : library.RedisCluster;
+      warnings = new Release(chart, 'redis', made(props) as Values).warnings;
     } catch (error) {
       if (findRefusal(error) === undefined) throw error;
       expect(chart.node.children).toEqual([]);
       return undefined;
     }
     // What the objects were given: rendering thousands of releases would take twice as long.
-    const objects = chart.node.findAll().map((child: Json) => child.props);
+    const objects = chart.node.findAll().map((child) => Reflect.get(child, 'props'));
     return {
       manifests: JSON.stringify([
         objects,

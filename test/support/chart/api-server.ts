@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { Json } from '..';
+import type { Manifest, Values } from '../manifests';
 import { type Outcome, schemaFlags, template } from './helm';
 
 // As much of an API server as `helm template --dry-run=server` needs. Helm 3 asks only about the
@@ -14,7 +14,7 @@ const KINDS: { readonly [apiVersion: string]: string[] } = {
   'networking.k8s.io/v1': ['NetworkPolicy'],
   'policy/v1': ['PodDisruptionBudget'],
 };
-const DISCOVERY: Json = {
+const DISCOVERY: Record<string, object> = {
   '/version': { major: '1', minor: '33', gitVersion: 'v1.33.0' },
   '/api': { versions: ['v1'] },
   '/apis': {
@@ -34,7 +34,7 @@ const failure = (code: number, reason: string, message = reason) => ({
   ...{ code, reason, message },
 });
 
-function answer(path: string, objects: readonly Json[], forbidden?: string): Json {
+function answer(path: string, objects: readonly Manifest[], forbidden?: string) {
   if (path in DISCOVERY) return DISCOVERY[path];
   const [, apiVersion, namespace, resource, name] = REQUEST.exec(path) ?? [];
   const resources = KINDS[apiVersion]?.map((kind) => ({
@@ -57,13 +57,15 @@ function answer(path: string, objects: readonly Json[], forbidden?: string): Jso
 
 /** Renders the chart, and answers its calls of `lookup` from these objects. */
 export async function templateOn(
-  objects: readonly Json[],
-  values: Json,
+  objects: readonly Manifest[],
+  values: Values,
   { program, chart, forbidden }: { program: string; chart?: string; forbidden?: string },
 ): Promise<Outcome> {
   const server = createServer(({ url = '' }, response) => {
     const body = answer(url.split('?')[0], objects, forbidden);
-    response.writeHead(body.code ?? 200, { 'content-type': 'application/json' });
+    response.writeHead('code' in body ? Number(body.code) : 200, {
+      'content-type': 'application/json',
+    });
     response.end(JSON.stringify(body));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');

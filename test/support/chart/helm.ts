@@ -7,7 +7,7 @@ import { App } from 'cdk8s';
 import { parse } from 'yaml';
 import valuesSchema from '../../../chart/values.schema.json';
 import { readReleases, YamlFileError } from '../../../cli/release-file';
-import type { Json } from '..';
+import type { Fixture, Manifest, Values } from '../manifests';
 
 export const CHART = join(__dirname, '../../../chart');
 
@@ -18,7 +18,7 @@ export const HELMS = (process.env.TEST_HELMS ?? 'helm').split(',');
 
 /** What a renderer makes of some values. */
 export interface Outcome {
-  readonly objects?: Json[];
+  readonly objects?: Manifest[];
   readonly refusal?: string;
 }
 
@@ -46,7 +46,7 @@ const ajv = new Ajv({ strict: false, inlineRefs: false, code: { optimize: false 
  * Helm takes as long to compile the schema as to render, so it does that only for values that the
  * schema refuses. The generated values in differential.test.ts show that it accepts the others.
  */
-export function schemaFlags(values: Json, chart = CHART): string[] {
+export function schemaFlags(values: Values, chart = CHART): string[] {
   const isValid = chart === CHART && ajv.validate(valuesSchema, values);
   return isValid ? ['--skip-schema-validation'] : [];
 }
@@ -54,7 +54,7 @@ export function schemaFlags(values: Json, chart = CHART): string[] {
 /** Most objects are the same in each run, and JSON is much faster to parse than YAML. */
 const jsonByYaml = new Map<string, string>();
 
-function parseObject(yaml: string): Json {
+function parseObject(yaml: string) {
   const json = jsonByYaml.get(yaml) ?? JSON.stringify(parse(yaml, { version: '1.1' }));
   jsonByYaml.set(yaml, json);
   return JSON.parse(json);
@@ -72,7 +72,7 @@ interface Options {
  * @throws if a template crashes instead of refusing the values
  */
 export async function template(
-  values: Json,
+  values: Values,
   { chart = CHART, flags = ['--skip-tests', ...schemaFlags(values, chart)], program }: Options = {},
 ): Promise<Outcome> {
   const words = ['template', 'redis', chart, `--namespace=${values.namespace ?? 'shop'}`];
@@ -92,7 +92,7 @@ export async function template(
 }
 
 /** Reads values as a release file. */
-export function synth(values: Json): Outcome {
+export function synth(values: Values): Outcome {
   const app = new App();
   try {
     readReleases(JSON.stringify({ namespace: 'shop', ...values }), 'values.yaml', app);
@@ -104,9 +104,9 @@ export function synth(values: Json): Outcome {
 }
 
 /** Objects by kind and name, without the annotation that the chart adds for its next upgrade. */
-export function comparable(objects: Json[] = []): object {
-  const entries = JSON.parse(JSON.stringify(objects)).map((object: Json) => {
-    const { kind, metadata } = object;
+export function comparable(objects: Manifest[] = []): object {
+  const entries = JSON.parse(JSON.stringify(objects)).map((object: Fixture) => {
+    const { kind, metadata = {} } = object;
     delete metadata.annotations?.['cdk8s-redis-ha/chart'];
     if (Object.keys(metadata.annotations ?? {}).length === 0) delete metadata.annotations;
     return [`${kind} ${metadata.name}`, object];
@@ -115,7 +115,7 @@ export function comparable(objects: Json[] = []): object {
 }
 
 /** Fails unless both refuse the values, or both render the same objects. */
-export async function expectSame(values: Json, options?: Options): Promise<'equal' | 'refused'> {
+export async function expectSame(values: Values, options?: Options): Promise<'equal' | 'refused'> {
   const [library, chart] = [synth(values), await template(values, options)];
   const verdict = ({ refusal }: Outcome, other: Outcome) =>
     other.refusal ? undefined : refusal && `${refusal}\n${JSON.stringify(values)}`;

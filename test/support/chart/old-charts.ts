@@ -1,4 +1,4 @@
-import type { Json } from '..';
+import { type Fixture, fixture, type Kind, type Manifest } from '../manifests';
 
 // What other charts leave on a cluster, as far as a swap depends on it. The names, labels, ports
 // and places of passwords are those of bitnami/redis 23.1, bitnami/valkey, CloudPirates' redis
@@ -6,15 +6,17 @@ import type { Json } from '..';
 
 export const PASSWORD = 'the-old-password';
 
-export const object = (kind: string, name: string, rest: object = {}): Json => ({
+export const object = <K extends Kind>(
+  kind: K,
+  name: string,
+  rest?: NoInfer<Fixture<K>>,
+): Manifest<K> => ({
+  ...fixture(kind, name, rest),
   apiVersion: ['StatefulSet', 'Deployment'].includes(kind) ? 'apps/v1' : 'v1',
-  kind,
-  metadata: { name, namespace: 'shop' },
-  ...rest,
 });
 
 /** Objects with more labels and annotations, in the Helm release `redis` unless those differ. */
-export const installed = (objects: Json[], labels = {}, annotations = {}): Json[] =>
+export const installed = (objects: Manifest[], labels = {}, annotations = {}): Manifest[] =>
   objects.map(({ metadata, ...rest }) => ({
     ...rest,
     metadata: {
@@ -60,7 +62,7 @@ const SENTINEL_CONF = { 'sentinel.conf': 'sentinel down-after-milliseconds mymas
 export function bitnami(
   name: string,
   { engine = 'redis', sets = ['master'], auth = true, existingSecret = '', port = 6379 } = {},
-): Json[] {
+): Manifest[] {
   const path = `${engine}-password`;
   const items = [{ key: existingSecret ? 'password' : path, path }];
   const volumes = [
@@ -83,7 +85,7 @@ export function bitnami(
   return installed(objects, labelsOf(engine));
 }
 
-export function cloudPirates(name: string, { hasSentinel = false } = {}): Json[] {
+export function cloudPirates(name: string, { hasSentinel = false } = {}): Manifest[] {
   const env = [variable('REDIS_PASSWORD', name, 'redis-password')];
   const sentinel = { ...container('sentinel', env, 26379), command: Object.values(SENTINEL_CONF) };
   const containers = [container('redis', env), ...(hasSentinel ? [sentinel] : [])];
@@ -97,7 +99,7 @@ export function cloudPirates(name: string, { hasSentinel = false } = {}): Json[]
   return installed(objects, labelsOf('redis'));
 }
 
-export function redisHa(name: string): Json[] {
+export function redisHa(name: string): Manifest[] {
   const env = [variable('AUTH', name, 'auth')];
   const objects = [
     statefulSet(`${name}-server`, name, {
@@ -114,7 +116,7 @@ export function redisHa(name: string): Json[] {
   return installed(objects, { chart: 'redis-ha-4.39.0' });
 }
 
-export function officialValkey(name: string): Json[] {
+export function officialValkey(name: string): Manifest[] {
   const objects = [
     deployment(name, {
       containers: [{ ...container('valkey'), name }],
@@ -126,7 +128,7 @@ export function officialValkey(name: string): Json[] {
   return installed(objects, labelsOf('valkey'));
 }
 
-export function postgresql(name: string): Json[] {
+export function postgresql(name: string): Manifest[] {
   const pod = { containers: [container('postgresql', [], 5432)] };
   const objects = [statefulSet(name, `${name}-hl`, pod), service(name, { 'tcp-postgresql': 5432 })];
   return installed(objects, labelsOf('postgresql'));

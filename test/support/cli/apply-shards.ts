@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
 import { run } from '../../../cli';
-import type { Json } from '..';
+import type { SwitchoverPlan } from '../../../cli/topology/topology';
+import { type Kind, type Manifest, named } from '../manifests';
 import { FakeCluster, isReady } from './cluster';
 import { failed, fakeKubectl } from './kubectl';
 
@@ -22,13 +23,13 @@ class ManagedCluster extends FakeCluster {
   /** Whether the user may not exec, and so sees neither the slots nor the manager's state. */
   isHidden = false;
 
-  private get manager(): Json {
+  private get manager() {
     return this.find('Deployment', 'redis-manager');
   }
 
   private variable(name: string): string {
     const [{ env }] = this.manager.spec.template.spec.containers;
-    return env.find((each: Json) => each.name === name).value;
+    return named(env, name).value;
   }
 
   private get shares(): number[] {
@@ -67,7 +68,7 @@ class ManagedCluster extends FakeCluster {
     this.slots[to] = (this.slots[to] ?? 0) + count;
   }
 
-  protected override delete(object: Json, isOrphaning: boolean): void {
+  protected override delete(object: Manifest, isOrphaning: boolean): void {
     const { kind, metadata } = object;
     const shard = Number(/shard(\d+)/.exec(metadata.name)?.[1]);
     if (kind === 'PersistentVolumeClaim') {
@@ -136,7 +137,8 @@ jest.mock('../../../cli/topology/cluster/status', () => ({
 }));
 jest.mock('../../../cli/topology/cluster/switchover', () => ({
   planSwitchover: () => ({}),
-  switchOver: async (_: unknown, { afterHandover }: Json) => (await afterHandover?.()) ?? {},
+  switchOver: async (_: unknown, { afterHandover }: SwitchoverPlan) =>
+    (await afterHandover?.()) ?? {},
 }));
 
 export const folder = mkdtempSync(join(tmpdir(), 'apply-shards-'));
@@ -173,4 +175,4 @@ export async function install(settings: object = {}) {
   cluster.created.length = 0;
 }
 
-export const names = (kind: string) => cluster.all(kind).map(({ metadata }) => metadata.name);
+export const names = (kind: Kind) => cluster.all(kind).map(({ metadata }) => metadata.name);

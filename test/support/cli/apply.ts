@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseAllDocuments, stringify } from 'yaml';
 import { run } from '../../../cli';
-import type { Json } from '..';
-import { FakeCluster } from './cluster';
+import type { SwitchoverPlan } from '../../../cli/topology/topology';
+import { FakeCluster, REVISION } from './cluster';
 import { type Call, failed, fakeKubectl } from './kubectl';
 
 export let cluster: FakeCluster;
@@ -31,7 +31,7 @@ jest.mock('../../../cli/topology/sentinel/status', () => ({
 }));
 jest.mock('../../../cli/topology/sentinel/switchover', () => ({
   planSwitchover: (_: unknown, to: string) => ({ to }),
-  switchOver: async (_: unknown, { to, afterHandover }: Json) => {
+  switchOver: async (_: unknown, { to, afterHandover }: SwitchoverPlan) => {
     if (cluster.switchoverError) return { problem: cluster.switchoverError };
     cluster.master = to;
     cluster.writes.push(`switchover ${to}`);
@@ -91,14 +91,14 @@ export const secret = () => cluster.find('Secret', 'redis').data;
 /** What is on the cluster, without what is random or depends on the way there. */
 export const inventory = () =>
   cluster.objects
-    .filter(({ kind }) => kind !== 'ControllerRevision')
-    .map(({ kind, metadata, spec, data = {} }) =>
+    .filter(({ kind }) => kind !== REVISION)
+    .map((object) =>
       JSON.stringify([
-        kind,
-        metadata.name,
-        metadata.deletionTimestamp,
-        spec,
-        kind === 'Secret' && Object.keys(data).sort(),
+        object.kind,
+        object.metadata.name,
+        object.metadata.deletionTimestamp,
+        'spec' in object && object.spec,
+        object.kind === 'Secret' && Object.keys(object.data ?? {}).sort(),
       ]),
     )
     .sort();

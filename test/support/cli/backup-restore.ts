@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { App, Chart } from 'cdk8s';
 import { BackupStore, Redis } from '../../../lib';
-import type { Json } from '..';
+import { type Kind, type Manifest, ofKind } from '../manifests';
 import type { Answer, Call, Script } from './kubectl';
 
 // A scripted cluster for backup, restore and promote. test/integration/sentinel/operations.test.ts
@@ -11,8 +11,8 @@ import type { Answer, Call, Script } from './kubectl';
 
 const chart = new Chart(new App(), 'test', { namespace: 'shop' });
 new Redis(chart, 'redis', { backup: { schedule: '0 2 * * *', to: BackupStore.volume('store') } });
-const objects: Json[] = chart.toJson();
-export const findObject = (kind: string) => objects.find((each) => each.kind === kind);
+const objects: Manifest[] = chart.toJson();
+export const findObject = <K extends Kind>(kind: K) => ofKind(objects, kind)[0];
 export const RDB = Buffer.from('REDIS0012data\xff12345678', 'latin1');
 const STREAMED = Buffer.concat([RDB, Buffer.from('ab'.repeat(20))]);
 export const ADDRESSES = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
@@ -101,7 +101,7 @@ export function cluster({
   };
 }
 
-export const created = (calls: readonly Call[], kind: string): Json[] =>
+export const created = <K extends Kind>(calls: readonly Call[], kind: K): Manifest<K>[] =>
   calls
     .filter(({ args, input }) => args[0] === 'create' && input !== '')
     .map(({ input }) => JSON.parse(input))

@@ -1,7 +1,15 @@
 import { createHash } from 'node:crypto';
 import { findProblems, listPasswords } from '../../../cli/release';
 import { RELEASE_LABEL } from '../../../lib/internal';
-import type { Json } from '..';
+import {
+  type Fixture,
+  fixture,
+  type Kind,
+  type Manifest,
+  named,
+  ofKind,
+  type PodSpec,
+} from '../manifests';
 import { type Answer, type Call, failed, isSelected, type Script } from './kubectl';
 
 const KINDS = ['configmaps', 'services', 'statefulsets.apps', 'deployments.apps', 'jobs.batch'];
@@ -13,22 +21,25 @@ const KNOWN = [
 ];
 const RESTARTED = 'kubectl.kubernetes.io/restartedAt';
 
+/** A kind that only the controller creates, so no manifest has it. */
+export const REVISION = 'ControllerRevision' as Kind;
+
 const hash = (text: string) => createHash('sha256').update(text).digest('hex');
-const isKind = (word: string, { kind }: Json) => {
+const isKind = (word: string, { kind }: Manifest) => {
   const singular = kind.toLowerCase();
   const plural = singular.replace(/y$/, 'ie').replace(/ss$/, 'sse');
   return [singular, `${plural}s`].includes(word.split('.')[0]);
 };
-const parseOrdinal = ({ metadata }: Json) => Number(/\d+$/.exec(metadata.name)?.[0]);
-export const isReady = (pod: Json) =>
-  pod?.status.conditions[0]?.status === 'True' && !pod.metadata.deletionTimestamp;
+const parseOrdinal = ({ metadata }: Manifest) => Number(/\d+$/.exec(metadata.name)?.[0]);
+export const isReady = (pod: Manifest<'Pod'>) =>
+  pod?.status.conditions?.[0]?.status === 'True' && !pod.metadata.deletionTimestamp;
 
 /**
  * An API server, a StatefulSet controller and the members of a release `redis`, as far as the
  * CLI can tell. Time passes only in `tick`. What would damage a release is added to `violations`.
  */
 export class FakeCluster {
-  objects: Json[] = [];
+  objects: Manifest[] = [];
   master = 'redis-0';
   canExpand = false;
   lostPod?: string;
@@ -67,16 +78,22 @@ export class FakeCluster {
       this.add('Node', name, { status: { conditions: [{ type: 'Ready', status: 'True' }] } });
   }
 
-  all = (kind: string): Json[] => this.objects.filter((each) => each.kind === kind);
+  all = <K extends Kind>(kind: K) => ofKind(this.objects, kind);
 
-  find = (kind: string, name: string): Json =>
-    this.all(kind).find(({ metadata }) => metadata.name === name);
+  /** Like a field of a manifest, the result is typed as present, and is undefined if it is not. */
+  find = <K extends Kind>(kind: K, name: string) =>
+    this.all(kind).find(({ metadata }: Manifest) => metadata.name === name) as Manifest<K>;
 
-  remove(...objects: Json[]): void {
+  /** Each user's two passwords, as a pod read them when it was created. */
+  passwordsOf = (pod: Manifest<'Pod'>): Record<string, (string | undefined)[]> =>
+    Reflect.get(pod, 'passwords');
+
+  remove(...objects: Manifest[]): void {
     this.objects = this.objects.filter((each) => !objects.includes(each));
   }
 
-  add(kind: string, name: string, rest: Json = {}): Json {
+  add<K extends Kind>(kind: K, name: string, fields?: NoInfer<Fixture<K>>): Manifest<K> {
+    const rest = (fields ?? {}) as Fixture;
     const labels = { [RELEASE_LABEL]: 'redis', ...rest.metadata?.labels };
     const creationTimestamp = new Date(Date.now() + this.uids).toISOString();
     const metadata = {
@@ -87,8 +104,9 @@ export class FakeCluster {
       namespace: 'shop',
       labels,
     };
-    this.objects.push({ ...rest, kind, metadata });
-    return this.objects.at(-1);
+    const added = fixture(kind, name, { ...rest, metadata } as Fixture<K>);
+    this.objects.push(added);
+    return added;
   }
 
   /** The release's status, for tests that read it too often to probe the members. */
@@ -115,7 +133,7 @@ export class FakeCluster {
       };
     });
     const down = members.find(({ ready }) => !ready);
-    const observed: Json = {
+    const observed = {
       name: 'redis',
       namespace: 'shop',
       members,
@@ -123,35 +141,40 @@ export class FakeCluster {
       smallClaims: [],
     };
     return {
-      ...(observed as object),
+      ...observed,
       master: this.master,
       members,
       unhealthy: down ? `${down.name} is not ready` : this.obstacle,
-      problems: findProblems(observed, { rootCauses: [], replication: () => [], features: [] }),
+      problems: findProblems(observed as never, {
+        rootCauses: [],
+        replication: () => [],
+        features: [],
+      }),
     };
   }
 
   /** A user's two passwords, as the Secret has them now. */
-  readPasswords(spec: Json, user: string): (string | undefined)[] {
+  readPasswords(spec: PodSpec, user: string): (string | undefined)[] {
     const { secret = '', key } = listPasswords(spec).get(user) ?? {};
     const data = this.find('Secret', secret)?.data ?? {};
     return [data[String(key)], data[`${key}-other`]];
   }
 
   /** Whether a pod and one that starts now accept each other's password. */
-  private isCompatible({ spec, passwords: { default: own } }: Json): boolean {
-    const now = this.readPasswords(spec, 'default');
+  private isCompatible(pod: Manifest<'Pod'>): boolean {
+    const own = this.passwordsOf(pod).default;
+    const now = this.readPasswords(pod.spec, 'default');
     if (own === undefined || now[0] === undefined) return true;
     const logsInToOthers = this.all('Pod').length > 1;
     return own.includes(now[0]) && (!logsInToOthers || now.includes(own[0]));
   }
 
-  private get set(): Json {
+  private get set() {
     return this.find('StatefulSet', 'redis');
   }
 
   tick(): void {
-    const isLeaving = ({ metadata }: Json) => metadata.deletionTimestamp;
+    const isLeaving = ({ metadata }: Manifest) => metadata.deletionTimestamp;
     this.remove(...this.all('Pod').filter(isLeaving));
     for (const claim of this.all('PersistentVolumeClaim').filter(isLeaving))
       if (!this.find('Pod', claim.metadata.name.replace('data-', ''))) this.remove(claim);
@@ -161,28 +184,30 @@ export class FakeCluster {
     if (proxy) proxy.status = { observedGeneration: proxy.metadata.generation };
   }
 
-  podsOf = ({ metadata }: Json) =>
+  podsOf = ({ metadata }: Manifest) =>
     this.all('Pod').filter((pod) => pod.metadata.name.startsWith(`${metadata.name}-`));
 
-  private reconcile(set: Json): void {
+  private reconcile(set: Manifest<'StatefulSet'>): void {
     const { template, replicas } = set.spec;
     const revision = hash(JSON.stringify(template));
-    if (!this.find('ControllerRevision', revision))
-      this.add('ControllerRevision', revision, { data: { spec: { template } } });
-    const isDone = (pod: Json) =>
+    if (!this.find(REVISION, revision))
+      Object.assign(this.add(REVISION, revision), { data: { spec: { template } } });
+    const isDone = (pod: Manifest<'Pod'>) =>
       isReady(pod) && pod.metadata.labels['controller-revision-hash'] === revision;
     for (const pod of this.podsOf(set)) if (parseOrdinal(pod) >= replicas) this.stop(pod);
     const pods = Array.from({ length: replicas }, (_, ordinal) =>
       this.ensurePod(set, ordinal, revision),
     );
     const next = pods.reverse().find((pod) => !isDone(pod));
-    if (isReady(next) && set.spec.updateStrategy.type !== 'OnDelete') this.stop(next);
+    if (next && isReady(next) && set.spec.updateStrategy.type !== 'OnDelete') this.stop(next);
     const currentRevision = next ? (set.status?.currentRevision ?? revision) : revision;
     const observedGeneration = set.metadata.generation;
-    set.status = { observedGeneration, currentRevision, updateRevision: revision };
+    Object.assign(set, {
+      status: { observedGeneration, currentRevision, updateRevision: revision },
+    });
   }
 
-  private ensurePod(set: Json, ordinal: number, revision: string): Json {
+  private ensurePod(set: Manifest<'StatefulSet'>, ordinal: number, revision: string) {
     const name = `${set.metadata.name}-${ordinal}`;
     const { template, volumeClaimTemplates } = set.spec;
     if (this.find('Pod', name)) return this.find('Pod', name);
@@ -192,20 +217,19 @@ export class FakeCluster {
     }
     this.created.push(name);
     const users = [...listPasswords(template.spec).keys()];
-    return this.add('Pod', name, {
-      passwords: Object.fromEntries(
-        users.map((user) => [user, this.readPasswords(template.spec, user)]),
-      ),
+    const passwords = users.map((user) => [user, this.readPasswords(template.spec, user)]);
+    const pod = this.add('Pod', name, {
       metadata: { labels: { 'controller-revision-hash': revision } },
       spec: { ...template.spec, nodeName: 'a' },
       status: { phase: 'Pending', conditions: [{ type: 'Ready', status: 'False' }] },
     });
+    return Object.assign(pod, { passwords: Object.fromEntries(passwords) });
   }
 
-  private start(pod: Json): void {
+  private start(pod: Manifest<'Pod'>): void {
     if (pod.spec.containers[0].image.endsWith('.99')) {
       const waiting = { reason: 'ImagePullBackOff', message: 'no such image' };
-      pod.status.containerStatuses = [{ name: 'redis', state: { waiting } }];
+      Object.assign(pod.status, { containerStatuses: [{ name: 'redis', state: { waiting } }] });
       return;
     }
     const isRejected = this.all('Pod').some(
@@ -218,28 +242,29 @@ export class FakeCluster {
   }
 
   /** The password with which a member logs in to the others. */
-  private memberPassword({ spec }: Json): string {
-    const sources = spec.volumes.find(({ name }: Json) => name === 'auth')?.projected.sources;
+  private memberPassword({ spec }: Manifest<'Pod'>): string {
+    const sources = spec.volumes.find(({ name }) => name === 'auth')?.projected.sources;
     if (sources === undefined) return '';
-    const isOwn = ({ path }: Json) => path === 'default';
-    const { secret } = sources.find((each: Json) => each.secret.items.some(isOwn));
-    return this.find('Secret', secret.name).data[secret.items.find(isOwn).key];
+    const isOwn = ({ path }: { path: string }) => path === 'default';
+    const [{ secret }] = sources.filter((each) => each.secret.items.some(isOwn));
+    const [{ key }] = secret.items.filter(isOwn);
+    return this.find('Secret', secret.name).data[key];
   }
 
-  private stop(pod: Json): void {
+  private stop(pod: Manifest<'Pod'>): void {
     pod.metadata.deletionTimestamp = 'now';
     if (pod.metadata.name === this.master)
       this.master = this.all('Pod').find(isReady)?.metadata.name ?? this.master;
   }
 
-  protected delete(object: Json, _isOrphaning = false): void {
+  protected delete(object: Manifest, _isOrphaning = false): void {
     const { kind, metadata } = object;
     if (kind === 'Pod') this.stop(object);
     else if (kind !== 'PersistentVolumeClaim') this.remove(object);
     else {
       const pod = `redis-${parseOrdinal(object)}`;
       const others = this.state.members.filter(({ name }) => name !== pod);
-      const isDoomed = (each: Json) => each !== object && each.metadata.deletionTimestamp;
+      const isDoomed = (each: Manifest) => each !== object && each.metadata.deletionTimestamp;
       const isSurplus = parseOrdinal(object) >= this.set.spec.replicas;
       if (pod === this.master || others.some(({ ready }) => !ready))
         this.violations.push(`${metadata.name} was deleted while it was needed`);
@@ -249,15 +274,18 @@ export class FakeCluster {
     }
   }
 
-  private apply(item: Json): Json {
+  private apply(item: Manifest) {
     const old = this.find(item.kind, item.metadata.name);
-    const claims = (each: Json) => JSON.stringify(each.spec?.volumeClaimTemplates);
-    if (old && claims(old) !== claims(item)) throw failed('StatefulSet "redis" is invalid: spec');
-    if (old?.kind === 'StatefulSet' && item.spec.replicas < old.spec.replicas)
-      this.violations.push('the apply has removed members');
+    if (old?.kind === 'StatefulSet' && item.kind === 'StatefulSet') {
+      const claims = ({ spec }: typeof item) => JSON.stringify(spec.volumeClaimTemplates);
+      if (claims(old) !== claims(item)) throw failed('StatefulSet "redis" is invalid: spec');
+      if (item.spec.replicas < old.spec.replicas)
+        this.violations.push('the apply has removed members');
+    }
     this.remove(old);
     const metadata = { ...item.metadata, generation: (old?.metadata.generation ?? 0) + 1 };
-    const added = this.add(item.kind, metadata.name, { ...item, metadata, status: old?.status });
+    const added = this.add(item.kind, metadata.name, { ...item, metadata });
+    Object.assign(added, { status: old && 'status' in old ? old.status : undefined });
     added.metadata.labels = { ...metadata.labels };
     return added;
   }
@@ -273,7 +301,7 @@ export class FakeCluster {
     if (!this.backupError) cronJob.status = { lastSuccessfulTime: '2026-12-24T02:00:10Z' };
   }
 
-  private backupPod(): Json {
+  private backupPod() {
     const result = { file: 'shop.redis.3f9a1c2e.2026-12-24T02-00-10Z.0-keys.rdb', bytes: 88 };
     const terminated = {
       exitCode: this.backupError ? 1 : 0,
@@ -291,9 +319,10 @@ export class FakeCluster {
   }
 
   /** An apply keeps the fields that no manifest has set. */
-  private keepRestart({ kind, spec }: Json): void {
-    const time = kind === 'StatefulSet' && this.set?.spec.template.metadata.annotations[RESTARTED];
-    if (time) spec.template.metadata.annotations[RESTARTED] = time;
+  private keepRestart(item: Manifest): void {
+    if (item.kind !== 'StatefulSet') return;
+    const time = this.set?.spec.template.metadata.annotations[RESTARTED];
+    if (time) item.spec.template.metadata.annotations[RESTARTED] = time;
   }
 
   private roleOf(pod: string): 'master' | 'replica' {
@@ -301,17 +330,17 @@ export class FakeCluster {
   }
 
   /** @param kinds separated by commas, as for kubectl */
-  private ofKinds(kinds: string): Json[] {
+  private ofKinds(kinds: string): Manifest[] {
     return this.objects.filter((object) => kinds.split(',').some((kind) => isKind(kind, object)));
   }
 
-  private named(kind: string, name: string): Json {
+  private named<K extends Kind>(kind: string, name: string) {
     const objects = this.ofKinds(kind.replace(/^pvc$/, 'persistentvolumeclaim'));
-    return objects.find(({ metadata }) => metadata.name === name);
+    return objects.find(({ metadata }) => metadata.name === name) as Manifest<K>;
   }
 
   /** @param reference such as `pod/redis-0` */
-  private referenced(reference: string): Json {
+  private referenced(reference: string) {
     const [kind, name] = reference.split('/');
     return this.named(kind, name);
   }
@@ -342,21 +371,19 @@ export class FakeCluster {
   private handleGet(request: KubectlRequest): Answer {
     const { words, given } = request;
     if (given)
-      return given.items.flatMap(
-        ({ kind, metadata }: Json) => this.find(kind, metadata.name) ?? [],
-      );
+      return given.items.flatMap(({ kind, metadata }) => this.find(kind, metadata.name) ?? []);
     if (words[1]) return this.named(words[0], words[1]);
     if (flagValue(request, '--selector=job-name=')) return [this.backupPod()];
     return this.ofKinds(words[0]).filter((object) => isSelected(request, object));
   }
 
   private handleExec({ args, line, words: [podName] }: KubectlRequest): Answer {
-    const pod = this.named('pod', podName);
+    const pod = this.find('Pod', podName);
     if (line.includes('sha256sum'))
-      return pod.passwords[String(args.at(-1))]
-        .map((password?: string) => hash(atob(password ?? '')))
+      return this.passwordsOf(pod)
+        [String(args.at(-1))].map((password?: string) => hash(atob(password ?? '')))
         .join('\n');
-    if (line.includes('has_master')) return `${parseOrdinal(this.named('pod', this.master)) + 1}\n`;
+    if (line.includes('has_master')) return `${parseOrdinal(this.find('Pod', this.master)) + 1}\n`;
     if (args.includes('-c') && !args.includes('redis')) {
       const ordinal = parseOrdinal(pod);
       return this.answers?.[ordinal] ?? answer(ordinal);
@@ -373,9 +400,11 @@ export class FakeCluster {
   private handleWrite(request: KubectlRequest): Answer {
     const { verb, words, line, given } = request;
     if (verb === 'apply') return this.handleApply(request);
-    if (verb === 'replace' && given.items) return given.items.map((item: Json) => this.apply(item));
+    if (verb === 'replace' && given.items) return given.items.map((item) => this.apply(item));
     if (verb === 'scale')
-      this.named(words[0], words[1]).spec.replicas = Number(flagValue(request, '--replicas='));
+      this.named<'StatefulSet'>(words[0], words[1]).spec.replicas = Number(
+        flagValue(request, '--replicas='),
+      );
     else if (verb === 'set') this.handleSetEnv(request);
     else if (line.startsWith('create job')) this.runBackup(words[1]);
     else if (verb === 'annotate') this.handleAnnotate(request);
@@ -386,19 +415,18 @@ export class FakeCluster {
     return '';
   }
 
-  private handleApply(request: KubectlRequest): Json[] {
+  private handleApply(request: KubectlRequest): Manifest[] {
     const manager = flagValue(request, '--field-manager=') ?? 'kubectl';
-    const items = request.given.items.map((item: Json) =>
+    const items = request.given.items.map((item) =>
       request.args.includes('--server-side') ? managed(item, manager) : recorded(item),
     );
-    return items.map((item: Json) => this.apply(item));
+    return items.map((item) => this.apply(item));
   }
 
   private handleSetEnv({ words }: KubectlRequest): void {
-    const { metadata, spec } = this.referenced(words[1]);
+    const { metadata, spec } = this.referenced(words[1]) as Manifest<'Deployment'>;
     const [name, value] = words[2].split('=');
-    spec.template.spec.containers[0].env.find((variable: Json) => variable.name === name).value =
-      value;
+    named(spec.template.spec.containers[0].env, name).value = value;
     metadata.generation++;
   }
 
@@ -413,7 +441,7 @@ export class FakeCluster {
     const object = this.named(request.words[0], request.words[1]);
     const patch = JSON.parse(flagValue(request, '--patch=') as string);
     for (const [field, value] of Object.entries<object>(patch))
-      object[field] = { ...object[field], ...value };
+      Object.assign(object, { [field]: { ...Reflect.get(object, field), ...value } });
   }
 
   private handleDelete(request: KubectlRequest): void {
@@ -432,7 +460,7 @@ interface KubectlRequest extends Call {
   /** The arguments after the verb, without long flags. */
   readonly words: string[];
   /** The JSON on standard input, if any. */
-  readonly given: Json;
+  readonly given: Manifest & { items: Manifest[] };
 }
 
 function parseRequest(call: Call): KubectlRequest {
@@ -448,14 +476,14 @@ function flagValue({ args }: Call, prefix: string): string | undefined {
 const NO = { stdout: 'no\n' };
 
 /** An object as a server-side apply stores it. */
-export function managed(item: Json, manager: string): Json {
+export function managed(item: Manifest, manager: string) {
   const fieldsV1 = { 'f:metadata': { 'f:labels': { [`f:${RELEASE_LABEL}`]: {} } } };
   const managedFields = [{ manager, operation: 'Apply', fieldsV1 }];
-  return { ...item, metadata: { ...item.metadata, managedFields } };
+  return { ...item, metadata: { ...item.metadata, managedFields } } as Fixture as Manifest;
 }
 
 /** An object as a client-side apply stores it. */
-function recorded(item: Json): Json {
+function recorded(item: Manifest) {
   const annotations = {
     ...item.metadata.annotations,
     'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(item),
@@ -469,7 +497,11 @@ export const labels = {
 };
 
 /** A StatefulSet with no more than the command line needs to know it as a release. */
-export function statefulSet(namespace = 'shop', spec: Json = {}, descriptor: object = {}) {
+export function statefulSet(
+  namespace = 'shop',
+  spec: Fixture<'StatefulSet'>['spec'] = {},
+  descriptor: object = {},
+) {
   const group = { name: 'redis', members: 3 };
   const text = JSON.stringify({ version: 1, topology: 'sentinel', group, ...descriptor });
   const metadata = { annotations: { 'cdk8s-redis-ha/descriptor': text } };
@@ -483,21 +515,25 @@ const addresses = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
 
 /** What is wrong with a running release, or special about it. */
 export interface Faults {
-  readonly pods?: Json;
+  readonly pods?: { readonly [ordinal: number]: Fixture<'Pod'>['status'] };
   /** What the members answer, by their ordinals. An error stands for a kubectl that fails. */
   readonly answers?: { readonly [ordinal: number]: string | Error };
   readonly nodes?: Error;
-  readonly statefulSets?: Json[];
+  readonly statefulSets?: Fixture<'StatefulSet'>[];
   /** The status of the CronJob for backups. */
-  readonly backups?: Json;
+  readonly backups?: Fixture<'CronJob'>['status'];
   /** A Job with its status, and that of its pod. */
-  readonly job?: { readonly component: string; readonly status: Json; readonly pod?: Json };
+  readonly job?: {
+    readonly component: string;
+    readonly status: Fixture<'Job'>['status'];
+    readonly pod?: Fixture<'Pod'>['status'];
+  };
   readonly nodeIsLost?: boolean;
   /** The nodes of the pods. By default, each has its own. */
   readonly nodeNames?: readonly string[];
   /** Fields of the StatefulSet's spec, and its status. */
-  readonly spec?: Json;
-  readonly status?: Json;
+  readonly spec?: Fixture<'StatefulSet'>['spec'];
+  readonly status?: Fixture<'StatefulSet'>['status'];
   /** The revisions of the pods. */
   readonly revisions?: readonly string[];
   /** Answers that come first, by a pattern of the command line. */
@@ -554,7 +590,7 @@ export function cluster(faults: Faults = {}): Script {
   fake.answers = faults.answers;
   fake.first = { ...(nodes && { '^get nodes': nodes }), ...faults.first };
   for (const set of faults.statefulSets ?? [{ ...statefulSet('shop', spec), status }])
-    fake.objects.push({ kind: 'StatefulSet', ...set });
+    fake.objects.push({ kind: 'StatefulSet', ...set } as Manifest);
   fake.add('Node', 'node-0', {
     metadata: { labels: { 'topology.kubernetes.io/zone': 'north' } },
     status: { conditions: [{ type: 'Ready', status: faults.nodeIsLost ? 'Unknown' : 'True' }] },

@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events';
 import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { Session } from '../../../cli/session';
-import type { Json } from '..';
+import type { Manifest } from '../manifests';
 
 // A scripted stand-in for kubectl.
 
@@ -83,7 +83,7 @@ export function fakeKubectl(script: Script): Call[] {
 }
 
 /** Whether an object has the labels in a call's `--selector`, if it has one. */
-export function isSelected({ args }: Call, { metadata: { labels = {} } }: Json): boolean {
+export function isSelected({ args }: Call, { metadata: { labels = {} } }: Manifest): boolean {
   const terms = args.flatMap((each) => /^--selector=(.*)/.exec(each)?.[1].split(',') ?? []);
   return terms
     .map((term) => term.split('='))

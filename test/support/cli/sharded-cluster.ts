@@ -1,4 +1,3 @@
-import type { Json } from '..';
 import { FakeCluster, statefulSet } from './cluster';
 import { type Answer, type Call, failed, fakeKubectl } from './kubectl';
 
@@ -108,7 +107,7 @@ master_repl_offset:100\nused_memory:10\nmaxmemory:100\ndb0:keys=${self.keys},exp
 
   private objects(): FakeCluster {
     const fake = new FakeCluster();
-    const status = (isReady: boolean, name: string): Json => ({
+    const status = (isReady: boolean, name: string) => ({
       phase: 'Running',
       conditions: [{ type: 'Ready', status: isReady ? 'True' : 'False' }],
       containerStatuses: [{ name, ready: isReady, restartCount: 0, state: { running: {} } }],

@@ -1,21 +1,27 @@
 import type { RedisProps } from '../../../lib';
-import { type Json, render } from '..';
+import { render } from '..';
+import { type Fixture, fixture, type Kind, type Manifest, ofKind } from '../manifests';
 import { labels } from './cluster';
 import { isSelected, type Script } from './kubectl';
 
-export const object = (kind: string, name: string, more: Json = {}) => ({
-  kind,
-  ...more,
-  metadata: { name, namespace: 'shop', labels, ...more.metadata },
-});
+/** An object that has the release's labels, unless it is given others. */
+export function object<K extends Kind>(
+  kind: K,
+  name: string,
+  more?: NoInfer<Fixture<K>>,
+): Manifest {
+  const made: Manifest = fixture(kind, name, more);
+  made.metadata.labels ??= labels;
+  return made;
+}
 
 /** A namespace in which deletions take effect. */
 export function namespace(
   props: RedisProps = {},
-  others: Json[] = [],
+  others: Manifest[] = [],
   generated = ['secret/redis'],
 ) {
-  let objects: Json[] = [
+  let objects: Manifest[] = [
     ...render(props, 'redis', 'shop').objects,
     object('ConfigMap', 'redis-config-old'),
     object('PersistentVolumeClaim', 'data-redis-0'),
@@ -23,7 +29,7 @@ export function namespace(
     ...['redis', 'tls'].map((name) => object('Secret', name, { metadata: { labels: {} } })),
     ...others,
   ];
-  const reference = ({ kind, metadata }: Json) => `${kind.toLowerCase()}/${metadata.name}`;
+  const reference = ({ kind, metadata }: Manifest) => `${kind.toLowerCase()}/${metadata.name}`;
   const labeled = [...generated];
   const script: Script = (call) => {
     const {
@@ -33,8 +39,7 @@ export function namespace(
     if (verb === 'label') labeled.push(kinds);
     if (['api-resources', 'label', 'annotate'].includes(verb)) return '';
     if (kinds === 'secrets')
-      return objects
-        .filter(({ kind }) => kind === 'Secret')
+      return ofKind(objects, 'Secret')
         .filter((each) => labeled.includes(reference(each)) || isSelected(call, each))
         .map(reference)
         .join('\n');

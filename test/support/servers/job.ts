@@ -81,7 +81,7 @@ export function startJob(
     const pod = release.run(
       `${options.name ?? name}-x7k2p`,
       JOB,
-      { ...spec, initContainers: [], containers: [adapted(release, manifest, options)], volumes },
+      { ...spec, containers: [adapted(release, manifest, options)], volumes },
       shared,
     );
     started.push({ pod, name: manifest.name });

@@ -7,6 +7,7 @@ import { Redis as Client, type RedisOptions } from 'ioredis';
 import { Auth, type Engine } from '../../../lib';
 import { createChart } from '..';
 import { field, Load, type LoadOptions, type ShardsLoadOptions, type TlsOptions } from '../load';
+import { find, type Kind, type Manifest, ofKind } from '../manifests';
 import type { InstalledEngine } from './engines';
 import { type ContainerManifest, Pod, writeFiles } from './kubelet';
 import { Network, TEST_HOST } from './network';
@@ -31,7 +32,7 @@ export const nodeOf = (number: number) => (Math.floor(number / STRIDE) + number)
 export interface Member {
   readonly number: number;
   readonly name: string;
-  readonly statefulSet: Manifest;
+  readonly statefulSet: Manifest<'StatefulSet'>;
 }
 
 interface CommonProps {
@@ -104,15 +105,13 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
 
   /** The members of each StatefulSet. */
   get groups(): Member[][] {
-    return this.manifests
-      .filter(({ kind }) => kind === 'StatefulSet')
-      .map((statefulSet, group) =>
-        Array.from({ length: statefulSet.spec.replicas }, (_, ordinal) => ({
-          number: memberNumber(group, ordinal),
-          name: `${statefulSet.metadata.name}-${ordinal}`,
-          statefulSet,
-        })),
-      );
+    return ofKind(this.manifests, 'StatefulSet').map((statefulSet, group) =>
+      Array.from({ length: statefulSet.spec.replicas }, (_, ordinal) => ({
+        number: memberNumber(group, ordinal),
+        name: `${statefulSet.metadata.name}-${ordinal}`,
+        statefulSet,
+      })),
+    );
   }
 
   /** The numbers of all members. */
@@ -298,7 +297,7 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
     this.secrets[name] = keys;
     const { volumes } = this.member(0).statefulSet.spec.template.spec;
     for (const pod of this.allPods)
-      for (const volume of volumes as VolumeManifest[])
+      for (const volume of volumes)
         if (volume.secret?.secretName === name && pod.volume(volume.name))
           this.volume(volume, pod.volume(volume.name));
   }
@@ -411,12 +410,8 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
     rmSync(this.folder, { recursive: true, force: true });
   }
 
-  manifest(kind: string, name: string): Manifest {
-    const found = this.manifests.find(
-      (manifest) => manifest.kind === kind && manifest.metadata.name === name,
-    );
-    if (found === undefined) throw new Error(`the release has no ${kind} ${name}`);
-    return found;
+  manifest<K extends Kind>(kind: K, name: string) {
+    return find(this.manifests, kind, name);
   }
 
   /** The values of Secrets, as variables with names that no program reads. */
@@ -484,6 +479,3 @@ export interface PodSpec {
   volumes: VolumeManifest[];
   terminationGracePeriodSeconds?: number;
 }
-
-// biome-ignore lint/suspicious/noExplicitAny: the manifest of any kind
-type Manifest = any;

@@ -11,7 +11,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { SCRIPTS } from '../../../data/cli-scripts';
-import type { Json } from '..';
+import { type Manifest, ofKind } from '../manifests';
 import { notRun } from '../not-run';
 import { isKnownCommand } from './commands';
 import { type Files, type Outcome, runScript, whyUnavailable } from './run';
@@ -34,8 +34,8 @@ export function when(command: string, reply: Reply | ChangingReply): Scene {
 }
 
 /** The files of a release's ConfigMaps. */
-export function filesOf(manifests: Json[]): Files {
-  const configMaps = manifests.filter(({ kind }) => kind === 'ConfigMap');
+export function filesOf(manifests: Manifest[]): Files {
+  const configMaps = ofKind(manifests, 'ConfigMap');
   return Object.assign({}, ...configMaps.map(({ data }) => data));
 }
 

@@ -9,7 +9,7 @@ function taintControlPlane(): void {
   keepNodes(3);
   const node = cluster.find('Node', 'c');
   node.metadata.labels[ROLE] = '';
-  node.spec = { taints: [{ key: ROLE, effect: 'NoSchedule' }] };
+  Object.assign(node, { spec: { taints: [{ key: ROLE, effect: 'NoSchedule' }] } });
 }
 
 function onlyNodes(term: object) {

@@ -112,7 +112,7 @@ test.each([true, false])('enlarges the volumes of all shards (expansion: %s)', a
 
 test('refuses to install fewer shards than the kept PVCs have', async () => {
   await install({ shards: 4 });
-  cluster.remove(...['StatefulSet', 'Deployment', 'Pod'].flatMap(cluster.all));
+  cluster.remove(...(['StatefulSet', 'Deployment', 'Pod'] as const).flatMap(cluster.all));
   const { code, stderr } = await apply({}, '--checked');
   expect(code).toBe(2);
   expect(stderr).toContain('data-redis-shard3-0');

@@ -7,7 +7,6 @@ import { run } from '../../../cli';
 import { Session } from '../../../cli/session';
 import { Terminal } from '../../../cli/terminal';
 import { Auth, BackupStore, Redis } from '../../../lib';
-import type { Json } from '../../support';
 import {
   advanceClock,
   apply,
@@ -31,6 +30,7 @@ import {
 } from '../../support/cli/apply';
 import { managed } from '../../support/cli/cluster';
 import { failed, forbidden } from '../../support/cli/kubectl';
+import type { Fixture, Kind, Manifest } from '../../support/manifests';
 
 const TUNED = { redisConfig: { hz: 20 } };
 const SOURCE = { from: { server: { host: 'redis.example.org' } } };
@@ -108,7 +108,7 @@ test('--yes does not vouch for a step that is up to the user', async () => {
 });
 
 /** Adds an object of a Helm chart. */
-function addForeign(kind: string, name: string, spec = {}) {
+function addForeign(kind: Kind, name: string, spec = {}) {
   cluster.add(kind, name, { spec }).metadata.labels = {};
 }
 
@@ -116,7 +116,7 @@ test.each([
   ['Service', 'redis'],
   ['NetworkPolicy', 'redis'],
   ['PersistentVolumeClaim', 'data-redis-1'],
-])("--yes does not take over a chart's %s", async (kind, name) => {
+] as const)("--yes does not take over a chart's %s", async (kind, name) => {
   addForeign(kind, name, { resources: { requests: { storage: '1Gi' } } });
   expect(await apply()).toMatchObject({ code: 2 });
   expect(cluster.writes).toEqual([]);
@@ -124,8 +124,8 @@ test.each([
 });
 
 test("a migration leaves the chart's objects alone, and at its end removes its own", async () => {
-  const kinds = ['NetworkPolicy', 'PodDisruptionBudget'];
-  for (const kind of [...kinds, 'Service']) addForeign(kind, 'redis');
+  const kinds = ['NetworkPolicy', 'PodDisruptionBudget'] as const;
+  for (const kind of [...kinds, 'Service' as const]) addForeign(kind, 'redis');
   cluster.add('Secret', 'redis', { data: { 'redis-password': btoa('old') } });
   await succeed({ migration: { from: { server: { host: 'redis-master' } } } });
   for (const kind of kinds) expect(cluster.find(kind, 'redis').spec).toEqual({});
@@ -447,7 +447,7 @@ test('does not evict an old pod that is unready, but has its data', async () => 
   cluster.haltedPod = 'redis-1';
   const pod = cluster.find('Pod', 'redis-1');
   sabotage.override = () => {
-    pod.status.containerStatuses = [{ name: 'redis', started: true }];
+    Object.assign(pod.status, { containerStatuses: [{ name: 'redis', started: true }] });
     return false;
   };
   expect((await apply(TUNED)).stderr).toContain('stuck at redis-1');
@@ -558,7 +558,7 @@ describe("an app's own object that the release needs", () => {
   const CLAIM = { kind: 'PersistentVolumeClaim', metadata: { name: 'backups' }, spec: {} };
   const INCOMPLETE_SECRET = { ...SECRET, data: { other: 'Yg==' } };
 
-  function applyApp(existing: readonly Json[]) {
+  function applyApp(existing: readonly { metadata: object }[]) {
     const app = Testing.app();
     const chart = new Chart(app, 'data');
     const backup = { schedule: '0 2 * * *', to: BackupStore.volume('backups') };
@@ -568,7 +568,10 @@ describe("an app's own object that the release needs", () => {
       new ApiObject(chart, object.metadata.name, { apiVersion: 'v1', ...object });
     app.synth();
     for (const object of existing)
-      cluster.objects.push({ ...object, metadata: { ...object.metadata, namespace: 'shop' } });
+      cluster.objects.push({
+        ...object,
+        metadata: { ...object.metadata, namespace: 'shop' },
+      } as Manifest);
     return run(['apply', app.outdir, '--dry-run']);
   }
 
@@ -596,18 +599,18 @@ test('a server that never starts ends the wait long before the timeout', async (
 });
 
 describe('stops with its reason, before it changes anything:', () => {
-  const without = (kind: string, kept = 0) => cluster.remove(...cluster.all(kind).slice(kept));
-  const mark = (metadata: Json) => async () => {
+  const without = (kind: Kind, kept = 0) => cluster.remove(...cluster.all(kind).slice(kept));
+  const mark = (metadata: Fixture['metadata']) => async () => {
     await install();
     const set = cluster.find('StatefulSet', 'redis');
-    set.metadata = { ...set.metadata, ...metadata };
+    Object.assign(set.metadata, metadata);
   };
   const spoiled = (spoil: () => unknown) => async () => {
     await install();
     spoil();
     cluster.tick();
   };
-  const uninstalled = spoiled(() => ['StatefulSet', 'Pod'].map((kind) => without(kind)));
+  const uninstalled = spoiled(() => (['StatefulSet', 'Pod'] as const).map((kind) => without(kind)));
   const migration = { migration: SOURCE };
   const tracked = { annotations: { 'argocd.argoproj.io/tracking-id': 'shop' } };
   const S3 = { s3: { bucket: 'backups', region: 'eu-west-1', secret: 's3' } };
@@ -861,7 +864,8 @@ describe.each([
   ['default', USERS, 'internal-password'],
 ])('rotate-password %s with %j', (user, settings, key) => {
   const rotate = (...flags: string[]) => run(['rotate-password', user, '--yes', ...flags]);
-  const accepted = () => cluster.all('Pod').map(({ passwords }) => passwords[user].filter(Boolean));
+  const accepted = () =>
+    cluster.all('Pod').map((pod) => cluster.passwordsOf(pod)[user].filter(Boolean));
 
   test('locks nobody out, even if it is interrupted at any write', async () => {
     await install(settings);
@@ -872,7 +876,7 @@ describe.each([
       const members = user === 'default' ? accepted().map(([first]) => first) : [];
       const inUse = [secret()[key], ...members, ...(isRevoking ? [] : [old])];
       if (accepted().some((own) => inUse.some((each) => !own.includes(each)))) lockouts.push(line);
-      if (cluster.state.members.filter(({ ready }: Json) => !ready).length > 1) lockouts.push(line);
+      if (cluster.state.members.filter(({ ready }) => !ready).length > 1) lockouts.push(line);
       return false;
     };
     for (let count = 1; count <= 9; count++) {
@@ -894,7 +898,9 @@ describe.each([
   test('does not revoke a password that a pod still uses', async () => {
     await install(settings);
     await rotate();
-    cluster.find('Secret', 'redis').metadata.managedFields = [{ time: '2026-12-24T02:00:00Z' }];
+    Object.assign(cluster.find('Secret', 'redis').metadata, {
+      managedFields: [{ time: '2026-12-24T02:00:00Z' }],
+    });
     const env = [{ valueFrom: { secretKeyRef: { name: 'redis', key } } }];
     const containerStatuses = [{ state: { running: { startedAt: '2026-12-24T01:00:00Z' } } }];
     const pod = {
@@ -1033,7 +1039,9 @@ describe('rotate-password', () => {
 
   test('revokes nothing until its own proxies have restarted', async () => {
     await rotate();
-    cluster.find('Secret', 'redis').metadata.managedFields = [{ time: '2026-12-24T02:00:00Z' }];
+    Object.assign(cluster.find('Secret', 'redis').metadata, {
+      managedFields: [{ time: '2026-12-24T02:00:00Z' }],
+    });
     const pod = {
       ...cluster.find('Pod', 'redis-0'),
       metadata: { ownerReferences: [{ kind: 'ReplicaSet' }] },

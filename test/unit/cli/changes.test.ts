@@ -30,7 +30,7 @@ import {
   RedisStorage,
   Tls,
 } from '../../../lib';
-import { type Json, render } from '../../support';
+import { find, type Manifest, render } from '../../support';
 import { SCENARIOS } from '../../support/servers/change-scenarios';
 
 const TABLE = listRows(sentinel);
@@ -41,7 +41,7 @@ function expandBraces(path: string): string[] {
   return choices ? choices.split(',').flatMap((each) => expandBraces(head + each + tail)) : [path];
 }
 
-const renderObjects = (props: RedisProps): Json[] => render(props, 'redis', 'shop').objects;
+const renderObjects = (props: RedisProps): Manifest[] => render(props, 'redis', 'shop').objects;
 const plan = (before: RedisProps, after: RedisProps) =>
   compare(renderObjects(before), renderObjects(after)).plans[0];
 const matchingRows = (before: RedisProps, after: RedisProps) =>
@@ -636,7 +636,9 @@ test.each([
 ])("selector: a patch of a %s's %s can't be applied", (kind, field) => {
   const objects = renderObjects({ proxy: {} });
   const patched = objects.map((each) =>
-    each.kind === kind ? { ...each, spec: { ...each.spec, [field]: 'other' } } : each,
+    each.kind === kind && 'spec' in each
+      ? ({ ...each, spec: { ...each.spec, [field]: 'other' } } as Manifest)
+      : each,
   );
   expect(compare(objects, patched).plans[0].rows).toMatchObject([{ id: 'selector' }]);
 });
@@ -723,7 +725,7 @@ test.each([
 
 test("the engine is that of the pods: kubectl rollout undo leaves the StatefulSet's labels", () => {
   const older = renderObjects({ engine: Engine.redis('8.0.6') });
-  const { metadata } = older.find(({ kind }) => kind === 'StatefulSet') as Json;
+  const { metadata } = find(older, 'StatefulSet');
   const undone = renderObjects({}).map((each) =>
     each.kind === 'StatefulSet' ? { ...each, metadata } : each,
   );
@@ -933,31 +935,29 @@ describe('what the API server adds to objects is no change', () => {
   });
 
   test('the Jobs of the backup CronJob', () => {
-    const objects: Json[] = renderObjects(backup('0 2 * * *'));
-    const { metadata, spec } = objects.find(({ kind }) => kind === 'CronJob').spec.jobTemplate;
+    const objects: Manifest[] = renderObjects(backup('0 2 * * *'));
+    const { metadata, spec } = find(objects, 'CronJob').spec.jobTemplate;
     const job = {
       apiVersion: 'batch/v1',
       kind: 'Job',
       metadata: { ...metadata, name: 'now' },
       spec,
-    };
+    } as Manifest<'Job'>;
     expect(compare([job, ...objects], objects)).toMatchObject(NONE);
   });
 
   test('the defaults of a Job and of a PVC template', () => {
     const objects = renderObjects({ verification: {} });
-    const live: Json[] = JSON.parse(JSON.stringify(objects));
-    const [job, set] = ['Job', 'StatefulSet'].map((kind) =>
-      live.find((each) => each.kind === kind),
-    );
+    const live: Manifest[] = JSON.parse(JSON.stringify(objects));
+    const [job, set] = [find(live, 'Job'), find(live, 'StatefulSet')];
     job.metadata.uid = '1';
     job.spec.template.spec.containers[0].resources.limits.memory = String(
       parseQuantity(job.spec.template.spec.containers[0].resources.limits.memory),
     );
-    job.spec.selector = { matchLabels: {} };
+    Object.assign(job.spec, { selector: { matchLabels: {} } });
     job.spec.template.spec.dnsPolicy = 'ClusterFirst';
     set.spec.volumeClaimTemplates[0].status = { phase: 'Pending' };
-    set.spec.volumeClaimTemplates[0].metadata.creationTimestamp = null;
+    Object.assign(set.spec.volumeClaimTemplates[0].metadata, { creationTimestamp: null });
     expect(compare(live, objects)).toMatchObject(NONE);
   });
 });

@@ -5,8 +5,8 @@ import fc from 'fast-check';
 import { parseAllDocuments } from 'yaml';
 import { run } from '../../../cli';
 import { renderReleaseFiles } from '../../../cli/operations/synth';
-import type { Json } from '../../support';
 import { failed, fakeKubectl, forbidden } from '../../support/cli/kubectl';
+import { type Fixture, find, type Manifest } from '../../support/manifests';
 
 const folder = mkdtempSync(join(tmpdir(), 'diff-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -36,10 +36,10 @@ function written(text: string): string {
   return file;
 }
 
-const readObjects = (file: string): Json[] =>
+const readObjects = (file: string): Manifest[] =>
   parseAllDocuments(readFileSync(file, 'utf8')).map((document) => document.toJS());
 
-const isSet = ({ kind }: Json) => kind === 'StatefulSet';
+const isSet = ({ kind }: Manifest) => kind === 'StatefulSet';
 const plain = manifests('plain', 'namespace: shop');
 
 test('takes release files, and shows how kubectl gets their manifests', async () => {
@@ -198,7 +198,7 @@ test('only commands are wider than 80 columns', async () => {
 
 describe('with the cluster', () => {
   /** Stands in for kubectl on a cluster with these objects. An error is a kubectl that fails. */
-  function cluster(items: Json[], answers: { readonly [words: string]: string | Error } = {}) {
+  function cluster(items: Fixture[], answers: { readonly [words: string]: string | Error } = {}) {
     const withDefaults = (json: string) =>
       json.replaceAll('"enableServiceLinks"', '"dnsPolicy":"ClusterFirst","enableServiceLinks"');
     fakeKubectl(({ line, input }) => {
@@ -339,7 +339,7 @@ describe('with the cluster', () => {
   test("a cluster's first release is new, unless it finds PVCs", async () => {
     cluster([]);
     expect((await run(['diff', plain])).code).toBe(0);
-    const [claim] = readObjects(plain).find(isSet).spec.volumeClaimTemplates;
+    const [claim] = find(readObjects(plain), 'StatefulSet').spec.volumeClaimTemplates;
     const items = [{ ...claim, metadata: { name: 'data-redis-0' } }];
     cluster([], { '^get pods,': JSON.stringify({ items }) });
     expect((await run(['diff', plain])).code).toBe(2);
@@ -347,7 +347,7 @@ describe('with the cluster', () => {
 
   test('an unfinished rollout is named', async () => {
     const status = { currentRevision: 'a', updateRevision: 'b' };
-    cluster(readObjects(plain).map((each) => ({ ...each, status })));
+    cluster(readObjects(plain).map((each) => ({ ...each, status }) as Fixture));
     expect((await run(['diff', plain])).output).toMatch(/^An update of redis has not finished/);
   });
 
@@ -407,7 +407,7 @@ test.each<[string, () => string[], RegExp]>([
 });
 
 test('no value in any field gives a stack trace', async () => {
-  const objects = readObjects(plain).map(({ data: _, ...rest }) => rest);
+  const objects = readObjects(plain).map((object) => ({ ...object, data: undefined }));
   const items = JSON.stringify({ kind: 'List', items: objects });
   const before = written(items);
   const values = fc.constantFrom<unknown>(null, 1e12, 'constructor', [null], {}, { toString: 1 });

@@ -13,15 +13,15 @@ import {
   RedisStorage,
   Tls,
 } from '../../../lib';
-import type { Json } from '../../support';
+import { type Container, find, podSpec } from '../../support/manifests';
 import { faults } from '../manifests/schema';
-import { Network, podSpec } from './network/network';
+import { Network } from './network/network';
 
 // Three apps as users of cdk8s-plus write them. `npm run lint` checks them, so they have no casts.
 
 const DNS = { name: 'dns', namespace: 'kube-system', labels: { 'k8s-app': 'kube-dns' } };
 const INTERNET = { name: 'internet', address: '192.0.2.1' };
-const names = (list: Json[]) => list.map(({ name }) => name);
+const names = (list: { name: string }[]) => list.map(({ name }) => name);
 
 /** The objects of the library, and the pods that it changed, fit the schema of Kubernetes. */
 function expectValid({ objects }: Network): void {
@@ -72,7 +72,7 @@ describe('a shop', () => {
     expect(requests.cpu).toBe('500m');
     expect(limits.cpu).toBe('2');
     expect(JSON.stringify(pod('redis').volumes)).toContain(secret.name);
-    expect(network.workload('redis-backup').spec.schedule).toBe('0 0 * * *');
+    expect(find(network.objects, 'CronJob', 'redis-backup').spec.schedule).toBe('0 0 * * *');
     expect(pod('redis-backup').volumes).toContainEqual(
       expect.objectContaining({ persistentVolumeClaim: { claimName: claim.name } }),
     );
@@ -208,7 +208,7 @@ describe('a worker with two releases of one name from another repository', () =>
   });
 
   test('has both passwords, but not in its sidecar', () => {
-    const passwords = ({ env = [] }: Json) =>
+    const passwords = ({ env = [] }: Container) =>
       names(env).filter((name) => /REDIS_PASSWORD/.test(name));
     const both = ['CACHE_REDIS_PASSWORD', 'QUEUE_REDIS_PASSWORD'];
     expect(passwords(initContainers[2])).toEqual(both);

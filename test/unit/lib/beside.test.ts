@@ -1,16 +1,12 @@
-import { ApiObject, type Chart, Testing } from 'cdk8s';
+import { ApiObject, Testing } from 'cdk8s';
 import * as plus27 from 'cdk8s-plus-27';
 import * as plusNewest from 'cdk8s-plus-34';
 import { Auth, EnvStyle, Peer, Redis, type RedisProps, Tls } from '../../../lib';
-import { createChart, type Json, refusal } from '../../support';
+import { createChart, find, refusal } from '../../support';
 
 // A release beside other constructs: applications of cdk8s-plus, applications of other apps, and
 // the conventions of cdk8s constructs.
 
-const find = (chart: Chart, kind: string, name: string): Json =>
-  Testing.synth(chart).find(
-    (object: Json) => object.kind === kind && object.metadata.name === name,
-  );
 const names = (list: { readonly name: string }[]) => list.map(({ name }) => name);
 
 describe.each([
@@ -30,14 +26,15 @@ describe.each([
 
   test('gets the variables of the connection before its own', () => {
     const { chart, redis } = application();
-    const [{ env }] = find(chart, 'Deployment', 'shop').spec.template.spec.containers;
+    const [{ env }] = find(Testing.synth(chart), 'Deployment', 'shop').spec.template.spec
+      .containers;
     expect(env).toEqual([...redis.connection.env(), { name: 'PORT', value: '80' }]);
   });
 
   test('waits for the master before its own init containers', () => {
     const { chart, deployment } = application();
     deployment.addInitContainer({ name: 'own', image: 'own:1' });
-    const { initContainers } = find(chart, 'Deployment', 'shop').spec.template.spec;
+    const { initContainers } = find(Testing.synth(chart), 'Deployment', 'shop').spec.template.spec;
     expect(names(initContainers)).toEqual(['wait-for-redis', 'own']);
     expect(initContainers[0].resources.limits).toEqual({ memory: '32Mi' });
   });
@@ -46,7 +43,7 @@ describe.each([
     const { chart, deployment } = application({
       networkPolicy: { allowFrom: [Peer.pods({ app: 'other' })] },
     });
-    const { ingress } = find(chart, 'NetworkPolicy', 'redis').spec;
+    const { ingress } = find(Testing.synth(chart), 'NetworkPolicy', 'redis').spec;
     expect(ingress[1].from).toEqual([
       { podSelector: { matchLabels: { app: 'other' } } },
       { podSelector: { matchLabels: expect.objectContaining(deployment.matchLabels) } },

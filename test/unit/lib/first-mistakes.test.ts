@@ -1,5 +1,5 @@
 import * as library from '../../../lib';
-import { createChart, type Json, refusal } from '../../support';
+import { createChart, refusal, type Values } from '../../support';
 import { findProblems } from '../../support/cli/release-files';
 import { FIRST_MISTAKES } from '../../support/first-mistakes';
 
@@ -33,7 +33,7 @@ test.each([
   { field: 'memory', hint: "memoryLimit: '1Gi'" },
   { field: 'limits', hint: "memoryLimit: '1Gi'" },
 ])("$field in any container's resources gets a hint", ({ field, hint }) => {
-  const props: Json = { proxy: { resources: { [field]: {} } } };
+  const props: Values = { proxy: { resources: { [field]: {} } } };
   expect(refusal(() => new Redis(createChart(), 'redis', props))).toContain(`write ${hint}`);
 });
 
@@ -44,16 +44,16 @@ test('metadata, as cdk8s-plus has it, gets a hint without the list of props', ()
 });
 
 test('storageClass gets its name in Kubernetes', () => {
-  const props: Json = { size: '8Gi', storageClass: 'fast' };
+  const props = { size: '8Gi', storageClass: 'fast' };
   expect(refusal(() => RedisStorage.persistentVolumeClaim(props))).toMatch(
     /; write storageClassName$/,
   );
 });
 
 describe('a Quantity gets the string to write', () => {
-  const size: Json = k8s.Quantity.fromString('2Gi');
-  const cpu: Json = k8s.Quantity.fromNumber(2);
-  const create = (props: Json) => () => new Redis(createChart(), 'redis', props);
+  const size = k8s.Quantity.fromString('2Gi');
+  const cpu = k8s.Quantity.fromNumber(2);
+  const create = (props: Values) => () => new Redis(createChart(), 'redis', props);
 
   test.each([
     {
@@ -63,7 +63,11 @@ describe('a Quantity gets the string to write', () => {
     },
     { prop: 'cpuRequest', text: '2', build: create({ resources: { redis: { cpuRequest: cpu } } }) },
     { prop: 'maxmemory', text: '2Gi', build: create({ maxmemory: size }) },
-    { prop: 'size', text: '2Gi', build: () => RedisStorage.persistentVolumeClaim({ size }) },
+    {
+      prop: 'size',
+      text: '2Gi',
+      build: () => RedisStorage.persistentVolumeClaim({ size } as never),
+    },
   ])('as $prop', ({ text, build }) => {
     expect(refusal(build)).toContain(`; write the string '${text}' instead of a Quantity`);
   });

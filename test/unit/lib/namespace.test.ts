@@ -14,7 +14,7 @@ import {
   Tls,
 } from '../../../lib';
 import { QUIET_CONTEXT } from '../../../lib/internal';
-import { createChart, type Json, refusal } from '../../support';
+import { createChart, refusal } from '../../support';
 
 const store = BackupStore.volume('backups');
 const shared = {
@@ -202,7 +202,7 @@ describe('two releases of one name in two namespaces', () => {
     return app;
   }
 
-  function readOutput({ outdir }: App): Json[] {
+  function readOutput({ outdir }: App): string[] {
     return readdirSync(outdir, { recursive: true, encoding: 'utf8' })
       .filter((file) => file.endsWith('.yaml'))
       .flatMap((file) => readFileSync(join(outdir, file), 'utf8').match(/^apiVersion:/gm) ?? []);

@@ -1,7 +1,7 @@
 import { ApiObject, App, Chart, JsonPatch } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
 import { BackupStore, ExternalRedis, Peer, Redis, type RedisProps, Tls } from '../../../lib';
-import { createChart, type Json, Rendered, refusal, render } from '../../support';
+import { createChart, isMap, Rendered, refusal, render } from '../../support';
 
 // Data flows one way, from the props to the objects, and nothing changes an object after it was
 // made.
@@ -49,11 +49,11 @@ function exposed(value: unknown): ApiObject[] {
 }
 
 /** Empties the lists and the plain objects of a value. */
-function spoil(value: Json): void {
-  if (![Object, Array].includes(value?.constructor)) return;
+function spoil(value: unknown): void {
+  if (!isMap(value) && !Array.isArray(value)) return;
   for (const [key, each] of Object.entries(value)) {
     if (each !== backup) spoil(each);
-    delete value[key];
+    Reflect.deleteProperty(value, key);
   }
 }
 

@@ -1,12 +1,19 @@
 import { BackupStore, ExternalRedis, Peer, type RedisProps } from '../../../lib';
-import { type Json, refusal, render } from '../../support';
+import {
+  type Container,
+  findPodTemplate,
+  type Manifest,
+  ofKind,
+  refusal,
+  render,
+} from '../../support';
 import { faults } from '../manifests/schema';
 
 // What platform teams set on every pod of a release.
 
 const store = BackupStore.volume('backups');
 
-function everything(props: RedisProps, job: object = {}, transfer: object = {}): Json[] {
+function everything(props: RedisProps, job: object = {}, transfer: object = {}): Manifest[] {
   const { objects } = render({
     proxy: {},
     backup: { schedule: '@daily', to: store, ...job, ...transfer },
@@ -16,14 +23,15 @@ function everything(props: RedisProps, job: object = {}, transfer: object = {}):
     ...props,
   });
   // The schema of the tests has Jobs, and no CronJobs.
-  const asJob = (each: Json) =>
-    each.kind === 'CronJob' ? { ...each, kind: 'Job', ...each.spec.jobTemplate } : each;
+  const asJob = (each: Manifest) =>
+    each.kind === 'CronJob'
+      ? ({ ...each, kind: 'Job', ...each.spec.jobTemplate } as Manifest)
+      : each;
   expect(objects.map(asJob).flatMap(faults)).toEqual([]);
   return objects;
 }
 
-const pods = (objects: Json[]): Json[] =>
-  objects.flatMap(({ spec }) => (spec?.jobTemplate?.spec ?? spec)?.template?.spec ?? []);
+const pods = (objects: Manifest[]) => objects.flatMap((each) => findPodTemplate(each)?.spec ?? []);
 
 test("all pods have the service account or their Job's own, and no API token", () => {
   const accounts = (job: object) =>
@@ -70,8 +78,7 @@ test("with a scratch volume, no pod writes to its node's disk", () => {
 });
 
 test('an egress rule adds its destination and DNS to every policy, and nothing else', () => {
-  const policies = (props: RedisProps) =>
-    everything(props).filter(({ kind }) => kind === 'NetworkPolicy');
+  const policies = (props: RedisProps) => ofKind(everything(props), 'NetworkPolicy');
   const allowTo = [{ to: [Peer.addresses('192.0.2.0/24')], ports: [3100], udpPorts: [8125] }];
   const rule = {
     to: [{ ipBlock: { cidr: '192.0.2.0/24' } }],
@@ -97,7 +104,7 @@ test('only the container that talks to S3 gets the identity of the pod, and may 
   const { metadata, spec } = rendered.object('CronJob', 'redis-backup').spec.jobTemplate.spec
     .template;
   const containers = [...spec.initContainers, ...spec.containers];
-  const isRclone = ({ image }: Json) => image.includes('rclone');
+  const isRclone = ({ image }: Container) => image.includes('rclone');
   expect(containers.filter((each) => JSON.stringify(each).includes('/token'))).toEqual(
     containers.filter(isRclone),
   );

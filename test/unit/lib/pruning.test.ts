@@ -1,20 +1,19 @@
 import { RedisCluster, type RedisClusterProps } from '../../../lib';
-import { createChart, type Json, render } from '../../support';
+import { createChart, type Manifest, ofKind, render } from '../../support';
 import { findLeftovers, hasSyncOption, PRUNES, reference } from '../../support/gitops';
 
-function cluster(props: RedisClusterProps = {}): Json[] {
+function cluster(props: RedisClusterProps = {}): Manifest[] {
   const chart = createChart();
   new RedisCluster(chart, 'cache', props);
   return chart.toJson();
 }
 
-const sentinel = (props = {}): Json[] => [...render({ proxy: {}, ...props }).objects];
-const ofKind = (kind: string, objects: Json[]) => objects.filter((each) => each.kind === kind);
+const sentinel = (props = {}): Manifest[] => [...render({ proxy: {}, ...props }).objects];
 const OWN = { annotations: { 'argocd.argoproj.io/sync-options': 'ServerSideApply=true' } };
 
 describe.each(Object.entries(PRUNES))('%s', (_, prunes) => {
   test.each([{}, OWN])('keeps the ConfigMaps that pods mount, with %j', (props) => {
-    const maps = ofKind('ConfigMap', [...sentinel(props), ...cluster(props)]);
+    const maps = ofKind([...sentinel(props), ...cluster(props)], 'ConfigMap');
     expect(maps.map(prunes)).toEqual([false, false, false]);
   });
 
@@ -42,7 +41,7 @@ test("the user's sync options stay on every object, and win", () => {
 
 test('no setting of a shard changes the immutable annotations that protect its PVCs', () => {
   const objects = [...sentinel(), ...cluster({ drainingShards: 1, ...OWN })];
-  for (const { spec } of ofKind('StatefulSet', objects))
+  for (const { spec } of ofKind(objects, 'StatefulSet'))
     expect(spec.volumeClaimTemplates[0].metadata.annotations).toEqual({
       'argocd.argoproj.io/sync-options': 'Prune=false,Delete=false',
       'argocd.argoproj.io/compare-options': 'IgnoreExtraneous',
@@ -51,6 +50,6 @@ test('no setting of a shard changes the immutable annotations that protect its P
 
 test('draining a shard restarts none of its pods', () => {
   const specs = (props: RedisClusterProps) =>
-    ofKind('StatefulSet', cluster(props)).map(({ spec }) => spec);
+    ofKind(cluster(props), 'StatefulSet').map(({ spec }) => spec);
   expect(specs({ drainingShards: 1 })).toEqual(specs({ shards: 4 }));
 });

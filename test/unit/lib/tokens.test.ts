@@ -8,17 +8,16 @@ import {
   type Type,
 } from '../../../data/props';
 import * as library from '../../../lib';
-import { type Json, refusal, render } from '../../support';
+import { isMap, ofKind, refusal, render, type Values } from '../../support';
 
 // What the AWS CDK passes for `bucket.bucketName`. It replaces the text at deployment.
 // biome-ignore lint/suspicious/noTemplateCurlyInString: the format of a token
 const TOKEN = '${Token[TOKEN.25]}';
 
-const classes: Json = library;
 const evaluate = (code: string) =>
   new Function(...Object.keys(library), `return ${code}`)(...Object.values(library));
 
-const VALID: Json = {
+const VALID: Values = {
   image: 'registry.example.com/redis:8.2.11',
   version: '8.2.11',
   cidr: '192.0.2.0/24',
@@ -29,7 +28,7 @@ const VALID: Json = {
 };
 
 /** The required fields of a struct or parameters of a factory, with valid values. */
-function required(owner: string, fields: Fields): Json {
+function required(owner: string, fields: Fields): Values {
   const valid = (name: string, type: string) => {
     if (owner === 'valkey') return '9.1.4';
     const example = EXAMPLES[`${owner}.${name}`] ?? EXAMPLES[type];
@@ -46,11 +45,11 @@ function required(owner: string, fields: Fields): Json {
 /** Synth parses the values of other types, such as sizes and enums. */
 const COPIED = /^(string|scalar|Secret|Claim|Cron)$/;
 
-type Case = [path: string, type: string, make: () => Json];
+type Case = [path: string, type: string, make: () => unknown];
 
 /** For each string within a type, a value that has the token there. */
 function cases(path: string, type: Type): Case[] {
-  const wrap = (inner: Case[], around: (value: Json) => Json) =>
+  const wrap = (inner: Case[], around: (value: unknown) => unknown) =>
     inner.map(([at, leaf, make]): Case => [at, leaf, () => around(make())]);
   const inFields = (at: string, owner: string, fields: Fields) =>
     Object.entries(fields).flatMap(([name, field]) =>
@@ -66,7 +65,9 @@ function cases(path: string, type: Type): Case[] {
   if (CLASSES[type.name]) {
     return Object.entries(CLASSES[type.name]).flatMap(([factory, parameters]) =>
       wrap(inFields(`${path}.${factory}()`, type.name, parameters), (values) =>
-        classes[type.name][factory](...Object.keys(parameters).map((name) => values[name])),
+        Reflect.get(library, type.name)[factory](
+          ...Object.keys(parameters).map((name) => (values as Values)[name]),
+        ),
       ),
     );
   }
@@ -76,7 +77,7 @@ function cases(path: string, type: Type): Case[] {
 }
 
 /** What some props need in order to have an effect. */
-const CONTEXT: [RegExp, Json][] = [
+const CONTEXT: [RegExp, object | ((name: string) => object)][] = [
   [/^services\./, { proxy: {} }],
   [
     /^services\.(\w+)\.(loadBalancer|external)/,
@@ -88,20 +89,19 @@ const CONTEXT: [RegExp, Json][] = [
   [/^copy\.caSecret/, { copy: { from: library.ExternalRedis.server({ host: 'old', tls: true }) } }],
 ];
 
-const isPlain = (value: Json) => value?.constructor === Object;
-const merge = (one: Json, other: Json): Json =>
-  isPlain(one) && isPlain(other)
+const merge = (one: unknown, other: unknown): unknown =>
+  isMap(one) && isMap(other)
     ? Object.fromEntries(
         Object.keys({ ...one, ...other }).map((key) => [key, merge(one[key], other[key])]),
       )
     : (other ?? one);
 
-const inContext = (path: string, props: Json) =>
+const inContext = (path: string, props: unknown) =>
   CONTEXT.reduce((merged, [pattern, context]) => {
     const match = pattern.exec(path);
     if (!match) return merged;
     return merge(merged, typeof context === 'function' ? context(match[1]) : context);
-  }, props);
+  }, props) as Values;
 
 /** The props that synth has to read: to derive names or settings, or to hash a ConfigMap. */
 const NEEDED = new RegExp(
@@ -124,14 +124,19 @@ test.each(all)('a token in %s', (path, type, make) => {
   }
   const objects = synth();
   expect(JSON.stringify(objects)).toContain(TOKEN);
-  for (const { metadata, immutable, data } of objects)
-    expect(JSON.stringify([metadata.name, immutable && data])).not.toContain('Token[');
+  const immutableData = ofKind(objects, 'ConfigMap').map(
+    ({ immutable, data }) => immutable && data,
+  );
+  const names = objects.map(({ metadata }) => metadata.name);
+  expect(JSON.stringify([names, immutableData])).not.toContain('Token[');
 });
 
 test('a token as the namespace gets into the addresses, and into no ConfigMap', () => {
   const { redis, objects } = render({ proxy: {} }, 'redis', TOKEN);
   expect(redis.connection.address).toBe(`redis.${TOKEN}.svc`);
-  expect(JSON.stringify(objects.map(({ data }) => data))).not.toContain('Token[');
+  expect(JSON.stringify(ofKind(objects, 'ConfigMap').map(({ data }) => data))).not.toContain(
+    'Token[',
+  );
 });
 
 test('a mirror applies to an image of Docker Hub whose digest is a token', () => {
@@ -141,7 +146,7 @@ test('a mirror applies to an image of Docker Hub whose digest is a token', () =>
   );
 });
 
-test.each<[string, Json]>([
+test.each<[string, Values]>([
   ['a number', { members: -1.888154589708815e289 }],
   ['the key of a map', { labels: { [`${TOKEN}/team`]: 'shop' } }],
 ])('a token as %s is refused', (_, props) => {

@@ -1,6 +1,6 @@
 import { ApiObject, App, Chart, Yaml } from 'cdk8s';
 import { AlertFormat, BackupStore, ExternalRedis, Redis, type RedisProps, Tls } from '../../../lib';
-import { type Json, refusal, render } from '../../support';
+import { find, findPodTemplate, type Manifest, ofKind, refusal, render } from '../../support';
 
 const store = BackupStore.volume('backups');
 const everything: RedisProps = {
@@ -20,7 +20,7 @@ const everything: RedisProps = {
 type Place = [namespace: string, name: string];
 
 /** The manifests of each release, in one app with a chart for each. */
-function synthesized(...places: Place[]): Json[][] {
+function synthesized(...places: Place[]): Manifest[][] {
   const app = new App();
   const charts = places.map(([namespace, name], index) =>
     Chart.of(new Redis(new Chart(app, `chart${index}`, { namespace }), name, everything)),
@@ -29,20 +29,23 @@ function synthesized(...places: Place[]): Json[][] {
 }
 
 const alone = ([namespace, name]: Place) => render(everything, name, namespace).objects;
-const identity = ({ kind, metadata }: Json) => `${kind} ${metadata.namespace} ${metadata.name}`;
+const identity = ({ kind, metadata }: Manifest) => `${kind} ${metadata.namespace} ${metadata.name}`;
 
 /** Every label selector in a manifest. */
-function selectors(value: Json): object[] {
+function selectors(value: unknown): object[] {
   if (typeof value !== 'object' || value === null) return [];
-  if (value.kind === 'Service') return [value.spec.selector];
-  return value.matchLabels ? [value.matchLabels] : Object.values(value).flatMap(selectors);
+  if ('kind' in value && value.kind === 'Service')
+    return [(value as Manifest<'Service'>).spec.selector];
+  return 'matchLabels' in value && value.matchLabels
+    ? [value.matchLabels]
+    : Object.values(value).flatMap(selectors);
 }
 
 /** What one release would see of another one in its namespace. */
-function overlap(own: Json[], other: Json[]): string[] {
-  const labels = other.flatMap(({ metadata, spec }) => [
-    metadata.labels,
-    (spec?.jobTemplate?.spec ?? spec)?.template?.metadata.labels ?? {},
+function overlap(own: Manifest[], other: Manifest[]): string[] {
+  const labels = other.flatMap((object) => [
+    object.metadata.labels,
+    findPodTemplate(object)?.metadata.labels ?? {},
   ]);
   const selected = own
     .flatMap(selectors)
@@ -50,9 +53,9 @@ function overlap(own: Json[], other: Json[]): string[] {
       labels.some((each) => Object.entries(selector).every(([key, value]) => each[key] === value)),
     );
   // Each address that a container reads must be that of one of the release's own Services.
-  const variables = own
-    .filter(({ kind }) => kind === 'Service')
-    .map(({ metadata }) => `${metadata.name.toUpperCase().replaceAll('-', '_')}_SERVICE_HOST`);
+  const variables = ofKind(own, 'Service').map(
+    ({ metadata }) => `${metadata.name.toUpperCase().replaceAll('-', '_')}_SERVICE_HOST`,
+  );
   const read = JSON.stringify(own).match(/(?<=\$\()\w+_SERVICE_HOST/g) as string[];
   return [
     ...selected.map((each) => JSON.stringify(each)),
@@ -86,9 +89,7 @@ test('a release does overlap with itself', () => {
 test('namesakes in two namespaces share no object, and name only their own', () => {
   const [prod, staging] = synthesized(['production', 'redis'], ['staging', 'redis']);
   expect(new Set([...prod, ...staging].map(identity)).size).toBe(prod.length * 2);
-  const monitors = [prod, staging].map((objects) =>
-    objects.find(({ kind }) => kind === 'ServiceMonitor'),
-  );
+  const monitors = [prod, staging].map((objects) => find(objects, 'ServiceMonitor'));
   expect(monitors.map(({ spec }) => spec.namespaceSelector.matchNames)).toEqual([
     ['production'],
     ['staging'],

@@ -85,7 +85,13 @@ it.each<RedisProps>([
     ...props,
     storage: RedisStorage.persistentVolumeClaim({ size: '8Gi' }),
   }).statefulSet;
-  for (const field of ['selector', 'serviceName', 'podManagementPolicy', 'volumeClaimTemplates']) {
+  const fields = [
+    'selector',
+    'serviceName',
+    'podManagementPolicy',
+    'volumeClaimTemplates',
+  ] as const;
+  for (const field of fields) {
     pinned(
       `${field}, by a prop that may change,`,
       '`kubectl apply` is refused (immutable field)',
@@ -163,7 +169,7 @@ it('the addresses that clients know', () => {
 
 it('the paths of the data and of the Sentinel state', () => {
   const mounts = render().container('redis').volumeMounts;
-  const data = mounts.find(({ name }: { name: string }) => name === 'data');
+  const data = mounts.find(({ name }) => name === 'data');
   pinned('the mount of the data', 'members start empty', data, {
     name: 'data',
     mountPath: '/data',

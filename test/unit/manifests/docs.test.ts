@@ -5,7 +5,7 @@ import { readReleases } from '../../../cli/release-file';
 import { MaxmemoryPolicy, RedisCluster, Tls } from '../../../lib';
 import { LINES } from '../../../lib/server/engine/versions';
 import { scripts } from '../../../package.json';
-import { createChart, render } from '../../support';
+import { createChart, ofKind, render } from '../../support';
 import { PROGRAMS } from '../../support/clients/programs';
 import { isReleaseFile, readBlocks } from '../../support/markdown';
 import { markdown, read, root } from '../../support/releases';
@@ -167,7 +167,7 @@ describe('docs/reference/objects-and-names.md', () => {
   });
 
   test('has every key of the ConfigMap', () => {
-    const [configMap] = objects.filter(({ kind }) => kind === 'ConfigMap');
+    const [configMap] = ofKind(objects, 'ConfigMap');
     expect(Object.keys(configMap.data).filter((key) => !page.includes(`\`${key}\``))).toEqual([]);
   });
 });

@@ -2,7 +2,8 @@
 // the change. The scripts are left out, because they are reviewed in lib/.
 
 import { Yaml } from 'cdk8s';
-import { all, examples, type Manifest } from '../../support/releases';
+import type { Manifest } from '../../support/manifests';
+import { all, examples } from '../../support/releases';
 
 const SCRIPT_FILE = /\.(sh|awk|lua)$/;
 const PLACEHOLDER = '(script)';

@@ -2,20 +2,20 @@ import { all, titled } from '../../support/releases';
 
 // Tools between the synth and the cluster read or change the YAML: see docs/how-to/gitops.md.
 
-const objects = titled(all());
+const apps = all();
 
 const FLUX = 'kustomize.toolkit.fluxcd.io/substitute';
 
-test.each(objects)(
+test.each(titled(apps))(
   '%s: text that Flux would substitute is only in objects that Flux leaves alone',
   (_, object) => {
-    const { annotations = {} } = object.metadata as { annotations?: Record<string, string> };
+    const { annotations = {} } = object.metadata;
     if (annotations[FLUX] === 'disabled') expect(object.kind).toBe('ConfigMap');
     else expect(JSON.stringify(object)).not.toMatch(/\$\{|\$\$/);
   },
 );
 
-test.each(objects.filter(([, { kind }]) => kind === 'StatefulSet'))(
+test.each(titled(apps, ['StatefulSet']))(
   '%s: claim templates have the kind and the defaults that the API server would add',
   (_, set) => {
     for (const claim of set.spec.volumeClaimTemplates ?? [])

@@ -1,4 +1,5 @@
-import { all, type Manifest, type Synthesized } from '../../support/releases';
+import { type Manifest, ofKind, type PodTemplate } from '../../support/manifests';
+import { all, type Synthesized } from '../../support/releases';
 import { type Place, reaches } from './reachability';
 
 // The possible connections, computed from the YAML of every example, are exactly those that its
@@ -7,13 +8,13 @@ import { type Place, reaches } from './reachability';
 const apps = all();
 const HOME = 'where-it-is-applied';
 
-// biome-ignore lint/suspicious/noExplicitAny: a part of a manifest
-type Json = any;
-
 /** The pods that a workload would have. */
-function pods(workload: Manifest, prefix: string): Place[] {
+function pods(
+  workload: { metadata: Manifest['metadata']; spec: { template: PodTemplate; replicas?: number } },
+  prefix: string,
+): Place[] {
   const { template, replicas = 1 } = workload.spec; // a Job has one
-  const ports = template.spec.containers.flatMap((container: Json) => container.ports ?? []);
+  const ports = template.spec.containers.flatMap((container) => container.ports ?? []);
   return Array.from({ length: replicas }, (_, ordinal) => ({
     name: `${prefix}${workload.metadata.name}-${ordinal}`,
     namespace: workload.metadata.namespace ?? HOME,
@@ -22,7 +23,7 @@ function pods(workload: Manifest, prefix: string): Place[] {
       'statefulset.kubernetes.io/pod-name': `${workload.metadata.name}-${ordinal}`,
     },
     address: `10.244.0.${10 + ordinal}`,
-    ports: Object.fromEntries(ports.map(({ name, containerPort }: Json) => [name, containerPort])),
+    ports: Object.fromEntries(ports.map(({ name, containerPort }) => [name, containerPort])),
   }));
 }
 
@@ -31,8 +32,7 @@ const isOwn = ({ metadata }: Manifest) => metadata.labels?.['cdk8s-redis-ha/rele
 
 /** The parts of a synthesized app that decide about connections. */
 function describeNetwork(app: Synthesized) {
-  const ofKind = (kind: string) => app.objects.filter((object) => object.kind === kind);
-  const sets = ofKind('StatefulSet');
+  const sets = ofKind(app.objects, 'StatefulSet');
   const [set] = sets;
   const home = set.metadata.namespace ?? HOME;
   const members = sets.flatMap((each) => pods(each, ''));
@@ -41,7 +41,7 @@ function describeNetwork(app: Synthesized) {
   const metrics = ports.filter(([name]) => name.startsWith('http-')).map(([, port]) => port);
   const servicePorts = ports.map(([, port]) => port).filter((port) => !metrics.includes(port));
   const component = (name: string) =>
-    ofKind('Deployment')
+    ofKind(app.objects, 'Deployment')
       .filter(isOwn)
       .filter(({ metadata }) => metadata.labels?.['app.kubernetes.io/component'] === name)
       .flatMap((deployment) => pods(deployment, ''));
@@ -55,16 +55,17 @@ function describeNetwork(app: Synthesized) {
     clientPorts: servicePorts.filter((port) => port !== 16379),
     proxies: component('proxy'),
     managers: component('manager'),
-    jobs: ofKind('Job').flatMap((job) => pods(job, '')),
-    backups: ofKind('CronJob').flatMap((cronJob) =>
+    jobs: ofKind(app.objects, 'Job').flatMap((job) => pods(job, '')),
+    backups: ofKind(app.objects, 'CronJob').flatMap((cronJob) =>
       pods({ ...cronJob, ...cronJob.spec.jobTemplate }, ''),
     ),
-    users: ofKind('Deployment')
+    users: ofKind(app.objects, 'Deployment')
       .filter((deployment) => !isOwn(deployment))
       .flatMap((deployment) => pods(deployment, 'app ')),
-    policies: ofKind('NetworkPolicy').map(
-      (policy): Manifest => ({ ...policy, metadata: { ...policy.metadata, namespace: home } }),
-    ),
+    policies: ofKind(app.objects, 'NetworkPolicy').map((policy) => ({
+      ...policy,
+      metadata: { ...policy.metadata, namespace: home },
+    })),
   };
 }
 
@@ -229,7 +230,7 @@ describe.each(apps.map((app): [string, Synthesized] => [app.name, app]))('%s', (
   });
 
   test('the port of every Service is open to some client', () => {
-    for (const service of app.objects.filter(({ kind }) => kind === 'Service')) {
+    for (const service of ofKind(app.objects, 'Service')) {
       for (const { targetPort } of service.spec.ports) {
         const isSelected = ({ labels }: Place) =>
           Object.entries(service.spec.selector).every(([key, value]) => labels?.[key] === value);
@@ -237,7 +238,9 @@ describe.each(apps.map((app): [string, Synthesized] => [app.name, app]))('%s', (
         const port = target.ports?.[targetPort] ?? targetPort;
         const callers =
           targetPort === 'tcp-bus' ? members.slice(1) : [...clients, prometheus, user];
-        expect(callers.some((client) => reaches(policies, client, target, port))).toBe(true);
+        expect(callers.some((client) => reaches(policies, client, target, Number(port)))).toBe(
+          true,
+        );
       }
     }
   });

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { all, type Manifest, titled } from '../../support/releases';
+import type { Manifest } from '../../support/manifests';
+import { all, titled } from '../../support/releases';
 
 // The fields of Kubernetes 1.27, the oldest that the YAML supports, from the code that
 // cdk8s-plus-27 generated from the schema of 1.27: for each struct the names of its fields, and the

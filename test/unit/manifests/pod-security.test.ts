@@ -1,26 +1,30 @@
+import {
+  type Container,
+  findPodTemplate,
+  type Manifest,
+  type PodSpec,
+  podSpec,
+} from '../../support/manifests';
 import { all, titled } from '../../support/releases';
-import { allContainers, findPodSpec, violations } from './pod-security';
+import { allContainers, violations } from './pod-security';
 
 // Pod Security `restricted`, in every example, by the text of the standard;
 // The e2e tests ask a real API server.
 
-// biome-ignore lint/suspicious/noExplicitAny: a pod of a manifest
-type Json = any;
-
 const objects = titled(all());
-const isOwn = (object: Json) => object.metadata.labels?.['cdk8s-redis-ha/release'] !== undefined;
-const isApplication = (object: Json) => object.kind === 'Deployment' && !isOwn(object);
-const pods = objects.flatMap(([title, object]): [string, Json][] => {
-  const pod = findPodSpec(object);
-  return pod && isOwn(object) ? [[title, pod]] : [];
-});
-const applications = objects.flatMap(([title, object]): [string, Json][] =>
-  isApplication(object) ? [[title, findPodSpec(object)]] : [],
+const isOwn = (object: Manifest) =>
+  object.metadata.labels?.['cdk8s-redis-ha/release'] !== undefined;
+const isApplication = (object: Manifest) => object.kind === 'Deployment' && !isOwn(object);
+const pods = objects.flatMap(([title, object]) =>
+  findPodTemplate(object) && isOwn(object) ? [[title, podSpec(object)] as const] : [],
 );
-const guests = objects.flatMap(([title, object]): [string, Json][] =>
-  allContainers(findPodSpec(object) ?? {})
+const applications = objects.flatMap(([title, object]) =>
+  isApplication(object) ? [[title, podSpec(object)] as const] : [],
+);
+const guests = objects.flatMap(([title, object]): [string, Container][] =>
+  allContainers(findPodTemplate(object)?.spec)
     .filter(({ name }) => /^wait-for-/.test(name))
-    .map((container): [string, Json] => [`${title} / ${container.name}`, container]),
+    .map((container): [string, Container] => [`${title} / ${container.name}`, container]),
 );
 
 describe('the pods of a release', () => {
@@ -34,9 +38,7 @@ describe('the pods of a release', () => {
     );
     expect(writable.map(({ name }) => name)).toEqual([]);
     expect(pod.automountServiceAccountToken).toBe(false);
-    const projected = (pod.volumes ?? []).flatMap(
-      (volume: Json) => volume.projected?.sources ?? [],
-    );
+    const projected = (pod.volumes ?? []).flatMap((volume) => volume.projected?.sources ?? []);
     expect(projected.filter((source: object) => 'serviceAccountToken' in source)).toEqual([]);
   });
 });
@@ -64,7 +66,7 @@ describe("the containers that a release puts into others' pods", () => {
   });
 
   test.each(guests)('%s is admitted, with any settings of the pod', (_, container) => {
-    expect(violations({ containers: [container] })).toEqual([]);
+    expect(violations({ containers: [container] } as PodSpec)).toEqual([]);
     expect(container.securityContext.readOnlyRootFilesystem).toBe(true);
     expect(container.resources).toMatchObject({
       requests: { cpu: expect.anything(), memory: expect.anything() },

@@ -1,31 +1,7 @@
-// biome-ignore lint/suspicious/noExplicitAny: a part of a pod of a manifest
-type Json = any;
+import type { SecurityContext } from 'kubernetes-types/core/v1';
+import type { Container, PodSpec } from '../../support/manifests';
 
-/** The pod of a workload, or of a Pod itself; undefined for other kinds. */
-export function findPodSpec({
-  kind,
-  spec,
-}: {
-  readonly kind: string;
-  readonly spec?: Json;
-}): Json | undefined {
-  switch (kind) {
-    case 'Pod':
-      return spec;
-    case 'CronJob':
-      return spec.jobTemplate.spec.template.spec;
-    case 'DaemonSet':
-    case 'Deployment':
-    case 'Job':
-    case 'ReplicaSet':
-    case 'StatefulSet':
-      return spec.template.spec;
-    default:
-      return undefined;
-  }
-}
-
-export function allContainers(pod: Json): Json[] {
+export function allContainers(pod: Partial<PodSpec> = {}): Container[] {
   return [
     ...(pod.initContainers ?? []),
     ...(pod.containers ?? []),
@@ -34,10 +10,10 @@ export function allContainers(pod: Json): Json[] {
 }
 
 /** The security contexts of a pod and of its containers, each with its name. */
-function contexts(pod: Json): [string, Json][] {
+function contexts(pod: PodSpec): [string, SecurityContext][] {
   return [
     ['pod', pod.securityContext ?? {}],
-    ...allContainers(pod).map(({ name, securityContext }): [string, Json] => [
+    ...allContainers(pod).map(({ name, securityContext }): [string, SecurityContext] => [
       name,
       securityContext ?? {},
     ]),
@@ -69,16 +45,16 @@ const safeSysctls = [
   'net.ipv4.tcp_wmem',
 ];
 
-const names = (found: [string, Json][]) => found.map(([name]) => name);
-const within = (pod: Json, wrong: (context: Json) => boolean) =>
+const names = (found: [string, SecurityContext][]) => found.map(([name]) => name);
+const within = (pod: PodSpec, wrong: (context: SecurityContext) => unknown) =>
   names(contexts(pod).filter(([, context]) => wrong(context)));
-const containers = (pod: Json, wrong: (container: Json) => boolean) =>
+const containers = (pod: PodSpec, wrong: (container: Container) => boolean) =>
   allContainers(pod)
     .filter(wrong)
-    .map(({ name }: Json) => name);
+    .map(({ name }) => name);
 
 /** A setting of the pod for all its containers, or else of each container. */
-function inherited(pod: Json, right: (context: Json) => boolean): string[] {
+function inherited(pod: PodSpec, right: (context: SecurityContext) => boolean): string[] {
   const whole = right(pod.securityContext ?? {});
   return containers(pod, ({ securityContext: own = {} }) => !right(own) && !whole);
 }
@@ -87,19 +63,20 @@ function inherited(pod: Json, right: (context: Json) => boolean): string[] {
  * The controls of Pod Security `restricted`, including `baseline`: the parts of a pod that break
  * each control.
  */
-const controls: Record<string, (pod: Json) => string[]> = {
-  'host namespaces': (pod) => ['hostNetwork', 'hostPID', 'hostIPC'].filter((field) => pod[field]),
+const controls: Record<string, (pod: PodSpec) => string[]> = {
+  'host namespaces': (pod) =>
+    (['hostNetwork', 'hostPID', 'hostIPC'] as const).filter((field) => pod[field]),
   'host process': (pod) => within(pod, (context) => context.windowsOptions?.hostProcess),
   'host ports': (pod) =>
-    containers(pod, ({ ports = [] }) => ports.some(({ hostPort }: Json) => hostPort)),
+    containers(pod, ({ ports = [] }) => ports.some(({ hostPort }) => hostPort)),
   'host probes': (pod) =>
-    containers(pod, ({ lifecycle = {}, ...container }) =>
+    containers(pod, ({ lifecycle, ...container }) =>
       [
         container.startupProbe,
         container.livenessProbe,
         container.readinessProbe,
-        lifecycle.postStart,
-        lifecycle.preStop,
+        lifecycle?.postStart,
+        lifecycle?.preStop,
       ].some((handler) => handler?.httpGet?.host || handler?.tcpSocket?.host),
     ),
   'volume types': (pod) =>
@@ -108,10 +85,10 @@ const controls: Record<string, (pod: Json) => string[]> = {
         (volume: object) =>
           !Object.keys(volume).every((key) => key === 'name' || volumeTypes.includes(key)),
       )
-      .map(({ name }: Json) => name),
+      .map(({ name }) => name),
   sysctls: (pod) =>
     (pod.securityContext?.sysctls ?? [])
-      .map(({ name }: Json) => name)
+      .map(({ name }) => name)
       .filter((name: string) => !safeSysctls.includes(name)),
   privileged: (pod) => within(pod, ({ privileged }) => privileged),
   'privilege escalation': (pod) =>
@@ -131,7 +108,7 @@ const controls: Record<string, (pod: Json) => string[]> = {
   seccomp: (pod) => [
     ...within(pod, ({ seccompProfile }) => seccompProfile?.type === 'Unconfined'),
     ...inherited(pod, ({ seccompProfile }) =>
-      ['RuntimeDefault', 'Localhost'].includes(seccompProfile?.type),
+      ['RuntimeDefault', 'Localhost'].includes(seccompProfile?.type ?? ''),
     ),
   ],
   'proc mount': (pod) => within(pod, ({ procMount = 'Default' }) => procMount !== 'Default'),
@@ -139,7 +116,7 @@ const controls: Record<string, (pod: Json) => string[]> = {
   SELinux: (pod) =>
     within(
       pod,
-      ({ seLinuxOptions: { type, user, role } = {} as Json }) =>
+      ({ seLinuxOptions: { type, user, role } = {} }) =>
         !seLinuxTypes.includes(type) || user || role,
     ),
 };
@@ -148,7 +125,7 @@ const controls: Record<string, (pod: Json) => string[]> = {
  * The violations of Pod Security `restricted` in a pod, as `CONTROL: CONTAINER`; empty if the pod
  * is admitted.
  */
-export function violations(pod: Json): string[] {
+export function violations(pod: PodSpec): string[] {
   return Object.entries(controls).flatMap(([control, offenders]) =>
     [...new Set(offenders(pod))].map((who) => `${control}: ${who}`),
   );

@@ -1,29 +1,21 @@
-import { all, type Manifest, titled } from '../../support/releases';
+import { findPodTemplate, type Manifest, ofKind, podSpec } from '../../support/manifests';
+import { all, titled } from '../../support/releases';
 
 // Rules that every release must keep, in every example. They check the manifests, not the code that
 // makes them.
 
 const apps = all();
 const objects = titled(apps);
-const sets = objects.filter(([, object]) => object.kind === 'StatefulSet');
+const sets = titled(apps, ['StatefulSet']);
 /** The StatefulSets, and the Deployments of the proxies and the manager. */
-const workloads = objects.filter(
-  ([, { kind, metadata }]) =>
-    ['StatefulSet', 'Deployment'].includes(kind) &&
-    metadata.labels?.['cdk8s-redis-ha/release'] !== undefined,
+const workloads = titled(apps, ['StatefulSet', 'Deployment']).filter(
+  ([, { metadata }]) => metadata.labels?.['cdk8s-redis-ha/release'] !== undefined,
 );
 
-// biome-ignore lint/suspicious/noExplicitAny: a container of a manifest
-type Container = any;
-
-const containers: [string, Container, Manifest][] = workloads.flatMap(([title, set]) => {
+const containers = workloads.flatMap(([title, set]) => {
   const { initContainers = [], containers } = set.spec.template.spec;
   return [...initContainers, ...containers].map(
-    (container: Container): [string, Container, Manifest] => [
-      `${title} / ${container.name}`,
-      container,
-      set,
-    ],
+    (container) => [`${title} / ${container.name}`, container, set] as const,
   );
 });
 // The manager is a shell loop whose every command has a timeout, so it has no liveness probe.
@@ -61,7 +53,8 @@ describe('the required settings of a container', () => {
 
   test.each(containers)('%s: mounts only volumes that exist', (_, container, set) => {
     const { volumes } = set.spec.template.spec;
-    const claims = (set.spec.volumeClaimTemplates ?? []).map((claim: Manifest) => claim.metadata);
+    const templates = set.kind === 'StatefulSet' ? (set.spec.volumeClaimTemplates ?? []) : [];
+    const claims = templates.map((claim) => claim.metadata);
     const names = [...volumes, ...claims].map(({ name }) => name);
     for (const mount of container.volumeMounts ?? []) expect(names).toContain(mount.name);
   });
@@ -75,7 +68,7 @@ describe('secrets', () => {
       const all = [...initContainers, ...containers];
       const servers = all.filter(({ name }) => ['redis', 'sentinel', 'manager'].includes(name));
       const fromSecrets = servers.flatMap((container) =>
-        (container.env ?? []).filter((entry: Container) => entry.valueFrom?.secretKeyRef),
+        (container.env ?? []).filter((entry) => entry.valueFrom?.secretKeyRef),
       );
       expect(fromSecrets).toEqual([]);
       expect(all.flatMap((container) => container.envFrom ?? [])).toEqual([]);
@@ -85,7 +78,7 @@ describe('secrets', () => {
     },
   );
 
-  test.each(objects.filter(([, { kind }]) => kind === 'ConfigMap'))(
+  test.each(titled(apps, ['ConfigMap']))(
     '%s: no line of a conf file sets a password',
     (_, { data }) => {
       for (const [name, text] of Object.entries<string>(data)) {
@@ -147,22 +140,20 @@ describe('metadata', () => {
 
 describe('how the objects fit together', () => {
   const services = apps.flatMap((app) =>
-    app.objects
-      .filter(({ kind }) => kind === 'Service')
-      .map((service): [string, Manifest, Manifest[]] => [
-        `${app.name}: Service ${service.metadata.name}`,
-        service,
-        [...app.objects],
-      ]),
+    ofKind(app.objects, 'Service').map((service): [string, Manifest<'Service'>, Manifest[]] => [
+      `${app.name}: Service ${service.metadata.name}`,
+      service,
+      [...app.objects],
+    ]),
   );
 
   test.each(services)(
     '%s: selects pods of the release and names ports that they have',
     (_, service, all) => {
       const { 'statefulset.kubernetes.io/pod-name': pod, ...labels } = service.spec.selector;
-      const selected = all.filter(({ spec }) =>
+      const selected = all.filter((object) =>
         Object.entries(labels).every(
-          ([key, value]) => spec?.template?.metadata?.labels?.[key] === value,
+          ([key, value]) => findPodTemplate(object)?.metadata?.labels?.[key] === value,
         ),
       );
       const component = service.metadata.labels?.['app.kubernetes.io/component'];
@@ -172,14 +163,10 @@ describe('how the objects fit together', () => {
       if (pod !== undefined)
         expect(selected.map(({ metadata }) => metadata.name)).toContain(pod.replace(/-\d+$/, ''));
       if (pod !== undefined) expect(service.metadata.name).toBe(pod);
-      const ports = set.spec.template.spec.containers.flatMap(
-        (container: Container) => container.ports ?? [],
-      );
+      const ports = podSpec(set).containers.flatMap((container) => container.ports ?? []);
       for (const { targetPort, port } of service.spec.ports) {
         const target = targetPort ?? port;
-        expect(
-          ports.some((own: Container) => own.name === target || own.containerPort === target),
-        ).toBe(true);
+        expect(ports.some((own) => own.name === target || own.containerPort === target)).toBe(true);
       }
     },
   );

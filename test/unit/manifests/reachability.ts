@@ -1,5 +1,5 @@
 import { BlockList, isIPv4 } from 'node:net';
-import type { Manifest } from '../../support/releases';
+import type { Manifest } from '../../support/manifests';
 
 // The possible connections, by the rules of Kubernetes' NetworkPolicy: a pod that no policy selects
 // is open; a selected pod allows the connections that any of its policies allows; a connection
@@ -49,7 +49,7 @@ interface Selector {
 
 /** Whether a connection from one place to another is possible. */
 export function reaches(
-  policies: readonly Manifest[],
+  policies: readonly Manifest<'NetworkPolicy'>[],
   from: Place,
   to: Place,
   port: number,
@@ -77,20 +77,20 @@ export function reaches(
   return passes(from, 'Egress', to) && passes(to, 'Ingress', from);
 }
 
-function policyNamespace(policy: Manifest): string {
+function policyNamespace(policy: Manifest<'NetworkPolicy'>): string {
   const { namespace, name } = policy.metadata;
   if (namespace === undefined) throw new Error(`the NetworkPolicy ${name} is in no namespace`);
   return namespace;
 }
 
-function selects(policy: Manifest, place: Place): boolean {
+function selects(policy: Manifest<'NetworkPolicy'>, place: Place): boolean {
   return (
     place.namespace === policyNamespace(policy) &&
     matches(policy.spec.podSelector, place.labels ?? {})
   );
 }
 
-function policyTypes(policy: Manifest): readonly string[] {
+function policyTypes(policy: Manifest<'NetworkPolicy'>): readonly string[] {
   return policy.spec.policyTypes ?? ['Ingress', ...(policy.spec.egress ? ['Egress'] : [])];
 }
 

@@ -1,8 +1,8 @@
 import { ApiObject } from 'cdk8s';
 import { Auth, Redis } from '../../../lib';
-import { createChart } from '../../support';
+import { createChart, findPodTemplate } from '../../support';
 import { all, synthesizeExamples, titled } from '../../support/releases';
-import { allContainers, findPodSpec } from './pod-security';
+import { allContainers } from './pod-security';
 
 // The test puts a known password in every place from which a synth could read one, and searches
 // everything that the synth writes.
@@ -50,7 +50,7 @@ describe('no object has a password', () => {
   });
 
   const environments = objects.flatMap(([title, object]) =>
-    allContainers(findPodSpec(object) ?? {}).map(
+    allContainers(findPodTemplate(object)?.spec).map(
       (container): [string, { name: string; value?: string }[]] => [
         `${title} / ${container.name}`,
         container.env ?? [],
@@ -78,7 +78,7 @@ describe('no object has a password', () => {
       const random = [...text.matchAll(/(?<![\w/+])[A-Za-z0-9+/]{40,}(?![\w/+])/g)]
         .map(([found]) => found)
         .filter((found) => /\d/.test(found));
-      const digests = allContainers(findPodSpec(object) ?? {}).map(
+      const digests = allContainers(findPodTemplate(object)?.spec).map(
         ({ image }) => image.split('@sha256:')[1],
       );
       expect(random.filter((found) => !digests.includes(found))).toEqual([]);

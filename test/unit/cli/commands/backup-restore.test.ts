@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { run } from '../../../../cli';
 import { Kubectl } from '../../../../cli/kube';
-import { render } from '../../../support';
+import { ofKind, render } from '../../../support';
 import {
   ADDRESSES,
   at,
@@ -165,7 +165,7 @@ describe('restore', () => {
 
   it('saves and replaces the data of one server', async () => {
     const { objects } = render({ members: 1 }, 'redis', 'shop');
-    const first = { '^get statefulsets': objects.filter(({ kind }) => kind === 'StatefulSet') };
+    const first = { '^get statefulsets': ofKind(objects, 'StatefulSet') };
     const release = releaseCluster({ ...ONE_SERVER, first });
     const helpers = cluster({ instead: when('load.sh', 'keys=1\nused_memory=50\n') });
     const movesData = ({ args, line }: Call) =>

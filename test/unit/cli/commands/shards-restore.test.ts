@@ -10,10 +10,10 @@ import { CommandError } from '../../../../cli/errors';
 import { Kubectl } from '../../../../cli/kube';
 import { HEADER_BYTES, parseHeader } from '../../../../cli/operations/backup/header';
 import { BackupStore, RedisCluster } from '../../../../lib';
-import type { Json } from '../../../support';
 import { type Answer, type Call, failed, skipWaits } from '../../../support/cli/kubectl';
 import { ShardedCluster } from '../../../support/cli/sharded-cluster';
 import { createTar } from '../../../support/cli/tar';
+import { type Manifest, ofKind } from '../../../support/manifests';
 
 // backup download and restore with scripted shards. test/integration/shards/shards-backup.test.ts runs their
 // scripts.
@@ -22,7 +22,7 @@ const chart = new Chart(new App(), 'test', { namespace: 'shop' });
 new RedisCluster(chart, 'redis', {
   backup: { schedule: '@daily', to: BackupStore.volume('store') },
 });
-const objects: Json[] = chart.toJson();
+const objects: Manifest[] = chart.toJson();
 const filter = (kind: string) => objects.filter((each) => each.kind === kind);
 
 const rdb = (fields = '') => Buffer.from(`REDIS0012${fields}\xff12345678`, 'latin1');
@@ -105,7 +105,7 @@ const restore = (backup: string, ...words: string[]) =>
   run(['restore', backup, '--save-to', at('old.tar'), '--yes', ...words]);
 const untar = (file: string, name: string) =>
   execFileSync('tar', ['-xOf', at(file), name], { encoding: 'latin1' });
-const created = ({ calls }: ShardedCluster): Json[] =>
+const created = ({ calls }: ShardedCluster): Manifest[] =>
   calls.filter(({ args }) => args[0] === 'create').map(({ input }) => JSON.parse(input));
 
 describe('restore', () => {
@@ -258,12 +258,13 @@ describe('restore', () => {
     const { fake } = shards();
     writeFileSync(at('dump.rdb'), rdb('\xfa\x09redis-ver\x058.2.3\xfa\x08used-mem\x0a4294967296'));
     await restore(at('dump.rdb'), '--dry-run');
-    const [job, ingress, egress] = created(fake);
+    const [job] = ofKind(created(fake), 'Job');
+    const [ingress, egress] = ofKind(created(fake), 'NetworkPolicy');
     expect(job.spec.template.spec.containers[0].resources.limits.memory).toBe('5184Mi');
     const check = fake.calls.find(({ args }) => args.includes('check')) as Call;
     expect(variable(check, 'FILES')).toBe('dump.rdb/0-16383');
     expect(variable(check, 'UNREADABLE')).toMatch(/redis 8\.2\.3 .* valkey 9\.1.* newest redis/);
-    const members = filter('NetworkPolicy')[0].spec.podSelector;
+    const members = ofKind(objects, 'NetworkPolicy')[0].spec.podSelector;
     expect(ingress.spec.podSelector).toEqual(members);
     expect(egress.spec.egress[0].to[0].podSelector).toEqual(members);
   });

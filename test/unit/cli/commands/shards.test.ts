@@ -9,7 +9,6 @@ import { planPromotion } from '../../../../cli/topology/cluster/promotion';
 import { readUndrained } from '../../../../cli/topology/cluster/scaling';
 import type { ClusterStatus } from '../../../../cli/topology/cluster/status';
 import { planSwitchover, switchOver } from '../../../../cli/topology/cluster/switchover';
-import type { Json } from '../../../support';
 import { cluster } from '../../../support/cli/cluster';
 import { duringQuestion, fakeKubectl, skipWaits } from '../../../support/cli/kubectl';
 import { ShardedCluster } from '../../../support/cli/sharded-cluster';
@@ -206,7 +205,7 @@ describe('switchover', () => {
 
   it('refuses during an update', async () => {
     new ShardedCluster();
-    const status: Json = { ...(await readStatus()), update: {} };
+    const status = { ...(await readStatus()), update: {} as never };
     expect(() => planSwitchover(status, 'redis-shard1-1', false)).toThrow('an update');
   });
 
@@ -250,11 +249,11 @@ describe('promote', () => {
 
   it('does not prefer an empty replica to one with keys', async () => {
     headless();
-    const status: Json = await readStatus();
+    const status = await readStatus();
     const empty = { ...status.members[3], name: 'redis-shard1-2', keys: 0 };
-    status.members.push(empty);
+    const withEmpty = { ...status, members: [...status.members, empty] };
     const options = { to: empty.name, group: empty.group };
-    await expect(planPromotion({} as Json, status, options)).rejects.toThrow(/redis-shard1-1$/);
+    await expect(planPromotion({} as never, withEmpty, options)).rejects.toThrow(/redis-shard1-1$/);
   });
 
   it('leaves the choice to a person, even of the only replica', async () => {

@@ -1,6 +1,6 @@
 import { run } from '../../../../cli';
 import { BackupStore, ClaimRetention, type RedisProps, RedisStorage, Tls } from '../../../../lib';
-import { type Json, render } from '../../../support';
+import { type Manifest, render } from '../../../support';
 import { labels, statefulSet } from '../../../support/cli/cluster';
 import { failed, fakeKubectl, forbidden } from '../../../support/cli/kubectl';
 import { DATA, namespace, object } from '../../../support/cli/uninstall';
@@ -158,14 +158,20 @@ const ofCache = object('Service', 'cache', {
 const cache = render({ redisConfig: { appendonly: 'no' } }, 'redis', 'shop');
 const oldPod = object('Pod', 'redis-0', {
   metadata: { labels: { ...labels, 'controller-revision-hash': 'old' } },
-  spec: cache.objects.find(({ kind }: Json) => kind === 'StatefulSet').spec.template.spec,
+  spec: cache.pod,
 });
-const newer = { kind: 'StatefulSet', ...statefulSet('shop', {}, { topology: 'ring' }) };
+const newer = object('StatefulSet', 'redis', statefulSet('shop', {}, { topology: 'ring' }));
 const doomed = object('PersistentVolumeClaim', 'data-redis-1', {
   metadata: { deletionTimestamp: 'now' },
 });
 
-test.each<{ name: string; words: string[]; props: RedisProps; others: Json[]; message: string }>([
+test.each<{
+  name: string;
+  words: string[];
+  props: RedisProps;
+  others: Manifest[];
+  message: string;
+}>([
   {
     name: 'while an old pod runs without persistence',
     words: ['-y'],

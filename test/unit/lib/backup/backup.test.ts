@@ -3,13 +3,11 @@ import { readReleases } from '../../../../cli/release-file';
 import { BackupStore, type RedisProps } from '../../../../lib';
 import { resolveBackup } from '../../../../lib/backup';
 import { resolveProps } from '../../../../lib/sentinel/resolved-props';
-import { type Json, render } from '../../../support';
+import { find, type Kind, type Manifest, named, podSpec, render } from '../../../support';
 
-const objects = (props: RedisProps): Json[] =>
+const objects = (props: RedisProps): Manifest[] =>
   render({ resources: { redis: { memoryLimit: '2Gi' } }, ...props }, 'redis', 'shop').objects;
 
-const find = (all: Json[], kind: string, name: string): Json =>
-  all.find((each) => each.kind === kind && each.metadata.name === name);
 const to = BackupStore.s3({
   bucket: 'backups',
   prefix: 'shop',
@@ -29,8 +27,8 @@ test('a backup is test-restored with the memory of a member, and then uploaded',
   expect(schedule).toBe('0 2 * * *');
   expect(concurrencyPolicy).toBe('Forbid');
   const { initContainers, containers } = jobTemplate.spec.template.spec;
-  expect(initContainers.map(({ name }: Json) => name)).toEqual(['backup']);
-  expect(containers.map(({ name }: Json) => name)).toEqual(['upload']);
+  expect(initContainers.map(({ name }) => name)).toEqual(['backup']);
+  expect(containers.map(({ name }) => name)).toEqual(['upload']);
   expect(initContainers[0].resources.limits.memory).toBe('2048Mi');
   expect(containers[0].resources.limits).toEqual({ memory: '256Mi' });
 });
@@ -45,8 +43,7 @@ test('a Job runs on the nodes of the release, with the image of rclone that it i
     to,
     image: `registry.example.com/rclone@sha256:${'a'.repeat(64)}`,
   };
-  const { spec } = find(objects({ placement, backup }), 'CronJob', 'redis-backup').spec.jobTemplate
-    .spec.template;
+  const spec = podSpec(find(objects({ placement, backup }), 'CronJob', 'redis-backup'));
   expect(spec).toMatchObject(placement);
   expect(spec.affinity).toBeUndefined();
   expect(spec.containers[0].image).toContain('registry.example.com/rclone@sha256:');
@@ -61,7 +58,7 @@ test('a restore loads the file after it was fetched', () => {
 
 test('members reach the restore Job by a Service that precedes them, and not the store', () => {
   const all = objects({ restore: { from: to } });
-  const position = (kind: string, name: string) => all.indexOf(find(all, kind, name));
+  const position = (kind: Kind, name: string) => all.indexOf(find(all, kind, name));
   expect(position('Service', 'redis-restore')).toBeLessThan(position('StatefulSet', 'redis'));
   const { template } = find(all, 'StatefulSet', 'redis').spec;
   expect(JSON.stringify(template)).not.toContain('store"');
@@ -93,14 +90,13 @@ test('the container that knows the store has no password of redis, and the other
 
 test('a volume is mounted only where the file is stored', () => {
   const all = objects({ backup: { schedule: '@daily', to: BackupStore.volume('backups') } });
-  const { initContainers, containers, volumes } = find(all, 'CronJob', 'redis-backup').spec
-    .jobTemplate.spec.template.spec;
+  const { initContainers, containers, volumes } = podSpec(find(all, 'CronJob', 'redis-backup'));
   expect(volumes).toContainEqual({
     name: 'store',
     persistentVolumeClaim: { claimName: 'backups' },
   });
-  const mounts = [...initContainers, ...containers].map(({ volumeMounts }: Json) =>
-    volumeMounts.map(({ name }: Json) => name).includes('store'),
+  const mounts = [...initContainers, ...containers].map(({ volumeMounts }) =>
+    volumeMounts.map(({ name }) => name).includes('store'),
   );
   expect(mounts).toEqual([false, true]);
 });
@@ -136,12 +132,10 @@ test('a backup of the default release fails within an hour, even if its pod neve
 });
 
 test("a restore takes its own namespace's backups, unless it is given another", () => {
-  const variable = (namespace?: string) =>
-    find(
-      objects({ restore: { from: to, namespace } }),
-      'Job',
-      'redis-restore',
-    ).spec.template.spec.initContainers[0].env.find(({ name }: Json) => name === 'NAMESPACE');
+  const variable = (namespace?: string) => {
+    const job = find(objects({ restore: { from: to, namespace } }), 'Job', 'redis-restore');
+    return named(podSpec(job).initContainers[0].env, 'NAMESPACE');
+  };
   expect(variable().valueFrom).toMatchObject({ fieldRef: { fieldPath: 'metadata.namespace' } });
   expect(variable('prod').value).toBe('prod');
 });
@@ -160,13 +154,14 @@ test('the Jobs get only the volume of a module and the init container that fills
       initContainers: names.map(filler),
     },
   });
-  const users = (list: Json[]) =>
+  const users = (list: { name: string }[]) =>
     list.map(({ name }) => name).filter((each) => names.includes(each));
-  for (const [job, { spec }] of [
-    ['backup', find(all, 'CronJob', 'redis-backup').spec.jobTemplate.spec.template],
-    ['restore', find(all, 'Job', 'redis-restore').spec.template],
-  ]) {
-    const server = [...spec.initContainers, ...spec.containers].find(({ name }) => name === job);
+  for (const [job, kind] of [
+    ['backup', 'CronJob'],
+    ['restore', 'Job'],
+  ] as const) {
+    const spec = podSpec(find(all, kind, `redis-${job}`));
+    const server = named([...spec.initContainers, ...spec.containers], job);
     for (const list of [spec.volumes, spec.initContainers, server.volumeMounts])
       expect(users(list)).toEqual(['modules']);
     expect(spec.initContainers[0].name).toBe('modules');
@@ -188,7 +183,7 @@ test('a backup takes its name, file names, members and ports from its replica gr
   const props = { schedule: '@daily', to: BackupStore.volume('backups') };
   const dataset = { memoryLimit: 2 ** 30, modules: [], extras: {} };
   const { job, networkPolicy } = resolveBackup(release, shared, props, dataset);
-  const { initContainers, containers } = job.spec.jobTemplate.spec.template.spec;
+  const { initContainers, containers } = podSpec(job as Manifest);
   expect(job.metadata).toMatchObject({ name: 'redis-a-backup', labels: { group: 'a' } });
   expect(containers[0].env).toContainEqual({ name: 'RELEASE', value: 'redis-a' });
   expect(initContainers[0].env).toContainEqual({

@@ -9,7 +9,7 @@ import {
   type RedisClusterProps,
   Tls,
 } from '../../../../lib';
-import { createChart, type Json } from '../../../support';
+import { createChart, find, type Kind, type Manifest, ofKind } from '../../../support';
 import { findUnmetTimings, shellCode } from '../../../support/scripts';
 import { faults } from '../../manifests/schema';
 
@@ -17,16 +17,14 @@ function render(props: RedisClusterProps = {}, use?: (cluster: RedisCluster) => 
   const chart = createChart('shop');
   const cluster = new RedisCluster(chart, 'cache', props);
   use?.(cluster);
-  const objects: Json[] = Testing.synth(chart);
-  const find = (kind: string, name: string) =>
-    objects.find((object) => object.kind === kind && object.metadata.name === name);
+  const objects: Manifest[] = Testing.synth(chart);
   const files: Record<string, string> = cluster.configMap.toJson().data;
   return {
     objects,
-    find,
+    find: <K extends Kind>(kind: K, name: string) => find(objects, kind, name),
     files,
     warnings: cluster.warnings,
-    pod: find('StatefulSet', 'cache-shard0').spec.template.spec,
+    pod: find(objects, 'StatefulSet', 'cache-shard0').spec.template.spec,
   };
 }
 
@@ -47,9 +45,9 @@ test.each<RedisClusterProps>([{ shards: 4 }, { shards: 32 }, { drainingShards: 1
 test('the longest name works with the most shards', () => {
   const chart = new Chart(new App(), 'test');
   new RedisCluster(chart, 'cache', { name: 'a'.repeat(44), shards: 32, membersPerShard: 3 });
-  const objects: Json[] = Testing.synth(chart);
+  const objects: Manifest[] = Testing.synth(chart);
   expect(objects.flatMap(faults)).toEqual([]);
-  const sets = objects.filter(({ kind }) => kind === 'StatefulSet');
+  const sets = ofKind(objects, 'StatefulSet');
   expect(Math.max(...sets.map(({ metadata }) => metadata.name.length))).toBe(52);
 });
 
@@ -65,8 +63,8 @@ test('each Service comes before the pods that need its address', () => {
 test('no client, however it is allowed, reaches the bus', () => {
   const { find } = render({}, (cluster) => cluster.allowFrom(Peer.podsIn('keda')));
   const { podSelector, ingress } = find('NetworkPolicy', 'cache').spec;
-  const toBus = ingress.filter(({ ports }: Json) => ports.some(({ port }: Json) => port === 16379));
-  expect(toBus.map(({ from }: Json) => from)).toEqual([[{ podSelector }]]);
+  const toBus = ingress.filter(({ ports }) => ports.some(({ port }) => port === 16379));
+  expect(toBus.map(({ from }) => from)).toEqual([[{ podSelector }]]);
 });
 
 test('synth warns of a bus that nothing protects', () => {
@@ -97,7 +95,7 @@ test('a connected workload gets a login, waits for the cluster, and is not resta
       { name: 'REDIS_TLS', value: 'true' },
     ]),
   );
-  expect(initContainers.map(({ name }: Json) => name)).toEqual(['wait-for-cache']);
+  expect(initContainers.map(({ name }) => name)).toEqual(['wait-for-cache']);
   expect(connected(5)).toEqual(connected(3));
 });
 
@@ -128,7 +126,7 @@ describe('a backup', () => {
   it('is one CronJob that reaches all shards, and scaling changes no member', () => {
     const [three, four] = [3, 4].map((shards) => render({ backup, shards }));
     expect(four.pod).toEqual(render().pod);
-    expect(four.objects.filter(({ kind }) => kind === 'CronJob')).toHaveLength(1);
+    expect(ofKind(four.objects, 'CronJob')).toHaveLength(1);
     expect(JSON.stringify(four.find('CronJob', 'cache-backup'))).toContain('CACHE_SHARD3_1');
     const [{ to }] = three.find('NetworkPolicy', 'cache-backup').spec.egress;
     expect(to).toEqual([{ podSelector: three.find('NetworkPolicy', 'cache').spec.podSelector }]);

@@ -1,5 +1,5 @@
 import { RelabelAction, type ServiceMonitorProps, Tls } from '../../../../lib';
-import { render } from '../../../support';
+import { find, render } from '../../../support';
 
 it('scrapes the exporters of redis and Sentinel, and keeps what Sentinel alone can say', () => {
   const rendered = render({ metrics: { sentinel: true, serviceMonitor: {} } });
@@ -29,10 +29,8 @@ it('scrapes the exporters of redis and Sentinel, and keeps what Sentinel alone c
 it('selects only the metrics Service, even after Argo CD overwrites the instance label', () => {
   for (const tracked of [{}, { 'app.kubernetes.io/instance': 'shop-cache' }]) {
     const { objects } = render({ metrics: { serviceMonitor: {} }, labels: { team: 'shop' } });
-    for (const { metadata } of objects) metadata.labels = { ...metadata.labels, ...tracked };
-    const wanted = Object.entries(
-      objects.find(({ kind }) => kind === 'ServiceMonitor').spec.selector.matchLabels,
-    );
+    for (const { metadata } of objects) Object.assign(metadata.labels, tracked);
+    const wanted = Object.entries(find(objects, 'ServiceMonitor').spec.selector.matchLabels);
     const selected = objects.filter(
       ({ kind, metadata }) =>
         kind === 'Service' && wanted.every(([key, value]) => metadata.labels[key] === value),

@@ -1,12 +1,12 @@
 import { App, Chart, Lazy } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-27';
 import { Peer, Redis, type RedisNetworkPolicyProps, type RedisProps } from '../../../../lib';
-import { type Json, Rendered, render } from '../../../support';
+import { Rendered, render } from '../../../support';
 
 // These tests check the rules; test/unit/manifests/network.test.ts computes from the YAML which
 // connections they allow.
 
-const policy = (props: RedisProps = {}): Json => render(props).object('NetworkPolicy').spec;
+const policy = (props: RedisProps = {}) => render(props).object('NetworkPolicy').spec;
 const members = { podSelector: { matchLabels: render().redis.selectorLabels } };
 const clientPorts = [
   { port: 6379, protocol: 'TCP' },
@@ -21,9 +21,7 @@ it('is written in an app that has another copy of cdk8s than the library', () =>
     const chart = new other.Chart(new other.App(), 'test');
     const redis = new Redis(chart, 'redis');
     redis.allowFrom(shop);
-    const written = other.Testing.synth(chart).find(
-      (object: Json) => object.kind === 'NetworkPolicy',
-    );
+    const written = other.Testing.synth(chart).find((object) => object.kind === 'NetworkPolicy');
     expect(written.spec).toEqual(policy({ networkPolicy: { allowFrom: [shop] } }));
   });
 });
@@ -40,7 +38,7 @@ describe('the policy', () => {
       allowMetricsFrom: [Peer.podsIn('monitoring')],
     };
     const { ingress } = policy({ networkPolicy: allProps });
-    expect(ingress.slice(1).map(({ from }: Json) => from)).toEqual([
+    expect(ingress.slice(1).map(({ from }) => from)).toEqual([
       allProps.allowFrom.map((peer) => peer._toKube()),
       allProps.allowMetricsFrom.map((peer) => peer._toKube()),
     ]);
@@ -59,12 +57,12 @@ describe('the policy', () => {
 });
 
 describe('allowFrom', () => {
-  const clients = (redis: Redis): Json =>
+  const clients = (redis: Redis) =>
     new Rendered(redis)
       .object('NetworkPolicy')
-      .spec.ingress.filter(({ ports }: Json) => ports[0].port === 6379)
+      .spec.ingress.filter(({ ports }) => ports[0].port === 6379)
       .slice(1)
-      .flatMap(({ from }: Json) => from);
+      .flatMap(({ from }) => from);
 
   it('ends the default, as the prop does', () => {
     const { redis } = render();

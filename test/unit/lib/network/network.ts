@@ -1,40 +1,37 @@
 import type { App } from 'cdk8s';
-import type { Json } from '../../../support';
+import { findPodTemplate, type Manifest, ofKind } from '../../../support/manifests';
 import { type Place, reaches } from '../../manifests/reachability';
 
 const PORTS = [53, 443, 6379, 6380, 8405, 9121, 26379];
 
-const podTemplate = (object: Json): Json =>
-  object.kind === 'Pod' ? object : (object.spec?.jobTemplate ?? object).spec?.template;
-
-export const podSpec = (object: Json): Json => podTemplate(object).spec;
-
 /** A synthesized app, and the connections that its NetworkPolicies allow. */
 export class Network {
-  readonly objects: Json[];
+  readonly objects: Manifest[];
 
   constructor(app: App) {
     this.objects = app.charts.flatMap((chart) => chart.toJson());
   }
 
-  workload(name: string, namespace?: string): Json {
-    return this.objects.find(
+  workload(name: string, namespace?: string) {
+    const found = this.objects.find(
       (object) =>
-        podTemplate(object) &&
+        findPodTemplate(object) &&
         object.metadata.name === name &&
         (namespace === undefined || object.metadata.namespace === namespace),
     );
+    if (found === undefined) throw new Error(`no workload is named ${name}`);
+    return found;
   }
 
   pod(name: string, namespace?: string): Place {
     const object = this.workload(name, namespace);
-    const labels = podTemplate(object).metadata?.labels;
+    const labels = findPodTemplate(object)?.metadata?.labels;
     return { name, namespace: object.metadata.namespace, labels };
   }
 
   /** Which of some well-known ports are open. */
   ports(from: Place, to: Place, protocol = 'TCP'): number[] {
-    const policies = this.objects.filter(({ kind }) => kind === 'NetworkPolicy');
+    const policies = ofKind(this.objects, 'NetworkPolicy');
     return PORTS.filter((port) => reaches(policies, from, to, port, protocol));
   }
 }

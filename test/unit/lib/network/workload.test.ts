@@ -3,8 +3,8 @@ import * as kplus from 'cdk8s-plus-27';
 import * as newest from 'cdk8s-plus-34';
 import type { IConstruct } from 'constructs';
 import { Auth, EnvStyle, k8s, Peer, Redis, type RedisProps } from '../../../../lib';
-import { type Json, refusal } from '../../../support';
-import { Network, podSpec } from './network';
+import { podSpec, refusal } from '../../../support';
+import { Network } from './network';
 
 const CLOSED: RedisProps = { networkPolicy: { allowFrom: [] } };
 const names = (list: { readonly name: string }[] = []) => list.map(({ name }) => name);
@@ -60,7 +60,7 @@ const WORKLOADS: [string, Make][] = [
   ['a cdk8s-plus-34 Job', (chart, name) => new newest.Job(chart, name, plus(name))],
 ];
 
-const rendered = (app: App, name = 'web'): Json => podSpec(new Network(app).workload(name));
+const rendered = (app: App, name = 'web') => podSpec(new Network(app).workload(name));
 
 describe.each(WORKLOADS)('%s', (_, make) => {
   test.each([
@@ -85,7 +85,10 @@ describe.each(WORKLOADS)('%s', (_, make) => {
     const { app, redis, chart } = setUp();
     const workload = make(chart, 'web');
     const object = ApiObject.of(workload);
-    const paths: Json = { Pod: '/spec', CronJob: '/spec/jobTemplate/spec/template/spec' };
+    const paths: Record<string, string> = {
+      Pod: '/spec',
+      CronJob: '/spec/jobTemplate/spec/template/spec',
+    };
     const path = paths[object.kind] ?? '/spec/template/spec';
     object.addJsonPatch(JsonPatch.replace(`${path}/initContainers/0/image`, 'mine:1'));
     redis.connect(workload);

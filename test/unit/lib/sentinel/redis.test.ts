@@ -51,7 +51,7 @@ describe('every object takes patches', () => {
       );
       const patched = new Rendered(redis).objects[index];
       expect(patched.metadata.labels.patched).toBe('yes');
-      expect(patched.fieldOfTheFuture).toEqual({
+      expect(patched).toHaveProperty('fieldOfTheFuture', {
         clusterIPs: ['None'],
         storage: '1Gi',
         port: 80,

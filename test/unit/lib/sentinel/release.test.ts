@@ -134,7 +134,7 @@ describe('images', () => {
   it('of every container come from the mirror, also of waitForMaster in other pods', () => {
     const rendered = render({ imageRegistry: 'mirror.example.com/hub' });
     const containers = [...rendered.pod.containers, rendered.redis.connection.waitForMaster()];
-    expect(containers.map(({ image }) => image.replace(/:.*/, ''))).toEqual([
+    expect(containers.map(({ image }) => image?.replace(/:.*/, ''))).toEqual([
       'mirror.example.com/hub/library/redis',
       'mirror.example.com/hub/library/redis',
       'mirror.example.com/hub/oliver006/redis_exporter',

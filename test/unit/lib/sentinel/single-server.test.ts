@@ -8,7 +8,7 @@ import {
   RedisStorage,
   Tls,
 } from '../../../../lib';
-import { type Json, refusal, render } from '../../../support';
+import { refusal, render } from '../../../support';
 import { shellCode } from '../../../support/scripts';
 
 const one = (props: RedisProps = {}) => render({ members: 1, ...props });
@@ -29,7 +29,7 @@ describe('the objects', () => {
   it('have one container, with the requests of the user', () => {
     const redis = { cpuRequest: '20m', memoryLimit: '64Mi' };
     const { containers } = one({ ...NO_METRICS, resources: { redis } }).pod;
-    expect(containers.map(({ resources }: Json) => resources.requests)).toEqual([
+    expect(containers.map(({ resources }) => resources.requests)).toEqual([
       { cpu: '20m', memory: '64Mi' },
     ]);
   });

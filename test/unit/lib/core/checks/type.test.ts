@@ -1,11 +1,11 @@
 import { App, Chart, Lazy, Size } from 'cdk8s';
 import { Auth, Engine, EngineFamily, Peer, Redis, RedisStorage, Tls } from '../../../../../lib';
-import { type Json, refusal, refusalForm, render } from '../../../../support';
+import { refusal, refusalForm, render, type Values } from '../../../../support';
 
 // Values of the wrong type, from JavaScript, `any`, or YAML that is read at run time. refused.txt
 // shows more of them.
 
-test.each<[string, (props: Json) => unknown, Json, string]>([
+test.each<[string, (props: never) => unknown, Values, string]>([
   ['metrics', render, { metrics: { enabeld: false } }, 'metrics.enabeld.*; write enabled'],
   [
     'resources',
@@ -70,7 +70,7 @@ test.each<[string, (props: Json) => unknown, Json, string]>([
     'pod.sidecars\\[0\\].imag.*; write image',
   ],
 ])('fails for an unknown field of %s, and names the known ones', (_, use, props, message) => {
-  const text = refusal(() => use(props));
+  const text = refusal(() => use(props as never));
   expect(text).toMatch(
     new RegExp(`^[a-zA-Z0-9.[\\]]*${message.replace('.*', ': unknown field.*allowed: [a-z].*')}`),
   );
@@ -84,7 +84,7 @@ test.each(['replicaCount', 'backups', 'team'])(
   },
 );
 
-test.each<[string, Json]>([
+test.each<[string, object]>([
   ['storage', Size.gibibytes(8)],
   ['auth', Tls.none()],
   ['tls', Auth.none()],
@@ -96,50 +96,50 @@ test.each<[string, Json]>([
 test.each<[string, () => unknown, RegExp]>([
   [
     'a Map as labels, which would select every pod',
-    () => Peer.pods(new Map([['app', 'shop']]) as Json),
+    () => Peer.pods(new Map([['app', 'shop']]) as never),
     /^peer.labels: must be an object /,
   ],
   [
     'a value that is known only at synth',
-    () => render({ labels: Lazy.any({ produce: () => ({}) }) as Json }),
+    () => render({ labels: Lazy.any({ produce: () => ({}) }) as never }),
     /^labels\[/,
   ],
   [
     'a text as a class',
-    () => render({ storage: '8Gi' } as Json),
+    () => render({ storage: '8Gi' } as never),
     /^storage: must be an instance of RedisStorage .* write it like RedisStorage\./,
   ],
   [
     'a password as text',
-    () => render({ auth: 'secret' } as Json),
+    () => render({ auth: 'secret' } as never),
     /^auth: .*a value that is not shown/,
   ],
   [
     'a member of an enum in small letters',
-    () => render({ placement: { antiAffinity: 'None' } } as Json),
+    () => render({ placement: { antiAffinity: 'None' } } as never),
     /; write AntiAffinity.NONE$/,
   ],
   [
     'a size without its unit',
-    () => RedisStorage.persistentVolumeClaim({ size: 8 as Json }),
+    () => RedisStorage.persistentVolumeClaim({ size: 8 as never }),
     /add a unit, like '8Gi' or '512Mi'$/,
   ],
   [
     'a duration without its unit',
-    () => render({ failover: { downAfter: 5 } } as Json),
+    () => render({ failover: { downAfter: 5 } } as never),
     /add a unit, like '30s' or '24h'$/,
   ],
   [
     'a missing field',
-    () => Tls.certManager({} as Json),
+    () => Tls.certManager({} as never),
     /^tls.issuerRef: a required field is missing /,
   ],
   [
     'a list that is none',
-    () => render({ pod: { imagePullSecrets: 'a' } } as Json),
+    () => render({ pod: { imagePullSecrets: 'a' } } as never),
     /; write it like \['redis'\]$/,
   ],
-  ['a number as text', () => render({ members: '3' } as Json), /^members: must be a number /],
+  ['a number as text', () => render({ members: '3' } as never), /^members: must be a number /],
 ])('fails for %s', (_, use, message) => {
   const text = refusal(use);
   expect(text).toMatch(message);

@@ -10,7 +10,7 @@ import {
   type RedisAttributes,
   Tls,
 } from '../../../../../lib';
-import { createChart, type Json, render } from '../../../../support';
+import { createChart, type Manifest, render } from '../../../../support';
 
 type Settings = Partial<RedisAttributes>;
 
@@ -32,7 +32,7 @@ const TLS: Record<string, Tls> = {
 const STYLES = [undefined, ...Object.values(EnvStyle)].filter((each) => each !== EnvStyle.SENTINEL);
 
 /** The objects of an application in its own chart: a Deployment and its egress policy. */
-function application(settings: Settings, props: ConnectProps, isInSameApp: boolean): Json[] {
+function application(settings: Settings, props: ConnectProps, isInSameApp: boolean): Manifest[] {
   const chart = createChart('shop');
   const attributes = { name: 'redis', namespace: 'data', ...settings };
   const redis = isInSameApp
@@ -60,7 +60,7 @@ describe.each(Object.keys(AUTH))('growth with %s', (auth) => {
 
   it('needs no other password, so the proxies can log in to the running server', () => {
     const passwords = (props: object) =>
-      render({ auth: AUTH[auth], ...props }).pod.volumes.find(({ name }: Json) => name === 'auth');
+      render({ auth: AUTH[auth], ...props }).pod.volumes.find(({ name }) => name === 'auth');
     expect(passwords(ONE_SERVER)).toEqual(passwords(GROWN));
   });
 });

@@ -1,21 +1,19 @@
 import { Chart, Testing } from 'cdk8s';
 import { readReleases } from '../../../../../cli/release-file';
 import { type CopyProps, ExternalRedis, type RedisProps, Tls } from '../../../../../lib';
-import { type Json, refusal, refusalForm, render } from '../../../../support';
+import { find, type Manifest, named, refusal, refusalForm, render } from '../../../../support';
 
 const passwordSecret = { secret: 'old', key: 'password' };
 const from = ExternalRedis.server({ host: 'redis-old' });
 
 /** The objects of a release with a copy. */
-function copied(copy: CopyProps = { from }, props: RedisProps = {}): Json[] {
+function copied(copy: CopyProps = { from }, props: RedisProps = {}): Manifest[] {
   return render({ ...props, copy }, 'redis', 'shop').objects;
 }
 
-const pod = (objects: Json[]) => objects.find(({ kind }) => kind === 'Job').spec.template.spec;
+const pod = (objects: Manifest[]) => find(objects, 'Job').spec.template.spec;
 const variables = (copy: CopyProps) =>
-  Object.fromEntries(
-    pod(copied(copy)).containers[0].env.map(({ name, value }: Json) => [name, value]),
-  );
+  Object.fromEntries(pod(copied(copy)).containers[0].env.map(({ name, value }) => [name, value]));
 
 test('a copy changes no object of the release but the NetworkPolicy, so no pod restarts', () => {
   const before = new Set(render({}, 'redis', 'shop').objects.map((each) => JSON.stringify(each)));
@@ -43,7 +41,7 @@ test('the script gets the address of the source, and the password as a file', ()
     SOURCE_OPTIONS: '--user reader',
   });
   const { volumes } = pod(copied({ from: source }));
-  expect(volumes.find(({ name }: Json) => name === 'source').projected.sources).toEqual([
+  expect(named(volumes, 'source').projected.sources).toEqual([
     { secret: { name: 'old', items: [{ key: 'password', path: 'password' }] } },
   ]);
 });

@@ -1,7 +1,7 @@
 import { helperJob } from '../../../../../cli/operations/backup/helper-objects';
 import { selects } from '../../../../../cli/operations/backup/selector';
 import { BackupStore, ExternalRedis, type RedisProps, RedisStorage } from '../../../../../lib';
-import { refusal, render } from '../../../../support';
+import { find, ofKind, refusal, render } from '../../../../support';
 
 const store = BackupStore.volume('backups');
 const backup = { schedule: '@daily', to: store };
@@ -30,14 +30,12 @@ it.each<[string, RedisProps]>([
 
 it("no Service of one server selects the helper pod of the command line's restore", () => {
   const { objects } = render({ members: 1 });
-  const template = objects.find(({ kind }) => kind === 'StatefulSet')?.spec.template;
+  const { template } = find(objects, 'StatefulSet').spec;
   const server = { connectsToMembers: false };
   const plan = { template, container: 'redis', scratch: 'data', server };
   const { labels } = helperJob({ name: 'redis' }, 'redis-helper', plan).spec.template.metadata;
-  const selecting = objects
-    .filter(
-      ({ kind, spec }) => kind === 'Service' && selects({ matchLabels: spec.selector }, labels),
-    )
+  const selecting = ofKind(objects, 'Service')
+    .filter(({ spec }) => selects({ matchLabels: spec.selector }, labels))
     .map(({ metadata }) => metadata.name);
   expect(selecting).toEqual([]);
 });

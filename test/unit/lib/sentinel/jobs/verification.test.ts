@@ -7,21 +7,19 @@ import {
   Tls,
   type VerificationProps,
 } from '../../../../../lib';
-import { type Json, refusal, refusalForm, render } from '../../../../support';
+import { find, type Manifest, ofKind, refusal, refusalForm, render } from '../../../../support';
 
 /** The objects of a release with a verification. */
-function verified(props: RedisProps = {}, verification: VerificationProps = {}): Json[] {
+function verified(props: RedisProps = {}, verification: VerificationProps = {}): Manifest[] {
   return render({ ...props, verification }, 'redis', 'shop').objects;
 }
 
-const find = (objects: Json[], kind: string, name = 'redis-verification') =>
-  objects.find((object) => object.kind === kind && object.metadata.name === name);
-
 const variables = (props: RedisProps) =>
   Object.fromEntries(
-    find(verified(props), 'Job').spec.template.spec.containers[0].env.map(
-      ({ name, value }: Json) => [name, value],
-    ),
+    find(verified(props), 'Job').spec.template.spec.containers[0].env.map(({ name, value }) => [
+      name,
+      value,
+    ]),
   );
 
 test('the Job runs once, with labels that no Service selects', () => {
@@ -58,13 +56,11 @@ test('the Job has the internal password and the certificate, but no password of 
     acceptRemoteCodeExecution: true,
   });
   const { volumes } = find(verified({ auth: Auth.acl(), tls }), 'Job').spec.template.spec;
-  const sources = volumes.flatMap(({ secret, projected }: Json) => [
+  const sources = volumes.flatMap(({ secret, projected }) => [
     secret,
-    ...(projected?.sources ?? []).map((each: Json) => each.secret),
+    ...(projected?.sources ?? []).map((each) => each.secret),
   ]);
-  const files = sources.flatMap((secret: Json) =>
-    (secret?.items ?? []).map(({ path }: Json) => path),
-  );
+  const files = sources.flatMap((secret) => (secret?.items ?? []).map(({ path }) => path));
   expect(files).toEqual(['default', 'default.other', 'tls.crt', 'tls.key', 'ca.crt']);
 });
 
@@ -95,7 +91,7 @@ test.each<[string, RedisProps, VerificationProps, RegExp]>([
 
 test('its own NetworkPolicy opens nothing to it, and named clients do not shut it out', () => {
   const objects = verified({ networkPolicy: { allowFrom: [Peer.pods({ app: 'shop' })] } });
-  expect(find(objects, 'NetworkPolicy').spec.ingress).toEqual([]);
+  expect(find(objects, 'NetworkPolicy', 'redis-verification').spec.ingress).toEqual([]);
   const selected = {
     podSelector: {
       matchLabels: expect.objectContaining({ 'app.kubernetes.io/component': 'verification' }),
@@ -105,5 +101,5 @@ test('its own NetworkPolicy opens nothing to it, and named clients do not shut i
     from: [selected],
     ports: [6379, 26379, 9121].map((port) => ({ port, protocol: 'TCP' })),
   });
-  expect(find(verified({ networkPolicy: { enabled: false } }), 'NetworkPolicy')).toBeUndefined();
+  expect(ofKind(verified({ networkPolicy: { enabled: false } }), 'NetworkPolicy')).toEqual([]);
 });

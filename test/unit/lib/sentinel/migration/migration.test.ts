@@ -1,5 +1,5 @@
 import { ExternalRedis, type RedisProps, Tls } from '../../../../../lib';
-import { type Json, refusal, render } from '../../../../support';
+import { named, refusal, render } from '../../../../support';
 
 const passwordSecret = { secret: 'old', key: 'redis-password' };
 const from = ExternalRedis.sentinel({
@@ -17,9 +17,7 @@ it('has files for it only while it replicates from another server', () => {
 it('mounts the password of the source into the container redis only', () => {
   const { pod } = migrating();
   const mounts = (name: string) =>
-    pod.containers
-      .find((each: Json) => each.name === name)
-      .volumeMounts.map((each: Json) => each.name);
+    named(pod.containers, name).volumeMounts.map((each) => each.name);
   expect(mounts('redis')).toContain('source');
   expect(mounts('sentinel')).not.toContain('source');
   expect(pod.volumes).toContainEqual({
@@ -58,9 +56,9 @@ it('has no Services for clients, whose names the old release may have, and no al
 
 it("protects its members, and replaces none of the source's objects", () => {
   const release = migrating();
-  const named = release.objects.filter(({ metadata }) => metadata.name === 'redis');
-  expect(named.map(({ kind }) => kind)).toEqual(['StatefulSet']);
-  const { selector } = named[0].spec;
+  const namesakes = release.objects.filter(({ metadata }) => metadata.name === 'redis');
+  expect(namesakes.map(({ kind }) => kind)).toEqual(['StatefulSet']);
+  const { selector } = release.statefulSet;
   expect(release.object('NetworkPolicy', 'redis-migration').spec.podSelector).toEqual(selector);
   expect(release.object('PodDisruptionBudget', 'redis-migration').spec.selector).toEqual(selector);
 });
@@ -70,7 +68,9 @@ it('has a README that says how to take over', () => {
 });
 
 it('lets the members connect to the ports of the source, anywhere', () => {
-  const { ports, to } = migrating().object('NetworkPolicy', 'redis-migration').spec.egress.at(-1);
+  const [{ ports, to }] = migrating()
+    .object('NetworkPolicy', 'redis-migration')
+    .spec.egress.slice(-1);
   expect(to).toBeUndefined();
   expect(ports).toEqual(
     expect.arrayContaining([26379, 6379].map((port) => ({ port, protocol: 'TCP' }))),

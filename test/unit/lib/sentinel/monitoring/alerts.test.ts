@@ -9,7 +9,7 @@ import {
 } from '../../../../../lib';
 import { runbookUrl } from '../../../../../lib/metrics/alerts/runbooks';
 import type { RedisProps } from '../../../../../lib/sentinel/redis-props';
-import { type Json, render } from '../../../../support';
+import { type Manifest, render } from '../../../../support';
 
 const rendered = (
   alerts: AlertsProps = {},
@@ -17,10 +17,12 @@ const rendered = (
   namespace: string | undefined = 'shop',
 ) => render({ ...props, metrics: { ...props.metrics, alerts } }, 'redis', namespace);
 
-const flattenRules = (rule: Json): Json[] => rule.spec.groups.flatMap(({ rules }: Json) => rules);
+const flattenRules = (rule: Manifest<'PrometheusRule'>) =>
+  rule.spec.groups.flatMap(({ rules }) => rules);
 const rules = (props: RedisProps = {}, alerts: AlertsProps = {}) =>
   flattenRules(rendered(alerts, props).object('PrometheusRule'));
-const find = (all: Json[], name: string): Json => all.find(({ alert }) => alert === name);
+const find = (all: ReturnType<typeof rules>, name: string) =>
+  all.filter(({ alert }) => alert === name)[0];
 const names = (props: RedisProps) => rules(props).map(({ alert }) => alert);
 
 it('are there only when asked for', () => {

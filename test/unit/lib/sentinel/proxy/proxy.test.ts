@@ -9,12 +9,12 @@ import {
   type RedisProps,
   Tls,
 } from '../../../../../lib';
-import { type Json, type Rendered, refusal, refusalForm, render } from '../../../../support';
+import { type Rendered, refusal, refusalForm, render } from '../../../../support';
 
 const rendered = (proxy: ProxyProps = {}, props: RedisProps = {}) =>
   render({ ...props, proxy }, 'redis', 'shop');
-const deployment = (release: Rendered): Json => release.object('Deployment', 'redis-proxy').spec;
-const container = (release: Rendered): Json => deployment(release).template.spec.containers[0];
+const deployment = (release: Rendered) => release.object('Deployment', 'redis-proxy').spec;
+const container = (release: Rendered) => deployment(release).template.spec.containers[0];
 const configMap = (release: Rendered): string =>
   deployment(release).template.spec.volumes[0].configMap.name;
 const conf = (release: Rendered): string =>
@@ -143,9 +143,7 @@ describe('the other objects', () => {
   it('are Services for writes and reads', () => {
     const release = rendered();
     const ports = (name: string) =>
-      release
-        .object('Service', name)
-        .spec.ports.map(({ port, targetPort }: Json) => [port, targetPort]);
+      release.object('Service', name).spec.ports.map(({ port, targetPort }) => [port, targetPort]);
     expect(ports('redis-master')).toEqual([[6379, 6379]]);
     expect(ports('redis-replicas')).toEqual([[6379, 'tcp-replicas']]);
     expect(ports('redis-proxy-metrics')).toEqual([[8405, 'http-metrics']]);

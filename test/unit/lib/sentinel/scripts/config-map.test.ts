@@ -6,8 +6,8 @@ import { Rendered, render } from '../../../../support';
 function nameIn(rendered: Rendered): string {
   const { metadata, immutable } = rendered.configMap;
   expect(immutable).toBe(true);
-  const volume = rendered.pod.volumes.find(({ name }: { name: string }) => name === 'config');
-  expect(volume.configMap.name).toBe(metadata.name);
+  const volume = rendered.pod.volumes.find(({ name }) => name === 'config');
+  expect(volume?.configMap.name).toBe(metadata.name);
   return metadata.name;
 }
 

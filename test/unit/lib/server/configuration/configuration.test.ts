@@ -7,7 +7,7 @@ import {
   StorageMedium,
 } from '../../../../../lib';
 import { findRefusal } from '../../../../../lib/core/refusal';
-import { createChart, type Json, refusal, render } from '../../../../support';
+import { createChart, refusal, render, type Values } from '../../../../support';
 
 const claim = (size: string) => RedisStorage.persistentVolumeClaim({ size });
 const limit = (memoryLimit: string) => ({ resources: { redis: { memoryLimit } } });
@@ -140,12 +140,16 @@ describe('defaults adapt to what the user has set', () => {
   );
 
   function refused(...chosen: typeof settings) {
-    const props: Json = {};
+    const props: Values = {};
     for (const { path, value } of chosen) {
       const keys = path.split('.');
       const last = keys.pop() as string;
-      keys.reduce((at, key) => Object.assign(at, { [key]: { ...at[key] } })[key], props)[last] =
-        value;
+      let parent = props;
+      for (const key of keys) {
+        parent[key] = { ...(parent[key] as Values) };
+        parent = parent[key] as Values;
+      }
+      parent[last] = value;
     }
     try {
       new Redis(createChart(), 'redis', props);

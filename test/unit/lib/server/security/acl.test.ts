@@ -7,7 +7,7 @@ import {
   Engine,
   RedisModule,
 } from '../../../../../lib';
-import { refusal, render } from '../../../../support';
+import { named, refusal, render } from '../../../../support';
 
 /** The rights of a user in `users.acl`. */
 function rights(
@@ -48,7 +48,7 @@ describe('the release itself', () => {
     const { volumes } = render({
       auth: Auth.acl({ secret: 'mine', internalKey: 'own', users }),
     }).pod;
-    const { sources } = volumes.find(({ name }: { name: string }) => name === 'auth').projected;
+    const { sources } = named(volumes, 'auth').projected;
     const own = { own: 'default', 'exporter-password': 'exporter', 'shop-password': 'shop' };
     const items = (files: Record<string, string>, key = '', path = '') =>
       Object.entries(files).map(([name, file]) => ({ key: name + key, path: file + path }));

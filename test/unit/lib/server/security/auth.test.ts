@@ -1,12 +1,12 @@
 import { Auth, EnvStyle } from '../../../../../lib';
-import { render } from '../../../../support';
+import { named, render } from '../../../../support';
 
 const rules = (auth: Auth, passwordlessDiscovery?: boolean) =>
   render({ auth, passwordlessDiscovery }).files['users.acl'].split('\n').slice(1);
 
 it('a password is a file in the containers of the servers, and nowhere in the ConfigMap', () => {
   const { pod, files } = render({ auth: Auth.fromSecret('passwords', { key: 'REDIS' }) });
-  const { projected } = pod.volumes.find(({ name }: { name: string }) => name === 'auth');
+  const { projected } = named(pod.volumes, 'auth');
   expect(projected.sources.map(({ secret }: { secret: object }) => secret)).toEqual([
     { name: 'passwords', items: [{ key: 'REDIS', path: 'default' }] },
     { name: 'passwords', items: [{ key: 'REDIS-other', path: 'default.other' }], optional: true },
@@ -14,7 +14,7 @@ it('a password is a file in the containers of the servers, and nowhere in the Co
   const mounted = pod.containers.filter((container: object) =>
     JSON.stringify(container).includes('/run/secrets'),
   );
-  expect(mounted.map(({ name }: { name: string }) => name)).toEqual(['redis', 'sentinel']);
+  expect(mounted.map(({ name }) => name)).toEqual(['redis', 'sentinel']);
   for (const name of ['redis.conf', 'sentinel.conf'])
     expect(files[name]).not.toMatch(/requirepass|masterauth|-pass/);
 });

@@ -1,7 +1,7 @@
 import { ClientAuthentication, Tls } from '../../../../../lib';
-import { type Json, render } from '../../../../support';
+import { type PodSpec, render } from '../../../../support';
 
-const volume = (pod: Json) => pod.volumes.find(({ name }: { name: string }) => name === 'tls');
+const volume = (pod: PodSpec) => pod.volumes.find(({ name }) => name === 'tls');
 
 describe('certificates from a Secret', () => {
   it('are files with fixed names in every container that connects or listens', () => {
@@ -169,6 +169,6 @@ describe('certificates by cert-manager', () => {
     expect(rendered.object('Certificate', 'redis-tls').metadata.labels).toMatchObject({
       team: 'shop',
     });
-    expect(volume(rendered.pod).secret.secretName).toBe('redis-tls');
+    expect(volume(rendered.pod)?.secret.secretName).toBe('redis-tls');
   });
 });
