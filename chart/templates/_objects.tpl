@@ -3,11 +3,8 @@
 {{/* Takes (dict settings component labels). */}}
 {{- define "redisha.labels" }}
 {{- $s := .settings }}
-{{- $labels := dict "app.kubernetes.io/version" $s.engine.version }}
-{{- range list $s.labels (.labels | default dict) (get $s.selectors .component) }}
-  {{- include "redisha.add" (dict "to" $labels "entries" .) }}
-{{- end }}
-{{- toYaml $labels }}
+{{- $version := dict "app.kubernetes.io/version" $s.engine.version }}
+{{- mergeOverwrite $version $s.labels (.labels | default dict) (get $s.selectors .component) | toYaml }}
 {{- end }}
 
 {{/*
@@ -18,8 +15,7 @@ namespace of this one object. In another namespace, the name begins with the rel
 {{- $s := .settings }}
 {{- $own := .own | default dict }}
 {{- $namespace := $own.namespace | default $s.namespace }}
-{{- $annotations := deepCopy $s.annotations }}
-{{- include "redisha.add" (dict "to" $annotations "entries" ($own.annotations | default dict)) -}}
+{{- $annotations := mergeOverwrite dict $s.annotations ($own.annotations | default dict) -}}
 name: "{{ if ne $namespace $s.namespace }}{{ $s.namespace }}-{{ end }}{{ .name }}"
 namespace: {{ quote $namespace }}
 labels: {{- include "redisha.labels" (dict "settings" $s "component" .component "labels" $own.labels) | nindent 2 }}
@@ -31,13 +27,10 @@ annotations: {{- toYaml . | nindent 2 }}
 {{/* The metadata of a member or a proxy. Takes (dict settings component annotations). */}}
 {{- define "redisha.podMetadata" }}
 {{- $s := .settings }}
-{{- $annotations := dict }}
-{{- range list $s.annotations ($s.pod.annotations | default dict) .annotations }}
-  {{- include "redisha.add" (dict "to" $annotations "entries" .) }}
-{{- end }}
+{{- $annotations := mergeOverwrite dict $s.annotations ($s.pod.annotations | default dict) .annotations }}
 {{- $labels := deepCopy ($s.pod.labels | default dict) }}
 {{- if or (eq .component "proxy") (not $s.hasReplicas) }}
-  {{- include "redisha.add" (dict "to" $labels "entries" $s.masterEndpointLabels) }}
+  {{- $labels = mergeOverwrite $labels $s.masterEndpointLabels }}
 {{- end -}}
 labels: {{- include "redisha.labels" (dict "settings" $s "component" .component "labels" $labels) | nindent 2 }}
 annotations: {{- toYaml $annotations | nindent 2 }}
@@ -150,7 +143,7 @@ $({{ upper . | replace "-" "_" }}_SERVICE_HOST)
           items:
             {{- range $ }}
             {{- if eq .secret $secret }}
-            - key: "{{ .key }}{{ if $isSecond }}-other{{ end }}"
+            - key: {{ $isSecond | ternary (include "redisha.secondKey" .key) .key | quote }}
               path: "{{ .name }}{{ if $isSecond }}.other{{ end }}"
             {{- end }}
             {{- end }}

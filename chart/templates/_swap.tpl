@@ -69,11 +69,11 @@ A subchart can't see which other subcharts stay. It replaces those whose alias o
 
 {{/*
 Refuses a swap that would strand the clients or the data. Takes the chart's context.
-Each redisha.swap.* takes (dict root s servers), and prints its objections, one in each line.
+Each redisha.swap.* takes (dict root settings servers), and prints its objections, one in each line.
 */}}
 {{- define "redisha.checkSwap" }}
 {{- with $servers := include "redisha.findOldServers" . | fromJsonArray }}
-  {{- $call := dict "root" $ "s" $.settings "servers" $servers }}
+  {{- $call := dict "root" $ "settings" $.settings "servers" $servers }}
   {{- $reasons := list }}
   {{- range list "services" "masterName" "password" "data" "nodes" }}
     {{- $reasons = concat $reasons (include (print "redisha.swap." .) $call | splitList "\n" | compact) }}
@@ -93,7 +93,7 @@ Each redisha.swap.* takes (dict root s servers), and prints its objections, one 
 {{- end }}
 
 {{- define "redisha.swap.services" }}
-{{- $s := .s }}
+{{- $s := .settings }}
 {{- $roles := include "redisha.serviceRoles" $s | fromJson }}
 {{- $chart := include "redisha.chartOf" (first .servers) }}
 {{- $prefix := include "redisha.suggestName" (first .servers) }}
@@ -127,13 +127,13 @@ The Service {{ $name }} would also lead to replicas, which reject writes [read-o
 {{- $pod := (first .servers).spec.template.spec }}
 {{- $texts := list $pod }}
 {{- range $pod.volumes }}
-  {{- with .configMap }}{{ $texts = append $texts (lookup "v1" "ConfigMap" $.s.namespace .name).data }}{{ end }}
+  {{- with .configMap }}{{ $texts = append $texts (lookup "v1" "ConfigMap" $.settings.namespace .name).data }}{{ end }}
 {{- end }}
 {{- $name := toJson $texts | regexFind `sentinel down-after-milliseconds [\w.-]+` | splitList " " | last }}
-{{- if and $name (not .s.hasReplicas) }}
-The clients ask Sentinel for the master, but one member has no Sentinel [sentinel]. Move them to {{ .s.services.master.name }}, or set members: 3.
-{{- else if and $name (ne $name .s.masterName) }}
-Sentinel would call the master {{ .s.masterName }}, but the clients ask for {{ $name }} [master-name]. Set masterName: {{ $name }}.
+{{- if and $name (not .settings.hasReplicas) }}
+The clients ask Sentinel for the master, but one member has no Sentinel [sentinel]. Move them to {{ .settings.services.master.name }}, or set members: 3.
+{{- else if and $name (ne $name .settings.masterName) }}
+Sentinel would call the master {{ .settings.masterName }}, but the clients ask for {{ $name }} [master-name]. Set masterName: {{ $name }}.
 {{- end }}
 {{- end }}
 
@@ -162,7 +162,7 @@ Sentinel would call the master {{ .s.masterName }}, but the clients ask for {{ $
 {{- end }}
 
 {{- define "redisha.swap.password" }}
-{{- $s := .s }}
+{{- $s := .settings }}
 {{- $new := $s.auth.client }}
 {{- with $old := include "redisha.findOldPassword" (first .servers) | fromJson }}
   {{- $secret := lookup "v1" "Secret" $s.namespace $old.secret }}
@@ -178,7 +178,7 @@ Sentinel would call the master {{ .s.masterName }}, but the clients ask for {{ $
   {{- end }}
   {{- $password := "" }}
   {{- if eq $s.auth.mode "password" }}
-    {{- $password = lookup "v1" "Secret" $s.namespace $new.secret | dig "data" $new.key (b64enc $s.auth.password) }}
+    {{- $password = lookup "v1" "Secret" $s.namespace $new.secret | dig "data" $new.key (b64enc $s.password) }}
   {{- end }}
   {{- if or (not $password) (ne $password (dig "data" $old.key "" $secret)) }}
 The clients' password, {{ $old.key }} in the Secret {{ $old.secret }}, would stop working [password]. {{ $fix }}.
@@ -196,7 +196,7 @@ The clients would need a password, but the old servers read none from a Secret [
 {{- end }}
 
 {{- define "redisha.swap.data" }}
-{{- $s := .s }}
+{{- $s := .settings }}
 {{- $adopts := kindIs "map" .root.Values.adopt }}
 {{- $claims := list }}
 {{- range $s.memberNames }}
@@ -221,7 +221,7 @@ After the fence, one pending member means an outage. A lookup of the nodes would
 for a user who may not list them, so this goes by where the old pods run.
 */}}
 {{- define "redisha.swap.nodes" }}
-{{- $s := .s }}
+{{- $s := .settings }}
 {{- if $s.adopt }}
   {{- $nodes := list }}
   {{- $places := list }}

@@ -22,8 +22,7 @@ Takes (dict template values).
     {{- if not $value }}{{ template "redisha.fillSections" (dict "text" $closed._0 "values" .values) }}{{ end }}
   {{- else if kindIs "slice" $value }}
     {{- range $entry := $value }}
-      {{- $scope := omit $.values }}
-      {{- template "redisha.add" (dict "to" $scope "entries" $entry) }}
+      {{- $scope := mergeOverwrite dict $.values $entry }}
       {{- template "redisha.fillSections" (dict "text" $closed._0 "values" $scope) }}
     {{- end }}
   {{- else if $value }}
@@ -45,7 +44,7 @@ would compile for each call. Takes (dict text values).
 {{- range rest $pieces }}
   {{- $parts := splitn "}}" 2 . }}
   {{- if hasKey $.values $parts._0 }}
-    {{- get $.values $parts._0 }}{{ $parts._1 }}
+    {{- template "redisha.text" (get $.values $parts._0) }}{{ $parts._1 }}
   {{- else if hasPrefix " " . }}
     {{- "{{" }}{{ . }}
   {{- else if hasPrefix "{" . }}
@@ -73,7 +72,7 @@ would compile for each call. Takes (dict text values).
 {{- define "redisha.operand" }}
 {{- if trimAll "0123456789" .name }}
   {{- template "redisha.requireValue" . }}
-  {{- get .values .name }}
+  {{- template "redisha.text" (get .values .name) }}
 {{- else }}
   {{- .name }}
 {{- end }}

@@ -142,11 +142,13 @@ Refuses a change to the installed release that a rolling update can't make. Take
 {{- $s := .root.settings }}
 {{- $state := include "redisha.state" .root }}
 {{- $new := $s.descriptor | fromJson }}
-{{- include "redisha.add" (dict "to" $new "entries" (fromJson $state)) }}
+{{- $new = mergeOverwrite $new (fromJson $state) }}
 {{- /* What is not recorded counts as unchanged. A release from kubectl has only its descriptor. */}}
 {{- $old := fromJson $state }}
-{{- include "redisha.add" (dict "to" $old "entries" (dig "annotations" "cdk8s-redis-ha/chart" "{}" .installed.metadata | fromJson)) }}
-{{- include "redisha.add" (dict "to" $old "entries" (get .installed.spec.template.metadata.annotations "cdk8s-redis-ha/descriptor" | fromJson)) }}
+{{- $recorded := dig "annotations" "cdk8s-redis-ha/chart" "{}" .installed.metadata | fromJson }}
+{{- $descriptor := get .installed.spec.template.metadata.annotations "cdk8s-redis-ha/descriptor" | fromJson }}
+{{- /* A merge into $old would mix the entries of nested maps, such as `passwords`. */}}
+{{- range $key, $value := mergeOverwrite $recorded $descriptor }}{{ $_ := set $old $key $value }}{{ end }}
 {{- $facts := .root.Files.Get "files/facts.json" | fromJson }}
 {{- $table := .root.Files.Get "files/changes.json" | fromJson }}
 
@@ -177,7 +179,7 @@ Refuses a change to the installed release that a rolling update can't make. Take
     {{- end }}
   {{- end }}
   {{- $removed := list }}
-  {{- range untilStep $s.members (int $old.group.members) 1 }}{{ $removed = append $removed (print $s.name "-" .) }}{{ end }}
+  {{- range untilStep (int $s.members) (int $old.group.members) 1 }}{{ $removed = append $removed (print $s.name "-" .) }}{{ end }}
   {{- $values := dict
     "name" $s.name
     "namespace" $s.namespace

@@ -6,7 +6,7 @@ Renders nothing. Argo CD adds the cluster's kinds to Helm's built-in API version
 {{- $versions := .Capabilities.APIVersions }}
 {{- $isArgoCd := and ($versions.Has "apps/v1/StatefulSet") ($versions.Has "apps/v1beta1") }}
 {{- with $s := .settings }}
-{{- if and $isArgoCd .auth.isGenerated (not .auth.password) }}
+{{- if and $isArgoCd .auth.isGenerated (not .password) }}
   {{- $keys := list }}
   {{- range .auth.passwords }}
     {{- if eq .secret $s.auth.secret }}{{ $keys = append $keys .key | uniq }}{{ end }}

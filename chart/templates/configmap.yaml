@@ -1,5 +1,5 @@
 {{- include "redisha.resolve" . }}
-{{- with $s := .settings }}
+{{- with .settings }}
 apiVersion: v1
 kind: ConfigMap
 metadata: {{- include "redisha.metadata" (dict "settings" . "name" .configMap "component" "database" "own" (include "redisha.gitOpsAnnotations" . | fromYaml)) | nindent 2 }}

@@ -11,7 +11,7 @@ again after its node restarts. They stay in the release until an upgrade finds n
     {{- if regexMatch (printf "^%s-(config|proxy)-[0-9a-f]{8}$" $s.name) $name }}{{ $names = append $names $name }}{{ end }}
   {{- end }}
 {{- end }}
-{{- range without (uniq $names) .configMap .proxy.configMap }}
+{{- range without (uniq $names) .configMap .proxyConfigMap }}
 {{- $old := lookup "v1" "ConfigMap" $s.namespace . }}
 {{- if include "redisha.owns" (dict "root" $ "object" $old) }}
 ---

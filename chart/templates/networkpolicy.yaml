@@ -1,5 +1,5 @@
 {{- include "redisha.resolve" . }}
-{{- with $s := .settings }}
+{{- with .settings }}
 {{- if .policy }}
 {{- $metricsPorts := list }}
 {{- range .metrics.exporters }}{{ $metricsPorts = append $metricsPorts .port }}{{ end }}

@@ -1,5 +1,5 @@
 {{- include "redisha.resolve" . }}
-{{- with $s := .settings }}
+{{- with .settings }}
 {{- if .hasReplicas }}
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -13,7 +13,7 @@ no upgrade, rollback or uninstall changes a password. Without a cluster to ask, 
 {{- range .auth.passwords }}
   {{- if and (eq .secret $s.name) (not (hasKey $data .key)) }}
     {{- $missing = append $missing .key }}
-    {{- $_ := set $data .key ($s.auth.password | default (randAlphaNum 48) | b64enc) }}
+    {{- $_ := set $data .key ($s.password | default (randAlphaNum 48) | b64enc) }}
   {{- end }}
 {{- end }}
 {{- /*
@@ -39,7 +39,7 @@ kind: Secret
 metadata: {{- include "redisha.metadata" (dict "settings" . "name" .name "component" "database" "own" (dict "annotations" $annotations)) | nindent 2 }}
 type: Opaque
 data: {{- toYaml $data | nindent 2 }}
-{{- else if and (not $hasCluster) .auth.password }}
+{{- else if and (not $hasCluster) .password }}
 {{- /*
 Here the chart can't compare the password with the one that the members run with. The Secret is
 immutable, so that the API server refuses a change instead.

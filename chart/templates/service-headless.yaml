@@ -1,5 +1,5 @@
 {{- include "redisha.resolve" . }}
-{{- with $s := .settings }}
+{{- with .settings }}
 apiVersion: v1
 kind: Service
 metadata: {{- include "redisha.metadata" (dict "settings" . "name" (print .name "-headless") "component" "database") | nindent 2 }}

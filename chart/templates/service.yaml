@@ -1,5 +1,5 @@
 {{- include "redisha.resolve" . }}
-{{- with $s := .settings }}
+{{- with .settings }}
 apiVersion: v1
 kind: Service
 metadata: {{- include "redisha.metadata" (dict "settings" . "name" .name "component" "database" "own" .services.client) | nindent 2 }}

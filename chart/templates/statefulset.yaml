@@ -21,7 +21,7 @@ spec:
     spec:
       {{- include "redisha.podDefaults" . | nindent 6 }}
       {{- with .placement }}{{ toYaml . | nindent 6 }}{{ end }}
-      terminationGracePeriodSeconds: {{ .pod.graceSeconds }}
+      terminationGracePeriodSeconds: {{ int .pod.graceSeconds }}
       containers:
         - name: redis
           image: {{ .engine.image }}

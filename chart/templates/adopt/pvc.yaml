@@ -1,5 +1,5 @@
 {{- include "redisha.resolve" . }}
-{{- with $s := .settings }}
+{{- with .settings }}
 {{- if .adopt }}
 {{- /*
 The StatefulSet finds this PVC by its name. Without a delete policy, Helm would first delete an

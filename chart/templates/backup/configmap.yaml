@@ -1,5 +1,5 @@
 {{- include "redisha.resolve" . }}
-{{- with $s := .settings }}
+{{- with .settings }}
 {{- if .backup }}
 {{- $unchangedByFlux := dict "annotations" (dict "kustomize.toolkit.fluxcd.io/substitute" "disabled") }}
 apiVersion: v1

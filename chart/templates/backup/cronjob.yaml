@@ -1,11 +1,11 @@
 {{- include "redisha.resolve" . }}
-{{- with $s := .settings }}
+{{- with .settings }}
 {{- if .backup }}
 {{- $store := .backup.to }}
 {{- $memory := printf "%dMi" (div (add .memory.limit 1048575) 1048576) }}
 {{- /* Only the container that uploads gets the identity of the ServiceAccount. */}}
 {{- $annotations := and $store.bucket (not $store.secret) | empty | ternary dict (dict "eks.amazonaws.com/skip-containers" "backup") }}
-{{- include "redisha.add" (dict "to" $annotations "entries" (.pod.annotations | default dict)) }}
+{{- $annotations = mergeOverwrite $annotations (.pod.annotations | default dict) }}
 apiVersion: batch/v1
 kind: CronJob
 metadata: {{- include "redisha.metadata" (dict "settings" . "name" (print .name "-backup") "component" "backup") | nindent 2 }}
@@ -16,7 +16,7 @@ spec:
   jobTemplate:
     spec:
       backoffLimit: 2
-      activeDeadlineSeconds: {{ .backup.deadlineSeconds }}
+      activeDeadlineSeconds: {{ int .backup.deadlineSeconds }}
       template:
         metadata:
           labels: {{- include "redisha.labels" (dict "settings" . "component" "backup" "labels" .pod.labels) | nindent 12 }}

@@ -1,5 +1,5 @@
 {{- include "redisha.resolve" . }}
-{{- with $s := .settings }}
+{{- with .settings }}
 {{- if and .backup .policy }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

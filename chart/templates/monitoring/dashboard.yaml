@@ -1,9 +1,10 @@
 {{- include "redisha.resolve" . }}
-{{- with $s := .settings }}
+{{- with .settings }}
 {{- if .metrics.dashboard }}
-{{- $own := dict "labels" (dict "grafana_dashboard" "1") "annotations" dict "namespace" .metrics.dashboard.namespace }}
-{{- include "redisha.add" (dict "to" $own.labels "entries" (.metrics.dashboard.labels | default dict)) }}
-{{- with .metrics.dashboard.folder }}{{ $_ := set $own.annotations "grafana_folder" . }}{{ end }}
+{{- $given := .metrics.dashboard }}
+{{- $labels := mergeOverwrite (dict "grafana_dashboard" "1") ($given.labels | default dict) }}
+{{- $annotations := and $given.folder (dict "grafana_folder" $given.folder) }}
+{{- $own := dict "labels" $labels "annotations" $annotations "namespace" $given.namespace }}
 {{- $uid := printf "cdk8s-redis-ha %s/%s" .namespace .name | sha256sum | trunc 32 }}
 {{- $file := ternary "files/dashboard.json" "files/single-dashboard.json" .hasReplicas }}
 apiVersion: v1

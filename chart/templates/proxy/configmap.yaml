@@ -1,10 +1,10 @@
 {{- include "redisha.resolve" . }}
-{{- with $s := .settings }}
+{{- with .settings }}
 {{- if .proxy }}
 apiVersion: v1
 kind: ConfigMap
-metadata: {{- include "redisha.metadata" (dict "settings" . "name" .proxy.configMap "component" "proxy" "own" (include "redisha.gitOpsAnnotations" . | fromYaml)) | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" .proxyConfigMap "component" "proxy" "own" (include "redisha.gitOpsAnnotations" . | fromYaml)) | nindent 2 }}
 immutable: true
-data: {{- include "redisha.fileData" .proxy.files | indent 2 }}
+data: {{- include "redisha.fileData" .proxyFiles | indent 2 }}
 {{- end }}
 {{- end }}

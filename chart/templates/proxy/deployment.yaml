@@ -1,5 +1,5 @@
 {{- include "redisha.resolve" . }}
-{{- with $s := .settings }}
+{{- with .settings }}
 {{- if .proxy }}
 {{- $podAnnotations := dict "kubectl.kubernetes.io/default-container" "haproxy" }}
 {{- if .proxy.originatesTls }}{{ $_ := set $podAnnotations "cdk8s-redis-ha/originates-tls" "true" }}{{ end }}
@@ -54,7 +54,7 @@ spec:
               exec: { command: [sleep, "20"] }
       volumes:
         - name: config
-          configMap: { name: {{ .proxy.configMap }} }
+          configMap: { name: {{ .proxyConfigMap }} }
         {{- with .tls }}{{ include "redisha.tlsVolume" . | nindent 8 }}{{ end }}
 {{- end }}
 {{- end }}

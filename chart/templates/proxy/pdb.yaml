@@ -1,6 +1,6 @@
 {{- include "redisha.resolve" . }}
-{{- with $s := .settings }}
-{{- if and .proxy (gt .proxy.replicas 1) }}
+{{- with .settings }}
+{{- if and .proxy (gt (int .proxy.replicas) 1) }}
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata: {{- include "redisha.metadata" (dict "settings" . "name" (print .name "-proxy") "component" "proxy") | nindent 2 }}

@@ -1,5 +1,5 @@
 {{- include "redisha.resolve" . }}
-{{- with $s := .settings }}
+{{- with .settings }}
 {{- if .proxy }}
 {{- $scraped := dict "labels" (dict "cdk8s-redis-ha/metrics-of" .name) }}
 apiVersion: v1

@@ -1,7 +1,9 @@
-{{/* Adds `adopt`, only in the upgrade that replaces the old servers. */}}
+{{/* `adopt` is empty, except in the upgrade that replaces the old servers. */}}
 {{- define "redisha.resolve.adopt" }}
-{{- if hasKey .v "adopt" }}
-  {{- $s := .s }}
+{{- $warnings := list }}
+{{- $adopt := dict }}
+{{- if hasKey .values "adopt" }}
+  {{- $s := .settings }}
   {{- if not (lookup "v1" "Service" $s.namespace "") }}
     {{- include "redisha.refuseAdopt" "the chart can't see the cluster, as under Argo CD, `helm template` or a dry run without =server [no-cluster]" }}
   {{- end }}
@@ -16,17 +18,18 @@
     {{- end }}
     {{- /* No old Service may select the Job's pod. The old NetworkPolicy admits NAME-client. */}}
     {{- $labels := dict "cdk8s-redis-ha/adopt" $s.name (print (trimSuffix "-headless" $service) "-client") "true" }}
-    {{- $_ := set $s "adopt" (dict
+    {{- /* The Job adds the fence to min-replicas-to-write, so that the old master refuses writes. */}}
+    {{- $adopt = dict
       "name" (print $s.name "-adopt")
       "labels" $labels
       "service" $service
       "pods" $pods
       "family" (include "redisha.findServerContainer" (first $servers) | fromJson).name
       "fence" 1000
-      "timeoutSeconds" (.v.adopt.timeoutSeconds | default .facts.adoptTimeoutSeconds)
-    ) }}
+      "timeoutSeconds" (.values.adopt.timeoutSeconds | default .facts.adoptTimeoutSeconds)
+    }}
   {{- else if lookup "apps/v1" "StatefulSet" $s.namespace $s.name }}
-    {{- include "redisha.warn" (dict "settings" $s "text" "adopt: no old servers are left; remove it") }}
+    {{- $warnings = append $warnings "adopt: no old servers are left; remove it" }}
   {{- else }}
     {{- $fix := "upgrade the Helm release that has them, with their subchart's alias or their name. To start empty, remove adopt" }}
     {{- include "redisha.refuse" (dict
@@ -36,6 +39,7 @@
     ) }}
   {{- end }}
 {{- end }}
+{{- dict "adopt" $adopt "warnings" $warnings | toJson }}
 {{- end }}
 
 {{/* Takes (dict settings servers). redisha.swap.data refuses the PVCs of an earlier attempt. */}}

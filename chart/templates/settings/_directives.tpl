@@ -1,11 +1,12 @@
 {{/* `data` is what redisConfig says about the data files and the replication buffers. */}}
 {{- define "redisha.resolve.directives" }}
+{{- $warnings := list }}
 {{- $table := .root.Files.Get "files/directives.json" | fromJson }}
-{{- $policy := .v.maxmemoryPolicy | default "noeviction" }}
+{{- $policy := .values.maxmemoryPolicy | default "noeviction" }}
 {{- range $table.groups }}
   {{- $values := get .values "maxmemory-policy" }}
   {{- range $line := .lines }}
-    {{- if and $values (has $line $.s.engine.probed) (not (regexMatch $values.pattern $policy)) }}
+    {{- if and $values (has $line $.settings.engine.probed) (not (regexMatch $values.pattern $policy)) }}
       {{- include "redisha.refuse" (dict
         "path" "maxmemoryPolicy"
         "got" $policy
@@ -17,15 +18,16 @@
 {{- end }}
 
 {{- $loads := list }}
-{{- range .v.modules }}{{ $loads = append $loads (print "loadmodule " (get $.facts.modules .).file) }}{{ end }}
+{{- range .values.modules }}{{ $loads = append $loads (print "loadmodule " (get $.facts.modules .).file) }}{{ end }}
 {{- $lines := dict "redisConfig" $loads "sentinelConfig" list }}
 {{- $given := dict }}
 {{- range $config := list "redisConfig" "sentinelConfig" }}
   {{- $_ := set $given $config dict }}
-  {{- range $key, $value := get $.v $config | default dict }}
-    {{- $directive := dict "path" (printf "%s['%s']" $config $key) "key" $key "value" $value "inSentinel" (eq $config "sentinelConfig") }}
-    {{- include "redisha.parseDirective" $directive }}
-    {{- include "redisha.checkDirective" (dict "directive" $directive "table" $table "s" $.s "facts" $.facts) }}
+  {{- range $key, $value := get $.values $config | default dict }}
+    {{- $entry := dict "path" (printf "%s['%s']" $config $key) "key" $key "value" $value "inSentinel" (eq $config "sentinelConfig") }}
+    {{- $directive := include "redisha.parseDirective" $entry | mustFromJson }}
+    {{- $found := include "redisha.validateDirective" (dict "directive" $directive "table" $table "settings" $.settings "facts" $.facts) }}
+    {{- $warnings = concat $warnings (splitList "\n" $found | compact) }}
     {{- if hasKey (get $given $config) $directive.setting }}
       {{- include "redisha.refuse" (dict
         "path" $directive.path
@@ -34,7 +36,7 @@
       ) }}
     {{- end }}
     {{- $_ := set (get $given $config) $directive.setting $directive.argument }}
-    {{- $name := $directive.isPerMaster | ternary (printf "sentinel %s %s" $directive.name $.s.masterName) $directive.name }}
+    {{- $name := $directive.isPerMaster | ternary (printf "sentinel %s %s" $directive.name $.settings.masterName) $directive.name }}
     {{- $_ := set $lines $config (append (get $lines $config) (print $name " " $directive.text)) }}
   {{- end }}
 {{- end }}
@@ -43,7 +45,7 @@
 {{- $data := dict
   "appendOnly" (ne (get $redis "appendonly") "no")
   "snapshots" (ne (get $redis "save") "")
-  "copies" .s.hasReplicas
+  "copies" .settings.hasReplicas
   "rewritePercentage" (get $redis "auto-aof-rewrite-percentage" | default "50" | atoi)
   "rewriteMinSize" (include "redisha.confBytes" (get $redis "auto-aof-rewrite-min-size") | int64)
   "backlog" (include "redisha.confBytes" (get $redis "repl-backlog-size") | int64)
@@ -76,7 +78,7 @@
     "reason" "persistence is off, so a restarted member would load outdated data"
     "fix" "leave it out"
   ) }}
-{{- else if and $data.appendOnly (or .s.modules .s.engine.hasModules) (eq (get $redis "aof-use-rdb-preamble") "no") }}
+{{- else if and $data.appendOnly (or .settings.modules .settings.engine.hasModules) (eq (get $redis "aof-use-rdb-preamble") "no") }}
   {{- include "redisha.refuse" (dict
     "path" "redisConfig['aof-use-rdb-preamble']"
     "got" "no"
@@ -84,12 +86,16 @@
     "fix" "leave it out"
   ) }}
 {{- end }}
-{{- include "redisha.add" (dict "to" .s "entries" (dict "maxmemoryPolicy" $policy "data" $data "directives" $redis "addedLines" $lines)) }}
+{{- dict "maxmemoryPolicy" $policy "data" $data "directives" $redis "addedLines" $lines "warnings" $warnings | toJson }}
 {{- end }}
 
 {{/*
-Takes (dict path key value inSentinel), and adds: name, text (all that follows it), args, isPerMaster,
-setting (the name, and the first argument if the directive may be repeated), argument (the next one).
+Takes (dict path key value inSentinel). Returns JSON with `path`, `inSentinel`, and:
+  name         the directive's name
+  text, args   all that follows the name, as written and as a list
+  isPerMaster  whether the key began with "sentinel"
+  setting      the name, and the first argument if the directive may be repeated
+  argument     the next argument
 */}}
 {{- define "redisha.parseDirective" }}
 {{- $value := kindIs "bool" .value | ternary (empty .value | ternary "no" "yes") (include "redisha.text" .value) }}
@@ -127,20 +133,22 @@ setting (the name, and the first argument if the directive may be repeated), arg
   {{- $args = append $args (regexReplaceAll `^["'](.*)["']$` . "${1}") }}
 {{- end }}
 {{- $isRepeatable := has $name (list "client-output-buffer-limit" "loadmodule" "rename-command") }}
-{{- include "redisha.add" (dict "to" . "entries" (dict
+{{- dict
+  "path" .path
+  "inSentinel" .inSentinel
   "name" $name
   "text" $text
   "args" $args
   "isPerMaster" (ne $key .key)
   "setting" ($isRepeatable | ternary (print $name " " (first $args | lower | replace "slave" "replica")) $name)
   "argument" ($isRepeatable | ternary (rest $args) $args | first | default "" | lower)
-)) }}
+| toJson }}
 {{- end }}
 
-{{/* Takes (dict directive table s facts). */}}
-{{- define "redisha.checkDirective" }}
+{{/* Returns its warnings. Takes (dict directive table settings facts). */}}
+{{- define "redisha.validateDirective" }}
 {{- $table := .table }}
-{{- $engine := .s.engine }}
+{{- $engine := .settings.engine }}
 {{- with $directive := .directive }}
 {{- $reserved := concat (ternary list $table.reservedInRedis .isPerMaster) (ternary $table.reservedInSentinel list .inSentinel) }}
 {{- range $reserved }}
@@ -153,7 +161,7 @@ setting (the name, and the first argument if the directive may be repeated), arg
   {{- end }}
 {{- end }}
 
-{{- $isOfModule := and (not .inSentinel) (include "redisha.isModuleDirective" (dict "files" $.s.modules "officialModules" $.facts.modules "name" .name)) }}
+{{- $isOfModule := and (not .inSentinel) (include "redisha.isModuleDirective" (dict "files" $.settings.modules "officialModules" $.facts.modules "name" .name)) }}
 {{- if eq .name "rename-command" }}
   {{- if not (and (has (first .args | upper) $table.optionalCommands) (eq (toJson (rest .args)) `[""]`)) }}
     {{- include "redisha.refuse" (dict
@@ -190,14 +198,14 @@ setting (the name, and the first argument if the directive may be repeated), arg
       "fix" "correct it, or leave the directive out"
     ) }}
   {{- else if and (lt $accepting (len $engine.probed)) (not .isPerMaster) }}
-    {{- include "redisha.warn" (dict "settings" $.s "text" (printf "%s: cannot verify that %s %s supports it; if it does not, the pods will not start" .path $engine.family $engine.version)) }}
+    {{- printf "%s: cannot verify that %s %s supports it; if it does not, the pods will not start" .path $engine.family $engine.version | println }}
   {{- end }}
 {{- end }}
 
 {{- with get $table.unsafe .name }}
   {{- if ne (regexMatch .pattern $directive.argument) .matchIsSafe }}
     {{- if .reason }}{{ include "redisha.refuse" (dict "path" $directive.path "got" $directive.text "reason" .reason "fix" .fix) }}{{ end }}
-    {{- include "redisha.warn" (dict "settings" $.s "text" (print $directive.path ": " .warning)) }}
+    {{- printf "%s: %s" $directive.path .warning | println }}
   {{- end }}
 {{- end }}
 {{- end }}

@@ -1,7 +1,7 @@
-{{/* Checks the variables, arguments, volumes and mounts that the user adds to the members. */}}
-{{- define "redisha.resolve.extras" }}
-{{- $pod := .s.pod }}
-{{- $metrics := .v.metrics | default dict }}
+{{/* Checks the variables, arguments, volumes and mounts that the user adds to the members. Takes what a step takes. */}}
+{{- define "redisha.checkExtras" }}
+{{- $pod := .values.pod | default dict }}
+{{- $metrics := .values.metrics | default dict }}
 {{- include "redisha.checkNames" (dict "path" "pod.env" "elements" $pod.env "reserved" list) }}
 {{- include "redisha.checkNames" (dict "path" "pod.volumes" "elements" $pod.volumes "reserved" list) }}
 {{- include "redisha.checkNames" (dict "path" "metrics.env" "elements" $metrics.env "reserved" .facts.exporter.reservedEnv) }}
@@ -12,7 +12,7 @@
   {{- include "redisha.checkOption" (dict "path" (printf "metrics.args[%d]" $index) "option" . "rules" $.facts.exporter.args) }}
 {{- end }}
 
-{{- $volumes := list "config" "data" "run" (and .s.auth.secret "auth") (and .s.tls "tls") | compact }}
+{{- $volumes := list "config" "data" "run" (and .settings.auth.secret "auth") (and .settings.tls "tls") | compact }}
 {{- range $index, $volume := $pod.volumes }}
   {{- $sources := omit . "name" | keys | sortAlpha }}
   {{- if gt (len $sources) 1 }}

@@ -1,17 +1,17 @@
 {{/* `exporters` is empty without metrics. An optional object is empty if it is off. */}}
 {{- define "redisha.resolve.metrics" }}
-{{- $given := .v.metrics | default dict }}
-{{- $metrics := dict "tls" (and (not (empty .s.tls)) (dig "tls" true $given)) "exporters" list }}
+{{- $given := .values.metrics | default dict }}
+{{- $metrics := dict "tls" (and (not (empty .settings.tls)) (dig "tls" true $given)) "exporters" list }}
 {{- range $name := list "serviceMonitor" "alerts" "dashboard" }}
   {{- if include "redisha.isOn" (get $given $name) }}
     {{- $_ := set $metrics $name (merge (dict "enabled" true) (get $given $name)) }}
   {{- end }}
 {{- end }}
-{{- $needsSentinel := and .s.hasReplicas (not (empty (or $metrics.alerts $metrics.dashboard))) }}
+{{- $needsSentinel := and .settings.hasReplicas (not (empty (or $metrics.alerts $metrics.dashboard))) }}
 {{- $hasSentinel := dig "sentinel" $needsSentinel $given }}
 {{- $port := $given.port | default 9121 }}
 {{- $sentinelPort := $given.sentinelPort | default 9122 }}
-{{- $ports := concat .s.ports (list $port) (ternary (list $sentinelPort) list $hasSentinel) | toStrings }}
+{{- $ports := concat .settings.ports (list $port) (ternary (list $sentinelPort) list $hasSentinel) | toStrings }}
 {{- $timeout := ($metrics.serviceMonitor).scrapeTimeout }}
 {{- $timeoutMs := include "redisha.milliseconds" $timeout | int64 }}
 {{- $interval := ($metrics.serviceMonitor).interval | default (gt $timeoutMs 30000 | ternary $timeout "30s") }}
@@ -19,7 +19,7 @@
 {{- $_ := set $metrics "scrapeTimeout" ($timeout | default (lt $intervalMs 10000 | ternary $interval "10s")) }}
 {{- $scrape := include "redisha.milliseconds" (($metrics.alerts).scrapeInterval | default $interval) | int64 }}
 
-{{- if and $given.tls (not .s.tls) }}
+{{- if and $given.tls (not .settings.tls) }}
   {{- include "redisha.refuse" (dict
     "path" "metrics.tls"
     "got" true
@@ -63,21 +63,21 @@
 {{- end }}
 
 {{- if dig "enabled" true $given }}
-  {{- $exporters := list (dict "name" "exporter" "endpoint" "http-metrics" "port" $port "serverPort" 6379) }}
-  {{- include "redisha.add" (dict "to" (first $exporters) "entries" (pick $given "env" "args" "volumeMounts")) }}
+  {{- $exporter := dict "name" "exporter" "endpoint" "http-metrics" "port" $port "serverPort" 6379 }}
+  {{- $exporters := list (merge $exporter (pick $given "env" "args" "volumeMounts")) }}
   {{- if $hasSentinel }}
     {{- $exporters = append $exporters (dict "name" "sentinel-exporter" "endpoint" "http-sentinel" "port" $sentinelPort "serverPort" 26379) }}
   {{- end }}
   {{- $_ := set $metrics "exporters" $exporters }}
-{{- else if hasKey (.v.resources | default dict) "exporter" }}
+{{- else if hasKey (.values.resources | default dict) "exporter" }}
   {{- include "redisha.refuse" (dict
     "path" "resources.exporter"
     "reason" "metrics are disabled, so there is no exporter"
     "fix" "enable metrics, or leave it out"
   ) }}
 {{- end }}
-{{- include "redisha.add" (dict "to" $metrics "entries" (dict "interval" $interval "scrapeSeconds" (div (add $scrape 999) 1000) "defaultRunbooks" .facts.runbooks)) }}
-{{- $_ := set .s "metrics" $metrics }}
+{{- $metrics = mergeOverwrite $metrics (dict "interval" $interval "scrapeSeconds" (div (add $scrape 999) 1000) "defaultRunbooks" .facts.runbooks) }}
+{{- dict "metrics" $metrics | toJson }}
 {{- end }}
 
 {{/* The link of an alert. Takes (dict settings alert). */}}
@@ -89,10 +89,10 @@
 
 {{/* `proxy` is empty without a proxy. */}}
 {{- define "redisha.resolve.proxy" }}
-{{- $s := .s }}
+{{- $s := .settings }}
 {{- $proxy := dict }}
-{{- if include "redisha.isOn" .v.proxy }}
-  {{- $given := .v.proxy }}
+{{- if include "redisha.isOn" .values.proxy }}
+  {{- $given := .values.proxy }}
   {{- $replicas := $given.replicas | default 2 | int }}
   {{- $originates := eq ($given.tls | default "") "originate" }}
   {{- $resources := include "redisha.resources" (dict "path" "proxy.resources" "given" $given.resources "defaults" .facts.resources.proxy) | fromYaml }}
@@ -146,29 +146,29 @@
   ) | fromYaml }}
   {{- $proxy = dict "replicas" $replicas "originatesTls" $originates "resources" $resources "maxConnections" $connections "placement" $placement }}
 {{- end }}
-{{- $_ := set $s "proxy" $proxy }}
+{{- dict "proxy" $proxy | toJson }}
 {{- end }}
 
 {{/* `backup` is empty without backups. */}}
 {{- define "redisha.resolve.backup" }}
-{{- $backup := deepCopy (.v.backup | default dict) }}
+{{- $backup := deepCopy (.values.backup | default dict) }}
 {{- with $backup.to }}
-  {{- if regexMatch (printf `^data-%s-\d+$` $.s.name) (.claim | default "") }}
+  {{- if regexMatch (printf `^data-%s-\d+$` $.settings.name) (.claim | default "") }}
     {{- include "redisha.refuse" (dict
       "path" "backup.to.volume"
       "got" .claim
       "reason" "this is a member's PVC, so the backups would be deleted with the data"
       "fix" "create a separate PVC"
     ) }}
-  {{- else if and .bucket (not .secret) (not $.s.pod.serviceAccountName) }}
+  {{- else if and .bucket (not .secret) (not $.settings.pod.serviceAccountName) }}
     {{- include "redisha.refuse" (dict
       "path" "backup.to.s3"
       "reason" "the store has no Secret with access keys, so it needs a ServiceAccount identity"
       "fix" "set its secret, or pod.serviceAccountName"
     ) }}
   {{- end }}
-  {{- include "redisha.checkBackupModules" $.s }}
-  {{- $_ := set $backup "deadlineSeconds" (add 1800 (mul 120 (div $.s.memory.limit 1073741824))) }}
+  {{- include "redisha.checkBackupModules" $.settings }}
+  {{- $_ := set $backup "deadlineSeconds" (add 1800 (mul 120 (div $.settings.memory.limit 1073741824))) }}
 {{- end }}
-{{- $_ := set .s "backup" $backup }}
+{{- dict "backup" $backup | toJson }}
 {{- end }}

@@ -1,6 +1,6 @@
 {{/* The contents and the names of the ConfigMaps. A name ends in a hash, so a change rolls the pods. */}}
 {{- define "redisha.resolve.files" }}
-{{- $s := .s }}
+{{- $s := .settings }}
 {{- $read := .root.Files }}
 {{- $files := dict
   "redis.conf" (include "redisha.redisConf" (dict "settings" $s "template" ($read.Get "files/redis.conf")))
@@ -25,17 +25,21 @@
   {{- end }}
 {{- end }}
 {{- $_ := set $files "release.env" (include "redisha.releaseEnv" (dict "settings" $s "template" ($read.Get "files/release-env.txt") "helpers" $helpers)) }}
-{{- $_ := set $s "files" $files }}
-{{- $_ := set $s "configMap" (print $s.name "-config-" (toRawJson $files | sha256sum | trunc 8)) }}
-
-{{- with $s.proxy }}
-  {{- $_ := set . "files" (dict "haproxy.cfg" (include "redisha.haproxyCfg" (dict "settings" $s "template" ($read.Get "files/haproxy.cfg")))) }}
-  {{- $_ := set . "configMap" (print $s.name "-proxy-" (toRawJson .files | sha256sum | trunc 8)) }}
+{{- $proxyFiles := dict }}
+{{- if $s.proxy }}
+  {{- $proxyFiles = dict "haproxy.cfg" (include "redisha.haproxyCfg" (dict "settings" $s "template" ($read.Get "files/haproxy.cfg"))) }}
 {{- end }}
-{{- $_ := set $s "descriptor" (printf
+{{- $descriptor := printf
   `{"version":%v,"topology":"sentinel","group":{"name":%q,"members":%d},"engine":{"family":%q,"version":%q},"auth":%q,"tls":%t}`
-  .facts.descriptorVersion $s.name $s.members $s.engine.family $s.engine.version $s.auth.mode (not (empty $s.tls))
-) }}
+  .facts.descriptorVersion $s.name (int $s.members) $s.engine.family $s.engine.version $s.auth.mode (not (empty $s.tls))
+}}
+{{- dict
+  "files" $files
+  "configMap" (print $s.name "-config-" (toRawJson $files | sha256sum | trunc 8))
+  "proxyFiles" $proxyFiles
+  "proxyConfigMap" (print $s.name "-proxy-" (toRawJson $proxyFiles | sha256sum | trunc 8))
+  "descriptor" $descriptor
+| toJson }}
 {{- end }}
 
 {{/* Takes (dict settings template). */}}
@@ -73,7 +77,7 @@
   "master-name" .masterName
   "quorum" .failover.quorum
   "failover-timeout" .failover.timeout
-  "parallel-syncs" (and (gt .members 3) (sub .members 1))
+  "parallel-syncs" (and (gt (int .members) 3) (sub .members 1))
   "sentinel-user" (and .auth.discovery "members")
 }}
 {{- include "redisha.fillConf" (dict "template" $.template "values" $values "lacks" list "added" .addedLines.sentinelConfig) }}

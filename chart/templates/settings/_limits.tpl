@@ -51,8 +51,8 @@ the name of the type, and is needed only for a value with a unit.
 {{- define "redisha.breaks" }}
 {{- $text := include "redisha.text" .value }}
 {{- $numbers := dict }}
-{{- with pick .limit "minimum" "maximum" }}
-  {{- range $name, $each := set . "value" $.value }}
+{{- with $bounds := pick .limit "minimum" "maximum" }}
+  {{- range $name, $each := merge (dict "value" $.value) $bounds }}
     {{- with $.units }}
       {{- $each = mulf (regexFind "^[0-9.]+" (toString $each)) (get . (regexFind "[a-zA-Z]*$" (toString $each))) }}
     {{- end }}

@@ -3,9 +3,10 @@ maxmemory, the buffers, the memory limit and the volume, each derived from those
 The data gets half the limit minus 8 MiB. lib/server/configuration/memory.ts explains the shares.
 */}}
 {{- define "redisha.resolve.memory" }}
+{{- $warnings := list }}
 {{- $Mi := 1048576 }}
-{{- $data := .s.data }}
-{{- $storage := .v.storage | default (dict "choice" "persistentVolumeClaim") }}
+{{- $data := .settings.data }}
+{{- $storage := .values.storage | default (dict "choice" "persistentVolumeClaim") }}
 {{- $volume := include "redisha.bytes" ($storage.size | default $storage.sizeLimit) | int64 }}
 {{- $inMemory := eq ($storage.medium | default "") "Memory" }}
 {{- if and $inMemory (not $volume) }}
@@ -17,7 +18,7 @@ The data gets half the limit minus 8 MiB. lib/server/configuration/memory.ts exp
 {{- end }}
 {{- $inMemory = ternary $volume 0 $inMemory }}
 
-{{- $given := (.v.resources).redis | default dict }}
+{{- $given := (.values.resources).redis | default dict }}
 {{- /* An emptyDir on disk is ephemeral storage, so that limit applies to it too. */}}
 {{- $volumePath := "storage" }}
 {{- $diskLimit := include "redisha.bytes" $given.ephemeralStorageLimit | int64 }}
@@ -28,7 +29,7 @@ The data gets half the limit minus 8 MiB. lib/server/configuration/memory.ts exp
 {{- $limit := include "redisha.bytes" $given.memoryLimit | int64 }}
 {{- $isClaim := eq $storage.choice "persistentVolumeClaim" }}
 {{- $isDurable := and $isClaim (or $data.appendOnly $data.snapshots) }}
-{{- $defaultLimit := mul $Mi (empty .v.development | ternary 1024 256) }}
+{{- $defaultLimit := mul $Mi (empty .values.development | ternary 1024 256) }}
 {{- $usualLimit := max $defaultLimit (include "redisha.bytes" $given.memoryRequest) }}
 {{- $buffers := pick $data "backlog" "replicaBuffer" }}
 {{- $smallestRoom := mul 12 $Mi }}
@@ -43,11 +44,11 @@ The data gets half the limit minus 8 MiB. lib/server/configuration/memory.ts exp
 {{- end }}
 
 {{- /* One server gets the same volume and room as several members, so that it can grow into them. */}}
-{{- $replicatedMax := include "redisha.bytes" .v.maxmemory | int64 }}
-{{- if and (not .v.maxmemory) $limit }}
+{{- $replicatedMax := include "redisha.bytes" .values.maxmemory | int64 }}
+{{- if and (not .values.maxmemory) $limit }}
   {{- $room := include "redisha.roomForData" (dict "memory" (sub $limit $inMemory) "buffers" $buffers) }}
   {{- $replicatedMax = include "redisha.maxmemoryFor" (dict "room" $room "buffers" $buffers) }}
-{{- else if not .v.maxmemory }}
+{{- else if not .values.maxmemory }}
   {{- /* Larger buffers raise the limit, and a small volume lowers maxmemory. */}}
   {{- $room := include "redisha.roomForData" (dict "memory" $usualLimit "buffers" dict) }}
   {{- $replicatedMax = include "redisha.maxmemoryFor" (dict "room" $room "buffers" $buffers) }}
@@ -60,9 +61,9 @@ The data gets half the limit minus 8 MiB. lib/server/configuration/memory.ts exp
 {{- /* The inverse of redisha.maxmemoryFor. */}}
 {{- $backlog := $buffers.backlog | default (div (add $replicatedMax (mul 8 $Mi)) (mul 17 $Mi) | mul $Mi) }}
 {{- $room := sub $replicatedMax $backlog }}
-{{- if not .s.hasReplicas }}
+{{- if not .settings.hasReplicas }}
   {{- $backlog = $buffers.backlog | default $Mi }}
-  {{- if .v.maxmemory }}{{ $room = sub $replicatedMax $backlog }}{{ end }}
+  {{- if .values.maxmemory }}{{ $room = sub $replicatedMax $backlog }}{{ end }}
 {{- end }}
 
 {{- $needed := include "redisha.memoryNeeded" (dict "room" $room "buffers" $buffers) | add $inMemory }}
@@ -76,14 +77,14 @@ The data gets half the limit minus 8 MiB. lib/server/configuration/memory.ts exp
 {{- if lt $room $smallestRoom }}
   {{- include "redisha.refuse" (dict
     "path" "maxmemory"
-    "got" .v.maxmemory
+    "got" .values.maxmemory
     "reason" "leaves too little memory for data beside the replication backlog"
     "fix" (print "raise it to at least " (include "redisha.quantity" (add $smallestRoom (max $backlog $Mi))))
   ) }}
 {{- else if gt $room $largestRoom }}
   {{- include "redisha.refuse" (dict
     "path" "maxmemory"
-    "got" .v.maxmemory
+    "got" .values.maxmemory
     "reason" "the container would exceed its memory limit"
     "fix" $raiseLimit
   ) }}
@@ -96,7 +97,7 @@ The data gets half the limit minus 8 MiB. lib/server/configuration/memory.ts exp
   ) }}
 {{- else if gt $room $safeRoom }}
   {{- $risk := "maxmemory: a full server can be OOM-killed while it saves or syncs; " }}
-  {{- include "redisha.warn" (dict "settings" .s "text" (print $risk $raiseLimit)) }}
+  {{- $warnings = append $warnings (print $risk $raiseLimit) }}
 {{- end }}
 
 {{- $sixteenth := div $available (mul 16 $Mi) | mul $Mi }}
@@ -109,7 +110,7 @@ The data gets half the limit minus 8 MiB. lib/server/configuration/memory.ts exp
   "ignoredFragmentation" $sixteenth
 }}
 
-{{- $defaultVolume := mul $Mi (empty .v.development | ternary 8192 1024) }}
+{{- $defaultVolume := mul $Mi (empty .values.development | ternary 8192 1024) }}
 {{- range until 20 }}{{ if lt $defaultVolume $onDisk }}{{ $defaultVolume = mul $defaultVolume 2 }}{{ end }}{{ end }}
 {{- $claim := merge (deepCopy $storage) (dict "size" (include "redisha.quantity" $defaultVolume) "accessModes" (list "ReadWriteOnce")) }}
 {{- $sharedClass := (.root.Values.global).storageClass | default (.root.Values.global).defaultStorageClass }}
@@ -119,11 +120,12 @@ The data gets half the limit minus 8 MiB. lib/server/configuration/memory.ts exp
   {{- $path := empty .root.Values.global.storageClass | ternary "global.defaultStorageClass" "global.storageClass" }}
   {{- include "redisha.checkFormat" (dict "types" .types "format" "storageClass" "path" $path "value" $claim.storageClassName) }}
 {{- end }}
-{{- include "redisha.add" (dict "to" .s "entries" (dict
+{{- dict
   "memory" $memory
   "storage" (ternary (dict "claim" $claim) (dict "emptyDir" $storage) $isClaim)
   "isDurable" $isDurable
-)) }}
+  "warnings" $warnings
+| toJson }}
 {{- end }}
 
 {{/* A buffer that is larger than its share takes the excess from the room. Takes (dict memory buffers). */}}

@@ -1,20 +1,21 @@
 {{/* `modules` has the files that the servers load: those of `modules`, then those of redisConfig. */}}
 {{- define "redisha.resolve.modules" }}
-{{- $engine := .s.engine }}
-{{- if and .v.modules (not $engine.bundlesModules) }}
+{{- $warnings := list }}
+{{- $engine := .settings.engine }}
+{{- if and .values.modules (not $engine.bundlesModules) }}
   {{- $problem := printf "%s %s does not include the Redis modules" $engine.family $engine.version }}
   {{- include "redisha.refuse" (dict
     "path" "modules"
-    "got" .v.modules
+    "got" .values.modules
     "reason" $problem
     "fix" "use Redis 8, or load a file from your image with redisConfig.loadmodule"
   ) }}
 {{- end }}
 {{- $files := list }}
-{{- range .v.modules }}{{ $files = append $files (get $.facts.modules .).file }}{{ end }}
-{{- range $key, $value := .v.redisConfig }}
-  {{- $directive := dict "path" (printf "redisConfig['%s']" $key) "key" $key "value" $value "inSentinel" false }}
-  {{- include "redisha.parseDirective" $directive }}
+{{- range .values.modules }}{{ $files = append $files (get $.facts.modules .).file }}{{ end }}
+{{- range $key, $value := .values.redisConfig }}
+  {{- $entry := dict "path" (printf "redisConfig['%s']" $key) "key" $key "value" $value "inSentinel" false }}
+  {{- $directive := include "redisha.parseDirective" $entry | mustFromJson }}
   {{- if eq $directive.name "loadmodule" }}
     {{- if not (first $directive.args) }}
       {{- include "redisha.refuse" (dict
@@ -36,14 +37,14 @@
 {{- end }}
 
 {{- range $file := $files }}
-  {{- range $.s.auth.users }}
+  {{- range $.settings.auth.users }}
     {{- $isConfined := and (or .keys .readableKeys) (not (has "*" (.keys | default list))) }}
     {{- if and $isConfined (has (base $file) (list "rejson.so" "redisbloom.so" "redisearch.so")) }}
-      {{- include "redisha.warn" (dict "settings" $.s "text" (printf "the user %s may reach other users' keys, because some commands of %s ignore key patterns; give applications that distrust each other their own releases" .name (base $file))) }}
+      {{- $warnings = append $warnings (printf "the user %s may reach other users' keys, because some commands of %s ignore key patterns; give applications that distrust each other their own releases" .name (base $file)) }}
     {{- end }}
   {{- end }}
 {{- end }}
-{{- $_ := set .s "modules" $files }}
+{{- dict "modules" $files "warnings" $warnings | toJson }}
 {{- end }}
 
 {{/*

@@ -1,7 +1,8 @@
 {{/* `services` has the Services for clients that exist. `policy` is empty if it is disabled. */}}
 {{- define "redisha.resolve.network" }}
-{{- $s := .s }}
-{{- $services := deepCopy (.v.services | default dict) }}
+{{- $warnings := list }}
+{{- $s := .settings }}
+{{- $services := deepCopy (.values.services | default dict) }}
 {{- range $name, $_ := omit $services "client" }}
   {{- if not $s.hasMasterService }}
     {{- include "redisha.refuse" (dict
@@ -15,7 +16,8 @@
   {{- $_ := set $services . (get $services . | default dict) }}
 {{- end }}
 {{- range $name, $service := $services }}
-  {{- include "redisha.checkService" (dict "settings" $s "path" (print "services." $name) "service" $service) }}
+  {{- $found := include "redisha.validateService" (dict "settings" $s "path" (print "services." $name) "service" $service) }}
+  {{- $warnings = concat $warnings (splitList "\n" $found | compact) }}
 {{- end }}
 {{- with and $s.hasReplicas $services.client.nodePort }}
   {{- include "redisha.refuse" (dict
@@ -41,7 +43,7 @@
   {{- $_ := set $service "name" ($service.name | default (print $s.name "-" $role)) }}
 {{- end }}
 
-{{- $given := .v.networkPolicy | default dict }}
+{{- $given := .values.networkPolicy | default dict }}
 {{- if and (hasKey $given "allowMetricsFrom") (not $s.metrics.exporters) (not $s.proxy) }}
   {{- include "redisha.refuse" (dict
     "path" "networkPolicy.allowMetricsFrom"
@@ -60,11 +62,11 @@
     {{- $_ := set $policy $field $peers }}
   {{- end }}
 {{- end }}
-{{- include "redisha.add" (dict "to" $s "entries" (dict "services" $services "policy" $policy)) }}
+{{- dict "services" $services "policy" $policy "warnings" $warnings | toJson }}
 {{- end }}
 
-{{/* Takes (dict settings path service). */}}
-{{- define "redisha.checkService" }}
+{{/* Returns its warnings. Takes (dict settings path service). */}}
+{{- define "redisha.validateService" }}
 {{- $s := .settings }}
 {{- $type := .service.type | default "ClusterIP" }}
 {{- range $field, $value := omit .service "name" "type" "labels" "annotations" }}
@@ -81,7 +83,7 @@
   {{- include "redisha.checkRange" (dict "path" (print $.path ".loadBalancerSourceRanges") "cidr" .) }}
 {{- end }}
 {{- if not (or (eq $type "ClusterIP") .service.loadBalancerSourceRanges $s.auth.secret $s.tls.requiresClients) }}
-  {{- include "redisha.warn" (dict "settings" $s "text" (printf "%s: the release has no password, so anyone who reaches this %s Service can read and delete all data; set a password in auth" .path $type)) }}
+  {{- printf "%s: the release has no password, so anyone who reaches this %s Service can read and delete all data; set a password in auth" .path $type | println }}
 {{- end }}
 {{- end }}
 

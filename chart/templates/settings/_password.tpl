@@ -1,6 +1,7 @@
-{{/* Adds `auth.password`: the one from the values, or "". No message or annotation may show it. */}}
+{{/* `password` is auth.password from the values, or "". No message or annotation may show it. */}}
 {{- define "redisha.resolve.password" }}
-{{- $auth := .s.auth }}
+{{- $warnings := list }}
+{{- $auth := .settings.auth }}
 {{- $password := (.root.Values.auth).password | default "" }}
 {{- if $password }}
   {{- if not (and (eq $auth.mode "password") $auth.isGenerated) }}
@@ -16,28 +17,32 @@
       "fix" "remove it"
     ) }}
   {{- end }}
-  {{- $stored := include "redisha.storedPasswords" (dict "settings" .s "login" $auth.own) | fromJsonArray }}
+  {{- $stored := include "redisha.storedPasswords" (dict "settings" .settings "login" $auth.own) | fromJsonArray }}
   {{- if and $stored (not (has $password $stored)) }}
     {{- $problem := printf "differs from %s in the Secret %s, and a member with a new password could not join the others" $auth.own.key $auth.secret }}
     {{- $fix := "set the current password, or first rotate it as in docs/how-to/rotate-passwords.md. If the Secret is left over from an uninstalled release, delete it" }}
     {{- include "redisha.refuse" (dict "path" "auth.password" "reason" $problem "fix" $fix) }}
   {{- end }}
-  {{- include "redisha.warn" (dict "settings" .s "text" "auth.password: anyone who can read the values or Helm's history has the password; for production, name a Secret in auth.fromSecret") }}
+  {{- $warnings = append $warnings "auth.password: anyone who can read the values or Helm's history has the password; for production, name a Secret in auth.fromSecret" }}
 {{- end }}
-{{- $_ := set $auth "password" $password }}
 
 {{- range $family, $shared := pick (.root.Values.global | default dict) "redis" "valkey" }}
   {{- /* Some parents describe a Secret here, with a map. */}}
   {{- if and (kindIs "map" $shared) $shared.password (not (kindIs "map" $shared.password)) }}
-    {{- include "redisha.checkGlobalPassword" (dict "settings" $.s "path" (printf "global.%s.password" $family) "password" (toString $shared.password)) }}
+    {{- $found := include "redisha.validateGlobalPassword" (dict "settings" $.settings "path" (printf "global.%s.password" $family) "global" (toString $shared.password) "own" $password) }}
+    {{- $warnings = concat $warnings (splitList "\n" $found | compact) }}
   {{- end }}
 {{- end }}
+{{- dict "password" $password "warnings" $warnings | toJson }}
 {{- end }}
 
-{{/* A parent chart gives this password to its application. Takes (dict settings path password). */}}
-{{- define "redisha.checkGlobalPassword" }}
+{{/*
+A parent chart gives the global password to its application. Returns its warnings.
+Takes (dict settings path global own), where `own` is auth.password.
+*/}}
+{{- define "redisha.validateGlobalPassword" }}
 {{- $s := .settings }}
-{{- $valid := compact (list $s.auth.password) }}
+{{- $valid := compact (list .own) }}
 {{- $unseen := list }}
 {{- range $s.auth.users | default (compact (list $s.auth.own)) }}
   {{- $stored := include "redisha.storedPasswords" (dict "settings" $s "login" .) | fromJsonArray }}
@@ -45,9 +50,9 @@
   {{- $isGenerated := and $s.auth.isGenerated (eq .secret $s.auth.secret) }}
   {{- if not (or $stored $isGenerated) }}{{ $unseen = append $unseen .secret }}{{ end }}
 {{- end }}
-{{- if not (has .password $valid) }}
+{{- if not (has .global $valid) }}
   {{- with $unseen }}
-    {{- include "redisha.warn" (dict "settings" $s "text" (printf "%s: cannot verify it before the Secret %s exists; only the password in that Secret works" $.path (first $unseen))) }}
+    {{- printf "%s: cannot verify it before the Secret %s exists; only the password in that Secret works" $.path (first $unseen) | println }}
   {{- else }}
     {{- $fix := "set it to that password, or to null. For a new release, set auth.password to the same value" }}
     {{- include "redisha.refuse" (dict
@@ -63,8 +68,11 @@
 {{- define "redisha.storedPasswords" }}
 {{- $data := (lookup "v1" "Secret" .settings.namespace .login.secret).data | default dict }}
 {{- $passwords := list }}
-{{- range pick $data .login.key (print .login.key "-other") }}
+{{- range pick $data .login.key (include "redisha.secondKey" .login.key) }}
   {{- $passwords = append $passwords (b64dec . | trimSuffix "\n") }}
 {{- end }}
 {{- toJson $passwords }}
 {{- end }}
+
+{{/* The key that holds a second password during a rotation. Takes the key of the first. */}}
+{{- define "redisha.secondKey" }}{{ . }}-other{{ end }}

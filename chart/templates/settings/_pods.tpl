@@ -1,5 +1,5 @@
 {{- define "redisha.resolve.pods" }}
-{{- $pod := deepCopy (.v.pod | default dict) }}
+{{- $pod := deepCopy (.values.pod | default dict) }}
 {{- $grace := include "redisha.milliseconds" ($pod.terminationGracePeriod | default "60s") | int64 }}
 {{- $given := $pod.securityContext | default dict }}
 {{- $user := $given.runAsUser | default 999 }}
@@ -33,33 +33,34 @@
 {{- end }}
 {{- $specFields := dict }}
 {{- range .facts.podSpecFields }}
-  {{- include "redisha.add" (dict "to" $specFields "entries" (pick $pod .)) }}
+  {{- $specFields = mergeOverwrite $specFields (pick $pod .) }}
 {{- end }}
-{{- include "redisha.add" (dict "to" $pod "entries" (dict
+{{- $pod = mergeOverwrite $pod (dict
   "specFields" $specFields
   "graceSeconds" (div (add $grace 999) 1000)
   "ids" (empty $given.assignedByPlatform | ternary (dict "runAsUser" $user "runAsGroup" $group "fsGroup" $group) dict)
   "imagePullSecrets" $pullSecrets
-)) }}
+) }}
 
-{{- $isProduction := empty .v.development }}
+{{- $isProduction := empty .values.development }}
 {{- $resources := dict }}
 {{- range $container, $defaults := dict
-  "redis" (dict "cpuRequest" (ternary "100m" "50m" $isProduction) "memoryLimit" (include "redisha.quantity" .s.memory.limit))
+  "redis" (dict "cpuRequest" (ternary "100m" "50m" $isProduction) "memoryLimit" (include "redisha.quantity" .settings.memory.limit))
   "sentinel" .facts.resources.sentinel
   "exporter" .facts.resources.exporter
 }}
-  {{- $given := get ($.v.resources | default dict) $container }}
+  {{- $given := get ($.values.resources | default dict) $container }}
   {{- $_ := set $resources $container (include "redisha.resources" (dict "path" (print "resources." $container) "given" $given "defaults" $defaults) | fromYaml) }}
 {{- end }}
 {{- $placement := include "redisha.placement" (dict
   "path" "placement"
-  "given" .v.placement
-  "selector" .s.selectors.database
-  "size" .s.members
+  "given" .values.placement
+  "selector" .settings.selectors.database
+  "size" .settings.members
   "antiAffinity" (ternary "spread" "preferred" $isProduction)
 ) | fromYaml }}
-{{- include "redisha.add" (dict "to" .s "entries" (dict "pod" $pod "resources" $resources "placement" $placement)) }}
+{{- include "redisha.checkExtras" . }}
+{{- dict "pod" $pod "resources" $resources "placement" $placement | toJson }}
 {{- end }}
 
 {{/* Requests and limits. A default yields to what is given. Takes (dict path given defaults). */}}
@@ -123,7 +124,7 @@ limits:
 {{- $given := .given | default dict }}
 {{- $result := pick $given "nodeSelector" "tolerations" "priorityClassName" "affinity" | deepCopy }}
 {{- $selector := dict "matchLabels" .selector }}
-{{- $several := gt .size 1 }}
+{{- $several := gt (int .size) 1 }}
 {{- range $given.tolerations }}
   {{- if and (not .key) (ne (.operator | default "") "Exists") }}
     {{- include "redisha.refuse" (dict

@@ -1,36 +1,36 @@
 {{- define "redisha.resolve.identity" }}
 {{- $root := .root }}
-{{- $v := .v }}
-{{- if and $v.namespace (ne $v.namespace $root.Release.Namespace) }}
+{{- $values := .values }}
+{{- if and $values.namespace (ne $values.namespace $root.Release.Namespace) }}
   {{- include "redisha.refuse" (dict
     "path" "namespace"
-    "got" $v.namespace
+    "got" $values.namespace
     "reason" (print "Helm installs into " $root.Release.Namespace)
-    "fix" (print "add --namespace " $v.namespace ", or leave it out")
+    "fix" (print "add --namespace " $values.namespace ", or leave it out")
   ) }}
-{{- else if and $v.name $v.fullnameOverride (ne $v.name $v.fullnameOverride) }}
+{{- else if and $values.name $values.fullnameOverride (ne $values.name $values.fullnameOverride) }}
   {{- include "redisha.refuse" (dict
     "path" "fullnameOverride"
-    "got" $v.fullnameOverride
+    "got" $values.fullnameOverride
     "reason" "name is set too"
     "fix" "keep one of them"
   ) }}
 {{- end }}
 
 {{- $derived := $root.Chart.IsRoot | ternary $root.Release.Name (print $root.Release.Name "-" $root.Chart.Name) }}
-{{- with $v.nameOverride }}
+{{- with $values.nameOverride }}
   {{- $derived = contains . $root.Release.Name | ternary $root.Release.Name (print $root.Release.Name "-" .) }}
 {{- end }}
-{{- $name := coalesce $v.name $v.fullnameOverride (lower $derived) }}
+{{- $name := coalesce $values.name $values.fullnameOverride (lower $derived) }}
 {{- include "redisha.checkFormat" (dict "types" .types "format" "releaseName" "path" "name" "value" $name) }}
-{{- if and $v.backup (gt (len $name) 45) }}
+{{- if and $values.backup (gt (len $name) 45) }}
   {{- include "redisha.refuse" (dict
     "path" "name"
     "got" $name
     "reason" "must be at most 45 characters with backups"
     "fix" "set a shorter name"
   ) }}
-{{- else if and (include "redisha.isOn" $v.proxy) (gt (len $name) 49) }}
+{{- else if and (include "redisha.isOn" $values.proxy) (gt (len $name) 49) }}
   {{- include "redisha.refuse" (dict
     "path" "name"
     "got" $name
@@ -39,7 +39,8 @@
   ) }}
 {{- end }}
 
-{{- $members := $v.members | default 3 | int }}
+{{- $members := $values.members | default 3 | int }}
+{{- if eq $members 1 }}{{ include "redisha.checkSingleServer" . }}{{ end }}
 {{- $memberNames := list }}
 {{- range until $members }}{{ $memberNames = append $memberNames (print $name "-" .) }}{{ end }}
 {{- $selectors := dict }}
@@ -52,45 +53,44 @@
     "cdk8s-redis-ha/topology" "sentinel"
   ) }}
 {{- end }}
-{{- include "redisha.add" (dict "to" .s "entries" (dict
+{{- dict
   "name" $name
   "namespace" $root.Release.Namespace
-  "masterName" ($v.masterName | default $name)
+  "masterName" ($values.masterName | default $name)
   "members" $members
   "memberNames" $memberNames
   "hasReplicas" (gt $members 1)
-  "hasMasterService" (or (eq $members 1) (not (empty (include "redisha.isOn" $v.proxy))))
+  "hasMasterService" (or (eq $members 1) (not (empty (include "redisha.isOn" $values.proxy))))
   "selectors" $selectors
   "masterEndpointLabels" (dict "cdk8s-redis-ha/release" $name "cdk8s-redis-ha/endpoint" "master")
   "ports" (gt $members 1 | ternary (list 6379 26379) (list 6379))
-  "labels" ($v.labels | default dict)
-  "annotations" ($v.annotations | default dict)
-)) }}
+  "labels" ($values.labels | default dict)
+  "annotations" ($values.annotations | default dict)
+| toJson }}
 {{- end }}
 
-{{/* One member is a plain server, and refuses the settings that need Sentinel or replicas. */}}
-{{- define "redisha.resolve.singleServer" }}
-{{- if not .s.hasReplicas }}
-  {{- $v := .v }}
-  {{- $hint := .facts.singleServerRefusal }}
-  {{- range $path, $isGiven := dict
-    "proxy" (include "redisha.isOn" $v.proxy)
-    "services.replicas" (hasKey ($v.services | default dict) "replicas")
-    "masterName" $v.masterName
-    "failover" $v.failover
-    "sentinelConfig" $v.sentinelConfig
-    "resources.sentinel" ($v.resources).sentinel
-    "passwordlessDiscovery" $v.passwordlessDiscovery
-    "metrics.sentinel" ($v.metrics).sentinel
-    "metrics.sentinelPort" ($v.metrics).sentinelPort
-  }}
-    {{- if $isGiven }}{{ include "redisha.refuse" (dict "path" $path "reason" $hint.reason "fix" $hint.fix) }}{{ end }}
-  {{- end }}
+{{/* One member is a plain server, and refuses the settings that need Sentinel or replicas. Takes (dict values facts). */}}
+{{- define "redisha.checkSingleServer" }}
+{{- $values := .values }}
+{{- $hint := .facts.singleServerRefusal }}
+{{- range $path, $isGiven := dict
+  "proxy" (include "redisha.isOn" $values.proxy)
+  "services.replicas" (hasKey ($values.services | default dict) "replicas")
+  "masterName" $values.masterName
+  "failover" $values.failover
+  "sentinelConfig" $values.sentinelConfig
+  "resources.sentinel" ($values.resources).sentinel
+  "passwordlessDiscovery" $values.passwordlessDiscovery
+  "metrics.sentinel" ($values.metrics).sentinel
+  "metrics.sentinelPort" ($values.metrics).sentinelPort
+}}
+  {{- if $isGiven }}{{ include "redisha.refuse" (dict "path" $path "reason" $hint.reason "fix" $hint.fix) }}{{ end }}
 {{- end }}
 {{- end }}
 
 {{- define "redisha.resolve.engine" }}
-{{- $given := .v.engine | default (dict "choice" "redis" "version" .facts.images.redis.tag) }}
+{{- $warnings := list }}
+{{- $given := .values.engine | default (dict "choice" "redis" "version" .facts.images.redis.tag) }}
 {{- $family := $given.family | default $given.choice }}
 {{- $version := $given.version }}
 {{- $path := print "engine." $given.choice }}
@@ -124,42 +124,44 @@
   ) }}
 {{- end }}
 {{- $id := print $family "-" ($isNewer | ternary .facts.newer $line) }}
-{{- $engine := get .facts.engines $id }}
+{{- $engine := get .facts.engines $id | deepCopy }}
 
-{{- $level := $patch | default "999" | atoi }}
+{{- /* A version without a patch level is the latest patch release, which has every fix there is. */}}
+{{- $isOutdated := and $patch (lt (atoi $patch) (int $engine.securePatch)) }}
+{{- $predatesFix := and (ne $patch "") (lt (atoi $patch) (int $engine.fixedIn)) }}
 {{- $upgrade := printf "upgrade to the latest patch release, or to %s" (get .facts.images $family).tag }}
 {{- if $isNewer }}
-  {{- include "redisha.warn" (dict "settings" .s "text" (printf "%s %s is newer than the versions that this chart knows; check that it exists" $family $version)) }}
+  {{- $warnings = append $warnings (printf "%s %s is newer than the versions that this chart knows; check that it exists" $family $version) }}
 {{- else if and $engine.support (or (eq $engine.support "ended") (lt $engine.support (now | date "2006-01-02"))) }}
-  {{- include "redisha.warn" (dict "settings" .s "text" (printf "%s %s reached end of life and gets no security fixes; upgrade to a supported version" $family $version)) }}
-{{- else if lt $level (int $engine.securePatch) }}
-  {{- include "redisha.warn" (dict "settings" .s "text" (printf "%s %s has known vulnerabilities; %s" $family $version $upgrade)) }}
+  {{- $warnings = append $warnings (printf "%s %s reached end of life and gets no security fixes; upgrade to a supported version" $family $version) }}
+{{- else if $isOutdated }}
+  {{- $warnings = append $warnings (printf "%s %s has known vulnerabilities; %s" $family $version $upgrade) }}
 {{- end }}
 
 {{- $official := list (print (get .facts.images $family).repository ":" $version) $given.digest | compact | join "@" }}
-{{- include "redisha.add" (dict "to" $engine "entries" (dict
+{{- $engine = mergeOverwrite $engine (dict
   "id" $id
   "family" $family
   "version" $version
-  "image" (include "redisha.mirrored" (dict "registry" .s.registry "image" ($given.image | default $official)))
-  "isVulnerable" (lt $level (dig "fixedIn" 1000 $engine | int))
-)) }}
-{{- $_ := set .s "engine" $engine }}
+  "image" (include "redisha.mirrored" (dict "registry" .settings.registry "image" ($given.image | default $official)))
+  "isVulnerable" (or (not (hasKey $engine "fixedIn")) $predatesFix)
+) }}
+{{- dict "engine" $engine "warnings" $warnings | toJson }}
 {{- end }}
 
 {{- define "redisha.resolve.images" }}
-{{- $registry := .v.imageRegistry }}
+{{- $registry := .values.imageRegistry }}
 {{- with and (not $registry) (.root.Values.global).imageRegistry }}
   {{- include "redisha.checkGlobal" (dict "root" $.root "types" $.types "struct" "RedisProps" "given" (dict "imageRegistry" .)) }}
   {{- $registry = . }}
 {{- end }}
 {{- $images := dict }}
-{{- range $name, $given := dict "exporter" (.v.metrics).image "haproxy" (.v.proxy).image "rclone" (.v.backup).image }}
+{{- range $name, $given := dict "exporter" (.values.metrics).image "haproxy" (.values.proxy).image "rclone" (.values.backup).image }}
   {{- $default := get $.facts.images $name }}
   {{- $image := $given | default (print $default.repository ":" $default.tag) }}
   {{- $_ := set $images $name (include "redisha.mirrored" (dict "registry" $registry "image" $image)) }}
 {{- end }}
-{{- include "redisha.add" (dict "to" .s "entries" (dict "registry" $registry "images" $images)) }}
+{{- dict "registry" $registry "images" $images | toJson }}
 {{- end }}
 
 {{/* An image of Docker Hub on the mirror, if there is one. Others stay. Takes (dict registry image). */}}
@@ -175,8 +177,8 @@
 
 {{/* Times are in milliseconds, unless their name says otherwise. */}}
 {{- define "redisha.resolve.failover" }}
-{{- $given := .v.failover | default dict }}
-{{- $members := .s.members }}
+{{- $given := .values.failover | default dict }}
+{{- $members := int .settings.members }}
 {{- $minority := div $members 2 }}
 {{- $quorum := $given.quorum | default (add1 $minority) | int }}
 {{- $minReplicas := dig "minReplicasToWrite" $minority $given | int }}
@@ -228,12 +230,12 @@
     "fix" "leave it out"
   ) }}
 {{- end }}
-{{- $_ := set .s "failover" (dict
+{{- dict "failover" (dict
   "quorum" $quorum
   "downAfter" $downAfter
   "timeout" $timeout
   "minReplicas" $minReplicas
   "maxLagSeconds" (div $lag 1000)
   "electionSeconds" (div (add $downAfter (mul 2 $timeout) 999) 1000)
-) }}
+) | toJson }}
 {{- end }}

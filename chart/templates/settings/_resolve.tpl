@@ -1,14 +1,19 @@
 {{/*
-Sets `.settings` on the chart's context, once: the values, checked and with their defaults. Every
-object is rendered from it. It is empty if the chart is disabled.
+Sets `.settings` on the chart's context: the values, checked and with their defaults. Every object is
+rendered from it. It is empty if the chart is disabled. This is the only helper that changes its
+argument, because Helm has no other way to compute something once for all templates.
 
-The templates in this folder take (dict s v types facts root): the settings so far, the values as
-redisha.read returns them, files/types.json, files/facts.json, and the chart's context.
-Each adds its part to `s`.
+Each step, redisha.resolve.*, takes (dict settings values types facts root): the settings so far, the
+values as redisha.read returns them, files/types.json, files/facts.json, and the chart's context. It
+returns its own settings as JSON, with any `warnings` for NOTES.txt. A helper named redisha.validate*
+returns warnings, one in each line.
+
+Like the numbers in a values file, those in the settings are floats. Apply `int` to compare one, or
+to print one that can reach a million.
 */}}
 {{- define "redisha.resolve" }}
 {{- if not (hasKey . "settings") }}
-  {{- $s := dict }}
+  {{- $settings := dict }}
   {{- if ne (toString .Values.enabled) "false" }}
     {{- if ne (.Values.kind | default "Redis") "Redis" }}
       {{- include "redisha.refuse" (dict
@@ -27,13 +32,17 @@ Each adds its part to `s`.
     {{- end }}
     {{- $type := dict "name" "RedisProps" }}
     {{- $values := include "redisha.read" (dict "root" . "types" $types "type" $type "path" "" "given" $given) | mustFromJson }}
-    {{- $_ := set $s "warnings" list }}
-    {{- $call := dict "s" $s "v" $values "types" $types "facts" (.Files.Get "files/facts.json" | fromJson) "root" . }}
-    {{- range list "identity" "singleServer" "images" "engine" "failover" "tls" "metrics" "auth" "password" "modules" "directives" "memory" "pods" "extras" "proxy" "network" "backup" "files" "adopt" }}
-      {{- include (print "redisha.resolve." .) $call }}
+    {{- $facts := .Files.Get "files/facts.json" | fromJson }}
+    {{- $warnings := list }}
+    {{- range $step := list "identity" "images" "engine" "failover" "tls" "metrics" "auth" "password" "modules" "directives" "memory" "pods" "proxy" "network" "backup" "files" "adopt" }}
+      {{- $arguments := dict "settings" $settings "values" $values "types" $types "facts" $facts "root" $ }}
+      {{- $part := include (print "redisha.resolve." $step) $arguments | mustFromJson }}
+      {{- $settings = merge $settings (omit $part "warnings") }}
+      {{- range $part.warnings }}{{ $warnings = append $warnings . }}{{ end }}
     {{- end }}
+    {{- $_ := set $settings "warnings" $warnings }}
   {{- end }}
-  {{- $_ := set . "settings" $s }}
+  {{- $_ := set . "settings" $settings }}
 {{- end }}
 {{- end }}
 
@@ -46,14 +55,4 @@ Each adds its part to `s`.
 {{/* The fix for whatever only the library can do. */}}
 {{- define "redisha.useReleaseFile" -}}
 install these values as a release file, with `cdk8s-redis-ha apply`
-{{- end }}
-
-{{/* Adds a line to NOTES.txt. Takes (dict settings text). */}}
-{{- define "redisha.warn" }}
-{{- $_ := set .settings "warnings" (append .settings.warnings .text) }}
-{{- end }}
-
-{{/* Adds entries to a map. Unlike `merge`, it keeps false and 0. Takes (dict to entries). */}}
-{{- define "redisha.add" }}
-{{- range $key, $value := .entries }}{{ $_ := set $.to $key $value }}{{ end }}
 {{- end }}

@@ -1,9 +1,9 @@
 {{/* `tls` is empty without TLS. */}}
 {{- define "redisha.resolve.tls" }}
 {{- $tls := dict }}
-{{- if and .v.tls (ne .v.tls.choice "none") }}
-  {{- $tls = merge (deepCopy .v.tls) (dict
-    "secret" (print .s.name "-tls")
+{{- if and .values.tls (ne .values.tls.choice "none") }}
+  {{- $tls = merge (deepCopy .values.tls) (dict
+    "secret" (print .settings.name "-tls")
     "certificateKey" "tls.crt"
     "privateKeyKey" "tls.key"
     "caKey" "ca.crt"
@@ -18,13 +18,13 @@
       "reason" "the same key as privateKeyKey, so applications would receive the private key"
       "fix" "put the CA certificate under its own key"
     ) }}
-  {{- else if and .s.engine.isVulnerable (not $tls.acceptRemoteCodeExecution) }}
-    {{- $flaw := get .facts.vulnerabilities .s.engine.family }}
+  {{- else if and .settings.engine.isVulnerable (not $tls.acceptRemoteCodeExecution) }}
+    {{- $flaw := get .facts.vulnerabilities .settings.engine.family }}
     {{- include "redisha.refuse" (dict
       "path" "engine"
-      "got" .s.engine.version
+      "got" .settings.engine.version
       "reason" (printf "this version has %s: %s" $flaw.name $flaw.problem)
-      "fix" (printf "use %s, or set acceptRemoteCodeExecution: true in the TLS settings" (get .facts.images .s.engine.family).tag)
+      "fix" (printf "use %s, or set acceptRemoteCodeExecution: true in the TLS settings" (get .facts.images .settings.engine.family).tag)
     ) }}
   {{- end }}
 {{- end }}
@@ -44,7 +44,7 @@
     {{- include "redisha.checkRange" (dict "path" "tls.certManager.ipAddresses" "cidr" (print . "/32")) }}
   {{- end }}
 {{- end }}
-{{- $_ := set .s "tls" $tls }}
+{{- dict "tls" $tls | toJson }}
 {{- end }}
 
 {{/*
@@ -52,18 +52,19 @@ A login is (dict name secret key). `passwords` has all logins that a member need
 the exporter and the proxy, and `client` the one that applications use by default.
 */}}
 {{- define "redisha.resolve.auth" }}
-{{- $given := .v.auth | default (dict "choice" "fromSecret") }}
+{{- $warnings := list }}
+{{- $given := .values.auth | default (dict "choice" "fromSecret") }}
 {{- $mode := get (dict "none" "none" "fromSecret" "password" "acl" "users") $given.choice }}
-{{- $auth := dict "mode" $mode "discovery" .v.passwordlessDiscovery "users" list "passwords" list "logins" dict }}
+{{- $auth := dict "mode" $mode "discovery" .values.passwordlessDiscovery "users" list "passwords" list "logins" dict }}
 {{- if ne $mode "none" }}
   {{- $isAcl := eq $mode "users" }}
-  {{- $secret := $given.secret | default .s.name }}
+  {{- $secret := $given.secret | default .settings.name }}
   {{- $key := coalesce $given.key $given.internalKey (ternary "internal-password" "redis-password" $isAcl) }}
   {{- $own := dict "name" "default" "secret" $secret "key" $key }}
   {{- $internal := $auth.discovery | empty | ternary $own (merge (dict "name" "members") $own) }}
   {{- $passwords := list $own $internal | uniq }}
   {{- /* One server has the proxy's user too, because the proxies log in to it while it grows. */}}
-  {{- range $name, $isUsed := dict "exporter" .s.metrics.exporters "proxy" .s.hasMasterService }}
+  {{- range $name, $isUsed := dict "exporter" .settings.metrics.exporters "proxy" .settings.hasMasterService }}
     {{- $login := ternary (dict "name" $name "secret" $secret "key" (print $name "-password")) $internal $isAcl }}
     {{- $_ := set $auth.logins $name $login }}
     {{- if and $isAcl $isUsed }}{{ $passwords = append $passwords $login }}{{ end }}
@@ -74,19 +75,20 @@ the exporter and the proxy, and `client` the one that applications use by defaul
     {{- $app := dict "name" "app" "key" "redis-password" "keys" (list "*") "channels" (list "*") }}
     {{- range $index, $user := dig "users" (list $app) $given }}
       {{- $user = merge (deepCopy $user) (dict "secret" $secret "key" (print $user.name "-password")) }}
-      {{- include "redisha.resolveUser" (dict "user" $user "path" (printf "auth.acl.users[%d]" $index) "s" $.s "facts" $.facts) }}
-      {{- $users = append $users $user }}
+      {{- $resolved := include "redisha.resolveUser" (dict "user" $user "path" (printf "auth.acl.users[%d]" $index) "settings" $.settings "facts" $.facts) | mustFromJson }}
+      {{- $users = append $users (merge $user (pick $resolved "rules" "onRedis")) }}
+      {{- $warnings = concat $warnings $resolved.warnings }}
     {{- end }}
     {{- include "redisha.checkLogins" (concat (list $own $auth.logins.exporter $auth.logins.proxy) $users) }}
   {{- end }}
-  {{- include "redisha.add" (dict "to" $auth "entries" (dict
+  {{- $auth = mergeOverwrite $auth (dict
     "secret" $secret
     "isGenerated" (not $given.secret)
     "own" $own
     "users" $users
     "passwords" (concat $passwords $users)
     "client" (first $users | default $own)
-  )) }}
+  ) }}
 {{- else if $auth.discovery }}
   {{- include "redisha.refuse" (dict
     "path" "passwordlessDiscovery"
@@ -95,14 +97,15 @@ the exporter and the proxy, and `client` the one that applications use by defaul
     "fix" "leave it out"
   ) }}
 {{- end }}
-{{- $_ := set .s "auth" $auth }}
+{{- dict "auth" $auth "warnings" $warnings | toJson }}
 {{- end }}
 
-{{/* Refuses a name or a password that two logins would share. KEY-other holds a second password. */}}
+{{/* Refuses a name or a password that two logins would share. Takes the logins. */}}
 {{- define "redisha.checkLogins" }}
 {{- range $index, $one := . }}
   {{- range $other := slice $ 0 $index }}
-    {{- $keys := list $other.key (print $other.key "-other") (trimSuffix "-other" $other.key) }}
+    {{- $keys := list $other.key (include "redisha.secondKey" $other.key) }}
+    {{- $sharesKey := or (has $one.key $keys) (has (include "redisha.secondKey" $one.key) $keys) }}
     {{- if eq $one.name $other.name }}
       {{- include "redisha.refuse" (dict
         "path" "auth.acl.users"
@@ -110,7 +113,7 @@ the exporter and the proxy, and `client` the one that applications use by defaul
         "reason" "two users have this name"
         "fix" "rename or remove one of them"
       ) }}
-    {{- else if and (eq $one.secret $other.secret) (has $one.key $keys) }}
+    {{- else if and (eq $one.secret $other.secret) $sharesKey }}
       {{- $problem := printf "the users %s and %s would share a password, so each could log in as the other" $other.name $one.name }}
       {{- include "redisha.refuse" (dict
         "path" "auth.acl"
@@ -122,12 +125,13 @@ the exporter and the proxy, and `client` the one that applications use by defaul
 {{- end }}
 {{- end }}
 
-{{/* Adds `rules` and `onRedis` to a user. Takes (dict user path s facts). */}}
+{{/* Returns a user's `rules`, `onRedis` and `warnings` as JSON. Takes (dict user path settings facts). */}}
 {{- define "redisha.resolveUser" }}
+{{- $warnings := list }}
 {{- $user := .user }}
 {{- $access := ($user.access).choice | default "readWrite" }}
 {{- $rights := get .facts.access $access }}
-{{- if not (or $rights.onRedis .s.hasReplicas) }}
+{{- if not (or $rights.onRedis .settings.hasReplicas) }}
   {{- $hint := .facts.singleServerRefusal }}
   {{- include "redisha.refuse" (dict
     "path" (print .path ".access")
@@ -153,7 +157,7 @@ the exporter and the proxy, and `client` the one that applications use by defaul
 {{- end }}
 {{- if $rights.unlimited }}{{ $reach = list "~*" "&*" }}{{ end }}
 {{- if and $rights.onRedis (not $reach) }}
-  {{- include "redisha.warn" (dict "settings" .s "text" (printf "the user %s has no keys, so it cannot read or write anything; list them, or write keys: ['*']" $user.name)) }}
+  {{- $warnings = append $warnings (printf "the user %s has no keys, so it cannot read or write anything; list them, or write keys: ['*']" $user.name) }}
 {{- end }}
 
 {{- /* The servers can mistake a key for an option of SORT or XREADGROUP, and then not check it. */}}
@@ -165,7 +169,7 @@ the exporter and the proxy, and `client` the one that applications use by defaul
       {{- $isRisky = or $isRisky (eq (lower $pattern) .) (and (ne $start (lower $pattern)) (hasPrefix $start .)) }}
     {{- end }}
     {{- if $isRisky }}
-      {{- include "redisha.warn" (dict "settings" $.s "text" (printf "the user %s can get around the key pattern %s with sort and xreadgroup; begin the pattern with a fixed prefix, like '%s:'" $user.name $pattern $user.name)) }}
+      {{- $warnings = append $warnings (printf "the user %s can get around the key pattern %s with sort and xreadgroup; begin the pattern with a fixed prefix, like '%s:'" $user.name $pattern $user.name) }}
     {{- end }}
   {{- end }}
 {{- end }}
@@ -176,8 +180,8 @@ the exporter and the proxy, and `client` the one that applications use by defaul
   {{- $groupReads = print " -xreadgroup" (empty $writable | ternary "" (printf " (%s +xreadgroup)" (join " " $writable))) }}
 {{- end }}
 {{- $rules := concat $reach $rights.rules (ternary $rights.rulesForAllKeys $rights.rulesForSomeKeys $writesAll) }}
-{{- $rules = concat $rules (list .facts.connectRules) (ternary (list "+client|setinfo") list .s.engine.hasSetInfo) }}
-{{- include "redisha.add" (dict "to" $user "entries" (dict "rules" (print (join " " $rules) $groupReads) "onRedis" $rights.onRedis)) }}
+{{- $rules = concat $rules (list .facts.connectRules) (ternary (list "+client|setinfo") list .settings.engine.hasSetInfo) }}
+{{- dict "rules" (print (join " " $rules) $groupReads) "onRedis" $rights.onRedis "warnings" $warnings | toJson }}
 {{- end }}
 
 {{/* Takes (dict user path rights hello). */}}

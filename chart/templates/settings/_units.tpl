@@ -20,7 +20,7 @@
 
 {{/* Bytes as a size for redis.conf. */}}
 {{- define "redisha.confSize" }}
-{{- if mod . 1048576 }}{{ . }}{{ else }}{{ div . 1048576 }}mb{{ end }}
+{{- if mod . 1048576 }}{{ int64 . }}{{ else }}{{ div . 1048576 }}mb{{ end }}
 {{- end }}
 
 {{/* Nothing is 0. */}}
@@ -36,5 +36,5 @@
 
 {{/* A scalar as text. Helm reads numbers as floats, and would print 1000000 as 1e+06. */}}
 {{- define "redisha.text" }}
-{{- if and (kindIs "float64" .) (eq . (floor .)) }}{{ int64 . }}{{ else }}{{ toString . }}{{ end }}
+{{- if and (kindIs "float64" .) (eq . (floor .)) }}{{ int64 . }}{{ else }}{{ . }}{{ end }}
 {{- end }}

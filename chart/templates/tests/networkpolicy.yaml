@@ -1,10 +1,9 @@
 {{- include "redisha.resolve" . }}
-{{- with $s := .settings }}
+{{- with .settings }}
 {{- if .policy }}
-{{- $hook := dict "helm.sh/hook" "test" "helm.sh/hook-weight" "-1" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded" }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
-metadata: {{- include "redisha.metadata" (dict "settings" . "name" (print .name "-test") "component" "verification" "own" (dict "annotations" $hook)) | nindent 2 }}
+metadata: {{- include "redisha.testMetadata" . | nindent 2 }}
 spec:
   podSelector:
     matchLabels:

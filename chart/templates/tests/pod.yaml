@@ -1,5 +1,5 @@
 {{- include "redisha.resolve" . }}
-{{- with $s := .settings }}
+{{- with .settings }}
 {{- $own := dict "labels" .pod.labels "annotations" (merge (dict "helm.sh/hook" "test") (.pod.annotations | default dict)) }}
 apiVersion: v1
 kind: Pod
