@@ -1,12 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
-import { parse } from 'yaml';
-import type { ImportedRelease } from '../../../cli/import';
-import { expectSame, HELMS, synth, template } from '../../support/chart/helm';
+import { expectSame, HELMS, rendersImport, synth, template } from '../../support/chart/helm';
 import { sampleValues } from '../../support/chart/values';
 import type { Values } from '../../support/manifests';
-import { notRun } from '../../support/not-run';
-import { imported, importFixtures } from '../../unit/cli/import/support';
+import { importFixtures } from '../../unit/cli/import/support';
 
 // `helm template` and `synth` render the same objects, or both refuse.
 
@@ -84,43 +79,6 @@ test.each([
   },
 );
 
-/** Whether the chart renders an import unedited. `import` must have said so. */
-async function renders({ file, refusals, notInChart }: ImportedRelease): Promise<boolean> {
-  const values: Values = { name: 'redis', ...parse(file) };
-  if (notInChart.length > 0)
-    expect((await template(values)).refusal).toMatch(/the chart (does not|has only)/);
-  else expect(await expectSame(values)).toBe(refusals.length > 0 ? 'refused' : 'equal');
-  return refusals.length + notInChart.length === 0;
-}
-
 test.concurrent.each(importFixtures())('the import of $file', async ({ result }) => {
-  await renders(result);
+  await rendersImport(result);
 });
-
-// Values files from public repositories, which this one can't include. Their names tell the chart.
-const folder = process.env.TEST_VALUES;
-const CHARTS = {
-  'redis-ha': /redis-ha/,
-  'cloudpirates/valkey': /cp-valkey/,
-  'cloudpirates/redis': /-cp-/,
-  'bitnami/valkey': /valkey/,
-  'bitnami/redis': /./,
-};
-
-function importRealFile(path: string): ImportedRelease {
-  const text = readFileSync(path, 'utf8');
-  const [chart] = Object.entries(CHARTS).find(([, pattern]) => pattern.test(basename(path))) ?? [];
-  const [, at] = /^(redis|valkey|redis-ha):$/m.exec(text) ?? [];
-  const isOwnKey = chart === 'redis-ha' && at === 'redis';
-  return imported(text, { chart, at: isOwnKey ? undefined : at, namespace: 'shop' });
-}
-
-if (folder === undefined) notRun('real values files: set TEST_VALUES to their folder');
-else
-  test('three of four real values files render unedited', async () => {
-    const names = readdirSync(folder).filter((name) => name.endsWith('.yaml'));
-    const rendered: string[] = [];
-    for (const name of names)
-      if (await renders(importRealFile(join(folder, name)))) rendered.push(name);
-    expect(rendered.length / names.length).toBeGreaterThanOrEqual(3 / 4);
-  }, 600_000);

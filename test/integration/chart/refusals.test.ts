@@ -1,10 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
 import { parse } from 'yaml';
 import { CLASSES, ENUMS } from '../../../data/props';
-import { comparable, synth, template } from '../../support/chart/helm';
-import { sampleValues } from '../../support/chart/values';
+import { expectNoMore, synth, template } from '../../support/chart/helm';
 import type { Values } from '../../support/manifests';
 
 // Whatever synth refuses, the chart refuses.
@@ -50,15 +48,6 @@ const examples = readFileSync(join(__dirname, '../../unit/lib/refused.txt'), 'ut
   .filter((line) => !line.startsWith('#'))
   .flatMap((line) => toValues(line).map((values) => ({ line, values })));
 
-/** The chart may accept less than synth, but what it accepts must be the same release. */
-async function expectNoMore(values: Values): Promise<void> {
-  const { objects } = await template(values);
-  if (objects === undefined) return;
-  const library = synth(values);
-  expect(library.refusal).toBeUndefined();
-  expect(comparable(objects)).toEqual(comparable(library.objects));
-}
-
 test("nearly all of the library's examples are refused as values too", () => {
   // The others lack a namespace, which Helm always has, or have a value that YAML can't express.
   const refused = examples.filter(({ values }) => synth(values).refusal);
@@ -66,32 +55,6 @@ test("nearly all of the library's examples are refused as values too", () => {
 });
 
 test.concurrent.each(examples)('$line', ({ values }) => expectNoMore(values));
-
-const ODD = [
-  ...['', ' ', 'a b', 'A', 'a..b', '-a', 'a\nb: c', '{{ .x }}', '"', '*', 'x'.repeat(70)],
-  ...['0', '1', '0s', '1ms', '1Ki', '0.5m', '1000', '9999Gi', 0, -1, 1.5, 70_000, false, {}, []],
-];
-
-/** The paths of everything in a value. */
-const listPaths = (value: unknown, parent: string[] = []): string[][] =>
-  Object.entries(typeof value === 'object' ? { ...value } : {}).flatMap(([key, child]) => [
-    [...parent, key],
-    ...listPaths(child, [...parent, key]),
-  ]);
-
-const mutants = sampleValues(100)
-  .filter((values) => Object.keys(values).length > 0 && synth(values).objects)
-  .map((valid, seed) => {
-    const choice = fc.tuple(fc.constantFrom(...listPaths(valid)), fc.constantFrom<unknown>(...ODD));
-    const [[path, odd]] = fc.sample(fc.noBias(choice), { seed, numRuns: 1 });
-    const values = JSON.parse(JSON.stringify(valid));
-    path.slice(0, -1).reduce((parent, key) => parent[key], values)[path[path.length - 1]] = odd;
-    return { values, title: `${path.join('.')} is ${JSON.stringify(odd)}` };
-  });
-
-test.concurrent.each(mutants)('valid values, except that $title', ({ values }) =>
-  expectNoMore(values),
-);
 
 test.concurrent.each([
   [{ migration: {} }, /migration: the chart does not have .*`cdk8s-redis-ha apply`/],

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { diffFiles } from '../../../cli/operations/diff';
-import { CHART, synth, template, withChart } from '../../support/chart/helm';
+import { CHART, type Outcome, synth, template, withChart } from '../../support/chart/helm';
 import type { Values } from '../../support/manifests';
 
 // `helm upgrade` finds the same rows of the table of changes as `diff`. Here the installed
@@ -15,8 +15,18 @@ const chart = withChart('.', {
 });
 const { rows } = JSON.parse(readFileSync(join(CHART, 'files/changes.json'), 'utf8'));
 
+/** Many upgrades start from the same values. */
+const installs = new Map<string, Promise<Outcome>>();
+
+function install(values: Values): Promise<Outcome> {
+  const key = JSON.stringify(values);
+  const outcome = installs.get(key) ?? template(values);
+  installs.set(key, outcome);
+  return outcome;
+}
+
 async function upgrade(before: Values, after: Values): Promise<string> {
-  const installed = (await template(before)).objects?.find(({ kind }) => kind === 'StatefulSet');
+  const installed = (await install(before)).objects?.find(({ kind }) => kind === 'StatefulSet');
   return (await template({ ...after, global: { installed } }, { chart })).refusal ?? '';
 }
 
@@ -171,7 +181,7 @@ test.each<Values>([{}, { development: true }, CACHE, SMALL, { auth: { acl: {} },
 
 test('a growth that leaves less memory for the data is refused with its steps', async () => {
   const cache = { ...CACHE, ...SMALL };
-  const refusal = await upgrade({ ...cache, ...ONE }, { ...cache, ...GROWN });
+  const refusal = await upgrade({ ...cache, ...ONE }, { ...cache, ...GROWN, maxmemory: '30Mi' });
   expect(refusal).toMatch(/used_memory.*--set confirmRevision=1/s);
 });
 

@@ -6,6 +6,7 @@ import Ajv from 'ajv';
 import { App } from 'cdk8s';
 import { parse } from 'yaml';
 import valuesSchema from '../../../chart/values.schema.json';
+import type { ImportedRelease } from '../../../cli/import';
 import { readReleases, YamlFileError } from '../../../cli/release-file';
 import type { Fixture, Manifest, Values } from '../manifests';
 
@@ -122,6 +123,28 @@ export async function expectSame(values: Values, options?: Options): Promise<'eq
   expect({ library: verdict(library, chart), chart: verdict(chart, library) }).toEqual({});
   expect(comparable(chart.objects)).toEqual(comparable(library.objects));
   return library.refusal ? 'refused' : 'equal';
+}
+
+/** The chart may accept less than synth, but what it accepts must be the same release. */
+export async function expectNoMore(values: Values): Promise<void> {
+  const { objects } = await template(values);
+  if (objects === undefined) return;
+  const library = synth(values);
+  expect(library.refusal).toBeUndefined();
+  expect(comparable(objects)).toEqual(comparable(library.objects));
+}
+
+/** Whether the chart renders an import unedited. `import` must have said so. */
+export async function rendersImport({
+  file,
+  refusals,
+  notInChart,
+}: ImportedRelease): Promise<boolean> {
+  const values: Values = { name: 'redis', ...parse(file) };
+  if (notInChart.length > 0)
+    expect((await template(values)).refusal).toMatch(/the chart (does not|has only)/);
+  else expect(await expectSame(values)).toBe(refusals.length > 0 ? 'refused' : 'equal');
+  return refusals.length + notInChart.length === 0;
 }
 
 /** Writes files to a folder that lasts for this test file, with a copy of the chart in it. */
