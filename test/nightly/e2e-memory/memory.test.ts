@@ -26,15 +26,16 @@ class SingleServer extends ClusterRelease {
 }
 
 const REDIS = Engine.redis('8.2');
+const VALKEY = Engine.valkey('9.1');
 const RELEASES: [name: string, mebibytes: number, create: () => TestRelease][] = [
   ['one server', 64, () => new SingleServer(REDIS)],
-  ['one Valkey server', 64, () => new SingleServer(Engine.valkey('9.1'))],
+  ['one Valkey server', 64, () => new SingleServer(VALKEY)],
   ['one server', 256, () => new SingleServer(REDIS)],
   ['one server', 1024, () => new SingleServer(REDIS)],
   ['three members', 64, () => new ClusterRelease(REDIS)],
   ['three members', 128, () => new ClusterRelease(REDIS)],
   ['three members', 256, () => new ClusterRelease(REDIS)],
-  ['shards', 256, () => new ShardedRelease(REDIS)],
+  ['shards', 256, () => new ShardedRelease(VALKEY)],
 ];
 const REDIS_STATUS = '.status.containerStatuses[?(@.name=="redis")]';
 
