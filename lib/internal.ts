@@ -19,6 +19,7 @@ export {
   ENDPOINT_LABEL,
   findRefusal,
   formatBytes,
+  GIBIBYTE,
   HOST_LABEL,
   IMAGES,
   INSTANCE_LABEL,
@@ -39,6 +40,7 @@ export {
 export { ORIGINATES_TLS_ANNOTATION, resolveFailover, SENTINEL_PORT } from './sentinel';
 export {
   type Buffers,
+  DATA_VOLUME,
   type DataFiles,
   DEFAULT_MEMORY_LIMIT,
   DEFAULT_PASSWORD_KEY,

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { Engine, EngineFamily } from '../../lib';
-import { HOST_LABEL } from '../../lib/internal';
+import { DATA_VOLUME, HOST_LABEL } from '../../lib/internal';
 import {
   type Claim,
   filterKind,
@@ -231,7 +231,7 @@ export const listReleases = (objects: readonly KubeObject[]) =>
   firstStatefulSets(objects).map((set) => new RenderedRelease(set, objects));
 
 /** The name of a member's PVC. */
-export const claimName = (pod: string) => `data-${pod}`;
+export const claimName = (pod: string) => `${DATA_VOLUME}-${pod}`;
 
 /** `redis` for the pod `redis-2`. */
 const withoutOrdinal = ({ metadata }: KubeObject) => metadata.name.replace(/-\d+$/, '');

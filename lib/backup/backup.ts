@@ -1,4 +1,4 @@
-import { envFromField, type k8s, refuse, type StringMap } from '../core';
+import { envFromField, GIBIBYTE, type k8s, refuse, type StringMap } from '../core';
 import { DATA_VOLUME, type Release } from '../server';
 import { type JobManifests, type JobSettings, type JobTemplate, jobManifests } from './job';
 import type { BackupProps } from './job-props';
@@ -66,7 +66,7 @@ export function resolveBackup(
  * plus 2 minutes for each GiB that it may have to copy.
  */
 function deadlineSeconds(bytes: number): number {
-  const gibibytes = Math.floor(bytes / 2 ** 30);
+  const gibibytes = Math.floor(bytes / GIBIBYTE);
   return 1800 + 120 * gibibytes;
 }
 

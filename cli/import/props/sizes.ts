@@ -6,6 +6,7 @@ import {
   type DataFiles,
   DEFAULT_MEMORY_LIMIT,
   formatBytes,
+  GIBIBYTE,
   largestRoom,
   MEBIBYTE,
   maxmemoryFor,
@@ -29,7 +30,6 @@ const EMPTY_DIR_SIZE_PROPS = [
   'resources.redis.ephemeralStorageLimit',
 ];
 
-const GIBIBYTE = 1024 * MEBIBYTE;
 const DEFAULT_ROOM = roomForData(DEFAULT_MEMORY_LIMIT, {});
 
 /** A size with a unit: `512Mi`, `1.5G`. */

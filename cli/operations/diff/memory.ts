@@ -1,5 +1,6 @@
 // Whether the data of a running release still fits after a change to its memory.
 
+import { MEBIBYTE } from '../../../lib/internal';
 import type { RenderedRelease } from '../../release';
 import { type Change, HEADROOM, type MemoryFit, maxmemory } from '../../topology';
 
@@ -30,7 +31,7 @@ export function memoryFit(change: Change): MemoryFit {
   return usedMemory * HEADROOM <= remainingRoom(change) ? 'fits' : 'full';
 }
 
-const mebibytes = (size: number) => `${Math.round(size / 2 ** 20)} MiB`;
+const mebibytes = (size: number) => `${Math.round(size / MEBIBYTE)} MiB`;
 
 /** `90 MiB in use, maxmemory 128 MiB`. If the usage is unknown, `maxmemory 256 MiB -> 128 MiB`. */
 export function describeMemoryChange(change: Change): string {

@@ -3,6 +3,7 @@ import { k8s } from './k8s';
 
 /** One mebibyte in bytes. */
 export const MEBIBYTE = 1024 * 1024;
+export const GIBIBYTE = 1024 * MEBIBYTE;
 
 /** Maps each suffix to its value in the base unit, such as bytes or milliseconds. */
 export type Units = { readonly [suffix: string]: number };

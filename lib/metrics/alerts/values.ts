@@ -1,5 +1,5 @@
 import type { TemplateValues } from '../../core';
-import type { Release, SecuritySettings } from '../../server';
+import { DATA_VOLUME, type Release, type SecuritySettings } from '../../server';
 
 /** What the per-server alerts depend on, besides the release. */
 export interface ServerAlertSettings {
@@ -23,7 +23,7 @@ export function sharedAlertValues(
   { maxmemoryPolicy, memoryLimit, hasClaims, security }: ServerAlertSettings,
 ): TemplateValues {
   // A regular expression for the names of the members' PVCs, such as `data-redis-0`.
-  const claimPattern = groups.map((group) => `data-${group.name}-[0-9]+`).join('|');
+  const claimPattern = groups.map((group) => `${DATA_VOLUME}-${group.name}-[0-9]+`).join('|');
   return {
     name,
     namespace,

@@ -2,7 +2,7 @@
 // that the user has not set from the others.
 
 import type { Size } from 'cdk8s';
-import { formatBytes, formatExactBytes, MEBIBYTE, parseBytes, refuse } from '../../core';
+import { formatBytes, formatExactBytes, GIBIBYTE, MEBIBYTE, parseBytes, refuse } from '../../core';
 import {
   type Buffers,
   largestRoom,
@@ -20,7 +20,6 @@ import {
 } from './memory';
 import { type DataFiles, describeDataFiles, largestMaxmemoryFor, volumeNeeded } from './volume';
 
-const GIBIBYTE = 1024 * MEBIBYTE;
 export const DEFAULT_MEMORY_LIMIT = GIBIBYTE;
 const DEFAULTS = { memoryLimit: DEFAULT_MEMORY_LIMIT, volume: 8 * GIBIBYTE };
 const DEVELOPMENT_DEFAULTS = { memoryLimit: 256 * MEBIBYTE, volume: GIBIBYTE };
