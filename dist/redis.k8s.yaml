@@ -13,7 +13,7 @@ metadata:
     app.kubernetes.io/version: 8.2.11
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-a03cc99f
+  name: redis-config-fc990d39
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -679,6 +679,9 @@ data:
     save ""
     auto-aof-rewrite-percentage 50
     auto-aof-rewrite-min-size 64mb
+
+    # Compression prolongs a save. With large values, it makes Valkey copy all data, even while idle.
+    rdbcompression no
 
     # A master that has not heard from enough replicas lately may have been replaced: it rejects writes.
     min-replicas-to-write 1
@@ -1969,7 +1972,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-a03cc99f
+            name: redis-config-fc990d39
           name: config
         - emptyDir:
             medium: Memory

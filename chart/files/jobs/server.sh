@@ -28,6 +28,7 @@ port 0
 unixsocket $PRIVATE_SOCKET
 appendonly no
 save ""
+rdbcompression yes
 rdb-del-sync-files no
 maxmemory 0
 repl-timeout 60

@@ -121,6 +121,10 @@ describe.each(RELEASES)('%s at %dMi', (name, mebibytes, create) => {
         limit,
         room,
         size: mebibytes < 1024 ? 500 : 1000,
+        configure: async (...directive) => {
+          for (const pod of pods)
+            await send(await release.address(pod), 'CONFIG', 'SET', ...directive);
+        },
         restartMaster: () => restart(release, masterPod),
         restartReplica: replicaPod ? () => restart(release, replicaPod) : undefined,
       }).catch((error: Error) => error);

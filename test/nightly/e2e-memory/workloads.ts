@@ -10,6 +10,8 @@ interface Scene {
   readonly limit: number;
   readonly room: number;
   readonly size: number;
+  /** Sets a directive on the master and its replicas. */
+  readonly configure: (name: string, value: string) => Promise<void>;
   /** Each returns when the server has loaded its data, and the release has settled. */
   readonly restartMaster: () => Promise<void>;
   readonly restartReplica?: () => Promise<void>;
@@ -39,7 +41,7 @@ async function overwriteDuring({ master, size }: Scene, rate: number, event: Pro
 /** Connects as a replica, as the backup Job does, and returns once it has the data. */
 async function syncBackup(master: Master) {
   const socket = (await master.open('SYNC')).resume();
-  await until('the backup has synced', 300, async () =>
+  await until('the backup has synced', 120, async () =>
     (await master.client.info('replication')).includes('port=0,state=online'),
   );
   return socket;
@@ -63,10 +65,10 @@ export const CACHE_WORKLOADS: Workloads = {
     expect((await master.stat('evicted_keys')) * size).toBeGreaterThan(room / 2);
   },
 
-  async 'a replica stalls'({ master, room, limit }) {
+  async 'a replica stalls'({ master, room, limit, configure }) {
     const size = 20_000;
     // This is about the buffer alone. No share could also cover a save that copies all the data.
-    await master.client.config('SET', 'auto-aof-rewrite-percentage', 0);
+    await configure('auto-aof-rewrite-percentage', '0');
     await master.fill(FULL * room, size);
     (await syncBackup(master)).pause();
     const overwrite = (count: number) => master.overwrite(count, size);
