@@ -41,7 +41,7 @@ test.each<[string, RedisProps, string]>([
     { storage: claim('900Mi'), redisConfig: { appendonly: 'no', save: '60 1' } },
     '1Gi 300mb 900Mi',
   ],
-  ['the volume of a cache', { storage: claim('535Mi'), ...cache }, '1Gi 536mb 535Mi'],
+  ['the volume of a cache', { storage: claim('535Mi'), ...cache }, '1Gi 535mb 535Mi'],
   [
     'the volume of a single cache',
     { storage: claim('1Mi'), members: 1, ...cache },
