@@ -18,7 +18,7 @@ test.each(['install-with-helm.md', 'write-a-release-file.md'])(
   'installs a release and writes to it: %s',
   (page) => {
     const block = findCode(`docs/how-to/${page}`, 'sh', 'SET greeting hello');
-    // cdk8s.test.ts may be using the namespace `shop` meanwhile.
+    // tutorial.test.ts may be using the namespace `shop` meanwhile.
     return withNamespace('demo', () => install(clone, block.replaceAll('-n shop', '-n demo')));
   },
   900_000,

@@ -57,6 +57,7 @@ const tier = {
   ...project,
   globalSetup: '<rootDir>/test/support/temporary-folder.ts',
   reporters: ['default', '<rootDir>/test/support/not-run-reporter.js'],
+  testSequencer: '<rootDir>/test/support/sequencer.js',
   maxWorkers: '100%',
   // On a busy machine, a worker can need more than the default half second to exit.
   workerGracefulExitTimeout: 30_000,

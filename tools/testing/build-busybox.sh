@@ -17,6 +17,13 @@ tar -xf source.tar.bz2 --strip-components=1
 make defconfig > /dev/null
 # tc does not compile with the headers of Linux 6.8, nor accelerated SHA-1 on ARM.
 sed -i -E 's/^(CONFIG_(TC|SHA1_HWACCEL))=y/# \1 is not set/' .config
+# No script uses these groups of programs, which take a third of the build.
+unused='console-tools e2fsprogs init loginutils mailutils miscutils modutils networking printutils'
+for group in $unused runit sysklogd util-linux/volume_id; do
+  find "$group" -name Config.in -exec sed -n 's/^config //p' {} +
+done | grep -v 'WGET\|IPV6' | sed 's|.*|s/^CONFIG_&=y/# CONFIG_& is not set/|' > disable.sed
+sed -i -f disable.sed .config
+yes '' | make oldconfig > /dev/null
 if ! make -j "$(nproc)" busybox > make.log 2>&1 < /dev/null; then
   tail -n 40 make.log >&2
   exit 1

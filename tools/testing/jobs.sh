@@ -19,9 +19,10 @@ needs() {
 # Tests with servers mostly wait, so some folders can have more workers than there are cores.
 workers() {
   case $1 in
-    test/integration/sentinel | test/nightly/languages) echo 4 ;;
-    test/nightly/scenarios) echo 3 ;;
-    test/integration/shards | test/nightly/random | test/e2e) echo 2 ;;
+    test/integration/sentinel) echo 6 ;;
+    test/nightly/languages) echo 4 ;;
+    test/integration/shards | test/e2e | test/nightly/scenarios) echo 3 ;;
+    test/nightly/random) echo 2 ;;
     test/nightly/clients | test/nightly/e2e-*) echo 1 ;;
     *) echo 100% ;;
   esac

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inTerminal } from '../cli/terminal';
@@ -50,3 +50,17 @@ export async function withNamespace(namespace: string, steps: () => Promise<void
 export async function install(cwd: string, block: string): Promise<void> {
   expect(await shell(cwd, block)).toMatch(/^\W*OK$/m);
 }
+
+export function edit(
+  folder: string,
+  file: string,
+  old: string | RegExp,
+  replacement: string,
+): void {
+  const text = readFileSync(join(folder, file), 'utf8');
+  expect(text).toMatch(old);
+  writeFileSync(join(folder, file), text.replace(old, replacement));
+}
+
+export const askRedis = (namespace: string, pod: string, command: string) =>
+  kubectl(`-n ${namespace} exec ${pod} -c redis -- sh /etc/redis/cli.sh ${command}`);

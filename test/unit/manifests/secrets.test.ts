@@ -1,5 +1,5 @@
 import { ApiObject } from 'cdk8s';
-import { Auth, Redis } from '../../../lib';
+import { Auth, EnvStyle, Redis } from '../../../lib';
 import { createChart, findPodTemplate } from '../../support';
 import { all, synthesizeExamples, titled } from '../../support/releases';
 import { allContainers } from './pod-security';
@@ -31,7 +31,7 @@ test('only a Secret of the same app has its password', () => {
   });
   const { connection } = new Redis(chart, 'redis', { auth: Auth.fromSecret('redis') });
   const containers = [
-    { name: 'app', env: [...connection.env(), ...connection.springEnv()] },
+    { name: 'app', env: [...connection.env(), ...connection.env({ style: EnvStyle.SPRING })] },
     connection.waitForMaster(),
   ];
   new ApiObject(chart, 'pod', { apiVersion: 'v1', kind: 'Pod', spec: { containers } });
