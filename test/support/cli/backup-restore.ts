@@ -62,7 +62,7 @@ export function cluster({
   };
   const pod = (name: string, nodeName: string) => ({
     metadata: { name },
-    spec: { nodeName },
+    spec: { nodeName, containers: [{ name: 'redis' }] },
     status: {
       phase: 'Running',
       podIP: '10.1.0.9',

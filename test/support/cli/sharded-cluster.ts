@@ -119,7 +119,10 @@ master_repl_offset:100\nused_memory:10\nmaxmemory:100\ndb0:keys=${self.keys},exp
     }
     for (const { name, address, node, heldBack } of this.members) {
       fake.add('Service', name, { spec: { clusterIP: address } });
-      fake.add('Pod', name, { spec: { nodeName: node }, status: status(!heldBack, 'redis') });
+      fake.add('Pod', name, {
+        spec: { nodeName: node, containers: [{ name: 'redis' }] },
+        status: status(!heldBack, 'redis'),
+      });
     }
     const metadata = { labels: { 'app.kubernetes.io/component': 'manager' } };
     const env = [{ name: 'SHARD_COUNT', value: String(this.shardCount) }];
