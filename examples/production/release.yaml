@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../release.schema.json
-# Five members that survive the loss of two, each on a separate node and volume, with room for 8 GiB of data, for named clients only.
+# Five members that survive the loss of two, each on a separate node and volume, with a maxmemory of 8 GiB, for named clients only.
 name: orders
 namespace: shop
 members: 5

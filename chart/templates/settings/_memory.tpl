@@ -100,7 +100,8 @@ The data gets half the limit minus 8 MiB. lib/server/configuration/memory.ts exp
   {{- $warnings = append $warnings (print $risk $raiseLimit) }}
 {{- end }}
 
-{{- $sixteenth := div $available (mul 16 $Mi) | mul $Mi }}
+{{- $memoryInUse := add $room (mul 8 $Mi) | mul 2 | min $available }}
+{{- $sixteenth := div $memoryInUse (mul 16 $Mi) | mul $Mi }}
 {{- $memory := dict
   "limit" $limit
   "maxmemory" (add $room $backlog)

@@ -76,8 +76,8 @@ export const SERVER_ALERTS: Alert[] = [
     seconds: 300,
     summary: '{{ $labels.pod }} occupies {{ $value | humanizePercentage }} of its memory limit',
     description:
-      'The next save or full sync can get it OOM-killed. The usual cause is fragmentation. Raise ' +
-      'the memory limit.',
+      'The next save or full sync can get it OOM-killed. The usual cause is fragmentation. Set ' +
+      'maxmemory to its current value, and raise the memory limit.',
   },
   {
     ...EVICTS_KEYS,

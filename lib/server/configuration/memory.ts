@@ -88,7 +88,10 @@ export function splitMaxmemory(maxmemory: number, buffers: Buffers): MaxmemoryPa
 }
 
 export function memorySettings(memory: number, { room, backlog }: MaxmemoryParts): MemorySettings {
-  const sixteenth = roundDownToMebibytes(memory / 16);
+  // Client buffers count toward `maxmemory`. If that is small for the limit, they shrink with it,
+  // or one stuck client would evict all the data.
+  const memoryInUse = Math.min(memory, (room + OVERHEAD) / DATA_SHARE);
+  const sixteenth = roundDownToMebibytes(memoryInUse / 16);
   return {
     maxmemory: room + backlog,
     backlog,

@@ -85,7 +85,9 @@ withTool('helm', () => {
       .flatMap(({ containers }) => containers)
       .map(({ resources }) => parseBytes(resources.requests.memory));
     expect(requests.reduce((sum, each) => sum + each)).toBeLessThanOrEqual(parseBytes('256Mi'));
-    expect(text).toContain(`maxmemory ${/holds (\d+) MiB/.exec(values)?.[1]}mb`);
+    const room = Number(/holds (\d+) MiB/.exec(values)?.[1]);
+    const backlog = Number(/repl-backlog-size (\d+)mb/.exec(text)?.[1]);
+    expect(text).toContain(`maxmemory ${room + backlog}mb`);
     expect(objects.map(({ metadata }) => metadata.name)).toContain('kv-master');
   });
 

@@ -1,5 +1,6 @@
 // The memory rule in real pods: under each workload, no process is OOM-killed, and no write is
-// refused below the room for data.
+// refused below the room for data. Each workload runs alone: a stalled replica together with a
+// rewrite has killed a member, which the sizing guide warns of.
 
 import { Engine, MaxmemoryPolicy } from '../../../lib';
 import { MEBIBYTE } from '../../../lib/core';

@@ -80,7 +80,7 @@ function plan(seed: number): Case[] {
   const cases = coveringCases(seed, excluded);
 
   console.log(`seed ${seed}: ${cases.length} cases for ${pairs().length} pairs`);
-  console.log(`synth refuses ${refused.length} pairs: see test/unit/harness/matrix/cases.test.ts`);
+  console.log(`synth refuses ${refused.length} pairs: see sweeps/matrix-cases.test.ts`);
   for (const reason of new Set(lacking.map(({ reason }) => reason)))
     console.log(`not run: ${reason}`);
   return cases;

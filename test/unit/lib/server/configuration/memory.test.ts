@@ -55,6 +55,10 @@ describe('the memory rule', () => {
     expect(room(1024, { buffers: { replicaBuffer: 356 * MEBIBYTE } })).toBe(404);
   });
 
+  it('keeps one stuck client from evicting a cache that is small for its limit', () => {
+    expect(plan(1024, { maxmemory: '64Mi' }).memory.clientBuffers).toBe(8 * MEBIBYTE);
+  });
+
   it('subtracts a volume in memory from the limit', () => {
     const volume = { prop: 'storage', size: 4096 * MEBIBYTE, inMemory: true };
     expect(plan(5120, { volume }).memory).toEqual(plan(1024).memory);
