@@ -10,6 +10,7 @@ const MINUTE = 60 / SCRAPE_SECONDS;
 const redis: Named = { name: 'redis', namespace: 'shop', members: 3 };
 
 const props = {
+  resources: { redis: { memoryLimit: '1Gi' } }, // which the series of model.ts assume
   proxy: {},
   tls: Tls.certManager({ issuerRef: { name: 'ca' } }),
   metrics: { alerts: { format: 'ConfigMap' as never } },
