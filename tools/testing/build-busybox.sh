@@ -17,7 +17,7 @@ tar -xf source.tar.bz2 --strip-components=1
 make defconfig > /dev/null
 # tc does not compile with the headers of Linux 6.8, nor accelerated SHA-1 on ARM.
 sed -i -E 's/^(CONFIG_(TC|SHA1_HWACCEL))=y/# \1 is not set/' .config
-# No script uses these groups of programs, which take a third of the build.
+# No script uses these groups of programs, so building them would only take time.
 unused='console-tools e2fsprogs init loginutils mailutils miscutils modutils networking printutils'
 for group in $unused runit sysklogd util-linux/volume_id; do
   find "$group" -name Config.in -exec sed -n 's/^config //p' {} +

@@ -20,7 +20,8 @@ describe('no message repeats a password', () => {
 
   test('in place of a Secret, or of its key', () => {
     const places = PLACES.filter(
-      ({ path, type }) => type.name === 'Secret' || /^auth(\.\w+)?$|(Secret|\])\.key$/.test(path),
+      ({ path, type }) =>
+        type.name.startsWith('Secret') || /^auth(\.\w+)?$|(Secret|\])\.key$/.test(path),
     );
     expect(places.length).toBeGreaterThan(15);
     const values = ['Hunter2!', 31337, ['Hunter2!'], { password: 'Hunter2!' }];
