@@ -17,8 +17,9 @@ const SECTIONS: ProbeSections = {
   members: `! ${HAS_GROUP} || echo "$MEMBERS"`,
   info: 'query INFO',
   replicas: 'query CONFIG GET min-replicas-to-write | tail -n 1',
-  // $PASSWORDS has the passwords that this pod started with, and $SECRET those that a new pod would
-  // get. A pod logs in with the file `default`, and also accepts `default.other` during a rotation.
+  // $PASSWORDS has the passwords that this pod started with, and $MOUNTED those that a new pod
+  // would get. A pod logs in with the file `default`, and also accepts `default.other` during a
+  // rotation.
   // Prints `changed` unless the two pods would accept each other's password. One server logs in to
   // no other pod, so it only has to accept the Secret's.
   password: `first() { head -n 1 "$1" 2> /dev/null; }
@@ -26,7 +27,7 @@ accepts() {
   [ "$(first "$2/default")" = "$(first "$1/default")" ] ||
     [ "$(first "$2/default")" = "$(first "$1/default.other")" ]
 }
-old=$PASSWORDS new=$SECRET
+old=$PASSWORDS new=$MOUNTED
 if [ -e $old/default ] && [ -e $new/default ]; then
   if ! accepts $old $new; then
     echo changed

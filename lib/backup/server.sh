@@ -56,7 +56,7 @@ start_server() {
 
 # Serves dump.rdb on the members' port, so it needs their password.
 start_listening_server() {
-  if [ -d "$SECRET" ] && ! is_password "$SECRET/default"; then
+  if [ -d "$MOUNTED" ] && ! is_password "$MOUNTED/default"; then
     die 'the password in the Secret is empty'
   fi
   start_server "$(grep -E '^(tls-)?port ' /etc/redis/redis.conf)"

@@ -7,14 +7,14 @@ set -u
 . /etc/redis/topology.sh
 
 REDIS_CONF=/run/redis/redis.conf # exists once init.sh has started Redis
-SECRET=/run/secrets/redis
-PASSWORDS=/run/redis/passwords # the copy of SECRET that this pod started with
+MOUNTED=/run/secrets/redis
+PASSWORDS=/run/redis/passwords # the copy of the Secret that this pod started with
 LOCALHOST=127.0.0.1
 
 # The CLI logs in with REDISCLI_AUTH, which stays unset in a release without passwords.
 load_password() {
   local file
-  for file in "$SECRET/default" "$PASSWORDS/default"; do
+  for file in "$MOUNTED/default" "$PASSWORDS/default"; do
     if [ -e "$file" ]; then
       IFS= read -r REDISCLI_AUTH < "$file"
       export REDISCLI_AUTH

@@ -16,10 +16,10 @@ prepare_container() {
 
 # A mounted Secret changes under a running pod. The servers keep the pod's first passwords.
 copy_passwords() {
-  if [ -d "$SECRET" ] && [ ! -d "$PASSWORDS" ]; then
-    is_password "$SECRET/default" || die 'the password in the Secret is empty'
+  if [ -d "$MOUNTED" ] && [ ! -d "$PASSWORDS" ]; then
+    is_password "$MOUNTED/default" || die 'the password in the Secret is empty'
     mkdir -p "$PASSWORDS.new"
-    cp -f "$SECRET"/* "$PASSWORDS.new"
+    cp -f "$MOUNTED"/* "$PASSWORDS.new"
     mv "$PASSWORDS.new" "$PASSWORDS"
     load_password
   fi
