@@ -76,7 +76,7 @@ test('a renewed certificate reaches the one server, which keeps running', async 
 test('a renewed certificate reaches Redis and Sentinel, and clients do not notice', async () => {
   const { certificate, props, serial } = createTlsSetup();
   await withRelease('valkey-9.1', props, async (release) => {
-    const load = await release.load();
+    const load = await release.load({ isPatient: true });
     expect(await serial(release, 6379)).toBe('01');
     release.changeSecret('redis-tls', certificate(2));
     // Redis reads it at its restart, which must not hide the renewal from Sentinel.

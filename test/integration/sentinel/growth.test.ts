@@ -96,7 +96,7 @@ async function expectGrowth(release: LocalRelease, { name, lags, redis }: Varian
   const standing = await release.load({
     server: proxy,
     writers: 1,
-    connect: () => openPlainWriter(server, connection),
+    connect: () => openPlainWriter(server, { ...connection, isPatient: true }),
   });
 
   await addMembers(release, redis);

@@ -39,6 +39,11 @@ export interface ConnectionOptions {
   readonly sentinelPassword?: string;
   /** Without this, connections are not encrypted. */
   readonly tls?: TlsOptions;
+  /**
+   * Whether writers wait for as long as it takes, so that each error comes from a server. A test
+   * that expects no error needs this: on a busy machine, its own process can outlast a timeout.
+   */
+  readonly isPatient?: boolean;
 }
 
 /**
@@ -71,13 +76,26 @@ export const TIMEOUTS: RedisOptions = {
   maxRetriesPerRequest: 0,
 };
 
+function chooseTimeouts({ isPatient }: ConnectionOptions): RedisOptions {
+  if (!isPatient) return TIMEOUTS;
+  return {
+    ...TIMEOUTS,
+    connectTimeout: 0,
+    socketTimeout: undefined,
+    commandTimeout: undefined,
+    sentinelCommandTimeout: undefined,
+  };
+}
+
 /**
  * A client that does not speak Sentinel: it connects to one address, and again when its connection
  * ends.
  */
 export function openPlainWriter(address: Address, options: ConnectionOptions): Writer {
   const { username, password, tls } = options;
-  return createWriter(new Redis({ ...address, username, password, tls, ...TIMEOUTS }));
+  return createWriter(
+    new Redis({ ...address, username, password, tls, ...chooseTimeouts(options) }),
+  );
 }
 
 /** A client that opens a new connection for each write, as PHP applications do. */
@@ -112,7 +130,7 @@ export function followMaster(options: ConnectionOptions): Redis {
     failoverDetector: false,
     sentinelCommandTimeout: 1000,
     sentinelRetryStrategy: retryAfter,
-    ...TIMEOUTS,
+    ...chooseTimeouts(options),
   });
 }
 
