@@ -37,6 +37,7 @@ export {
   TLS_CERT_FILE,
   ZONE_LABEL,
 } from './core';
+export { DEFAULT_METRICS_PORT } from './metrics';
 export { ORIGINATES_TLS_ANNOTATION, resolveFailover, SENTINEL_PORT } from './sentinel';
 export {
   type Buffers,

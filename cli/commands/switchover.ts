@@ -43,7 +43,11 @@ not while slots are moving. After an election in that shard, the command first w
     const topology = selectTopology(release.descriptor);
     const group = selectShard(release, shard)?.statefulSet.metadata.name;
     const status = await topology.readStatus(release);
-    const plan = topology.planSwitchover(status, to as string | undefined, force === true, group);
+    const plan = topology.planSwitchover(status, {
+      to: to as string | undefined,
+      force: force === true,
+      group,
+    });
 
     const isMove = plan.from !== plan.to;
     const dryRunJson = formatJson({ master: plan.from, next: plan.to, dryRun: true });

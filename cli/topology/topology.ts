@@ -29,6 +29,15 @@ export interface Summary {
   readonly table?: readonly string[][];
 }
 
+export interface SwitchoverRequest {
+  /** The pod that should become the master. Without it, any replica may. */
+  readonly to?: string;
+  /** Whether to accept a longer write pause. */
+  readonly force: boolean;
+  /** The replica group, for a release that has several. */
+  readonly group?: string;
+}
+
 /** A move of the master role. If `from` and `to` are the same pod, there is nothing to move. */
 export interface SwitchoverPlan {
   readonly from: string;
@@ -214,13 +223,8 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
     options: ExecOptions,
   ): Promise<'master' | 'replica' | undefined>;
 
-  /** Plans a move of a group's master to the pod `to`, or to any replica. Changes nothing. */
-  planSwitchover(
-    status: Status,
-    to: string | undefined,
-    force: boolean,
-    group?: string,
-  ): SwitchoverPlan;
+  /** Plans a move of a group's master. Changes nothing. */
+  planSwitchover(status: Status, request: SwitchoverRequest): SwitchoverPlan;
   /** Moves the master, and waits until the release is healthy again. */
   switchOver(
     release: InstalledRelease,

@@ -22,6 +22,8 @@ export interface MetricsSettings extends ExporterSettings {
   readonly dashboard?: DashboardProps;
 }
 
+export const DEFAULT_METRICS_PORT = 9121;
+
 const EXPORTER_IMAGE = defaultImage('exporter');
 const DEFAULT_SCRAPE_SECONDS = 30;
 const MAX_SCRAPE_SECONDS = 120;
@@ -90,7 +92,7 @@ function redisExporter(release: Release, props: CommonMetricsProps): Exporter {
   return {
     name: 'exporter',
     endpoint: REDIS_ENDPOINT,
-    port: props.port ?? 9121,
+    port: props.port ?? DEFAULT_METRICS_PORT,
     portProp: 'metrics.port',
     serverPort: release.redisPort,
     env: props.env,

@@ -1,12 +1,17 @@
 // Converts a chart's NetworkPolicy settings to the `networkPolicy` prop.
 
-import { REDIS_PORT, RELEASE_LABEL, SENTINEL_PORT } from '../../../lib/internal';
+import {
+  DEFAULT_METRICS_PORT,
+  REDIS_PORT,
+  RELEASE_LABEL,
+  SENTINEL_PORT,
+} from '../../../lib/internal';
 import type { Chart, PolicyTraits } from '../charts';
 import type { Conversion } from '../conversion';
 import type { Setting } from '../settings';
 import { isEmpty, isOn, type Tree, treesIn } from '../tree';
 import { listAdmittedPeers, opensPort, type Port, selectPeers } from './peers';
-import { listPortNumbers, METRICS_PORT } from './ports';
+import { listPortNumbers } from './ports';
 
 const ALLOW_FROM = 'networkPolicy.allowFrom';
 
@@ -54,7 +59,7 @@ export function convertNetwork(conversion: Conversion, chart: Chart, oldName: st
 }
 
 function readPolicy(conversion: Conversion, chart: Chart): ChartPolicy {
-  const metricsPort = Number(conversion.get('metrics.port') ?? METRICS_PORT);
+  const metricsPort = Number(conversion.get('metrics.port') ?? DEFAULT_METRICS_PORT);
   return {
     traits: chart.policy ?? {},
     allowAnyClient: conversion.read('allowAnyClient'),

@@ -1,7 +1,5 @@
 import { isTree } from '../tree';
 
-export const METRICS_PORT = 9121;
-
 /** The ports in a value such as `6379` or `{ redis: 6379 }`. A port that is 0 is switched off. */
 export function listPortNumbers(value: unknown): number[] {
   if (isTree(value)) return Object.values(value).flatMap(listPortNumbers);

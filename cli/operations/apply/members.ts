@@ -76,7 +76,7 @@ export async function makeMaster(
     return;
   }
   const status = await waitUntilHealthy(context);
-  const plan = topology.planSwitchover(status, to, acceptsLongPause);
+  const plan = topology.planSwitchover(status, { to, force: acceptsLongPause });
   const installed = await findRelease(kubectl, release.name);
   const { problem } = await topology.switchOver(installed, { ...plan, afterHandover });
   if (problem) throw new CommandError(`${problem}; run this command again`);

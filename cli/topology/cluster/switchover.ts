@@ -15,7 +15,7 @@ import {
 import { type Progress, SILENT, type Steps } from '../../terminal';
 import { waitFor } from '../../wait';
 import { chooseNextMaster } from '../next-master';
-import type { SwitchoverPlan, SwitchoverResult } from '../topology';
+import type { SwitchoverPlan, SwitchoverRequest, SwitchoverResult } from '../topology';
 import { ownsSlots } from './observed';
 import {
   areSlotsMoving,
@@ -48,9 +48,7 @@ const CLIENT_AGE = /(?<= age=)\d+/g;
 
 export function planSwitchover(
   status: ClusterStatus,
-  wanted: string | undefined,
-  force: boolean,
-  group?: string,
+  { to: wanted, force, group }: SwitchoverRequest,
 ): SwitchoverPlan {
   checkProbed(status);
   const shardStatus = findShard(status, group, wanted);
@@ -120,7 +118,7 @@ async function handOver(
   await waitForVotesToExpire(new Member(kubectl, from, { seconds: 15 }), progress);
 
   // During the wait, the cluster's manager pod may have moved the master, so plan again.
-  const currentMaster = planSwitchover(await readCurrentStatus(release), to, force).from;
+  const currentMaster = planSwitchover(await readCurrentStatus(release), { to, force }).from;
   if (currentMaster === to) return undefined;
   if (currentMaster !== from)
     throw new CommandError('the master has just changed; nothing was changed');

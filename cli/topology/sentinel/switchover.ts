@@ -17,7 +17,7 @@ import {
 } from '../../release';
 import { SILENT, type Steps, size } from '../../terminal';
 import { chooseNextMaster } from '../next-master';
-import type { SwitchoverPlan, SwitchoverResult } from '../topology';
+import type { SwitchoverPlan, SwitchoverRequest, SwitchoverResult } from '../topology';
 import { HOW_TO_GROW } from './shape';
 import { readStatus, type SentinelStatus } from './status';
 
@@ -60,8 +60,7 @@ export const RESET_PRIORITY =
 
 export function planSwitchover(
   status: SentinelStatus,
-  wanted: string | undefined,
-  force: boolean,
+  { to: wanted, force }: SwitchoverRequest,
 ): SwitchoverPlan {
   if (status.isOneServer)
     throw new CommandError(
@@ -134,7 +133,7 @@ export async function switchOver(
     if (status.master !== from)
       throw new CommandError('the master has just changed; nothing was changed');
     // Planning again throws if the switchover is no longer safe.
-    planSwitchover(status, to, force);
+    planSwitchover(status, { to, force });
     pauseMilliseconds = await steps.step('Handing over', () =>
       withPreferredReplica(release, status, to, async () => {
         const pause = await stopMaster(release, from, to);

@@ -30,7 +30,7 @@ jest.mock('../../../cli/topology/sentinel/status', () => ({
   readStatus: async () => cluster.state,
 }));
 jest.mock('../../../cli/topology/sentinel/switchover', () => ({
-  planSwitchover: (_: unknown, to: string) => ({ to }),
+  planSwitchover: (_: unknown, { to }: { to: string }) => ({ to }),
   switchOver: async (_: unknown, { to, afterHandover }: SwitchoverPlan) => {
     if (cluster.switchoverError) return { problem: cluster.switchoverError };
     cluster.master = to;

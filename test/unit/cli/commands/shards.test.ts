@@ -206,7 +206,9 @@ describe('switchover', () => {
   it('refuses during an update', async () => {
     new ShardedCluster();
     const status = { ...(await readStatus()), update: {} as never };
-    expect(() => planSwitchover(status, 'redis-shard1-1', false)).toThrow('an update');
+    expect(() => planSwitchover(status, { to: 'redis-shard1-1', force: false })).toThrow(
+      'an update',
+    );
   });
 
   it("leaves the master's volume alone if the replica is not elected", async () => {
