@@ -10,8 +10,21 @@ prepare_container() {
   case $MEMBERS in
     *SERVICE_HOST*) die "a Service is missing, or enableServiceLinks is off: $MEMBERS" ;;
   esac
+  case $1 in
+    /data*) halt_extra_pod ;; # only the pods of a StatefulSet have that volume
+  esac
   copy_passwords
   lock_directory "$1"
+}
+
+# A StatefulSet can be given more pods than MEMBERS lists. Each would be a server of its own.
+halt_extra_pod() {
+  [ "${POD_NAME##*-}" -ge "$(echo "$MEMBERS" | wc -w)" ] || return 0
+  log "waiting: this pod is not a member of the release. Revert the 'kubectl scale' or" \
+    "'rollout undo' that started it. To add members, change the release's settings after that."
+  while true; do
+    sleep "$BUSY_SECONDS"
+  done
 }
 
 # A mounted Secret changes under a running pod. The servers keep the pod's first passwords.

@@ -1,4 +1,4 @@
-import { appendFileSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis as Client } from 'ioredis';
@@ -15,12 +15,12 @@ const MEBIBYTE = 1024 * 1024;
 const ONE = { members: 1 };
 const SNAPSHOTS = { ...ONE, redisConfig: { appendonly: false, save: '900 1' } };
 
-const log = (release: LocalRelease) => release.pod(0).container('redis').log;
+const log = (release: LocalRelease, ordinal = 0) => release.pod(ordinal).container('redis').log;
 
-async function expectWait(release: LocalRelease, reason: string): Promise<void> {
-  await until('the reason', 60, () => log(release).includes(`waiting: ${reason}`));
-  expect(await release.probe(0)).toBe(false);
-  expect(log(release)).not.toContain('Server initialized');
+async function expectWait(release: LocalRelease, reason: string, ordinal = 0): Promise<void> {
+  await until('the reason', 60, () => log(release, ordinal).includes(`waiting: ${reason}`));
+  expect(await release.probe(ordinal)).toBe(false);
+  expect(log(release, ordinal)).not.toContain('Server initialized');
 }
 
 test.each<[string, RedisProps]>([
@@ -57,19 +57,52 @@ test.each<[string, RedisProps, RedisProps]>([
   }),
 );
 
-test('it starts after a power cut, on a volume whose Sentinel file lists only itself', () =>
+test('it starts after a power cut, and a pod from `kubectl scale` does not', () =>
   withRelease('redis-7.0', { redis: ONE }, async (release) => {
     await release.ask(0, (redis) => redis.set('greeting', 'hello'));
     await release.crash(0);
     const file = (...path: string[]) => join(release.dataDirectory(0), ...path);
     const aof = readdirSync(file('appendonlydir')).filter((name) => name.endsWith('.incr.aof'));
     appendFileSync(file('appendonlydir', aof[0]), Buffer.alloc(4096));
-    mkdirSync(file('sentinel'));
-    writeFileSync(file('sentinel', 'sentinel.conf'), '# members 10.96.0.7\n');
     release.start();
     expect(await release.ask(await release.settled(), (redis) => redis.get('greeting'))).toBe(
       'hello',
     );
+
+    release.manifest('StatefulSet', 'redis').spec.replicas = 2;
+    release.start(1);
+    await expectWait(release, 'this pod is not a member', 1);
+  }));
+
+test('a stuck growth can be reverted, and a crash in a later one yields to the replicas', () =>
+  withRelease('redis-8.2', { redis: ONE }, async (release) => {
+    const greeting = (ordinal: number) => release.ask(ordinal, (redis) => redis.get('greeting'));
+    await release.ask(0, (redis) => redis.set('greeting', 'hello'));
+    release.apply({ members: 3 });
+    release.start(1);
+    const channels = () => release.ask(0, (redis) => redis.pubsub('CHANNELS'));
+    await until('the one Sentinel', 60, async () => (await channels()).length > 0);
+    const firstServer = release.pod(0).container('redis');
+    await release.restart(0);
+    expect(firstServer.log).not.toContain('rejecting writes');
+    await until('its own Sentinel', 60, () => release.named(0));
+    await Promise.all([release.crash(0), release.crash(1)]);
+    release.apply(ONE);
+    release.start();
+    expect(await greeting(await release.settled())).toBe('hello');
+
+    release.apply({ members: 3 });
+    release.start();
+    const { environment } = release.pod(0).container('redis');
+    for (const ordinal of [1, 2]) {
+      environment[`REDIS_${ordinal}_SERVICE_HOST`] = release.network.address(ordinal);
+      await until('a replica', 60, () => release.probe(ordinal));
+    }
+    await release.killRedis(0);
+    await until('the wait', 60, () => log(release).includes('waiting: the release is growing'));
+    const master = await until('a new master', 90, async () => (await release.masters())[0]);
+    expect(master).not.toBe(0);
+    expect(await greeting(master)).toBe('hello');
   }));
 
 test('it outlasts replicas that lag, and never returns to being the only member', () =>
@@ -91,14 +124,16 @@ test('it outlasts replicas that lag, and never returns to being the only member'
     expect(release.pod(0).container('redis').isUp).toBe(true);
     for (const replica of replicas) replica.signal('CONT');
     await stop;
+
+    // The growth is reverted before the new pod 0 has run.
+    release.apply(ONE);
+    release.start(0);
+    await expectWait(release, 'this volume is from a release of several members');
+    await release.stop(0);
+    release.apply({ members: 3 });
     release.start();
     const keys = await release.ask(await release.settled(90), (redis) => redis.keys('burst:*'));
     expect([written, keys.length]).toEqual([30_000, 30_000]);
-
-    await Promise.all(release.running.map((ordinal) => release.crash(ordinal)));
-    release.apply(ONE);
-    release.start();
-    await expectWait(release, 'this volume is from a release of several members');
   }));
 
 describe('within a memory limit of 64Mi', () => {

@@ -148,7 +148,8 @@ export class Container {
   shouldRestart = true;
   restarts = 0;
   private main?: ChildProcess;
-  private readonly environment: NodeJS.ProcessEnv;
+  /** For its next start. */
+  readonly environment: NodeJS.ProcessEnv;
   readonly logFile: string;
 
   constructor(

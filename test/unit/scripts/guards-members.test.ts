@@ -43,12 +43,22 @@ stage(files, 'init.sh', {
   .does('lets Sentinel forget a crashed process first', [NOTICE, 'server'], {
     before: 'touch /run/redis/redis.conf',
   })
+  .does('marks the volume, so that one server refuses it', ['file /data/had-members'])
   .does('starts a master held back', ['replica-priority 0'], {
     finally: 'cat /run/redis/redis.conf',
   })
   .does('hides the file with the password', ['600'], {
     finally: 'stat -c %a /run/redis/redis.conf',
   });
+
+stage(render({ members: 1 }).files, 'init.sh', {
+  env: { MEMBERS: 'self', REDIS_1_SERVICE_HOST: 'peer' },
+  replies: { 'peer CONFIG GET': 'replica-announce-ip\npeer', 'peer INFO': master() },
+  sleeps: 1,
+}).unless('of one server yields to a new member for good', ['sleep', 'file /data/had-members'], {
+  'that was never in sync': when('peer INFO', unlinked(HELD_BACK)),
+  'that is another release, named redis-1': when('peer CONFIG GET', 'replica-announce-ip\n'),
+});
 
 const report = (address: string) => `id=3 addr=${address}:4000 fd=8 name=disk:complete:5 age=1`;
 

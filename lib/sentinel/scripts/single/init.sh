@@ -1,13 +1,35 @@
 #!/bin/sh
 # Called by: Kubernetes, as the command of the container "redis".
-# Changes:   calls prepare_disk, writes REDIS_CONF, and runs Redis and the HELPERS of release.env.
+# Changes:   calls prepare_disk, writes REDIS_CONF and HAD_MEMBERS, and runs Redis and the HELPERS.
 . /etc/redis/container.sh
 . /etc/redis/disk.sh
 
-# In a release of several members, each volume lists them. Any of them may have the newest data.
+HAD_MEMBERS=/data/had-members # another member may have newer data; every member creates this too
+
 had_other_members() {
-  local file=/data/sentinel/sentinel.conf
-  [ -e "$file" ] && ! grep -qx '# members [^ ]*' "$file"
+  [ -e "$HAD_MEMBERS" ]
+}
+
+# A container that restarts while the release grows is given the Services of the new members.
+# A member announces its Service's address, unlike another release that is named like a member.
+has_successor() {
+  local prefix host reply
+  prefix=$(echo "${POD_NAME%-*}" | tr a-z- A-Z_)
+  for host in $(env | sed -n "s/^${prefix}_[1-8]_SERVICE_HOST=//p"); do
+    reply=$(printf '%s\n' 'CONFIG GET replica-announce-ip' 'INFO replication' | redis "$host")
+    has "$reply" "$host" || continue
+    echo "$reply" | grep -qE '^(role:master|slave_priority:[1-9])' && return
+  done
+  return 1
+}
+
+# is_only_copy SENTINELS: no new member has started Redis. A replica that lost its link leaves the
+# backlog active. So does a backup, but a lone Sentinel starts no replica.
+is_only_copy() {
+  local info
+  info=$(redis "$LOCALHOST" INFO replication | tr -d '\r')
+  has "$info" repl_backlog_active:0 && return
+  [ "$1" = 1 ] && has "$info" role:master && has "$info" connected_slaves:0
 }
 
 # wait_while TEST REASON...
@@ -26,6 +48,8 @@ wait_while() {
 confirm_writes() {
   local members
   members=$(redis "$LOCALHOST" PUBSUB NUMSUB __sentinel__:hello | grep -x '[1-9][0-9]*') || return
+  ! is_only_copy "$members" || return
+  touch "$HAD_MEMBERS"
   # WAIT waits for the last write of its own connection, which is the PUBLISH.
   printf '%s\n' MULTI 'PUBLISH stopping now' "CLIENT PAUSE $PAUSE_MS WRITE" EXEC \
     "WAIT $members $CONFIRM_MS" | redis "$LOCALHOST" | tail -n 1 | grep -qx "$members" && return
@@ -37,6 +61,10 @@ confirm_writes() {
 main() {
   prepare_container /data
   rm -f "$REDIS_CONF"
+  if has_successor; then
+    touch "$HAD_MEMBERS"
+    wait_while has_successor 'the release is growing, and a new member takes over'
+  fi
   wait_while had_other_members 'this volume is from a release of several members, and its data' \
     'may be stale. Set members back, and delete this pod. For one server, back up the release' \
     'and restore it into a new one.'
