@@ -115,7 +115,7 @@ where a side is a descriptor together with its state.
   "memory-unknown" (or (lt $new.maxmemory $old.maxmemory) $losesRoom)
   "more-databases" (and $resumes (gt $new.databases $old.databases))
   "persistence-single" (and $differs.persistence $new.isDurable $isSingle)
-  "persistence-off" (and $differs.persistence (eq $new.persistence "none"))
+  "persistence-off" (and $differs.persistence (eq $new.persistence "none") (not $isSingle))
   "volatile" (and (not $new.isDurable) (or $restartsAll (and $isSingle $differs.pods)))
   "engine-unreadable" (not $reads)
   "remove-module" $unloads
@@ -165,6 +165,8 @@ Refuses a change to the installed release that a rolling update can't make. Take
 
 {{- /* The upgrade itself replaces a release's only pod. */}}
 {{- if not $s.hasReplicas }}{{ $steps = without $steps "restart-all" }}{{ end }}
+{{- $turnsPersistenceOff := and $old.isDurable (not $new.isDurable) }}
+{{- if and $turnsPersistenceOff (not $s.hasReplicas) }}{{ $steps = append $steps "delete-volume" }}{{ end }}
 
 {{- if and $reasons (not (and $isPossible (eq (int .root.Values.confirmRevision) .root.Release.Revision))) }}
   {{- $text := printf "\nThe release %s was not changed, because a rolling update can't do this:\n\n%s" $old.group.name (join "\n" $reasons) }}

@@ -45,6 +45,14 @@ const TEXTS: ByStep<string> = {
   'delete-members': 'Delete the PVCs of the removed members, unless you need them.',
 };
 
+/** Only Helm has this step, because the command line refuses to discard the data of one server. */
+const DELETE_VOLUME = {
+  id: 'delete-volume',
+  text: `Delete the PVC with ALL DATA, and the pod. The server must not find the old files.
+     ${KUBECTL} delete pvc data-{{name}}-0 --wait=false
+     ${KUBECTL} delete pod {{name}}-0 --ignore-not-found`,
+};
+
 export function describeChanges() {
   const rows = listRows(sentinel).filter(
     ({ steps, alternative }) => steps !== undefined || alternative !== undefined,
@@ -54,6 +62,8 @@ export function describeChanges() {
     const commands = COMMANDS[id] ?? [];
     return { id, text: withPaths([sentences, ...commands].join('\n     ')) };
   });
+  const afterApply = steps.findIndex(({ id }) => id === 'apply') + 1;
+  steps.splice(afterApply, 0, DELETE_VOLUME);
   const entries = rows.map(({ id, title, reason, steps: ids, alternative }) => [
     id,
     { title, why: reason, steps: ids, instead: alternative && withPaths(alternative) },

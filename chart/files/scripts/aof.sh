@@ -18,7 +18,7 @@ last_write() {
 # Runs just before Redis starts. Redis will load what the disk has, so the markers are obsolete.
 prepare_disk() {
   rm -f "$AOF_REWRITING" "$AOF_STALLED"
-  trim_zeros "$(data_file)"
+  prepare_aof "$(data_file)"
 }
 
 is_rewriting() {

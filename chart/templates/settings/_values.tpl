@@ -85,7 +85,7 @@ All helpers named redisha.read* take (dict root types type path given):
     "path" .path
     "got" $names
     "reason" "must have exactly one key"
-    "fix" (printf "write one of %s, with {} if it has no settings. To replace the choice of an earlier values file, set that one to null" $allowed)
+    "fix" (printf "write one of %s, with {} if it has no settings. To replace the choice of an earlier values file, set that one to null. Instead of --reuse-values, which ignores the null, pass the output of `helm get values -o yaml` with -f" $allowed)
   ) }}
 {{- end }}
 {{- merge (dict "choice" (first $names)) (values $chosen | first) | toJson }}

@@ -169,8 +169,8 @@ export const ROLLOUT = {
   },
   'expand-volumes': {
     text:
-      'Expand the PVCs. If their StorageClass lacks `allowVolumeExpansion` and the master has ' +
-      'replicas, replace the PVCs one at a time after the rollout instead: ' +
+      'Expand the PVCs. If their StorageClass lacks `allowVolumeExpansion`, ' +
+      'replace the PVCs one at a time after the rollout instead: ' +
       `${guide('operate/replace-a-members-volume')}.`,
     actions: ({ before, after }) =>
       before.memberNames.map((pod) =>

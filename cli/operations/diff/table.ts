@@ -457,13 +457,17 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   },
   {
     id: 'persistence-off',
-    title: 'Turn persistence off',
+    title: 'Turn persistence off, with several members',
     props: ['redisConfig'],
     steps: ['backup', 'delete-snapshots'],
     reason:
       'The data survives the rollout, but from then on it is lost whenever all pods are down at ' +
       'once.',
-    when: (change) => changesPersistence(change) && change.after.conf.persistence === 'none',
+    // One server loses its data in the rollout, which the next row covers.
+    when: (change) =>
+      change.after.members > 1 &&
+      changesPersistence(change) &&
+      change.after.conf.persistence === 'none',
   },
   {
     id: 'volatile',

@@ -27,9 +27,10 @@ const SAFETY_RULES = new Map<string, SafetyRule>(
     'aof-load-corrupt-tail-max-size': {
       isUnsafe: (value) => !isZero(value),
       reason:
-        'a master with a corrupted file would start without its last writes, and overwrite the ' +
-        'intact copies on its replicas',
+        'a master with a corrupted file would discard its last writes without keeping a copy, ' +
+        'and overwrite any intact replicas',
       allowed: '0',
+      fix: 'leave it out, and see "Repair a corrupted file" in the runbooks',
     },
     'replica-ignore-maxmemory': {
       isUnsafe: (value) => value === 'no',

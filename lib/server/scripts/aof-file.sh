@@ -20,3 +20,12 @@ trim_zeros() {
     truncate -s $(($(stat -c %s "$1") - zeros)) "$1"
   fi
 }
+
+# prepare_aof FILE: without a manifest, Redis would start empty and overwrite the data. The pattern
+# also matches the temporary manifest of a first start that was interrupted.
+prepare_aof() {
+  if [ -e "$1" ] && ! ls /data/appendonlydir/*.manifest > /dev/null 2>&1; then
+    die 'the AOF manifest is missing; see "Repair a corrupted file" in the runbooks'
+  fi
+  trim_zeros "$1"
+}

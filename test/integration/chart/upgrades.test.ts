@@ -185,6 +185,15 @@ test('a growth that leaves less memory for the data is refused with its steps', 
   expect(refusal).toMatch(/used_memory.*--set confirmRevision=1/s);
 });
 
+test('only the steps that turn off the persistence of one server delete its PVC', async () => {
+  const off = { redisConfig: { appendonly: false } };
+  const steps = await upgrade(ONE, { ...ONE, ...off });
+  expect(steps).toMatch(/confirmRevision=1.*delete pvc .*delete pod .*rollout status/s);
+  expect(steps).not.toContain('[persistence-off]');
+  expect(await upgrade({}, off)).not.toContain('delete pvc');
+  expect(await upgrade(ONE, { ...ONE, redisConfig: SNAPSHOTS })).not.toContain('delete pvc');
+});
+
 test('going back to one member cannot be confirmed', async () => {
   const refusal = await upgrade(GROWN, { ...ONE, confirmRevision: 1 });
   expect(refusal).toMatch(/\[back-to-one\].*backup/s);

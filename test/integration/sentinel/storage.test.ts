@@ -1,8 +1,11 @@
 // Storage that misbehaves while clients write.
 
-import { appendFileSync, readdirSync, readFileSync } from 'node:fs';
+import { execFile } from 'node:child_process';
+import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { busybox } from '../../support/servers/engines';
+import { promisify } from 'node:util';
+import { findCode } from '../../support/markdown';
+import { busybox, requireEngine } from '../../support/servers/engines';
 import { awaitSuccessor, expectHandover, expectRecovery } from '../../support/servers/events';
 import { until } from '../../support/servers/poll';
 import type { LocalRelease } from '../../support/servers/release';
@@ -72,7 +75,7 @@ test.each([
           appendFileSync(join(folder, file.sort().at(-1) ?? ''), tail);
         }
         release.start();
-        if (needsRepair) await repair(release);
+        if (needsRepair) await Promise.all([0, 1, 2].map((ordinal) => repair(release, ordinal)));
         const master = await release.settled();
         expect(await release.ask(master, (redis) => redis.get('greeting'))).toBe('hello');
       },
@@ -80,20 +83,34 @@ test.each([
   },
 );
 
-async function repair(release: LocalRelease): Promise<void> {
-  await until('a server refuses its file', 60, () =>
-    release.pods.some((pod) => pod?.container('redis').restarts),
-  );
-  const page = readFileSync(join(__dirname, '../../../docs/runbooks/README.md'), 'utf8');
-  const command = /-c sentinel -- sh -c '(.*check-aof.*)'/.exec(page)?.[1];
+test('the runbook repairs the file and the manifest of one server, and keeps what it cuts off', () =>
+  withRelease('redis-8.2', { redis: { members: 1 } }, async (release) => {
+    const file = join(release.dataDirectory(0), 'appendonlydir/appendonly.aof.1.incr.aof');
+    const manifest = join(file, '../appendonly.aof.manifest');
+    const damages: [damage: () => void, lost: string][] = [
+      [() => appendFileSync(file, ZEROS + TORN), ZEROS + TORN], // "Bad file format"
+      [() => writeFileSync(manifest, ''), ''], // "Found an empty AOF manifest"
+      [() => rmSync(manifest), ''], // Redis itself would start empty
+    ];
+    await release.ask(0, (redis) => redis.incr('counter'));
+    for (const [damage, lost] of damages) {
+      await release.crash(0);
+      damage();
+      release.start();
+      const [, lostFile] = (await repair(release, 0)).trim().split(': see ');
+      expect(readFileSync(lostFile, 'utf8')).toBe(lost);
+      expect(await release.ask(await release.settled(), (redis) => redis.get('counter'))).toBe('1');
+    }
+  }));
+
+/** Runs the runbook's command on a member's volume, and returns its output. */
+async function repair(release: LocalRelease, ordinal: number): Promise<string> {
+  await until('a failed start', 90, () => release.pod(ordinal).container('redis').restarts > 0);
+  const command = findCode('docs/runbooks/README.md', 'sh', 'check-aof')
+    .replace(/^kubectl .*? -- /, '')
+    .replaceAll('/data/', `${release.dataDirectory(ordinal)}/`);
   // As in the images, the program is a link to the server.
-  const script =
-    'ln -s "$(command -v redis-server)" /run/redis/redis-check-aof; ' +
-    `PATH=$PATH:/run/redis; ${command}`;
-  for (const ordinal of [0, 1, 2])
-    expect(
-      await release.pod(ordinal).container('sentinel').exec(['sh', '-c', script]),
-    ).toMatchObject({
-      output: expect.stringContaining('Successfully truncated'),
-    });
+  const link = `ln -sf ${requireEngine('redis-8.2').programs}/redis-server redis-check-aof; PATH=$PWD:$PATH`;
+  const options = { cwd: release.dataDirectory(ordinal), timeout: 60_000 };
+  return (await promisify(execFile)('sh', ['-c', `${link}; ${command}`], options)).stdout;
 }

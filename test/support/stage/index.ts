@@ -20,7 +20,7 @@ import { type ChangingReply, NOW, type Reply, type Scene } from './scene';
 export { EMPTY, type Fields, HELD_BACK, master, replica, unlinked } from './info';
 export { NOW, type Replies, type Reply, type Scene } from './scene';
 
-export const WITH_DATA = `mkdir appendonlydir; touch -d @${NOW} appendonlydir/a.incr.aof`;
+export const WITH_DATA = `mkdir appendonlydir; touch -d @${NOW} appendonlydir/a.incr.aof appendonlydir/a.manifest`;
 
 /** What a broken script prints, such as `sh: 3: is_mastr: not found`. */
 const SHELL_ERROR = /not found|parameter not set|unbound variable|syntax error|^sed: |^m?awk: /im;

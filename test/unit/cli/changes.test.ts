@@ -317,7 +317,7 @@ const SIBLINGS: ChangeCase[] = [
   },
   {
     name: 'no persistence for a single member',
-    rows: 'volatile persistence-off',
+    rows: 'volatile',
     before: { members: 1 },
     after: { members: 1, redisConfig: { appendonly: 'no' } },
   },

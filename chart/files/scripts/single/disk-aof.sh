@@ -8,5 +8,5 @@ has_other_format() {
 
 prepare_disk() {
   delete_temporary_files
-  trim_zeros "$(data_file)"
+  prepare_aof "$(data_file)"
 }
