@@ -11,6 +11,7 @@ export const SCRIPTS = {
   'dump.sh': read('cli/topology/dump.sh'),
   'load.sh': read('cli/topology/sentinel/load.sh'),
   'replace.sh': read('cli/topology/sentinel/replace.sh'),
+  'replace-files.sh': read('cli/topology/sentinel/replace-files.sh'),
   'gate.sh': read('cli/topology/cluster/gate.sh'),
   'distribute.sh': read('cli/topology/cluster/distribute.sh'),
   'distribute.lua': read('cli/topology/cluster/distribute.lua'),

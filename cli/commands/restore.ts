@@ -12,7 +12,7 @@ file. The release keeps its name, addresses and passwords, so applications need 
 
 The command test-loads the file in a temporary pod, shows what the restore costs, and asks. It then
 saves the current data to this machine, and replaces it. Meanwhile, writes fail, and scheduled
-backups are suspended.
+backups are suspended. If the only server can't start, its old files stay on its volume instead.
 
 "latest" is the newest backup. If that was taken after most keys were lost, the command lets you
 choose between it and the last good one.

@@ -30,6 +30,9 @@ export const status: Command = {
 problems. It changes nothing. The exit code is 2 if there is a problem or an unfinished update. A
 warning about an outdated version does not change the exit code.
 
+Each master gets a test write that changes no data. It is sent from the master's own pod, so it does
+not test a client's network path or login. Whatever could not be read is listed as "Not seen".
+
 A release with shards has a row for each shard instead, and --output json also has each member.
 Slots that are still moving count as an unfinished update.`,
   arguments: RELEASE_ARGUMENT,

@@ -6,4 +6,5 @@ export * from './objects';
 export { isAllowed } from './permissions';
 export * from './pods';
 export * from './secrets';
+export * from './selector';
 export * from './write';

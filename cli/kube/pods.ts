@@ -86,7 +86,10 @@ export function podState(pod: Pod | undefined, node?: Node): PodState {
   const message = pod.metadata.deletionTimestamp ? 'Terminating' : waitingMessage(pod);
   if (message !== undefined) return { state: 'down', pod: message };
   const waiting = containerStatuses(pod).find(({ state }) => state?.waiting)?.state?.waiting;
-  const reason = waiting?.reason ?? pod.status.phase ?? 'Pending';
+  // Between two attempts, a crashing container is either waiting or terminated.
+  const exited = pod.status.containerStatuses?.find(({ state }) => state?.terminated);
+  const reason =
+    waiting?.reason ?? exited?.state?.terminated?.reason ?? pod.status.phase ?? 'Pending';
   if (reason === 'Running') return { state: 'running', pod: reason };
   const isStarting = ['Pending', 'PodInitializing', 'ContainerCreating'].includes(reason);
   return { state: isStarting ? 'starting' : 'down', pod: reason };

@@ -1,7 +1,7 @@
 // Reads the root causes behind a release's symptoms: missing Secrets, logs, events and volumes.
 
 import { Engine } from '../../lib';
-import { engineWarning, findRefusal } from '../../lib/internal';
+import { ENDPOINT_LABEL, engineWarning, findRefusal } from '../../lib/internal';
 import {
   type Claim,
   type ContainerStatus,
@@ -13,13 +13,16 @@ import {
   KubectlError,
   type Pod,
   parseQuantity,
+  type Resources,
   secretUses,
+  selects,
   shortenMessage,
   stripLogPrefix,
   waitingMessage,
 } from '../kube';
 import { inYaml } from '../release-file';
 import { printable } from '../text';
+import { readDescriptor } from './descriptor';
 import type { InstalledGroup, InstalledRelease } from './discovery';
 import type { Observed } from './status';
 
@@ -136,6 +139,13 @@ export function isStuck(pod: Pod, isLoading: boolean): boolean {
   return Date.now() - Date.parse(since) > STUCK_AFTER_MS;
 }
 
+/** Whether the server has exited with an error, and has not passed its startup probe since. */
+export function hasServerCrashed(pod: Pod | undefined): boolean {
+  const server = containerStatuses(pod).find(({ name }) => name === 'redis');
+  if (server === undefined || server.started) return false;
+  return Boolean((server.state?.terminated ?? server.lastState?.terminated)?.exitCode);
+}
+
 function keepsFailing({ ready, state, restartCount }: ContainerStatus): boolean {
   if (ready) return false;
   return restartCount > 1 || FAILURE_REASON.test(state?.waiting?.reason ?? '');
@@ -153,6 +163,35 @@ export function findOutOfMemoryWarnings(pod: Pod | undefined): string[] {
     );
   }
   return warnings;
+}
+
+export function findScaledGroups({ groups }: InstalledRelease): Observed['scaled'] {
+  const counts = groups.map(({ statefulSet, pods }) => ({
+    group: statefulSet.metadata.name,
+    replicas: pods.length,
+    declared: readDescriptor(statefulSet).group.members,
+  }));
+  return counts.filter(({ replicas, declared }) => replicas !== declared);
+}
+
+export function findBrokenServices(
+  { name, descriptor }: InstalledRelease,
+  services: readonly Resources['services'][] | undefined,
+  pods: readonly Pod[],
+): string[] {
+  // A migration has no Services for clients yet.
+  if (services === undefined || pods.length === 0 || descriptor.migratesFrom) return [];
+  const selectsAnyPod = (matchLabels?: Record<string, string>) =>
+    pods.some(({ metadata }) => selects({ matchLabels }, metadata.labels ?? {}));
+  const broken = services
+    .filter(({ metadata, spec }) => metadata.name === name || spec.selector?.[ENDPOINT_LABEL])
+    .filter(({ spec }) => !selectsAnyPod(spec.selector))
+    .map(({ metadata }) => metadata.name);
+  // With several members, `moved` reports their own Services.
+  const { group } = descriptor;
+  const expected = group.members === 1 ? [name, `${group.name}-0`] : [name];
+  const existing = services.map(({ metadata }) => metadata.name);
+  return [...expected.filter((service) => !existing.includes(service)), ...broken];
 }
 
 /** The member PVCs that are smaller than the StatefulSet's template. */

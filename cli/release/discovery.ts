@@ -4,6 +4,7 @@ import { RELEASE_LABEL } from '../../lib/internal';
 import { CommandError } from '../errors';
 import {
   hasReleaseLabel,
+  ignoreFailure,
   type Kubectl,
   type KubeObject,
   objectNames,
@@ -12,6 +13,9 @@ import {
   type StatefulSet,
 } from '../kube';
 import { type Descriptor, readDescriptor } from './descriptor';
+
+/** How to bring back an object that was deleted or edited. */
+export const REDEPLOY = 'Deploy the release again, with apply, kubectl apply or helm upgrade';
 
 /** A master and its replicas. */
 export interface InstalledGroup {
@@ -90,6 +94,10 @@ export async function findRelease(kubectl: Kubectl, name?: string): Promise<Inst
   const where = `the namespace ${namespace} of ${context}`;
   if (found.length > 1)
     throw new CommandError(`${where} has several releases; specify one of ${listNames(found)}`);
+  const selector = name === undefined ? `--selector=${RELEASE_LABEL}` : releaseSelector(name);
+  const [service] = (await kubectl.list('services', selector).catch(ignoreFailure())) ?? [];
+  if (service !== undefined)
+    throw new CommandError(`${releaseName(service)} in ${where} has no StatefulSet. ${REDEPLOY}`);
   const missing = name === undefined ? 'no release' : `no release ${name}`;
   throw new CommandError(`${missing} in ${where}; ${suggestAlternative(sets)}`);
 }

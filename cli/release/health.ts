@@ -20,9 +20,19 @@ export function findUnhealthyReason(
 ): string | undefined {
   const down = members.find((member) => !isUp(member));
   if (down === undefined) return failoverObstacle;
+  if (down.ready && isUnseen(down)) return `${down.name} could not be queried`;
   if (down.state === 'running') return `${down.name} is not ready`;
   const podStateText = down.pod;
   return `${down.name} is not ready (${podStateText})`;
+}
+
+/** Whether its pod runs, but `kubectl exec` failed. Its server may be fine. */
+export const isUnseen = ({ state, probed }: MemberStatus) => state === 'running' && !probed;
+
+/** Says why the release is not healthy, for the line `failover`. */
+export function describeRisk({ members, problems, unhealthy }: ReleaseStatus): string {
+  const isUnknown = problems.length === 0 && members.some(isUnseen);
+  return `${isUnknown ? 'unknown' : 'at risk'}: ${unhealthy}`;
 }
 
 function isUp({ state, ready, role, connected }: MemberStatus): boolean {
@@ -78,8 +88,7 @@ export function hasNothingToReport(status: ReleaseStatus): boolean {
 
 /** Whether most members are running but could not be queried, as without exec permission. */
 export function areMostMembersUnprobed({ members }: Observed): boolean {
-  const unprobed = members.filter(({ state, probed }) => state === 'running' && !probed);
-  return unprobed.length > members.length / 2;
+  return members.filter(isUnseen).length > members.length / 2;
 }
 
 /** Why a member could not be queried. */

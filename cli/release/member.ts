@@ -1,6 +1,7 @@
 // How the command line runs redis-cli and the release's scripts in a member's pod.
 
 import { RUN_PATH, SCRIPTS_PATH } from '../../lib/internal';
+import { kubectlLine } from '../command';
 import { CommandError } from '../errors';
 import type { ExecOptions, Kubectl } from '../kube';
 import { Info } from './info';
@@ -31,6 +32,10 @@ const PASSWORDS_DIR = `${RUN_PATH}/passwords`;
 export function printPasswordArguments(pod: string, user: string): string[] {
   return ['exec', pod, '-c', 'redis', '--', 'cat', `${PASSWORDS_DIR}/${user}`];
 }
+
+/** A line for the user to type, which reaches a member even while it is not ready. */
+export const redisCliLine = (namespace: string, pod: string, ...command: string[]) =>
+  kubectlLine(namespace, 'exec', pod, '-c', 'redis', '--', ...redisCliCommand(...command));
 
 /** Parses the lines such as `state=frozen` that scripts print, and ignores all other lines. */
 export function parseFields(text: string): { readonly [key: string]: string | undefined } {

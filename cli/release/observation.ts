@@ -26,9 +26,12 @@ import { mapInBatches } from '../wait';
 import { RESTORED_ANNOTATION } from './backups';
 import {
   engineWarnings,
+  findBrokenServices,
   findMissingSecrets,
   findOutOfMemoryWarnings,
+  findScaledGroups,
   findSmallClaims,
+  hasServerCrashed,
   isStuck,
   readLogTail,
   readWarning,
@@ -49,6 +52,11 @@ const WRITE_STATUS_FIELDS = [
 
 /** The first sentence of an error reply, such as `ERR max number of clients reached`. */
 const ERROR_REPLY = /\b(ERR|BUSY|WRONGPASS) [^.\n]*/;
+/** The same for the errors that only a write gets. The probe prints TIMEOUT for no reply. */
+const WRITE_ERROR_REPLY = /^(OOM|MISCONF|NOREPLICAS|LOADING|TIMEOUT)[^.\n]*/;
+
+/** The subject of the read error if the Services can't be listed. */
+export const SERVICES_SUBJECT = 'the Services';
 
 /** What `readMember` needs that is the same for all members. */
 interface ReadContext {
@@ -102,7 +110,7 @@ export async function observe(
       errors.attempt('the PVC sizes', kubectl.list('persistentvolumeclaims', selector), isOptional),
       errors.attempt('the backups', kubectl.list('cronjobs.batch', selector)),
       errors.attempt('the Jobs', kubectl.list('jobs.batch', selector)),
-      errors.attempt('the Services', kubectl.list('services', selector)),
+      errors.attempt(SERVICES_SUBJECT, kubectl.list('services', selector)),
       findMissingSecrets(release),
     ]);
 
@@ -121,8 +129,11 @@ export async function observe(
     name: release.name,
     namespace: release.namespace,
     managedBy: findManagingTool(groups[0].statefulSet),
+    helmRelease: groups[0].statefulSet.metadata.annotations?.['meta.helm.sh/release-name'],
     engine: engines.join(' and ') || undefined,
     members,
+    scaled: findScaledGroups(release),
+    brokenServices: findBrokenServices(release, services, pods),
     certificateEnds: findFirstExpiry(answered),
     backups: cronJobs.length > 0 ? backupStatus(cronJobs[0], jobs, pods) : undefined,
     restore: newestJob('restore', jobs, pods),
@@ -250,7 +261,7 @@ function updateStatus(
   if (!readings.some(isUpdating)) return undefined;
   // A StatefulSet updates its pods from the last to the first.
   const stuckAt = members.filter(({ stuck }) => stuck).at(-1)?.name;
-  const blockedBy = listBlockingPods(readings);
+  const blockedBy = stuckAt ? listBlockingPods(readings) : [];
   return {
     updated: readings.filter(isUpdated).length,
     total: members.length,
@@ -260,25 +271,30 @@ function updateStatus(
 }
 
 /**
- * The old pods to delete while a member waits for a node. Kubernetes does not replace them while
- * another pod is unready, but that pod may be waiting for them to start, or for their node.
+ * The old pods to delete in a stuck update. Kubernetes does not replace them while another pod is
+ * unready, but that pod may be waiting for them to start, or for their node.
  */
 function listBlockingPods(readings: readonly MemberReading[]): string[] {
-  const stuckSets = readings
-    .filter(({ pod }) => findPlacementConflict(pod) !== undefined)
-    .map(({ statefulSet }) => statefulSet);
+  const waitsForNode = readings.some(({ pod }) => findPlacementConflict(pod) !== undefined);
+  const isNewRevisionBroken = readings.some(
+    (reading) => !isOld(reading) && podState(reading.pod).state !== 'running',
+  );
+  if (isNewRevisionBroken && !waitsForNode) return [];
   return readings
-    .filter(({ statefulSet }) => stuckSets.includes(statefulSet))
-    .filter(isOldAndUnstarted)
+    .filter(isOld)
+    .filter(isUnstarted)
     .map(({ name }) => name);
 }
 
-function isOldAndUnstarted({ statefulSet, pod }: MemberReading): boolean {
+const isOld = ({ statefulSet, pod }: MemberReading) =>
+  podRevision(pod) !== statefulSet.status?.updateRevision;
+
+function isUnstarted({ statefulSet, pod, probe }: MemberReading): boolean {
   if (pod === undefined || pod.metadata.deletionTimestamp) return false;
+  if (isReady(pod) || hasStartedServer(pod) || probe?.info.get('loading') === '1') return false;
   // A server that has restarted may have left its data on an emptyDir.
   const hasRestarted = containerStatuses(pod).some(({ restartCount }) => restartCount > 0);
-  if (isReady(pod) || hasStartedServer(pod) || hasRestarted) return false;
-  return podRevision(pod) !== statefulSet.status?.updateRevision;
+  return !hasRestarted || statefulSet.spec.volumeClaimTemplates !== undefined;
 }
 
 /** Whether the member's StatefulSet is in the middle of a rolling update. */
@@ -336,6 +352,7 @@ function memberStatus(reading: MemberReading, hasAddressChanged: boolean): Membe
     probed: probe !== undefined,
     ready: findCondition(pod, 'Ready')?.status === 'True',
     stuck: isNodeLost(node) || (pod !== undefined && isStuck(pod, isLoading)),
+    startup: startupState(reading),
     placementConflict: findPlacementConflict(pod),
     logTail,
     node: pod?.spec.nodeName,
@@ -343,6 +360,11 @@ function memberStatus(reading: MemberReading, hasAddressChanged: boolean): Membe
     restarts: containers.reduce((sum, { restartCount }) => sum + restartCount, 0),
     ...(probe && serverStatus(probe, pod)),
   };
+}
+
+function startupState({ pod, probe }: MemberReading): MemberStatus['startup'] {
+  if (hasServerCrashed(pod)) return 'crashed';
+  return probe?.section('started') === 'no' ? 'waiting' : undefined;
 }
 
 /** Parses a line of `df -Pk`, which counts in KiB: `/dev/sdb 8154588 1024 8137180 1% /data`. */
@@ -370,6 +392,7 @@ function serverStatus(probe: MemberProbe, pod: Pod | undefined): Partial<MemberS
   return {
     ...fromFiles,
     role: info.role,
+    error: WRITE_ERROR_REPLY.exec(probe.section('write'))?.[0],
     connected: info.role === 'master' ? undefined : info.isConnected,
     keys: info.keys,
     minReplicas: Number(probe.section('replicas')) || 0,

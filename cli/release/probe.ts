@@ -15,7 +15,11 @@ const HAS_GROUP = `[ -n "\${MEMBER_COUNT:-}" ]`;
 const SECTIONS: ProbeSections = {
   // The addresses of the group's members, separated by spaces.
   members: `! ${HAS_GROUP} || echo "$MEMBERS"`,
-  info: 'query INFO',
+  info: 'info=$(query INFO); printf "%s\\n" "$info"',
+  // This script changes nothing, but with a shebang, a server rejects it whenever it rejects writes.
+  write: `case $info in
+  *role:master*) query EVAL '#!lua\nreturn 1' 0 || echo TIMEOUT ;;
+esac`,
   replicas: 'query CONFIG GET min-replicas-to-write | tail -n 1',
   // $PASSWORDS has the passwords that this pod started with, and $MOUNTED those that a new pod
   // would get. A pod logs in with the file `default`, and also accepts `default.other` during a

@@ -5,7 +5,8 @@ import { cliCommand, kubectlLine } from '../command';
 import type { PlacementConflict } from '../kube';
 import { counted } from '../terminal';
 import { parseBackupName } from './backups';
-import { printPasswordArguments } from './member';
+import { REDEPLOY } from './discovery';
+import { printPasswordArguments, redisCliLine } from './member';
 import type { MemberStatus, Observed, Problem, Usage } from './status';
 
 const TWO_WEEKS_MS = 14 * 24 * 3_600_000;
@@ -21,6 +22,37 @@ const PLACEMENT_ADVICE: Record<PlacementConflict, string> = {
   'other-pods':
     'Pods with a required anti-affinity keep it off their nodes. Add or uncordon a node, or see ' +
     'the help for which old pod to delete',
+};
+
+const CLIENTS_PAGE = 'troubleshooting/clients-cannot-connect-or-write';
+const NOT_READY_PAGE = 'troubleshooting/pods-are-running-but-not-ready';
+
+interface Remedy extends Partial<Pick<Problem, 'page' | 'risk'>> {
+  readonly advice: string;
+  /** What to send to the server. */
+  readonly command?: readonly string[];
+}
+
+/** By the code at the start of an error reply. */
+const REMEDIES: { readonly [code: string]: Remedy | undefined } = {
+  OOM: { advice: 'Raise the memory limit, or delete keys', page: 'alerts/RedisMemoryNearLimit' },
+  MISCONF: { advice: 'Enlarge or repair its volume', page: 'alerts/RedisPersistenceFails' },
+  NOREPLICAS: {
+    advice:
+      'This is normal during a restore or a planned stop. Otherwise, bring its replicas back, ' +
+      'or undo your CONFIG SET of min-replicas-to-write',
+    page: 'alerts/RedisWritesBlocked',
+    risk: 'failover',
+  },
+  LOADING: { advice: 'Wait until it has finished' },
+  TIMEOUT: {
+    advice: 'It is overloaded, or paused. If this lasts while no pod is stopping, end the pause',
+    command: ['CLIENT', 'UNPAUSE'],
+  },
+  BUSY: {
+    advice: 'Stop the script. If it has written already, only SHUTDOWN NOSAVE does that',
+    command: ['SCRIPT', 'KILL'],
+  },
 };
 
 /** The problems that only a topology can find. */
@@ -39,10 +71,8 @@ export interface TopologyProblems {
 
 /** A release's problems, worst first. Anything that could not be read is not reported as one. */
 export function findProblems(status: Observed, topology: TopologyProblems): Problem[] {
-  if (status.members.length === 0)
-    return [{ what: 'the release is scaled to 0', page: 'operate/stop-and-start-a-release' }];
-
   const causes = [
+    ...status.scaled.map((scaled) => describeScaledGroup(status, scaled)),
     ...findSecretProblems(status),
     ...findReplacedPassword(status),
     ...findStuckUpdate(status),
@@ -60,10 +90,12 @@ export function findProblems(status: Observed, topology: TopologyProblems): Prob
     ...topology.replication(members.length).map(withFailoverRisk),
     ...findStoppedPods(members),
     ...members.flatMap((member) => [
-      ...findServerProblems(member),
+      ...findErrorReply(member, status.namespace),
+      ...findServerProblems(member, { isAlone: status.members.length === 1 }),
       ...findCapacityProblems(member),
     ]),
     ...findUnreadyPods(members),
+    ...status.brokenServices.map(describeBrokenService),
     ...topology.features,
     ...findExpiringCertificate(status),
     ...findLostKeys(status),
@@ -91,20 +123,45 @@ function isDownForKnownReason(member: MemberStatus, status: Observed): boolean {
 const isDown = ({ state, ready }: MemberStatus) => state !== 'running' || !ready;
 
 /** The command that undoes the last change. Argo CD and Flux need a revert in Git. */
-export function adviseRollback({ namespace, managedBy }: Observed): string {
-  if (managedBy === 'Helm') return `helm rollback RELEASE -n ${namespace}`;
+export function adviseRollback({ namespace, managedBy, helmRelease }: Observed): string {
+  if (managedBy === 'Helm') return `helm rollback ${helmRelease} -n ${namespace}`;
   if (managedBy !== undefined) return 'git revert COMMIT';
   return cliCommand(namespace, 'apply', 'PREVIOUS_FILE');
 }
 
 /** The command that restores a backup. */
-function adviseRestore({ name, namespace }: Observed, backup: string) {
+export function adviseRestore({ name, namespace }: Observed, backup: string) {
   return cliCommand(namespace, 'restore', backup, name);
 }
 
 /** The command that applies a change. None if another tool manages the release. */
 export const adviseApply = ({ namespace, managedBy }: Observed) =>
   managedBy === undefined ? cliCommand(namespace, 'apply', 'FILE') : undefined;
+
+function describeScaledGroup(
+  { namespace, members }: Observed,
+  { group, replicas, declared }: Observed['scaled'][number],
+): Problem {
+  const what = `${group} is scaled to ${replicas}, but declares ${counted(declared, 'member')}`;
+  const page = 'operate/use-kubectl-and-helm-directly';
+  // After `kubectl rollout undo`, the pods beyond the declared number may have the newest data.
+  const surplus = members.filter((member) => member.group === group).slice(declared);
+  if (surplus.some(({ keys }) => keys))
+    return { what: `${what}. The other pods have data: deploy with members: ${replicas}`, page };
+  const next = kubectlLine(namespace, 'scale', 'statefulset', group, `--replicas=${declared}`);
+  return { what: `${what}. Only the setting members can change that number`, page, next };
+}
+
+export const describeBrokenService = (name: string): Problem => ({
+  what: `the Service ${name} is missing, or selects no pod. ${REDEPLOY}`,
+  page: 'troubleshooting/a-service-was-deleted',
+});
+
+/** @param members those of one group */
+export function findSeveralMasters(members: readonly MemberStatus[], page: string): Problem[] {
+  const masters = members.filter(({ role }) => role === 'master').map(({ name }) => name);
+  return masters.length > 1 ? [{ what: `${masters.join(' and ')} are masters`, page }] : [];
+}
 
 function findSecretProblems({ members, missingSecrets }: Observed): Problem[] {
   // A running member still has the passwords that it started with.
@@ -113,7 +170,7 @@ function findSecretProblems({ members, missingSecrets }: Observed): Problem[] {
     const fault = keys ? `has no key ${keys.join(' or ')}` : 'does not exist';
     return {
       what: `the Secret ${secret} ${fault}, and no pod can start without it`,
-      page: isRecoverable ? RECOVER_PASSWORD_PAGE : 'secure-a-release',
+      page: isRecoverable ? RECOVER_PASSWORD_PAGE : 'gitops/create-the-secret',
       risk: 'secret',
       subject: secret,
     };
@@ -143,28 +200,30 @@ function findStuckUpdate(status: Observed): Problem[] {
   const { members, update } = status;
   const stuck = members.find(({ name }) => name === update?.stuckAt);
   if (stuck === undefined) return [];
-  if (update?.blockedBy) return [describeBlockingPods(status.namespace, update.blockedBy)];
+  const waitsForNode = members.some(({ placementConflict }) => placementConflict);
+  const page = waitsForNode ? FREE_NODE_PAGE : 'troubleshooting/an-update-went-wrong';
+  if (update?.blockedBy) return [describeBlockingPods(status.namespace, update.blockedBy, page)];
   const reason = stuck.state === 'running' ? 'it is not becoming ready' : explainStoppedPod(stuck);
-  // Going back to the last revision does not bring back a replaced password.
+  // Going back to the last revision does not undo a replaced password, or a scaling.
   const isPasswordReplaced = members.some(({ hasOldPassword }) => hasOldPassword);
   return [
     {
       what: `the update is stuck at ${stuck.name}: ${reason}`,
-      page: stuck.placementConflict ? FREE_NODE_PAGE : 'troubleshooting/an-update-went-wrong',
+      page,
       logTail: stuck.logTail,
       risk: stuck.state === 'node-lost' ? 'node' : 'member',
       subject: stuck.name,
-      next: isPasswordReplaced ? undefined : adviseRollback(status),
+      next: isPasswordReplaced || status.scaled.length > 0 ? undefined : adviseRollback(status),
     },
   ];
 }
 
-function describeBlockingPods(namespace: string, pods: readonly string[]): Problem {
+function describeBlockingPods(namespace: string, pods: readonly string[], page: string): Problem {
   return {
     what:
       'the update is stuck, because Kubernetes does not replace the pods that still have the old ' +
-      `placement: ${pods.join(', ')}. They have not started Redis, so you can delete them`,
-    page: FREE_NODE_PAGE,
+      `settings: ${pods.join(', ')}. They have not started Redis, so you can delete them`,
+    page,
     risk: 'member',
     subject: pods[0],
     next: kubectlLine(namespace, 'delete', 'pod', ...pods),
@@ -237,17 +296,17 @@ function selectStoppedPodPage({ state, placementConflict }: MemberStatus): strin
 
 /** One problem for all unready members, except those that `findServerProblems` explains. */
 function findUnreadyPods(members: readonly MemberStatus[]): Problem[] {
-  const names = members
+  const unready = members
     .filter(({ state, ready }) => state === 'running' && !ready)
-    .filter((member) => !isSilent(member) && !isDisconnectedReplica(member))
-    .map(({ name }) => name);
+    .filter((member) => !isSilent(member) && !isDisconnectedReplica(member));
+  const names = unready.map(({ name }) => name);
   if (names.length === 0) return [];
   const what =
     names.length === 1
       ? `${names[0]} is not ready yet, and gets no traffic`
       : `${names.join(', ')} are not ready yet, and get no traffic`;
-  const page = 'troubleshooting/pods-are-running-but-not-ready';
-  return [{ what, page, risk: 'member', subject: names[0] }];
+  const [{ logTail }] = unready;
+  return [{ what, page: NOT_READY_PAGE, logTail, risk: 'member', subject: names[0] }];
 }
 
 /** Whether kubectl reached the pod, but the server in it did not answer INFO. */
@@ -256,7 +315,26 @@ const isSilent = ({ probed, role }: MemberStatus) => probed && role === undefine
 /** `connected` is undefined for a master, and for a server that does not respond. */
 const isDisconnectedReplica = ({ connected }: MemberStatus) => connected === false;
 
-function findServerProblems(member: MemberStatus): Problem[] {
+function findErrorReply({ name, role, error, state }: MemberStatus, namespace: string): Problem[] {
+  if (error === undefined || state !== 'running') return [];
+  const [code] = error.split(' ');
+  const { advice, command, page = CLIENTS_PAGE, risk }: Partial<Remedy> = REMEDIES[code] ?? {};
+  const symptom = role
+    ? `${name} rejects all writes: ${error}`
+    : `Redis in ${name} returns ${error}`;
+  const hasTooManyClients = error.includes('clients');
+  return [
+    {
+      what: advice ? `${symptom}. ${advice}` : symptom,
+      page: hasTooManyClients ? 'alerts/RedisConnectionsRejected' : page,
+      next: command && redisCliLine(namespace, name, ...command),
+      risk: role ? risk : 'member',
+      subject: name,
+    },
+  ];
+}
+
+function findServerProblems(member: MemberStatus, { isAlone }: { isAlone: boolean }): Problem[] {
   const { name, error } = member;
   const problems: Problem[] = [];
   if (member.moved) {
@@ -266,18 +344,17 @@ function findServerProblems(member: MemberStatus): Problem[] {
       risk: 'address',
     });
   }
-  if (member.state === 'running' && isSilent(member)) {
-    const symptom = error ? `returns ${error}` : 'is not responding';
-    const hasTooManyClients = error?.includes('clients');
+  if (member.state === 'running' && isSilent(member) && error === undefined) {
+    const isWaiting = member.startup === 'waiting';
     problems.push({
-      what: `Redis in ${name} ${symptom}`,
-      page: hasTooManyClients ? 'alerts/RedisConnectionsRejected' : 'alerts/RedisDown',
+      what: `Redis in ${name} ${isWaiting ? 'has not started yet' : 'is not responding'}`,
+      page: isWaiting ? NOT_READY_PAGE : 'alerts/RedisDown',
       risk: 'member',
       subject: name,
       logTail: member.logTail,
     });
   }
-  if (isDisconnectedReplica(member)) {
+  if (isDisconnectedReplica(member) && !isAlone) {
     problems.push({
       what: `${name} is not connected to the master`,
       page: 'alerts/RedisReplicaDisconnected',
@@ -304,8 +381,13 @@ function findCapacityProblems(member: MemberStatus): Problem[] {
       page: 'alerts/RedisVolumeNearFull',
     });
   }
-  if (!member.evicts && exceeds(member.memory, 0.95))
-    problems.push({ what: describeFullMemory(member), page: 'alerts/RedisMemoryNearLimit' });
+  if (!member.evicts && !member.error && exceeds(member.memory, 0.95)) {
+    const level = exceeds(member.memory, 1) ? 'full' : 'nearly full';
+    problems.push({
+      what: `the memory of ${name} is ${level}`,
+      page: 'alerts/RedisMemoryNearLimit',
+    });
+  }
   if (exceeds(member.residentMemory, HIGH_RESIDENT_SHARE)) {
     problems.push({
       what: `the resident memory of ${name} is near its limit, so a save can get it OOM-killed`,
@@ -324,12 +406,6 @@ function findCapacityProblems(member: MemberStatus): Problem[] {
 /** Whether more than this fraction of the limit is used. A limit of 0 means no limit. */
 function exceeds(usage: Usage | undefined, fraction: number): boolean {
   return usage !== undefined && usage.limit > 0 && usage.used > fraction * usage.limit;
-}
-
-function describeFullMemory({ name, role, memory }: MemberStatus): string {
-  if (!exceeds(memory, 1)) return `the memory of ${name} is nearly full`;
-  if (role === 'master') return `the memory of ${name} is full: writes are rejected`;
-  return `the memory of ${name} is full`;
 }
 
 /**

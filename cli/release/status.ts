@@ -9,9 +9,14 @@ export interface Observed<Member = MemberStatus> {
   readonly namespace: string;
   /** Argo CD, Flux or Helm, if one of them manages the release. */
   readonly managedBy?: string;
+  readonly helmRelease?: string;
   /** For example `redis 8.6.6`. */
   readonly engine?: string;
   readonly members: readonly Member[];
+  /** The groups whose StatefulSet has another number of replicas than was declared. */
+  readonly scaled: readonly { group: string; replicas: number; declared: number }[];
+  /** The Services that do not exist, or select no pod. */
+  readonly brokenServices: readonly string[];
   /** When the certificate or its CA expires, in ISO 8601. */
   readonly certificateEnds?: string;
   /** Undefined if backups are not configured. */
@@ -35,7 +40,7 @@ export interface Observed<Member = MemberStatus> {
     readonly updated: number;
     readonly total: number;
     readonly stuckAt?: string;
-    /** The old pods whose placement holds up the update. None of them has started its server. */
+    /** The old pods that hold up the update. None of them has started its server. */
     readonly blockedBy?: readonly string[];
   };
   /** The required Secrets that do not exist or lack these keys. */
@@ -76,8 +81,10 @@ export interface MemberStatus extends PodState {
   readonly probed: boolean;
   /** Whether its Service is gone, or has a new address that a running pod does not know. */
   readonly moved: boolean;
-  /** The error that its Redis returns. */
+  /** The error that its Redis returns to any command, or as a master to a write. */
   readonly error?: string;
+  /** Set while its start script waits, or its server has failed and not started again. */
+  readonly startup?: 'waiting' | 'crashed';
   /** Whether the pod is ready. */
   readonly ready: boolean;
   /** Whether it is not going to become ready by itself. */

@@ -136,6 +136,8 @@ export interface HelperServer {
   readonly connectsToMembers: boolean;
   /** As a Kubernetes quantity. Undefined for the memory of a member. */
   readonly memory?: string;
+  /** The member whose PVC the helper mounts, at /run/volume. */
+  readonly volumeOf?: Pick<MemberStatus, 'name' | 'node'>;
 }
 
 export interface RestorePlan {
@@ -249,6 +251,8 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
   checkSnapshots?(release: InstalledRelease, sources: readonly BackupSource[]): Promise<void>;
   /** What the user should know about each backup. */
   readonly backupNote?: string;
+  /** The member that can't start, if a restore can write to its volume instead. */
+  findOfflineMember?(status: Status): MemberStatus | undefined;
   /** Says why a restore must wait, if it must. Throws if waiting would not help. */
   findRestoreObstacle(status: Status, scope: RestoreScope): string | undefined;
   /**

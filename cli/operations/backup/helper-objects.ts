@@ -7,10 +7,16 @@ import {
   REDIS_PORT,
   RELEASE_LABEL,
 } from '../../../lib/internal';
-import type { Container, Job, PodSpec, PodTemplate, Resources } from '../../kube';
-import type { InstalledRelease } from '../../release';
+import {
+  type Container,
+  type Job,
+  type PodSpec,
+  type PodTemplate,
+  type Resources,
+  selects,
+} from '../../kube';
+import { claimName, type InstalledRelease } from '../../release';
 import type { HelperServer } from '../../topology';
-import { selects } from './selector';
 
 /** Describes a helper pod, which is modeled on one of the release's pods. */
 export interface HelperPlan {
@@ -27,6 +33,7 @@ export interface HelperPlan {
 /** On a helper's pod: the name of its Job. */
 export const HELPER_LABEL = 'cdk8s-redis-ha/helper';
 
+const MEMBER_MOUNT = { name: 'helper-member', mountPath: '/run/volume' };
 const LEASE_MOUNT = { name: 'helper-lease', mountPath: '/run/lease' };
 /** The command line keeps a helper alive by creating this file again and again. */
 export const LEASE_FILE = `${LEASE_MOUNT.mountPath}/renewed`;
@@ -73,7 +80,7 @@ function podSpec({ template, container, scratch, server }: HelperPlan) {
   const {
     containers,
     initContainers = [],
-    volumes,
+    volumes = [],
     affinity,
     // These two are named only to leave them out of `inherited`.
     topologySpreadConstraints: _topologySpreadConstraints,
@@ -86,15 +93,22 @@ function podSpec({ template, container, scratch, server }: HelperPlan) {
   const keptInitContainers = server
     ? initContainers.filter(({ restartPolicy }) => !restartPolicy)
     : [];
+  const member = server?.volumeOf;
+  const claims = member
+    ? [{ name: MEMBER_MOUNT.name, persistentVolumeClaim: { claimName: claimName(member.name) } }]
+    : [];
+  if (member) helper.volumeMounts.push(MEMBER_MOUNT);
   return {
     ...inherited,
+    // Most volumes can be attached to only one node.
+    nodeName: member?.node ?? inherited.nodeName,
     // With the members' anti-affinity, the helper would need a node that has no member.
     affinity: affinity?.nodeAffinity && { nodeAffinity: affinity.nodeAffinity },
     restartPolicy: 'Never',
     terminationGracePeriodSeconds: 1,
     initContainers: keptInitContainers,
     containers: [helper],
-    volumes: mountedVolumes([helper, ...keptInitContainers], volumes, scratch),
+    volumes: mountedVolumes([helper, ...keptInitContainers], [...volumes, ...claims], scratch),
   };
 }
 

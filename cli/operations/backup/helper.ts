@@ -112,7 +112,7 @@ async function waitUntilRunning(kubectl: Kubectl, job: string, progress: Progres
     const pod = (await kubectl.list('pods', `--selector=${HELPER_LABEL}=${job}`)).at(0);
     if (pod && isRunning(pod)) return pod;
     if (pod === undefined) await checkPodCreation(kubectl, job);
-    if (pod?.status.phase === 'Failed') throw startError('it failed');
+    if (pod?.status.phase === 'Failed') throw startError(pod.status.message ?? 'it failed');
     const node = findUnstartedPodNode(pod);
     if (node) {
       nodeSilentSince ??= Date.now();

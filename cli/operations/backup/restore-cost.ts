@@ -23,7 +23,7 @@ export function describeRestoreCost(
 ): string {
   const currentKeys = sum(plan.masters.map((master) => master.keys ?? 0));
   const lines = [
-    `Now:        ${counted(currentKeys, 'key')}`,
+    `Now:        ${plan.server.volumeOf ? 'unknown' : counted(currentKeys, 'key')}`,
     `Backup:     ${describeBackup(backup, keys)}`,
     '',
   ];

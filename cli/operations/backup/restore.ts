@@ -147,7 +147,9 @@ async function planAgain(
   const status = await waitUntilRestorable(release, scope, session.terminal);
   const plan = selectTopology(release.descriptor).planRestore(release, status, scope, backup);
   if (plan.layout !== testedPlan.layout || plan.sources.length !== testedPlan.sources.length)
-    throw new CommandError('nothing was changed: keys have moved meanwhile; try again');
+    throw new CommandError(
+      'nothing was changed: keys have moved, or a server has started or stopped; try again',
+    );
   return { status, plan };
 }
 
@@ -203,6 +205,7 @@ async function readRestoreStatus(
 ): Promise<ReleaseStatus> {
   const topology = selectTopology(release.descriptor);
   const status = await topology.readStatus(release);
+  if (topology.findOfflineMember?.(status)) return { ...status, unhealthy: undefined };
   const hasTimedOut = status.readErrors.some(({ failure }) => failure === 'timeout');
   // Members that time out may only be busy, so that is a reason to wait rather than to fail.
   if (!hasTimedOut) checkProbed(status);

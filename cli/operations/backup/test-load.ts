@@ -1,8 +1,9 @@
 // Loads a backup into a helper pod, which proves that the members can load it too.
 
+import { SCRIPTS_PATH } from '../../../lib/internal';
 import { CommandError } from '../../errors';
 import { KubectlError, rewordFailure } from '../../kube';
-import { parseFields } from '../../release';
+import { Conf, parseFields } from '../../release';
 import { type Progress, size } from '../../terminal';
 import type { RestorePlan } from '../../topology';
 import { createProgressStream } from './dump';
@@ -57,9 +58,14 @@ export async function testLoad(
   const memory = Number(fields.used_memory);
   if (Number.isNaN(keys) || Number.isNaN(memory))
     throw new CommandError(describeFailure('the helper did not respond'));
+  let limit = masters[0]?.memory?.limit;
+  if (server.volumeOf) {
+    const printConf = ['cat', `${SCRIPTS_PATH}/redis.conf`];
+    const conf = await kubectl.exec(helper.pod, printConf, { container: 'helper' });
+    limit = new Conf(conf).number('maxmemory');
+  }
   // A maxmemory of 0 means no limit.
-  const limit = masters[0]?.memory?.limit ?? 0;
-  if (limit > 0 && memory > limit)
+  if (limit && memory > limit)
     throw new CommandError(
       describeFailure(
         `a master needs ${size(memory)} and maxmemory is ${size(limit)}; raise the memory limit`,

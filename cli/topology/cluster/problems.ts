@@ -8,7 +8,10 @@ import {
   adviseRollback,
   areMostMembersUnprobed,
   findProblems,
+  findSeveralMasters,
+  isUnseen,
   type Problem,
+  REDEPLOY,
 } from '../../release';
 import { counted } from '../../terminal';
 import { type BlockedState, isBlocked } from './manager';
@@ -28,7 +31,17 @@ export function findClusterProblems(status: ClusterObserved, areSlotsMoving: boo
       features: findManagerDown(status),
     },
   );
-  return [...findManagerBlocked(status), ...memberProblems];
+  return [...findDeletedShards(status), ...findManagerBlocked(status), ...memberProblems];
+}
+
+function findDeletedShards({ shards, manager }: ClusterObserved): Problem[] {
+  const declared = Array.from({ length: manager.shardCount ?? 0 }, (_, number) => number);
+  return declared
+    .filter((number) => !shards.some(({ shard }) => shard === number))
+    .map((number) => ({
+      what: `shard ${number} has no StatefulSet. ${REDEPLOY}`,
+      page: NO_MASTER_PAGE,
+    }));
 }
 
 /** The pods of a shard that receives slots are not ready. That is no problem if they respond. */
@@ -47,7 +60,11 @@ function findReplicationProblems(status: ClusterObserved, areSlotsMoving: boolea
   // During a move or an update, it is normal that the members briefly disagree on the owners of
   // slots, and that replicas can't be elected.
   if (areSlotsMoving || update !== undefined) return outages;
-  return [...outages, ...findDisagreement(status), ...shards.flatMap(findMissingReplica)];
+  return [
+    ...outages,
+    ...findDisagreement(status),
+    ...shards.flatMap((shard) => findReplicaProblems(status, shard)),
+  ];
 }
 
 function findMissingMaster(
@@ -86,10 +103,12 @@ function findDisagreement({ members, manager }: ClusterObserved): Problem[] {
   return [{ what, page: MANAGER_PAGE }];
 }
 
-function findMissingReplica(shard: ShardStatus): Problem[] {
+function findReplicaProblems({ members }: ClusterObserved, shard: ShardStatus): Problem[] {
   const { serving, replicas } = shard;
   if (!serving || !ownsSlots(shard) || replicas.length === 0) return [];
-  if (replicas.some(({ inSync }) => inSync)) return [];
+  const inShard = members.filter(({ group }) => group === shard.group);
+  const mayFailOver = replicas.some(({ inSync }) => inSync) || inShard.some(isUnseen);
+  if (mayFailOver) return findSeveralMasters(inShard, MANAGER_PAGE);
   const what = `shard ${shard.shard} has no replica that can take over right now`;
   return [{ what, page: 'alerts/RedisShardReplicaMissing' }];
 }

@@ -26,6 +26,7 @@ export type ClusterStatus = ClusterObserved & Diagnosis;
 const SECTIONS = {
   // Prints `yes` while the member sends or receives slots, or does not answer.
   moving: `(. ${SCRIPTS_PATH}/engine.sh; is_still "$LOCALHOST" || echo yes)`,
+  state: 'query CLUSTER INFO',
   nodes: 'query CLUSTER NODES',
 };
 
@@ -86,8 +87,13 @@ function toClusterMember(
   const self = findSelf(view);
   const disconnectedAt = probe && findDisconnectionTime(probe);
   if (self === undefined) return { ...member, disconnectedAt };
+  // The probe's write has no key, so it does not get this error.
+  const isDown = probe?.section('state').includes('cluster_state:fail');
+  const error = isDown ? 'CLUSTERDOWN, as when it cannot reach most masters' : member.error;
   return {
     ...member,
+    // Clients write only to a master that has slots.
+    error: self.ranges.length > 0 ? error : undefined,
     id: self.id,
     heldBack: self.flags.includes('nofailover'),
     moving: probe?.section('moving') === 'yes',

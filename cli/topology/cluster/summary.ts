@@ -1,4 +1,4 @@
-import { areMostMembersUnprobed, countKeys, formatUsage } from '../../release';
+import { areMostMembersUnprobed, countKeys, describeRisk, formatUsage } from '../../release';
 import { counted, size } from '../../terminal';
 import type { Summary } from '../topology';
 import { isBlocked, type ManagerStatus } from './manager';
@@ -57,7 +57,7 @@ function describeFailover(status: ClusterStatus): string | undefined {
   const hasReplicas = status.members.length > status.shards.length;
   if (areMostMembersUnprobed(status) || !hasReplicas) return undefined;
   if (isMovingWithAllMembersUp(status)) return 'off in a shard while it receives slots';
-  if (status.unhealthy !== undefined) return `at risk: ${status.unhealthy}`;
+  if (status.unhealthy !== undefined) return describeRisk(status);
   return 'ready in every shard';
 }
 

@@ -4,12 +4,18 @@ import { EventEmitter, once } from 'node:events';
 import { SCRIPTS } from '../../../data/cli-scripts';
 import { guide } from '../../command';
 import { CommandError } from '../../errors';
-import { checkProbed, type InstalledRelease, parseFields, shellCommand } from '../../release';
+import {
+  checkProbed,
+  type InstalledRelease,
+  parseFields,
+  shellCommand,
+  waitForMembers,
+} from '../../release';
 import type { Steps } from '../../terminal';
 import { rejectWhenEnded, startHeartbeat } from '../heartbeat';
 import type { BackupFile, BackupSource, Replacement, RestorePlan, RestoreScope } from '../topology';
 import type { SentinelMember } from './observed';
-import { runningMaster, type SentinelStatus } from './status';
+import { readStatus, runningMaster, type SentinelStatus } from './status';
 
 /**
  * The command that runs scripts which are not mounted in the pods, so it includes their text. The
@@ -52,6 +58,11 @@ function listSyncedReplicas(status: SentinelStatus): SentinelMember[] {
   return connected.filter(({ lag }) => lag !== undefined);
 }
 
+export function findOfflineMember({ isOneServer, members, volumeSize }: SentinelStatus) {
+  if (!isOneServer || members.length > 1 || volumeSize === undefined) return undefined;
+  return members.find(({ startup }) => startup !== undefined);
+}
+
 export function findRestoreObstacle({
   name,
   replicatesFrom,
@@ -79,16 +90,58 @@ export function planRestore(
         'can load only a single RDB file. Restore it into a RedisCluster of any size, or merge ' +
         `its files: ${guide('operate-shards/go-back-to-sentinel')}`,
     );
-  return {
+  const common = {
     subject: `all data of ${release.name}`,
     masters: status.members.filter(({ role }) => role === 'master'),
-    sources: backupSources(status),
     blockedOperations: 'Writes',
+    loadCommand: loadCommand(backup.bytes),
+  };
+  const offline = findOfflineMember(status);
+  if (offline) {
+    const [claim] = release.groups[0].statefulSet.spec.volumeClaimTemplates ?? [];
+    if (claim.spec?.accessModes?.includes('ReadWriteOncePod'))
+      throw new CommandError(
+        'no second pod can mount a ReadWriteOncePod volume. Repair or replace it first: ' +
+          guide('troubleshooting/storage-failures'),
+      );
+    return {
+      ...common,
+      sources: [],
+      notes: [`${offline.name} can't start. Its files are kept in /data/before-restore-TIME.`],
+      server: { connectsToMembers: false, volumeOf: offline },
+      replace: (replacement, steps) => replaceFiles(release, replacement, steps),
+    };
+  }
+  return {
+    ...common,
+    sources: backupSources(status),
     notes: [],
     server: { connectsToMembers: false },
-    loadCommand: loadCommand(backup.bytes),
     replace: (replacement, steps) => replaceData(release, status, replacement, steps),
   };
+}
+
+/** The helper puts the backup on the volume of the only server, and a new pod loads it. */
+async function replaceFiles(
+  release: InstalledRelease,
+  { helper }: Replacement,
+  steps: Steps,
+): Promise<void> {
+  const { kubectl, pods } = release;
+  await steps.step('Replacing the files', async () => {
+    const states = new EventEmitter();
+    const scriptEnded = kubectl.exec(helper.pod, shellCommand(SCRIPTS['replace-files.sh']), {
+      container: 'helper',
+      seconds: Infinity,
+      onLine: (line) => states.emit(parseFields(line).state ?? ''),
+    });
+    await Promise.race([once(states, 'copied'), scriptEnded]);
+    // This frees the volume's lock, and ends the back-off of a crash loop.
+    await kubectl.delete([`pod/${pods[0]}`]);
+    await scriptEnded;
+  });
+  const { unhealthy } = await waitForMembers(() => readStatus(release), steps);
+  if (unhealthy) throw new CommandError(`the backup is restored, but ${unhealthy}; see status`);
 }
 
 /** Stops writes and saves the current data, and only then has the master sync from the helper. */

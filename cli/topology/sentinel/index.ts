@@ -12,7 +12,7 @@ import {
   describeConnection,
   revisedRows,
 } from './changes';
-import { backupSources, findRestoreObstacle, planRestore } from './data';
+import { backupSources, findOfflineMember, findRestoreObstacle, planRestore } from './data';
 import { findPlacementWarnings } from './problems';
 import { planPromotion, promote } from './promotion';
 import { HAS_SENTINEL } from './shape';
@@ -66,6 +66,7 @@ export const sentinel: Topology<SentinelStatus> = {
   describeConnection,
   backupExtension: 'rdb',
   backupSources,
+  findOfflineMember,
   findRestoreObstacle,
   planRestore,
 };

@@ -1,9 +1,22 @@
 // The problems that only a release with Sentinel can have. `findProblems` merges them with those
 // that any release can have, and sorts them by severity.
 
-import { cliCommand, guide } from '../../command';
-import { areMostMembersUnprobed, findProblems, type Observed, type Problem } from '../../release';
+import { cliCommand, guide, kubectlLine } from '../../command';
+import {
+  adviseRestore,
+  areMostMembersUnprobed,
+  describeBrokenService,
+  findProblems,
+  findSeveralMasters,
+  isUnseen,
+  type Observed,
+  type Problem,
+  redisCliLine,
+  SERVICES_SUBJECT,
+} from '../../release';
 import type { SentinelMember, SentinelObserved } from './observed';
+
+const SEVERAL_MASTERS_PAGE = 'alerts/RedisSeveralMasters';
 
 export function findSentinelProblems(status: SentinelObserved): Problem[] {
   if (status.replicatesFrom) {
@@ -16,23 +29,28 @@ export function findSentinelProblems(status: SentinelObserved): Problem[] {
   }
   // Until the last pod has a Sentinel, nobody expects a failover, and no proxy has to be ready.
   if (status.isOneServer || status.isGrowing) {
-    return findProblems(status, {
+    const problems = findProblems(status, {
       rootCauses: [],
-      replication: () => findOneServerProblems(status),
-      features: [],
+      replication: () => [
+        ...findDemotedServer(status),
+        ...findSeveralMasters(status.members, SEVERAL_MASTERS_PAGE),
+      ],
+      features: findMissingHost(status),
     });
+    return [...problems, ...findCrashedServer(status)];
   }
   return findProblems(status, {
     rootCauses: findLostVolume(status),
     replication: (expectedMembers) => {
       if (areMostMembersUnprobed(status)) return [];
       return [
-        ...findMasterProblems(status),
+        ...findMissingMaster(status),
+        ...findSeveralMasters(status.members, SEVERAL_MASTERS_PAGE),
         ...findUnreachableMaster(status),
         ...findFailoverProblems(status, expectedMembers),
       ];
     },
-    features: findProxyProblems(status),
+    features: [...findMissingHost(status), ...findProxyProblems(status)],
   });
 }
 
@@ -100,43 +118,48 @@ function isOverfullCache({ evicts, memory }: SentinelMember): boolean {
   return memory.used > 1.1 * memory.limit;
 }
 
-/** Reports a server without Sentinel that responds, but rejects writes. */
-function findOneServerProblems({ members }: SentinelObserved): Problem[] {
-  const [{ name, role, minReplicas = 0 }] = members;
-  if (role !== 'replica' && minReplicas < members.length) return [];
-  return [rejectedWrites(name)];
+function findDemotedServer({ namespace, members, isOneServer }: SentinelObserved): Problem[] {
+  const [{ name, role }] = members;
+  if (role !== 'replica') return [];
+  const what = `${name} rejects all writes, because it is a replica`;
+  const page = 'alerts/RedisNoMaster';
+  // During a growth, another member has taken over.
+  if (!isOneServer) return [{ what, page }];
+  const next = redisCliLine(namespace, name, 'REPLICAOF', 'NO', 'ONE');
+  return [{ what: `${what}. Unless a restore is running, undo that`, page, next }];
 }
 
-const rejectedWrites = (master: string | undefined): Problem => ({
-  what: `${master} rejects all writes, as it does during a restore or a planned stop`,
-  page: 'troubleshooting/clients-cannot-connect-or-write',
-});
+/** One server has no other member to copy its data from. */
+function findCrashedServer(status: SentinelObserved): Problem[] {
+  const { members, namespace, volumeSize, backups } = status;
+  if (members.length !== 1 || members[0].startup !== 'crashed' || members[0].role) return [];
+  const lead = 'the only server has crashed. If its log reports a damaged file';
+  const page = 'troubleshooting/repair-a-corrupted-file';
+  if (volumeSize === undefined) {
+    const next = kubectlLine(namespace, 'delete', 'pod', members[0].name);
+    return [{ what: `${lead}, delete the pod, which then starts empty`, page, next }];
+  }
+  const next = adviseRestore(status, backups ? 'latest' : 'FILE');
+  return [{ what: `${lead}, see the help to repair it, or restore a backup`, page, next }];
+}
 
-function findMasterProblems({ members, master }: SentinelObserved): Problem[] {
-  const problems: Problem[] = [];
-  const actingMasters = members.filter(({ role }) => role === 'master').map(({ name }) => name);
-  if (master === undefined) {
-    problems.push({
-      what: 'the Sentinels have no majority for any master',
-      page: 'alerts/RedisNoMaster',
-    });
-  } else if (!actingMasters.includes(master)) {
-    problems.push({
-      what: `the Sentinels report ${master}, which is not responding as master`,
-      page: 'alerts/RedisNoMaster',
-    });
+function findMissingHost(status: SentinelObserved): Problem[] {
+  const isExpected = status.isOneServer || status.proxies !== undefined;
+  const isUnknown = status.readErrors.some(({ subject }) => subject === SERVICES_SUBJECT);
+  if (!isExpected || isUnknown || status.masterAddress) return [];
+  return [describeBrokenService('for writes')];
+}
+
+function findMissingMaster({ members, master }: SentinelObserved): Problem[] {
+  const page = 'alerts/RedisNoMaster';
+  const elected = members.find(({ name }) => name === master);
+  if (elected === undefined) {
+    // A Sentinel that was not seen may complete a majority.
+    if (members.some(isUnseen)) return [];
+    return [{ what: 'the Sentinels have no majority for any master', page }];
   }
-  // To stop writes, the scripts set min-replicas-to-write to more replicas than the release has.
-  // With 3 members, the master has 2 replicas, so any value from 3 up stops them.
-  const requiredReplicas = members.find(({ name }) => name === master)?.minReplicas ?? 0;
-  if (requiredReplicas >= members.length) problems.push(rejectedWrites(master));
-  if (actingMasters.length > 1) {
-    problems.push({
-      what: `${actingMasters.join(' and ')} are masters`,
-      page: 'alerts/RedisSeveralMasters',
-    });
-  }
-  return problems;
+  if (elected.role === 'master' || isUnseen(elected)) return [];
+  return [{ what: `the Sentinels report ${master}, which is not responding as master`, page }];
 }
 
 /** Reports each Sentinel that takes a running master for down. It would vote to replace it. */
@@ -161,20 +184,21 @@ function findFailoverProblems(
   expectedMembers: number,
 ): Problem[] {
   const problems: Problem[] = [];
-  if (sentinels.canFailOver <= members.length / 2) {
+  const unseen = members.filter(isUnseen).length;
+  if (sentinels.canFailOver + unseen <= members.length / 2) {
     problems.push({
       what: 'the Sentinels cannot fail over right now',
       page: 'alerts/RedisQuorumUnreachable',
     });
   }
   const hasActingMaster = members.some(({ role }) => role === 'master');
-  if (hasActingMaster && !members.some(({ promotable }) => promotable)) {
+  if (hasActingMaster && unseen === 0 && !members.some(({ promotable }) => promotable)) {
     problems.push({
       what: 'no replica can be promoted right now',
       page: 'alerts/RedisReplicaDown',
     });
   }
-  if (master !== undefined && sentinels.agree < expectedMembers) {
+  if (master !== undefined && sentinels.agree + unseen < expectedMembers) {
     problems.push({
       what: `${sentinels.agree} of ${members.length} Sentinels agree on the master`,
       page: 'alerts/RedisSentinelMissing',

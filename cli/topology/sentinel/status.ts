@@ -55,7 +55,8 @@ export async function readStatus(release: InstalledRelease): Promise<SentinelSta
   const proxy = deployments?.at(0);
   const answered = probes.filter((probe) => probe !== undefined);
   // After a growth, `kubectl rollout undo` brings back the template of one server for all pods.
-  const isOneServer = release.descriptor.group.members === 1 && probes.length <= 1;
+  const hasOtherSentinels = probes.slice(1).some((probe) => probe && !lacksSentinel(probe));
+  const isOneServer = release.descriptor.group.members === 1 && !hasOtherSentinels;
   const isGrowing = !isOneServer && lacksSentinel(probes[0]);
   // Only a pod with a Sentinel lists the addresses of all members.
   const addresses = answered.find((probe) => !lacksSentinel(probe))?.addresses ?? [];

@@ -1,6 +1,6 @@
 // The lines at the top of `status` for a release with Sentinel.
 
-import { areMostMembersUnprobed } from '../../release';
+import { describeRisk, isUnseen } from '../../release';
 import { counted, duration } from '../../terminal';
 import type { Summary, SummaryLine } from '../topology';
 import type { SentinelMember } from './observed';
@@ -12,7 +12,7 @@ export function summarize(status: SentinelStatus): Summary {
   const failover = master === undefined ? undefined : describeFailover(status);
   return {
     // A migration has no master of its own.
-    master: status.replicatesFrom ? 'external' : (master?.name ?? 'none'),
+    master: status.replicatesFrom ? 'external' : (master?.name ?? noneOrUnseen(status)),
     roles: [masterOrSourceLine(status, master), ['failover', failover]],
     features: [
       ['host', status.masterAddress],
@@ -47,9 +47,10 @@ function masterOrSourceLine(
   return ['master', `${master.name}, for at least ${duration(secondsAsMaster)}`];
 }
 
-function describeFailover({ isOneServer, unhealthy, sentinels }: SentinelStatus): string {
+function describeFailover(status: SentinelStatus): string {
+  const { isOneServer, unhealthy, sentinels } = status;
   if (isOneServer) return `none, because this is one server; for failover, ${HOW_TO_GROW}`;
-  if (unhealthy !== undefined) return `at risk: ${unhealthy}`;
+  if (unhealthy !== undefined) return describeRisk(status);
   return `ready, with ${sentinels.agree} Sentinels`;
 }
 
@@ -58,8 +59,11 @@ function describeProxies({ proxies }: SentinelStatus): string | undefined {
   return `${proxies.ready} of ${proxies.wanted} ready`;
 }
 
+const noneOrUnseen = ({ members }: SentinelStatus) =>
+  members.some(isUnseen) ? 'not seen' : 'none';
+
 function describeMissingMaster(status: SentinelStatus): string {
-  if (status.master === undefined) return areMostMembersUnprobed(status) ? 'not seen' : 'none';
+  if (status.master === undefined) return noneOrUnseen(status);
   return status.waitsForBackup
     ? `none: ${status.master} starts when it has the backup`
     : `none: ${status.master} is expected, but is not responding as master`;

@@ -1,6 +1,7 @@
 // The command line sends shell code to the pods, and one server has fewer scripts than a member.
 
 import { run } from '../../../cli';
+import { redisCliCommand } from '../../../cli/release';
 import { cluster, type Faults, ONE_SERVER } from '../../support/cli/cluster';
 import { type Call, failed, fakeKubectl } from '../../support/cli/kubectl';
 import { ofKind } from '../../support/manifests';
@@ -30,6 +31,12 @@ async function runAgainst(release: LocalRelease, faults: Faults, args: string[])
   }
 }
 
+const WRITE_FAULTS = [
+  ['CONFIG SET maxmemory 1', 'writes: OOM', 'CONFIG SET maxmemory 100mb'],
+  ['CONFIG SET min-replicas-to-write 1', 'NOREPLICAS', 'CONFIG SET min-replicas-to-write 0'],
+  ['CLIENT PAUSE 600000 WRITE', 'CLIENT UNPAUSE', 'CLIENT UNPAUSE'],
+];
+
 test('status and cli work with one server, and in the middle of its growth', async () => {
   await withRelease('redis-8.2', { redis: { members: 1 } }, async (release) => {
     const write = ['cli', '--', 'SET', 'greeting', 'hello'];
@@ -39,6 +46,19 @@ test('status and cli work with one server, and in the middle of its growth', asy
     expect(output).toMatch(/^host +redis-master\./m);
     expect(output).toMatch(/^redis-0 +master +1 /m);
     expect(output).not.toMatch(/Not seen|sentinel/i);
+
+    const send = (line: string) =>
+      release
+        .pod(0)
+        .container('redis')
+        .exec(redisCliCommand(...line.split(' ')));
+    for (const [fault, reason, cure] of WRITE_FAULTS) {
+      await send(fault);
+      const givesReason = async () =>
+        (await runAgainst(release, ONE_SERVER, ['status'])).output?.includes(reason);
+      await until(`status says ${reason}`, 60, givesReason);
+      await send(cure);
+    }
 
     release.apply({ members: 3, proxy: {} });
     for (const ordinal of [1, 2]) release.start(ordinal);

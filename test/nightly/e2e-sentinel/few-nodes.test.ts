@@ -130,7 +130,7 @@ step('after a required anti-affinity on one node, `status` names the old pods', 
   await kubectlApply(onNodes(1, 'REQUIRED'));
   await waitForProblem('placement.antiAffinity: PREFERRED');
   await kubectlApply(onNodes(1, 'PREFERRED'));
-  expect(await waitForProblem('old placement')).toMatchObject({ page: FREE_NODE_PAGE });
+  expect(await waitForProblem('old settings')).toMatchObject({ page: FREE_NODE_PAGE });
   await followStatus();
   await expectToServe();
 });

@@ -137,6 +137,8 @@ export class FakeCluster {
       name: 'redis',
       namespace: 'shop',
       members,
+      scaled: [],
+      brokenServices: [],
       missingSecrets: [],
       smallClaims: [],
     };
@@ -518,6 +520,10 @@ export interface Faults {
   readonly pods?: { readonly [ordinal: number]: Fixture<'Pod'>['status'] };
   /** What the members answer, by their ordinals. An error stands for a kubectl that fails. */
   readonly answers?: { readonly [ordinal: number]: string | Error };
+  /** The selectors of the Services for clients, by their names. */
+  readonly services?: { readonly [name: string]: Record<string, string> };
+  /** The declared number of members. */
+  readonly members?: number;
   readonly nodes?: Error;
   readonly statefulSets?: Fixture<'StatefulSet'>[];
   /** The status of the CronJob for backups. */
@@ -571,16 +577,29 @@ export const ONE_SERVER_ANSWER = answer(0)
   .replace(/=== members\n.*/, '=== members')
   .replace(/=== sentinel.*(?==== volume)/s, '=== shape\none-server\n');
 
-const masterService = {
-  metadata: { name: 'redis-master', namespace: 'shop' },
-  spec: { selector: { 'cdk8s-redis-ha/endpoint': 'master' } },
-};
+const endpoint = { 'cdk8s-redis-ha/endpoint': 'master' };
 
 /** A running release with `members: 1`. */
 export const ONE_SERVER: Faults = {
-  statefulSets: [statefulSet('shop', { replicas: 1 }, { group: { name: 'redis', members: 1 } })],
+  members: 1,
+  spec: { replicas: 1 },
   answers: [ONE_SERVER_ANSWER],
-  first: { '^get services': [masterService] },
+  services: { redis: {}, 'redis-master': endpoint },
+};
+
+const volumeClaimTemplates = [{ spec: { resources: { requests: { storage: '1Gi' } } } }];
+const terminated = { exitCode: 1, reason: 'Error' };
+
+/** The same with a PVC, between two attempts to start. */
+export const CRASHED_SERVER: Faults = {
+  ...ONE_SERVER,
+  spec: { replicas: 1, volumeClaimTemplates },
+  pods: [
+    {
+      conditions: [],
+      containerStatuses: [{ name: 'redis', restartCount: 3, state: { terminated } }],
+    },
+  ],
 };
 
 /** The kubectl of a cluster with a running release of three members. */
@@ -589,16 +608,19 @@ export function cluster(faults: Faults = {}): Script {
   const fake = new FakeCluster();
   fake.answers = faults.answers;
   fake.first = { ...(nodes && { '^get nodes': nodes }), ...faults.first };
-  for (const set of faults.statefulSets ?? [{ ...statefulSet('shop', spec), status }])
+  const group = { name: 'redis', members: faults.members ?? 3 };
+  for (const set of faults.statefulSets ?? [{ ...statefulSet('shop', spec, { group }), status }])
     fake.objects.push({ kind: 'StatefulSet', ...set } as Manifest);
   fake.add('Node', 'node-0', {
     metadata: { labels: { 'topology.kubernetes.io/zone': 'north' } },
     status: { conditions: [{ type: 'Ready', status: faults.nodeIsLost ? 'Unknown' : 'True' }] },
   });
+  for (const [name, selector] of Object.entries(faults.services ?? { redis: {} }))
+    fake.add('Service', name, { spec: { selector } });
   addresses.forEach((clusterIP, ordinal) => {
     fake.add('Service', `redis-${ordinal}`, { spec: { clusterIP } });
     fake.add('Pod', `redis-${ordinal}`, {
-      metadata: { labels: { 'controller-revision-hash': revisions[ordinal] } },
+      metadata: { labels: { ...endpoint, 'controller-revision-hash': revisions[ordinal] } },
       spec: {
         nodeName: faults.nodeNames?.[ordinal] ?? `node-${ordinal}`,
         containers: [{ name: 'redis', resources: { limits: { memory: '1Gi' } } }],

@@ -117,6 +117,7 @@ master_repl_offset:100\nused_memory:10\nmaxmemory:100\ndb0:keys=${self.keys},exp
       const descriptor = { topology: 'cluster', group: { name, members: 2 } };
       fake.add('StatefulSet', name, statefulSet('shop', { replicas: 2 }, descriptor));
     }
+    fake.add('Service', 'redis', { spec: {} });
     for (const { name, address, node, heldBack } of this.members) {
       fake.add('Service', name, { spec: { clusterIP: address } });
       fake.add('Pod', name, {

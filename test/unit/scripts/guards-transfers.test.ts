@@ -140,6 +140,16 @@ describe('backup and restore:', () => {
     'the previous pod wrote until it left': { stubs: `flock() { ${WITH_DATA}; }` },
   });
 
+  const VOLUME = 'echo new > dump.rdb; mkdir -p /run/volume/appendonlydir; cd /run/volume';
+  stage({ ...filesWith({ members: 1 }), ...sentScript('replace-files.sh') }, 'replace-files.sh', {
+    before: VOLUME,
+    stubs: 'sync() { :; }; timeout() { flock -n 9; }',
+    finally: 'ls -d before-restore-*/*; cat appendonlydir/*.rdb',
+  }).unless('keeps the old files', ['before-restore-*/appendonlydir$', 'new'], {
+    'a server uses the volume': { before: `${VOLUME}; exec 5> lock; flock 5` },
+    'other members may have newer data': { before: `${VOLUME}; touch had-members` },
+  });
+
   const REPLACE = 'self REPLICAOF helper';
   const FREEZE = 'self CONFIG SET min-replicas-to-write 99';
   stage({ ...files, ...sentScript('replace.sh') }, 'replace.sh', {

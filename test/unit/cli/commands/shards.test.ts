@@ -110,6 +110,16 @@ All is well.
     expect((await readStatus()).shards.filter((shard) => 'slots' in shard)).toEqual([]);
   });
 
+  it('reports a deleted StatefulSet, and a master that is cut off', async () => {
+    new ShardedCluster(3, 4).member(0, 0).view = (text) => `${text}\n=== state\ncluster_state:fail`;
+    expect((await run(['status'])).output).toMatch(/shard 3 has no StatefulSet.*CLUSTERDOWN/s);
+  });
+
+  it('does not take a replica that it could not query for broken', async () => {
+    new ShardedCluster().member(0, 1).silent = 'hidden';
+    expect(await readStatus()).toMatchObject({ problems: [], code: 2 });
+  });
+
   it('names a member that sees other owners', async () => {
     new ShardedCluster().member(0, 0).view = (text) =>
       text.replace('0-5460', '0-5461').replace('5461-', '5462-');

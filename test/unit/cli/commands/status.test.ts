@@ -1,6 +1,7 @@
 import { run } from '../../../../cli';
 import {
   answer,
+  CRASHED_SERVER,
   cluster,
   type Faults,
   ONE_SERVER,
@@ -113,6 +114,9 @@ describe('one server', () => {
   const answering = (text: string) => ({ answers: [text] });
   test.each<[RegExp, Faults]>([
     [/redis-0 is not running/, { pods: [crashing], answers: [failed('container not found')] }],
+    [/Bad file.*Next: .* restore FILE/s, { ...CRASHED_SERVER, first: { '^logs': 'Bad file' } }],
+    [/are masters/, { spec: { replicas: 3 }, answers: Array(3).fill(ONE_SERVER_ANSWER) }],
+    [/Service for writes is missing/, { services: { redis: {} } }],
     [/redis-0 is not responding/, answering(ONE_SERVER_ANSWER.replace('role:master', ''))],
     [/rejects all writes/, answering(ONE_SERVER_ANSWER.replace('role:master', 'role:slave'))],
     [/the server rejects it until/, answering(`${ONE_SERVER_ANSWER}=== password\nchanged\n`)],
@@ -178,7 +182,7 @@ test('a restore says what it has brought, and there is no master before', async 
 test.each<[string, Faults, RegExp]>([
   [
     'a master that needs more replicas than there are',
-    { answers: [`${answer(0)}=== replicas\n99\n`] },
+    { answers: [`${answer(0)}=== write\nNOREPLICAS Not enough good replicas\n`] },
     /redis-0 rejects all writes/,
   ],
   [
@@ -260,7 +264,11 @@ test.each<[string, Faults, RegExp]>([
     { nodeIsLost: true },
     /redis-0 is not running: its node node-0 is not responding/,
   ],
-  ['a release without pods', { spec: { replicas: 0 } }, /is scaled to 0/],
+  ['a release without pods', { spec: { replicas: 0 } }, /is scaled to 0.*\n.*--replicas=3/],
+  ['too few pods', { spec: { replicas: 2 } }, /scale statefulset redis --replicas=3/],
+  ['an undone growth', { members: 1 }, /with members: 3\n +Help/],
+  ['a Service without endpoints', { services: { redis: { app: 'other' } } }, /Service redis is/],
+  ['a deleted Service', { services: {} }, /Service redis is missing/],
   [
     'a replica that lost its master',
     { answers: { 1: answer(1, { link: 'down' }) } },
@@ -383,6 +391,19 @@ test('calls nothing wrong that it may not see, and nothing well', async () => {
   expect(code).toBe(2);
 });
 
+test.each([0, 1])('calls a member unknown if kubectl fails for redis-%d', async (ordinal) => {
+  kubectl({ answers: { [ordinal]: failed('error: unable to upgrade connection') } });
+  const { output, code } = await run(['status']);
+  expect(output).toMatch(/^failover +unknown/m);
+  expect(output).not.toMatch(/Problems|All is well|not ready/);
+  expect(code).toBe(2);
+});
+
+test('tells a deleted StatefulSet from a missing release', async () => {
+  kubectl({ statefulSets: [] });
+  expect((await run(['status'])).stderr).toMatch(/no StatefulSet.*helm upgrade/);
+});
+
 test('a full cache is well, until its resident memory nears the limit', async () => {
   const withResident = (bytes: number) => {
     const fields = `maxmemory_policy:allkeys-lru\r\nused_memory_rss:${bytes}`;
@@ -395,7 +416,10 @@ test('a full cache is well, until its resident memory nears the limit', async ()
 
 test('fails for a release of a chart, and says where it can go', async () => {
   const spec = { template: { spec: { containers: [{ image: 'bitnami/redis:7' }] } } };
-  kubectl({ statefulSets: [{ metadata: { name: 'cache-node', labels: {} }, spec }] });
+  kubectl({
+    statefulSets: [{ metadata: { name: 'cache-node', labels: {} }, spec }],
+    first: { '^get services': [] },
+  });
   expect(await run(['status'])).toEqual({
     stderr: expect.stringMatching(/cache-node was created by another tool.*import/),
     code: 1,
@@ -548,8 +572,8 @@ test.each<[string, Faults, object]>([
   ],
   [
     'full memory',
-    { answers: [answer(0, { used: 130 })] },
-    { what: expect.stringContaining('full: writes are rejected') },
+    { answers: [`${answer(0, { used: 130 })}=== write\nOOM command not allowed`] },
+    { what: expect.stringContaining('rejects all writes: OOM') },
   ],
   [
     'a replaced password',
@@ -584,7 +608,7 @@ test.each([
   [{}, 'Next: npx cdk8s-redis-ha apply PREVIOUS_FILE -n shop'],
   [{ managedFields: [{ manager: 'argocd-controller' }] }, 'git revert'],
   [{ managedFields: [{ manager: 'helm-controller' }] }, 'git revert'],
-  [{ annotations: { 'meta.helm.sh/release-name': 'shop' } }, 'helm rollback'],
+  [{ annotations: { 'meta.helm.sh/release-name': 'shop' } }, 'helm rollback shop'],
 ])('the way back from a stuck update with %j is %s', async (marks, command) => {
   const { metadata, spec } = statefulSet();
   kubectl({
@@ -594,6 +618,13 @@ test.each([
     first: { '^logs': '' },
   });
   expect((await run(['status'])).output).toContain(command);
+});
+
+test('after that way back, the advice is to delete the pod that is still stuck', async () => {
+  kubectl({ ...CRASHED_SERVER, ...updating });
+  const { output } = await run(['status']);
+  expect(output).toContain('Next: kubectl -n shop delete pod redis-0');
+  expect(output).not.toContain('PREVIOUS_FILE');
 });
 
 test('without the permission to read Secrets, an event names the cause', async () => {

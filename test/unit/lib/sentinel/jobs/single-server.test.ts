@@ -1,5 +1,5 @@
+import { selects } from '../../../../../cli/kube';
 import { helperJob } from '../../../../../cli/operations/backup/helper-objects';
-import { selects } from '../../../../../cli/operations/backup/selector';
 import { BackupStore, ExternalRedis, type RedisProps, RedisStorage } from '../../../../../lib';
 import { find, ofKind, refusal, render } from '../../../../support';
 

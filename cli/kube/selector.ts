@@ -1,4 +1,4 @@
-import type { k8s } from '../../../lib';
+import type { k8s } from '../../lib';
 
 type Labels = Record<string, string>;
 
