@@ -113,7 +113,7 @@ test('it outlasts replicas that lag, and never returns to being the only member'
     const replicas = [1, 2].map((ordinal) => release.pod(ordinal).container('redis'));
     for (const replica of replicas) replica.signal('STOP');
     // More than the sockets hold.
-    const written = await release.burst(0, 30_000);
+    const written = await release.burst(0, 300, 100_000);
 
     const stop = release.stop(0);
     const write = () => release.ask(0, (redis) => redis.set('late', 'yes')).catch(String);
@@ -133,7 +133,7 @@ test('it outlasts replicas that lag, and never returns to being the only member'
     release.apply({ members: 3 });
     release.start();
     const keys = await release.ask(await release.settled(90), (redis) => redis.keys('burst:*'));
-    expect([written, keys.length]).toEqual([30_000, 30_000]);
+    expect([written, keys.length]).toEqual([300, 300]);
   }));
 
 describe('within a memory limit of 64Mi', () => {

@@ -60,11 +60,11 @@ export class LocalRelease extends LocalWorkloads<RedisProps> {
     return this.network.address(PROXY);
   }
 
-  /** Writes values of 1 kB in one pipeline, and returns how many were acknowledged. */
-  burst(ordinal: number, count: number): Promise<number> {
+  /** Writes values in one pipeline, and returns how many were acknowledged. */
+  burst(ordinal: number, count: number, bytes = 1000): Promise<number> {
     const write = async (redis: Client) => {
       const pipeline = redis.pipeline();
-      for (let key = 0; key < count; key++) pipeline.set(`burst:${key}`, 'x'.repeat(1000));
+      for (let key = 0; key < count; key++) pipeline.set(`burst:${key}`, 'x'.repeat(bytes));
       return ((await pipeline.exec()) ?? []).filter(([, reply]) => reply === 'OK').length;
     };
     return this.ask(ordinal, write, { commandTimeout: 10_000 });
