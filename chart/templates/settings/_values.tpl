@@ -91,7 +91,10 @@ All helpers named redisha.read* take (dict root types type path given):
 {{- merge (dict "choice" (first $names)) (values $chosen | first) | toJson }}
 {{- end }}
 
-{{/* Whether a choice has just the value of its main field. Takes (dict types type given). */}}
+{{/*
+Whether a choice has just the value of its main field, as in `fromSecret: redis`. The long form,
+`fromSecret: { secret: redis }`, is always a map. Takes (dict types type given).
+*/}}
 {{- define "redisha.isShorthand" }}
 {{- with $field := get .types.shorthands .type.name }}
   {{- $fieldIsMap := eq (dig $.type.name $field "collection" "" $.types.structs) "map" }}

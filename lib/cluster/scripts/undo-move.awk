@@ -36,7 +36,8 @@ flags ~ /myself/ {
   next
 }
 
-# Another node's line: add the slots that it claims, if they differ from the saved ones.
+# Another node's line: add the slots that it claims, if they differ from the saved ones. A slot may
+# then be on the line twice, which the server accepts.
 /connected/ {
   other_node_count++
   has_claim = flags ~ /^master/ && (id in claimed_slots)

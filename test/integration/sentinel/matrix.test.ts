@@ -23,7 +23,7 @@ const SAMPLE: Partial<Case>[] = [
     neighbour: 'same namespace',
   },
   {
-    engine: 'redis-8.0',
+    engine: 'valkey-9.1',
     auth: 'users',
     tls: 'mutual',
     proxy: 'on',

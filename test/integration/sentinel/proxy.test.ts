@@ -3,6 +3,8 @@ import { request as plainRequest } from 'node:http';
 import { request as encryptedRequest } from 'node:https';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Redis as Client } from 'ioredis';
 import { Auth, ClientAuthentication, ProxyTls, Tls } from '../../../lib';
 import { describeReport, openPlainWriter, type TlsOptions } from '../../support/load';
 import { notRun } from '../../support/not-run';
@@ -10,7 +12,16 @@ import { Authority } from '../../support/servers/certificates';
 import { programFolder, requireEngine } from '../../support/servers/engines';
 import { expectHandover } from '../../support/servers/events';
 import { until } from '../../support/servers/poll';
-import { LocalRelease, type LocalReleaseProps, PASSWORD } from '../../support/servers/release';
+import {
+  LocalRelease,
+  type LocalReleaseProps,
+  PASSWORD,
+  PROXY,
+} from '../../support/servers/release';
+import { withRelease } from '../../support/servers/with-release';
+
+/** The host number of a replica that is not a member. */
+const OUTSIDER = 110;
 
 interface Variant extends Omit<LocalReleaseProps, 'engine'> {
   readonly name: string;
@@ -116,6 +127,41 @@ else {
       }
     },
   );
+
+  test('a replica behind the proxy does not let a master that is cut off accept writes', () => {
+    const redis = { proxy: {}, auth: Auth.none() };
+    return withRelease('redis-8.2', { programs, redis }, async (release) => {
+      release.runProxy();
+      const command = [
+        ...['redis-server', '--dir', '/run', '--protected-mode', 'no', '--repl-rdb-channel', 'no'],
+        ...['--replicaof', release.proxyAddress, '6380'],
+        ...['--replica-announce-ip', 'outsider.invalid'],
+      ];
+      const containers = [{ name: 'redis', command }];
+      const outsider = release.run('outsider', OUTSIDER, { containers, volumes: [] });
+      try {
+        const readRole = () =>
+          release.askAt(release.network.address(OUTSIDER), 6379, (client) => client.role());
+        await until(
+          'the replica is in sync',
+          60,
+          async () => (await readRole())[3] === 'connected',
+        );
+        const master = await release.settled();
+        const others = release.numbers.filter((each) => each !== master);
+        for (const host of [master, PROXY]) release.network.cut(host, others);
+        // Instead of waiting for timeouts. The outsider then reconnects every second.
+        const dropReplicas = (client: Client) => client.call('CLIENT', 'KILL', 'TYPE', 'replica');
+        for (const ordinal of [master, ...others]) await release.ask(ordinal, dropReplicas);
+        for (const end = Date.now() + 7000; Date.now() < end; await sleep(200))
+          await expect(release.ask(master, (client) => client.set('lost', 1))).rejects.toThrow(
+            'NOREPLICAS',
+          );
+      } finally {
+        await outsider.crash();
+      }
+    });
+  });
 
   test('the liveness probe restarts the proxy before its certificate expires', async () => {
     const secrets = {

@@ -1,7 +1,11 @@
 import fc from 'fast-check';
 import { MaxmemoryPolicy } from '../../../../../lib';
 import { MEBIBYTE } from '../../../../../lib/core/kubernetes';
-import { memoryNeeded, roomForData } from '../../../../../lib/server/configuration/memory';
+import {
+  type MemorySettings,
+  memoryNeeded,
+  roomForData,
+} from '../../../../../lib/server/configuration/memory';
 import { planSizes } from '../../../../../lib/server/configuration/sizes';
 import { refusal, render } from '../../../../support';
 
@@ -79,6 +83,33 @@ describe('the memory rule', () => {
   ])('refuses a maxmemory of %s, and names %s, which works', (refused, nearest) => {
     expect(refusal(() => plan(1024, { maxmemory: refused }))).toContain(nearest);
     expect(() => plan(1024, { maxmemory: nearest })).not.toThrow();
+  });
+
+  it('accepts only a maxmemory and buffers that fit beside a volume in memory', () => {
+    const mebibytes = fc.integer({ min: 1, max: 1024 });
+    const size = mebibytes.map((count) => count * MEBIBYTE);
+    const anyInputs = fc.record({
+      buffers: fc.record({ backlog: size, replicaBuffer: size }, { requiredKeys: [] }),
+      maxmemory: fc.option(
+        mebibytes.map((count) => `${count}Mi`),
+        { nil: undefined },
+      ),
+    });
+    fc.assert(
+      fc.property(mebibytes, anyInputs, (free, inputs) => {
+        const volume = { prop: 'storage', size: 8192 * MEBIBYTE, inMemory: true };
+        let memory: MemorySettings;
+        try {
+          memory = plan(8192 + free, { ...inputs, volume }).memory;
+        } catch {
+          return fc.pre(false);
+        }
+        const data = memory.maxmemory - memory.backlog;
+        expect(data).toBeGreaterThan(0);
+        // The replicas and the backlog share one buffer.
+        expect(data + Math.max(memory.backlog, memory.replicaBuffer)).toBeLessThan(free * MEBIBYTE);
+      }),
+    );
   });
 
   it('refuses a limit below 64Mi', () => {
