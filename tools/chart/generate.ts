@@ -41,6 +41,7 @@ function renderMetadata() {
 
 const files = {
   'Chart.yaml': renderMetadata(),
+  LICENSE: fs.readFileSync(path.join(chart, '../LICENSE'), 'utf8'),
   'README.md': renderReadme(),
   'values.schema.json': renderSchema(),
   'files/types.json': toJson(describeTypes()),

@@ -30,23 +30,22 @@ export async function bundle(outfile: string) {
 }
 
 /**
- * The licenses of the bundled packages, as comments.
+ * Our license and those of the bundled packages, as comments.
  *
  * @public for the playground, which loads it in a way that Knip cannot follow
  */
 export function notices(inputs: string[]): string {
   const folders = inputs.flatMap((file) => PACKAGE_FOLDER.exec(file) ?? []);
-  return [...new Set(folders)].sort().flatMap(readNotices).join('');
+  return ['.', ...new Set(folders)].sort().flatMap(readNotices).join('');
 }
 
 function readNotices(folder: string): string[] {
-  const packageName = folder.replace(/^.*node_modules\//, '');
-  const files = fs
+  const read = (file: string) => fs.readFileSync(path.join(root, folder, file), 'utf8');
+  const { name, license, author } = JSON.parse(read('package.json'));
+  const texts = fs
     .readdirSync(path.join(root, folder))
-    .filter((name) => /^(licen[cs]e|notice)/i.test(name));
-  return files.map((name) => {
-    const text = fs.readFileSync(path.join(root, folder, name), 'utf8');
-    const escaped = text.replaceAll('*/', '* /');
-    return `\n/* ${packageName}: ${name}\n\n${escaped}*/\n`;
-  });
+    .filter((file) => /^(licen[cs]e|notice)/i.test(file))
+    .map(read);
+  if (texts.length === 0) texts.push(`License: ${license}\nAuthor: ${author?.name ?? author}\n`);
+  return texts.map((text) => `\n/* ${name}\n\n${text.replaceAll('*/', '* /')}*/\n`);
 }

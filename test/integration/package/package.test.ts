@@ -60,6 +60,12 @@ test('its type declarations have no @limit tags, and keep their other tags', () 
 
 describe('a ten-line app with the pinned peers', () => testApp(app));
 
+test('its command has our license, and that of a package without a license file', () => {
+  const code = readFileSync(join(app, 'node_modules', '.bin', name), 'utf8');
+  expect(code.includes(`${name}\n\n${readFileSync(join(root, 'LICENSE'))}`)).toBe(true);
+  expect(code.includes('@bomb.sh/tab\n\nLicense: MIT')).toBe(true);
+});
+
 test('its command has the guides', () => {
   const command = join(app, 'node_modules', '.bin', name);
   expect(run(app, command, 'docs', 'operate/roll-back')).toMatch(/^## Roll back/);
