@@ -134,7 +134,10 @@ jobs:
         with:
           name: packages
           path: packages
-      - run: npx --yes --package publib@0.2.1061 "publib-$REGISTRY" "packages/$FOLDER"
+      # publib's dependencies are ranges, which the date freezes. Raise it with the version.
+      # For PyPI, publib still installs the newest twine.
+      - run: npm install --global --ignore-scripts --before=2026-12-23 publib@0.2.1061
+      - run: '"publib-$REGISTRY" "packages/$FOLDER"'
         env:
           REGISTRY: ${{ matrix.registry }}
           FOLDER: ${{ matrix.folder }}
