@@ -9,7 +9,7 @@ new Redis(chart, 'redis', {
   imageRegistry: 'registry.example.org/mirror',
   pod: { imagePullSecrets: ['registry'] },
   engine: Engine.valkey(
-    '9.1.3',
+    '9.1.4',
     'sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef',
   ),
   metrics: {

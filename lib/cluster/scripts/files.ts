@@ -67,11 +67,16 @@ export function clusterFiles(
     }),
     'engine.sh': readScriptFile(`engine-${release.engine.family}.sh`),
     'redis.conf': renderRedisConf(release, settings, encryption, minReplicasSettings),
-    'cluster.conf': fillConf(readScriptFile('cluster.conf'), {
-      'node-timeout': release.nodeTimeoutMilliseconds,
-      'full-coverage': release.requireFullCoverage ? 'yes' : 'no',
-      tls: encryption.enabled ? 'yes' : undefined,
-    }),
+    'cluster.conf': fillConf(
+      readScriptFile('cluster.conf'),
+      {
+        'node-timeout': release.nodeTimeoutMilliseconds,
+        'full-coverage': release.requireFullCoverage ? 'yes' : 'no',
+        tls: encryption.enabled ? 'yes' : undefined,
+        'protected-bus': encryption.enabled ? undefined : 'no',
+      },
+      { isSupported: (directive) => release.engine._supportsDirective(directive) },
+    ),
     'users.acl': usersAcl,
     'release.env': renderReleaseEnv(release, runtime, helpers),
   };

@@ -16,7 +16,8 @@
  *   redis#14747, and omits 7.0. Valkey: valkey.io/topics/releases. Dates that these sources do not
  *   give are omitted.
  * - Security patches: the Redis releases of 18 September 2026
- *   (docker-library/official-images#22312) and Valkey 9.2.2 of 9 December 2026 (CVE-2026-125944).
+ *   (docker-library/official-images#22312), the Valkey releases of 18 November 2026
+ *   (CVE-2026-130822), and Valkey 9.2.2 of 9 December 2026 (CVE-2026-125944).
  * - Redis 8.12 is assumed to have a new data format, so that no older line is considered able to
  *   read it.
  */
@@ -107,11 +108,43 @@ export const LINES: readonly EngineLine[] = [
   { family: 'redis', major: 8, minor: 8, format: 'REDIS0014', fixedIn: 2, securePatch: 3 },
   { family: 'redis', major: 8, minor: 10, format: 'REDIS0015', fixedIn: 1, securePatch: 2 },
   { family: 'redis', major: 8, minor: 12, format: 'REDIS0016', fixedIn: 0 },
-  { family: 'valkey', major: 7, minor: 2, format: 'REDIS0011', fixedIn: 14, support: '2029-04-16' },
-  { family: 'valkey', major: 8, minor: 0, format: 'REDIS0011', fixedIn: 10, support: '2027-09-15' },
-  { family: 'valkey', major: 8, minor: 1, format: 'REDIS0011', fixedIn: 9, support: '2030-03-31' },
-  { family: 'valkey', major: 9, minor: 0, format: 'VALKEY080', fixedIn: 5, support: '2028-10-21' },
-  { family: 'valkey', major: 9, minor: 1, format: 'VALKEY080', fixedIn: 1 },
+  {
+    family: 'valkey',
+    major: 7,
+    minor: 2,
+    format: 'REDIS0011',
+    fixedIn: 14,
+    securePatch: 16,
+    support: '2029-04-16',
+  },
+  {
+    family: 'valkey',
+    major: 8,
+    minor: 0,
+    format: 'REDIS0011',
+    fixedIn: 10,
+    securePatch: 13,
+    support: '2027-09-15',
+  },
+  {
+    family: 'valkey',
+    major: 8,
+    minor: 1,
+    format: 'REDIS0011',
+    fixedIn: 9,
+    securePatch: 12,
+    support: '2030-03-31',
+  },
+  {
+    family: 'valkey',
+    major: 9,
+    minor: 0,
+    format: 'VALKEY080',
+    fixedIn: 5,
+    securePatch: 8,
+    support: '2028-10-21',
+  },
+  { family: 'valkey', major: 9, minor: 1, format: 'VALKEY080', fixedIn: 1, securePatch: 4 },
   { family: 'valkey', major: 9, minor: 2, format: 'VALKEY081', fixedIn: 0, securePatch: 2 },
 ];
 
@@ -125,9 +158,9 @@ export interface EngineFeature {
 /**
  * Directives in the release's `redis.conf` that exist only in these versions.
  *
- * Both enable a feature with a bug: a replica runs its full sync over a second connection, where it
- * announces its pod IP instead of the configured address. The master then lists a replica that does
- * not exist. The release disables the feature in versions that may have the bug:
+ * The first two enable a feature with a bug: a replica runs its full sync over a second connection,
+ * where it announces its pod IP instead of the configured address. The master then lists a replica
+ * that does not exist. The release disables the feature in versions that may have the bug:
  * - Redis: on by default (src/config.c 8.0.2); redis#14728, fixed by redis#14729 (January 2026). An
  *   `8.x` image tag does not show whether it has the fix.
  * - Valkey: valkey#2338, fixed by valkey#2846 in 9.1.
@@ -139,6 +172,9 @@ export const VERSIONED_DIRECTIVES: { readonly [directive: string]: EngineFeature
     from: { major: 8, minor: 0 },
     before: { major: 9, minor: 1 },
   },
+  // On by default from 8.12; the patches of older lines have it off (redis#15722, redis#15800).
+  // This was read, and not tried on a server.
+  'cluster-bus-port-protected-mode': { family: 'redis', from: { major: 8, minor: 12 } },
 };
 
 /** The first Redis line whose official image has modules. */

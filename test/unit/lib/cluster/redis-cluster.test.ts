@@ -42,6 +42,14 @@ test.each<RedisClusterProps>([{ shards: 4 }, { shards: 32 }, { drainingShards: 1
   },
 );
 
+test('only Redis 8.12 and later without TLS are told to start with an unprotected bus', () => {
+  const conf = (props: RedisClusterProps) => render(props).files['cluster.conf'];
+  const engine = Engine.redis('8.12.0');
+  expect(conf({ engine })).toContain('cluster-bus-port-protected-mode no');
+  for (const props of [{ engine, ...SECURED }, { engine: Engine.redis('8.10') }, {}])
+    expect(conf(props)).not.toContain('protected-mode');
+});
+
 test('the longest name works with the most shards', () => {
   const chart = new Chart(new App(), 'test');
   new RedisCluster(chart, 'cache', { name: 'a'.repeat(44), shards: 32, membersPerShard: 3 });
