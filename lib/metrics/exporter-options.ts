@@ -35,6 +35,17 @@ const LOGIN_OPTIONS: OptionRule = {
   fix: 'leave it out, and restrict the scrapers with networkPolicy.allowMetricsFrom',
 };
 
+/**
+ * `--debug`, the log levels debug and trace, and any level that is not written in the flag itself,
+ * as in `--log-level=$(LEVEL)` or `REDIS_EXPORTER_LOG_LEVEL`.
+ */
+const DEBUG_OPTIONS: OptionRule = {
+  pattern: /^(--?|REDIS_EXPORTER_)(debug|log.level($|=debug|=trace|=.*\$))/i,
+  reason: "the exporter's debug log contains the password",
+  allowed: 'the flag --log-level=info, or a quieter level',
+  fix: "leave it out, or write '--log-level=warn' in metrics.args",
+};
+
 /** A variable in a flag's name, as in `--$(NAME)=1`. Kubernetes could expand it to any option. */
 const VARIABLE_IN_FLAG_NAME: OptionRule = {
   pattern: /^[^=]*\$\(/,
@@ -58,8 +69,8 @@ const RESERVED_FLAGS: OptionRule = {
 
 /** The rules for the names in `metrics.env`, and for `metrics.args`. */
 export const OPTION_RULES = {
-  env: [LOGIN_OPTIONS],
-  args: [LOGIN_OPTIONS, VARIABLE_IN_FLAG_NAME, RESERVED_FLAGS],
+  env: [LOGIN_OPTIONS, DEBUG_OPTIONS],
+  args: [LOGIN_OPTIONS, DEBUG_OPTIONS, VARIABLE_IN_FLAG_NAME, RESERVED_FLAGS],
 };
 
 /** The environment variables of the reserved flags. */

@@ -48,7 +48,7 @@ export interface CommonMetricsProps {
    *
    * @default - none
    * @limit variables
-   * @constraint unique names not set by the release
+   * @constraint unique names not set by the release; no log level or debug option
    */
   readonly env?: k8s.EnvVar[];
 
@@ -56,7 +56,7 @@ export interface CommonMetricsProps {
    * Additional command-line flags for the Redis exporter, such as `--include-system-metrics`.
    *
    * @default - none
-   * @constraint flags the release does not set
+   * @constraint flags the release does not set; no debug logging, which shows the password
    * @see https://github.com/oliver006/redis_exporter#command-line-flags
    */
   readonly args?: string[];

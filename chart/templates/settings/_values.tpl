@@ -10,6 +10,14 @@ All helpers named redisha.read* take (dict root types type path given):
   given  the value. To `kindIs`, a list is a "slice", and null is "invalid"
 */}}
 {{- define "redisha.read" }}
+{{- /* The path ends with the value's key, so this checks keys too. */}}
+{{- if regexMatch "[\u0085\u2028\u2029]" (print .path (kindIs "string" .given | ternary .given "")) }}
+  {{- include "redisha.refuse" (dict
+    "path" .path
+    "reason" "has a Unicode line break, which could inject YAML"
+    "fix" "remove U+0085, U+2028 and U+2029"
+  ) }}
+{{- end }}
 {{- if .type.collection }}
   {{- include "redisha.readElements" . }}
 {{- else if hasKey .types.scalars .type.name }}

@@ -6,7 +6,7 @@ import { copyList } from './table';
 
 /**
  * A variable for the scripts of a chart's own image: `REDIS_AOF_ENABLED`, `ALLOW_EMPTY_PASSWORD`.
- * The exporter's variables, such as `REDIS_EXPORTER_DEBUG`, also work in a release.
+ * The exporter's variables, such as `REDIS_EXPORTER_CHECK_KEYS`, also work in a release.
  */
 const IMAGE_VARIABLE = /^(REDIS(?!_EXPORTER)|VALKEY|BITNAMI|ALLOW_EMPTY)_/;
 

@@ -64,8 +64,23 @@ function checkProp(limitsKey: string, type: Type, path: string, value: unknown):
 }
 
 function checkPlain({ allowed, accepts, fix }: PlainType, path: string, value: unknown): void {
-  if (accepts(value)) return;
-  refuse({ prop: path, reason: `must be ${allowed}`, got: value, allowed, fix: fix(value) });
+  if (!accepts(value))
+    refuse({ prop: path, reason: `must be ${allowed}`, got: value, allowed, fix: fix(value) });
+  // A Quantity or an IntOrString wraps its text.
+  checkLineBreaks(path, Object(value).value ?? value);
+}
+
+/** cdk8s writes these characters unescaped, and the YAML parser of kubectl starts a new line. */
+function checkLineBreaks(path: string, value: unknown): void {
+  if (typeof value !== 'string' || !/[\u0085\u2028\u2029]/.test(value)) return;
+  refuse({
+    prop: path,
+    reason: 'has a Unicode line break, which could inject YAML',
+    got: value,
+    sensitive: true,
+    allowed: 'text without U+0085, U+2028 and U+2029',
+    fix: 'remove the character',
+  });
 }
 
 /** One of the values that a prop allows. */
@@ -136,6 +151,7 @@ function checkMap(typeOfValues: Type, path: string, map: unknown): void {
         allowed: 'any key except constructor and __proto__',
         fix: 'use another key',
       });
+    checkLineBreaks(path, key);
     checkValue(typeOfValues, `${path}['${key}']`, value);
   }
 }

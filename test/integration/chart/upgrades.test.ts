@@ -100,7 +100,7 @@ const PAIRS: [Values, Values][] = [
   ...[
     custom('redis', '8.2.11'),
     { metrics: { image: 'example.com/exporter:v1.86.0' } },
-    { metrics: { args: ['--debug'] } },
+    { metrics: { args: ['--log-level=warn'] } },
     { metrics: { serviceMonitor: { namespace: 'monitoring' } } },
     { pod: { env: [{ name: 'TZ', value: 'UTC' }] } },
     { pod: { volumes: [{ name: 'more', emptyDir: {} }] } },

@@ -61,6 +61,14 @@ function parseObject(yaml: string) {
   return JSON.parse(json);
 }
 
+/** JSON leaves these characters as they are, but Helm's YAML parser reads them as line breaks. */
+function toValuesFile(values: Values): string {
+  return JSON.stringify(values)
+    .replaceAll('\u0085', '\\u0085')
+    .replaceAll('\u2028', '\\u2028')
+    .replaceAll('\u2029', '\\u2029');
+}
+
 interface Options {
   readonly chart?: string;
   readonly flags?: readonly string[];
@@ -77,11 +85,7 @@ export async function template(
   { chart = CHART, flags = ['--skip-tests', ...schemaFlags(values, chart)], program }: Options = {},
 ): Promise<Outcome> {
   const words = ['template', 'redis', chart, `--namespace=${values.namespace ?? 'shop'}`];
-  const { stdout, error } = await helm(
-    [...words, ...flags, '-f-'],
-    JSON.stringify(values),
-    program,
-  );
+  const { stdout, error } = await helm([...words, ...flags, '-f-'], toValuesFile(values), program);
   if (error && !/execution error at|meet the specifications/.test(error)) throw new Error(error);
   if (error) return { refusal: error };
   return {
