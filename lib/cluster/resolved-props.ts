@@ -91,7 +91,7 @@ export function resolveProps(
 
   // The network and monitoring.
   const jobLabels = props.backup ? [release.componentLabels('backup')] : [];
-  const network = resolveNetwork(metrics.enabled, jobLabels, props.networkPolicy);
+  const network = resolveNetwork(metrics, jobLabels, props.networkPolicy);
   const monitoring = resolveMonitoring(release, metrics, PLAIN_SERVICE, {
     maxmemoryPolicy: settings.maxmemoryPolicy,
     memoryLimit: settings.memoryLimit,

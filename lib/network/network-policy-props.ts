@@ -28,8 +28,8 @@ export interface RedisNetworkPolicyProps {
   /**
    * The peers that may scrape the metrics. An empty list allows no peers.
    *
-   * @default - pods in any namespace with the label `app.kubernetes.io/name: prometheus`, which the
-   * Prometheus Operator sets
+   * @default - pods with the label `app.kubernetes.io/name: prometheus` in the release's namespace,
+   * in `monitoring`, and in the ServiceMonitor's namespace
    * @constraint only with the policy and metrics enabled
    * @see https://kubernetes.io/docs/concepts/services-networking/network-policies/
    */

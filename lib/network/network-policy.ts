@@ -16,6 +16,12 @@ export interface NetworkSettings {
   readonly egress: readonly k8s.NetworkPolicyEgressRule[];
 }
 
+/** The settings of the metrics that decide who may scrape them. */
+interface ScrapedMetrics {
+  readonly enabled: boolean;
+  readonly serviceMonitor?: { readonly namespace?: string };
+}
+
 /**
  * Resolves the `networkPolicy` prop.
  *
@@ -23,11 +29,11 @@ export interface NetworkSettings {
  * @throws if there are peers for metrics although metrics are disabled
  */
 export function resolveNetwork(
-  hasMetrics: boolean,
+  metrics: ScrapedMetrics,
   jobLabels: StringMap[],
   props: RedisNetworkPolicyProps = {},
 ): NetworkSettings {
-  if (!hasMetrics && props.allowMetricsFrom !== undefined) {
+  if (!metrics.enabled && props.allowMetricsFrom !== undefined) {
     refuse({
       prop: 'networkPolicy.allowMetricsFrom',
       reason: 'metrics are disabled, so there is nothing to scrape',
@@ -36,16 +42,26 @@ export function resolveNetwork(
       fix: 'enable metrics, or leave allowMetricsFrom out',
     });
   }
-  const prometheus = Peer.podsAnywhere({ 'app.kubernetes.io/name': 'prometheus' });
   const userEgress = (props.allowTo ?? []).map(toEgressRule);
   return {
     enabled: props.enabled ?? true,
     clients: new Clients(props.allowFrom),
-    scrapers: [...(props.allowMetricsFrom ?? [prometheus])],
+    scrapers: [...(props.allowMetricsFrom ?? defaultScrapers(metrics))],
     jobs: jobLabels.map(podsWith),
     // The user's destinations are usually reached by name, so any rule also allows DNS.
     egress: userEgress.length > 0 ? [...userEgress, { ports: dnsPortRules() }] : [],
   };
+}
+
+/**
+ * Prometheus, in the namespaces where it is expected. The label alone would not do: any pod can have
+ * it, and a scraper can crash an exporter, which takes the member off its Services.
+ */
+function defaultScrapers({ serviceMonitor }: ScrapedMetrics): Peer[] {
+  const labels = { 'app.kubernetes.io/name': 'prometheus' };
+  const namespaces = new Set(['monitoring']);
+  if (serviceMonitor?.namespace) namespaces.add(serviceMonitor.namespace);
+  return [Peer.pods(labels), ...[...namespaces].map((name) => Peer.podsIn(name, labels))];
 }
 
 function toEgressRule(rule: EgressRule): k8s.NetworkPolicyEgressRule {

@@ -88,8 +88,8 @@ export function resolveProps(
   const pods = resolvePods(release, props, metrics);
 
   // The proxy has metrics even if the members have no exporters.
-  const hasMetrics = metrics.enabled || release.hasProxy;
-  const network = resolveNetwork(hasMetrics, jobLabels(release, props), props.networkPolicy);
+  const scraped = { ...metrics, enabled: metrics.enabled || release.hasProxy };
+  const network = resolveNetwork(scraped, jobLabels(release, props), props.networkPolicy);
   const proxyProps = ifEnabled(props.proxy);
   const proxy = proxyProps && resolveProxy(release, security, proxyProps, metrics.usesHttps);
 

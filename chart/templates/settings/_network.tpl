@@ -53,10 +53,14 @@
 {{- end }}
 {{- $policy := dict }}
 {{- if dig "enabled" true $given }}
-  {{- $prometheus := dict "choice" "podsAnywhere" "labels" (dict "app.kubernetes.io/name" "prometheus") }}
-  {{- range $field, $default := dict "allowFrom" (dict "choice" "pods") "allowMetricsFrom" $prometheus }}
+  {{- $labels := dict "app.kubernetes.io/name" "prometheus" }}
+  {{- $scrapers := list (dict "choice" "pods" "labels" $labels) }}
+  {{- range list "monitoring" ($s.metrics.serviceMonitor).namespace | compact | uniq }}
+    {{- $scrapers = append $scrapers (dict "choice" "podsIn" "namespace" . "labels" $labels) }}
+  {{- end }}
+  {{- range $field, $default := dict "allowFrom" (list (dict "choice" "pods")) "allowMetricsFrom" $scrapers }}
     {{- $peers := list }}
-    {{- range $index, $peer := dig $field (list $default) $given }}
+    {{- range $index, $peer := dig $field $default $given }}
       {{- $peers = append $peers (include "redisha.peer" (dict "path" (printf "networkPolicy.%s[%d]" $field $index) "types" $.types "peer" $peer) | fromYaml) }}
     {{- end }}
     {{- $_ := set $policy $field $peers }}

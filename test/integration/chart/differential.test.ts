@@ -33,6 +33,7 @@ const limited = (memoryLimit: string) => ({ resources: { redis: { memoryLimit } 
 
 test.concurrent.each<Values>([
   {},
+  { metrics: { serviceMonitor: { namespace: 'ops' }, args: ['--log-level=warn'] } },
   { development: true, metrics: { alerts: {}, dashboard: {}, serviceMonitor: {} } },
   { networkPolicy: { allowFrom: [] }, metrics: { enabled: false } },
   { tls: { certManager: { issuerRef: { name: 'ca' } } }, auth: { acl: {} } },

@@ -115,6 +115,12 @@ function others(home: string, member: Place): Record<string, Place> {
       labels: { 'app.kubernetes.io/name': 'prometheus' },
       address: '10.244.1.5',
     },
+    impostor: {
+      name: 'a pod of another namespace with the label of Prometheus',
+      namespace: 'elsewhere',
+      labels: { 'app.kubernetes.io/name': 'prometheus' },
+      address: '10.244.1.20',
+    },
     coreDns: {
       name: 'CoreDNS',
       namespace: 'kube-system',

@@ -44,6 +44,20 @@ describe('the policy', () => {
     ]);
   });
 
+  it("admits Prometheus from its own namespace, monitoring and the ServiceMonitor's", () => {
+    const labels = { 'app.kubernetes.io/name': 'prometheus' };
+    const peers = [
+      Peer.pods(labels),
+      Peer.podsIn('monitoring', labels),
+      Peer.podsIn('ops', labels),
+    ];
+    const { ingress } = policy({
+      namespace: 'shop',
+      metrics: { serviceMonitor: { namespace: 'ops' } },
+    });
+    expect(ingress[2].from).toEqual(peers.map((peer) => peer._toKube()));
+  });
+
   it('has no rule without peers, because Kubernetes would allow all peers', () => {
     const { ingress } = policy({ networkPolicy: { allowFrom: [], allowMetricsFrom: [] } });
     expect(ingress).toEqual([{ from: [members], ports: clientPorts }]);
