@@ -108,7 +108,8 @@ export async function readLogTail(
     .catch(ignoreFailure());
   const nonBlankLines = log?.match(/.*\S.*/g);
   const count = isWaiting && !hasCrashed ? 1 : LOG_TAIL_LINES;
-  return nonBlankLines?.slice(-count).map((line) => printable(stripLogPrefix(line)));
+  const prefix = container.name === 'redis' ? '' : `${container.name}: `;
+  return nonBlankLines?.slice(-count).map((line) => prefix + printable(stripLogPrefix(line)));
 }
 
 /** An unready container that has a log: preferably one that has restarted, else a running one. */

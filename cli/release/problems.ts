@@ -116,8 +116,9 @@ function isDownForKnownReason(member: MemberStatus, status: Observed): boolean {
   if (update === undefined || !isDown(member) || member.state === 'node-lost') return false;
   if (member.name === update.stuckAt) return true;
   // An update takes down one pod of each group at a time, so it does not explain a second one.
-  const downInGroup = members.filter(isDown).filter(({ group }) => group === member.group);
-  return downInGroup.length === 1;
+  // A group of one is unavailable meanwhile, which is always worth a reason.
+  const inGroup = members.filter(({ group }) => group === member.group);
+  return inGroup.length > 1 && inGroup.filter(isDown).length === 1;
 }
 
 const isDown = ({ state, ready }: MemberStatus) => state !== 'running' || !ready;

@@ -620,6 +620,13 @@ test.each([
   expect((await run(['status'])).output).toContain(command);
 });
 
+test('an update does not hide why the only server is down', async () => {
+  const pods = [notReady({ state: { running: {} } })];
+  const first = { '^logs': 'waiting: the reason' };
+  kubectl({ ...ONE_SERVER, ...updating, pods, first, answers: ['=== started\nno'] });
+  expect((await run(['status'])).output).toContain('waiting: the reason');
+});
+
 test('after that way back, the advice is to delete the pod that is still stuck', async () => {
   kubectl({ ...CRASHED_SERVER, ...updating });
   const { output } = await run(['status']);
