@@ -68,8 +68,12 @@ start_cluster() {
   stop_cluster
   "$cluster" up || return
   # The cluster has one build of each line, which stands in for the pinned patch release.
-  for image in $(npx tsx tools/testing/images.ts | grep -v redis_exporter); do
-    "$cluster" alias "${image%.*}" "$image" || return
+  # Its newest exporter is 1.86, which stands in for the default one.
+  for image in $(npx tsx tools/testing/images.ts); do
+    case $image in
+      */redis_exporter:*) "$cluster" alias "${image%:*}:v1.86.0" "$image" || return ;;
+      *) "$cluster" alias "${image%.*}" "$image" || return ;;
+    esac
   done
   CLUSTER_EXEC="$cluster exec env TEST_KUBECONFIG=$("$cluster" exec printenv KUBECONFIG)"
   export CLUSTER_EXEC

@@ -19,7 +19,7 @@ annotations:
     - name: valkey
       image: docker.io/valkey/valkey:9.1.4
     - name: exporter
-      image: docker.io/oliver006/redis_exporter:v1.86.0
+      image: docker.io/oliver006/redis_exporter:v1.99.0
     - name: haproxy
       image: docker.io/library/haproxy:3.2.27
     - name: rclone

@@ -98,6 +98,7 @@ spec:
             {{- with $s.auth.logins.exporter }}
             {{- if ne .name "default" }}
             - { name: REDIS_USER, value: {{ .name }} }
+            - { name: REDIS_EXPORTER_EXCLUDE_COMMANDLOG_METRICS, value: "true" }
             {{- end }}
             {{- include "redisha.secretEnv" (dict "name" "REDIS_PASSWORD" "secret" .secret "key" .key) | nindent 12 }}
             - { name: REDIS_EXPORTER_CONFIG_COMMAND, value: "-" }

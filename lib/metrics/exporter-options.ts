@@ -7,6 +7,7 @@ import type { CommonMetricsProps } from './metrics-props';
 const RESERVED_OPTIONS = [
   'config-command',
   'disable-scrape-endpoint',
+  'exclude-commandlog-metrics',
   'redis.addr',
   'redis.password',
   'redis.password-file',

@@ -12,6 +12,12 @@ import type { RelabelingProps } from './relabeling';
 // password. The settings that the metrics need are also in INFO.
 const DISABLE_CONFIG_GET: k8s.EnvVar = { name: 'REDIS_EXPORTER_CONFIG_COMMAND', value: '-' };
 
+// The exporter's own user may not read Valkey's command log, so each scrape would count an error.
+const SKIP_COMMAND_LOG: k8s.EnvVar = {
+  name: 'REDIS_EXPORTER_EXCLUDE_COMMANDLOG_METRICS',
+  value: 'true',
+};
+
 // The exporter connects over the pod's loopback interface, so it skips certificate verification.
 const TLS_CLIENT_ENV: k8s.EnvVar[] = [
   { name: 'REDIS_EXPORTER_SKIP_TLS_VERIFICATION', value: 'true' },
@@ -119,5 +125,10 @@ function loginEnv(login: Login | undefined): k8s.EnvVar[] {
   const password = envFromSecret('REDIS_PASSWORD', login.secret.name, login.secret.key);
   // Without a username, the exporter logs in as `default`.
   if (login.user === 'default') return [password, DISABLE_CONFIG_GET];
-  return [{ name: 'REDIS_USER', value: login.user }, password, DISABLE_CONFIG_GET];
+  return [
+    { name: 'REDIS_USER', value: login.user },
+    SKIP_COMMAND_LOG,
+    password,
+    DISABLE_CONFIG_GET,
+  ];
 }
