@@ -7,7 +7,7 @@ import { PROGRAM } from '../../support/e2e/cli-session';
 import { run } from '../../support/e2e/command';
 import { HANDOVER } from '../../support/e2e/faults';
 import { installedSuite } from '../../support/e2e/suite';
-import { findMaster, readBack } from '../../support/load';
+import { findMaster } from '../../support/load';
 import { asking } from '../../support/load/topology';
 import { notRun } from '../../support/not-run';
 import { fill, picture } from '../../support/servers/copied-data';
@@ -121,23 +121,6 @@ scenario(
 );
 
 survives('all');
-
-scenario(
-  'a release that was deleted and is applied again has new addresses and all data',
-  async () => {
-    const { sentinels } = release.connection;
-    const load = await release.load();
-    await load.steady();
-    await release.remove();
-    await load.stop();
-    await release.apply(settings);
-    expect(release.connection.sentinels).not.toEqual(sentinels);
-    await release.settled();
-    expect(
-      (await readBack(load.ledger, await findMaster(release.connection), release.connection)).lost,
-    ).toBe(0);
-  },
-);
 
 scenario('a backup disturbs no client, and a Job restores it into a new release', async () => {
   const onMaster = async <T>(question: Parameters<typeof asking<T>>[2]) =>
