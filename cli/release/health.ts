@@ -20,7 +20,7 @@ export function findUnhealthyReason(
 ): string | undefined {
   const down = members.find((member) => !isUp(member));
   if (down === undefined) return failoverObstacle;
-  if (down.ready && isUnseen(down)) return `${down.name} could not be queried`;
+  if (isUnseen(down)) return `${down.name} could not be queried`;
   if (down.state === 'running') return `${down.name} is not ready`;
   const podStateText = down.pod;
   return `${down.name} is not ready (${podStateText})`;
