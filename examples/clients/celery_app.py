@@ -24,6 +24,7 @@ app.conf.broker_transport_options = app.conf.result_backend_transport_options = 
     "socket_timeout": 5,  # above the second for which a worker waits in BRPOP
 }
 app.conf.broker_connection_max_retries = None
+app.conf.broker_channel_error_retry = True  # or an error such as NOREPLICAS ends the worker
 app.conf.redis_socket_timeout = 5
 
 

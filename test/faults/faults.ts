@@ -149,12 +149,15 @@ async function measure(
           add({ engine, server, fault, ...figures });
       }
     });
-  const withoutTls = faults.filter((fault) => fault !== 'tls');
-  if (withoutTls.length > 0) await measureOnOneRelease(withoutTls);
-  if (faults.includes('tls')) await measureOnOneRelease(['tls']);
+  const needsOwnRelease = (fault: string) => fault === 'tls' || fault === 'throttled';
+  const others = faults.filter((fault) => !needsOwnRelease(fault));
+  if (others.length > 0) await measureOnOneRelease(others);
+  for (const fault of faults.filter(needsOwnRelease)) await measureOnOneRelease([fault]);
 }
 
 function install(release: ClusterRelease, faults: readonly string[]): Promise<void> {
+  if (faults.includes('throttled'))
+    return release.install({ resources: { redis: { cpuLimit: '200m' } } });
   if (!faults.includes('tls'))
     return release.install(faults.includes('large') ? LARGE_RELEASE : {});
   const { props, secret, client } = createTlsSetup();

@@ -7,16 +7,24 @@
 OLD_MASTER="$4"
 NEW_MASTER="$6"
 
+# This container can't see the file STOPPING, only the setting from pause_writes in stop-redis.sh.
+is_stopping() {
+  has "$(redis "$LOCALHOST" CONFIG GET repl-ping-replica-period)" "$NEVER_SECONDS"
+}
+
 [ "$OLD_MASTER" = "$SELF" ] || exit 0
 
 # Redis may hang. Sentinel kills this script after a minute, and runs it again later.
-until info=$(local_info) && named=$(master_named_by "$LOCALHOST" | grep .); do
+until info=$(local_info) && named=$(master_named_by "$LOCALHOST") && [ -n "$named" ]; do
   sleep "$RETRY_SECONDS"
 done
 
 if is_master "$info" && [ "$named" = "$NEW_MASTER" ]; then
   log "replaced by $NEW_MASTER: stepping down"
   hold_back "$LOCALHOST"
-  # As Sentinel does: clients reconnect, and ask for the master again.
-  send "REPLICAOF $NEW_MASTER 6379" 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub'
+  # As in shortcut.sh, or a proxy would lead the clients back here, to READONLY.
+  ! is_stopping || configure bind "$LOCALHOST"
+  # As Sentinel does: clients reconnect, and ask for the master again. One transaction, or a
+  # client in BLPOP would get the error UNBLOCKED, on which workers such as Celery's exit.
+  send MULTI 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub' "REPLICAOF $NEW_MASTER 6379" EXEC
 fi

@@ -41,8 +41,11 @@ WARM_UP_SECONDS=4
 STOP_SECONDS=45
 
 # The write pause of a stopping master must outlast it, unless catch_up rejects writes instead.
-# Requires: PAUSE_MS > (STOP_SECONDS + 10) * 1000
-PAUSE_MS=60000
+# Requires: PAUSE_MS > GRACE_SECONDS * 1000
+PAUSE_MS=86400000
+
+# The period of a stopping master's PINGs to its replicas.
+NEVER_SECONDS=1000000
 
 # Clocks are inexact, so status.sh and init.sh treat last writes this close together as a tie.
 TIE_SECONDS=2

@@ -35,8 +35,10 @@ const VOTE_EXPIRY_NODE_TIMEOUTS = 5;
  * second: it prints 12345 for an uptime of 123.45.
  */
 const FAIL_OVER = `clock() { read -r up _ < /proc/uptime; echo "\${up%.*}\${up#*.}"; }
+. /etc/redis/engine.sh
+master=$(field "$(local_info)" master_host)
 begin=$(clock)
-reply=$(redis "$LOCALHOST" CLUSTER FAILOVER)
+reply=$(start_failover "$master" "$LOCALHOST")
 [ "$reply" = OK ] || die "CLUSTER FAILOVER: $reply"
 until is_master "$(local_info)"; do
   [ $(($(clock) - begin)) -lt 700 ] || exit 0

@@ -142,9 +142,10 @@ replace() {
   insist hold_back_replicas || die 'a replica does not answer'
 
   # The replicas can't reconnect until the master has the new data, so they stay held back.
+  # Clients are disconnected, or those in BLPOP would get the error UNBLOCKED.
   echo state=replacing
-  printf '%s\n' MULTI "REPLICAOF $SOURCE 6379" 'CLIENT KILL TYPE replica' EXEC |
-    redis "$LOCALHOST" > /dev/null
+  printf '%s\n' MULTI 'CLIENT KILL TYPE normal' "REPLICAOF $SOURCE 6379" \
+    'CLIENT KILL TYPE replica' EXEC | redis "$LOCALHOST" > /dev/null
   insist hold_back_replicas
   wait_for_sync "$old_id"
   code=$?

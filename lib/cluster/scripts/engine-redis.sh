@@ -1,5 +1,12 @@
-# Sourced by: the scripts that watch or order a move, as engine.sh.
-# Changes:    nothing by itself. This is atomic slot migration in Redis 8.4 and later.
+# Sourced by: the scripts that watch or order a move or a planned failover, as engine.sh.
+# Changes:    nothing by itself. A move is an atomic slot migration, as of Redis 8.4.
+
+# start_failover MASTER REPLICA: prints the reply. The failover's own pause takes the place of ours.
+start_failover() {
+  pause_and_close_blocked redis "$1"
+  redis "$2" CLUSTER FAILOVER
+  redis "$1" CLIENT UNPAUSE > /dev/null
+}
 
 # start_move SOURCE TARGET FIRST LAST: prints the reply. The target pulls.
 start_move() {

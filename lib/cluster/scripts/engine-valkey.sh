@@ -1,5 +1,10 @@
-# Sourced by: the scripts that watch or order a move, as engine.sh.
-# Changes:    nothing by itself. This is atomic slot migration in Valkey 9.0 and later.
+# Sourced by: the scripts that watch or order a move or a planned failover, as engine.sh.
+# Changes:    nothing by itself. A move is an atomic slot migration, as of Valkey 9.0.
+
+# start_failover MASTER REPLICA: prints the reply. Valkey redirects blocked clients by itself.
+start_failover() {
+  redis "$2" CLUSTER FAILOVER
+}
 
 # start_move SOURCE TARGET FIRST LAST: prints the reply. The source pushes, as the user "replica".
 # Unlike Redis, Valkey does not copy functions, and FCALL would fail on a new shard.

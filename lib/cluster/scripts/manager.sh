@@ -187,12 +187,13 @@ is_quiet() {
 
 # A zone or node that has most masters takes the whole cluster down with it. One failover at a time.
 spread_masters() {
-  local replica
+  local replica master
   is_quiet || return 0
   replica=$(pick 'slots, shard, node, zone, address' share | sort -rn |
     awk -f /etc/redis/spread.awk)
   [ -n "$replica" ] || return 0
-  order "$replica" FAILOVER
+  master=$(field "$(redis_info "$replica")" master_host)
+  log "$replica, CLUSTER FAILOVER: $(start_failover "$master" "$replica")"
   epoch=none
   report spreading 'moving a master to a less crowded zone or node'
 }

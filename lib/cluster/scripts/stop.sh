@@ -21,7 +21,7 @@ hand_over() {
   owns_slots "$state" || return 0
   replica=$(successor master_link_status:up)
   if [ -n "$replica" ]; then
-    order "$replica" FAILOVER
+    log "$replica, CLUSTER FAILOVER: $(start_failover "$LOCALHOST" "$replica")"
     retry "$ELECTION_SECONDS" is_replica
   else
     has "$state" connected_slaves:0

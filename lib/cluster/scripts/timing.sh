@@ -31,8 +31,8 @@ REPLICA_SECONDS=30
 TIE_SECONDS=5
 
 # stop.sh starts no handover later than this. The server then needs up to 10 s to exit.
-# Requires: STOP_SECONDS + ELECTION_SECONDS + 4 * REPLY_SECONDS + 10 < GRACE_SECONDS
-STOP_SECONDS=38
+# Requires: STOP_SECONDS + ELECTION_SECONDS + 6 * REPLY_SECONDS + 10 < GRACE_SECONDS
+STOP_SECONDS=36
 
 # --- SPEED. A wrong value here makes an outage longer, or wastes CPU.
 

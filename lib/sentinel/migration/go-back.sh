@@ -121,7 +121,7 @@ main() {
   in_parallel "$MEMBERS" detach_member "$source"
   ask_source $source CONFIG SET replica-priority 100 > /dev/null
   wait
-  redis "$LOCALHOST" CLIENT KILL TYPE normal > /dev/null # clients reconnect, and find the master
+  disconnect_clients "$SELF 6379"
   in_parallel "$MEMBERS" restart_sentinel
   log "$source is the master again, and this release replicates from it"
 }

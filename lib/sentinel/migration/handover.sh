@@ -54,6 +54,7 @@ hand_over() {
   source_password | ask_source $1 -x CONFIG SET masterauth > /dev/null
   # As a writable replica, it would acknowledge writes that never reach the new master.
   ask_source $1 CONFIG SET replica-read-only yes > /dev/null
+  pause_and_close_blocked ask_source $1
   reply=$(ask_source $1 FAILOVER TO $2 TIMEOUT "$CATCH_UP_MS")
   if ! role=$(role_after_failover "$1"); then
     ask_source $1 FAILOVER ABORT > /dev/null
@@ -62,8 +63,14 @@ hand_over() {
   [ "$role" != slave ] || return 0
 
   ask_source $2 REPLICAOF $1 > /dev/null # it may have promoted itself just before the abort
+  [ "$role" != master ] || ask_source $1 CLIENT UNPAUSE > /dev/null
   echo "$1 could not hand over to $2 (FAILOVER: ${reply:-no answer}); see its log"
   return 1
+}
+
+# disconnect_clients ADDRESS: they have waited since hand_over, and now find the new master.
+disconnect_clients() {
+  printf '%s\n' 'CLIENT KILL TYPE normal' 'CLIENT UNPAUSE' | ask_source $1 > /dev/null
 }
 
 # Once roles start to change, the script must finish even if kubectl is interrupted.

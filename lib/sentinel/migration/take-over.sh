@@ -86,7 +86,7 @@ main() {
   ask_source $source CONFIG SET replica-priority 0 > /dev/null # our Sentinels must not promote it
   in_parallel "$OTHERS" attach_member
   wait
-  ask_source $source CLIENT KILL TYPE normal > /dev/null # clients reconnect, and find the master
+  disconnect_clients "$source"
   log "$POD_NAME is the master, and $source its replica. Now apply the release without" \
     '"migration". Until then, go-back.sh reverts this.'
 }

@@ -65,10 +65,12 @@ can_hand_over() {
 }
 
 # Prints the offset of the last write. PINGs stop too: one would put a replica ahead of the next
-# master, and that replica would need a full sync.
+# master, and that replica would need a full sync. The pause takes the place of the minimum of
+# replicas, which Redis checks first: clients would get NOREPLICAS once the replicas have left.
 pause_writes() {
   set -- $(printf '%s\n' "CLIENT PAUSE $PAUSE_MS WRITE" \
-    'CONFIG SET repl-ping-replica-period 1000000' ROLE | redis "$LOCALHOST")
+    "CONFIG SET repl-ping-replica-period $NEVER_SECONDS min-replicas-to-write 0" ROLE |
+    redis "$LOCALHOST")
   [ "${1-} ${3-}" = 'OK master' ] && echo "$4"
 }
 

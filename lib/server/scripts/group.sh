@@ -61,7 +61,7 @@ redis_ok() {
 # redis_info HOST: prints name:value lines. After an error or a timeout it prints that, and fails.
 redis_info() {
   local info
-  info=$(redis "$1" INFO persistence replication keyspace | tr -d '\r')
+  info=$(print_lines "$(redis "$1" INFO persistence replication keyspace)")
   printf '%s\n' "$info"
   is_master "$info" || has "$info" role:slave
 }
@@ -75,11 +75,33 @@ configure() {
   redis_ok "$LOCALHOST" CONFIG SET "$@"
 }
 
-# --- Reading replies. INFO is name:value lines, as from redis_info.
+# pause_and_close_blocked CLI...: for a master that the servers are about to demote. It would answer
+# clients in BLPOP and the like with the error UNBLOCKED. The pause keeps them from blocking again.
+pause_and_close_blocked() {
+  printf '%s\n' "CLIENT PAUSE $((2 * REPLY_SECONDS * 1000)) WRITE" 'CLIENT LIST TYPE normal' |
+    "$@" | sed -nE 's/^id=([0-9]+) .* flags=[^ ]*b.* cmd=(b[lrz]|xread).*/CLIENT KILL ID \1/p' |
+    "$@" > /dev/null
+}
+
+# --- Reading replies. INFO is name:value lines, as from redis_info. What a stopping master needs
+# starts no program, because each one prolongs its write pause.
+
+LINE_ENDS=$(printf '\n\r')
+
+# print_lines TEXT: without carriage returns.
+print_lines() {
+  local IFS="$LINE_ENDS"
+  printf '%s\n' $1
+}
 
 # field INFO NAME: prints the value, or one value per server if INFO describes several.
 field() {
-  printf '%s\n' "$1" | sed -n "s/^$2://p"
+  local line IFS="$LINE_ENDS"
+  for line in $1; do
+    case $line in
+      "$2":*) printf '%s\n' "${line#*:}" ;;
+    esac
+  done
 }
 
 is_loading() {

@@ -64,7 +64,8 @@ async function masters(): Promise<(string | number)[]> {
 /** All writes are there, on the replicas too. */
 async function nothingLost(name: string, load: Load): Promise<void> {
   await load.steady();
-  const report = await load.finish({ replicas: 2 });
+  // The old master keeps running, and a worker may reconnect to it just as it is demoted.
+  const report = await load.finish({ replicas: 2, workerErrors: ['READONLY'] });
   process.stderr.write(`figure: ${describeReport(name, report)}\n`);
   expect(report.lost).toBe(0);
 }
@@ -79,7 +80,7 @@ describe('redis 8.2 migrates from a master with three sentinels', () => {
    * release.
    */
   const clients = () =>
-    release.load({ sentinels: [...sentinels(), ...release.connection.sentinels] });
+    release.load({ sentinels: [...sentinels(), ...release.connection.sentinels], workers: true });
   const askSentinel = async (host: string, ...question: string[]) =>
     String(await release.askAt(host, 26379, (sentinel) => sentinel.call('SENTINEL', question)));
   /** The three sentinels of a group, and no others, would replace a master that fails. */

@@ -5,7 +5,7 @@
 import { Auth } from '../../../lib';
 import { busybox } from '../../support/servers/engines';
 import { PASSWORD } from '../../support/servers/release';
-import { expectShortcut } from '../../support/servers/shortcut';
+import { expectShortcut, interceptHook } from '../../support/servers/shortcut';
 import { withRelease } from '../../support/servers/with-release';
 
 const auth = Auth.acl({ users: [{ name: 'shop', keys: ['*'] }] });
@@ -16,7 +16,6 @@ const secrets = {
 test.each([
   ['redis-7.0', 'BusyBox', { programs: busybox() }],
   ['redis-8.0', 'no password', { redis: { auth: Auth.none() } }],
-  ['redis-8.2', 'the defaults', {}],
   ['redis-8.6', 'ACL users', { redis: { auth }, secrets }],
   ['valkey-8.1', 'the defaults', {}],
   [
@@ -31,3 +30,11 @@ test.each([
 ])('%s with %s: a planned stop takes the shortcut, and loses nothing', (engine, _, props) =>
   withRelease(engine, props, expectShortcut),
 );
+
+// As under a CPU limit, step-down.sh demotes the master before the hook disconnects its clients.
+test('redis-8.2 with a slow hook: no client in BLPOP gets UNBLOCKED', () =>
+  withRelease('redis-8.2', {}, (release) => {
+    const awaitStepDown = `is_demoted() { has "$(local_info)" role:slave; }
+      case $input in *'SET bind'*) repeat is_demoted || exit ;; esac`;
+    return expectShortcut(release, (master) => interceptHook(release, master, awaitStepDown));
+  }));

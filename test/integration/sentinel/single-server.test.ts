@@ -159,7 +159,7 @@ describe('within a memory limit of 64Mi', () => {
     const resources = { redis: { memoryLimit: '64Mi' } };
     const redis = { ...ONE, storage: RedisStorage.emptyDir(), resources, ...props };
     try {
-      await withRelease(engine, { redis, cgroup: cgroup.folder }, (release) =>
+      await withRelease(engine, { redis, cgroup: () => cgroup.folder }, (release) =>
         release.ask(0, use, { commandTimeout: 30_000 }),
       );
       expect(cgroup.kills).toBe(0);

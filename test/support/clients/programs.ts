@@ -153,22 +153,17 @@ export const CLUSTER_PROGRAMS = [
  * packages of Debian.
  */
 export function install(folder: string): void {
-  cpSync(join(root, 'examples', 'clients'), folder, { recursive: true });
+  installPython(folder);
   runWith(folder, {}, 'npm', 'install', '--ignore-scripts', '--no-audit', '--no-fund');
-  runWith(folder, {}, 'python3', '-m', 'venv', 'venv');
-  runWith(
-    folder,
-    {},
-    python,
-    '-m',
-    'pip',
-    'install',
-    '--quiet',
-    '--requirement',
-    'requirements.txt',
-  );
   const go = join(folder, 'go-redis');
   runWith(go, { GOFLAGS: '-mod=mod' }, 'go', 'build', '-o', 'bin/', './...');
+}
+
+/** Copies all programs, and installs those in Python. */
+export function installPython(folder: string): void {
+  cpSync(join(root, 'examples', 'clients'), folder, { recursive: true });
+  runWith(folder, {}, 'python3', '-m', 'venv', 'venv');
+  runWith(folder, {}, python, '-m', 'pip', 'install', '--quiet', '-r', 'requirements.txt');
 }
 
 export function installJava(folder: string): void {

@@ -90,6 +90,7 @@ export const FAULTS = {
   },
   proxy: { ...deleted, event: `${deleted.event} (clients use the proxy)` },
   tls: { ...deleted, event: `${deleted.event} (with TLS)` },
+  throttled: { ...deleted, event: `${deleted.event} (with a CPU limit of 200m)` },
 } satisfies Record<string, Fault>;
 
 /**

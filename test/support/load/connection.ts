@@ -114,7 +114,7 @@ export function openWriter(options: ConnectionOptions): Writer {
   return createWriter(followMaster(options));
 }
 
-export function followMaster(options: ConnectionOptions): Redis {
+export function followMaster(options: ConnectionOptions, overrides: RedisOptions = {}): Redis {
   return new Redis({
     sentinels: [...options.sentinels],
     name: options.masterName,
@@ -131,6 +131,7 @@ export function followMaster(options: ConnectionOptions): Redis {
     sentinelCommandTimeout: 1000,
     sentinelRetryStrategy: retryAfter,
     ...chooseTimeouts(options),
+    ...overrides,
   });
 }
 

@@ -13,6 +13,7 @@ import {
   shardsTarget,
   type Target,
 } from './target';
+import { Workers } from './workers';
 
 export interface WriterOptions {
   /** Connections that write, one write at a time each. @default 4 */
@@ -32,6 +33,8 @@ export interface WriterOptions {
    * @default false
    */
   readonly witness?: boolean;
+  /** Adds blocked clients and a subscriber, which `finish` checks. @default false */
+  readonly workers?: boolean;
 }
 
 export interface LoadOptions extends ConnectionOptions, WriterOptions {}
@@ -70,6 +73,7 @@ export class Load {
   readonly ledger: Ledger;
   private readonly target: Target;
   private readonly witness?: Load;
+  private readonly workers?: Workers;
   private readonly connections: Writer[];
   private readonly loops: Promise<void>[];
   private readonly delays: IntervalHistogram;
@@ -87,9 +91,12 @@ export class Load {
       this.witness = new Load({
         ...options,
         witness: false,
+        workers: false,
         writers: 1,
         connect: this.target.connectWitness,
       });
+    if (options.workers && this.target.connectWorker)
+      this.workers = new Workers(this.target.connectWorker, this.ledger.prefix);
     const connect = options.connect ?? this.target.connect;
     this.connections = Array.from({ length: this.ledger.writers }, (_, writer) => connect(writer));
     this.loops = this.connections.map((connection, writer) =>
@@ -148,6 +155,7 @@ export class Load {
   async stop(): Promise<void> {
     if (this.running) this.ledger.stop();
     this.running = false;
+    this.workers?.stop();
     await Promise.all([...this.loops, this.witness?.stop()]);
     // Only once: ioredis answers a second disconnect with a timer that nothing clears.
     for (const connection of this.connections.splice(0)) connection.close();
@@ -159,9 +167,10 @@ export class Load {
    * Stops, then reads every acknowledged write back from the master and, once they are in sync,
    * from the replicas.
    *
-   * @throws if a replica differs from the master
+   * @throws if a replica differs from the master, or a worker got an error reply
    */
   async finish(options: FinishOptions = {}): Promise<LoadReport> {
+    await this.workers?.expectServed(options.workerErrors);
     await this.stop();
     const { master, replicas, setbacks } = await this.target.collect(this.attempted, options);
     for (const replica of replicas)

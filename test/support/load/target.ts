@@ -13,6 +13,7 @@ import { type CopyReport, compare, readBack, removeKeys } from './readback';
 import type { Setback } from './report';
 import { askingCluster, openCluster, type ShardsConnection, shardsSettled } from './shards';
 import { findMaster, inSync } from './topology';
+import type { OpenClient } from './workers';
 
 export interface FinishOptions {
   /** Replicas of each master that must be in sync and are read back. @default all */
@@ -20,6 +21,8 @@ export interface FinishOptions {
   /** The members of a cluster, if it was scaled. @default those at the start of the load */
   readonly nodes?: ShardsConnection['nodes'];
   readonly deadlineMilliseconds?: number;
+  /** The codes of further errors that workers may have got. */
+  readonly workerErrors?: readonly string[];
 }
 
 /** What the servers hold after a load. */
@@ -35,6 +38,8 @@ export interface Target {
   readonly repeats: boolean;
   connect(writer: number): Writer;
   connectWitness(): Writer;
+  /** One server has none, because it never hands over. */
+  readonly connectWorker?: OpenClient;
   /** Reads every acknowledged write back, and deletes the keys of the run. */
   collect(attempted: number, options: FinishOptions): Promise<Findings>;
 }
@@ -44,6 +49,7 @@ export function sentinelTarget(connection: ConnectionOptions, ledger: Ledger): T
     repeats: false,
     connect: () => openWriter(connection),
     connectWitness: () => createWitness(followMaster(connection)),
+    connectWorker: (options) => followMaster(connection, options),
     async collect(attempted, options) {
       const { replicas = connection.sentinels.length - 1, deadlineMilliseconds = 60_000 } = options;
       const synced = replicas === 0 ? [] : await inSync(connection, replicas, deadlineMilliseconds);
@@ -116,6 +122,7 @@ export function shardsTarget(connection: ShardsConnection, ledger: Ledger): Targ
       const redis = openCluster(connection);
       return refreshOnError(redis, createWitness(redis).write);
     },
+    connectWorker: (redisOptions) => openCluster(connection, { redisOptions }),
     async collect(attempted, { nodes = connection.nodes, replicas, deadlineMilliseconds }) {
       const current = { ...connection, nodes };
       const shards = replicas === 0 ? [] : await shardsSettled(current, deadlineMilliseconds);

@@ -4,6 +4,15 @@ import { join } from 'node:path';
 const V1 = { root: '/sys/fs/cgroup/memory', limit: 'memory.limit_in_bytes' };
 const V2 = { root: '/sys/fs/cgroup', limit: 'memory.max' };
 
+/** Returns the folder of a new cgroup with a CPU limit. The caller removes it. */
+export function createCpuCgroup(millicores: number): string {
+  const isV1 = existsSync(V1.root);
+  const folder = mkdtempSync(join(isV1 ? '/sys/fs/cgroup/cpu' : V2.root, 'redis-test-'));
+  // In microseconds of each period of 100 ms.
+  writeFileSync(join(folder, isV1 ? 'cpu.cfs_quota_us' : 'cpu.max'), String(millicores * 100));
+  return folder;
+}
+
 /** A memory limit that the kernel enforces, as it does a container's. */
 export class MemoryCgroup {
   readonly folder: string;

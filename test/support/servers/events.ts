@@ -2,20 +2,20 @@
 // that it reached the master. Durations are never asserted: `npm run faults` measures them.
 
 import assert from 'node:assert/strict';
-import type { LoadReport } from '../load';
+import type { LoadOptions, LoadReport } from '../load';
 import { until } from './poll';
 import type { LocalRelease } from './release';
 
 type Event = (master: number) => unknown;
 
-/** A planned stop loses nothing, and hands over to another member without an election. */
+/** A planned stop loses nothing, fails no worker, and hands over without an election. */
 export async function expectHandover(
   release: LocalRelease,
   event: Event = (master) => release.restart(master),
 ): Promise<LoadReport> {
   const master = await release.settled();
   const elections = release.elections; // on a busy machine, the first start can cause one
-  const report = await expectNoLoss(release, event);
+  const report = await expectNoLoss(release, event, { workers: true });
   assert.notEqual(await release.settled(), master, 'the master did not hand over');
   assert.equal(release.elections, elections, 'the Sentinels held an election');
   return report;
@@ -29,8 +29,12 @@ export async function expectRecovery(release: LocalRelease, event: Event): Promi
 }
 
 /** A planned stop that meets a fault may need an election, but still loses nothing. */
-export async function expectNoLoss(release: LocalRelease, event: Event): Promise<LoadReport> {
-  const report = await underLoad(release, event);
+export async function expectNoLoss(
+  release: LocalRelease,
+  event: Event,
+  clients?: Partial<LoadOptions>,
+): Promise<LoadReport> {
+  const report = await underLoad(release, event, clients);
   assert.equal(report.lost, 0, `${report.lost} acknowledged writes were lost`);
   return report;
 }
@@ -44,11 +48,11 @@ export async function awaitSuccessor(release: LocalRelease, master: number): Pro
 async function underLoad(
   release: LocalRelease,
   event: Event,
-  { witness = false } = {},
+  clients?: Partial<LoadOptions>,
 ): Promise<LoadReport> {
   const master = await release.settled();
   const runId = await release.runId(master);
-  const load = await release.load({ witness });
+  const load = await release.load(clients);
   try {
     await Promise.all([load.steady(), release.warmedUp(master)]);
     await event(master);

@@ -38,7 +38,7 @@ export interface PodContext {
   /** Where its programs are. */
   readonly path: string;
   readonly graceSeconds: number;
-  /** The folder of a cgroup for all its processes, including probes. */
+  /** The folder of a cgroup for the container `redis`, including its probes and hooks. */
   readonly cgroup?: string;
 }
 
@@ -281,7 +281,7 @@ export class Container {
   private command(words: readonly string[]): string[] {
     const { path, cgroup } = this.context;
     const command = ['env', `PATH=${path}`, ...words];
-    if (cgroup === undefined) return command;
+    if (cgroup === undefined || this.name !== 'redis') return command;
     return ['sh', '-c', 'echo 0 > "$0/cgroup.procs" && exec "$@"', cgroup, ...command];
   }
 

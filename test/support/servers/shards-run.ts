@@ -125,11 +125,11 @@ export class ShardsRun {
   async underLoad(
     name: string,
     event: (masters: number[]) => Promise<unknown>,
-    { witness = false } = {},
+    { witness = false, workers = false } = {},
   ): Promise<LoadReport & { readonly ledger: Ledger }> {
     const { release } = this;
     const masters = await release.settled();
-    const load = await release.load({ ...this.login, pauseMilliseconds: 20, witness });
+    const load = await release.load({ ...this.login, pauseMilliseconds: 20, witness, workers });
     await load.steady({ quietMilliseconds: 500 });
     await event(masters);
     await release.settled(400);
@@ -149,8 +149,12 @@ export class ShardsRun {
   }
 
   /** An event that is planned loses nothing. */
-  async planned(name: string, event: (masters: number[]) => Promise<unknown>): Promise<void> {
-    const lost = lostCommands(await this.underLoad(name, event));
+  async planned(
+    name: string,
+    event: (masters: number[]) => Promise<unknown>,
+    { workers = false } = {},
+  ): Promise<void> {
+    const lost = lostCommands(await this.underLoad(name, event, { workers }));
     await this.expectOldKeys();
     strictEqual(Math.max(...lost), 0, `${name}: the writers lost ${lost} commands`);
   }

@@ -94,14 +94,15 @@ function defineStopsAndCrashes(scenario: DefineScenario): void {
     expect(run.release.elections).toBe(0);
   });
 
-  scenario('a planned stop needs no manager', {}, async (run) => {
+  scenario('a planned stop needs no manager, and no worker gets UNBLOCKED', {}, async (run) => {
     const { release } = run;
-    await run.planned('planned stop', async ([, master]) => {
+    const stop = async ([, master]: number[]) => {
       await release.manager.crash();
       await run.controller.replace(master);
       expect(await run.controller.isReady(master)).toBe(true);
       release.startManager();
-    });
+    };
+    await run.planned('planned stop', stop, { workers: true });
     expect(release.elections).toBe(0);
   });
 

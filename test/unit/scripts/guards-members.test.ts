@@ -189,7 +189,7 @@ stage(files, 'failover.sh', {
 
 stage(files, 'step-down.sh', {
   args: 'redis observer start self 6379 peer 6379',
-  replies: { 'self INFO': master(), [`* ${NAMED}`]: 'peer' },
+  replies: { 'self CONFIG GET': 'period\n1000000', 'self INFO': master(), [`* ${NAMED}`]: 'peer' },
 })
   .does('holds back the old master first', [`self ${HOLD_BACK}`, 'self REPLICAOF'])
   .does(
@@ -197,6 +197,9 @@ stage(files, 'step-down.sh', {
     ['self REPLICAOF peer'],
     when(`* ${NAMED}`, { first: null, after: 'sleep', later: 'peer' }),
   )
+  .unless('stops listening first', ['self CONFIG SET bind', 'self CLIENT KILL'], {
+    'its Redis keeps running': when('self CONFIG GET', 'period\n10'),
+  })
   .unless('demotes a master', ['self REPLICAOF peer'], {
     'it was elected again': when(`* ${NAMED}`, 'self'),
   });

@@ -111,6 +111,16 @@ describe('members:', () => {
     'it has no link': when('self INFO', unlinked()),
   });
 
+  const clients = 'id=7 fd=1 flags=b cmd=blpop\nid=8 fd=2 flags=b cmd=set';
+  stage(filesFor(Engine.redis('8.12')), 'stop.sh', {
+    env,
+    replies: { ...leading, '* CLUSTER INFO': tasks(0), 'self CLIENT LIST': clients },
+  }).does('spares blocked clients UNBLOCKED', [
+    'self CLIENT PAUSE',
+    'self CLIENT KILL ID 7\npeer CLUSTER FAILOVER',
+    'self CLIENT UNPAUSE',
+  ]);
+
   stage(files, 'stop.sh', { env, replies: leading })
     .does('holds itself back for good', [
       `self ${HOLD_BACK}`,

@@ -125,6 +125,11 @@ stage(files, 'stop-redis.sh', HEALTHY)
     'Redis stalled after the first pause': when('self ROLE', null),
     'it was demoted before the pause': when('self ROLE', 'slave\n100'),
   })
+  .does('lets paused clients wait instead of getting NOREPLICAS', [
+    'self CLIENT PAUSE',
+    'self CONFIG SET *min-replicas-to-write 0',
+    'third REPLICAOF',
+  ])
   .unless('points the others at the successor', ['third REPLICAOF peer 6379'], {
     'the promotion timed out': when('peer EXEC', null),
     'the promotion was aborted': when('peer EXEC', 'EXECABORT Transaction discarded'),

@@ -162,6 +162,7 @@ describe('backup and restore:', () => {
       '* INFO': replica(),
     },
   })
+    .does('spares clients UNBLOCKED', ['self MULTI', 'self CLIENT KILL TYPE normal', REPLACE])
     .unless('replaces the data', [REPLACE], {
       'another restore runs': { before: 'exec 5> /run/redis/restore.lock; flock 5' },
       'the helper is unreachable': when('helper', null),
