@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { App, Chart, JsonPatch, Yaml } from 'cdk8s';
@@ -18,7 +18,6 @@ import { reaches } from '../../unit/manifests/reachability';
 // The recipes of docs/how-to/, with the real tools.
 
 const folder = mkdtempSync(join(tmpdir(), 'tools-'));
-afterAll(() => rmSync(folder, { recursive: true }));
 
 const releases = join(__dirname, 'every-prop.yaml');
 const parseObjects = (text: string): Manifest[] =>

@@ -1,27 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import { CLASSES, ENUMS } from '../../../data/props';
+import { ENUMS } from '../../../data/props';
 import { expectNoMore, synth, template } from '../../support/chart/helm';
+import { FACTORIES } from '../../support/cli/release-files';
 import type { Values } from '../../support/manifests';
 
 // Whatever synth refuses, the chart refuses.
-
-/** Stand-ins for the library's classes, whose factories return what a release file has. */
-const notation = Object.fromEntries(
-  Object.entries(CLASSES).map(([type, factories]) => {
-    const entries = Object.entries(factories).map(([factory, parameters]) => {
-      const write = (...given: Values[]) => {
-        const named = Object.keys(parameters).map((name, index) =>
-          ['props', 'peer'].includes(name) ? given[index] : { [name]: given[index] },
-        );
-        return { [factory]: Object.assign({}, ...named) };
-      };
-      return [factory, write];
-    });
-    return [type, Object.fromEntries(entries)];
-  }),
-);
 
 /** Where a value of a class goes, for the lines that make only that value. */
 const PLACES = {
@@ -38,7 +23,7 @@ function toValues(line: string): Values[] {
     Object.entries(PLACES).find(([type]) => line.startsWith(`${type}.`)) ?? [];
   const code = line.replace(/.+/, place);
   if (!code.startsWith('{')) return [];
-  const names = { ...ENUMS, ...notation };
+  const names = { ...ENUMS, ...FACTORIES };
   const values = new Function(...Object.keys(names), `return ${code}`)(...Object.values(names));
   return [JSON.parse(JSON.stringify(values))];
 }

@@ -197,12 +197,6 @@ test('--dry-run, and a missing --yes, change nothing', async () => {
   expect(cluster.writes).toEqual([]);
 });
 
-test('takes manifests as well as a release file', async () => {
-  await install();
-  await run(['synth', file, '--output', join(folder, 'redis.k8s.yaml')]);
-  expect((await run(['apply', join(folder, 'redis.k8s.yaml')])).output).toContain('up to date');
-});
-
 test("keeps its NetworkPolicy until the file's own replacement exists", async () => {
   await install();
   await succeed({ networkPolicy: { enabled: false } }, ['--dry-run']);

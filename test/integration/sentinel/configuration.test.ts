@@ -1,5 +1,5 @@
 import { spawn, spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Client from 'ioredis';
@@ -54,7 +54,6 @@ const OF_THE_BUILD = /^(activedefrag|mptcp|repl-mptcp)$/;
 type CommandInfo = { 0: string; 1: number; 2: string[]; 8: unknown[]; 9: CommandInfo[] };
 
 const folder = mkdtempSync(join(tmpdir(), 'configuration-'));
-afterAll(() => rmSync(folder, { recursive: true }));
 
 function isAccepted(check: () => unknown): boolean {
   try {

@@ -1,6 +1,5 @@
-import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,7 +7,7 @@ import type { Redis as Client } from 'ioredis';
 import { Auth, ExternalRedis, Tls } from '../../../lib';
 import { Authority } from '../../support/servers/certificates';
 import { fill, picture, vanishingHashes } from '../../support/servers/copied-data';
-import { type InstalledEngine, installedEngine } from '../../support/servers/engines';
+import { busybox, requireEngine } from '../../support/servers/engines';
 import { type Component, startJob } from '../../support/servers/job';
 import type { Pod } from '../../support/servers/kubelet';
 import { TEST_HOST } from '../../support/servers/network';
@@ -19,10 +18,6 @@ import { LocalRelease, type LocalReleaseProps, PASSWORD } from '../../support/se
 // another server, which runs beside the release.
 
 const folder = mkdtempSync(join(tmpdir(), 'jobs-'));
-const busybox = join(folder, 'busybox');
-mkdirSync(busybox);
-execFileSync('busybox', ['--install', '-s', busybox]);
-afterAll(() => rmSync(folder, { recursive: true }));
 
 const authority = new Authority(folder);
 const tls = Tls.fromSecret('redis-tls', { acceptRemoteCodeExecution: true });
@@ -55,7 +50,7 @@ const cases: Case[] = [
     props: {
       redis: { auth: Auth.acl(), tls },
       client: { ...client, password: PASSWORD },
-      programs: busybox,
+      programs: busybox(),
     },
   },
   {
@@ -66,13 +61,6 @@ const cases: Case[] = [
   },
 ];
 
-function engine(name: string): InstalledEngine {
-  const found = installedEngine(name);
-  if (found === undefined)
-    throw new Error(`${name} is not here: TEST_ENGINES="${name}=/folder" names its programs`);
-  return found;
-}
-
 /** Where the source runs in the network of the release. */
 const SOURCE = 100;
 
@@ -82,7 +70,7 @@ function startSource(release: LocalRelease, { source, sourceTls }: Case): Pod {
     command: [
       'sh',
       '-c',
-      `printf %s "$CONF" > /run/conf; exec ${engine(source).programs}/redis-server ` +
+      `printf %s "$CONF" > /run/conf; exec ${requireEngine(source).programs}/redis-server ` +
         `/run/conf ${option}`,
     ],
     env: [{ name: 'CONF', value: `protected-mode no\ndir /run\n${conf}` }],
@@ -116,7 +104,7 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
     release = new LocalRelease({
       secrets,
       ...props,
-      engine: engine(name),
+      engine: requireEngine(name),
       jobs: (network) => {
         const host = network.address(SOURCE);
         const login = { passwordSecret: { secret: 'old', key: 'password' }, tls: sourceTls };
@@ -257,7 +245,7 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
 
   test('fails to copy from a cluster that does not tell its size', async () => {
     await empty();
-    const server = `${engine(each.source).programs}/redis-server`;
+    const server = `${requireEngine(each.source).programs}/redis-server`;
     const hash = createHash('sha256').update(PASSWORD).digest('hex');
     const user = `user default on "#${hash}" ~* +@all`;
     const cluster = 'cluster-enabled yes\ncluster-require-full-coverage no';

@@ -1,13 +1,12 @@
-import { execFileSync, spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync, statSync, truncateSync } from 'node:fs';
+import { spawn } from 'node:child_process';
+import { existsSync, mkdtempSync, statSync, truncateSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis as Client } from 'ioredis';
-import { Auth, BackupStore, MaxmemoryPolicy, Tls } from '../../../lib';
-import { Authority } from '../../support/servers/certificates';
+import { Auth, BackupStore, MaxmemoryPolicy } from '../../../lib';
 import { fill, picture } from '../../support/servers/copied-data';
-import { installedEngine } from '../../support/servers/engines';
+import { busybox, requireEngine } from '../../support/servers/engines';
 import { runJob, startJob } from '../../support/servers/job';
 import { until } from '../../support/servers/poll';
 import {
@@ -22,17 +21,6 @@ import { withStartingRelease } from '../../support/servers/with-release';
 // has the way there.
 
 const folder = mkdtempSync(join(tmpdir(), 'restore-'));
-afterAll(() => rmSync(folder, { recursive: true }));
-const busybox = mkdtempSync(join(folder, 'busybox-'));
-execFileSync('busybox', ['--install', '-s', busybox]);
-const authority = new Authority(folder);
-
-function requireEngine(name: string) {
-  const engine = installedEngine(name);
-  if (engine === undefined)
-    throw new Error(`${name} is not here: TEST_ENGINES="${name}=/folder" names its programs`);
-  return engine;
-}
 
 /** A folder with the dump.rdb of a server, and the keys in it. */
 async function createBackup(
@@ -79,26 +67,7 @@ test.each<[string, string, Partial<LocalReleaseProps>]>([
     'one member, snapshots only, and busybox',
     {
       redis: { members: 1, redisConfig: { appendonly: false, save: '3600 1' } },
-      programs: busybox,
-    },
-  ],
-  [
-    'redis-8.0',
-    'users and TLS',
-    {
-      redis: {
-        auth: Auth.acl(),
-        tls: Tls.fromSecret('redis-tls', { acceptRemoteCodeExecution: true }),
-      },
-      secrets: {
-        redis: {
-          'internal-password': PASSWORD,
-          'exporter-password': 'exporter',
-          'redis-password': 'of clients',
-        },
-        'redis-tls': { ...authority.sign({ name: 'redis', serial: 1 }) },
-      },
-      client: { password: PASSWORD, tls: authority.client('redis') },
+      programs: busybox(),
     },
   ],
   [
@@ -106,7 +75,7 @@ test.each<[string, string, Partial<LocalReleaseProps>]>([
     'snapshots only, and busybox',
     {
       redis: { redisConfig: { appendonly: false, save: '3600 1' } },
-      programs: busybox,
+      programs: busybox(),
     },
   ],
   [

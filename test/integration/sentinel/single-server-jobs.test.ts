@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { BackupStore, ExternalRedis } from '../../../lib';
@@ -15,7 +15,6 @@ import { withRelease, withStartingRelease } from '../../support/servers/with-rel
 const ONE = { members: 1, metrics: { enabled: false } };
 
 const folder = mkdtempSync(join(tmpdir(), 'single-server-jobs-'));
-afterAll(() => rmSync(folder, { recursive: true }));
 
 test('a new server takes no write before it has the backup, and later keeps its data', async () => {
   const store = BackupStore.volume('backups');

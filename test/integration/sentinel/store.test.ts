@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { BackupStore } from '../../../lib';
 import { notRun } from '../../support/not-run';
-import { installedEngine, programFolder } from '../../support/servers/engines';
+import { programFolder, requireEngine } from '../../support/servers/engines';
 import { type JobOptions, runJob } from '../../support/servers/job';
 import { writeFiles } from '../../support/servers/kubelet';
 import { LocalRelease } from '../../support/servers/release';
@@ -25,8 +25,7 @@ function stores(): void {
   let store: string;
 
   beforeAll(() => {
-    const engine = installedEngine('redis-8.2');
-    if (engine === undefined) throw new Error('redis-8.2 is not installed: see TEST_ENGINES');
+    const engine = requireEngine('redis-8.2');
     const to = BackupStore.volume('backups');
     release = new LocalRelease({
       engine,

@@ -1,7 +1,7 @@
 // Runs the real .ci/run in a repository of its own, where npm and the machine's setup are stubs.
 
 import { execSync, spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { root } from '../../../tools/repository';
@@ -9,7 +9,6 @@ import { writeFiles } from '../../support/servers/kubelet';
 
 const folder = mkdtempSync(join(tmpdir(), 'ci-'));
 const log = join(folder, 'steps');
-afterAll(() => rmSync(folder, { recursive: true }));
 
 const STEP = `#!/bin/sh
 echo "$*" >> ${log}

@@ -1,7 +1,7 @@
 // Runs `images.ts --behind` against a stub of skopeo.
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { IMAGES } from '../../../lib/core/images';
@@ -9,7 +9,6 @@ import { root } from '../../../tools/repository';
 import { writeFiles } from '../../support/servers/kubelet';
 
 const folder = mkdtempSync(join(tmpdir(), 'images-'));
-afterAll(() => rmSync(folder, { recursive: true }));
 
 /** The lines about images that are behind, if every repository also has the tags from `newer`. */
 function check(newer: (tag: string) => string[]) {

@@ -1,11 +1,10 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { run } from '../../../cli';
 
 const folder = mkdtempSync(join(tmpdir(), 'any-input-'));
 const file = join(folder, 'input.yaml');
-afterAll(() => rmSync(folder, { recursive: true }));
 
 export const COMMANDS = {
   synth: ['synth', file],

@@ -1,6 +1,6 @@
 // Runs `apply` against a simulated cluster, with a simulated clock.
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
@@ -142,7 +142,6 @@ jest.mock('../../../cli/topology/cluster/switchover', () => ({
 }));
 
 export const folder = mkdtempSync(join(tmpdir(), 'apply-shards-'));
-afterAll(() => rmSync(folder, { recursive: true }));
 beforeEach(() => {
   cluster = new ManagedCluster();
   sabotage.lastWrite = Number.POSITIVE_INFINITY;

@@ -122,3 +122,19 @@ export const CLUSTER_PLACES = inFields(
     with: (value) => ({ kind: 'RedisCluster', namespace: 'shop', ...Object(value) }),
   },
 );
+
+/** Stand-ins for the library's classes, whose factories return what a release file has. */
+export const FACTORIES = Object.fromEntries(
+  Object.entries(CLASSES).map(([type, factories]) => {
+    const entries = Object.entries(factories).map(([factory, parameters]) => {
+      const write = (...given: unknown[]) => {
+        const named = Object.keys(parameters).map((name, index) =>
+          ['props', 'peer'].includes(name) ? given[index] : { [name]: given[index] },
+        );
+        return { [factory]: Object.assign({}, ...named) };
+      };
+      return [factory, write];
+    });
+    return [type, Object.fromEntries(entries)];
+  }),
+);

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -13,7 +13,6 @@ import { answer, type Script } from './kubectl';
 // It needs Python, which `npm test` must not: so only other tiers use it.
 
 const folder = mkdtempSync(join(tmpdir(), 'terminal-'));
-afterAll(() => rmSync(folder, { recursive: true }));
 
 export const ENTER = '\r';
 export const CTRL_C = '\u0003';

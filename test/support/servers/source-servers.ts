@@ -1,5 +1,5 @@
 import { ExternalRedis } from '../../../lib';
-import { type InstalledEngine, installedEngine } from './engines';
+import { type InstalledEngine, requireEngine } from './engines';
 import type { Pod } from './kubelet';
 import { until } from './poll';
 import { LocalRelease, PASSWORD } from './release';
@@ -100,12 +100,7 @@ export function createWithSource(
   sourceKind: SourceKind,
   programs?: string,
 ) {
-  const [engine, sourceEngine] = [engineName, sourceName].map((name) => {
-    const found = installedEngine(name);
-    if (found === undefined)
-      throw new Error(`${name} is not here: TEST_ENGINES="${name}=/folder" names its programs`);
-    return found;
-  });
+  const [engine, sourceEngine] = [engineName, sourceName].map(requireEngine);
   const release = new LocalRelease({ engine, programs });
   return { release, servers: new SourceServers(release, sourceEngine, sourceKind) };
 }

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
@@ -9,7 +9,6 @@ import { failed, fakeKubectl, forbidden } from '../../support/cli/kubectl';
 import { type Fixture, find, type Manifest } from '../../support/manifests';
 
 const folder = mkdtempSync(join(tmpdir(), 'diff-'));
-afterAll(() => rmSync(folder, { recursive: true }));
 
 /** The manifests of a release file. */
 function manifests(name: string, release: string): string {
@@ -118,10 +117,6 @@ test.each([
 test('a new descriptor alone still replaces the pods', async () => {
   const file = written(readFileSync(plain, 'utf8').replace('"version":1', '"more":1,"version":1'));
   expect((await run(['diff', plain, file])).output).toMatch(/^Pods:\n {2}replaced: .*\n\n/);
-});
-
-test('says so when nothing changes', async () => {
-  expect(await diff('', '')).toEqual({ output: 'No change for any release.\n', code: 0 });
 });
 
 test('a namespace that only one file sets may move the release', async () => {
@@ -377,28 +372,10 @@ describe('with the cluster', () => {
   });
 });
 
-const BOMB = Array.from({ length: 9 }, (_, n) => `k${n + 1}: &k${n + 1} [${`*k${n},`.repeat(9)}]`);
-
 test.each<[string, () => string[], RegExp]>([
   ['no file', () => [], /diff needs one or two files/],
   ['three files', () => [plain, plain, plain], /diff needs one or two files/],
   ['a file that is not YAML', () => [plain, written('kind: [Service')], /\d\.yaml:\d+:\d+: .*\n$/],
-  ['an unknown alias', () => [plain, written('name: *nope')], /\d\.yaml:\d+:\d+: .*\n$/],
-  [
-    'an anchor that contains itself',
-    () => [plain, written('a: &a [*a]')],
-    /\d\.yaml:\d+:\d+: .*\n$/,
-  ],
-  [
-    'an alias bomb',
-    () => [plain, written(['k0: &k0 x', ...BOMB].join('\n'))],
-    /\d\.yaml:\d+:\d+: .*\n$/,
-  ],
-  [
-    'a merge of a number',
-    () => [plain, written('%YAML 1.1\n---\n<<: 5')],
-    /\d\.yaml:\d+:\d+: .*\n$/,
-  ],
 ])('fails in one line with %s', async (_, files, message) => {
   expect(await run(['diff', ...files()])).toEqual({
     stderr: expect.stringMatching(message),

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { run } from '../../../cli';
 
 const folder = mkdtempSync(join(tmpdir(), 'import-'));
-afterAll(() => rmSync(folder, { recursive: true }));
 
 function file(name: string, content: string | Buffer): string {
   const path = join(folder, name);

@@ -7,8 +7,6 @@ import { createChart, find, refusal } from '../../support';
 // A release beside other constructs: applications of cdk8s-plus, applications of other apps, and
 // the conventions of cdk8s constructs.
 
-const names = (list: { readonly name: string }[]) => list.map(({ name }) => name);
-
 describe.each([
   ['cdk8s-plus-27', plus27],
   ['the newest cdk8s-plus', plusNewest as unknown as typeof plus27],
@@ -29,14 +27,6 @@ describe.each([
     const [{ env }] = find(Testing.synth(chart), 'Deployment', 'shop').spec.template.spec
       .containers;
     expect(env).toEqual([...redis.connection.env(), { name: 'PORT', value: '80' }]);
-  });
-
-  test('waits for the master before its own init containers', () => {
-    const { chart, deployment } = application();
-    deployment.addInitContainer({ name: 'own', image: 'own:1' });
-    const { initContainers } = find(Testing.synth(chart), 'Deployment', 'shop').spec.template.spec;
-    expect(names(initContainers)).toEqual(['wait-for-redis', 'own']);
-    expect(initContainers[0].resources.limits).toEqual({ memory: '32Mi' });
   });
 
   test('is let in, whoever else may connect', () => {

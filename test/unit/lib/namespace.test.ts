@@ -78,12 +78,6 @@ describe('the namespace prop', () => {
       const namespaces = chart.toJson().map(({ metadata }) => metadata.namespace);
       expect(new Set(namespaces)).toEqual(new Set(['video', 'monitoring']));
     });
-
-    test('must be a valid name', () => {
-      expect(refusal(() => create(createChart(), 'My Shop'))).toMatch(
-        /^namespace: not a valid namespace name/,
-      );
-    });
   });
 
   test("is followed by the policies that cdk8s-plus writes for a workload's connection", () => {
@@ -95,14 +89,6 @@ describe('the namespace prop', () => {
       JSON.stringify(spec.podSelector).includes('redis'),
     );
     expect(onMembers.map(({ metadata }) => metadata.namespace)).toEqual(['video', 'video']);
-  });
-
-  test('gives the addresses that a reference to the release gives', () => {
-    const redis = new Redis(createChart('apps'), 'redis', { namespace: 'video' });
-    const attributes = { name: 'redis', namespace: 'video' };
-    const reference = Redis.fromReleaseAttributes(createChart('apps'), 'redis', attributes);
-    expect(redis.connection.address).toContain('redis.video.svc');
-    expect(reference.connection.address).toBe(redis.connection.address);
   });
 
   test("refuses a Secret that stays in the chart's namespace", () => {

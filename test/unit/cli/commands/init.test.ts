@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { run } from '../../../../cli';
@@ -7,7 +7,6 @@ const project = mkdtempSync(join(tmpdir(), 'init-'));
 const installed = join(project, 'node_modules', 'cdk8s-redis-ha');
 mkdirSync(installed, { recursive: true });
 writeFileSync(join(installed, 'release.schema.json'), '{}');
-afterAll(() => rmSync(project, { recursive: true }));
 
 test('writes a release file whose commented lines are the defaults', async () => {
   const file = join(project, 'release.yaml');

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { run } from '../../../../cli';
@@ -12,7 +12,6 @@ import { cluster } from '../../../support/cli/cluster';
 import { fakeKubectl, forbidden } from '../../../support/cli/kubectl';
 
 const folder = mkdtempSync(join(tmpdir(), 'report-'));
-afterAll(() => rmSync(folder, { recursive: true }));
 
 const PASSWORD = 'LEAK "a/b"';
 const LOG = `Ready to accept connections

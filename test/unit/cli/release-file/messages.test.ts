@@ -1,30 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { splitPath } from '../../../../cli/release-file';
-import { CLASSES, ENUMS } from '../../../../data/props';
+import { ENUMS } from '../../../../data/props';
 import { findFaults } from '../../../support/cli/release-file-messages';
-import { findProblems } from '../../../support/cli/release-files';
+import { FACTORIES, findProblems } from '../../../support/cli/release-files';
 
 test('so do the messages about the props in refused.txt', () => {
-  // In place of the library, factories that write their own notation, and enums of names.
-  const factory =
-    (name: string, parameters: object) =>
-    (...values: unknown[]) => {
-      const names = Object.keys(parameters);
-      const entries = values.flatMap((value, index) =>
-        ['props', 'peer'].includes(names[index])
-          ? Object.entries(Object(value))
-          : [[names[index], value]],
-      );
-      return { [name]: Object.fromEntries(entries) };
-    };
-  const classes = Object.entries(CLASSES).map(([type, factories]) => [
-    type,
-    Object.fromEntries(
-      Object.entries(factories).map(([name, each]) => [name, factory(name, each)]),
-    ),
-  ]);
-  const notation = { ...ENUMS, ...Object.fromEntries(classes) };
+  const notation = { ...ENUMS, ...FACTORIES };
   const files = readFileSync(join(__dirname, '..', '..', 'lib', 'refused.txt'), 'utf8')
     .split('\n')
     .filter(

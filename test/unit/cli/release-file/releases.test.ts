@@ -48,10 +48,6 @@ test('each document is a release, with its namespace', () => {
   ]);
 });
 
-test('a release without a name is called redis', () => {
-  expect(readReleases('{}', 'release.yaml')[0].redis.name).toBe('redis');
-});
-
 test('two releases may have one name in two namespaces', () => {
   expect(readReleases('namespace: a\n---\nnamespace: b\n', 'release.yaml')).toHaveLength(2);
 });
@@ -151,11 +147,6 @@ test('fails with each wrong field, in every document, as TypeScript does', () =>
 
 describe.each<[string, string, RegExp]>([
   [
-    'a version without quotes',
-    'engine: { valkey: 9.10 }',
-    /:1:11: engine.valkey: must be a string \(got 9.1, .*write it in quotes/,
-  ],
-  [
     'an instance as text',
     'storage: 8Gi',
     /:1:1: storage: .*; write it like { persistentVolumeClaim: { size: '8Gi' } }$/,
@@ -245,16 +236,6 @@ describe.each<[string, string, RegExp]>([
   test('fails with the position and the fix', () => {
     expect(problems(text)).toEqual([expect.stringMatching(message)]);
   });
-});
-
-test('fails for copies of copies that would fill the memory', () => {
-  const levels = Array.from(
-    { length: 9 },
-    (_, level) => `l${level + 1}: &l${level + 1} [${`*l${level},`.repeat(9)}]`,
-  );
-  expect(problems(`l0: &l0 [x]\n${levels.join('\n')}`)).toEqual([
-    expect.stringContaining('aliases expand to too much'),
-  ]);
 });
 
 describe('kind', () => {

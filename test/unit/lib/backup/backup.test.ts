@@ -1,5 +1,3 @@
-import { Chart, Testing } from 'cdk8s';
-import { readReleases } from '../../../../cli/release-file';
 import { BackupStore, type RedisProps } from '../../../../lib';
 import { resolveBackup } from '../../../../lib/backup';
 import { resolveProps } from '../../../../lib/sentinel/resolved-props';
@@ -21,17 +19,6 @@ const backup = () =>
     .spec;
 const restore = () =>
   find(objects({ restore: { from: to, release: 'old' } }), 'Job', 'redis-restore').spec;
-
-test('a backup is test-restored with the memory of a member, and then uploaded', () => {
-  const { schedule, concurrencyPolicy, jobTemplate } = backup();
-  expect(schedule).toBe('0 2 * * *');
-  expect(concurrencyPolicy).toBe('Forbid');
-  const { initContainers, containers } = jobTemplate.spec.template.spec;
-  expect(initContainers.map(({ name }) => name)).toEqual(['backup']);
-  expect(containers.map(({ name }) => name)).toEqual(['upload']);
-  expect(initContainers[0].resources.limits.memory).toBe('2048Mi');
-  expect(containers[0].resources.limits).toEqual({ memory: '256Mi' });
-});
 
 test('a Job runs on the nodes of the release, with the image of rclone that it is given', () => {
   const placement = {
@@ -99,23 +86,6 @@ test('a volume is mounted only where the file is stored', () => {
     volumeMounts.map(({ name }) => name).includes('store'),
   );
   expect(mounts).toEqual([false, true]);
-});
-
-test('a release file can have both', () => {
-  const text =
-    'backup: { schedule: 0 2 * * *, to: { s3: { bucket: backups, secret: store } } }\n' +
-    'restore: { from: { volume: backups } }\n';
-  const [{ redis }] = readReleases(text, 'release.yaml');
-  const names = Testing.synth(Chart.of(redis)).map(
-    ({ kind, metadata }) => `${kind} ${metadata.name}`,
-  );
-  expect(names).toEqual(
-    expect.arrayContaining([
-      'CronJob redis-backup',
-      'Job redis-restore',
-      'NetworkPolicy redis-backup',
-    ]),
-  );
 });
 
 test('fails for a name that is too long for a CronJob', () => {

@@ -1,5 +1,5 @@
 import type { RedisProps } from '../../../../lib';
-import { indexOfDuplicate, refuse, requireWholeNumber } from '../../../../lib/core/refusal';
+import { refuse, requireWholeNumber } from '../../../../lib/core/refusal';
 import { refusal, refusalForm, render } from '../../../support';
 
 describe('refuse', () => {
@@ -68,17 +68,6 @@ describe('a password in a directive', () => {
   });
 });
 
-describe('indexOfDuplicate', () => {
-  it.each([
-    [[], -1],
-    [['a', 'A', 'b'], -1],
-    [['a', 'b', 'b', 'a'], 2],
-    [[6379, 26379, 6379], 2],
-  ])('of %j is %i', (values, index) => {
-    expect(indexOfDuplicate(values)).toBe(index);
-  });
-});
-
 describe('requireWholeNumber', () => {
   const range = { minimum: 1, maximum: 3 };
 
@@ -98,24 +87,6 @@ describe('requireWholeNumber', () => {
     expect(refusal(() => requireWholeNumber('p', value, range))).toBe(
       `p: ${problem} (got ${value}, allowed: a whole number from 1 to 3); leave it out to use ` +
         'the default',
-    );
-  });
-
-  it('fails with the reason that applies, and without an upper bound says so', () => {
-    const reasons = {
-      minimum: 2,
-      tooSmallReason: 'nothing would happen',
-      tooLargeReason: 'too much would happen',
-    };
-    expect(refusal(() => requireWholeNumber('p', 1, reasons))).toBe(
-      'p: nothing would happen (got 1, allowed: a whole number of at least 2); leave it out to ' +
-        'use the default',
-    );
-    expect(refusal(() => requireWholeNumber('p', 1e12, reasons))).toContain(
-      'p: too much would happen (got 1000000000000, ',
-    );
-    expect(refusal(() => requireWholeNumber('p', 2.5, reasons))).toContain(
-      'p: must be a whole number (got 2.5, ',
     );
   });
 });

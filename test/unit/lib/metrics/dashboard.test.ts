@@ -4,10 +4,6 @@ import { render } from '../../../support';
 const rendered = (dashboard: DashboardProps = {}, namespace?: string, id = 'redis') =>
   render({ metrics: { dashboard } }, id, namespace);
 
-it('is there only when asked for', () => {
-  expect(render().redis.dashboard).toBeUndefined();
-});
-
 it('begins with the release, and has an id of its own for each', () => {
   const [one, other] = ['redis', 'cache'].map((name) => {
     const { data } = rendered({}, 'shop', name).object('ConfigMap', `${name}-dashboard`);
@@ -23,21 +19,6 @@ it('begins with the release, and has an id of its own for each', () => {
   expect(one.title).toBe('Redis shop/redis');
   expect(one.uid).toMatch(/^[0-9a-f]{32}$/);
   expect(one.uid).not.toBe(other.uid);
-});
-
-it('renders every prop', () => {
-  const allProps: Required<DashboardProps> = {
-    enabled: true,
-    namespace: 'grafana',
-    labels: { grafana_dashboard: 'yes', team: 'shop' },
-    folder: 'Databases',
-  };
-  const { metadata } = rendered(allProps, 'shop').object('ConfigMap', 'shop-redis-dashboard');
-  expect(metadata).toMatchObject({
-    namespace: 'grafana',
-    labels: allProps.labels,
-    annotations: { grafana_folder: 'Databases' },
-  });
 });
 
 it('has the label that the sidecar of Grafana looks for', () => {

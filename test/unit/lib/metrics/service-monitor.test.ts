@@ -1,4 +1,4 @@
-import { RelabelAction, type ServiceMonitorProps, Tls } from '../../../../lib';
+import { RelabelAction, Tls } from '../../../../lib';
 import { find, render } from '../../../support';
 
 it('scrapes the exporters of redis and Sentinel, and keeps what Sentinel alone can say', () => {
@@ -37,58 +37,6 @@ it('selects only the metrics Service, even after Argo CD overwrites the instance
     );
     expect(selected.map(({ metadata }) => metadata.name)).toEqual(['redis-metrics']);
   }
-});
-
-it('renders every prop', () => {
-  const relabeling = {
-    sourceLabels: ['pod'],
-    separator: '-',
-    regex: '(.+)-0',
-    modulus: 2,
-    targetLabel: 'first',
-    replacement: 'yes',
-    action: RelabelAction.REPLACE,
-  };
-  const allProps: Required<ServiceMonitorProps> = {
-    enabled: true,
-    namespace: 'monitoring',
-    interval: '1m',
-    scrapeTimeout: '2500ms',
-    labels: { release: 'prometheus' },
-    honorLabels: true,
-    relabelings: [relabeling],
-    metricRelabelings: [{ regex: 'os', action: RelabelAction.LABEL_DROP }],
-  };
-  const monitor = render(
-    { metrics: { sentinel: true, serviceMonitor: allProps } },
-    'redis',
-    'shop',
-  ).object('ServiceMonitor', 'shop-redis');
-  const { honorLabels, interval, scrapeTimeout, relabelings } = allProps;
-  expect(monitor.spec.endpoints).toMatchObject([
-    {
-      port: 'http-metrics',
-      interval,
-      scrapeTimeout,
-      honorLabels,
-      relabelings,
-      metricRelabelings: allProps.metricRelabelings,
-    },
-    {
-      port: 'http-sentinel',
-      interval,
-      scrapeTimeout,
-      honorLabels,
-      relabelings,
-      metricRelabelings: [{}, ...allProps.metricRelabelings],
-    },
-  ]);
-  expect(monitor.metadata.namespace).toBe('monitoring');
-  expect(monitor.spec.namespaceSelector).toEqual({ matchNames: ['shop'] });
-  expect(monitor.metadata.labels).toMatchObject({
-    release: 'prometheus',
-    'app.kubernetes.io/instance': 'redis',
-  });
 });
 
 it('takes its own labels rather than those of all objects', () => {

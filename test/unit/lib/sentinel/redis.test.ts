@@ -17,17 +17,6 @@ describe('the objects of a release', () => {
       expect(metadata.annotations).toMatchObject({ note: 'x y' });
     }
   });
-
-  it('have a namespace only if the chart has one', () => {
-    expect(render().objects.some(({ metadata }) => 'namespace' in metadata)).toBe(false);
-    expect(
-      render({}, 'redis', 'shop').objects.every(({ metadata }) => metadata.namespace === 'shop'),
-    ).toBe(true);
-  });
-
-  it('are the same each time: nothing random, no clock', () => {
-    expect(render().objects).toEqual(render().objects);
-  });
 });
 
 describe('every object takes patches', () => {

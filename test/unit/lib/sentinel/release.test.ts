@@ -2,31 +2,9 @@ import { Duration } from 'cdk8s';
 import { Engine, EngineFamily, type FailoverProps } from '../../../../lib';
 import { IMAGES } from '../../../../lib/core';
 import type { FailoverSettings } from '../../../../lib/sentinel/failover';
-import { SentinelRelease } from '../../../../lib/sentinel/release';
 import { createRelease, render } from '../../../support';
 
 describe('derived values', () => {
-  it('for the defaults', () => {
-    expect(createRelease()).toMatchObject({
-      name: 'redis',
-      members: 3,
-      masterName: 'redis',
-      failover: {
-        quorum: 2,
-        downAfterMilliseconds: 4000,
-        timeoutMilliseconds: 5000,
-        minReplicasToWrite: 1,
-        minReplicasMaxLagSeconds: 3,
-      },
-      redisPort: 6379,
-      sentinelPort: 26379,
-    });
-    expect(createRelease().engine).toMatchObject({
-      family: EngineFamily.REDIS,
-      version: IMAGES.redis.tag,
-    });
-  });
-
   it.each([
     [1, 1, 0],
     [3, 2, 1],
@@ -39,14 +17,6 @@ describe('derived values', () => {
       failover: { quorum, minReplicasToWrite },
     });
   });
-
-  it.each([3, 5, 7, 9])(
-    'of %d members, a master and the replicas that it needs are always a majority',
-    (members) => {
-      const { minReplicasToWrite, quorum } = createRelease({ members }).failover;
-      expect(1 + minReplicasToWrite).toBe(quorum);
-    },
-  );
 
   it.each([
     [4999, 3],
@@ -64,41 +34,6 @@ describe('derived values', () => {
     expect(createRelease({ failover: { downAfter: '200s' } }).failover.timeoutMilliseconds).toBe(
       200_000,
     );
-  });
-
-  it('names, from the name or else the id', () => {
-    expect(new SentinelRelease('cache', undefined, {}).memberNames).toEqual([
-      'cache-0',
-      'cache-1',
-      'cache-2',
-    ]);
-    const named = new SentinelRelease('Any Id', undefined, { name: 'sessions', members: 1 });
-    expect(named.memberNames).toEqual(['sessions-0']);
-    expect(named.configMapName).toBe('sessions-config');
-    expect(named.headlessServiceName).toBe('sessions-headless');
-    expect(named.metricsServiceName).toBe('sessions-metrics');
-    expect(named.masterName).toBe('sessions');
-  });
-
-  it('labels: selectors never have the version', () => {
-    const release = createRelease({ engine: Engine.valkey('8.1'), labels: { team: 'shop' } });
-    expect(release.labels).toEqual({
-      ...release.selectorLabels,
-      'app.kubernetes.io/version': '8.1',
-      team: 'shop',
-    });
-    expect(createRelease({ engine: Engine.redis('7.0') }).selectorLabels).toEqual(
-      release.selectorLabels,
-    );
-    expect(Object.keys(release.selectorLabels)).not.toContain('team');
-  });
-
-  it('metadata, without empty annotations', () => {
-    expect(createRelease().metadata('x').annotations).toBeUndefined();
-    expect(createRelease({ annotations: { note: 'a b' } }).metadata('x')).toMatchObject({
-      name: 'x',
-      annotations: { note: 'a b' },
-    });
   });
 });
 

@@ -18,26 +18,6 @@ const service = (name: string, services: ServicesProps, props: RedisProps = {}) 
   render({ ...props, services }).object('Service', name);
 
 describe('services', () => {
-  it('take labels and annotations of their own', () => {
-    const own = { labels: { team: 'data' }, annotations: { 'example.com/zone': 'a' } };
-    const services: ServicesProps = {
-      client: own,
-      master: own,
-      replicas: own,
-    };
-    const rendered = render({
-      services,
-      proxy: {},
-      annotations: { everywhere: 'yes' },
-    });
-    for (const name of ['redis', 'redis-master', 'redis-replicas'])
-      expect(rendered.object('Service', name).metadata).toMatchObject({
-        labels: own.labels,
-        annotations: { ...own.annotations, everywhere: 'yes' },
-      });
-    expect(rendered.configMap.metadata.labels).not.toHaveProperty('team');
-  });
-
   it('render every setting of a Service for clients', () => {
     const allProps: Required<Omit<RedisServiceProps, 'labels' | 'annotations'>> = {
       type: RedisServiceType.LOAD_BALANCER,

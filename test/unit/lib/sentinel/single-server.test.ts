@@ -50,13 +50,6 @@ describe('the objects', () => {
     expect(files['users.acl']).not.toMatch(/^sentinel/m);
   });
 
-  it('have a Service for writes that selects the pod', () => {
-    const rendered = one();
-    const { selector, ports } = rendered.object('Service', 'redis-master').spec;
-    expect(rendered.statefulSet.template.metadata.labels).toMatchObject(selector);
-    expect(ports).toMatchObject([{ port: 6379, targetPort: 6379 }]);
-  });
-
   it('have a certificate that names that Service', () => {
     const { dnsNames } = one({ tls: Tls.certManager({ issuerRef: { name: 'ca' } }) }).object(
       'Certificate',

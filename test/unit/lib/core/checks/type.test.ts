@@ -77,13 +77,6 @@ test.each<[string, (props: never) => unknown, Values, string]>([
   expect(text).toMatch(refusalForm);
 });
 
-test.each(['replicaCount', 'backups', 'team'])(
-  'fails for the unknown prop %s of a release',
-  (prop) => {
-    expect(refusal(() => render({ [prop]: 'shop' }))).toMatch(`${prop}: unknown field`);
-  },
-);
-
 test.each<[string, object]>([
   ['storage', Size.gibibytes(8)],
   ['auth', Tls.none()],

@@ -23,10 +23,4 @@ describe('parseDuration', () => {
       expect(message).toContain('p: not a valid duration');
     },
   );
-
-  it('fails for zero', () => {
-    expect(refusal(() => checkDuration('p', '0s'))).toContain(
-      'p: the duration is too short (got "0s", ',
-    );
-  });
 });

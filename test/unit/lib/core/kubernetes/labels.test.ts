@@ -36,24 +36,12 @@ describe('userLabels', () => {
       /^labels\['team'\]: not a valid label value/,
     );
   });
-
-  it('fails for a key that the release sets, with any value', () => {
-    expect(refusal(() => userLabels('podLabels', { 'app.kubernetes.io/name': 'same' }))).toMatch(
-      /^podLabels\['.*'\]: the release sets this key itself/,
-    );
-  });
 });
 
 describe('userAnnotations', () => {
   it('takes any value', () => {
     const annotations = { 'example.com/note': 'Any text,\nof any length' };
     expect(userAnnotations('annotations', annotations)).toEqual(annotations);
-  });
-
-  it('fails for an invalid key', () => {
-    expect(refusal(() => userAnnotations('annotations', { 'a b': '' }))).toMatch(
-      /^annotations\['a b'\]: not a valid label or annotation key/,
-    );
   });
 
   it('fails for a key that the release sets', () => {

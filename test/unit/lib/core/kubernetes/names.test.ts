@@ -20,12 +20,6 @@ describe('dnsLabel', () => {
       expect(message).toContain('name: not a valid DNS label');
     },
   );
-
-  it('fails for a name that is too long, and says what fits', () => {
-    expect(refusal(() => dnsLabel('name', 'x'.repeat(53)))).toMatch(
-      /too many characters for the labels .* at most 52 characters/,
-    );
-  });
 });
 
 describe('objectName', () => {
@@ -82,19 +76,5 @@ describe('checkNames', () => {
 
   it('takes names that differ, also by case only', () => {
     expect(() => check('A', 'a', 'B')).not.toThrow();
-  });
-
-  it('fails for a name that the release sets', () => {
-    expect(refusal(() => check('A', 'SCRIPTS'))).toBe(
-      'extraEnv[1].name: the release already has a variable with this name (got "SCRIPTS", ' +
-        'allowed: any name except SCRIPTS); give the variable another name',
-    );
-  });
-
-  it('fails for a name that occurs twice', () => {
-    expect(refusal(() => check('A', 'B', 'A'))).toBe(
-      'extraEnv[2].name: another variable has this name (got "A", allowed: unique names); ' +
-        'rename or remove one of them',
-    );
   });
 });

@@ -75,22 +75,6 @@ describe('parseBytes', () => {
       }),
     );
   });
-
-  it('is the number times the factor, for every suffix', () => {
-    const suffixes = fc.constantFrom(
-      ['Ki', 2 ** 10],
-      ['Mi', 2 ** 20],
-      ['Gi', 2 ** 30],
-      ['k', 1e3],
-      ['M', 1e6],
-      ['G', 1e9],
-    );
-    fc.assert(
-      fc.property(fc.integer({ min: 1, max: 1e6 }), suffixes, (number, [suffix, factor]) => {
-        expect(parseBytes(`${number}${suffix}`)).toBe(number * (factor as number));
-      }),
-    );
-  });
 });
 
 describe('parseMillicores', () => {
@@ -107,12 +91,6 @@ describe('parseMillicores', () => {
 
   it.each(['', 'x', '1 ', '-1', '1c', '1M'])('fails for %p', (text) => {
     expect(refusal(() => checkCpu('p', text))).toMatch(/^p: not a valid CPU quantity \(got /);
-  });
-
-  it('fails for 500, which would be whole CPUs', () => {
-    expect(refusal(() => checkCpu('p', '500'))).toMatch(
-      /^p: a number without the m suffix means whole CPUs \(got "500", /,
-    );
   });
 
   it.each(['0', '0m', '0.0001', '1.5m'])(

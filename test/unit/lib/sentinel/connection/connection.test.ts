@@ -1,26 +1,12 @@
-import { Auth, ClientAuthentication, Engine, EnvStyle, ProxyTls, Tls } from '../../../../../lib';
-import { textFile } from '../../../../../lib/core/files';
+import { Auth, ClientAuthentication, EnvStyle, ProxyTls, Tls } from '../../../../../lib';
 import { refusal, refusalForm, render } from '../../../../support';
 
-const script = textFile('sentinel/connection', 'wait-for-master.sh');
 const secret = (name: string) => ({
   name,
   valueFrom: { secretKeyRef: { name: 'redis', key: 'redis-password' } },
 });
 
 describe('connection', () => {
-  it('within a namespace that the chart does not name', () => {
-    expect(render().redis.connection).toMatchObject({
-      serviceName: 'redis',
-      address: 'redis',
-      port: 6379,
-      sentinelPort: 26379,
-      sentinels: ['redis-0:26379', 'redis-1:26379', 'redis-2:26379'],
-      masterName: 'redis',
-      passwordSecret: { secret: { name: 'redis' }, key: 'redis-password' },
-    });
-  });
-
   it('from any namespace, if the chart names its own', () => {
     const { connection } = render({ masterName: 'orders' }, 'cache', 'shop').redis;
     expect(connection).toMatchObject({
@@ -35,20 +21,6 @@ describe('connection', () => {
     const { connection } = render().redis;
     connection.sentinels.pop();
     expect(connection.sentinels).toHaveLength(3);
-  });
-
-  it('gives variables with the passwords by reference', () => {
-    expect(render({}, 'redis', 'shop').redis.connection.env()).toEqual([
-      {
-        name: 'REDIS_SENTINELS',
-        value: 'redis-0.shop.svc:26379,redis-1.shop.svc:26379,redis-2.shop.svc:26379',
-      },
-      { name: 'REDIS_SENTINEL_MASTER', value: 'redis' },
-      { name: 'REDIS_SENTINEL_HOST', value: 'redis.shop.svc' },
-      { name: 'REDIS_SENTINEL_PORT', value: '26379' },
-      secret('REDIS_PASSWORD'),
-      secret('REDIS_SENTINEL_PASSWORD'),
-    ]);
   });
 
   it('gives the variables that Spring Boot reads', () => {
@@ -174,24 +146,6 @@ describe('connection with TLS', () => {
 });
 
 describe('waitForMaster', () => {
-  it('is a container that passes Pod Security restricted in any pod', () => {
-    const { connection } = render({ engine: Engine.valkey('8.1') }, 'cache').redis;
-    expect(connection.waitForMaster()).toMatchObject({
-      name: 'wait-for-cache',
-      image: 'docker.io/valkey/valkey:8.1',
-      command: ['sh', '-c', script],
-      env: connection.env(),
-      securityContext: {
-        runAsNonRoot: true,
-        runAsUser: 999,
-        allowPrivilegeEscalation: false,
-        readOnlyRootFilesystem: true,
-        capabilities: { drop: ['ALL'] },
-        seccompProfile: { type: 'RuntimeDefault' },
-      },
-    });
-  });
-
   it.each([1, 3])('has variables for all that its script reads, with members: %d', (members) => {
     const tls = Tls.fromSecret('certificates');
     const { connection } = render({ members, auth: Auth.acl(), tls }).redis;

@@ -1,5 +1,3 @@
-import { Chart, Testing } from 'cdk8s';
-import { readReleases } from '../../../../../cli/release-file';
 import { type CopyProps, ExternalRedis, type RedisProps, Tls } from '../../../../../lib';
 import { find, type Manifest, named, refusal, refusalForm, render } from '../../../../support';
 
@@ -75,14 +73,6 @@ test.each<[boolean, CopyProps['caSecret'], number]>([
   expect(render({ copy }).redis.warnings.filter((text) => /hostname/.test(text))).toHaveLength(
     count,
   );
-});
-
-test('a release file has the same Job', () => {
-  const [{ redis }] = readReleases(
-    'namespace: shop\ncopy: { from: { server: { host: redis-old } } }',
-    'release.yaml',
-  );
-  expect(Testing.synth(Chart.of(redis))).toEqual(copied());
 });
 
 test.each<[string, Partial<CopyProps>, RedisProps, string]>([

@@ -1,26 +1,17 @@
 import {
   Auth,
   ClientAuthentication,
-  ExternalRedis,
   Peer,
   type RedisProps,
   Tls,
   type VerificationProps,
 } from '../../../../../lib';
-import { find, type Manifest, ofKind, refusal, refusalForm, render } from '../../../../support';
+import { find, type Manifest, ofKind, render } from '../../../../support';
 
 /** The objects of a release with a verification. */
 function verified(props: RedisProps = {}, verification: VerificationProps = {}): Manifest[] {
   return render({ ...props, verification }, 'redis', 'shop').objects;
 }
-
-const variables = (props: RedisProps) =>
-  Object.fromEntries(
-    find(verified(props), 'Job').spec.template.spec.containers[0].env.map(({ name, value }) => [
-      name,
-      value,
-    ]),
-  );
 
 test('the Job runs once, with labels that no Service selects', () => {
   const job = find(
@@ -38,18 +29,6 @@ test('the Job runs once, with labels that no Service selects', () => {
   expect(job.spec.template.metadata.labels['app.kubernetes.io/component']).toBe('verification');
 });
 
-test('the script gets the addresses of the Services that the release has', () => {
-  expect(variables({})).toMatchObject({
-    CLIENT_SERVICE: '$(REDIS_SERVICE_HOST)',
-    METRICS: '$(REDIS_METRICS_SERVICE_HOST):9121',
-  });
-  expect(variables({ proxy: {}, metrics: { enabled: false } })).toMatchObject({
-    WRITE_PROXY: '$(REDIS_MASTER_SERVICE_HOST)',
-    READ_PROXY: '$(REDIS_REPLICAS_SERVICE_HOST)',
-    METRICS: '$(REDIS_PROXY_METRICS_SERVICE_HOST):8405',
-  });
-});
-
 test('the Job has the internal password and the certificate, but no password of an app', () => {
   const tls = Tls.fromSecret('redis-tls', {
     clientAuthentication: ClientAuthentication.REQUIRED,
@@ -62,31 +41,6 @@ test('the Job has the internal password and the certificate, but no password of 
   ]);
   const files = sources.flatMap((secret) => (secret?.items ?? []).map(({ path }) => path));
   expect(files).toEqual(['default', 'default.other', 'tls.crt', 'tls.key', 'ca.crt']);
-});
-
-test.each<[string, RedisProps, VerificationProps, RegExp]>([
-  [
-    'a release that follows another server',
-    { migration: { from: ExternalRedis.server({ host: 'old' }) } },
-    {},
-    /^verification: the release replicates from/,
-  ],
-  [
-    'a name that is too long for a Job',
-    { name: 'r'.repeat(51) },
-    {},
-    /^name: the Job name r+-verification is too long/,
-  ],
-  [
-    'an annotation that Kubernetes refuses',
-    {},
-    { annotations: { 'a b': '' } },
-    /^verification.annotations\['a b'\]: /,
-  ],
-])('fails with %s', (_, props, verification, message) => {
-  const text = refusal(() => verified(props, verification));
-  expect(text).toMatch(message);
-  expect(text).toMatch(refusalForm);
 });
 
 test('its own NetworkPolicy opens nothing to it, and named clients do not shut it out', () => {

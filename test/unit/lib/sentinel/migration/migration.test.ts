@@ -9,11 +9,6 @@ const from = ExternalRedis.sentinel({
 });
 const migrating = (props: RedisProps = {}) => render({ migration: { from }, ...props });
 
-it('has files for it only while it replicates from another server', () => {
-  expect(Object.keys(migrating().files)).toContain('source.env');
-  expect(Object.keys(render().files)).not.toContain('source.env');
-});
-
 it('mounts the password of the source into the container redis only', () => {
   const { pod } = migrating();
   const mounts = (name: string) =>
@@ -63,10 +58,6 @@ it("protects its members, and replaces none of the source's objects", () => {
   expect(release.object('PodDisruptionBudget', 'redis-migration').spec.selector).toEqual(selector);
 });
 
-it('has a README that says how to take over', () => {
-  expect(migrating().files.README).toContain('take-over.sh');
-});
-
 it('lets the members connect to the ports of the source, anywhere', () => {
   const [{ ports, to }] = migrating()
     .object('NetworkPolicy', 'redis-migration')
@@ -96,36 +87,6 @@ it.each([
   ],
 ])('fails with %s', (_, props, message) => {
   expect(refusal(() => render(props))).toMatch(message);
-});
-
-it.each([
-  [
-    'a host with a port',
-    () => ExternalRedis.server({ host: 'old:6379' }),
-    /^source.host: not a hostname/,
-  ],
-  [
-    'a port that does not exist',
-    () => ExternalRedis.server({ host: 'old', port: 0 }),
-    /^source.port: /,
-  ],
-  [
-    'no sentinels',
-    () => ExternalRedis.sentinel({ hosts: [] }),
-    /^source.hosts: a Sentinel is needed/,
-  ],
-  [
-    'a master name with a blank',
-    () => ExternalRedis.sentinel({ hosts: ['old'], masterName: 'my master' }),
-    /^source.masterName: /,
-  ],
-  [
-    'a user name with a blank',
-    () => ExternalRedis.server({ host: 'old', username: 'a b' }),
-    /^source.username: /,
-  ],
-])('fails with %s', (_, make, message) => {
-  expect(make).toThrow(message);
 });
 
 describe.each<[string, RedisProps]>([

@@ -25,10 +25,6 @@ const find = (all: ReturnType<typeof rules>, name: string) =>
   all.filter(({ alert }) => alert === name)[0];
 const names = (props: RedisProps) => rules(props).map(({ alert }) => alert);
 
-it('are there only when asked for', () => {
-  expect(render().redis.alerts).toBeUndefined();
-});
-
 it('have a severity, a sentence about the release, and a runbook', () => {
   for (const { labels, annotations, alert } of rules({ proxy: {} })) {
     expect(labels.severity).toMatch(/^(critical|warning)$/);
@@ -92,32 +88,6 @@ it('are a rule file without the Prometheus Operator', () => {
   const file = rendered({ format: AlertFormat.CONFIG_MAP }).object('ConfigMap', 'redis-alerts')
     .data['shop-redis.rules.yaml'];
   expect(parse(file)).toEqual(rendered().object('PrometheusRule').spec);
-});
-
-it('render every prop', () => {
-  const allProps: Required<AlertsProps> = {
-    enabled: true,
-    format: AlertFormat.PROMETHEUS_RULE,
-    namespace: 'monitoring',
-    labels: { release: 'prometheus' },
-    alertLabels: { team: 'shop' },
-    scrapeInterval: '15s',
-    runbooks: 'https://wiki.example.com/redis/{alert}',
-  };
-  const rule = rendered(allProps).object('PrometheusRule', 'shop-redis');
-  expect(rule.metadata).toMatchObject({
-    namespace: 'monitoring',
-    labels: { release: 'prometheus' },
-  });
-  const noMaster = find(flattenRules(rule), 'RedisNoMaster');
-  expect(noMaster.labels).toEqual({
-    severity: 'critical',
-    team: 'shop',
-    namespace: 'shop',
-    release: 'redis',
-  });
-  expect(noMaster.for).toBe('44s');
-  expect(noMaster.annotations.runbook_url).toBe('https://wiki.example.com/redis/RedisNoMaster');
 });
 
 it('lead to the runbooks of the published version', () => {

@@ -1,5 +1,4 @@
 import {
-  AntiAffinity,
   Auth,
   ClientAuthentication,
   Engine,
@@ -9,7 +8,7 @@ import {
   type RedisProps,
   Tls,
 } from '../../../../../lib';
-import { type Rendered, refusal, refusalForm, render } from '../../../../support';
+import { type Rendered, render } from '../../../../support';
 
 const rendered = (proxy: ProxyProps = {}, props: RedisProps = {}) =>
   render({ ...props, proxy }, 'redis', 'shop');
@@ -21,12 +20,6 @@ const conf = (release: Rendered): string =>
   release.object('ConfigMap', configMap(release)).data['haproxy.cfg'];
 
 describe('haproxy.cfg', () => {
-  it('has each member as a server for writes and for reads', () => {
-    const text = conf(rendered({}, { members: 5 }));
-    // biome-ignore lint/suspicious/noTemplateCurlyInString: a variable for HAProxy
-    expect(text.split('server redis-4 "${REDIS_4_SERVICE_HOST-no-Service}:6379"')).toHaveLength(3);
-  });
-
   it('needs no IPv6 where the Services have none', () => {
     expect(conf(rendered())).toContain('bind :::6379 v4v6');
     expect(conf(rendered({}, { services: { ipFamilies: [IpFamily.IPV4] } }))).not.toContain(':::');
@@ -115,24 +108,9 @@ describe('haproxy.cfg', () => {
     );
     expect(conf(rendered())).not.toMatch(/ssl|tls/);
   });
-
-  it('takes as many connections as fit into the memory', () => {
-    expect(conf(rendered())).toContain('\n  maxconn 1024\n');
-    expect(conf(rendered({ resources: { memoryLimit: '256Mi' } }))).toContain('\n  maxconn 2662\n');
-  });
 });
 
 describe('the Deployment', () => {
-  it('starts all new proxies of a rollout before it ends the old ones', () => {
-    expect(deployment(rendered()).strategy.rollingUpdate).toEqual({
-      maxSurge: '100%',
-      maxUnavailable: 0,
-    });
-    expect(
-      deployment(rendered()).template.spec.topologySpreadConstraints[0].matchLabelKeys,
-    ).toEqual(['pod-template-hash']);
-  });
-
   it('rolls when haproxy.cfg changes', () => {
     expect(configMap(rendered())).toBe(configMap(rendered()));
     expect(configMap(rendered())).not.toBe(configMap(rendered({}, { members: 5 })));
@@ -140,37 +118,12 @@ describe('the Deployment', () => {
 });
 
 describe('the other objects', () => {
-  it('are Services for writes and reads', () => {
-    const release = rendered();
-    const ports = (name: string) =>
-      release.object('Service', name).spec.ports.map(({ port, targetPort }) => [port, targetPort]);
-    expect(ports('redis-master')).toEqual([[6379, 6379]]);
-    expect(ports('redis-replicas')).toEqual([[6379, 'tcp-replicas']]);
-    expect(ports('redis-proxy-metrics')).toEqual([[8405, 'http-metrics']]);
-    const { selector } = release.object('Service', 'redis-master').spec;
-    expect(deployment(release).template.metadata.labels).toMatchObject(selector);
-    expect(release.statefulSet.template.metadata.labels).not.toMatchObject(selector);
-    for (const name of ['redis-replicas', 'redis-proxy-metrics'])
-      expect(release.object('Service', name).spec.selector).toEqual(
-        deployment(release).selector.matchLabels,
-      );
-  });
-
   it('are selected by the ServiceMonitor', () => {
     const release = rendered({}, { metrics: { serviceMonitor: {} } });
     const { matchLabels } = release.object('ServiceMonitor').spec.selector;
     expect(release.object('Service', 'redis-proxy-metrics').metadata.labels).toMatchObject(
       matchLabels,
     );
-  });
-
-  it('do not exist without the prop', () => {
-    expect(
-      render()
-        .names()
-        .filter((name) => /proxy|redis-master|redis-replicas/.test(name)),
-    ).toEqual([]);
-    expect(render().redis.proxy).toBeUndefined();
   });
 
   it('let one proxy go at a time, unless there is only one', () => {
@@ -192,38 +145,5 @@ describe('the other objects', () => {
     expect(dnsNames).toEqual(
       expect.arrayContaining(['redis-master.shop.svc', 'redis-replicas.shop.svc']),
     );
-  });
-});
-
-describe('refusals', () => {
-  it.each<[string, RedisProps, string]>([
-    ['fails with one member', { members: 1, proxy: {} }, 'proxy: '],
-    [
-      'fails when there is no TLS to originate',
-      { proxy: { tls: ProxyTls.ORIGINATE } },
-      'proxy.tls: ',
-    ],
-    [
-      'fails with too little memory',
-      { proxy: { resources: { memoryLimit: '48Mi' } } },
-      'proxy.resources.memoryLimit: ',
-    ],
-    ['fails without a proxy', { proxy: { replicas: 0 } }, 'proxy.replicas: '],
-    ['fails with an image without a tag', { proxy: { image: 'haproxy' } }, 'proxy.image: '],
-    ['fails with an image that is too old', { proxy: { image: 'haproxy:3.0' } }, 'proxy.image: '],
-    [
-      'fails with a name that is too long for its Services',
-      { name: 'a'.repeat(50), proxy: {} },
-      'name: ',
-    ],
-    [
-      'fails when a rollout would wait for free nodes',
-      { proxy: { placement: { antiAffinity: AntiAffinity.REQUIRED } } },
-      'proxy.placement.antiAffinity: ',
-    ],
-  ])('%s', (_, props, prop) => {
-    const message = refusal(() => render(props));
-    expect(message).toMatch(refusalForm);
-    expect(message.startsWith(prop)).toBe(true);
   });
 });

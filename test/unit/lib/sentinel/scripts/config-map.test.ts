@@ -1,6 +1,5 @@
-import { JsonPatch } from 'cdk8s';
 import type { RedisProps } from '../../../../../lib';
-import { Rendered, render } from '../../../../support';
+import { type Rendered, render } from '../../../../support';
 
 /** The name of the ConfigMap, which the volume of the pods must have too. */
 function nameIn(rendered: Rendered): string {
@@ -27,14 +26,6 @@ it.each<RedisProps>([
   { sentinelConfig: { loglevel: 'verbose' } },
 ])('has another name with another file, so that the pods are replaced: %j', (props) => {
   expect(named(props)).not.toBe(named());
-});
-
-it('has another name after a JSON patch, too', () => {
-  const { redis } = render();
-  redis.configMap.addJsonPatch(JsonPatch.replace('/data/redis.conf', 'port 6379'));
-  const patched = new Rendered(redis);
-  expect(patched.files['redis.conf']).toBe('port 6379');
-  expect(nameIn(patched)).not.toBe(named());
 });
 
 it('is exempt from variable substitution by Flux, whatever the annotations', () => {

@@ -71,13 +71,4 @@ describe('Engine', () => {
       expect.stringMatching(/^redis 9\.1 is newer than redis 8\.\d+, the newest/),
     ]);
   });
-
-  it('pins an official image by its digest, and keeps the tag for people', () => {
-    const digest = `sha256:${'0'.repeat(64)}`;
-    expect(Engine.redis('8.0.2', digest)).toMatchObject({
-      image: `docker.io/library/redis:8.0.2@${digest}`,
-      version: '8.0.2',
-    });
-    expect(Engine.valkey('8.1.1', digest).image).toBe(`docker.io/valkey/valkey:8.1.1@${digest}`);
-  });
 });

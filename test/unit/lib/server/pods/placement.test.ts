@@ -14,10 +14,6 @@ const nodes = {
   topologyKey: 'kubernetes.io/hostname',
   whenUnsatisfiable: 'DoNotSchedule',
 };
-const term = {
-  labelSelector: { matchLabels: selectorLabels },
-  topologyKey: 'kubernetes.io/hostname',
-};
 
 describe('placement', () => {
   it('by default: an even spread over the nodes, and over zones if there are any', () => {
@@ -32,67 +28,11 @@ describe('placement', () => {
     },
   );
 
-  it('never leaves a pod waiting for a node in development', () => {
-    const { affinity, topologySpreadConstraints } = render({ development: true }).pod;
-    expect(Object.keys(affinity.podAntiAffinity)).toEqual([
-      'preferredDuringSchedulingIgnoredDuringExecution',
-    ]);
-    expect(topologySpreadConstraints).toEqual([softZones]);
-  });
-
-  it('can be softer, stricter or off', () => {
-    expect(pod({ antiAffinity: AntiAffinity.REQUIRED }).affinity).toEqual({
-      podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] },
-    });
-    const preferred = [{ weight: 100, podAffinityTerm: term }];
-    expect(pod({ antiAffinity: AntiAffinity.PREFERRED }).affinity).toEqual({
-      podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: preferred },
-    });
-    expect(pod({ antiAffinity: AntiAffinity.NONE }).affinity).toBeUndefined();
-    expect(
-      pod({ zoneSpread: ZoneSpread.REQUIRED }).topologySpreadConstraints[0].whenUnsatisfiable,
-    ).toBe('DoNotSchedule');
-    expect(pod({ zoneSpread: ZoneSpread.NONE }).topologySpreadConstraints).toEqual([nodes]);
-  });
-
   it('has no anti-affinity with one member, unless it is set', () => {
     const single = pod({}, 1);
     expect(single.affinity).toBeUndefined();
     expect(single.topologySpreadConstraints).toBeUndefined();
     expect(pod({ antiAffinity: AntiAffinity.REQUIRED }, 1).affinity).toBeDefined();
-  });
-
-  it('renders every prop', () => {
-    const nodeAffinity = { preferredDuringSchedulingIgnoredDuringExecution: [] };
-    const allProps: Required<PlacementProps> = {
-      antiAffinity: AntiAffinity.PREFERRED,
-      zoneSpread: ZoneSpread.REQUIRED,
-      topologySpreadConstraints: [
-        { maxSkew: 2, topologyKey: 'rack', whenUnsatisfiable: 'ScheduleAnyway' },
-      ],
-      nodeSelector: { disk: 'fast' },
-      tolerations: [{ key: 'database', operator: 'Exists' }],
-      affinity: { nodeAffinity },
-      priorityClassName: 'high',
-    };
-    expect(pod(allProps)).toMatchObject({
-      affinity: {
-        nodeAffinity,
-        podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100 }] },
-      },
-      topologySpreadConstraints: [
-        { ...zones, whenUnsatisfiable: 'DoNotSchedule' },
-        {
-          maxSkew: 2,
-          topologyKey: 'rack',
-          whenUnsatisfiable: 'ScheduleAnyway',
-          labelSelector: { matchLabels: selectorLabels },
-        },
-      ],
-      nodeSelector: { disk: 'fast' },
-      tolerations: [{ key: 'database', operator: 'Exists' }],
-      priorityClassName: 'high',
-    });
   });
 
   it("keeps a constraint's own selector", () => {

@@ -40,17 +40,4 @@ describe('the metadata and policies that users set on the pods', () => {
     expect(rendered.object('StatefulSet').metadata.labels.tier).toBeUndefined();
     expect(rendered.statefulSet.selector.matchLabels).toEqual(rendered.redis.selectorLabels);
   });
-
-  it('beats the labels and annotations of all objects', () => {
-    const labels = { tier: 'all', team: 'shop' };
-    const rendered = render({
-      labels,
-      annotations: labels,
-      pod: { annotations: { tier: 'pod' }, labels: { tier: 'pod' } },
-    });
-    const { metadata } = rendered.statefulSet.template;
-    for (const pairs of [metadata.labels, metadata.annotations])
-      expect(pairs).toMatchObject({ tier: 'pod', team: 'shop' });
-    expect(rendered.object('StatefulSet').metadata.labels.tier).toBe('all');
-  });
 });

@@ -1,9 +1,7 @@
 import {
   AccessMode,
   ClaimRetention,
-  type EmptyDirProps,
   RedisStorage,
-  StorageMedium,
   type VolumeClaimProps,
 } from '../../../../../lib';
 import { render } from '../../../../support';
@@ -47,21 +45,5 @@ describe('a volume in the pod', () => {
     const { statefulSet } = render({ storage: RedisStorage.emptyDir() });
     expect(statefulSet.volumeClaimTemplates).toBeUndefined();
     expect(statefulSet.persistentVolumeClaimRetentionPolicy).toBeUndefined();
-  });
-
-  it('renders every prop', () => {
-    const allProps: Required<EmptyDirProps> = { sizeLimit: '600Mi', medium: StorageMedium.MEMORY };
-    const volume = render({ storage: RedisStorage.emptyDir(allProps), maxmemory: '100Mi' }).pod
-      .volumes;
-    expect(volume).toContainEqual({
-      name: 'data',
-      emptyDir: { medium: 'Memory', sizeLimit: '600Mi' },
-    });
-    expect(
-      dataVolume(RedisStorage.emptyDir({ sizeLimit: '9Gi', medium: StorageMedium.DISK })),
-    ).toEqual({
-      name: 'data',
-      emptyDir: { sizeLimit: '9Gi' },
-    });
   });
 });

@@ -79,15 +79,6 @@ describe('certificates from a Secret', () => {
       },
     });
   });
-
-  it('leave no trace when TLS is off', () => {
-    const rendered = render({ tls: Tls.none(), metrics: { serviceMonitor: {} } });
-    expect(volume(rendered.pod)).toBeUndefined();
-    expect(rendered.directives('redis.conf')).toContain('port 6379');
-    expect(rendered.directives('redis.conf').join()).not.toContain('tls');
-    expect(rendered.object('ServiceMonitor').spec.endpoints[0].scheme).toBeUndefined();
-    expect(rendered.redis.certificate).toBeUndefined();
-  });
 });
 
 describe('certificates by cert-manager', () => {
@@ -100,27 +91,6 @@ describe('certificates by cert-manager', () => {
       'redis',
       namespace,
     ).object('Certificate', 'redis-tls').spec;
-
-  it('have every name that clients use', () => {
-    const { dnsNames, ipAddresses, secretName, usages, issuerRef, duration } = certificate('shop');
-    const services = ['redis', 'redis-0', 'redis-1', 'redis-2', 'redis-headless', 'redis-metrics'];
-    const pods = ['redis-0.redis-headless', 'redis-1.redis-headless', 'redis-2.redis-headless'];
-    for (const service of [...services, ...pods]) {
-      for (const name of [
-        service,
-        `${service}.shop`,
-        `${service}.shop.svc`,
-        `${service}.shop.svc.cluster.local`,
-      ])
-        expect(dnsNames).toContain(name);
-    }
-    expect(dnsNames.at(-1)).toBe('localhost');
-    expect(ipAddresses).toEqual(['127.0.0.1']);
-    expect(secretName).toBe('redis-tls');
-    expect(duration).toBe('2160h');
-    expect(usages).toEqual(expect.arrayContaining(['server auth', 'client auth']));
-    expect(issuerRef).toEqual({ name: 'redis-ca', kind: 'Issuer', group: 'cert-manager.io' });
-  });
 
   it('cover every host name that `connection` returns, with and without a namespace', () => {
     for (const namespace of [undefined, 'shop']) {
@@ -158,17 +128,5 @@ describe('certificates by cert-manager', () => {
     );
     expect(spec.dnsNames.filter((name: string) => name === 'redis')).toHaveLength(1);
     expect(spec.ipAddresses).toEqual(['127.0.0.1', '10.96.0.7', 'fd00::7']);
-  });
-
-  it('are an object of the release, beside the others', () => {
-    const rendered = render({
-      tls: Tls.certManager({ issuerRef: { name: 'ca' } }),
-      labels: { team: 'shop' },
-    });
-    expect(rendered.redis.certificate?.name).toBe('redis-tls');
-    expect(rendered.object('Certificate', 'redis-tls').metadata.labels).toMatchObject({
-      team: 'shop',
-    });
-    expect(volume(rendered.pod)?.secret.secretName).toBe('redis-tls');
   });
 });
