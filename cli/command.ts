@@ -10,7 +10,7 @@ export const PROGRAM = 'cdk8s-redis-ha';
 const SHELL_SAFE = /^[\w./:=@,-]+$/;
 
 /** Puts a word in single quotes if a shell would change it: `cart:*` becomes `'cart:*'`. */
-function quoteForShell(word: string): string {
+export function quoteForShell(word: string): string {
   if (SHELL_SAFE.test(word)) return word;
   // Single quotes cannot contain a single quote, so `it's` becomes `'it'\''s'`.
   const escaped = word.replaceAll("'", "'\\''");

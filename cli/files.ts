@@ -2,7 +2,6 @@
 
 import {
   readFileSync,
-  readSync,
   realpathSync,
   renameSync,
   rmSync,
@@ -11,39 +10,15 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { CommandError } from './errors';
 
 /** Reads a text file, or standard input for `-`. */
-export function readInput(file: string): string {
-  const bytes = file === '-' ? readStandardInput() : readFileSync(file);
+export async function readInput(file: string): Promise<string> {
+  const bytes = file === '-' ? await buffer(process.stdin) : readFileSync(file);
   // PowerShell writes `helm get values redis > values.yaml` in UTF-16, with a byte order mark.
   const isUtf16 = bytes[0] === 0xff && bytes[1] === 0xfe;
   return bytes.toString(isUtf16 ? 'utf16le' : 'utf8');
-}
-
-function readStandardInput(): Buffer {
-  const chunks: Buffer[] = [];
-  const buffer = Buffer.alloc(65536);
-  for (;;) {
-    try {
-      const length = readSync(0, buffer);
-      if (length === 0) return Buffer.concat(chunks);
-      chunks.push(Buffer.from(buffer.subarray(0, length)));
-    } catch (error) {
-      const { code } = error as NodeJS.ErrnoException;
-      // Windows reports the end of a pipe as an error.
-      if (code === 'EOF') return Buffer.concat(chunks);
-      if (code !== 'EAGAIN') throw error;
-      // EAGAIN means that the pipe has no data yet. It occurs because any use of `process.stdin`
-      // makes the pipe non-blocking.
-      sleepSync(20);
-    }
-  }
-}
-
-/** Node has no synchronous sleep, so this waits with a timeout on memory that nothing changes. */
-function sleepSync(milliseconds: number): void {
-  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
 }
 
 export interface WriteOptions {
@@ -55,8 +30,6 @@ export interface WriteOptions {
    * @default - no file is overwritten
    */
   readonly mayOverwrite?: (existing: string) => boolean;
-  /** The permissions of a new file. */
-  readonly mode?: number;
 }
 
 /** @throws CommandError if writing the file would destroy the user's work */
@@ -99,7 +72,7 @@ export function writeOutput(
   const target = existing ? realpathSync(file) : file;
   const partial = partialPath(target);
   try {
-    writeFileSync(partial, content, { mode: existing?.mode ?? options.mode });
+    writeFileSync(partial, content, { mode: existing?.mode });
     renameSync(partial, target);
   } finally {
     rmSync(partial, { force: true });

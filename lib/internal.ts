@@ -17,6 +17,8 @@ export {
   type Descriptor,
   describeUnknownField,
   ENDPOINT_LABEL,
+  fieldPath,
+  findConflicts,
   findRefusal,
   formatBytes,
   GIBIBYTE,
@@ -24,7 +26,6 @@ export {
   IMAGES,
   INSTANCE_LABEL,
   MEBIBYTE,
-  mayShareNamespace,
   parseBytes,
   QUIET_CONTEXT,
   RELEASE_LABEL,
@@ -33,8 +34,10 @@ export {
   refusalParts,
   refuse,
   SCRIPTS_PATH,
+  SIZE_UNITS,
   TLS_CA_FILE,
   TLS_CERT_FILE,
+  toBaseUnit,
   ZONE_LABEL,
 } from './core';
 export { DEFAULT_METRICS_PORT } from './metrics';

@@ -1,17 +1,15 @@
 /** JSON with one line for each entry of each table, so that a diff shows what has changed. */
-export function toJson(tables: object) {
-  const entries = Object.entries(tables).map(([name, table]) => `  "${name}": ${format(table)}`);
-  return `{\n${entries.join(',\n')}\n}\n`;
+export const toJson = (tables: object) => `${format(tables, 2)}\n`;
+
+/** @param depth how many levels of the value get a line for each entry */
+function format(value: unknown, depth: number): string {
+  if (depth === 0 || typeof value !== 'object' || value === null) return JSON.stringify(value);
+  if (Array.isArray(value)) return `[\n${indent(value.map((item) => format(item, depth - 1)))}\n]`;
+  const entries = Object.entries(value)
+    .filter(([, field]) => field !== undefined)
+    // The properties of a schema are a table too.
+    .map(([name, field]) => `"${name}": ${format(field, name === 'properties' ? 1 : depth - 1)}`);
+  return `{\n${indent(entries)}\n}`;
 }
 
-function format(table: unknown): string {
-  if (typeof table !== 'object' || table === null) return JSON.stringify(table);
-  if (Array.isArray(table)) {
-    const lines = table.map((item) => `    ${JSON.stringify(item)}`);
-    return `[\n${lines.join(',\n')}\n  ]`;
-  }
-  const lines = Object.entries(table).map(
-    ([name, value]) => `    "${name}": ${JSON.stringify(value)}`,
-  );
-  return `{\n${lines.join(',\n')}\n  }`;
-}
+const indent = (entries: string[]) => entries.join(',\n').replaceAll(/^/gm, '  ');

@@ -35,7 +35,9 @@ export const diff: Command = {
   run: async (files, { allowNew }, { kubectl, terminal }) => {
     if (files.length < 1 || files.length > 2)
       throw new CommandError('diff needs one or two files or directories');
-    const inputs = files.map((file) => ({ file, ...readManifests(file, kubectl.flags.namespace) }));
+    const inputs = await Promise.all(
+      files.map((file) => readManifests(file, kubectl.flags.namespace)),
+    );
     terminal.warn(...inputs.flatMap(({ warnings }) => warnings));
     const oldInput = inputs.length === 2 ? inputs[0] : undefined;
     const newInput = inputs[inputs.length - 1];
@@ -46,7 +48,7 @@ export const diff: Command = {
       const isSafe =
         isPlainApplyEnough(changes) && changes.takenOver.length === 0 && risks.length === 0;
       return {
-        output: formatDiff(changes, describeInput(newInput.file, newInput), risks),
+        output: formatDiff(changes, describeInput(files[files.length - 1], newInput), risks),
         code: isSafe ? ExitCode.SUCCESS : ExitCode.NEEDS_ATTENTION,
       };
     } catch (error) {

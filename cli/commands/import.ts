@@ -86,8 +86,13 @@ async function convert(files: readonly string[], options: Options) {
 }
 
 async function readSource(files: readonly string[], options: Options): Promise<HelmRelease> {
-  if (options.helm === undefined && files.length > 0)
-    return readFiles(files.map((file) => ({ name: basename(file), text: readInput(file) })));
+  if (options.helm === undefined && files.length > 0) {
+    const inputs = files.map(async (file) => ({
+      name: basename(file),
+      text: await readInput(file),
+    }));
+    return readFiles(await Promise.all(inputs));
+  }
   if (options.helm !== undefined && files.length === 0) {
     // With --at, Redis is a subchart, and the default values of its parent chart configure it too.
     const hasParentValues = options.at !== undefined;

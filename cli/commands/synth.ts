@@ -21,7 +21,7 @@ export const synth: Command = {
       throw new CommandError('synth needs a release file; npx cdk8s-redis-ha init creates one');
     const inputs = files.flatMap(listReleaseFiles);
     const outputFolder = output === undefined ? '.' : dirname(String(output));
-    const { manifests, warnings } = renderReleaseFiles(inputs, outputFolder);
+    const { manifests, warnings } = await renderReleaseFiles(inputs, outputFolder);
     terminal.warn(...warnings);
     if (output === undefined) return { output: manifests };
     writeOutput(String(output), manifests, { inputs, mayOverwrite: looksLikeManifests });

@@ -1,3 +1,4 @@
+import { withoutDuplicates } from '../lists';
 import type { InputName, Mode } from './charts';
 import { containsCredentials, listPasswords } from './credentials';
 import type { Entry, Subject } from './entry';
@@ -175,10 +176,4 @@ export class Conversion {
 /** `master.resourcesPreset` becomes `resourcesPreset`. */
 function withoutFirstSegment(key: string): string {
   return key.replace(/^\w+\./, '');
-}
-
-/** Two elements are duplicates if they have the same JSON. */
-function withoutDuplicates<T>(elements: readonly T[]): T[] {
-  const byContent = new Map(elements.map((element) => [JSON.stringify(element), element]));
-  return [...byContent.values()];
 }

@@ -6,6 +6,7 @@ import type * as core from 'kubernetes-types/core/v1';
 import type { ObjectMeta } from 'kubernetes-types/meta/v1';
 import type * as networking from 'kubernetes-types/networking/v1';
 import type * as storage from 'kubernetes-types/storage/v1';
+import { SIZE_UNITS, toBaseUnit } from '../../lib/internal';
 
 export type { Container, ContainerStatus, PodSpec, Volume } from 'kubernetes-types/core/v1';
 
@@ -77,26 +78,10 @@ export function filterKind<Kind extends KubeObject['kind']>(
 export const findCondition = (object: Pod | Node | Job | undefined, name: string) =>
   object?.status?.conditions?.find(({ type }) => type === name);
 
-/** A number, an optional prefix, and an `i` for powers of 1024: `100`, `500M`, `1.5Gi`. */
-const QUANTITY = /^([\d.]+)([mkKMGTP]?)(i?)$/;
-
-/** The power of 1000 or 1024 that each prefix stands for. */
-const EXPONENTS: { readonly [prefix: string]: number } = {
-  '': 0,
-  k: 1,
-  K: 1,
-  M: 2,
-  G: 3,
-  T: 4,
-  P: 5,
-};
-
 /** The bytes in a Kubernetes quantity, such as 2048 for `2Ki`. NaN for any other text. */
 export function parseQuantity(text: unknown): number {
-  const match = QUANTITY.exec(String(text));
-  if (match === null) return Number.NaN;
-  const [, digits, prefix, binary] = match;
-  if (prefix === 'm') return Number(digits) / 1000; // milli
-  const base = binary ? 1024 : 1000;
-  return Number(digits) * base ** EXPONENTS[prefix];
+  const quantity = String(text);
+  // The API server writes a fraction in thousandths. A prop cannot have that suffix.
+  if (/^[\d.]+m$/.test(quantity)) return Number.parseFloat(quantity) / 1000;
+  return toBaseUnit(quantity, SIZE_UNITS);
 }

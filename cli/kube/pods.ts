@@ -1,7 +1,14 @@
 // Reads the state of pods, and shortens what Kubernetes and the logs say about them.
 
 import { printable } from '../text';
-import { type ContainerStatus, findCondition, type Node, type Pod } from './objects';
+import {
+  type ContainerStatus,
+  findCondition,
+  type KubeObject,
+  type Node,
+  type Pod,
+} from './objects';
+import { findPodSpec } from './secrets';
 
 /** The statuses of all containers of a pod, the init containers first. */
 export const containerStatuses = (pod: Pod | undefined): ContainerStatus[] => [
@@ -106,4 +113,15 @@ export function stripLogPrefix(line: string): string {
   const text = line.trim();
   const prefix = SCRIPT_LOG_PREFIX.test(text) ? SCRIPT_LOG_PREFIX : SERVER_LOG_PREFIX;
   return text.replace(prefix, '');
+}
+
+/** A Deployment owns its pods through a ReplicaSet. */
+export const belongsToDeployment = ({ metadata }: Pod) =>
+  metadata.ownerReferences?.[0]?.kind === 'ReplicaSet';
+
+export function mountedClaims(object: KubeObject): string[] {
+  const volumes = findPodSpec(object)?.volumes ?? [];
+  return volumes
+    .map((volume) => volume.persistentVolumeClaim?.claimName)
+    .filter((name) => name !== undefined);
 }

@@ -1,4 +1,4 @@
-import type { Container, PodSpec, Volume } from './objects';
+import type { Container, KubeObject, PodSpec, Volume } from './objects';
 
 /** A Secret that a pod uses. */
 export interface SecretUse {
@@ -69,3 +69,7 @@ export function findPodSpec(object: { kind: string; spec?: unknown }): PodSpec |
   if (jobSpec) return jobSpec.template?.spec;
   return spec?.template?.spec;
 }
+
+/** The names of the Secrets that a pod or a workload uses. */
+export const usedSecrets = (object: KubeObject) =>
+  secretUses(findPodSpec(object)).map(({ name }) => name);

@@ -2,6 +2,7 @@
 // the path also has the factory, and messages must show it: `storage.persistentVolumeClaim.size`.
 
 import { CLASSES, namedArgumentTypes, STRUCTS } from '../../data/props';
+import { fieldPath } from '../../lib/internal';
 import { isMap, type PlainMap } from './plain';
 
 /** A prop's location in a release file. */
@@ -38,14 +39,9 @@ export function splitPath(path: string): string[] {
   return [...path.matchAll(STEP)].map(([, quoted, plain]) => quoted ?? plain);
 }
 
-/** @param path empty for the root of the document */
-export function appendField(path: string, field: string): string {
-  return path === '' ? field : `${path}.${field}`;
-}
-
-/** Like `appendField`, for a key that may need quotes: `labels['example.com/team']`. */
+/** Like `fieldPath`, for a key that may need quotes: `labels['example.com/team']`. */
 export function appendKey(path: string, key: string): string {
-  return PLAIN_KEY.test(key) ? appendField(path, key) : `${path}['${key}']`;
+  return PLAIN_KEY.test(key) ? fieldPath(path, key) : `${path}['${key}']`;
 }
 
 /**

@@ -2,8 +2,13 @@
 // its position in the file.
 
 import { App, Chart } from 'cdk8s';
-import { QUIET_CONTEXT, type Refusal, refusalParts, refuse } from '../../lib/internal';
-import { claimNames } from './conflicts';
+import {
+  findConflicts,
+  QUIET_CONTEXT,
+  type Refusal,
+  refusalParts,
+  refuse,
+} from '../../lib/internal';
 import { type Fault, parseDocuments, type YamlDocument } from './documents';
 import { KINDS, parseKind, type Release } from './kinds';
 import { inYaml } from './notation';
@@ -187,7 +192,10 @@ function createRelease(app: App, fields: PlainMap): FileRelease {
   chart.node.setContext(QUIET_CONTEXT, true);
   const ReleaseClass = KINDS[parseKind(kind)];
   const redis = new ReleaseClass(chart, 'redis', props);
-  claimNames(app, redis);
+  // Synth would find a conflict too, but only after the position in the file is lost.
+  const conflict = findConflicts(app).get(redis);
+  const fix = 'give both a namespace of their own, or one of them another name';
+  if (conflict) refuse({ ...conflict, got: redis.name, fix });
   const warnings = redis.warnings.map((text) => `${redis.name}: ${inYaml(text)}`);
   return { namespace, props, redis, warnings };
 }

@@ -19,12 +19,13 @@ import {
   checkType,
   checkValue,
   describeUnknownField,
+  fieldPath,
   type Refusal,
   refuse,
 } from '../../lib/internal';
 import { checkPropSuitsKind, parseKind, propTypes } from './kinds';
 import { hasParameterNames, toPositional } from './parameters';
-import { appendField, appendKey } from './paths';
+import { appendKey } from './paths';
 import { isMap, type PlainMap } from './plain';
 import { MAX_REFUSALS, toRefusal } from './refusals';
 
@@ -127,7 +128,7 @@ export class Reader {
           refuseUnknownKey(path, key, withYamlKeys(types));
         });
       } else {
-        fields.set(name, this.readValue(types[name], value, appendField(path, key)));
+        fields.set(name, this.readValue(types[name], value, fieldPath(path, key)));
       }
     }
     return Object.fromEntries(fields);

@@ -1,10 +1,10 @@
 import {
+  checkLimits,
   IMAGES,
   parseDuration,
   preventPruning,
   type ReplicaGroup,
   refuse,
-  requireWholeNumber,
 } from '../core';
 import { Engine, isOlder, parseVersion, Release } from '../server';
 import type { RedisClusterProps } from './redis-cluster-props';
@@ -50,17 +50,20 @@ export class ClusterRelease extends Release {
     checkAtomicSlotMigration(engine);
     checkNameLength(this.name);
     this.shards = props.shards ?? 3;
-    const drainingShards = requireWholeNumber('drainingShards', props.drainingShards ?? 0, {
-      minimum: 0,
-      maximum: MAX_SHARDS - this.shards,
-      fix: 'set it to the number by which you lower shards',
-    });
-    this.membersPerShard = requireWholeNumber('membersPerShard', props.membersPerShard ?? 2, {
-      minimum: props.development ? 1 : 2,
-      maximum: 3,
-      tooSmallReason:
-        'a shard needs a replica to fail over; with development: true, one member is allowed',
-    });
+    const drainingShards = props.drainingShards ?? 0;
+    checkLimits('number', 'drainingShards', drainingShards, [
+      { minimum: 0, fix: 'set it to the number by which you lower shards' },
+      { maximum: MAX_SHARDS - this.shards },
+    ]);
+    this.membersPerShard = props.membersPerShard ?? 2;
+    checkLimits('number', 'membersPerShard', this.membersPerShard, [
+      {
+        minimum: props.development ? 1 : 2,
+        reason:
+          'a shard needs a replica to fail over; with development: true, one member is allowed',
+      },
+      { maximum: 3 },
+    ]);
     this.groups = Array.from({ length: this.shards + drainingShards }, (_, index) =>
       this.buildShard(index),
     );

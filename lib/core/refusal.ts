@@ -111,59 +111,8 @@ export function refusalParts(refusal: Refusal): RefusalParts {
   };
 }
 
-/** The integer range that a prop accepts, and why other values are rejected. */
-export interface WholeNumberRange {
-  readonly minimum: number;
-  /** @default 2147483647, the largest number that the servers and Kubernetes accept */
-  readonly maximum?: number;
-  /** Why a smaller number is rejected. */
-  readonly tooSmallReason?: string;
-  /** Why a larger number is rejected. */
-  readonly tooLargeReason?: string;
-  /**
-   * What to write instead.
-   *
-   * @default 'leave it out to use the default'
-   */
-  readonly fix?: string;
-}
-
 /** The largest number that the servers and Kubernetes accept. */
 export const MAX_INT32 = 2 ** 31 - 1;
-
-/**
- * Checks that a value is an integer in a range.
- *
- * @returns the value
- * @throws if the value is not an integer from `minimum` to `maximum`, with the reason that applies
- */
-export function requireWholeNumber(prop: string, value: number, range: WholeNumberRange): number {
-  const { minimum, maximum = MAX_INT32 } = range;
-  if (Number.isInteger(value) && value >= minimum && value <= maximum) return value;
-  return refuse({
-    prop,
-    reason: explainRejectedNumber(value, range),
-    got: value,
-    allowed: describeRange(value, minimum, maximum),
-    fix: range.fix ?? 'leave it out to use the default',
-  });
-}
-
-function explainRejectedNumber(
-  value: number,
-  { minimum, tooSmallReason, tooLargeReason }: WholeNumberRange,
-): string {
-  if (!Number.isInteger(value)) return 'must be a whole number';
-  if (value < minimum) return tooSmallReason ?? 'the number is too small';
-  return tooLargeReason ?? 'the number is too large';
-}
-
-/** A maximum in the billions would only distract, so it appears only if the value exceeds it. */
-function describeRange(value: number, minimum: number, maximum: number): string {
-  const isHugeMaximum = maximum > MAX_INT32 / 2;
-  if (!isHugeMaximum || value > maximum) return `a whole number from ${minimum} to ${maximum}`;
-  return `a whole number of at least ${minimum}`;
-}
 
 /** The index of the first value that repeats an earlier one; -1 if every value occurs once. */
 export function indexOfDuplicate(values: (string | number)[]): number {

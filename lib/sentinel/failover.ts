@@ -1,7 +1,7 @@
 // Resolves the `failover` prop. Every duration in this file is a number of milliseconds, unless its
 // name says otherwise.
 
-import { durationText, parseDuration, refuse, requireWholeNumber } from '../core';
+import { checkLimits, durationText, parseDuration, refuse } from '../core';
 import type { FailoverProps } from './failover-props';
 
 /** The resolved `failover` prop. */
@@ -37,17 +37,24 @@ export function resolveFailover(members: number, props: FailoverProps = {}): Fai
   };
 }
 
-function resolveQuorum(members: number, { quorum }: FailoverProps): number {
+function resolveQuorum(members: number, props: FailoverProps): number {
   const majority = Math.floor(members / 2) + 1;
-  return requireWholeNumber('failover.quorum', quorum ?? majority, {
-    minimum: majority,
-    maximum: Math.max(1, members - 1),
-    tooSmallReason:
-      'a minority of Sentinels could declare the master down while the majority can still reach it',
-    tooLargeReason:
-      "too few Sentinels would be left to fail over when the master's pod fails, and that pod " +
-      'could return with older data and overwrite the replicas',
-  });
+  const quorum = props.quorum ?? majority;
+  checkLimits('number', 'failover.quorum', quorum, [
+    {
+      minimum: majority,
+      reason:
+        'a minority of Sentinels could declare the master down while the majority can still ' +
+        'reach it',
+    },
+    {
+      maximum: Math.max(1, members - 1),
+      reason:
+        "too few Sentinels would be left to fail over when the master's pod fails, and that pod " +
+        'could return with older data and overwrite the replicas',
+    },
+  ]);
+  return quorum;
 }
 
 /** The default is 4 seconds, or one second more than the user's maximum lag if that is longer. */
@@ -111,18 +118,23 @@ function resolveMinReplicasToWrite(
 ): number {
   const majorityWithoutMaster = Math.floor(members / 2);
   const replicas = minReplicasToWrite ?? majorityWithoutMaster;
-  return requireWholeNumber('failover.minReplicasToWrite', replicas, {
-    minimum: allowMinorityWrites ? 0 : majorityWithoutMaster,
-    maximum: members - 1,
-    tooSmallReason:
-      'a master on the minority side of a network partition would still accept writes, and all ' +
-      'of them would be lost',
-    tooLargeReason: 'the master would never accept a write: it has at most members - 1 replicas',
-    fix: allowMinorityWrites
-      ? undefined
-      : 'leave it out to use the default, or set failover.allowMinorityWrites: true to accept ' +
-        'the data loss',
-  });
+  checkLimits('number', 'failover.minReplicasToWrite', replicas, [
+    {
+      minimum: allowMinorityWrites ? 0 : majorityWithoutMaster,
+      reason:
+        'a master on the minority side of a network partition would still accept writes, and all ' +
+        'of them would be lost',
+      fix: allowMinorityWrites
+        ? undefined
+        : 'leave it out to use the default, or set failover.allowMinorityWrites: true to accept ' +
+          'the data loss',
+    },
+    {
+      maximum: members - 1,
+      reason: 'the master would never accept a write: it has at most members - 1 replicas',
+    },
+  ]);
+  return replicas;
 }
 
 function refuseUnusedMaxLag(maxLag: number): never {

@@ -6,13 +6,12 @@ import { stringify } from 'yaml';
 import { IMAGES } from '../../lib/core';
 import { license, repository, version } from '../../package.json';
 import { toJson } from '../json';
+import { read, root, write } from '../repository';
 import { describeChanges } from './changes';
 import { copyLibraryFiles } from './files';
 import { renderReadme } from './readme';
 import { renderSchema } from './schema';
 import { describeDirectives, describeFacts, describeTypes } from './tables';
-
-const chart = path.join(__dirname, '../../chart');
 
 function renderMetadata() {
   const images = Object.entries(IMAGES).map(([name, { repository: image, tag }]) => ({
@@ -41,19 +40,16 @@ function renderMetadata() {
 
 const files = {
   'Chart.yaml': renderMetadata(),
-  LICENSE: fs.readFileSync(path.join(chart, '../LICENSE'), 'utf8'),
+  LICENSE: read('LICENSE'),
   'README.md': renderReadme(),
   'values.schema.json': renderSchema(),
   'files/types.json': toJson(describeTypes()),
   'files/facts.json': toJson(describeFacts()),
   'files/directives.json': toJson(describeDirectives()),
   'files/changes.json': toJson(describeChanges()),
-  'files/.shellcheckrc': fs.readFileSync(path.join(__dirname, '../../lib/.shellcheckrc'), 'utf8'),
+  'files/.shellcheckrc': read('lib/.shellcheckrc'),
   ...copyLibraryFiles(),
 };
 
-fs.rmSync(path.join(chart, 'files'), { recursive: true, force: true });
-for (const [name, text] of Object.entries(files)) {
-  fs.mkdirSync(path.dirname(path.join(chart, name)), { recursive: true });
-  fs.writeFileSync(path.join(chart, name), text);
-}
+fs.rmSync(path.join(root, 'chart/files'), { recursive: true, force: true });
+for (const [name, text] of Object.entries(files)) write(`chart/${name}`, text);

@@ -1,10 +1,11 @@
 // Generates docs/reference/changes.md from the table of changes that `diff` uses.
 
 import { listRows, listSteps, ROLLOUT, rowVerdict } from '../../cli/operations/diff';
+import { toAnchor } from '../../cli/operations/docs';
 import type { Row } from '../../cli/topology';
 import { cluster } from '../../cli/topology/cluster';
 import { sentinel } from '../../cli/topology/sentinel';
-import { anchor, linkPaths, withPaths } from './links';
+import { linkPaths, withPaths } from './links';
 
 const INTRODUCTION = `# Changes to an installed release
 
@@ -102,7 +103,7 @@ function renderSection(row: Row): string[] {
   const list = renderSteps(row);
   const steps =
     list === restartSteps
-      ? `Follow [the steps for a full restart](#${anchor(RESTART)}), which causes downtime.`
+      ? `Follow [the steps for a full restart](#${toAnchor(RESTART)}), which causes downtime.`
       : list;
   const props = row.props.map((prop) => `\`${prop.replace(ALL_RESOURCES, '*')}\``);
   const paragraphs = [`${heading} ${row.title}`, `**${verdictText(row)}.** ${explanation}`];
@@ -116,7 +117,7 @@ const renderOverview = (rows: Row[]) =>
   [
     '| Change | Verdict |',
     '|---|---|',
-    ...rows.map((row) => `| [${row.title}](#${anchor(row.title)}) | ${verdictText(row)} |`),
+    ...rows.map((row) => `| [${row.title}](#${toAnchor(row.title)}) | ${verdictText(row)} |`),
   ].join('\n');
 
 export function renderChanges() {

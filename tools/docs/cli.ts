@@ -17,14 +17,6 @@ release, a command asks for confirmation.`;
 /** Arguments and options that several commands have, by their line in the help. */
 const SHARED = [
   {
-    line: /^ {2}--checked .*\n.*\n/m,
-    row: '`--checked` | Confirm that you have done the steps marked "Up to you".',
-  },
-  {
-    line: /^ {2}--timeout .*\n.*\n/m,
-    row: '`--timeout <seconds>` | Give up after this long without progress (default: 900).',
-  },
-  {
     line: /^ {2}name +the release; optional.*\n/m,
     row: '`[name]` | The release name. Optional if the namespace has only one release.',
   },

@@ -1,19 +1,14 @@
 // Turns the paths of pages in docstrings and messages into links, for a page in docs/reference/.
 
+import { toAnchor } from '../../cli/operations/docs';
 import { PAGES } from '../../data/pages';
 import { read } from '../repository';
-
-export const anchor = (title: string) =>
-  title
-    .toLowerCase()
-    .replaceAll(/[^\w -]/g, '')
-    .replaceAll(' ', '-');
 
 /** The heading that has this anchor, or the title of the page. */
 function findHeading(page: string, id?: string) {
   const text = read(`docs/${page}`);
   const headings = [...text.matchAll(/^#+ (.*)/gm)].map(([, heading]) => heading);
-  return headings.find((heading) => anchor(heading) === id) ?? headings[0];
+  return headings.find((heading) => toAnchor(heading) === id) ?? headings[0];
 }
 
 /** Matches `docs/how-to/operate.md#roll-back`, with or without the anchor. */

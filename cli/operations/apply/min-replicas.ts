@@ -1,4 +1,5 @@
 import { ignoreFailure, isReady, podRevision } from '../../kube';
+import { filterAsync } from '../../lists';
 import { EXEC_PERMISSION } from '../../topology';
 import { connectTo, waitUntilHealthy } from './members';
 import type { Group } from './observation';
@@ -37,8 +38,7 @@ async function listLoweredPods({ context, set, pods }: Group): Promise<string[]>
   const names = pods
     .filter((pod) => isReady(pod) && podRevision(pod) === set.status?.updateRevision)
     .map(({ metadata }) => metadata.name);
-  const isLowered = await Promise.all(names.map((pod) => hasLoweredMinReplicas(context, pod)));
-  return names.filter((_, index) => isLowered[index]);
+  return filterAsync(names, (pod) => hasLoweredMinReplicas(context, pod));
 }
 
 /** False also if the member does not answer. */

@@ -1,8 +1,15 @@
 // Predicts whether the scheduler finds a node for each member.
 
-import type { NodeSelectorRequirement, Taint, Toleration } from 'kubernetes-types/core/v1';
+import type { Taint, Toleration } from 'kubernetes-types/core/v1';
 import { CommandError } from '../../errors';
-import { findCondition, ignoreFailure, type Node, objectNames, type PodSpec } from '../../kube';
+import {
+  findCondition,
+  ignoreFailure,
+  type Node,
+  objectNames,
+  type PodSpec,
+  selects,
+} from '../../kube';
 import { counted } from '../../terminal';
 import type { Context } from './task';
 
@@ -47,37 +54,17 @@ function topologyDomain({ metadata }: Node, topologyKey: string | undefined): st
 }
 
 /** Whether a node matches the pod's node selector and its required node affinity. */
-function isSelected({ metadata }: Node, { nodeSelector = {}, affinity }: PodSpec): boolean {
+function isSelected({ metadata }: Node, { nodeSelector, affinity }: PodSpec): boolean {
   const { name, labels = {} } = metadata;
-  const hasLabels = Object.entries(nodeSelector).every(([key, value]) => labels[key] === value);
-  if (!hasLabels) return false;
+  if (!selects({ matchLabels: nodeSelector }, labels)) return false;
   const required = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   if (required === undefined) return true;
   // The only field that a term can match is the node's name.
   return required.nodeSelectorTerms.some(
-    ({ matchExpressions = [], matchFields = [] }) =>
-      matchExpressions.every((requirement) => satisfies(labels[requirement.key], requirement)) &&
-      matchFields.every((requirement) => satisfies(name, requirement)),
+    ({ matchExpressions, matchFields }) =>
+      selects({ matchExpressions }, labels) &&
+      selects({ matchExpressions: matchFields }, { 'metadata.name': name }),
   );
-}
-
-function satisfies(
-  value: string | undefined,
-  { operator, values = [] }: NodeSelectorRequirement,
-): boolean {
-  if (value === undefined) return operator === 'NotIn' || operator === 'DoesNotExist';
-  switch (operator) {
-    case 'In':
-      return values.includes(value);
-    case 'NotIn':
-      return !values.includes(value);
-    case 'Gt':
-      return Number(value) > Number(values[0]);
-    case 'Lt':
-      return Number(value) < Number(values[0]);
-    default:
-      return operator === 'Exists';
-  }
 }
 
 function isUsable(node: Node, { tolerations = [] }: PodSpec): boolean {

@@ -1,16 +1,10 @@
 // The objects that a release refers to but does not define: its namespace, PVCs and Secrets.
 
 import { CommandError } from '../../errors';
-import { findPodSpec, KubectlError, type KubeObject, type Resource, secretUses } from '../../kube';
+import { findPodSpec, KubectlError, mountedClaims, type Resource, secretUses } from '../../kube';
+import { filterAsync } from '../../lists';
 import { type RenderedRelease, requestedSize } from '../../release';
 import type { Context, Task } from './task';
-
-export function mountedClaims(object: KubeObject): string[] {
-  const volumes = findPodSpec(object)?.volumes ?? [];
-  return volumes
-    .map((volume) => volume.persistentVolumeClaim?.claimName)
-    .filter((name) => name !== undefined);
-}
 
 /** If the user may not read the object, this assumes that it exists. */
 async function isMissing({ kubectl }: Context, kind: Resource, name: string): Promise<boolean> {
@@ -23,11 +17,7 @@ async function isMissing({ kubectl }: Context, kind: Resource, name: string): Pr
 }
 
 async function filterMissing(context: Context, kind: Resource, names: readonly string[]) {
-  const uniqueNames = [...new Set(names)];
-  const isMissingByIndex = await Promise.all(
-    uniqueNames.map((name) => isMissing(context, kind, name)),
-  );
-  return uniqueNames.filter((_, index) => isMissingByIndex[index]);
+  return filterAsync([...new Set(names)], (name) => isMissing(context, kind, name));
 }
 
 /** The task that creates the release's namespace, if that is missing. */

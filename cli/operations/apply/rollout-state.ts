@@ -2,6 +2,7 @@
 
 import { CommandError } from '../../errors';
 import {
+  belongsToDeployment,
   filterKind,
   isReady,
   type KubeObject,
@@ -61,9 +62,6 @@ export function inspectRollout(
   const isDone = areDeploymentsUpdated && haveStarted;
   return { groups, members, unreadyPods, isDone, text: `${progress}, waiting for the Deployment` };
 }
-
-const belongsToDeployment = ({ metadata }: Pod) =>
-  metadata.ownerReferences?.[0]?.kind === 'ReplicaSet';
 
 function inspectGroup(release: RenderedRelease, objects: readonly KubeObject[]): GroupState {
   const { group } = release;

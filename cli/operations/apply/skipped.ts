@@ -6,15 +6,14 @@ import { kubectlLine } from '../../command';
 import { CommandError, ExitCode } from '../../errors';
 import {
   filterKind,
-  findPodSpec,
   hasReleaseLabel,
   type Kubectl,
   KubectlError,
   type KubeObject,
-  secretUses,
+  mountedClaims,
+  usedSecrets,
 } from '../../kube';
 import type { RenderedRelease } from '../../release';
-import { mountedClaims } from './references';
 
 /**
  * Checks that the cluster has the skipped objects that a release needs. Otherwise `apply` would
@@ -85,8 +84,7 @@ async function findIncompleteSecret(
   release: RenderedRelease,
   skipped: readonly KubeObject[],
 ): Promise<KubeObject | undefined> {
-  const uses = release.objects.flatMap((object) => secretUses(findPodSpec(object)));
-  const usedNames = uses.map(({ name }) => name);
+  const usedNames = release.objects.flatMap(usedSecrets);
   for (const secret of filterKind(skipped, 'Secret')) {
     if (!usedNames.includes(secret.metadata.name)) continue;
     const keys = Object.keys({ ...secret.data, ...secret.stringData });

@@ -17,7 +17,7 @@ export interface Target {
 /** The releases in a release file or in manifests. */
 export async function readTargets(file: string, { kubectl, terminal }: Session): Promise<Target[]> {
   const { namespace } = await kubectl.target();
-  const { manifests, others, warnings } = readManifests(file, namespace);
+  const { manifests, others, warnings } = await readManifests(file, namespace);
   terminal.warn(...warnings);
   if (others.length > 0)
     terminal.info(

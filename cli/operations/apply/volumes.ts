@@ -2,6 +2,7 @@
 
 import { CommandError, ExitCode } from '../../errors';
 import { type Claim, ignoreFailure, KubectlError, objectNames, parseQuantity } from '../../kube';
+import { filterAsync } from '../../lists';
 import { claimName, requestedSize } from '../../release';
 import type { Progress } from '../../terminal';
 import { EXEC_PERMISSION } from '../../topology';
@@ -36,9 +37,8 @@ async function groupVolumeTasks({ context, claims }: Group): Promise<VolumeTasks
   const tooSmall = claims.filter(
     (claim) => claim.status?.phase === 'Bound' && parseQuantity(requestedSize(claim)) < size,
   );
-  const isExpandable = await Promise.all(tooSmall.map((claim) => canExpand(context, claim)));
-  const toExpand = tooSmall.filter((_, index) => isExpandable[index]);
-  const toReplace = tooSmall.filter((_, index) => !isExpandable[index]);
+  const toExpand = await filterAsync(tooSmall, (claim) => canExpand(context, claim));
+  const toReplace = tooSmall.filter((claim) => !toExpand.includes(claim));
   if (toReplace.length > 0) await checkReplaceable(context, toReplace[0]);
   return {
     expand: toExpand.length > 0 ? [expandTask(context, toExpand)] : [],

@@ -50,8 +50,13 @@ export function isDirectory(path: string): boolean {
  * @param path a file, `-` for standard input, or a directory, which is read recursively
  * @param namespace for the manifests that do not set one
  */
-export function readManifests(path: string, namespace: string | undefined): Manifests {
-  const files = isDirectory(path) ? readDirectory(path) : [{ path, text: readInput(path) }];
+export async function readManifests(
+  path: string,
+  namespace: string | undefined,
+): Promise<Manifests> {
+  const files = isDirectory(path)
+    ? await readDirectory(path)
+    : [{ path, text: await readInput(path) }];
   if (files.some(hasManifests)) {
     const objects = parseFiles(files);
     return { ...splitObjects(path, objects, namespace), isReleaseFile: false, warnings: [] };
@@ -70,11 +75,10 @@ export function readManifests(path: string, namespace: string | undefined): Mani
 const hasManifests = ({ text }: InputFile) => API_VERSION_LINE.test(text);
 
 /** @throws CommandError unless the directory has only manifests, or only release files */
-function readDirectory(directory: string): InputFile[] {
+async function readDirectory(directory: string): Promise<InputFile[]> {
+  const reads = listFiles(directory).map(async (path) => ({ path, text: await readInput(path) }));
   // cdk8s writes an empty file for a chart that has only nested charts.
-  const files = listFiles(directory)
-    .map((path) => ({ path, text: readInput(path) }))
-    .filter(({ text }) => text.trim() !== '');
+  const files = (await Promise.all(reads)).filter(({ text }) => text.trim() !== '');
   if (files.length === 0) throw new CommandError(`${directory} has no YAML or JSON files`);
   if (files.some(({ path }) => basename(path) === 'Chart.yaml'))
     throw new CommandError(`${directory} has a Helm chart; render it with helm template first`);

@@ -18,6 +18,7 @@ import {
   type StatefulSet,
   subtractObjects,
 } from '../../kube';
+import { filterAsync } from '../../lists';
 import {
   Member,
   type RenderedRelease,
@@ -130,7 +131,7 @@ function repairEffects(
 /** Reads the facts that no manifest shows, as far as the user's permissions allow. */
 async function readLiveState(kubectl: Kubectl, change: Change): Promise<LiveState> {
   const usedMemory = await readUsedMemory(kubectl, change);
-  const secrets = await filterExistingKeys(kubectl, missingSecrets(change));
+  const secrets = await filterAsync(missingSecrets(change), (key) => keyExists(kubectl, key));
   const topologyState = await change.topology.readLiveState?.(kubectl, change);
   return { usedMemory, secrets, ...topologyState };
 }
@@ -151,15 +152,11 @@ async function readUsedMemory(kubectl: Kubectl, change: Change): Promise<number 
   return sizes.length > 0 ? Math.max(...sizes) : undefined;
 }
 
-async function filterExistingKeys(kubectl: Kubectl, keys: readonly SecretKey[]) {
-  const existing: SecretKey[] = [];
-  for (const wanted of keys) {
-    const storedKeys = await kubectl.secretKeys(wanted.secret).catch(ignoreFailure());
-    if (!storedKeys) continue;
-    const isWholeSecret = wanted.key === undefined;
-    if (isWholeSecret || storedKeys.includes(wanted.key)) existing.push(wanted);
-  }
-  return existing;
+async function keyExists(kubectl: Kubectl, { secret, key }: SecretKey): Promise<boolean> {
+  const storedKeys = await kubectl.secretKeys(secret).catch(ignoreFailure());
+  if (!storedKeys) return false;
+  const isWholeSecret = key === undefined;
+  return isWholeSecret || storedKeys.includes(key);
 }
 
 /** Builds a StatefulSet for each revision that a group runs, from its actual pods and PVCs. */

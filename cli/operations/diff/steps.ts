@@ -3,6 +3,7 @@
 
 import { guide } from '../../command';
 import { filterKind, objectReference, podNames } from '../../kube';
+import { withoutDuplicates } from '../../lists';
 import { claimName, type RenderedRelease, redisCliCommand, requestedSize } from '../../release';
 import {
   type Action,
@@ -272,9 +273,4 @@ export function joinSteps(topology: Topology, steps: readonly Step[]): Step[] {
     joined.push({ ...occurrences[0], actions: withoutDuplicates(actions) });
   }
   return joined;
-}
-
-function withoutDuplicates(actions: readonly Action[]): Action[] {
-  const byContent = new Map(actions.map((action) => [JSON.stringify(action), action]));
-  return [...byContent.values()];
 }

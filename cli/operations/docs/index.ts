@@ -23,7 +23,7 @@ export function listTopics(): string[][] {
 }
 
 /** The anchor that GitHub gives a heading: `a-members-volume` for "A member's volume". */
-const toAnchor = (heading: string) =>
+export const toAnchor = (heading: string) =>
   heading
     .toLowerCase()
     .replaceAll(/[^\w -]/g, '')

@@ -7,13 +7,12 @@ import {
   type ContainerStatus,
   containerStatuses,
   filterKind,
-  findPodSpec,
   type Kubectl,
   type KubeObject,
   type Pod,
   ReadErrors,
   type Resources,
-  secretUses,
+  usedSecrets,
 } from '../../kube';
 import {
   type InstalledRelease,
@@ -89,9 +88,8 @@ async function readSecretValues(
   objects: readonly KubeObject[],
   errors: ReadErrors,
 ): Promise<string[]> {
-  const uses = objects.flatMap((object) => secretUses(findPodSpec(object)));
   const values: string[] = [];
-  for (const name of new Set(uses.map((use) => use.name))) {
+  for (const name of new Set(objects.flatMap(usedSecrets))) {
     const secret = await errors.attempt(
       `masking of the Secret ${name}`,
       kubectl.get('secrets', name),

@@ -1,6 +1,7 @@
 // Finds the clients that started before a password changed, and so may still use the old one.
 
 import {
+  belongsToDeployment,
   containerStatuses,
   filterKind,
   objectReference,
@@ -35,10 +36,6 @@ export async function findOldClients({ kubectl, name }: InstalledRelease, passwo
     .filter((pod) => releaseName(pod) !== name && hasOldPassword(pod, password))
     .map(({ metadata }) => metadata.name);
 }
-
-/** A Deployment owns its pods through a ReplicaSet. */
-const belongsToDeployment = ({ metadata }: Pod) =>
-  metadata.ownerReferences?.[0]?.kind === 'ReplicaSet';
 
 /** Restarts the release's Deployments, such as its proxy, if they still use the old password. */
 export async function restartDeployments(

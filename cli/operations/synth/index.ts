@@ -24,13 +24,13 @@ export function listReleaseFiles(path: string): string[] {
  *   they are escaped for Helm.
  * @throws YamlFileError with the problems of all files
  */
-export function renderReleaseFiles(files: readonly string[], outdir: string) {
+export async function renderReleaseFiles(files: readonly string[], outdir: string) {
   const app = new App({ outdir });
   const problems: Problem[] = [];
   const releases: FileRelease[] = [];
   for (const file of files) {
     try {
-      releases.push(...readReleases(readInput(file), file, app));
+      releases.push(...readReleases(await readInput(file), file, app));
     } catch (error) {
       if (!(error instanceof YamlFileError)) throw error;
       problems.push(...error.problems);

@@ -2,12 +2,12 @@
 
 import {
   filterKind,
-  findPodSpec,
   ignoreFailure,
   type Kubectl,
   type KubeObject,
+  mountedClaims,
   releaseName,
-  secretUses,
+  usedSecrets,
 } from '../../kube';
 import { releaseSelector } from '../../release';
 import { GROUP_SUFFIX } from '../../topology';
@@ -83,17 +83,10 @@ function qualifiedName({ apiVersion = '', kind, metadata }: KubeObject): string 
   return `${kind.toLowerCase()}${suffix}/${metadata.name}`;
 }
 
-/** The pod specs in the templates of these workloads. */
-const listPodTemplates = (objects: readonly KubeObject[]) =>
-  objects.filter(({ kind }) => kind !== 'Pod').map(findPodSpec);
-
 /** The PVCs that have the release's label, or that its workloads mount. */
 function listClaims(name: string, objects: readonly KubeObject[]): DataObject[] {
   const labeled = filterKind(objects, 'PersistentVolumeClaim').map(({ metadata }) => metadata.name);
-  const mounted = listPodTemplates(objects)
-    .flatMap((spec) => spec?.volumes ?? [])
-    .map((volume) => volume.persistentVolumeClaim?.claimName)
-    .filter((claim) => claim !== undefined);
+  const mounted = objects.filter(({ kind }) => kind !== 'Pod').flatMap(mountedClaims);
   // Such as `data-redis-0`, or with shards, `data-redis-shard2-0`.
   const memberClaimName = new RegExp(`^data-${name}${GROUP_SUFFIX}-\\d+$`);
   return [...new Set([...labeled, ...mounted])].map((claim) => {
@@ -129,9 +122,7 @@ async function listSecrets(
   ]);
   const labeled = labeledOutput?.match(SECRET_NAME) ?? [];
   const generated = [...labeled, ...listIssuedSecrets(objects)];
-  const used = listPodTemplates(objects)
-    .flatMap((spec) => secretUses(spec))
-    .map((use) => use.name);
+  const used = objects.filter(({ kind }) => kind !== 'Pod').flatMap(usedSecrets);
 
   return [...new Set([...generated, ...used])].map((secret) => {
     const object = `secret/${secret}`;
@@ -141,12 +132,9 @@ async function listSecrets(
     if (workloads === undefined)
       return { object, keepReason: 'you cannot list the workloads that could use it' };
     const otherWorkload = workloads.find(
-      (workload) => releaseName(workload) !== name && usesSecret(workload, secret),
+      (workload) => releaseName(workload) !== name && usedSecrets(workload).includes(secret),
     );
     if (otherWorkload) return { object, keepReason: `${qualifiedName(otherWorkload)} uses it` };
     return { object };
   });
 }
-
-const usesSecret = (workload: KubeObject, secret: string) =>
-  secretUses(findPodSpec(workload)).some(({ name }) => name === secret);

@@ -1,5 +1,6 @@
 export { ifEnabled } from './enabled';
-export { checkFormat } from './limits';
+export { fieldPath } from './fields';
+export { checkFormat, checkLimits } from './limits';
 export { checkNamespaces } from './namespaces';
 export { closestMatch } from './spelling';
 export { checkArguments, checkType, checkValue } from './type';

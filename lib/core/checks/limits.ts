@@ -28,7 +28,7 @@ export const UNITS: { readonly [type: string]: Units } = {
  * Checks a value against its limits. Its type must have been checked already.
  *
  * @param type the name of the prop's type, such as `Size`
- * @param declared the limits that the prop's docstring declares
+ * @param declared the limits that the prop's docstring declares, or that follow from other props
  * @throws with the message of the first limit that the value breaks
  */
 export function checkLimits(

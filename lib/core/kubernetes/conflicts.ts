@@ -40,7 +40,7 @@ export function checkConflictsAtSynth(release: IConstruct, identity: NamespacedN
   const { root } = release.node;
   if (validatedApps.has(root)) return;
   validatedApps.add(root);
-  root.node.addValidation({ validate: () => findConflicts(root).map(refusalText) });
+  root.node.addValidation({ validate: () => [...findConflicts(root).values()].map(refusalText) });
 }
 
 /** Whether a construct is a release or inside one. */
@@ -48,17 +48,12 @@ export function isPartOfRelease(construct: IConstruct): boolean {
   return findRelease(construct) !== undefined;
 }
 
-/** An undefined namespace can turn out to be any namespace, because kubectl chooses it. */
-export function mayShareNamespace(left: string | undefined, right: string | undefined): boolean {
-  return left === undefined || right === undefined || left === right;
-}
-
 function findRelease(construct: IConstruct): IConstruct | undefined {
   return construct.node.scopes.find((scope) => releases.has(scope));
 }
 
 /** Reports only the first conflict of each release, because one rename usually fixes them all. */
-function findConflicts(root: IConstruct): Refusal[] {
+export function findConflicts(root: IConstruct): Map<IConstruct, Refusal> {
   const usesByName = new Map<string, NameUse[]>();
   const conflicts = new Map<IConstruct, Refusal>();
   for (const use of listNameUses(root)) {
@@ -74,7 +69,7 @@ function findConflicts(root: IConstruct): Refusal[] {
     }
     usesByName.set(key, [...earlierUses, use]);
   }
-  return [...conflicts.values()];
+  return conflicts;
 }
 
 /** Lists all releases and objects in the app. Each release comes before its own objects. */
@@ -115,7 +110,8 @@ function findNameConflict(earlier: NameUse, later: NameUse): Refusal | undefined
   // A conflict that is only possible, not certain, is reported only between two releases.
   const bothBelongToReleases = earlier.release !== undefined && later.release !== undefined;
   if (!bothBelongToReleases) return undefined;
-  if (!mayShareNamespace(earlier.namespace, later.namespace)) return undefined;
+  // An undefined namespace can turn out to be any namespace, because kubectl chooses it.
+  if (earlier.namespace !== undefined && later.namespace !== undefined) return undefined;
   const namespace = earlier.namespace ?? later.namespace;
   return {
     ...sharedFields,

@@ -1,10 +1,11 @@
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { App } from 'cdk8s';
 import fc from 'fast-check';
 import { parseAllDocuments } from 'yaml';
 import { run } from '../../../cli';
-import { renderReleaseFiles } from '../../../cli/operations/synth';
+import { readReleases } from '../../../cli/release-file';
 import { failed, fakeKubectl, forbidden } from '../../support/cli/kubectl';
 import { type Fixture, find, type Manifest } from '../../support/manifests';
 
@@ -14,7 +15,9 @@ const folder = mkdtempSync(join(tmpdir(), 'diff-'));
 function manifests(name: string, release: string): string {
   const [file, output] = [join(folder, `${name}.yaml`), join(folder, `${name}.k8s.yaml`)];
   writeFileSync(file, release);
-  writeFileSync(output, renderReleaseFiles([file], folder).manifests);
+  const app = new App();
+  readReleases(release, file, app);
+  writeFileSync(output, app.synthYaml());
   return output;
 }
 

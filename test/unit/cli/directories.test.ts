@@ -48,11 +48,12 @@ describe.each(OUTPUT_TYPES)('diff of the output of %s', (type) => {
   });
 });
 
-test('with a file for each object, workloads come last, and shards in their order', () => {
+test('with a file for each object, workloads come last, and shards in their order', async () => {
   const app = Testing.app({ yamlOutputType: YamlOutputType.FILE_PER_RESOURCE });
   new RedisCluster(new Chart(app, 'data'), 'redis', { shards: 11 });
   app.synth();
-  const names = readManifests(app.outdir, 'shop').manifests.map(({ metadata }) => metadata.name);
+  const { manifests } = await readManifests(app.outdir, 'shop');
+  const names = manifests.map(({ metadata }) => metadata.name);
   const shards = Array.from({ length: 11 }, (_, shard) => `redis-shard${shard}`);
   expect(names.slice(-12)).toEqual(['redis-manager', ...shards]);
 });
@@ -64,9 +65,9 @@ test('advice has no --namespace if the objects are in several, which would be re
   expect(output).toContain(`npx cdk8s-redis-ha apply ${smaller}\n`);
 });
 
-test('a directory of release files is rendered', () => {
+test('a directory of release files is rendered', async () => {
   const directory = writeDirectory({ 'a.yaml': 'name: cache\n', 'b.yaml': 'name: queue\n' });
-  const { manifests } = readManifests(directory, 'shop');
+  const { manifests } = await readManifests(directory, 'shop');
   const sets = manifests.filter(({ kind }) => kind === 'StatefulSet');
   expect(sets.map(({ metadata }) => metadata.name)).toEqual(['cache', 'queue']);
 });

@@ -22,7 +22,7 @@ describe.each(Object.entries(COMMANDS))('%s', (_, args) => {
 
 test('synth refuses two releases that have an object of one name', async () => {
   expect(await outcome(COMMANDS.synth, 'proxy: {}\n---\nname: redis-master')).toEqual({
-    stderr: expect.stringMatching(/:3:1: name: the release redis also has a Service redis-master/),
+    stderr: expect.stringMatching(/:3:1: name: there is another Service redis-master/),
     code: 1,
   });
 });

@@ -56,7 +56,7 @@ test('the releases of several files are in one app, which refuses a repeated nam
   const app = new App();
   readReleases('name: orders', 'one.yaml', app);
   expect(() => readReleases('name: orders', 'other.yaml', app)).toThrow(
-    /^other.yaml:1:1: name: another release in this namespace /,
+    /^other.yaml:1:1: name: there is another release orders in this namespace/,
   );
 });
 
@@ -208,7 +208,7 @@ describe.each<[string, string, RegExp]>([
   [
     'a repeated name',
     'name: a\n---\n\nname: a',
-    /:4:1: name: another release in this namespace has this name/,
+    /:4:1: name: there is another release a in this namespace/,
   ],
   ['an empty file', '', /:1:1: the file has no release/],
   ['a file with comments only', '# name: redis\n', /:1:1: the file has no release/],
@@ -263,7 +263,7 @@ describe('kind', () => {
     ],
     ['kind: RedisCluster\nshard: 4', /shard: unknown field.*write shards/],
     ['kind: RedisCluster\nengine: { redis: "8.2" }', /:2:11: engine.redis: .*use \{ redis:/],
-    ['name: a\n---\nname: a\nkind: RedisCluster', /:3:1: name: another release/],
+    ['name: a\n---\nname: a\nkind: RedisCluster', /:3:1: name: there is another release/],
   ])('refuses %j with the alternative', (text, message) => {
     expect(() => build(text)).toThrow(message);
   });

@@ -1,5 +1,6 @@
 import type { RedisProps } from '../../../../lib';
-import { refuse, requireWholeNumber } from '../../../../lib/core/refusal';
+import { checkLimits } from '../../../../lib/core';
+import { refuse } from '../../../../lib/core/refusal';
 import { refusal, refusalForm, render } from '../../../support';
 
 describe('refuse', () => {
@@ -68,13 +69,12 @@ describe('a password in a directive', () => {
   });
 });
 
-describe('requireWholeNumber', () => {
-  const range = { minimum: 1, maximum: 3 };
+describe('a range that follows from other props', () => {
+  const check = (value: number) =>
+    checkLimits('number', 'p', value, [{ minimum: 1 }, { maximum: 3 }]);
 
-  it('returns a number in its range, the ends included', () => {
-    expect(requireWholeNumber('p', 1, range)).toBe(1);
-    expect(requireWholeNumber('p', 3, range)).toBe(3);
-    expect(requireWholeNumber('p', 1e9, { minimum: 1 })).toBe(1e9);
+  it.each([1, 3])('includes %p', (value) => {
+    expect(() => check(value)).not.toThrow();
   });
 
   it.each([
@@ -84,7 +84,7 @@ describe('requireWholeNumber', () => {
     [Number.NaN, 'must be a whole number'],
     [Number.POSITIVE_INFINITY, 'must be a whole number'],
   ])('fails for %p', (value, problem) => {
-    expect(refusal(() => requireWholeNumber('p', value, range))).toBe(
+    expect(refusal(() => check(value))).toBe(
       `p: ${problem} (got ${value}, allowed: a whole number from 1 to 3); leave it out to use ` +
         'the default',
     );
