@@ -41,7 +41,8 @@ const TEXTS: ByStep<string> = {
   apply: 'Run this `helm upgrade` again, without --wait or --atomic, and add: --set {{confirm}}',
   'create-secrets': 'If you have named your own Secrets, create the keys that the new pods need.',
   'check-memory':
-    'Check that `used_memory` in `INFO memory` is at least 10% below the new `maxmemory`.',
+    'Check that `used_memory` in `INFO memory` is at least 10% below the new `maxmemory`. If it ' +
+    'was higher before, rewrite the data files: docs/how-to/operate.md#rewrite-the-data-files.',
   'delete-members': 'Delete the PVCs of the removed members, unless you need them.',
 };
 

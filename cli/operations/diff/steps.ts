@@ -82,7 +82,8 @@ const PREPARATION = {
       'Check that `used_memory` in `INFO memory` is at least 10% below the new `maxmemory`. If ' +
       'you scale up from one member, also leave room for the replication backlog ' +
       '(`repl-backlog-size` in the new manifests). `diff` does this check when it compares with ' +
-      'the cluster.',
+      'the cluster. If usage was higher before, drop the deleted keys from the files: ' +
+      `${guide('operate/rewrite-the-data-files')}.`,
   },
   'check-growth': {
     text:

@@ -367,7 +367,9 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     title: 'Leave less memory than the data needs',
     props: MEMORY_PROPS,
     reason: 'The new master rejects writes or evicts keys, or the new pods are OOM-killed.',
-    alternative: 'Delete keys first, or choose a limit that leaves 10% of `maxmemory` free.',
+    alternative:
+      'Choose a limit that leaves 10% of `maxmemory` free. Or first delete keys, also from the ' +
+      `files: ${guide('operate/rewrite-the-data-files')}.`,
     when: (change) => memoryFit(change) === 'full',
     describe: describeMemoryChange,
   },
@@ -487,7 +489,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     title: 'Scale to zero with `retentionWhenScaled` set to delete',
     props: ['storage.persistentVolumeClaim.retentionWhenScaled'],
     reason: "Kubernetes deletes every member's PVC, and the data with it.",
-    alternative: 'First remove `retentionWhenScaled` and apply the manifests. Then scale to zero.',
+    alternative: 'First set `retentionWhenScaled` to retain, and deploy. Then scale to zero.',
     when: ({ before, after }) =>
       before.replicas > 0 &&
       after.replicas === 0 &&
