@@ -13,7 +13,7 @@ metadata:
     app.kubernetes.io/version: 8.2.11
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-fc990d39
+  name: redis-config-5e1e21f4
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -108,6 +108,15 @@ data:
         truncate -s $(($(stat -c %s "$1") - zeros)) "$1"
       fi
     }
+
+    # prepare_aof FILE: without a manifest, Redis would start empty and overwrite the data. The pattern
+    # also matches the temporary manifest of a first start that was interrupted.
+    prepare_aof() {
+      if [ -e "$1" ] && ! ls /data/appendonlydir/*.manifest > /dev/null 2>&1; then
+        die 'the AOF manifest is missing; see "Repair a corrupted file" in the runbooks'
+      fi
+      trim_zeros "$1"
+    }
   aof.sh: |
     # Sourced by: startup.sh, and the scripts that watch the disk.
     # Changes:    nothing by itself. This is what the scripts know about the append-only file (AOF).
@@ -129,7 +138,7 @@ data:
     # Runs just before Redis starts. Redis will load what the disk has, so the markers are obsolete.
     prepare_disk() {
       rm -f "$AOF_REWRITING" "$AOF_STALLED"
-      trim_zeros "$(data_file)"
+      prepare_aof "$(data_file)"
     }
 
     is_rewriting() {
@@ -180,16 +189,29 @@ data:
       case $MEMBERS in
         *SERVICE_HOST*) die "a Service is missing, or enableServiceLinks is off: $MEMBERS" ;;
       esac
+      case $1 in
+        /data*) halt_extra_pod ;; # only the pods of a StatefulSet have that volume
+      esac
       copy_passwords
       lock_directory "$1"
     }
 
+    # A StatefulSet can be given more pods than MEMBERS lists. Each would be a server of its own.
+    halt_extra_pod() {
+      [ "${POD_NAME##*-}" -ge "$(echo "$MEMBERS" | wc -w)" ] || return 0
+      log "waiting: this pod is not a member of the release. Revert the 'kubectl scale' or" \
+        "'rollout undo' that started it. To add members, change the release's settings after that."
+      while true; do
+        sleep "$BUSY_SECONDS"
+      done
+    }
+
     # A mounted Secret changes under a running pod. The servers keep the pod's first passwords.
     copy_passwords() {
-      if [ -d "$SECRET" ] && [ ! -d "$PASSWORDS" ]; then
-        is_password "$SECRET/default" || die 'the password in the Secret is empty'
+      if [ -d "$MOUNTED" ] && [ ! -d "$PASSWORDS" ]; then
+        is_password "$MOUNTED/default" || die 'the password in the Secret is empty'
         mkdir -p "$PASSWORDS.new"
-        cp -f "$SECRET"/* "$PASSWORDS.new"
+        cp -f "$MOUNTED"/* "$PASSWORDS.new"
         mv "$PASSWORDS.new" "$PASSWORDS"
         load_password
       fi
@@ -354,7 +376,7 @@ data:
     # redis_info HOST: prints name:value lines. After an error or a timeout it prints that, and fails.
     redis_info() {
       local info
-      info=$(redis "$1" INFO persistence replication keyspace | tr -d '\r')
+      info=$(print_lines "$(redis "$1" INFO persistence replication keyspace)")
       printf '%s\n' "$info"
       is_master "$info" || has "$info" role:slave
     }
@@ -368,11 +390,33 @@ data:
       redis_ok "$LOCALHOST" CONFIG SET "$@"
     }
 
-    # --- Reading replies. INFO is name:value lines, as from redis_info.
+    # pause_and_close_blocked CLI...: for a master that the servers are about to demote. It would answer
+    # clients in BLPOP and the like with the error UNBLOCKED. The pause keeps them from blocking again.
+    pause_and_close_blocked() {
+      printf '%s\n' "CLIENT PAUSE $((2 * REPLY_SECONDS * 1000)) WRITE" 'CLIENT LIST TYPE normal' |
+        "$@" | sed -nE 's/^id=([0-9]+) .* flags=[^ ]*b.* cmd=(b[lrz]|xread).*/CLIENT KILL ID \1/p' |
+        "$@" > /dev/null
+    }
+
+    # --- Reading replies. INFO is name:value lines, as from redis_info. What a stopping master needs
+    # starts no program, because each one prolongs its write pause.
+
+    LINE_ENDS=$(printf '\n\r')
+
+    # print_lines TEXT: without carriage returns.
+    print_lines() {
+      local IFS="$LINE_ENDS"
+      printf '%s\n' $1
+    }
 
     # field INFO NAME: prints the value, or one value per server if INFO describes several.
     field() {
-      printf '%s\n' "$1" | sed -n "s/^$2://p"
+      local line IFS="$LINE_ENDS"
+      for line in $1; do
+        case $line in
+          "$2":*) printf '%s\n' "${line#*:}" ;;
+        esac
+      done
     }
 
     is_loading() {
@@ -509,14 +553,14 @@ data:
     . /etc/redis/topology.sh
 
     REDIS_CONF=/run/redis/redis.conf # exists once init.sh has started Redis
-    SECRET=/run/secrets/redis
-    PASSWORDS=/run/redis/passwords # the copy of SECRET that this pod started with
+    MOUNTED=/run/secrets/redis
+    PASSWORDS=/run/redis/passwords # the copy of the Secret that this pod started with
     LOCALHOST=127.0.0.1
 
     # The CLI logs in with REDISCLI_AUTH, which stays unset in a release without passwords.
     load_password() {
       local file
-      for file in "$SECRET/default" "$PASSWORDS/default"; do
+      for file in "$MOUNTED/default" "$PASSWORDS/default"; do
         if [ -e "$file" ]; then
           IFS= read -r REDISCLI_AUTH < "$file"
           export REDISCLI_AUTH
@@ -1033,18 +1077,26 @@ data:
     OLD_MASTER="$4"
     NEW_MASTER="$6"
 
+    # This container can't see the file STOPPING, only the setting from pause_writes in stop-redis.sh.
+    is_stopping() {
+      has "$(redis "$LOCALHOST" CONFIG GET repl-ping-replica-period)" "$NEVER_SECONDS"
+    }
+
     [ "$OLD_MASTER" = "$SELF" ] || exit 0
 
     # Redis may hang. Sentinel kills this script after a minute, and runs it again later.
-    until info=$(local_info) && named=$(master_named_by "$LOCALHOST" | grep .); do
+    until info=$(local_info) && named=$(master_named_by "$LOCALHOST") && [ -n "$named" ]; do
       sleep "$RETRY_SECONDS"
     done
 
     if is_master "$info" && [ "$named" = "$NEW_MASTER" ]; then
       log "replaced by $NEW_MASTER: stepping down"
       hold_back "$LOCALHOST"
-      # As Sentinel does: clients reconnect, and ask for the master again.
-      send "REPLICAOF $NEW_MASTER 6379" 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub'
+      # As in shortcut.sh, or a proxy would lead the clients back here, to READONLY.
+      ! is_stopping || configure bind "$LOCALHOST"
+      # As Sentinel does: clients reconnect, and ask for the master again. One transaction, or a
+      # client in BLPOP would get the error UNBLOCKED, on which workers such as Celery's exit.
+      send MULTI 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub' "REPLICAOF $NEW_MASTER 6379" EXEC
     fi
   stop-redis.sh: |
     #!/bin/sh
@@ -1114,10 +1166,12 @@ data:
     }
 
     # Prints the offset of the last write. PINGs stop too: one would put a replica ahead of the next
-    # master, and that replica would need a full sync.
+    # master, and that replica would need a full sync. The pause takes the place of the minimum of
+    # replicas, which Redis checks first: clients would get NOREPLICAS once the replicas have left.
     pause_writes() {
       set -- $(printf '%s\n' "CLIENT PAUSE $PAUSE_MS WRITE" \
-        'CONFIG SET repl-ping-replica-period 1000000' ROLE | redis "$LOCALHOST")
+        "CONFIG SET repl-ping-replica-period $NEVER_SECONDS min-replicas-to-write 0" ROLE |
+        redis "$LOCALHOST")
       [ "${1-} ${3-}" = 'OK master' ] && echo "$4"
     }
 
@@ -1242,8 +1296,11 @@ data:
     STOP_SECONDS=45
 
     # The write pause of a stopping master must outlast it, unless catch_up rejects writes instead.
-    # Requires: PAUSE_MS > (STOP_SECONDS + 10) * 1000
-    PAUSE_MS=60000
+    # Requires: PAUSE_MS > GRACE_SECONDS * 1000
+    PAUSE_MS=86400000
+
+    # The period of a stopping master's PINGs to its replicas.
+    NEVER_SECONDS=1000000
 
     # Clocks are inexact, so status.sh and init.sh treat last writes this close together as a tie.
     TIE_SECONDS=2
@@ -1437,6 +1494,7 @@ data:
     # Runs Redis with REDIS_CONF, and the HELPERS beside it. The shell stays PID 1, because Redis
     # would not reap the orphans that BusyBox's `timeout` leaves behind.
     run_redis() {
+      touch /data/had-members # keeps a release of one server from starting on this volume
       for helper in $HELPERS; do
         sh "/etc/redis/$helper" 9>&- &
       done
@@ -1684,7 +1742,12 @@ spec:
         - port: 26379
           protocol: TCP
     - from:
-        - namespaceSelector: {}
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: prometheus
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: monitoring
           podSelector:
             matchLabels:
               app.kubernetes.io/name: prometheus
@@ -1914,7 +1977,7 @@ spec:
                   name: redis
             - name: REDIS_EXPORTER_CONFIG_COMMAND
               value: "-"
-          image: docker.io/oliver006/redis_exporter:v1.86.0
+          image: docker.io/oliver006/redis_exporter:v1.99.0
           livenessProbe:
             failureThreshold: 3
             httpGet:
@@ -1972,7 +2035,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-fc990d39
+            name: redis-config-5e1e21f4
           name: config
         - emptyDir:
             medium: Memory

@@ -38,7 +38,7 @@ interface Help {
 }
 
 /** A line such as `  status   Show ...` in a list of commands, except for `help` and `shell`. */
-const SUBCOMMAND = /^ {2}(?!help |shell )([a-z]+) {2,}[A-Z]/gm;
+const SUBCOMMAND = /^ {2}(?!help |shell )([a-z][a-z-]*) {2,}[A-Z]/gm;
 
 /** The help of a command and of its subcommands. */
 async function collectHelp(words: string[]): Promise<Help[]> {
