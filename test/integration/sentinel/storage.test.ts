@@ -109,8 +109,7 @@ async function repair(release: LocalRelease, ordinal: number): Promise<string> {
   const command = findCode('docs/runbooks/README.md', 'sh', 'check-aof')
     .replace(/^kubectl .*? -- /, '')
     .replaceAll('/data/', `${release.dataDirectory(ordinal)}/`);
-  // As in the images, the program is a link to the server.
-  const link = `ln -sf ${requireEngine('redis-8.2').programs}/redis-server redis-check-aof; PATH=$PWD:$PATH`;
+  const path = `PATH=${requireEngine('redis-8.2').programs}:$PATH`;
   const options = { cwd: release.dataDirectory(ordinal), timeout: 60_000 };
-  return (await promisify(execFile)('sh', ['-c', `${link}; ${command}`], options)).stdout;
+  return (await promisify(execFile)('sh', ['-c', `${path}; ${command}`], options)).stdout;
 }

@@ -51,7 +51,7 @@ step('apply brings back a deleted Service and StatefulSet', async () => {
   await release.kubectl('delete statefulset redis --cascade=foreground');
   expect((await attempt('status')).stderr).toMatch(/no\s+StatefulSet/);
 
-  await command('apply', 'release.yaml', '--yes');
+  await command('apply', 'release.yaml', '--yes', '--checked');
   await command('status');
   expect(await send('GET greeting')).toBe('hello');
 });
