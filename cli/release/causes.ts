@@ -140,11 +140,13 @@ export function isStuck(pod: Pod, isLoading: boolean): boolean {
   return Date.now() - Date.parse(since) > STUCK_AFTER_MS;
 }
 
-/** Whether the server has exited with an error, and has not passed its startup probe since. */
-export function hasServerCrashed(pod: Pod | undefined): boolean {
+/** How the server has failed, unless it has passed its startup probe since. */
+export function findServerFailure(pod: Pod | undefined): 'crashed' | 'out-of-memory' | undefined {
   const server = containerStatuses(pod).find(({ name }) => name === 'redis');
-  if (server === undefined || server.started) return false;
-  return Boolean((server.state?.terminated ?? server.lastState?.terminated)?.exitCode);
+  if (server === undefined || server.started) return undefined;
+  const terminated = server.state?.terminated ?? server.lastState?.terminated;
+  if (terminated?.reason === 'OOMKilled') return 'out-of-memory';
+  return terminated?.exitCode ? 'crashed' : undefined;
 }
 
 function keepsFailing({ ready, state, restartCount }: ContainerStatus): boolean {
@@ -164,6 +166,17 @@ export function findOutOfMemoryWarnings(pod: Pod | undefined): string[] {
     );
   }
   return warnings;
+}
+
+export function findEditedGroup({ groups }: InstalledRelease): Observed['editedGroup'] {
+  for (const { statefulSet } of groups) {
+    const { name, managedFields = [] } = statefulSet.metadata;
+    const [latest] = managedFields
+      .filter(({ fieldsV1 = {} }) => JSON.stringify(fieldsV1).includes('"f:template"'))
+      .sort((a, b) => String(b.time).localeCompare(String(a.time)));
+    if (/^kubectl-(edit|patch|set)$/.test(latest?.manager ?? '')) return name;
+  }
+  return undefined;
 }
 
 export function findScaledGroups({ groups }: InstalledRelease): Observed['scaled'] {

@@ -27,11 +27,12 @@ import { RESTORED_ANNOTATION } from './backups';
 import {
   engineWarnings,
   findBrokenServices,
+  findEditedGroup,
   findMissingSecrets,
   findOutOfMemoryWarnings,
   findScaledGroups,
+  findServerFailure,
   findSmallClaims,
-  hasServerCrashed,
   isStuck,
   readLogTail,
   readWarning,
@@ -130,6 +131,7 @@ export async function observe(
     namespace: release.namespace,
     managedBy: findManagingTool(groups[0].statefulSet),
     helmRelease: groups[0].statefulSet.metadata.annotations?.['meta.helm.sh/release-name'],
+    editedGroup: findEditedGroup(release),
     engine: engines.join(' and ') || undefined,
     members,
     scaled: findScaledGroups(release),
@@ -363,7 +365,8 @@ function memberStatus(reading: MemberReading, hasAddressChanged: boolean): Membe
 }
 
 function startupState({ pod, probe }: MemberReading): MemberStatus['startup'] {
-  if (hasServerCrashed(pod)) return 'crashed';
+  const failure = findServerFailure(pod);
+  if (failure) return failure;
   return probe?.section('started') === 'no' ? 'waiting' : undefined;
 }
 
@@ -401,5 +404,10 @@ function serverStatus(probe: MemberProbe, pod: Pod | undefined): Partial<MemberS
     residentMemory: { used: info.number('used_memory_rss'), limit: memoryLimit(pod) },
     clients: { used: info.number('connected_clients'), limit: info.number('maxclients') },
     persistenceFails: WRITE_STATUS_FIELDS.some((field) => info.get(field) === 'err'),
+    // A replica turns it off by itself, during a full sync.
+    isAofTurnedOff:
+      probe.section('persistence') === 'aof' &&
+      info.role === 'master' &&
+      info.get('aof_enabled') === '0',
   };
 }

@@ -20,6 +20,7 @@ const SECTIONS: ProbeSections = {
   write: `case $info in
   *role:master*) query EVAL '#!lua\nreturn 1' 0 || echo TIMEOUT ;;
 esac`,
+  persistence: 'echo "$PERSISTENCE"',
   replicas: 'query CONFIG GET min-replicas-to-write | tail -n 1',
   // $PASSWORDS has the passwords that this pod started with, and $MOUNTED those that a new pod
   // would get. A pod logs in with the file `default`, and also accepts `default.other` during a

@@ -92,6 +92,7 @@ export function findProblems(status: Observed, topology: TopologyProblems): Prob
     ...members.flatMap((member) => [
       ...findErrorReply(member, status.namespace),
       ...findServerProblems(member, { isAlone: status.members.length === 1 }),
+      ...findStaleAof(member, status.namespace),
       ...findCapacityProblems(member),
     ]),
     ...findUnreadyPods(members),
@@ -205,6 +206,11 @@ function findStuckUpdate(status: Observed): Problem[] {
   const page = waitsForNode ? FREE_NODE_PAGE : 'troubleshooting/an-update-went-wrong';
   if (update?.blockedBy) return [describeBlockingPods(status.namespace, update.blockedBy, page)];
   const reason = stuck.state === 'running' ? 'it is not becoming ready' : explainStoppedPod(stuck);
+  // Neither Helm nor Git knows of a change by hand, so they would go back one too far.
+  const wayBack =
+    status.editedGroup === stuck.group
+      ? kubectlLine(status.namespace, 'rollout', 'undo', `statefulset/${stuck.group}`)
+      : adviseRollback(status);
   // Going back to the last revision does not undo a replaced password, or a scaling.
   const isPasswordReplaced = members.some(({ hasOldPassword }) => hasOldPassword);
   return [
@@ -214,7 +220,7 @@ function findStuckUpdate(status: Observed): Problem[] {
       logTail: stuck.logTail,
       risk: stuck.state === 'node-lost' ? 'node' : 'member',
       subject: stuck.name,
-      next: isPasswordReplaced || status.scaled.length > 0 ? undefined : adviseRollback(status),
+      next: isPasswordReplaced || status.scaled.length > 0 ? undefined : wayBack,
     },
   ];
 }
@@ -290,8 +296,9 @@ function findStoppedPods(members: readonly MemberStatus[]): Problem[] {
   });
 }
 
-function selectStoppedPodPage({ state, placementConflict }: MemberStatus): string {
+function selectStoppedPodPage({ state, startup, placementConflict }: MemberStatus): string {
   if (state === 'node-lost') return 'troubleshooting/a-node-is-lost';
+  if (startup === 'out-of-memory') return 'troubleshooting/redis-is-oomkilled';
   return placementConflict ? FREE_NODE_PAGE : 'troubleshooting/pods-do-not-start';
 }
 
@@ -371,6 +378,18 @@ function findServerProblems(member: MemberStatus, { isAlone }: { isAlone: boolea
     });
   }
   return problems;
+}
+
+function findStaleAof({ name, isAofTurnedOff }: MemberStatus, namespace: string): Problem[] {
+  if (!isAofTurnedOff) return [];
+  return [
+    {
+      what: `appendonly was turned off in ${name}, so it would restart with old data`,
+      page: 'operate/use-kubectl-and-helm-directly',
+      risk: 'disk',
+      next: redisCliLine(namespace, name, 'CONFIG', 'SET', 'appendonly', 'yes'),
+    },
+  ];
 }
 
 function findCapacityProblems(member: MemberStatus): Problem[] {

@@ -10,6 +10,8 @@ export interface Observed<Member = MemberStatus> {
   /** Argo CD, Flux or Helm, if one of them manages the release. */
   readonly managedBy?: string;
   readonly helmRelease?: string;
+  /** A StatefulSet whose pod template was last changed by hand. */
+  readonly editedGroup?: string;
   /** For example `redis 8.6.6`. */
   readonly engine?: string;
   readonly members: readonly Member[];
@@ -84,7 +86,7 @@ export interface MemberStatus extends PodState {
   /** The error that its Redis returns to any command, or as a master to a write. */
   readonly error?: string;
   /** Set while its start script waits, or its server has failed and not started again. */
-  readonly startup?: 'waiting' | 'crashed';
+  readonly startup?: 'waiting' | 'crashed' | 'out-of-memory';
   /** Whether the pod is ready. */
   readonly ready: boolean;
   /** Whether it is not going to become ready by itself. */
@@ -116,6 +118,8 @@ export interface MemberStatus extends PodState {
   readonly clients?: Usage;
   /** Whether the last AOF or RDB write failed. */
   readonly persistenceFails?: boolean;
+  /** Whether it is a master that no longer writes the append-only file that it would start from. */
+  readonly isAofTurnedOff?: boolean;
 }
 
 /** The termination message of upload.sh. */

@@ -165,7 +165,8 @@ function findMissingMaster({ members, master }: SentinelObserved): Problem[] {
 /** Reports each Sentinel that takes a running master for down. It would vote to replace it. */
 function findUnreachableMaster({ members, master }: SentinelObserved): Problem[] {
   const isRunning = members.some(({ name, role }) => name === master && role === 'master');
-  if (!isRunning) return [];
+  // A recreated Service has the same symptom, and is reported as the cause.
+  if (!isRunning || members.some(({ moved }) => moved)) return [];
   return members
     .filter(({ seesMasterDown }) => seesMasterDown)
     .map(({ name }) => {

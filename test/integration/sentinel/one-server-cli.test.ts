@@ -35,6 +35,7 @@ const WRITE_FAULTS = [
   ['CONFIG SET maxmemory 1', 'writes: OOM', 'CONFIG SET maxmemory 100mb'],
   ['CONFIG SET min-replicas-to-write 1', 'NOREPLICAS', 'CONFIG SET min-replicas-to-write 0'],
   ['CLIENT PAUSE 600000 WRITE', 'CLIENT UNPAUSE', 'CLIENT UNPAUSE'],
+  ['CONFIG SET appendonly no', 'CONFIG SET appendonly yes', 'CONFIG SET appendonly yes'],
 ];
 
 test('status and cli work with one server, and in the middle of its growth', async () => {

@@ -604,7 +604,18 @@ test.each<[string, Faults, object]>([
   expect(code).toBe(2);
 });
 
+/** The metadata of a StatefulSet whose pod template these managers have changed, in this order. */
+const changedBy = (...managers: string[]) => ({
+  managedFields: managers.map((manager, index) => ({
+    manager,
+    time: new Date(index * 1000).toISOString(),
+    fieldsV1: { 'f:spec': { 'f:template': {} } },
+  })),
+});
+
 test.each([
+  [changedBy('helm', 'kubectl-set'), 'rollout undo statefulset/redis'],
+  [changedBy('kubectl-set', 'argocd-controller'), 'git revert'],
   [{}, 'Next: npx cdk8s-redis-ha apply PREVIOUS_FILE -n shop'],
   [{ managedFields: [{ manager: 'argocd-controller' }] }, 'git revert'],
   [{ managedFields: [{ manager: 'helm-controller' }] }, 'git revert'],
