@@ -144,6 +144,9 @@ export async function observe(
     missingSecrets,
     volumeSize: claimTemplate?.spec?.resources?.requests?.storage,
     smallClaims: groups.flatMap((group) => findSmallClaims(group, claims)),
+    deletedClaims: claims
+      .filter(({ metadata }) => metadata.deletionTimestamp)
+      .map(({ metadata }) => metadata.name),
     warnings: [
       ...engines.flatMap(engineWarnings),
       ...rotationWarnings(release, answered),

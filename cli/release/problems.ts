@@ -73,6 +73,7 @@ export interface TopologyProblems {
 export function findProblems(status: Observed, topology: TopologyProblems): Problem[] {
   const causes = [
     ...status.scaled.map((scaled) => describeScaledGroup(status, scaled)),
+    ...findDeletedClaims(status),
     ...findSecretProblems(status),
     ...findReplacedPassword(status),
     ...findStuckUpdate(status),
@@ -241,6 +242,21 @@ function describeBlockingPods(namespace: string, pods: readonly string[], page: 
 function explainStoppedPod({ pod: reason, placementConflict }: MemberStatus): string {
   if (placementConflict === undefined) return reason;
   return `${reason}. ${PLACEMENT_ADVICE[placementConflict]}`;
+}
+
+function findDeletedClaims({ name, namespace, members, deletedClaims }: Observed): Problem[] {
+  if (deletedClaims.length === 0) return [];
+  const isAlone = members.length === 1;
+  return [
+    {
+      what: `a deleted PVC loses its data as soon as its pod stops: ${deletedClaims.join(', ')}`,
+      page: isAlone
+        ? 'troubleshooting/replace-the-volume-of-one-server'
+        : 'operate/replace-a-members-volume',
+      risk: isAlone ? 'disk' : undefined,
+      next: cliCommand(namespace, 'backup', 'download', name),
+    },
+  ];
 }
 
 function findClaimProblems(status: Observed): Problem[] {

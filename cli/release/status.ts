@@ -51,6 +51,8 @@ export interface Observed<Member = MemberStatus> {
   readonly volumeSize?: string;
   /** The PVCs that are smaller than `volumeSize`. */
   readonly smallClaims: readonly { name: string; capacity: string; wanted: string }[];
+  /** The PVCs that were deleted, and last only as long as their pods. */
+  readonly deletedClaims: readonly string[];
   /** Warnings about a working release, such as a vulnerable version. */
   readonly warnings: readonly string[];
   readonly readErrors: readonly ReadError[];

@@ -209,13 +209,10 @@ function findFailoverProblems(
 }
 
 function findProxyProblems({ proxies }: SentinelObserved): Problem[] {
+  const page = 'alerts/RedisProxyWithoutMaster';
+  if (proxies?.wanted === 0) return [{ what: 'the proxy is scaled to 0: scale it back', page }];
   if (proxies === undefined || proxies.ready >= proxies.wanted) return [];
-  return [
-    {
-      what: `${proxies.ready} of ${proxies.wanted} proxies are ready`,
-      page: 'alerts/RedisProxyWithoutMaster',
-    },
-  ];
+  return [{ what: `${proxies.ready} of ${proxies.wanted} proxies are ready`, page }];
 }
 
 /** Warns of a node that runs most of the members, because a failover needs a majority of them. */

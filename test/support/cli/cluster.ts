@@ -141,6 +141,7 @@ export class FakeCluster {
       brokenServices: [],
       missingSecrets: [],
       smallClaims: [],
+      deletedClaims: [],
     };
     return {
       ...observed,

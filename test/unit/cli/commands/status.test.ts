@@ -111,10 +111,12 @@ describe('one server', () => {
 
   const waiting = { reason: 'CrashLoopBackOff' };
   const crashing = { containerStatuses: [{ name: 'redis', restartCount: 3, state: { waiting } }] };
+  const deletedClaim = { metadata: { name: 'data-redis-0', deletionTimestamp: '2026-01-02' } };
   const answering = (text: string) => ({ answers: [text] });
   test.each<[RegExp, Faults]>([
     [/redis-0 is not running/, { pods: [crashing], answers: [failed('container not found')] }],
     [/Bad file.*Next: .* restore FILE/s, { ...CRASHED_SERVER, first: { '^logs': 'Bad file' } }],
+    [/data-redis-0.*backup download/s, { first: { '^get persistent': [deletedClaim] } }],
     [/are masters/, { spec: { replicas: 3 }, answers: Array(3).fill(ONE_SERVER_ANSWER) }],
     [/Service for writes is missing/, { services: { redis: {} } }],
     [/redis-0 is not responding/, answering(ONE_SERVER_ANSWER.replace('role:master', ''))],
