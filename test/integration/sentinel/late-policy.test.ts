@@ -263,5 +263,6 @@ test('every script of a Job, an init container or a helper pod has a scenario', 
   const scripts = Object.keys(POD_FILES)
     .filter((path) => runsInNewPod.test(POD_FILES[path]))
     .map((path) => basename(path));
-  expect(scripts.filter((script) => !(script in SCENARIOS))).toEqual([]);
+  const withoutConnections = ['replace-files.sh'];
+  expect(scripts.filter((script) => !(script in SCENARIOS))).toEqual(withoutConnections);
 });

@@ -48,7 +48,7 @@ const VARIANTS: Variant[] = [
     engine: 'valkey-9.1',
     redis: {
       proxy: {},
-      auth: Auth.acl({ users: [{ name: 'shop', keys: ['*'] }] }),
+      auth: Auth.acl({ users: [{ name: 'shop', keys: ['*'], channels: ['*'] }] }),
       tls: Tls.fromSecret('redis-tls', { clientAuthentication: ClientAuthentication.REQUIRED }),
     },
     secrets: {
