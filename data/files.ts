@@ -8,14 +8,17 @@ const root = join(__dirname, '..');
 
 const SCRIPT_OR_TEMPLATE = /\.(sh|awk|conf|cfg|acl|env|lua|txt)$/;
 
+/** An editor on Windows may have saved the file with CRLF, which a shell does not accept. */
+function readScript(path: string): string {
+  return readFileSync(join(root, path), 'utf8').replaceAll('\r\n', '\n');
+}
+
 function readScriptsAndTemplates(): Record<string, string> {
   const paths = readdirSync(join(root, 'lib'), { recursive: true, encoding: 'utf8' })
     .filter((path) => SCRIPT_OR_TEMPLATE.test(path))
     .map((path) => path.replaceAll(sep, '/'))
     .sort();
-  return Object.fromEntries(
-    paths.map((path) => [path, readFileSync(join(root, 'lib', path), 'utf8')]),
-  );
+  return Object.fromEntries(paths.map((path) => [path, readScript(`lib/${path}`)]));
 }
 
 const { version, repository } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));

@@ -10,7 +10,6 @@ metadata:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/version: 8.2.11
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
   name: redis-config-5e1e21f4
@@ -1516,7 +1515,6 @@ metadata:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/version: 8.2.11
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
   name: redis-headless
@@ -1548,7 +1546,6 @@ metadata:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/version: 8.2.11
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
   name: redis-0
@@ -1580,7 +1577,6 @@ metadata:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/version: 8.2.11
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
   name: redis-1
@@ -1612,7 +1608,6 @@ metadata:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/version: 8.2.11
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
   name: redis-2
@@ -1644,7 +1639,6 @@ metadata:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/version: 8.2.11
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
   name: redis
@@ -1674,7 +1668,6 @@ metadata:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/version: 8.2.11
     cdk8s-redis-ha/metrics-of: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
@@ -1701,7 +1694,6 @@ metadata:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/version: 8.2.11
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
   name: redis
@@ -1772,7 +1764,6 @@ metadata:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/version: 8.2.11
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
   name: redis

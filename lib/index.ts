@@ -50,6 +50,7 @@ export {
   TrafficPolicy,
   type WaitForMasterProps,
 } from './network';
+export { Review } from './review';
 export type {
   CopyProps,
   FailoverProps,

@@ -6,7 +6,8 @@ For a parent chart: the variables with which a container connects, as a YAML lis
 
 `style` is proxy, sentinel or spring. The default is proxy if the release has one host for writes:
 with one member or a proxy. That host stays the same when one member grows into three with a proxy.
-`user` is an ACL user, by default the first. `prefix` goes before each name.
+`user` is an ACL user, and required if there are several. `database` is the number of a logical
+database. `prefix` goes before each name.
 */}}
 {{- define "redisha.env" }}
 {{- $chart := .chart | default . }}
@@ -16,7 +17,25 @@ with one member or a proxy. That host stays the same when one member grows into 
 {{- $usesHost := and $s.hasMasterService (ne $style "sentinel") }}
 {{- $prefix := print (.prefix | default "") (eq $style "spring" | ternary "SPRING_DATA_REDIS_" "REDIS_") }}
 {{- $login := empty $s.auth.users | ternary (and (eq $s.auth.mode "password") $s.auth.own) nil }}
-{{- range reverse $s.auth.users }}{{ if eq .name ($.user | default .name) }}{{ $login = . }}{{ end }}{{ end }}
+{{- if and (not .user) (gt (len ($s.auth.users | default list)) 1) }}
+  {{- include "redisha.refuse" (dict
+    "path" "redisha.env"
+    "got" ""
+    "reason" "the release has several users, so the application must name its own"
+    "fix" "pass a user of auth.acl.users"
+  ) }}
+{{- end }}
+{{- $database := kindIs "invalid" .database | ternary "" (toString .database) }}
+{{- $databases := get $s.directives "databases" | default "16" | atoi }}
+{{- if and $database (not (has $database (until $databases | toStrings))) }}
+  {{- include "redisha.refuse" (dict
+    "path" "redisha.env"
+    "got" $database
+    "reason" "the release has no such database"
+    "fix" (printf "pass a number below %d, or raise redisConfig.databases" $databases)
+  ) }}
+{{- end }}
+{{- range $s.auth.users }}{{ if eq .name ($.user | default .name) }}{{ $login = . }}{{ end }}{{ end }}
 {{- if and (or .user (eq $s.auth.mode "users")) (not (has $login $s.auth.users)) }}
   {{- include "redisha.refuse" (dict
     "path" "redisha.env"
@@ -87,8 +106,11 @@ with one member or a proxy. That host stays the same when one member grows into 
 {{- if eq $style "proxy" }}
 - name: {{ $prefix }}URL
   value: "redis{{ if $hasTls }}s{{ end }}://
-  {{- with $login }}{{ if $s.auth.users }}{{ .name }}{{ end }}:$({{ $prefix }}PASSWORD)@{{ end }}
-  {{- $s.services.master.name }}{{ $domain }}:6379"
+  {{- with $login }}{{ if $s.auth.users }}{{ .name }}{{ else }}default{{ end }}:$({{ $prefix }}PASSWORD)@{{ end }}
+  {{- $s.services.master.name }}{{ $domain }}:6379{{ with $database }}/{{ . }}{{ end }}"
+{{- end }}
+{{- with $database }}
+- { name: {{ $prefix }}{{ eq $style "spring" | ternary "DATABASE" "DB" }}, value: {{ quote . }} }
 {{- end }}
 {{- end }}
 

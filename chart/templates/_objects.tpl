@@ -3,8 +3,7 @@
 {{/* Takes (dict settings component labels). */}}
 {{- define "redisha.labels" }}
 {{- $s := .settings }}
-{{- $version := dict "app.kubernetes.io/version" $s.engine.version }}
-{{- mergeOverwrite $version $s.labels (.labels | default dict) (get $s.selectors .component) | toYaml }}
+{{- mergeOverwrite dict $s.labels (.labels | default dict) (get $s.selectors .component) | toYaml }}
 {{- end }}
 
 {{/*
@@ -24,11 +23,11 @@ annotations: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- end }}
 
-{{/* The metadata of a member or a proxy. Takes (dict settings component annotations). */}}
+{{/* The metadata of a member or a proxy. Takes (dict settings component labels annotations). */}}
 {{- define "redisha.podMetadata" }}
 {{- $s := .settings }}
 {{- $annotations := mergeOverwrite dict $s.annotations ($s.pod.annotations | default dict) .annotations }}
-{{- $labels := deepCopy ($s.pod.labels | default dict) }}
+{{- $labels := mergeOverwrite dict ($s.pod.labels | default dict) (.labels | default dict) }}
 {{- if or (eq .component "proxy") (not $s.hasReplicas) }}
   {{- $labels = mergeOverwrite $labels $s.masterEndpointLabels }}
 {{- end -}}

@@ -1,10 +1,11 @@
 {{- include "redisha.resolve" . }}
 {{- with $s := .settings }}
-{{- $state := dict "annotations" (dict "cdk8s-redis-ha/chart" (include "redisha.state" $)) }}
+{{- $version := dict "app.kubernetes.io/version" .engine.version }}
+{{- $own := dict "labels" $version "annotations" (dict "cdk8s-redis-ha/chart" (include "redisha.state" $)) }}
 {{- $podAnnotations := dict "kubectl.kubernetes.io/default-container" "redis" "cdk8s-redis-ha/descriptor" .descriptor }}
 apiVersion: apps/v1
 kind: StatefulSet
-metadata: {{- include "redisha.metadata" (dict "settings" . "name" .name "component" "database" "own" $state) | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" .name "component" "database" "own" $own) | nindent 2 }}
 spec:
   replicas: {{ .members }}
   serviceName: {{ .name }}-headless
@@ -17,7 +18,7 @@ spec:
   selector:
     matchLabels: {{- toYaml .selectors.database | nindent 6 }}
   template:
-    metadata: {{- include "redisha.podMetadata" (dict "settings" . "component" "database" "annotations" $podAnnotations) | nindent 6 }}
+    metadata: {{- include "redisha.podMetadata" (dict "settings" . "component" "database" "labels" $version "annotations" $podAnnotations) | nindent 6 }}
     spec:
       {{- include "redisha.podDefaults" . | nindent 6 }}
       {{- with .placement }}{{ toYaml . | nindent 6 }}{{ end }}

@@ -1,5 +1,5 @@
 // An application in the same chart as its database. `connect` gives it the addresses and the
-// password, makes it wait for the master, and lets it through the NetworkPolicy.
+// password, and lets it through the NetworkPolicy.
 import { ApiObject, App, Chart, JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-27';
 import { Redis } from 'cdk8s-redis-ha';

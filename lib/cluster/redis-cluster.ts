@@ -145,13 +145,14 @@ export class RedisCluster extends Construct {
   }
 
   /**
-   * Connects a workload to the cluster. Adds the environment variables of `connection.env()`, an
-   * init container that waits for the cluster, and a rule in the release's NetworkPolicy.
+   * Connects a workload to the cluster. Adds the environment variables of `connection.env()`, and
+   * a rule in the release's NetworkPolicy. With `waitForMaster: true`, the workload starts only
+   * once every slot has a master.
    *
    * @param workload a Deployment, StatefulSet, DaemonSet, Job, CronJob or Pod, made with cdk8s-plus
    * or as an `ApiObject`
    * @throws if the construct has no pods, only one of the workload and the release has a namespace,
-   * the user does not exist, or a required client certificate is missing
+   * `user` is missing or unknown, or a required client certificate is missing
    * @example
    * new RedisCluster(chart, 'cache').connect(deployment);
    */

@@ -13,9 +13,10 @@ const NO_EXTERNAL_SOURCE = {
   reason: "a member of a cluster can't replicate from a server outside it",
   fix: "move the data with the CLI's backup and restore",
 };
+const ONLY_DATABASE_ZERO = 'a cluster uses only database 0';
 const NO_SENTINEL = { reason: 'a cluster has no Sentinels', fix: 'leave it out' };
 
-/** The props of `Redis` that a cluster does not have, each with the alternative. */
+/** The props of `Redis` and its `connect()` that a cluster does not have, each with the alternative. */
 const UNSUPPORTED_PROPS: { readonly [prop: string]: { reason: string; fix: string } } = {
   proxy: {
     reason: "HAProxy can't route by key",
@@ -36,6 +37,7 @@ const UNSUPPORTED_PROPS: { readonly [prop: string]: { reason: string; fix: strin
     fix: "wait until the manager's Deployment is ready",
   },
   members: { reason: 'each shard has its own members', fix: 'set shards and membersPerShard' },
+  database: { reason: ONLY_DATABASE_ZERO, fix: 'leave it out, and give your keys a prefix' },
   masterName: NO_SENTINEL,
   sentinelConfig: NO_SENTINEL,
   passwordlessDiscovery: NO_SENTINEL,
@@ -90,7 +92,7 @@ export const RESERVED_IN_CLUSTER: readonly Reservation[] = [
     reason: 'a shard would reject writes whenever a replica restarts',
     fix: 'leave it out, and use the WAIT command for writes that must reach a replica',
   },
-  { names: ['databases'], reason: 'a cluster uses only database 0' },
+  { names: ['databases'], reason: ONLY_DATABASE_ZERO },
   {
     names: ['no-appendfsync-on-rewrite'],
     reason: 'the target of a move must have each key on disk when the source deletes it',

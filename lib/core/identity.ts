@@ -15,8 +15,6 @@ export interface IdentityInputs {
   readonly id: string;
   readonly namespace: string | undefined;
   readonly topology: string;
-  /** The engine version, for the version label. */
-  readonly version: string;
   readonly name?: string;
   readonly imageRegistry?: string;
   readonly labels?: StringMap;
@@ -38,7 +36,7 @@ export class ReleaseIdentity {
   public readonly topology: string;
   /** The labels that select all member pods. Immutable after installation. */
   public readonly selectorLabels: StringMap;
-  /** The labels of every object: the selector labels, the version, and the user's labels. */
+  /** The labels of every object: the selector labels and the user's labels. */
   public readonly labels: StringMap;
   /** The annotations of every object. */
   public readonly annotations: StringMap;
@@ -60,11 +58,7 @@ export class ReleaseIdentity {
       [RELEASE_LABEL]: this.name,
       [TOPOLOGY_LABEL]: this.topology,
     };
-    this.labels = {
-      ...inputs.labels,
-      ...this.selectorLabels,
-      'app.kubernetes.io/version': inputs.version,
-    };
+    this.labels = { ...inputs.labels, ...this.selectorLabels };
     this.annotations = inputs.annotations ?? {};
   }
 

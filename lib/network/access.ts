@@ -4,6 +4,7 @@ import type { Release } from '../server';
 import { isPlusIsolated, type PlusPeer, type PlusPods, toPlusPods } from './cdk8s-plus';
 import { type Clients, checkHasNamespace } from './clients';
 import { allowEgress } from './egress';
+import type { CommonConnectProps } from './iconnection';
 import type { Destination } from './network-policy';
 import type { Peer } from './peer';
 import { invalidWorkloadRefusal, type PodAdditions, requireApiObject, Workload } from './workload';
@@ -34,21 +35,21 @@ export abstract class Access<R extends Release> {
   }
 
   /**
-   * Adds environment variables, an init container and network access to a workload.
+   * Adds environment variables, network access and perhaps an init container to a workload.
    *
    * @param destinations the pods that the workload connects to
-   * @param needsEgressPolicy whether to add a NetworkPolicy for the workload's egress; by default,
-   * only for a cdk8s-plus workload with `isolate: true`
    */
   protected connectWorkload(
     construct: IConstruct,
     additions: PodAdditions,
     destinations: Destination[],
-    needsEgressPolicy = isPlusIsolated(construct),
+    props: CommonConnectProps,
   ): void {
+    checkCertificateIsUsed(props);
     this.checkClient(construct);
     const workload = new Workload('connect', construct);
     workload.add(additions);
+    const needsEgressPolicy = props.egress ?? isPlusIsolated(construct);
     if (needsEgressPolicy) allowEgress(workload, this.release, destinations);
     this.clients?.allowWorkload(this.release, workload);
   }
@@ -115,13 +116,7 @@ export abstract class Access<R extends Release> {
       metadata.namespace === release.namespace &&
       release.groups.some((group) => group.name === name);
     if (isMemberStatefulSet)
-      refuse(
-        invalidWorkloadRefusal(
-          'connect',
-          node.path,
-          'the members would wait forever for themselves',
-        ),
-      );
+      refuse(invalidWorkloadRefusal('connect', node.path, 'the workload is the release itself'));
     if (this.clients) checkHasNamespace('connect', release, construct, metadata);
     const onlyWorkloadHasNamespace =
       metadata.namespace !== undefined && release.namespace === undefined;
@@ -136,4 +131,15 @@ export abstract class Access<R extends Release> {
       fix: `give the release or its chart a namespace: { namespace: '${metadata.namespace}' }`,
     });
   }
+}
+
+function checkCertificateIsUsed({ certificate, waitForMaster }: CommonConnectProps): void {
+  if (certificate === undefined || waitForMaster) return;
+  refuse({
+    prop: 'connect.certificate',
+    reason: 'only the init container that waits for a master uses it',
+    got: certificate.name,
+    allowed: 'certificate with waitForMaster: true',
+    fix: "leave it out, and mount the certificate in the application's container",
+  });
 }

@@ -1,4 +1,4 @@
-import type { IConstruct } from 'constructs';
+import type { IConstruct, Node } from 'constructs';
 import { envFromSecret, k8s, refuse } from '../core';
 import {
   applicationSecurityContext,
@@ -11,6 +11,7 @@ import {
 } from '../server';
 import { type ConnectionSecretKey, connectionSecret } from './connection-secret';
 import type { ICommonConnection } from './iconnection';
+import { renderWaitScript } from './wait-script';
 
 /** What an application logs in with. Only ACL users have a name. */
 interface Account {
@@ -24,10 +25,10 @@ export abstract class CommonConnection implements ICommonConnection {
   public readonly serviceName: string;
   public readonly address: string;
   public readonly port: number;
-  public readonly username?: string;
-  public readonly passwordSecret?: ConnectionSecretKey;
   public readonly caSecret?: ConnectionSecretKey;
   public readonly tlsServerName?: string;
+  // A `#` field is hidden at run time, so printing a connection does not print the whole app.
+  readonly #node: Node;
 
   protected constructor(
     { node }: IConstruct,
@@ -38,17 +39,24 @@ export abstract class CommonConnection implements ICommonConnection {
     this.serviceName = release.name;
     this.address = release.hostName(release.name);
     this.port = release.redisPort;
-    const account = this.account();
-    this.username = account.username;
+    this.#node = node;
     const { authority } = security.encryption;
-    this.passwordSecret = account.secret && connectionSecret(node, account.secret);
     this.caSecret = authority && connectionSecret(node, authority);
     this.tlsServerName = authority === undefined ? undefined : this.address;
   }
 
-  /** The init container that runs `script` until the release accepts writes. */
+  public get username(): string | undefined {
+    return this.account().username;
+  }
+
+  public get passwordSecret(): ConnectionSecretKey | undefined {
+    const { secret } = this.account();
+    return secret && connectionSecret(this.#node, secret);
+  }
+
+  /** The init container that repeats `readinessCheck` until the release accepts writes. */
   protected waitContainer(
-    script: string,
+    readinessCheck: string,
     env: k8s.EnvVar[],
     certificate?: k8s.VolumeMount,
   ): k8s.Container {
@@ -74,7 +82,7 @@ export abstract class CommonConnection implements ICommonConnection {
     return {
       name: `wait-for-${this.release.name}`,
       image: this.release.image,
-      command: ['sh', '-c', script],
+      command: ['sh', '-c', renderWaitScript(readinessCheck)],
       env: [...env, ...certificateEnv],
       volumeMounts: certificate ? [certificate] : undefined,
       resources: {
@@ -96,10 +104,10 @@ export abstract class CommonConnection implements ICommonConnection {
     ];
   }
 
-  /** The account of an ACL user, by default the first. Without ACL users, the shared password. */
+  /** The account of an ACL user, by default the only one. Without ACL users, the shared password. */
   protected account(user?: string): Account {
     const { users, secret } = this.security.credentials;
-    const aclUser = selectUser('user', users, user);
+    const aclUser = selectUser(users, user);
     if (aclUser === undefined) return { secret };
     return { username: aclUser.name, secret: aclUser.secret };
   }

@@ -6,7 +6,8 @@ export interface CommonEnvProps {
   /**
    * The name of the `Auth.acl()` user to connect as.
    *
-   * @default - the first user
+   * @default - the only user
+   * @constraint required if the release has several users
    */
   readonly user?: string;
 
@@ -23,7 +24,8 @@ export interface WaitForMasterProps {
   /**
    * The name of the `Auth.acl()` user to connect as.
    *
-   * @default - the first user
+   * @default - the only user
+   * @constraint required if the release has several users
    */
   readonly user?: string;
 
@@ -56,12 +58,20 @@ export interface CommonConnectProps extends CommonEnvProps {
   readonly egress?: boolean;
 
   /**
+   * Whether to add an init container that delays the application's start until a master answers.
+   * It runs the engine's image, so each new Redis version then restarts the application too.
+   *
+   * @default false
+   */
+  readonly waitForMaster?: boolean;
+
+  /**
    * A volume mount that provides the client certificate as `tls.crt` and `tls.key`.
    * Only the init container gets this mount. The pod must have the volume, and the application's
    * container must mount it itself.
    *
    * @default - none
-   * @constraint required with ClientAuthentication.REQUIRED
+   * @constraint only with waitForMaster, and then required with ClientAuthentication.REQUIRED
    */
   readonly certificate?: k8s.VolumeMount;
 }
@@ -74,9 +84,17 @@ export interface ICommonConnection {
   readonly address: string;
   /** The Redis port, 6379. */
   readonly port: number;
-  /** The username: the first `Auth.acl()` user. Undefined without ACL users. */
+  /**
+   * The name of the only `Auth.acl()` user. Undefined without ACL users.
+   *
+   * @throws if the release has several users; use `env()` with `user` instead
+   */
   readonly username?: string;
-  /** The Secret key that holds the password. Undefined without authentication. */
+  /**
+   * The Secret key that holds the password. Undefined without authentication.
+   *
+   * @throws if the release has several users; use `env()` with `user` instead
+   */
   readonly passwordSecret?: ConnectionSecretKey;
   /** The Secret key that holds the CA certificate to verify members with. Undefined without TLS. */
   readonly caSecret?: ConnectionSecretKey;

@@ -9,3 +9,4 @@ export * from './peer';
 export * from './service-props';
 export * from './service-settings';
 export * from './services';
+export { isWaitScript } from './wait-script';

@@ -13,6 +13,7 @@ import {
   type StringMap,
 } from '../core';
 import { plusPodSelector } from './cdk8s-plus';
+import { isWaitScript } from './wait-script';
 
 /** The pod label that identifies a workload that was not made with cdk8s-plus. */
 const CLIENT_LABEL = 'cdk8s-redis-ha/client';
@@ -45,8 +46,8 @@ export interface PodAdditions {
   readonly env: k8s.EnvVar[];
   /** The names of the containers that get `env`; by default, `defaultClientNames()`. */
   readonly containers?: string[];
-  /** The init container that waits for the master. */
-  readonly waitContainer: k8s.Container;
+  /** The init container that waits for the master, if the user asked for one. */
+  readonly waitContainer?: k8s.Container;
 }
 
 /** An application's Deployment, Job or other workload, from cdk8s-plus, `k8s` or YAML. */
@@ -73,7 +74,7 @@ export class Workload {
   }
 
   /**
-   * Adds environment variables to the pods, and prepends an init container.
+   * Adds environment variables to the pods, and prepends the init container, if there is one.
    *
    * @throws at synth, if a container does not exist or already has one of the variables
    */
@@ -86,7 +87,7 @@ export class Workload {
     this.changeAtSynth<PodSpec>([...this.templatePath, 'spec'], (spec) =>
       withAdditions(spec, converted),
     );
-    for (const { name } of additions.waitContainer.volumeMounts ?? [])
+    for (const { name } of additions.waitContainer?.volumeMounts ?? [])
       this.object.node.addValidation({ validate: () => this.validateVolume(name) });
   }
 
@@ -186,7 +187,7 @@ function toKubernetesNames({ env, containers, waitContainer }: PodAdditions): Po
   return {
     env: env.map((variable) => k8s.toJson_EnvVar(variable) as k8s.EnvVar),
     containers,
-    waitContainer: k8s.toJson_Container(waitContainer) as k8s.Container,
+    waitContainer: k8s.toJson_Container(waitContainer) as k8s.Container | undefined,
   };
 }
 
@@ -206,18 +207,17 @@ function withAdditions(spec: PodSpec, additions: PodAdditions): PodSpec {
   const clientNames = additions.containers ?? defaultClientNames(containers, initContainers);
   const addEnvIfClient = (container: Container) =>
     clientNames.includes(container.name) ? withEnv(container, env) : container;
+  const allInitContainers = initContainers.map(addEnvIfClient);
+  if (waitContainer) {
+    const name = unusedName(waitContainer.name, existingNames);
+    allInitContainers.unshift({ ...waitContainer, name });
+  }
   return {
     ...spec,
     containers: containers.map(addEnvIfClient),
-    initContainers: [
-      { ...waitContainer, name: unusedName(waitContainer.name, existingNames) },
-      ...initContainers.map(addEnvIfClient),
-    ],
+    initContainers: allInitContainers.length > 0 ? allInitContainers : undefined,
   };
 }
-
-/** A line of every script that waits for a release, whatever its topology. */
-const WAIT_SCRIPT_HEADER = '# Called by: Kubernetes, as an init container of an application.';
 
 /**
  * The containers that get the environment variables by default: the first container, and the init
@@ -226,7 +226,7 @@ const WAIT_SCRIPT_HEADER = '# Called by: Kubernetes, as an init container of an 
 function defaultClientNames(containers: Container[], initContainers: Container[]): string[] {
   const initClients = initContainers.filter(({ command, restartPolicy }) => {
     const isSidecar = restartPolicy === 'Always';
-    const isEarlierWaitContainer = String(command).includes(WAIT_SCRIPT_HEADER);
+    const isEarlierWaitContainer = resolveList(command).some(isWaitScript);
     return !isSidecar && !isEarlierWaitContainer;
   });
   return [...containers.slice(0, 1), ...initClients].map(({ name }) => name);

@@ -27,15 +27,14 @@ export interface IRedis extends IConstruct {
   readonly connection: IConnection;
 
   /**
-   * Connects a workload to the release. Adds the environment variables of `connection.env()` and an
-   * init container that waits for a master.
+   * Connects a workload to the release. Adds the environment variables of `connection.env()`.
    *
    * For a release from `fromReleaseAttributes()`, this cannot open the release's NetworkPolicy. If
    * the workload is in another namespace, the app that defines the release must allow the workload
    * with `allowFrom`.
    *
-   * @throws if the construct has no pods, the user does not exist, or a required client certificate
-   * is missing
+   * @throws if the construct has no pods, `user` is missing or unknown, or a required client
+   * certificate is missing
    */
   connect(workload: IConstruct, props?: ConnectProps): void;
 

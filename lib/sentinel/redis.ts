@@ -135,7 +135,7 @@ export class Redis extends Construct implements IRedis {
     this.warnings = resolved.warnings;
     this.memberNames = release.memberNames;
     this.selectorLabels = { ...release.selectorLabels };
-    const connection = new Connection(this, release, security, pod.ids, proxy);
+    const connection = new Connection(this, release, security, pod.ids, proxy, resolved.databases);
     this.connection = connection;
     const clients = network.enabled ? network.clients : undefined;
     this.access = new SentinelAccess(release, connection, clients);
@@ -213,14 +213,14 @@ export class Redis extends Construct implements IRedis {
   }
 
   /**
-   * Connects a workload to the release. Adds the environment variables of `connection.env()`, an
-   * init container that waits for a master, and a rule in the release's NetworkPolicy. If a policy
-   * restricts the workload's own egress, pass `egress: true`.
+   * Connects a workload to the release. Adds the environment variables of `connection.env()`, and
+   * a rule in the release's NetworkPolicy. If a policy restricts the workload's own egress, pass
+   * `egress: true`. To delay its start until there is a master, pass `waitForMaster: true`.
    *
    * @param workload a Deployment, StatefulSet, DaemonSet, Job, CronJob or Pod, made with cdk8s-plus
    * or as an `ApiObject`
    * @throws if the construct has no pods, only one of the workload and the release has a namespace,
-   * the user does not exist, a required client certificate is missing, or the release has
+   * `user` is missing or unknown, a required client certificate is missing, or the release has
    * `migration`; if the workload is part of a release
    * @example
    * redis.connect(deployment);

@@ -62,6 +62,8 @@ export interface ResolvedProps {
   readonly restore?: RestoreSettings;
   readonly copy?: JobManifests;
   readonly verification?: JobManifests;
+  /** The number of logical databases. */
+  readonly databases: number;
   /** The files of the members' ConfigMap. */
   readonly files: StringMap;
   readonly warnings: string[];
@@ -128,6 +130,7 @@ export function resolveProps(
     monitoring,
     proxy,
     ...jobs,
+    databases: servers.settings.databases,
     files: requireLiteralFiles(withFilesOfParts(servers.files, parts)),
     warnings: [
       ...servers.warnings,

@@ -15,15 +15,15 @@ import { readBlocks } from '../support/markdown';
 // The main job, as in the README: edit, synth, review the snapshot, and apply.
 
 const clone = temporaryFolder();
-const [apply, ...untested] = readBlocks('README.md')
+const [apply, diff, ...untested] = readBlocks('README.md')
   .filter(({ language, code }) => language === 'sh' && !code.startsWith('npm ci'))
   .map(({ code }) => code);
 
 /** Sees the snapshot fail, and accepts the change. Returns the lines that the diff adds. */
 async function review(folder: string): Promise<string[]> {
-  const diff = await shell(folder, '! npx jest main.test.ts');
-  const changed = diff.match(/^ +[-+] .*/gm) ?? [];
-  expect(diff).toContain('1 snapshot failed');
+  const output = await shell(folder, '! npx jest main.test.ts');
+  const changed = output.match(/^ +[-+] .*/gm) ?? [];
+  expect(output).toContain('1 snapshot failed');
   expect(changed.length).toBeLessThan(40);
   await shell(folder, 'npx jest main.test.ts -u && npx jest main.test.ts');
   return changed.flatMap((line) => /^ +\+ +(.*)/.exec(line)?.[1] ?? []);
@@ -36,11 +36,14 @@ test('in a fresh clone, edits of main.ts, a template and a script reach the pods
   for (const file of files.split('\0'))
     if (file && existsSync(join(ROOT, file))) cpSync(join(ROOT, file), join(clone, file));
   symlinkSync(join(ROOT, 'node_modules'), join(clone, 'node_modules'));
+  cpSync(join(ROOT, 'build'), join(clone, 'build'), { recursive: true });
+  await shell(clone, 'git init && git add dist && git -c user.name=a -c user.email=a commit -m a');
 
   edit(clone, 'main.ts', '8Gi', '20Gi');
   edit(clone, 'lib/server/scripts/redis.conf', /^tcp-keepalive .*/m, 'tcp-keepalive 77');
   edit(clone, 'lib/sentinel/scripts/init.sh', /^main$/m, 'log edited\nmain');
-  await shell(clone, 'npx cdk8s synth');
+  // A larger PVC needs steps, so `diff` ends with an exit code of its own.
+  expect(await shell(clone, `${diff.trim()} || true`)).toMatch(/tcp-keepalive.*77/);
   expect(await review(clone)).toEqual(
     expect.arrayContaining(['storage: 20Gi', 'tcp-keepalive 77', 'log edited']),
   );

@@ -75,6 +75,7 @@ test('in a new app with the packed library, the tutorial connects, changes and f
     await waitForVisit();
     expect(await shell(app, tutorial('sh', '--tail=3'))).toMatch(/visits \d+/);
 
+    writeFileSync(join(app, 'main.test.ts'), tutorial('ts', 'Review.yaml'));
     await shell(app, tutorial('sh', 'npm test -- -u'));
     edit(app, 'main.ts', /development: true.*\n/, `$&${tutorial('text', 'redisConfig')}`);
     expect(await shell(app, '! npm test')).toContain(tutorial('diff', 'timeout').trim());

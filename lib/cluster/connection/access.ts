@@ -2,6 +2,7 @@ import type { IConstruct } from 'constructs';
 import { checkType } from '../../core';
 import { Access, type Clients, type CommonConnectProps } from '../../network';
 import { clientDestination } from '../network-policy';
+import { refuseUnsupported } from '../refusals';
 import type { ClusterRelease } from '../release';
 import type { IClusterConnection } from './connection';
 
@@ -17,10 +18,13 @@ export class ClusterAccess extends Access<ClusterRelease> {
   }
 
   public connect(workload: IConstruct, props: CommonConnectProps): void {
+    refuseUnsupported(props);
     checkType('CommonConnectProps', 'connect', props);
-    const { certificate, containers, egress, ...envProps } = props;
-    const waitContainer = this.connection.waitForCluster({ user: props.user, certificate });
+    const { certificate, containers, egress, waitForMaster, ...envProps } = props;
+    const waitContainer = waitForMaster
+      ? this.connection.waitForCluster({ user: props.user, certificate })
+      : undefined;
     const env = this.connection.env(envProps);
-    this.connectWorkload(workload, { env, containers, waitContainer }, this.destinations, egress);
+    this.connectWorkload(workload, { env, containers, waitContainer }, this.destinations, props);
   }
 }

@@ -7,6 +7,7 @@ import {
   type WaitForMasterProps,
 } from '../../network';
 import type { SecuritySettings, UserIds } from '../../server';
+import { refuseUnsupported } from '../refusals';
 import type { ClusterRelease } from '../release';
 
 /**
@@ -23,20 +24,20 @@ export interface IClusterConnection extends ICommonConnection {
    * - with TLS, `REDIS_TLS` (`true`), `REDIS_TLS_SERVERNAME` and `REDIS_TLS_CA` (the CA certificate
    *   in PEM format).
    *
-   * @throws if the user does not exist
+   * @throws if `user` is missing or unknown
    */
   env(props?: CommonEnvProps): k8s.EnvVar[];
   /**
    * Returns the result of `env()` keyed by name, for a cdk8s-plus container's `envVariables`.
    *
-   * @throws if the user does not exist
+   * @throws if `user` is missing or unknown
    */
   envVariables(props?: CommonEnvProps): { [name: string]: k8s.EnvVar };
   /**
    * Returns a `wait-for-<name>` init container, for pods that you configure without `connect()`. It
    * exits once the cluster is up and every slot has an owner.
    *
-   * @throws if the user does not exist, or a required client certificate is missing
+   * @throws if `user` is missing or unknown, or a required client certificate is missing
    */
   waitForCluster(props?: WaitForMasterProps): k8s.Container;
 }
@@ -53,6 +54,7 @@ export class ClusterConnection extends CommonConnection implements IClusterConne
   }
 
   public env(props: CommonEnvProps = {}): k8s.EnvVar[] {
+    refuseUnsupported(props);
     checkType('CommonEnvProps', 'env', props);
     const { user, prefix = '' } = props;
     return [

@@ -1,34 +1,10 @@
-#!/bin/sh
-# Called by: Kubernetes, as an init container of an application.
-# Changes:   nothing. Exits when the cluster is up and every slot has an owner.
-# Reads:     REDIS_HOST and REDIS_PORT; if the release needs them, REDIS_USERNAME, REDIS_PASSWORD,
-#            REDIS_TLS_CA (the CA certificate itself) and REDIS_TLS_DIR (with tls.crt and tls.key).
-# This text is part of the application's manifest, where Flux may substitute variables in braces.
-# So it has none.
+# shellcheck shell=sh
+# Called by: Kubernetes, as an init container of an application, together with network/wait.sh.
+# Changes:   nothing.
+# Reads:     REDIS_HOST and REDIS_PORT; with a login, REDIS_USERNAME and REDIS_PASSWORD.
 
-# is_up OPTION...
-is_up() {
-  cli=$(command -v redis-cli || command -v valkey-cli)
-  [ "$(printf '%s\n' "$REDIS_TLS_CA" | timeout 2 "$cli" "$@" CLUSTER INFO 2>&1 |
-    grep -c -e ^cluster_state:ok -e ^cluster_slots_assigned:16384)" = 2 ]
+# Whether the cluster is up, and every slot has an owner.
+is_ready() {
+  ask "$REDIS_USERNAME" "$REDIS_PASSWORD" "$REDIS_HOST" "$REDIS_PORT" CLUSTER INFO
+  [ "$(echo "$reply" | grep -c -e ^cluster_state:ok -e ^cluster_slots_assigned:16384)" = 2 ]
 }
-
-set -- -h "$REDIS_HOST" -p "$REDIS_PORT"
-if [ -n "$REDIS_USERNAME" ]; then
-  set -- "$@" --user "$REDIS_USERNAME"
-fi
-if [ -n "$REDIS_PASSWORD" ]; then
-  REDISCLI_AUTH=$(printf '%s' "$REDIS_PASSWORD") # without a trailing newline
-  export REDISCLI_AUTH
-fi
-if [ -n "$REDIS_TLS_CA" ]; then
-  set -- "$@" --tls --cacert /dev/stdin # there may be no writable directory for a file
-fi
-if [ -n "$REDIS_TLS_DIR" ]; then
-  set -- "$@" --cert "$REDIS_TLS_DIR/tls.crt" --key "$REDIS_TLS_DIR/tls.key"
-fi
-
-until is_up "$@"; do
-  echo 'waiting for the cluster'
-  sleep 1
-done

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { ApiObject } from 'cdk8s';
 import type { Construct } from 'constructs';
-import { hasToken, refuse } from '../refusal';
+import { hasToken, refusalText, refuse } from '../refusal';
 import { escapeForHelm, unescapeForHelm } from './helm';
 import { k8s } from './k8s';
 import type { StringMap } from './labels';
@@ -77,7 +77,23 @@ export class VersionedConfigMap extends ApiObject {
     // `name` and `metadata.name` cannot be a cdk8s Lazy, because apps and cdk8s expect strings.
     Object.defineProperty(this, 'name', { get: getName });
     Object.defineProperty(this.metadata, 'name', { get: getName });
+
+    this.node.addValidation({ validate: () => validateLineEndings(this.toJson().data ?? {}) });
   }
+}
+
+/** A JSON patch may add a file that was saved on Windows. Returns an error message for each. */
+function validateLineEndings(files: StringMap): string[] {
+  const namesWithCrlf = Object.keys(files).filter((name) => String(files[name]).includes('\r\n'));
+  return namesWithCrlf.map((name) =>
+    refusalText({
+      prop: `configMap['${name}']`,
+      reason: 'the file has Windows line endings, which break a shell script',
+      got: 'CRLF',
+      allowed: 'LF',
+      fix: 'save the file with LF line endings',
+    }),
+  );
 }
 
 function sortByName(files: StringMap): StringMap {
@@ -88,6 +104,10 @@ function sortByName(files: StringMap): StringMap {
 function appendHash(name: string | undefined, files: StringMap | undefined): string {
   // Escaping for Helm must not change the name.
   const content = unescapeForHelm(JSON.stringify(files ?? {}));
-  const hash = createHash('sha256').update(content).digest('hex').slice(0, 8);
-  return `${name}-${hash}`;
+  return `${name}-${shortHash(content)}`;
+}
+
+/** The first eight hexadecimal digits of a text's SHA-256. */
+export function shortHash(text: string): string {
+  return createHash('sha256').update(text).digest('hex').slice(0, 8);
 }

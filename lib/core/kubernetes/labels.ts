@@ -24,6 +24,7 @@ export const HOST_LABEL = 'kubernetes.io/hostname';
 export const ZONE_LABEL = 'topology.kubernetes.io/zone';
 export const COMPONENT_LABEL = 'app.kubernetes.io/component';
 export const INSTANCE_LABEL = 'app.kubernetes.io/instance';
+export const VERSION_LABEL = 'app.kubernetes.io/version';
 
 /** The pattern of a label's value, and of its key without the prefix: `my-app_1.0`. */
 export const LABEL_WORD = '[a-zA-Z0-9]([\\w.-]{0,61}[a-zA-Z0-9])?';

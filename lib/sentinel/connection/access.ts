@@ -20,15 +20,17 @@ export class SentinelAccess extends Access<SentinelRelease> {
   public connect(workload: IConstruct, props: ConnectProps): void {
     checkType('ConnectProps', 'connect', props);
     const { release } = this;
-    const { certificate, containers, egress, ...envProps } = props;
+    const { certificate, containers, egress, waitForMaster, ...envProps } = props;
     const { style, user } = props;
-    const waitContainer = this.connection.waitContainerFor(style, { user, certificate });
+    const waitContainer = waitForMaster
+      ? this.connection.waitContainerFor(style, { user, certificate })
+      : undefined;
     const env = this.connection.env(envProps);
     checkHasMaster(release);
     const destinations = this.connection.usesHost(style)
       ? hostDestinations(release)
       : [groupDestination(release.group)];
-    this.connectWorkload(workload, { env, containers, waitContainer }, destinations, egress);
+    this.connectWorkload(workload, { env, containers, waitContainer }, destinations, props);
   }
 }
 

@@ -12,13 +12,17 @@ export class Connection extends CommonConnection implements IConnection {
   public readonly replicasAddress?: string;
   private readonly defaultStyle: EnvStyle;
 
-  /** @param proxy the proxy of the release; undefined if it has none */
+  /**
+   * @param proxy the proxy of the release; undefined if it has none
+   * @param databases how many databases the servers have; unknown for a release of another app
+   */
   public constructor(
     scope: IConstruct,
     protected override readonly release: SentinelRelease,
     security: SecuritySettings,
     ids: UserIds,
     private readonly proxy?: ProxySettings,
+    private readonly databases = Number.POSITIVE_INFINITY,
   ) {
     super(scope, release, security, ids);
     const { hasMasterService, masterServiceName } = release;
@@ -45,14 +49,15 @@ export class Connection extends CommonConnection implements IConnection {
 
   public env(props: EnvProps = {}): k8s.EnvVar[] {
     checkType('EnvProps', 'env', props);
-    const { style = this.defaultStyle, user, prefix = '' } = props;
+    const { style = this.defaultStyle, user, prefix = '', database } = props;
+    const databaseEnv = (name: string) => this.databaseEnv(`${prefix}${name}`, database);
     switch (style) {
       case EnvStyle.PROXY:
-        return this.hostEnv(prefix, user);
+        return [...this.hostEnv(prefix, user, database), ...databaseEnv('REDIS_DB')];
       case EnvStyle.SPRING:
-        return this.springEnv(prefix, user);
+        return [...this.springEnv(prefix, user), ...databaseEnv('SPRING_DATA_REDIS_DATABASE')];
       default:
-        return this.sentinelEnv(prefix, user);
+        return [...this.sentinelEnv(prefix, user), ...databaseEnv('REDIS_DB')];
     }
   }
 
@@ -73,12 +78,21 @@ export class Connection extends CommonConnection implements IConnection {
   /** The init container, which finds the master in the same way as a client of this style. */
   public waitContainerFor(style: EnvStyle | undefined, props: WaitForMasterProps): k8s.Container {
     const { user, certificate } = props;
-    if (this.usesHost(style)) {
-      const script = textFile('sentinel/connection', 'wait-for-host.sh');
-      return this.waitContainer(script, this.hostEnv('', user), certificate);
-    }
+    const env = this.usesHost(style) ? this.hostEnv('', user) : this.sentinelEnv('', user);
     const script = textFile('sentinel/connection', 'wait-for-master.sh');
-    return this.waitContainer(script, this.sentinelEnv('', user), certificate);
+    return this.waitContainer(script, env, certificate);
+  }
+
+  private databaseEnv(name: string, database?: number): k8s.EnvVar[] {
+    if (database === undefined) return [];
+    if (database < this.databases) return [{ name, value: String(database) }];
+    return refuse({
+      prop: 'database',
+      reason: 'the release has no such database',
+      got: database,
+      allowed: `0 to ${this.databases - 1}`,
+      fix: `use a lower number, or set redisConfig: { databases: ${database + 1} }`,
+    });
   }
 
   private checkHasSentinel(prop: string): void {
@@ -112,7 +126,7 @@ export class Connection extends CommonConnection implements IConnection {
   }
 
   /** One server and a proxy give the same variables, so that growth restarts no application. */
-  private hostEnv(prefix: string, user?: string): k8s.EnvVar[] {
+  private hostEnv(prefix: string, user?: string, database?: number): k8s.EnvVar[] {
     if (this.masterAddress === undefined) {
       refuse({
         prop: 'env.style',
@@ -123,11 +137,13 @@ export class Connection extends CommonConnection implements IConnection {
         fix: 'set proxy: {} on the release, or leave the style out for a Sentinel-aware client',
       });
     }
-    const { username = '', secret } = this.account(user);
+    // With an empty username in a URL, redis-cli gets WRONGPASS.
+    const { username = 'default', secret } = this.account(user);
     // `$(NAME)` is a reference to another environment variable, which Kubernetes expands.
     const urlCredentials = secret ? `${username}:$(${prefix}REDIS_PASSWORD)@` : '';
     const tlsEnv = this.hostUsesTls ? this.tlsEnv(prefix) : [];
     const scheme = this.hostUsesTls ? 'rediss' : 'redis';
+    const path = database === undefined ? '' : `/${database}`;
     return [
       { name: `${prefix}REDIS_HOST`, value: this.masterAddress },
       { name: `${prefix}REDIS_PORT`, value: String(this.port) },
@@ -136,7 +152,7 @@ export class Connection extends CommonConnection implements IConnection {
       // Kubernetes expands the password only if its variable is defined before this one.
       {
         name: `${prefix}REDIS_URL`,
-        value: `${scheme}://${urlCredentials}${this.masterAddress}:${this.port}`,
+        value: `${scheme}://${urlCredentials}${this.masterAddress}:${this.port}${path}`,
       },
     ];
   }

@@ -25,8 +25,8 @@ export enum EnvStyle {
    * - `REDIS_HOST` and `REDIS_PORT`;
    * - with a password, `REDIS_PASSWORD` from the Secret; with ACL users, `REDIS_USERNAME`;
    * - with TLS, unless the proxy originates it, the `REDIS_TLS...` variables;
-   * - `REDIS_URL`, the connection URL. It is valid only if the password consists of
-   *   letters, digits, `-`, `_`, `.` and `~`.
+   * - `REDIS_URL`, such as `redis://default:PASSWORD@redis-master:6379`. It is valid only if the
+   *   password consists of letters, digits, `-`, `_`, `.` and `~`.
    */
   PROXY = 'proxy',
   /**
@@ -45,6 +45,16 @@ export interface EnvProps extends CommonEnvProps {
    * @default - EnvStyle.PROXY with one member or a proxy, otherwise EnvStyle.SENTINEL
    */
   readonly style?: EnvStyle;
+
+  /**
+   * The number of the logical database that the application uses. It goes into `REDIS_URL` and
+   * `REDIS_DB`, or for Spring Boot into `SPRING_DATA_REDIS_DATABASE`.
+   *
+   * @default - none, which clients take as database 0
+   * @limit { minimum: 0 }
+   * @constraint below the release's `databases` directive, which is 16 by default
+   */
+  readonly database?: number;
 }
 
 /** Options for connecting a workload to a release. */
@@ -94,13 +104,13 @@ export interface IConnection extends ICommonConnection {
    * Returns the environment variables, for containers that you configure without `redis.connect()`.
    * For a cdk8s-plus container, use `envVariables()`.
    *
-   * @throws if the user does not exist, or the style needs a proxy or Sentinel that is missing
+   * @throws if `user` is missing or unknown, or the style needs a proxy or Sentinel that is missing
    */
   env(props?: EnvProps): k8s.EnvVar[];
   /**
    * Returns the result of `env()` keyed by name, for a cdk8s-plus container's `envVariables`.
    *
-   * @throws if the user does not exist, or the style needs a proxy or Sentinel that is missing
+   * @throws if `user` is missing or unknown, or the style needs a proxy or Sentinel that is missing
    */
   envVariables(props?: EnvProps): { [name: string]: k8s.EnvVar };
   /**
@@ -109,7 +119,7 @@ export interface IConnection extends ICommonConnection {
    * where a Sentinel reports it. It uses the engine image and meets the `restricted` Pod Security
    * Standard.
    *
-   * @throws if the user does not exist, or a required client certificate is missing
+   * @throws if `user` is missing or unknown, or a required client certificate is missing
    */
   waitForMaster(props?: WaitForMasterProps): k8s.Container;
 }

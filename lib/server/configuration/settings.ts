@@ -28,6 +28,8 @@ export interface ServerSettings extends Sizes {
   readonly rewrites: RewriteThresholds;
   readonly maxmemoryPolicy: string;
   readonly evicts: boolean;
+  /** The number of logical databases. */
+  readonly databases: number;
   /** Whether defrag.sh turns on active defragmentation. The user's own `activedefrag` wins. */
   readonly enablesDefrag: boolean;
   /** Whether the append-only file is enabled. */
@@ -82,6 +84,7 @@ export function resolveSettings(inputs: ServerInputs): ServerSettings {
     rewrites: defaultRewriteThresholds(sizes.memory.maxmemory),
     maxmemoryPolicy: inputs.maxmemoryPolicy,
     evicts,
+    databases: Number(firstArgument(directives, 'databases') ?? 16),
     enablesDefrag: evicts && firstArgument(directives, 'activedefrag') === undefined,
     appendOnly,
     snapshots,

@@ -5,6 +5,7 @@ import {
   type Descriptor,
   k8s,
   type StringMap,
+  VERSION_LABEL,
 } from '../../core';
 import type { ContainerInputs } from './containers';
 import type { PlacementSettings } from './placement';
@@ -26,7 +27,7 @@ export interface MemberSettings extends ContainerInputs {
 export function statefulSet(members: MemberSettings, configMapName: string): ApiObjectProps {
   const { release, group, storage } = members;
   const manifest = k8s.KubeStatefulSet.manifest({
-    metadata: release.metadata(group.name, group.annotations),
+    metadata: { ...release.metadata(group.name, group.annotations), labels: labels(members) },
     spec: {
       // serviceName, podManagementPolicy, selector and volumeClaimTemplates are immutable.
       serviceName: release.headlessServiceName,
@@ -49,6 +50,14 @@ export function statefulSet(members: MemberSettings, configMapName: string): Api
 }
 
 /**
+ * Only the StatefulSet and its pods have the version label. On other objects, it would add to the
+ * diff of every upgrade, and restart pods that do not run the engine.
+ */
+function labels({ release }: MemberSettings): StringMap {
+  return { ...release.labels, [VERSION_LABEL]: release.engine.version };
+}
+
+/**
  * The claim templates as full manifests, with `apiVersion` and `kind`. The StatefulSet's schema
  * omits those fields but the API server adds them, so Argo CD would always show a diff.
  */
@@ -63,7 +72,7 @@ function podTemplate(members: MemberSettings, configMapName: string): k8s.PodTem
   const addedContainers = parts.flatMap((part) => part.containers ?? []);
   return {
     metadata: {
-      labels: { ...release.labels, ...pod.labels, ...members.podLabels, ...group.selectorLabels },
+      labels: { ...labels(members), ...pod.labels, ...members.podLabels, ...group.selectorLabels },
       annotations: {
         ...release.annotations,
         ...pod.annotations,

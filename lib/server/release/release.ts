@@ -23,7 +23,7 @@ export abstract class Release extends ReleaseIdentity {
   ) {
     const engine = props.engine ?? defaultEngine();
     const namespace = props.namespace ?? chartNamespace;
-    super({ ...props, id, namespace, topology, version: engine.version });
+    super({ ...props, id, namespace, topology });
     this.engine = engine;
     this.image = this.mirroredImage(engine.image);
   }

@@ -80,27 +80,33 @@ function resolveUser(path: string, user: AclUserProps, defaultSecret: string): A
 }
 
 /**
- * Returns the user with the given name. Without a name, returns the first user, or undefined if the
- * release has no ACL users.
+ * Returns the user that an application logs in as. Without a name, returns the only user, or
+ * undefined if the release has no ACL users.
  *
- * @param prop the prop that names the user
- * @throws if there is no user of that name
+ * @throws if there is no user of that name, or there are several users and no name
  */
 export function selectUser(
-  prop: string,
   users: ApplicationUser[],
   userName: string | undefined,
 ): ApplicationUser | undefined {
+  const names = users.map(({ name }) => name);
+  if (userName === undefined && users.length > 1) {
+    refuse({
+      prop: 'user',
+      reason: 'the release has several users, so the application must name its own',
+      allowed: names.join(', '),
+      fix: "pass it to connect() or connection.env(): { user: 'NAME' }",
+    });
+  }
   if (userName === undefined) return users[0];
   const user = users.find(({ name }) => name === userName);
   if (user !== undefined) return user;
-  const names = users.map(({ name }) => name);
   return refuse({
-    prop,
+    prop: 'user',
     reason: 'the release has no such user',
     got: userName,
     allowed: names.length > 0 ? names.join(', ') : 'none: without Auth.acl() there are no users',
-    fix: 'name a user defined in auth, or leave it out',
+    fix: 'name a user defined in auth',
   });
 }
 

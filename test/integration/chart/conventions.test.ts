@@ -108,7 +108,8 @@ async function readParentEnv(connect: Values, queue: Values): Promise<unknown> {
 test.concurrent.each(
   RELEASES.flatMap((release) => STYLES.map((style) => [style, release] as const)),
 )('a parent gets the variables that connect() gives: %s, %j', async (style, release) => {
-  const connect = { style, prefix: 'MY_', user: release.auth?.acl ? 'report' : undefined };
+  const user = release.auth?.acl ? 'report' : undefined;
+  const connect = { style, prefix: 'MY_', user, database: release.tls ? 2 : undefined };
   const file = JSON.stringify({ ...release, name: 'redis-queue', namespace: 'shop' });
   const [{ redis }] = readReleases(file, 'values.yaml', new App());
   const readLibrary = () => (redis as Redis).connection.env(connect);
@@ -124,12 +125,13 @@ test("a parent's variables name a host, and stay the same when one server grows"
   expect(await readParentEnv(connect, { members: 3, proxy: {} })).toEqual(env);
 });
 
-test('a parent cannot connect as a user that does not exist', async () => {
-  const { refusal } = await template(
-    { connect: { user: 'shpo' }, queue: USERS },
-    { chart: parent },
-  );
-  expect(refusal).toMatch(/no such user/);
+test.each([
+  [{ user: 'shpo' }, /no such user/],
+  [{ prefix: 'MY_' }, /several users/],
+  [{ user: 'shop', database: 16 }, /no such database/],
+])('a parent cannot connect with %j', async (connect, reason) => {
+  const { refusal } = await template({ connect, queue: USERS }, { chart: parent });
+  expect(refusal).toMatch(reason);
 });
 
 test.each<Values>([

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { formatTypescript } from '../../../cli/import';
 import * as library from '../../../lib';
 import { FIRST_MISTAKES } from '../../support/first-mistakes';
-import { readBlocks } from '../../support/markdown';
+import { findCode, readBlocks } from '../../support/markdown';
 import { markdown, root } from '../../support/releases';
 import { importAcceptedFixtures } from '../../unit/cli/import/support';
 import { complaints } from './compiler';
@@ -131,7 +131,9 @@ test('the TypeScript in the documentation, in the docstrings and of imports comp
     `${file}.0.ts`,
     formatTypescript([result.release]),
   ]);
-  expect(complaints(new Map([...files, ...apps]))).toEqual([]);
+  // The tutorial's test imports its app.
+  const main = findCode('docs/tutorial/first-release.md', 'ts', 'class MyChart');
+  expect(complaints(new Map([...files, ...apps, ['docs/tutorial/main.ts', main]]))).toEqual([]);
 });
 
 test('the compiler, which speaks first, gives the hints of synth', () => {

@@ -8,6 +8,7 @@ import { distributeCommand } from '../../../cli/topology/cluster/data';
 import { loadCommand, replaceCommand } from '../../../cli/topology/sentinel/data';
 import { BackupStore } from '../../../lib';
 import { textFile } from '../../../lib/core';
+import { renderWaitScript } from '../../../lib/network/wait-script';
 import { templateOn } from '../../support/chart/api-server';
 import { HELMS } from '../../support/chart/helm';
 import { renderStandIn } from '../../support/chart/stand-in';
@@ -127,11 +128,18 @@ async function startHelper(
 const piped = (code: string, command: string[]) => ['sh', '-c', `${code} | "$@"`, 'sh', ...command];
 
 /** Runs the script of an application's init container in a pod with the address of the Jobs. */
-async function expectInitToOutlast(release: LocalWorkloads, script: string, env: string[]) {
+async function expectInitToOutlast(release: LocalWorkloads, check: string, env: string[]) {
   await start(release);
   const pod = await startHelper(release, { connectsToMembers: true });
-  const variables = [...env, `REDIS_PASSWORD=${PASSWORD}`, `REDIS_SENTINEL_PASSWORD=${PASSWORD}`];
-  await expectToOutlast(release, () => pod.exec(['env', ...variables, 'sh', '-c', script]));
+  const wait = (password: string, seconds: number) => {
+    const passwords = [`REDIS_PASSWORD=${password}`, `REDIS_SENTINEL_PASSWORD=${password}`];
+    const script = ['timeout', String(seconds), 'sh', '-c', renderWaitScript(check)];
+    return pod.exec(['env', ...env, ...passwords, ...script]);
+  };
+  await expectToOutlast(release, () => wait(PASSWORD, 120));
+  const rejected = await wait('wrong', 5);
+  expect(rejected.code).not.toBe(0);
+  expect(rejected.output).toContain('WRONGPASS');
 }
 
 /** By the script that makes the first connection of a new pod, or the first one to it. */
@@ -206,9 +214,9 @@ const SCENARIOS: Record<string, () => Promise<void>> = {
     ]);
   },
 
-  async 'wait-for-host.sh'() {
+  async 'wait-for-master.sh, with a host'() {
     const { release } = await createRelease();
-    await expectInitToOutlast(release, textFile('sentinel/connection', 'wait-for-host.sh'), [
+    await expectInitToOutlast(release, textFile('sentinel/connection', 'wait-for-master.sh'), [
       `REDIS_HOST=${release.network.address(0)}`,
       'REDIS_PORT=6379',
     ]);

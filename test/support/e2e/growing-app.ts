@@ -34,7 +34,7 @@ export async function applyWithApp(release: ClusterRelease, props: RedisProps): 
     metadata: { name: 'shop' },
     spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec } },
   });
-  redis.connect(app, { egress: true });
+  redis.connect(app, { egress: true, waitForMaster: true });
   await release.kubectl('apply --warnings-as-errors --validate=strict -f -', ...chart.toJson());
 }
 
@@ -47,9 +47,9 @@ export async function installWithApp(release: ClusterRelease, props: RedisProps)
   await release.kubectl('rollout status deployment/shop --timeout=300s');
 }
 
-/** Sends a command from the application's pod to its `REDIS_HOST`, and returns the reply. */
+/** Sends a command from the application's pod to its `REDIS_URL`, and returns the reply. */
 export async function askFromApp(release: ClusterRelease, command: string): Promise<string> {
-  const script = `REDISCLI_AUTH="$REDIS_PASSWORD" valkey-cli -h "$REDIS_HOST" ${command}`;
+  const script = `valkey-cli --no-auth-warning -u "$REDIS_URL" ${command}`;
   const reply = await release.kubectl(['exec', 'deployment/shop', '--', 'sh', '-c', script]);
   return reply.trim();
 }

@@ -187,8 +187,8 @@ describe('a worker with two releases of one name from another repository', () =>
     initContainers: [{ name: 'migrate', image: 'worker:1' }],
     containers: [{ image: 'worker:1' }, { name: 'logs', image: 'logs:1' }],
   });
-  queue.connect(worker, { prefix: 'QUEUE_' });
-  cache.connect(worker, { prefix: 'CACHE_', style: EnvStyle.PROXY });
+  queue.connect(worker, { prefix: 'QUEUE_', waitForMaster: true });
+  cache.connect(worker, { prefix: 'CACHE_', style: EnvStyle.PROXY, waitForMaster: true });
   worker.scheduling.separate(queue);
 
   // The other repository.

@@ -1,3 +1,5 @@
+import { k8s } from '../../../lib';
+import { render } from '../../support';
 import {
   type Container,
   findPodTemplate,
@@ -20,11 +22,6 @@ const pods = objects.flatMap(([title, object]) =>
 );
 const applications = objects.flatMap(([title, object]) =>
   isApplication(object) ? [[title, podSpec(object)] as const] : [],
-);
-const guests = objects.flatMap(([title, object]): [string, Container][] =>
-  allContainers(findPodTemplate(object)?.spec)
-    .filter(({ name }) => /^wait-for-/.test(name))
-    .map((container): [string, Container] => [`${title} / ${container.name}`, container]),
 );
 
 describe('the pods of a release', () => {
@@ -61,11 +58,8 @@ describe('the applications in the examples, which people copy', () => {
 });
 
 describe("the containers that a release puts into others' pods", () => {
-  test('there are some', () => {
-    expect(guests.length).toBeGreaterThan(0);
-  });
-
-  test.each(guests)('%s is admitted, with any settings of the pod', (_, container) => {
+  test('the init container that waits is admitted, with any settings of the pod', () => {
+    const container = k8s.toJson_Container(render().redis.connection.waitForMaster()) as Container;
     expect(violations({ containers: [container] } as PodSpec)).toEqual([]);
     expect(container.securityContext.readOnlyRootFilesystem).toBe(true);
     expect(container.resources).toMatchObject({

@@ -92,14 +92,11 @@ describe('secrets', () => {
 describe('metadata', () => {
   test.each(objects.filter(([, { metadata }]) => metadata.labels?.['cdk8s-redis-ha/release']))(
     '%s: the common labels',
-    (_, { metadata }) => {
-      expect(Object.keys(metadata.labels ?? {})).toEqual(
-        expect.arrayContaining(
-          ['component', 'instance', 'name', 'version'].map(
-            (suffix) => `app.kubernetes.io/${suffix}`,
-          ),
-        ),
-      );
+    (_, { kind, metadata }) => {
+      const keys = Object.keys(metadata.labels ?? {});
+      for (const suffix of ['component', 'instance', 'name'])
+        expect(keys).toContain(`app.kubernetes.io/${suffix}`);
+      expect(keys.includes('app.kubernetes.io/version')).toBe(kind === 'StatefulSet');
     },
   );
 

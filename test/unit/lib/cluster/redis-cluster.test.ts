@@ -93,6 +93,7 @@ test('a connected workload gets a login, waits for the cluster, and is not resta
       const spec = { selector: {}, template };
       cluster.connect(
         new k8s.KubeDeployment(Chart.of(cluster), 'app', { metadata: { name: 'app' }, spec }),
+        { waitForMaster: true },
       );
     }).find('Deployment', 'app').spec.template.spec;
   const { containers, initContainers } = connected(3);

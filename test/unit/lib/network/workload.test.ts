@@ -7,6 +7,7 @@ import { podSpec, refusal } from '../../../support';
 import { Network } from './network';
 
 const CLOSED: RedisProps = { networkPolicy: { allowFrom: [] } };
+const WAIT = { waitForMaster: true };
 const names = (list: { readonly name: string }[] = []) => list.map(({ name }) => name);
 
 function setUp(props = CLOSED, namespaces: (string | undefined)[] = ['shop', 'shop']) {
@@ -91,7 +92,7 @@ describe.each(WORKLOADS)('%s', (_, make) => {
     };
     const path = paths[object.kind] ?? '/spec/template/spec';
     object.addJsonPatch(JsonPatch.replace(`${path}/initContainers/0/image`, 'mine:1'));
-    redis.connect(workload);
+    redis.connect(workload, WAIT);
     object.addJsonPatch(JsonPatch.remove(`${path}/containers/0/env/0`));
     const pod = rendered(app);
     const waiter = k8s.toJson_Container(redis.connection.waitForMaster());
@@ -104,7 +105,7 @@ describe.each(WORKLOADS)('%s', (_, make) => {
 test('a JSON patch gives the init container of a cdk8s-plus workload a CPU limit', () => {
   const { app, redis, chart } = setUp();
   const web = new kplus.Deployment(chart, 'web', plus('web'));
-  redis.connect(web);
+  redis.connect(web, WAIT);
   const limit = '/spec/template/spec/initContainers/0/resources/limits/cpu';
   ApiObject.of(web).addJsonPatch(JsonPatch.add(limit, k8s.Quantity.fromString('100m')));
   expect(rendered(app).initContainers[0].resources.limits).toEqual({ cpu: '100m', memory: '32Mi' });
@@ -130,7 +131,7 @@ describe('the password', () => {
     [[], ['wait-for-redis']],
   ])('with containers: %j goes to %j', (containers, expected) => {
     const { app, redis, chart } = setUp();
-    redis.connect(plain('Pod', spec)(chart, 'web'), { containers });
+    redis.connect(plain('Pod', spec)(chart, 'web'), { containers, ...WAIT });
     expect(holders(app)).toEqual(expected);
   });
 
@@ -142,7 +143,7 @@ describe('the password', () => {
     web.addContainer(container);
     web.addContainer({ ...container, name: 'logs' });
     web.addInitContainer({ ...container, name: 'migrate' });
-    expect(holders(app)).toEqual(['wait-for-redis', 'migrate', 'main']);
+    expect(holders(app)).toEqual(['migrate', 'main']);
   });
 });
 
@@ -173,7 +174,7 @@ describe('egress', () => {
   test('leads a Sentinel client and its init container past the proxy', () => {
     const { app, redis, chart } = setUp({ ...CLOSED, proxy: {} }, ['shop', 'billing']);
     const deployment = new kplus.Deployment(chart, 'web', plus('web'));
-    redis.connect(deployment, { style: EnvStyle.SENTINEL, egress: true });
+    redis.connect(deployment, { style: EnvStyle.SENTINEL, egress: true, ...WAIT });
     const network = new Network(app);
     const web = network.pod('web');
     expect(network.ports(web, network.pod('redis'))).toEqual([6379, 26379]);
@@ -265,7 +266,7 @@ const certificate = { name: 'tls', mountPath: '/tls' };
 test('the init container mounts the certificate from a volume of the pod', () => {
   const { app, redis, chart } = setUp();
   const volumes = [{ name: 'tls', secret: { secretName: 'client' } }];
-  redis.connect(plain('Pod', { containers, volumes })(chart, 'web'), { certificate });
+  redis.connect(plain('Pod', { containers, volumes })(chart, 'web'), { certificate, ...WAIT });
   expect(rendered(app).initContainers[0].volumeMounts).toEqual([certificate]);
 });
 
@@ -310,8 +311,26 @@ describe('refuses', () => {
     ],
     [
       'a certificate without its volume',
-      (redis, chart) => redis.connect(job(chart, 'web'), { certificate }),
+      (redis, chart) => redis.connect(job(chart, 'web'), { certificate, ...WAIT }),
       /connect.certificate: app\/web has no volume with this name/,
+    ],
+    [
+      'a certificate that no container would get',
+      (redis, chart) => redis.connect(job(chart, 'web'), { certificate }),
+      /^connect.certificate: .*waitForMaster/,
+    ],
+    [
+      'a ServiceAccount in place of its name',
+      (_, chart) => {
+        const serviceAccountName = new kplus.ServiceAccount(chart, 'account') as never;
+        return new Redis(chart, 'other', { pod: { serviceAccountName } });
+      },
+      /^pod.serviceAccountName: .*write \.name/,
+    ],
+    [
+      'a Namespace in place of its name',
+      (_, chart) => Peer.podsIn(new kplus.Namespace(chart, 'namespace') as never),
+      /write \.name/,
     ],
     [
       'a password Secret in another namespace',

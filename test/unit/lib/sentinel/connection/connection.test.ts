@@ -44,14 +44,15 @@ describe('connection', () => {
       { name: 'SPRING_DATA_REDIS_PORT', value: '6379' },
       secret('SPRING_DATA_REDIS_PASSWORD'),
     ]);
-    expect(connection.env({ prefix: 'CACHE_' })).toEqual([
+    expect(connection.env({ prefix: 'CACHE_', database: 2 })).toEqual([
       { name: 'CACHE_REDIS_HOST', value: 'redis-master.shop.svc' },
       { name: 'CACHE_REDIS_PORT', value: '6379' },
       secret('CACHE_REDIS_PASSWORD'),
       {
         name: 'CACHE_REDIS_URL',
-        value: 'redis://:$(CACHE_REDIS_PASSWORD)@redis-master.shop.svc:6379',
+        value: 'redis://default:$(CACHE_REDIS_PASSWORD)@redis-master.shop.svc:6379/2',
       },
+      { name: 'CACHE_REDIS_DB', value: '2' },
     ]);
   });
 
@@ -85,13 +86,16 @@ describe('connection with users', () => {
   const named = (env: { name: string }[]) =>
     Object.fromEntries(env.map((each) => [each.name, each]));
 
-  it('returns the first user, or another by name, for redis and for Sentinel', () => {
-    expect(connection.username).toBe('shop');
-    expect(connection.passwordSecret).toMatchObject({
-      secret: { name: 'redis' },
-      key: 'shop-password',
-    });
-    const env = named(connection.env());
+  it('returns the only user, and never picks one of several', () => {
+    const only = render({ auth: Auth.acl({ users: [{ name: 'shop' }] }) }).redis.connection;
+    expect(only.username).toBe('shop');
+    expect(only.passwordSecret).toMatchObject({ secret: { name: 'redis' }, key: 'shop-password' });
+    for (const prop of ['username', 'passwordSecret'] as const)
+      expect(refusal(() => connection[prop])).toMatch(/^user: the release has several users/);
+  });
+
+  it('returns a user by name, for redis and for Sentinel', () => {
+    const env = named(connection.env({ user: 'shop' }));
     expect(env.REDIS_USERNAME).toMatchObject({ value: 'shop' });
     expect(env.REDIS_SENTINEL_USERNAME).toMatchObject({ value: 'shop' });
     const other = named(connection.env({ style: EnvStyle.SPRING, user: 'reports' }));
@@ -146,15 +150,20 @@ describe('connection with TLS', () => {
 });
 
 describe('waitForMaster', () => {
-  it.each([1, 3])('has variables for all that its script reads, with members: %d', (members) => {
-    const tls = Tls.fromSecret('certificates');
-    const { connection } = render({ members, auth: Auth.acl(), tls }).redis;
+  it('has variables for all that its script reads', () => {
+    const props = { auth: Auth.acl(), tls: Tls.fromSecret('certificates') };
     const certificate = { name: 'tls', mountPath: '/tls' };
-    const { env, command } = connection.waitForMaster({ certificate });
-    const given = env?.map(({ name }) => name);
-    const read = [...String(command).matchAll(/\$\{?(REDIS_[A-Z_]+)/g)].map(([, name]) => name);
+    const containers = [1, 3].map((members) =>
+      render({ ...props, members }).redis.connection.waitForMaster({ certificate }),
+    );
+    const given = containers.flatMap(({ env = [] }) => env.map(({ name }) => name));
+    const read = String(containers[0].command).match(/(?<=\$)REDIS_[A-Z_]+/g) ?? [];
     expect(read.length).toBeGreaterThan(0);
     for (const name of read) expect(given).toContain(name);
+  });
+
+  it('has no comments, whose rewording would restart the application', () => {
+    expect(String(render().redis.connection.waitForMaster().command)).not.toMatch(/(^|[ ,])# /m);
   });
 
   it('leaves the user to the platform if the release does', () => {

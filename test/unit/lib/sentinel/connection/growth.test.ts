@@ -41,7 +41,8 @@ function application(settings: Settings, props: ConnectProps, isInSameApp: boole
   const web = new kplus.Deployment(chart, 'web', { containers: [{ image: 'web:1' }] });
   const volume = kplus.Volume.fromEmptyDir(chart, 'volume', 'tls');
   web.addVolume(volume);
-  redis.connect(web, { ...props, egress: true, certificate: { name: 'tls', mountPath: '/tls' } });
+  const certificate = { name: 'tls', mountPath: '/tls' };
+  redis.connect(web, { ...props, egress: true, waitForMaster: true, certificate });
   return Testing.synth(chart);
 }
 
