@@ -26,6 +26,7 @@ const TITLES = {
   proxy: "The master's pod is deleted (via the proxy)",
   tls: "The master's pod is deleted (with TLS)",
   throttled: "The master's pod is deleted (200m CPU)",
+  single: 'One server restarts',
 };
 const [WIDTH, HEIGHT, HEADER, FOOTER] = [420, 150, 62, 30];
 const SECONDS_BEFORE = 2;

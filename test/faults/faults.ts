@@ -7,6 +7,7 @@ import { kubectl } from '../support/e2e/command';
 import { FAULTS, throughProxy } from '../support/e2e/faults';
 import useTestCluster from '../support/e2e/kubeconfig';
 import { ClusterRelease, MEMBERS } from '../support/e2e/release';
+import { SingleServerRelease } from '../support/e2e/single-server-release';
 import { createTlsSetup } from '../support/e2e/tls';
 import { findMaster } from '../support/load';
 import { asking } from '../support/load/topology';
@@ -25,7 +26,7 @@ import { atRest } from './rest';
 import { SHARD_NAMES, SHARDS } from './shards';
 import { binaryVersion, engineNamed, measureFault, type Suite, withRelease } from './suite';
 
-const NAMES = ['rest', ...CLIENT_SETTINGS, ...Object.keys(FAULTS), 'large'];
+const NAMES = ['rest', ...CLIENT_SETTINGS, ...Object.keys(FAULTS), 'large', 'compressed'];
 const HELP = `npm run faults -- [options]
 
 Injects faults into a release on the cluster that TEST_KUBECONFIG names, while four clients write as
@@ -34,9 +35,10 @@ measurements.json. The others stay, and the page says which commit each is from.
 the machine. Runs are kept in faults-report/, so the same command resumes after an interruption.
 
 "rest" measures an idle pod. "large" times a rolling update with up to 2 GB, once, on the first
-engine; it needs 10 GiB of memory and 25 GiB of disk. "defaults" and "advice" compare five client
-libraries on the first engine; installing them needs npm, Python, Go and Maven. "tls" needs an image
-that was built with TLS. "switchover" needs \`npm run build\`.
+engine; it needs 10 GiB of memory and 25 GiB of disk. "compressed" repeats the largest with
+rdbcompression. "defaults" and "advice" compare five client libraries on the first engine; installing
+them needs npm, Python, Go and Maven. "tls" needs an image that was built with TLS. "switchover"
+needs \`npm run build\`.
 
 With --shards, it measures a RedisCluster, for shard-measurements.md and .json. There, "move" times
 the move of 1 GB, "throughput" compares 3 shards with 6, and "round" times the manager with up to 64
@@ -59,8 +61,8 @@ const SENTINEL: Suite = {
   scripts: 'lib/sentinel/scripts',
   engines: 'redis-8.2,valkey-9.1',
   names: NAMES,
-  firstEngineOnly: [...CLIENT_SETTINGS, 'large'],
-  runs: { rest: MEMBERS.length, large: GIGABYTES.length },
+  firstEngineOnly: [...CLIENT_SETTINGS, 'large', 'compressed'],
+  runs: { rest: MEMBERS.length, large: GIGABYTES.length, compressed: 1 },
   measure,
   renderPage,
 };
@@ -149,15 +151,23 @@ async function measure(
           add({ engine, server, fault, ...figures });
       }
     });
-  const needsOwnRelease = (fault: string) => fault === 'tls' || fault === 'throttled';
-  const others = faults.filter((fault) => !needsOwnRelease(fault));
+  const needsOwnRelease = (fault: string) => ['tls', 'throttled', 'compressed'].includes(fault);
+  const others = faults.filter((fault) => !needsOwnRelease(fault) && fault !== 'single');
   if (others.length > 0) await measureOnOneRelease(others);
   for (const fault of faults.filter(needsOwnRelease)) await measureOnOneRelease([fault]);
+  if (!faults.includes('single')) return;
+  await withRelease(new SingleServerRelease(engineNamed(engine)), async (release) => {
+    await release.install();
+    for (let run = missing('single'); run > 0; run--)
+      add({ engine, fault: 'single', ...(await measureFault(release, FAULTS.single)) });
+  });
 }
 
 function install(release: ClusterRelease, faults: readonly string[]): Promise<void> {
   if (faults.includes('throttled'))
     return release.install({ resources: { redis: { cpuLimit: '200m' } } });
+  if (faults.includes('compressed'))
+    return release.install({ ...LARGE_RELEASE, redisConfig: { rdbcompression: true } });
   if (!faults.includes('tls'))
     return release.install(faults.includes('large') ? LARGE_RELEASE : {});
   const { props, secret, client } = createTlsSetup();
@@ -169,7 +179,7 @@ function install(release: ClusterRelease, faults: readonly string[]): Promise<vo
 async function* inject(release: ClusterRelease, fault: string, runs: number) {
   if (fault === 'rest') {
     yield* await atRest(release, ['redis', 'sentinel']);
-  } else if (fault === 'large') {
+  } else if (fault === 'large' || fault === 'compressed') {
     for (const gigabytes of GIGABYTES.slice(-runs)) yield rollingUpdate(release, gigabytes);
   } else if (fault === 'defaults' || fault === 'advice') {
     yield* measureClients(release, fault, runs);

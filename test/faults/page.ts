@@ -105,9 +105,10 @@ export function renderPage(results: readonly Result[]): string {
       downtimeCells(select(fault).find((result) => result.engine === engine)),
     ),
   ]);
-  const updates = select('large').map(({ engine, gigabytes, seconds = 0, stall = 0, lost }) => [
+  const large = [...select('large'), ...select('compressed')];
+  const updates = large.map(({ engine, fault, gigabytes, seconds = 0, stall = 0, lost }) => [
     engineTitle(engine),
-    `${gigabytes} GB`,
+    `${gigabytes} GB${fault === 'compressed' ? ', with `rdbcompression`' : ''}`,
     `${Math.round(seconds)} s`,
     `${Math.round(stall)} ms`,
     lost,
@@ -222,6 +223,7 @@ function listByCondition(
     advice: { event: 'client libraries with our advice' },
     rest: { event: 'an idle pod' },
     large: { event: 'large datasets' },
+    compressed: { event: 'a large dataset with `rdbcompression`' },
   };
   return [...new Set(results.flatMap((result) => describe(result) ?? []))].map((condition) => {
     if (results.every((result) => describe(result) === condition)) return `- ${condition}.`;

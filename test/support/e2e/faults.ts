@@ -28,6 +28,15 @@ const deleted: Fault = {
   outcome: HANDOVER,
 };
 
+const rollout: Fault = {
+  event: 'rolling update',
+  inject: async (release) => {
+    await release.kubectl('rollout restart statefulset');
+    await release.rolledOut();
+  },
+  outcome: HANDOVER,
+};
+
 const cutOff = (seconds: number): Fault => ({
   event: `the master's node is cut off for ${seconds} s`,
   inject: async (release, master) => {
@@ -56,14 +65,7 @@ export const FAULTS = {
     inject: (release, master) => release.deletePods([master], '--force'),
     outcome: RECOVERY,
   },
-  rollout: {
-    event: 'rolling update',
-    inject: async (release) => {
-      await release.kubectl('rollout restart statefulset');
-      await release.rolledOut();
-    },
-    outcome: HANDOVER,
-  },
+  rollout,
   switchover: {
     event: 'the `switchover` command',
     inject: ({ namespace }) => run('node', [PROGRAM, 'switchover', '--yes', '-n', namespace]),
@@ -91,6 +93,7 @@ export const FAULTS = {
   proxy: { ...deleted, event: `${deleted.event} (clients use the proxy)` },
   tls: { ...deleted, event: `${deleted.event} (with TLS)` },
   throttled: { ...deleted, event: `${deleted.event} (with a CPU limit of 200m)` },
+  single: { ...rollout, event: 'one server restarts (with `members: 1`)' },
 } satisfies Record<string, Fault>;
 
 /**
