@@ -7,8 +7,6 @@ const STAGES: Record<string, () => unknown> = {
   assembly: () => import('./package/build-lib'),
   async props() {
     write('data/generated/props.json', (await import('./props/props-types')).renderPropsTypes());
-    const { CHECKSUM_FILE, computePropsChecksum } = await import('./props/checksum');
-    write(CHECKSUM_FILE, computePropsChecksum());
   },
   async schema() {
     write('release.schema.json', (await import('./props/release-schema')).renderReleaseSchema());
