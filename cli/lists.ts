@@ -9,3 +9,9 @@ export async function filterAsync<T>(items: readonly T[], test: (item: T) => Pro
   const results = await Promise.all(items.map(test));
   return items.filter((_, index) => results[index]);
 }
+
+/** Like `Map.groupBy`, which Node.js 20 lacks. The groups are in the order of their first items. */
+export function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): [string, T[]][] {
+  const keys = new Set(items.map(keyOf));
+  return [...keys].map((key) => [key, items.filter((item) => keyOf(item) === key)]);
+}

@@ -171,6 +171,12 @@ export function wrapped(text: string, columns: number, prefix = ''): string {
     .join('\n');
 }
 
+/** Wraps text after a prefix, and aligns its later lines with the first. */
+export function withPrefix(prefix: string, text: string, columns: number): string {
+  const indented = wrapped(text, columns, ' '.repeat(prefix.length));
+  return prefix + indented.slice(prefix.length);
+}
+
 function wrapLine(line: string, columns: number, prefix: string): string[] {
   if (prefix.length + line.length <= columns) return [prefix + line];
   const content = line.trimStart();

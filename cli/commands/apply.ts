@@ -6,6 +6,7 @@ import {
   applyRelease,
   readTargets,
   type Target,
+  type Targets,
 } from '../operations/apply';
 import { formatProblems } from '../operations/status';
 import type { Options, Session } from '../session';
@@ -22,7 +23,8 @@ export const apply: Command = {
     'any extra steps, such as expanding volumes, removing members, draining shards, or ' +
     'restarting all pods for an auth or TLS change. It creates missing passwords and a missing ' +
     'backup PVC, and deletes objects that the release no longer has. New backup settings get a ' +
-    'first backup.\n\nIf it is interrupted, run it again to continue. To undo a change, or to ' +
+    'first backup. It skips objects that belong to no release, and ends with what is left for ' +
+    'you to do.\n\nIf it is interrupted, run it again to continue. To undo a change, or to ' +
     'repair a stuck update, apply the previous file. It does not change a release that Argo CD, ' +
     'Flux or Helm manages.',
   arguments: {
@@ -54,7 +56,7 @@ export const apply: Command = {
 
 /** Applies the releases one after another, and stops at the first that fails. */
 async function applyAll(
-  targets: readonly Target[],
+  { targets, remaining }: Targets,
   options: Options,
   session: Session,
 ): Promise<CommandResult> {
@@ -70,6 +72,8 @@ async function applyAll(
       throw new CommandError(`${message}\nReleases: ${outcomes}.`, error.exitCode);
     }
   }
+  const toDo = [...remaining, ...results.flatMap((result) => result.remaining)];
+  if (toDo.length > 0) settings.print(['\nStill to do:', ...toDo].join('\n- '));
   const result = options.output ? { output: formatJson(results) } : {};
   const hasProblems = results.some(({ problems }) => problems.length > 0);
   return hasProblems ? { ...result, code: ExitCode.NEEDS_ATTENTION } : result;

@@ -1,20 +1,14 @@
 import type { Command } from '../command';
 import { CommandError, ExitCode } from '../errors';
-import {
-  describeInput,
-  diffCluster,
-  diffFiles,
-  formatDiff,
-  isPlainApplyEnough,
-  readManifests,
-} from '../operations/diff';
+import { diffCluster, diffFiles, formatDiff, readManifests } from '../operations/diff';
 
 /** Shows what an apply would do. */
 export const diff: Command = {
   name: 'diff',
   summary: 'Show what applying a file would change',
   description:
-    'Show what applying a file would change. Exits with code 0 if a rolling update is ' +
+    'Show what applying a file would change, beginning with the downtime, the restarts and the ' +
+    'risk to the data. Exits with code 0 if a rolling update is ' +
     'enough, or 2 if the change needs extra steps, is impossible, or is risky. For example, ' +
     'renaming a release is risky, because a GitOps sync with pruning deletes the old release.',
   takesFiles: true,
@@ -42,13 +36,14 @@ export const diff: Command = {
     const oldInput = inputs.length === 2 ? inputs[0] : undefined;
     const newInput = inputs[inputs.length - 1];
     try {
-      const { changes, risks } = oldInput
-        ? diffFiles(oldInput.manifests, newInput.manifests)
-        : await diffCluster(kubectl, newInput.manifests, allowNew === true);
+      const comparison = oldInput
+        ? diffFiles(oldInput, newInput)
+        : await diffCluster(kubectl, newInput, allowNew === true);
+      const { changes, risks } = comparison;
       const isSafe =
-        isPlainApplyEnough(changes) && changes.takenOver.length === 0 && risks.length === 0;
+        risks.length === 0 && changes.plans.every(({ verdict }) => verdict === 'rolls');
       return {
-        output: formatDiff(changes, describeInput(files[files.length - 1], newInput), risks),
+        output: formatDiff(comparison, newInput),
         code: isSafe ? ExitCode.SUCCESS : ExitCode.NEEDS_ATTENTION,
       };
     } catch (error) {

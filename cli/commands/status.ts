@@ -26,8 +26,8 @@ const CLEAR_SCREEN = '\u001b[H\u001b[2J';
 export const status: Command = {
   name: 'status',
   summary: 'Show the master, each member, and what is wrong',
-  description: `Show a release on one screen: the master, each member, and the causes of any
-problems. It changes nothing. The exit code is 2 if there is a problem or an unfinished update. A
+  description: `Show a release on one screen: the causes of any problems, the master, and each
+member. It changes nothing. The exit code is 2 if there is a problem or an unfinished update. A
 warning about an outdated version does not change the exit code.
 
 Each master gets a test write that changes no data. It is sent from the master's own pod, so it does

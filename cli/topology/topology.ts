@@ -342,6 +342,8 @@ export type Row<StepId extends string = string> = {
   readonly describe?: (change: Change) => string;
   /** What clients notice, if that is more than the usual pause for each replaced member. */
   readonly describeCost?: (change: Change) => string;
+  /** The risk to the data that remains even if the steps are followed. */
+  readonly dataRisk?: string;
   /** The steps besides `apply` and `wait`, which every change has. */
   readonly steps?: readonly StepId[];
   /** What to do instead of a change that is impossible. */

@@ -15,9 +15,9 @@ import { findManagingTool } from '../../release';
 import type { Change } from '../../topology';
 import {
   type Changes,
+  changesPodTemplate,
   compare,
   compareWithRunning,
-  differences,
   dryRun,
   type GroupOnCluster,
   type Plan,
@@ -108,7 +108,7 @@ function observeGroup(
     pods: release.filterPods(objects),
     claims: release.filterClaims(objects).filter((claim) => release.usesClaim(claim)),
     // Without a StatefulSet, nothing shows which template the pods have, so assume an outdated one.
-    replacesPods: !set || differences(set.spec.template, newSet.spec.template).length > 0,
+    replacesPods: !set || changesPodTemplate({ before: set, after: newSet }),
   };
 }
 
@@ -121,10 +121,8 @@ export const endsMigration = ({ plan }: Observation) =>
 
 /** Whether applying the manifests again would change nothing. */
 export function isApplied(before: readonly KubeObject[], after: readonly KubeObject[]): boolean {
-  const { podEffects, objectEffects, added, takenOver } = compare(before, after);
-  const hasChanges =
-    podEffects.length > 0 || objectEffects.length > 0 || added.length > 0 || takenOver.length > 0;
-  if (hasChanges) return false;
+  const { effects, added, takenOver } = compare(before, after);
+  if (effects.length > 0 || added.length > 0 || takenOver.length > 0) return false;
   // Taking over another owner's objects needs a server-side apply, and then a client-side one. Only
   // the second records the last-applied configuration. If that is missing, the second is still due.
   return pairObjects(filterDeclared(before), after).every((pair) => lastApplied(pair.before));

@@ -11,6 +11,7 @@ import {
   podRevision,
   type StatefulSet,
 } from '../../kube';
+import { groupBy } from '../../lists';
 import type { RenderedRelease } from '../../release';
 import { isObserved } from '../diff';
 
@@ -83,15 +84,10 @@ function inspectGroup(release: RenderedRelease, objects: readonly KubeObject[]):
 
 /** Names one member (`redis-2 syncing`), but only counts several (`2 pending`). */
 function describeUnready(expectedNames: readonly string[], pods: readonly Pod[]): string[] {
-  const namesByActivity = new Map<string, string[]>();
-  for (const name of expectedNames) {
-    const pod = pods.find(({ metadata }) => metadata.name === name);
-    if (isReady(pod)) continue;
-    const activity = describeActivity(pod);
-    const earlierNames = namesByActivity.get(activity) ?? [];
-    namesByActivity.set(activity, [...earlierNames, name]);
-  }
-  return [...namesByActivity].map(([activity, names]) => {
+  const findPod = (name: string) => pods.find(({ metadata }) => metadata.name === name);
+  const unreadyNames = expectedNames.filter((name) => !isReady(findPod(name)));
+  const groups = groupBy(unreadyNames, (name) => describeActivity(findPod(name)));
+  return groups.map(([activity, names]) => {
     const subject = names.length === 1 ? names[0] : names.length;
     return `${subject} ${activity}`;
   });

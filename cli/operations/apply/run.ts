@@ -1,13 +1,23 @@
 // Applies one release: shows the plan, asks for confirmation, and runs the plan's tasks.
 
 import { isDeepStrictEqual } from 'node:util';
-import { cliCommand, kubectlLine } from '../../command';
+import { cliCommand, guide, kubectlLine } from '../../command';
 import { CommandError, ExitCode } from '../../errors';
 import { objectNames } from '../../kube';
 import type { Problem, RenderedRelease } from '../../release';
 import type { Session } from '../../session';
 import { selectTopology } from '../../topology';
-import { formatCost, formatSummary, numberedStep, type Plan } from '../diff';
+import {
+  describeCost,
+  formatEffects,
+  formatNotes,
+  formatObstacles,
+  numberedStep,
+  type Plan,
+  paragraphs,
+  section,
+  updatesClients,
+} from '../diff';
 import { readFinalFindings } from './members';
 import { type ApplyPlan, planApply } from './plan';
 import { StuckError } from './rollout';
@@ -29,6 +39,8 @@ export interface ApplyResult {
   readonly steps: readonly string[];
   /** What `status` reports at the end. */
   readonly problems: readonly Problem[];
+  /** What is left for the user to do. */
+  readonly remaining: readonly string[];
 }
 
 /** Shows the plan for a release, asks for confirmation, performs it, and checks the result. */
@@ -52,7 +64,7 @@ export async function applyRelease(
   const steps = listTaskTexts(plan);
   const hasWork = steps.length > 0;
   if (changePlan?.verdict === 'impossible') {
-    print(formatSummary(plan.changes));
+    print(paragraphs(formatObstacles(changePlan), formatEffects(plan.changes)));
     throw new CommandError(
       `this change to ${name} is not possible; nothing was changed`,
       ExitCode.NEEDS_ATTENTION,
@@ -67,7 +79,8 @@ export async function applyRelease(
       makePlan,
       session,
     );
-    if (!isConfirmed) return { name, namespace, result: 'dry run', steps, problems: [] };
+    if (!isConfirmed)
+      return { name, namespace, result: 'dry run', steps, problems: [], remaining: [] };
   }
 
   const undoCommand = isInstall
@@ -80,27 +93,27 @@ export async function applyRelease(
 
   print(`${name} in ${namespace} is ${describeState(hasWork, problems)}.`, problems);
   terminal.warn(...warnings);
-  if (plan.keptClaims.length > 0) print(formatKeptClaims(namespace, plan.keptClaims));
   if (hasNewConnectionSettings(release, changePlan)) print(formatConnection(release));
-  if (!hasWork) return { name, namespace, result: 'unchanged', steps, problems };
-  return { name, namespace, result: isInstall ? 'installed' : 'changed', steps, problems };
+  const outcome = isInstall ? 'installed' : 'changed';
+  const remaining = listRemaining(release, plan);
+  return { name, namespace, result: hasWork ? outcome : 'unchanged', steps, problems, remaining };
 }
 
 const listTaskTexts = ({ tasks }: ApplyPlan) => tasks.map(({ text }) => text);
 
 function formatPlan({ changes, tasks, handovers, reusedClaims }: ApplyPlan): string {
-  const summary = formatSummary(changes);
-  const paragraphs = [summary || 'The settings do not change.'];
-  if (reusedClaims.length > 0)
-    paragraphs.push(`The release starts with the data on ${objectNames(reusedClaims)}.`);
-  const hasUnusualTask = tasks.some(({ isRoutine }) => !isRoutine);
-  if (summary === '' || hasUnusualTask) {
-    const steps = tasks.map(describeTask).map(numberedStep);
-    paragraphs.push(['Steps:', ...steps].join('\n'));
-  }
-  const costs = changes.plans.map((changePlan) => formatCost(changePlan, handovers));
-  paragraphs.push(...costs.filter((cost) => cost !== ''));
-  return `${paragraphs.join('\n\n')}\n`;
+  const effects = formatEffects(changes);
+  const showsSteps = effects === '' || tasks.some(({ isRoutine }) => !isRoutine);
+  const text = paragraphs(
+    ...changes.plans.map((changePlan) => describeCost(changePlan, handovers).join('\n')),
+    reusedClaims.length > 0
+      ? `The release starts with the data on ${objectNames(reusedClaims)}.`
+      : '',
+    effects || 'The settings do not change.',
+    ...changes.plans.map(formatNotes),
+    showsSteps ? section('Steps:', tasks.map(describeTask).map(numberedStep)) : '',
+  );
+  return `${text}\n`;
 }
 
 const describeTask = ({ text, run }: Task) => (run ? text : `Up to you: ${text}`);
@@ -110,19 +123,28 @@ function describeState(hasChanged: boolean, problems: readonly Problem[]): strin
   return problems.length > 0 ? 'applied' : 'ready';
 }
 
-function formatKeptClaims(namespace: string | undefined, claims: readonly string[]): string {
-  const command = kubectlLine(namespace, 'delete', 'pvc', ...claims);
-  return (
-    `The PVCs of the removed members are kept: ${claims.join(', ')}.\n` +
-    `To delete them: \`${command}\``
-  );
+function listRemaining(
+  { name, namespace }: RenderedRelease,
+  { changes, keptClaims }: ApplyPlan,
+): string[] {
+  const remaining: string[] = [];
+  if (changes.plans.some(updatesClients))
+    remaining.push(
+      `Roll out the new connection settings to all clients of ${name}: ${guide('connect-an-app')}`,
+    );
+  if (keptClaims.length > 0)
+    remaining.push(
+      'Delete the PVCs of the removed members, unless you need them: ' +
+        `\`${kubectlLine(namespace, 'delete', 'pvc', ...keptClaims)}\``,
+    );
+  return remaining;
 }
 
 function hasNewConnectionSettings(release: RenderedRelease, changePlan: Plan | undefined): boolean {
   // A migration replicates from an external server, and clients still connect to that.
   if (release.descriptor.migratesFrom) return false;
   const isInstall = changePlan === undefined;
-  return isInstall || changePlan.steps.some(({ id }) => id === 'update-clients');
+  return isInstall || updatesClients(changePlan);
 }
 
 function formatConnection(release: RenderedRelease): string {

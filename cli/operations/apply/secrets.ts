@@ -12,7 +12,7 @@ import {
   randomPassword,
   type SecretKey,
 } from '../../release';
-import { formatKey, type Step } from '../diff';
+import { canGenerate, formatKey, type Step } from '../diff';
 import type { Context, Task } from './task';
 
 /** The Secrets on the cluster, by name. One that does not exist is undefined. */
@@ -48,7 +48,11 @@ export async function secretTasks(
   for (const copy of copies) checkCopy(copy, secrets);
   if (!context.force) checkPasswordsDiffer(release, secrets);
   const missing = release.secrets.filter((key) => !exists(key, secrets));
-  for (const key of missing) checkCanGenerate(release, key);
+  const ownKey = missing.find((key) => !canGenerate(release, key));
+  if (ownKey)
+    throw new CommandError(
+      `${formatKey(ownKey)} does not exist in the namespace ${release.namespace}; create it first`,
+    );
   for (const key of missing) checkNotInUse(release, key, pods, secrets);
 
   return secretNames(missing).map((name) => {
@@ -120,15 +124,6 @@ function checkPasswordsDiffer({ passwords }: RenderedRelease, secrets: Secrets):
       if (password.trim() !== '') owners.set(password, { user, key });
     }
   }
-}
-
-/** Only passwords can be generated. A migration must use those of the server that it copies. */
-function checkCanGenerate({ passwords, descriptor, namespace }: RenderedRelease, key: SecretKey) {
-  const isPassword = [...passwords.values()].some((password) => isSameKey(password, key));
-  if (isPassword && descriptor.migratesFrom === undefined) return;
-  throw new CommandError(
-    `${formatKey(key)} does not exist in the namespace ${namespace}; create it first`,
-  );
 }
 
 /**

@@ -2,108 +2,76 @@
 // as a Secret with its password, the user must apply that object first.
 
 import { RELEASE_LABEL } from '../../../lib/internal';
-import { kubectlLine } from '../../command';
 import { CommandError, ExitCode } from '../../errors';
 import {
-  filterKind,
   hasReleaseLabel,
+  ignoreFailure,
   type Kubectl,
-  KubectlError,
   type KubeObject,
   mountedClaims,
+  objectTitle,
   usedSecrets,
 } from '../../kube';
 import type { RenderedRelease } from '../../release';
+import { formatKubectlApply, type Manifests } from '../diff';
+
+/** The command that applies all objects of the input that belong to no release. */
+export const applySkippedCommand = (input: Manifests, { namespace }: RenderedRelease) =>
+  `\`${formatKubectlApply(input, namespace, ['-l', `!${RELEASE_LABEL}`])}\``;
 
 /**
  * Checks that the cluster has the skipped objects that a release needs. Otherwise `apply` would
  * create its own Secret or PVC, which the user's version would later overwrite or conflict with.
  *
- * @param skipped the file's objects that belong to no release
  * @throws CommandError if one of them is not applied yet
  */
 export async function checkSkippedObjects(
   kubectl: Kubectl,
-  file: string,
+  input: Manifests,
   release: RenderedRelease,
-  skipped: readonly KubeObject[],
 ): Promise<void> {
   const { name, namespace } = release;
-  const inNamespace = skipped.filter(
-    ({ metadata }) => (metadata?.namespace ?? namespace) === namespace,
-  );
-  const scoped = kubectl.in(namespace);
-  const missing =
-    (await findMissingPolicy(scoped, release, inNamespace)) ??
-    (await findMissingClaim(scoped, release, inNamespace)) ??
-    (await findIncompleteSecret(scoped, release, inNamespace));
-  if (missing === undefined) return;
-  // The suggested command gets --namespace only if the object names none itself. With that flag,
-  // kubectl would reject any of the file's objects that are in other namespaces.
-  const namespaceFlag = missing.metadata.namespace === undefined ? namespace : undefined;
-  const command = kubectlLine(namespaceFlag, 'apply', '-R', '-f', file, '-l', `!${RELEASE_LABEL}`);
-  throw new CommandError(
-    `${name} needs your ${missing.kind} ${missing.metadata.name}, which apply skips; create it ` +
-      `with kubectl first. This applies all objects that belong to no release:\n  \`${command}\``,
-    ExitCode.NEEDS_ATTENTION,
-  );
+  for (const object of input.others) {
+    const isInNamespace = (object.metadata.namespace ?? namespace) === namespace;
+    if (!isInNamespace || !(await isMissing(kubectl.in(namespace), release, object))) continue;
+    throw new CommandError(
+      `${name} needs your ${objectTitle(object)}, which apply skips; create it with kubectl ` +
+        'first. This applies all objects that belong to no release:\n  ' +
+        applySkippedCommand(input, release),
+      ExitCode.NEEDS_ATTENTION,
+    );
+  }
 }
 
-/** A release without its own NetworkPolicy may rely on one that the user has added to the file. */
-async function findMissingPolicy(
+/** Whether the release needs an object of the user's, and the cluster does not have it yet. */
+async function isMissing(
   kubectl: Kubectl,
   release: RenderedRelease,
-  skipped: readonly KubeObject[],
-): Promise<KubeObject | undefined> {
-  if (release.find('NetworkPolicy')) return undefined;
-  for (const policy of filterKind(skipped, 'NetworkPolicy')) {
-    const live = await kubectl.get('networkpolicies.networking.k8s.io', policy.metadata.name);
-    // A live policy that belongs to a release is not the user's, although it has the same name.
-    if (live === undefined || hasReleaseLabel(live)) return policy;
-  }
-  return undefined;
-}
-
-async function findMissingClaim(
-  kubectl: Kubectl,
-  release: RenderedRelease,
-  skipped: readonly KubeObject[],
-): Promise<KubeObject | undefined> {
-  const usedNames = release.objects.flatMap(mountedClaims);
-  for (const claim of filterKind(skipped, 'PersistentVolumeClaim')) {
-    if (!usedNames.includes(claim.metadata.name)) continue;
-    const live = await kubectl.get('persistentvolumeclaims', claim.metadata.name);
-    if (live === undefined) return claim;
-  }
-  return undefined;
-}
-
-/** A Secret that the release uses, and that lacks a key on the cluster which it has in the file. */
-async function findIncompleteSecret(
-  kubectl: Kubectl,
-  release: RenderedRelease,
-  skipped: readonly KubeObject[],
-): Promise<KubeObject | undefined> {
-  const usedNames = release.objects.flatMap(usedSecrets);
-  for (const secret of filterKind(skipped, 'Secret')) {
-    if (!usedNames.includes(secret.metadata.name)) continue;
-    const keys = Object.keys({ ...secret.data, ...secret.stringData });
-    if (await lacksKeys(kubectl, secret.metadata.name, keys)) return secret;
-  }
-  return undefined;
-}
-
-async function lacksKeys(
-  kubectl: Kubectl,
-  name: string,
-  keys: readonly string[],
+  object: KubeObject,
 ): Promise<boolean> {
-  try {
-    const live = await kubectl.get('secrets', name);
-    return live === undefined || keys.some((key) => live.data?.[key] === undefined);
-  } catch (error) {
-    // If `apply` may not read Secrets, it generates no password, so nothing can conflict.
-    if (error instanceof KubectlError && error.failure === 'forbidden') return false;
-    throw error;
+  const { name } = object.metadata;
+  switch (object.kind) {
+    case 'NetworkPolicy': {
+      // A release without its own policy may rely on one that the user has added to the file.
+      if (release.find('NetworkPolicy')) return false;
+      const live = await kubectl.get('networkpolicies.networking.k8s.io', name);
+      // A live policy that belongs to a release is not the user's, although it has the same name.
+      return live === undefined || hasReleaseLabel(live);
+    }
+    case 'PersistentVolumeClaim':
+      if (!release.objects.flatMap(mountedClaims).includes(name)) return false;
+      return (await kubectl.get('persistentvolumeclaims', name)) === undefined;
+    case 'Secret': {
+      if (!release.objects.flatMap(usedSecrets).includes(name)) return false;
+      const keys = Object.keys({ ...object.data, ...object.stringData });
+      const lacksKeys = await kubectl
+        .get('secrets', name)
+        .then((live) => live === undefined || keys.some((key) => live.data?.[key] === undefined))
+        .catch(ignoreFailure('forbidden'));
+      // If `apply` may not read Secrets, it generates no password, so nothing can conflict.
+      return lacksKeys ?? false;
+    }
+    default:
+      return false;
   }
 }

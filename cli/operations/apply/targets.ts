@@ -4,9 +4,8 @@ import { CommandError } from '../../errors';
 import { type Kubectl, type KubeObject, releaseName } from '../../kube';
 import { listReleases, type RenderedRelease } from '../../release';
 import type { Session } from '../../session';
-import { counted } from '../../terminal';
-import { readManifests } from '../diff';
-import { checkSkippedObjects } from './skipped';
+import { listTitles, readManifests } from '../diff';
+import { applySkippedCommand, checkSkippedObjects } from './skipped';
 
 /** One release to apply. */
 export interface Target {
@@ -14,26 +13,32 @@ export interface Target {
   readonly manifests: readonly KubeObject[];
 }
 
-/** The releases in a release file or in manifests. */
-export async function readTargets(file: string, { kubectl, terminal }: Session): Promise<Target[]> {
+/** What `apply` makes of a release file or of manifests. */
+export interface Targets {
+  readonly targets: readonly Target[];
+  /** Tells the user to apply the objects that belong to no release. Empty if there are none. */
+  readonly remaining: readonly string[];
+}
+
+export async function readTargets(file: string, { kubectl, terminal }: Session): Promise<Targets> {
   const { namespace } = await kubectl.target();
-  const { manifests, others, warnings } = await readManifests(file, namespace);
-  terminal.warn(...warnings);
-  if (others.length > 0)
-    terminal.info(
-      `Skipping ${counted(others.length, 'object')} in ${file}: this command installs only ` +
-        'Redis. Use kubectl apply for the rest.',
-    );
-  const releases = listReleases(manifests);
+  const input = await readManifests(file, namespace);
+  terminal.warn(...input.warnings);
+  const releases = listReleases(input.manifests);
   if (releases.length === 0) throw new CommandError(`${file} contains no release StatefulSet`);
   for (const release of releases) {
     checkNamespace(kubectl, release);
-    await checkSkippedObjects(kubectl, file, release, others);
+    await checkSkippedObjects(kubectl, input, release);
   }
-  return releases.map((release) => ({
+  const targets = releases.map((release) => ({
     release,
-    manifests: selectManifests(release, releases, manifests),
+    manifests: selectManifests(release, releases, input.manifests),
   }));
+  if (input.others.length === 0) return { targets, remaining: [] };
+  const skipped = listTitles(input.others);
+  terminal.info(`Skipping ${skipped}: this command applies only releases.`);
+  const command = applySkippedCommand(input, releases[0]);
+  return { targets, remaining: [`Apply ${skipped}, which this command skips: ${command}`] };
 }
 
 /** @throws CommandError if the release's namespace differs from `--namespace` */

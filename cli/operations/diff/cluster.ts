@@ -14,6 +14,7 @@ import {
 } from '../../kube';
 import { listSupportedKinds, releaseSelector } from '../../release';
 import { volumeGrowth, withImmutableFields } from './immutable';
+import { isWorkload, type Workload } from './workloads';
 
 const SHOW_MANAGED_FIELDS = '--show-managed-fields';
 
@@ -89,4 +90,13 @@ export async function dryRun(
   return pairObjects(manifests, stored).map(({ before: manifest, after: result }) =>
     withImmutableFields(result, manifest),
   );
+}
+
+/** The user's workloads that are on the cluster, as they are and as an apply would leave them. */
+export async function dryRunApplications(kubectl: Kubectl, manifests: readonly Workload[]) {
+  if (manifests.length === 0) return [];
+  const installed = await kubectl.in(undefined).send(manifests, 'get', '--ignore-not-found');
+  const existing = pairObjects(installed, manifests).map(({ after }) => after);
+  const applied = await dryRun(kubectl, installed, existing);
+  return pairObjects(installed.filter(isWorkload), applied.filter(isWorkload));
 }

@@ -11,6 +11,8 @@ import {
   type Kubectl,
   type KubeObject,
   objectNames,
+  objectTitle,
+  type Pair,
   pairObjects,
   releaseName,
   type StatefulSet,
@@ -24,26 +26,34 @@ import {
   releaseSelector,
 } from '../../release';
 import { readStatus, replacesPods } from '../../topology';
-import { dryRun, readInstalled } from './cluster';
+import { dryRun, dryRunApplications, readInstalled } from './cluster';
+import type { Manifests } from './manifest-file';
 import { type Changes, compare, type Plan, restartsAll } from './plan';
 import { compareWithRunning, type GroupOnCluster } from './running';
 import { findKeptServiceSettings } from './takeover';
+import type { Workload } from './workloads';
 
 export interface Comparison {
   readonly changes: Changes;
+  /** The user's workloads that could be compared. */
+  readonly applications: readonly Pair<Workload>[];
   /** One paragraph for each risk. */
   readonly risks: string[];
 }
 
-export function diffFiles(before: readonly KubeObject[], after: readonly KubeObject[]): Comparison {
-  const changes = compare(before, after);
-  return { changes, risks: [...findRemovalRisks(changes), ...findNamespaceRisks(changes)] };
+export function diffFiles(before: Manifests, after: Manifests): Comparison {
+  const changes = compare(before.manifests, after.manifests);
+  return {
+    changes,
+    applications: pairObjects(before.applications, after.applications),
+    risks: [...findRemovalRisks(changes), ...findNamespaceRisks(changes)],
+  };
 }
 
 /** @param allowsNew whether the user has confirmed that a release that is not installed is new */
 export async function diffCluster(
   kubectl: Kubectl,
-  manifests: readonly KubeObject[],
+  { manifests, applications }: Manifests,
   allowsNew: boolean,
 ): Promise<Comparison> {
   const before = await readInstalled(kubectl, manifests);
@@ -58,12 +68,15 @@ export async function diffCluster(
   const risks = [
     ...findRemovalRisks(changes),
     ...pruning,
+    ...findTakeoverRisks(changes),
     ...findKeptServiceSettings(before, manifests),
     ...newReleases.flatMap(findReusedClaimRisks),
     ...lockouts.flat(),
     ...renames,
   ];
-  return { changes, risks };
+  // The user may have rights only to the release.
+  const compared = await dryRunApplications(kubectl, applications).catch(ignoreFailure());
+  return { changes, applications: compared ?? [], risks };
 }
 
 /**
@@ -150,6 +163,16 @@ function findRemovalRisks({ leftBehind, plans }: Changes): string[] {
   return releasesExcept(leftBehind, planned).map(
     (set) => `The release ${releaseName(set)} is removed. A sync with pruning deletes it.`,
   );
+}
+
+function findTakeoverRisks({ takenOver }: Changes): string[] {
+  if (takenOver.length === 0) return [];
+  return [
+    `This takes ${takenOver.map(objectTitle).join(', ')} from another owner. Apply with ` +
+      '--server-side --force-conflicts, then again without these flags. A client-side apply ' +
+      "alone would keep the old owner's selector labels; a server-side apply alone would keep " +
+      'later applies from removing fields.',
+  ];
 }
 
 /**

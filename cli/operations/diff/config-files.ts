@@ -2,25 +2,22 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { Conf, codeLines, settingName } from '../../release';
-import { differences } from './differences';
+import { type Detail, differences } from './differences';
 
 type Files = { readonly [name: string]: string | undefined };
 
 /**
- * Diffs two ConfigMaps. A config file gets a line for each change, such as
- * `redis.conf: maxmemory 186mb -> 35mb`. Other changed files are only named: `files: a.sh, b.sh`.
+ * Diffs two ConfigMaps. A config file gets a detail for each change, such as
+ * `redis.conf: maxmemory 186mb -> 35mb`. Other changed files are only named.
  */
-export function describeFileChanges(before: Files = {}, after: Files = {}): string[] {
-  const lines: string[] = [];
-  const otherFiles: string[] = [];
-  for (const { path: file } of differences(before, after)) {
+export function describeFileChanges(before: Files = {}, after: Files = {}): Detail[] {
+  return differences(before, after).flatMap(({ path: file }) => {
     // The README in the pods is help for people on call, and does not affect the servers.
-    if (file === 'README') continue;
+    if (file === 'README') return [];
     const changes = describeConfigChanges(file, before[file], after[file]);
-    if (changes.length === 0) otherFiles.push(file);
-    lines.push(...changes.map((change) => `${file}: ${change}`));
-  }
-  return otherFiles.length > 0 ? [...lines, `files: ${otherFiles.join(', ')}`] : lines;
+    if (changes.length === 0) return { field: `files.${file}`, change: 'changed' };
+    return changes.map((change) => ({ field: file, change }));
+  });
 }
 
 /** Empty if this is not a config file, or if none of its settings has changed. */

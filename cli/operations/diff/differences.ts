@@ -43,7 +43,7 @@ function namedParts(value: unknown): Map<string, unknown> | undefined {
 }
 
 /** The start of a path, which the output omits for brevity: `spec.template.spec.containers.` */
-const PATH_PREFIX = /^(spec\.)?(jobTemplate\.spec\.)?(template\.)?(spec\.)?((initC|c)ontainers\.)?/;
+const PATH_PREFIX = /^((spec|jobTemplate|template|metadata|containers|initContainers)\.)+/;
 
 /** The value of an environment variable, `env.TZ.value`. Captures `env.TZ`. */
 const ENV_VALUE = /(\benv\.\w+)\.value$/;
@@ -54,14 +54,21 @@ const SHORT_LINE = /^.{0,80}$/;
 const isShortScalar = (value: unknown) =>
   typeof value !== 'object' && SHORT_LINE.test(String(value));
 
-/** `redis.image: redis:8.4 -> redis:8.6`. Long values are left out. */
-export function describeDifference({ path, before, after }: Difference): string {
+/** A change in words. It is shown as `redis.image: redis:8.4 -> redis:8.6`. */
+export interface Detail {
+  /** A field, or a file of a ConfigMap. */
+  readonly field: string;
+  readonly change: string;
+}
+
+export function describeDifference({ path, before, after }: Difference): Detail {
   const field = path.replace(PATH_PREFIX, '').replace(ENV_VALUE, '$1');
-  const oldValue = before ?? 'unset';
-  const newValue = after ?? 'unset';
-  if (isShortScalar(oldValue) && isShortScalar(newValue))
-    return `${field}: ${oldValue} -> ${newValue}`;
-  if (before == null) return `${field}: added`;
-  if (after == null) return `${field}: removed`;
-  return `${field}: changed`;
+  return { field, change: describeValues(before ?? 'unset', after ?? 'unset') };
+}
+
+/** Long values are left out. */
+function describeValues(before: unknown, after: unknown): string {
+  if (isShortScalar(before) && isShortScalar(after)) return `${before} -> ${after}`;
+  if (before === 'unset') return 'added';
+  return after === 'unset' ? 'removed' : 'changed';
 }

@@ -101,6 +101,10 @@ export function missingSecrets(change: Change): SecretKey[] {
   return after.secrets.filter((key) => !includesKey(available, key));
 }
 
+/** `apply` generates only passwords. A migration must use those of the server that it copies. */
+export const canGenerate = ({ passwords, descriptor }: RenderedRelease, key: SecretKey) =>
+  includesKey([...passwords.values()], key) && descriptor.migratesFrom === undefined;
+
 const includesKey = (keys: readonly SecretKey[], wanted: SecretKey) =>
   keys.some((key) => isSameKey(key, wanted));
 

@@ -1,6 +1,6 @@
 export * from './cluster';
 export * from './compare';
-export { differences } from './differences';
+export { canGenerate } from './findings';
 export { volumeGrowth } from './immutable';
 export * from './manifest-file';
 export * from './plan';
@@ -9,3 +9,5 @@ export * from './steps';
 export * from './table';
 export * from './takeover';
 export * from './text';
+export * from './verdict';
+export { changesPodTemplate } from './workloads';

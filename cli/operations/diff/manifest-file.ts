@@ -5,8 +5,9 @@ import { basename, join } from 'node:path';
 import { App } from 'cdk8s';
 import { CommandError } from '../../errors';
 import { readInput } from '../../files';
-import { hasReleaseLabel, type KubeObject, objectTitle } from '../../kube';
+import { findPodSpec, hasReleaseLabel, type KubeObject, objectTitle } from '../../kube';
 import { parseDocuments, readReleases, YamlFileError } from '../../release-file';
+import { isWorkload, type Workload } from './workloads';
 
 /** How the YAML parser names a manifest file in its errors, and how large one may be. */
 const MANIFEST_FORMAT = {
@@ -31,10 +32,15 @@ interface InputFile {
 
 /** What a file or a directory declares. */
 export interface Manifests {
+  readonly path: string;
   /** The objects that belong to a release. They lack the fields that the API server fills in. */
   readonly manifests: KubeObject[];
-  /** All other objects. */
+  /** All other objects, as they are in the file. `apply` skips them. */
   readonly others: KubeObject[];
+  /** The workloads among the other objects, with the default namespace. */
+  readonly applications: Workload[];
+  /** `kubectl apply` and `apply` refuse `--namespace` if an object is in another namespace. */
+  readonly spansNamespaces: boolean;
   /** Whether the manifests were rendered from release files. */
   readonly isReleaseFile: boolean;
   readonly warnings: string[];
@@ -128,20 +134,12 @@ function parseObjects({ path, text }: InputFile): KubeObject[] {
       return kind === 'List' ? items : [content as KubeObject];
     },
   );
-  for (const object of objects.filter(hasReleaseLabel)) checkWellFormed(path, object);
-  // Drop the empty documents.
-  return objects.filter(Boolean);
-}
-
-/** Far more than any release has. A comparison lists every pod by name. */
-const MAX_REPLICAS = 1000;
-
-function checkWellFormed(path: string, object: KubeObject): void {
-  const { name } = object.metadata;
-  if (typeof object.kind !== 'string' || typeof name !== 'string')
+  const isNamed = (object: KubeObject | null) =>
+    typeof object?.kind === 'string' && typeof object.metadata?.name === 'string';
+  if (!objects.filter(hasReleaseLabel).every(isNamed))
     throw new CommandError(`${path}: an object has no kind or no name`);
-  if (object.kind === 'StatefulSet' && object.spec?.replicas > MAX_REPLICAS)
-    throw new CommandError(`${path}: ${name} has ${object.spec.replicas} replicas`);
+  // Drop what kubectl could not apply either, such as an empty document.
+  return objects.filter(isNamed);
 }
 
 /** @throws CommandError if two files declare the same object of a release */
@@ -161,26 +159,32 @@ function checkDeclaredOnce(files: readonly { path: string; objects: KubeObject[]
   }
 }
 
-const WORKLOAD_KINDS = ['StatefulSet', 'Deployment', 'Job', 'CronJob'];
-
 /**
  * Synth puts the workloads last, because a container gets environment variables only for the
  * Services that exist when it starts. With one file per object, that order must be restored.
  */
 function putWorkloadsLast(objects: readonly KubeObject[]): KubeObject[] {
-  const isWorkload = ({ kind }: KubeObject) => WORKLOAD_KINDS.includes(kind);
-  const nameOf = (object: KubeObject) => String(object.metadata?.name);
-  const byName = [...objects].sort((left, right) => compareNames(nameOf(left), nameOf(right)));
-  return [...byName.filter((object) => !isWorkload(object)), ...byName.filter(isWorkload)];
+  const hasPods = (object: KubeObject) => findPodSpec(object) !== undefined;
+  const byName = [...objects].sort((a, b) => compareNames(a.metadata.name, b.metadata.name));
+  return [...byName.filter((object) => !hasPods(object)), ...byName.filter(hasPods)];
 }
 
 /** Separates the objects of releases from all others, and gives them the default namespace. */
 function splitObjects(path: string, objects: readonly KubeObject[], namespace: string | undefined) {
-  const manifests = objects.filter(hasReleaseLabel).map((object) => {
-    // The object's own namespace, if it has one, replaces the default.
-    const metadata = Object.assign({ namespace }, object.metadata);
-    return { ...object, metadata } as KubeObject;
+  // The object's own namespace, if it has one, replaces the default.
+  const withNamespace = <T extends KubeObject>(object: T): T => ({
+    ...object,
+    metadata: Object.assign({ namespace }, object.metadata),
   });
+  const manifests = objects.filter(hasReleaseLabel).map(withNamespace);
   if (manifests.length === 0) throw new CommandError(`${path} has no manifests of a release`);
-  return { manifests, others: objects.filter((object) => !hasReleaseLabel(object)) };
+  const others = objects.filter((object) => !hasReleaseLabel(object));
+  const namespaces = [...manifests, ...others].map(({ metadata }) => metadata.namespace);
+  return {
+    path,
+    manifests,
+    others,
+    applications: others.filter(isWorkload).map(withNamespace),
+    spansNamespaces: new Set(namespaces.filter(Boolean)).size > 1,
+  };
 }

@@ -13,7 +13,7 @@ import {
 } from '../../kube';
 import { listReleases, type RenderedRelease } from '../../release';
 import { type Change, type LiveState, type Row, selectTopology } from '../../topology';
-import { type Effect, joinReplacements, listObjectEffects, listPodEffects } from './effects';
+import { type Effect, listEffects } from './effects';
 import { joinSteps, listSteps, resolveSteps, type Step } from './steps';
 import { listRows } from './table';
 
@@ -68,14 +68,13 @@ export interface Plan {
 
 export const restartsAll = ({ steps }: Plan) => steps.some(({ id }) => id === 'restart-all');
 
+export const updatesClients = ({ steps }: Plan) => steps.some(({ id }) => id === 'update-clients');
+
 /** The effects of applying changed manifests to installed releases. */
 export interface Changes {
   /** One for each release that is already installed. */
   readonly plans: readonly Plan[];
-  /** The pods that are replaced, added or removed. */
-  readonly podEffects: readonly Effect[];
-  /** The changes to existing objects that replace no pod. */
-  readonly objectEffects: readonly Effect[];
+  readonly effects: readonly Effect[];
   readonly added: readonly KubeObject[];
   /** Objects of another owner, such as a Helm chart, that the manifests overwrite. */
   readonly takenOver: readonly KubeObject[];
@@ -95,12 +94,10 @@ export function compare(installed: readonly KubeObject[], after: readonly KubeOb
   const before = filterDeclared(installed);
   const managed = before.filter(hasReleaseLabel);
   const foreign = subtractObjects(before, managed);
-  const pairs = pairObjects(managed, after);
   const plans = planReleases(managed, after);
   return {
     plans,
-    podEffects: joinReplacements(pairs.flatMap((pair) => listPodEffects(pair, pairs))),
-    objectEffects: pairs.flatMap((pair) => listObjectEffects(pair, pairs)),
+    effects: listEffects(pairObjects(managed, after)),
     added: subtractObjects(after, before),
     takenOver: pairObjects(foreign, after).map((pair) => pair.after),
     leftBehind: subtractObjects(managed, after).filter((object) => !isDeletedByStep(object, plans)),

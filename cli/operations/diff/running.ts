@@ -31,6 +31,7 @@ import type { Effect } from './effects';
 import { missingSecrets } from './findings';
 import { losesRoom } from './memory';
 import { type Changes, compare, mergePlans, type Plan, planChange, splitByGroup } from './plan';
+import type { Workload } from './workloads';
 
 /** What is on the cluster for one replica group of a file. */
 export interface GroupOnCluster {
@@ -42,13 +43,19 @@ export interface GroupOnCluster {
   readonly objects: readonly KubeObject[];
 }
 
-type Workload = Extract<KubeObject, { kind: 'StatefulSet' | 'Deployment' }>;
-
 /** Whether the controller has seen a workload's latest spec. */
 export function isObserved(workload?: Workload): boolean {
   const observed = workload?.status?.observedGeneration;
   const latest = workload?.metadata.generation;
   return observed !== undefined && latest !== undefined && observed >= latest;
+}
+
+/** Whether a StatefulSet has an unfinished update. */
+export function isUpdating(set: StatefulSet | undefined, pods: readonly Pod[] = []): boolean {
+  const { currentRevision, updateRevision } = set?.status ?? {};
+  // A StatefulSet that was just recreated has only one revision, even if its pods have others.
+  const hasOutdatedPod = pods.some((pod) => podRevision(pod) !== updateRevision);
+  return currentRevision !== updateRevision || hasOutdatedPod;
 }
 
 /**
@@ -65,8 +72,9 @@ export async function compareWithRunning(
     groups.map((group) => reconstructSets(kubectl, group, after)),
   );
   const comparisons = compareEachRevision(setsByGroup, before, after);
-  // Only one comparison can be shown, so choose the one with the most effects on pods.
-  const [largest] = comparisons.sort((a, b) => b.podEffects.length - a.podEffects.length);
+  // Only one comparison can be shown, so choose the one with the most changes.
+  const countDetails = ({ effects }: Changes) => effects.flatMap(({ details }) => details).length;
+  const [largest] = comparisons.sort((a, b) => countDetails(b) - countDetails(a));
   const plans = await Promise.all(
     largest.plans.map((_, releaseIndex) => {
       const changes = comparisons.map((comparison) => comparison.plans[releaseIndex].change);
@@ -74,7 +82,7 @@ export async function compareWithRunning(
     }),
   );
   const repairs = groups.flatMap((group) => repairEffects(group, before, after));
-  return { ...largest, podEffects: [...repairs, ...largest.podEffects], plans };
+  return { ...largest, effects: [...repairs, ...largest.effects], plans };
 }
 
 /**
@@ -113,19 +121,15 @@ function repairEffects(
   before: readonly KubeObject[],
   after: readonly KubeObject[],
 ): Effect[] {
-  const { currentRevision, updateRevision } = set?.status ?? {};
   const pods = release.filterPods(objects);
-  const stuck = pods.filter((pod) => !isReady(pod) && podRevision(pod) === updateRevision);
-  // A StatefulSet that was just recreated has only one revision, even if its pods have others.
-  const isUpdating =
-    currentRevision !== updateRevision || pods.some((pod) => podRevision(pod) !== updateRevision);
-  if (!isUpdating || stuck.length === 0) return [];
-  const summary = `repaired: ${objectNames(stuck)}, where an earlier update is stuck`;
+  const latestRevision = set?.status?.updateRevision;
+  const stuck = pods.filter((pod) => !isReady(pod) && podRevision(pod) === latestRevision);
+  if (!isUpdating(set, pods) || stuck.length === 0) return [];
+  const title = `repaired: ${objectNames(stuck)}, where an earlier update is stuck`;
   // The stuck pods run the StatefulSet's latest template, so compare with that.
-  const { podEffects } = compare(before, after);
-  return podEffects
-    .filter(({ replacedMembers }) => replacedMembers?.includes(stuck[0].metadata.name))
-    .map(({ details }) => ({ summary, details }));
+  return compare(before, after)
+    .effects.filter(({ object }) => object === findDryRunResult(release, after))
+    .map((effect) => ({ ...effect, title }));
 }
 
 /** Reads the facts that no manifest shows, as far as the user's permissions allow. */
@@ -240,7 +244,5 @@ function hasServed(pod: Pod, set?: StatefulSet): boolean {
   if (isReady(pod)) return true;
   if (pod.metadata.deletionTimestamp || pod.status.phase !== 'Running') return false;
   if (set === undefined) return true;
-  const { currentRevision, updateRevision } = set.status ?? {};
-  const isUpdating = currentRevision !== updateRevision;
-  return isUpdating && podRevision(pod) === currentRevision;
+  return isUpdating(set) && podRevision(pod) === set.status?.currentRevision;
 }

@@ -440,6 +440,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     title: 'Turn persistence on, or switch between append-only file and snapshots',
     props: ['redisConfig'],
     reason: 'Each new pod copies the data from the master. Do not delete all pods meanwhile.',
+    dataRisk: 'at risk if all pods stop during the rollout',
     background: 'With only snapshots, recent writes are lost if all pods crash.',
     when: (change) =>
       changesPersistence(change) &&
@@ -465,6 +466,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     reason:
       'The data survives the rollout, but from then on it is lost whenever all pods are down at ' +
       'once.',
+    dataRisk: 'no longer kept on disk',
     // One server loses its data in the rollout, which the next row covers.
     when: (change) =>
       change.after.members > 1 &&
@@ -541,6 +543,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     reason:
       'Take a backup first. Once the master runs the new engine there is no rollback, because ' +
       'the old engine cannot read the new format.',
+    dataRisk: 'the old engine cannot read it afterward',
     when: (change) => readsOldData(change) && !change.before.engine.canRead(change.after.engine),
     describe: describeEngines,
   },

@@ -12,7 +12,7 @@ import {
   parseBackupName,
   type ReleaseStatus,
 } from '../../release';
-import { counted, duration, size, table, wrapped } from '../../terminal';
+import { counted, duration, size, table, withPrefix, wrapped } from '../../terminal';
 import type { SummaryLine, Topology } from '../../topology';
 
 /** A status, with the release's topology, which knows how to summarize it. */
@@ -51,20 +51,27 @@ export function formatStatus(
 ): string {
   const { problems, warnings, readErrors } = status;
   const summary = topology.summarize(status);
-  const lines: string[] = [];
+  const verdict = formatProblems(problems, columns).trim() || describeCalm(status);
+  const lines = [verdict, ''];
   for (const [title, text] of listSummaryLines(status, summary, context)) {
     if (text) lines.push(withPrefix(title.padEnd(TITLE_WIDTH), text, columns));
   }
   lines.push('', ...splitTable(summary.table ?? memberTable(status), columns));
-  if (problems.length > 0) lines.push(formatProblems(problems, columns).trimEnd());
   lines.push(...bulletList('Warnings:', warnings, columns));
   const unreadable = readErrors.map(({ subject, message }) => `${subject}: ${message}`);
   lines.push(...bulletList('Not seen:', unreadable, columns));
-  if (hasNothingToReport(status)) {
-    const verdict = warnings.length === 0 ? 'All is well.' : 'No problems.';
-    lines.push('', colored('green', verdict));
-  }
   return `${lines.join('\n')}\n`;
+}
+
+/** The verdict on a release in which no problem was found. */
+function describeCalm(status: ReleaseStatus): string {
+  if (status.update) return 'An update is under way, and restarts the members.';
+  if (status.underWay) return `Under way: ${status.underWay}.`;
+  if (!hasNothingToReport(status)) return 'The state is unknown: see what could not be read below.';
+  return colored(
+    'green',
+    status.warnings.length === 0 ? 'All is well.' : 'No problems, but see the warnings.',
+  );
 }
 
 /** The lines above the table, each a title and a text. One without a text is not shown. */
@@ -92,12 +99,6 @@ function memberTable({ members }: ReleaseStatus): string[][] {
     Object.values(MEMBER_COLUMNS).map((column) => String(column(member) ?? '')),
   );
   return [Object.keys(MEMBER_COLUMNS), ...rows];
-}
-
-/** Wraps text after a prefix, and aligns its later lines with the first. */
-function withPrefix(prefix: string, text: string, columns: number): string {
-  const indented = wrapped(text, columns, ' '.repeat(prefix.length));
-  return prefix + indented.slice(prefix.length);
 }
 
 /** Empty if there are no items. */

@@ -22,6 +22,7 @@ import {
   readDataSettings,
   readDescriptor,
 } from '../../release';
+import { isUpdating } from '../diff';
 
 /** @throws CommandError if the data would not outlive the release */
 export function checkKeepsData(name: string, objects: readonly KubeObject[]): void {
@@ -100,12 +101,8 @@ export async function recordDataSettings(
   const release = new RenderedRelease(set, objects);
   const claims = release.filterClaims(objects).map(objectReference);
   if (claims.length === 0) return;
-  const { currentRevision, updateRevision } = set.status ?? {};
-  const isUpdating =
-    currentRevision !== updateRevision ||
-    release.filterPods(objects).some((pod) => podRevision(pod) !== currentRevision);
   // With a trailing hyphen, kubectl removes the annotation.
-  const annotation = isUpdating
+  const annotation = isUpdating(set, release.filterPods(objects))
     ? `${DATA_ANNOTATION}-`
     : `${DATA_ANNOTATION}=${JSON.stringify(readDataSettings(release))}`;
   await kubectl

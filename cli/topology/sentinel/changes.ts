@@ -145,11 +145,11 @@ export const changeRows: readonly Row[] = [
     title: 'Grow from one server to several members',
     props: ['members', 'proxy.enabled'],
     reason:
-      'The new members copy the data, then the old pod is replaced and the Sentinels elect a ' +
-      'master. No acknowledged write is lost. The client Service, which has the name of the ' +
-      'release, now also leads to read-only replicas. If you have set `maxmemory`, a larger ' +
-      'replication backlog (`repl-backlog-size`) takes a part of it.',
+      'The client Service, which has the name of the release, now also leads to read-only ' +
+      'replicas. If you have set `maxmemory`, a larger replication backlog takes a part of it.',
     background:
+      'The new members copy the data, then the old pod is replaced and the Sentinels elect a ' +
+      'master. No acknowledged write is lost. ' +
       `Writes stop once, for about \`failover.downAfter\` plus ${ELECTION_SECONDS} seconds. With ` +
       '`proxy: {}`, clients keep the host `<name>-master`. If `diff` compares with the cluster, ' +
       'it also checks that the data leaves room for the backlog.',
@@ -265,6 +265,7 @@ export const changeRows: readonly Row[] = [
     title: 'Change the source of a migration',
     props: ['migration.from'],
     steps: ['check-source'],
+    dataRisk: 'overwritten',
     reason: 'Each new pod replaces its data with the data of the new source server.',
     when: (change) =>
       staysOn(change, isMigrating) && differs(change, ({ descriptor }) => descriptor.migratesFrom),

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { diffFiles } from '../../../cli/operations/diff';
+import { compare } from '../../../cli/operations/diff';
 import { CHART, type Outcome, synth, template, withChart } from '../../support/chart/helm';
 import type { Values } from '../../support/manifests';
 
@@ -147,7 +147,7 @@ const unchecked = Object.values(UNCHECKED).flatMap((ids) => ids.split(' '));
 
 function findRows(before: Values, after: Values): string[] {
   const [old, next] = [before, after].map((values) => synth(values).objects ?? []);
-  const found = diffFiles(old, next).changes.plans.flatMap((plan) => plan.rows);
+  const found = compare(old, next).plans.flatMap((plan) => plan.rows);
   return found.map(({ id }) => id).filter((id) => id in rows && !unchecked.includes(id));
 }
 

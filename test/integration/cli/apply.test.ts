@@ -77,15 +77,15 @@ test('creates a missing backup PVC once, without the label of the release', asyn
 test('warns of downtime, and ends with what clients need after it', async () => {
   const installed = await succeed();
   expect(installed.output).toMatch(/redis\.shop\.svc:26379\n.*redis\n.*key redis-password\n$/);
-  expect((await succeed(DOUBLED, ['--dry-run'])).output).not.toContain('downtime');
+  expect((await succeed(DOUBLED, ['--dry-run'])).output).toMatch(/^Downtime: writes pause/);
   const { output } = await succeed(USERS);
-  expect(output).toContain('20 s of downtime');
+  expect(output).toMatch(/^Downtime: about 20 s.*Still to do:\n- Roll out .*\n$/s);
   expect(output?.match(/User: .*/g)).toEqual([expect.stringMatching(/app, .* redis-password$/)]);
 });
 
 test('names the PVCs that removed members leave behind', async () => {
   await install({ members: 5 });
-  expect((await succeed()).output).toMatch(/kept: data-redis-3, data-redis-4\.\n/);
+  expect((await succeed()).output).toMatch(/delete pvc data-redis-3 data-redis-4`\n$/);
 });
 
 test('with several releases, a failure says which of them have changed', async () => {
@@ -206,7 +206,9 @@ test("keeps its NetworkPolicy until the file's own replacement exists", async ()
   expect((await run(['apply', file, '--yes'])).code).toBe(2);
   expect(cluster.writes).toEqual([]);
   addForeign('NetworkPolicy', 'own');
-  expect(await run(['apply', file, '--yes'])).not.toHaveProperty('code');
+  const result = await run(['apply', file, '--yes']);
+  expect(result).not.toHaveProperty('code');
+  expect(result.output).toMatch(/Apply NetworkPolicy own, .*kubectl -n shop apply -l .*\n$/);
 });
 
 /** Applies settings, and is killed after the first write that matches. */
@@ -401,8 +403,8 @@ describe('larger volumes after kubectl rollout restart', () => {
     cluster.restart();
     expect((await succeed({ members: 1 })).output).toContain('up to date');
     const { output } = await succeed({ members: 1, ...LARGER }, ['--dry-run']);
-    expect(output).toContain('downtime');
-    expect((await run(['diff', await rendered()])).output).toContain('replaced: redis-0');
+    expect(output).toContain('Downtime: about');
+    expect((await run(['diff', await rendered()])).output).toContain('Restarts: 1 member');
   });
 });
 
@@ -775,7 +777,7 @@ test('a preview names a new user and its keys, but no ACL rules', async () => {
   const shop = { name: 'shop', keys: ['*'] };
   await install(users(shop));
   const { output } = await succeed(users(shop, { name: 'orders', keys: ['w:*'] }), ['--dry-run']);
-  expect(flat(output)).toMatch(/new user orders, with the keys w:\*.* up to 3 times/);
+  expect(flat(output)).toMatch(/up to 3 times.*new user orders, with the keys w:\*/);
   expect(output).not.toMatch(/[+-]@|\+ping/);
 });
 

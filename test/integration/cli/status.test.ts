@@ -29,5 +29,5 @@ test.each([80, 120])('fits %d columns, and leaves nothing out', async (columns) 
   };
   const { screen } = await inTerminal(['status'], { kubectl: cluster(broken), columns });
   expect(screen.split('\n').filter((line) => line.length > columns)).toEqual([]);
-  expect(screen).toMatch(/^cluster +prod$.*RESTARTS.*node-0 +north.*Insufficient/ms);
+  expect(screen).toMatch(/^Problems:.*Insufficient.*^cluster +prod$.*RESTARTS.*node-0 +north/ms);
 });

@@ -37,7 +37,7 @@ const VERBS: Record<string, Row> = {
     nodeDown: [2, /nothing was changed, because redis-\d is not/],
   },
   'diff changed.k8s.yaml --allow-new': {
-    noRelease: [0, /^New:/],
+    noRelease: [0, /^New:/m],
     readOnly: denied('(create|patch)'),
     nodeDown: [0, /slowlog-max-len/],
   },

@@ -1,7 +1,7 @@
 import { parseQuantity } from '../../../cli/kube';
 import {
   compare,
-  formatCost,
+  describeCost,
   listRows,
   listSteps,
   planChange,
@@ -619,13 +619,10 @@ test.each<{ name: string; before: RedisProps; after: RedisProps }>([
   },
   { name: 'another backup schedule', before: backup('0 2 * * *'), after: backup('0 3 * * *') },
 ])('objects: $name rolls, and replaces no member', ({ before, after }) => {
-  const { plans, podEffects, objectEffects, added } = compare(
-    renderObjects(before),
-    renderObjects(after),
-  );
+  const { plans, effects, added } = compare(renderObjects(before), renderObjects(after));
   expect(plans[0].verdict).toBe('rolls');
-  expect(podEffects).toEqual([]);
-  expect(objectEffects.length + added.length).toBeGreaterThan(0);
+  expect(describeCost(plans[0])[1]).toBe('Restarts: none of the ready members');
+  expect(effects.length + added.length).toBeGreaterThan(0);
 });
 
 test.each([
@@ -759,7 +756,7 @@ describe('growth from one server', () => {
   ])('with %j is one rollout, which stops writes for about %d s', (props, seconds) => {
     const growth = plan(one, { ...grown, ...props });
     expect(growth).toMatchObject({ verdict: 'rolls', rows: [{ id: 'growth' }] });
-    expect(formatCost(growth)).toBe(`Cost: writes stop once, for about ${seconds} s.`);
+    expect(describeCost(growth)[0]).toBe(`Downtime: writes stop once, for about ${seconds} s`);
   });
 
   test.each<RedisProps>([{ auth: Auth.acl() }, oneWay, cache, { maxmemory: '100Mi' }])(
@@ -922,8 +919,7 @@ test('each release of a file has its own verdict', () => {
 
 describe('what the API server adds to objects is no change', () => {
   const NONE = {
-    podEffects: [],
-    objectEffects: [],
+    effects: [],
     added: [],
     leftBehind: [],
     plans: [{ verdict: 'rolls' }],

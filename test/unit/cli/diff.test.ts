@@ -1,11 +1,13 @@
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { App } from 'cdk8s';
+import { App, Chart } from 'cdk8s';
+import { Deployment } from 'cdk8s-plus-34';
 import fc from 'fast-check';
 import { parseAllDocuments } from 'yaml';
 import { run } from '../../../cli';
 import { readReleases } from '../../../cli/release-file';
+import { Auth, Engine, Redis, type RedisProps, RedisStorage, Tls } from '../../../lib';
 import { failed, fakeKubectl, forbidden } from '../../support/cli/kubectl';
 import { type Fixture, find, type Manifest } from '../../support/manifests';
 
@@ -67,14 +69,18 @@ test('shows the directives that change, and ends with 0 if the change rolls', as
   expect(
     await diff('redisConfig: { hz: 20, timeout: 5 }', 'redisConfig: { hz: 30, loglevel: warning }'),
   ).toEqual({
-    output: `Pods:
-  replaced: redis-0, redis-1, redis-2
-    redis.conf: hz 20 -> 30
-    redis.conf: - timeout 5
-    redis.conf: + loglevel warning
+    output: `For redis in shop, kubectl apply or a GitOps sync is enough.
+Downtime: writes pause up to 3 times, for about a second
+Restarts: 3 members, in a rolling update
+Data:     no risk
+Clients:  none was found to compare
 
-Cost: writes pause up to 3 times, for about a second.
-For redis in shop, kubectl apply or a GitOps sync is enough. Or run:
+StatefulSet redis:
+  - redis.conf: hz 20 -> 30
+  - redis.conf: - timeout 5
+  - redis.conf: + loglevel warning
+
+Unless Argo CD, Flux or Helm manages the release, you can also run:
   npx cdk8s-redis-ha apply new.yaml -n shop
 `,
     code: 0,
@@ -119,7 +125,7 @@ test.each([
 
 test('a new descriptor alone still replaces the pods', async () => {
   const file = written(readFileSync(plain, 'utf8').replace('"version":1', '"more":1,"version":1'));
-  expect((await run(['diff', plain, file])).output).toMatch(/^Pods:\n {2}replaced: .*\n\n/);
+  expect((await run(['diff', plain, file])).output).toContain('Restarts: 3 members');
 });
 
 test('a namespace that only one file sets may move the release', async () => {
@@ -174,7 +180,7 @@ test('compares the data of a ConfigMap that no pod mounts', async () => {
   const alerts = (team: string) =>
     `metrics: { alerts: { format: ConfigMap, alertLabels: { team: ${team} } } }`;
   expect((await diff(alerts('shop'), alerts('platform'))).output).toMatch(
-    /^Other changes:\n {2}ConfigMap /,
+    /^Restarts: none.*^ConfigMap /ms,
   );
 });
 
@@ -192,6 +198,51 @@ test('only commands are wider than 80 columns', async () => {
   expect(
     output.split('\n').filter((line) => line.length > 80 && !/kubectl|npx/.test(line)),
   ).toEqual([]);
+});
+
+/** The manifests of a release, and of an application that connects to it unless told otherwise. */
+function withApplication({ connects = true, ...props }: RedisProps & { connects?: boolean }) {
+  const app = new App();
+  const chart = new Chart(app, 'shop', { namespace: 'shop' });
+  const redis = new Redis(chart, 'redis', props);
+  const web = new Deployment(chart, 'web', { containers: [{ image: 'web' }] });
+  if (connects) redis.connect(web, { user: props.auth && 'a' });
+  return written(app.synthYaml());
+}
+
+const users = (...names: string[]) => ({
+  auth: Auth.acl({ users: names.map((name) => ({ name, keys: [name] })) }),
+});
+
+test.each<[string, object, object?]>([
+  ['pause.*3 members.*no risk.*none', { resources: { redis: { memoryLimit: '2Gi' } } }],
+  ['pause.*3 members.*no risk.*none', { redisConfig: { timeout: 900 } }],
+  [
+    'pause.*3 members.*no risk',
+    { engine: Engine.redis('8.2.11') },
+    { engine: Engine.redis('8.2.10') },
+  ],
+  ['pause.*3 members.*no risk.*none', { labels: { team: 'shop' } }],
+  ['pause.*3 members.*no risk.*none', { metrics: { enabled: false } }],
+  ['pause.*3 members.*no risk.*web', { members: 5 }],
+  ['none.*none.*no risk.*web', {}, { connects: false }],
+  ['not enough.*none.*none', { storage: RedisStorage.persistentVolumeClaim({ size: '16Gi' }) }],
+  ['not enough.*pause.*3 members', users('a', 'b'), users('a')],
+  ['not enough.*20 s.*at once.*new connection.*web', { tls: Tls.fromSecret('tls') }],
+  ['stop once.*1 member.*no risk.*none', { proxy: {} }, { members: 1 }],
+  ['not enough.*stop once.*new connection.*web', {}, { members: 1 }],
+  ['pause.*cannot read', {}, { engine: Engine.redis('7.2') }],
+])('five lines give the verdict (%s), and 40 each change once', async (verdict, to, from = {}) => {
+  const { output = '' } = await run(['diff', withApplication(from), withApplication(to)]);
+  const lines = output.trimEnd().split('\n');
+  expect(lines.slice(0, 5).join()).toMatch(new RegExp(verdict));
+  expect(lines.length).toBeLessThanOrEqual(40);
+  const changes = lines.filter((line) => line.startsWith('  - '));
+  expect(changes).toEqual([...new Set(changes)]);
+  expect(output).not.toContain('ingress: changed');
+  // `apply` is offered only with what it does not do.
+  expect(output).not.toMatch(/ha apply(?!.*Deployment shop-web)/s);
+  expect(/you: step 1, step 4/.test(output)).toBe('tls' in to);
 });
 
 describe('with the cluster', () => {
@@ -216,6 +267,15 @@ describe('with the cluster', () => {
   test('the defaults of the API server are no change', async () => {
     cluster(readObjects(plain));
     expect(await run(['diff', plain])).toEqual({ output: 'No change for any release.\n', code: 0 });
+  });
+
+  test('names a connected application that restarts, unless it cannot be read', async () => {
+    const objects = readObjects(withApplication({}));
+    const words = ['diff', withApplication({ members: 5 })];
+    cluster(objects.slice(0, -1), { '^get --ig.*found --f': JSON.stringify(objects.at(-1)) });
+    expect((await run(words)).output).toMatch(/Clients: +Deployment shop-web/);
+    cluster(objects.slice(0, -1), { '^get --ig.*found --f': failed('Forbidden') });
+    expect((await run(words)).output).toMatch(/Clients: +none was found/);
   });
 
   test('does not advise apply for a release that another tool manages', async () => {
@@ -331,7 +391,7 @@ describe('with the cluster', () => {
   test("names what a chart's Service would keep", async () => {
     const metadata = { name: 'redis', namespace: 'shop' };
     cluster([{ kind: 'Service', metadata, spec: { type: 'NodePort' } }]);
-    expect((await run(['diff', plain])).output).toContain('type: NodePort');
+    expect((await run(['diff', plain])).output).toMatch(/type:\s+NodePort/);
   });
 
   test("a cluster's first release is new, unless it finds PVCs", async () => {
@@ -352,7 +412,7 @@ describe('with the cluster', () => {
   test("a chart's object with the same name needs a server-side apply", async () => {
     cluster([{ kind: 'Service', metadata: { name: 'redis', namespace: 'shop' } }]);
     expect(await run(['diff', plain])).toMatchObject({
-      output: expect.stringMatching(/another owner:\n {2}Service redis\n.*--server-side/),
+      output: expect.stringMatching(/Service redis from another owner.*--server-side/),
       code: 2,
     });
   });

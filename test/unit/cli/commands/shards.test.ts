@@ -40,7 +40,9 @@ describe('status', () => {
     new ShardedCluster();
     const { output, code } = await run(['status']);
     expect(output).toMatchInlineSnapshot(`
-"cluster      prod
+"All is well.
+
+cluster      prod
 release      redis in shop
 shards       3, with 300 keys
 failover     ready in every shard
@@ -50,8 +52,6 @@ SHARD  SLOTS  KEYS  MEMORY         MASTER          NODE  REPLICAS        LAG
 0      5461   100   10 B of 100 B  redis-shard0-0  n0    redis-shard0-1  10 B
 1      5461   100   10 B of 100 B  redis-shard1-0  n1    redis-shard1-1  10 B
 2      5462   100   10 B of 100 B  redis-shard2-0  n2    redis-shard2-1  10 B
-
-All is well.
 "
 `);
     expect(code).toBe(0);

@@ -78,7 +78,7 @@ test('all is well', async () => {
   expect(output).toMatch(
     /^redis-1 +replica +10 B +7 +10 B of 100 B +100 KiB of 1000 KiB +5 +1 +node-1$/m,
   );
-  expect(output).toMatch(/\nAll is well\.\n$/);
+  expect(output).toMatch(/^All is well\.\n/);
 });
 
 describe('one server', () => {
@@ -88,7 +88,7 @@ describe('one server', () => {
     expect(output).toMatch(/^master +redis-0\nfailover +none, .*set members: 3/m);
     expect(output).toMatch(/^host +redis-master\.shop\.svc:6379$/m);
     expect(output).not.toMatch(/sentinel|quorum/i);
-    expect(output).toMatch(/\nAll is well\.\n$/);
+    expect(output).toMatch(/^All is well\.\n/);
     expect(code).toBe(0);
   });
 
@@ -284,12 +284,12 @@ test.each<[string, Faults, RegExp]>([
   [
     'a master that its own Sentinel cannot reach',
     { answers: { 0: answer(0).replace('=== sentinel\n', '$&flags\ns_down,master\n') } },
-    /at risk[\s\S]*Sentinel in redis-0 reports the running master as down.*hairpin.*\n.*own-service/,
+    /Sentinel in redis-0 reports the running master as down.*hairpin.*\n.*own-service[\s\S]*at risk/,
   ],
   [
     'a master that another Sentinel cannot reach',
     { answers: { 2: answer(2).replace('=== sentinel\n', '$&flags\ns_down,master\n') } },
-    /at risk[\s\S]*Sentinel in redis-2 reports the running master as down\n.*network-partition/,
+    /Sentinel in redis-2 reports the running master as down\n.*network-partition[\s\S]*at risk/,
   ],
   [
     'a full memory',

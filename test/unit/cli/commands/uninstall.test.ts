@@ -14,11 +14,12 @@ const FULL = {
 test('keeps and lists the data and the Secrets, and can delete them later', async () => {
   const { script, left } = namespace(FULL);
   fakeKubectl(script);
+  expect((await run(['uninstall', '--dry-run'])).stderr).toMatch(/^The data stays/);
   const { output } = await run(['uninstall', '--yes']);
   expect(left()).toEqual([...DATA, 'secret/redis', 'secret/tls']);
   for (const each of [...left(), 'persistentvolumeclaim/backups'])
     expect(output).toContain(`  ${each}: `);
-  await run(['uninstall', '--yes', '--delete-data']);
+  expect((await run(['uninstall', '--yes', '--delete-data'])).stderr).not.toContain('stays');
   expect(left()).toEqual(['secret/tls']);
 });
 

@@ -1,0 +1,68 @@
+// What a change costs: downtime, restarts, and risk to the data.
+
+import { filterKind, objectTitle, pairObjects } from '../../kube';
+import { counted } from '../../terminal';
+import { replacesPods } from '../../topology';
+import { type Plan, restartsAll, splitByGroup } from './plan';
+import { stopsAll } from './table';
+import { changesPodTemplate } from './workloads';
+
+/** A generous estimate of the time from the stop of all pods until a master accepts writes. */
+export const RESTART_SECONDS = 20;
+
+/**
+ * The lines with which `diff` and the preview of `apply` begin.
+ *
+ * @param handovers how often the master changes, if `apply` replaces the volumes
+ */
+export function describeCost(plan: Plan, handovers?: number): string[] {
+  const { before, after } = plan.change;
+  const restartingGroups = splitByGroup(plan.change).filter(
+    (group) => before.replicas > 0 && (handovers !== undefined || replacesPods(group)),
+  );
+  const keptMembers = restartingGroups.length > 0 ? Math.min(before.members, after.members) : 0;
+  return [
+    `Downtime: ${describeDowntime(plan, handovers ?? keptMembers)}`,
+    `Restarts: ${describeRestarts(plan, restartingGroups.length * keptMembers)}`,
+    `Data:     ${describeDataRisk(plan)}`,
+  ];
+}
+
+function describeDowntime(plan: Plan, handovers: number): string {
+  const { before, after } = plan.change;
+  if (before.replicas === 0) return 'the release is already stopped';
+  if (after.replicas === 0) return 'until you start the release again';
+  if (stopsAll(plan.change) || restartsAll(plan))
+    return `about ${RESTART_SECONDS} s, plus the time to load the data`;
+  // The clients of a migration still use its source.
+  if (handovers === 0 || after.descriptor.migratesFrom) return 'none';
+  const ownCost = plan.rows.find((row) => row.describeCost)?.describeCost?.(plan.change);
+  if (ownCost !== undefined) return ownCost;
+  const isScaled = before.members !== after.members;
+  const requiresAllReplicas = after.minReplicas === after.members - 1;
+  return describePauses(handovers, isScaled || requiresAllReplicas);
+}
+
+export function describePauses(count: number, isLong = false): string {
+  const frequency = count === 1 ? 'once' : `up to ${count} times`;
+  const duration = isLong ? 'several seconds' : 'about a second';
+  return `writes pause ${frequency}, for ${duration}`;
+}
+
+function describeRestarts(plan: Plan, memberCount: number): string {
+  const { before, after } = plan.change;
+  const deployments = pairObjects(
+    filterKind(before.objects, 'Deployment'),
+    filterKind(after.objects, 'Deployment'),
+  );
+  const others = deployments.filter(changesPodTemplate).map((pair) => objectTitle(pair.after));
+  if (memberCount === 0) return ['none of the ready members', ...others].join('; ');
+  const pace = restartsAll(plan) ? 'all at once' : 'in a rolling update';
+  return [`${counted(memberCount, 'member')}, ${pace}`, ...others].join('; ');
+}
+
+function describeDataRisk({ rows, verdict }: Plan): string {
+  const risks = rows.flatMap(({ dataRisk }) => dataRisk ?? []);
+  if (risks.length > 0) return risks.join('; ');
+  return verdict === 'steps' ? 'no risk, if the steps are followed' : 'no risk';
+}
