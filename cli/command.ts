@@ -76,6 +76,8 @@ export interface Option {
 export interface CommandResult {
   /** The text for standard output. */
   readonly output?: string;
+  /** What `--output json` prints instead of `output`. */
+  readonly json?: unknown;
   /** The text for standard error. */
   readonly stderr?: string;
   /**
@@ -95,3 +97,9 @@ export const JSON_OPTION = {
 };
 
 export const formatJson = (value: unknown) => `${JSON.stringify(value, undefined, 2)}\n`;
+
+/** A result with the output that the user has asked for: text or JSON. */
+export function selectOutput({ json, ...result }: CommandResult, options: Options): CommandResult {
+  const printsJson = json !== undefined && options.output === 'json';
+  return printsJson ? { ...result, output: formatJson(json) } : result;
+}

@@ -11,6 +11,7 @@ import {
   type Option as CommandOption,
   type CommandResult,
   PROGRAM,
+  selectOutput,
 } from './command';
 import { apply } from './commands/apply';
 import { backup } from './commands/backup';
@@ -102,7 +103,8 @@ async function parseAndRun(args: readonly string[], terminal: Terminal): Promise
     const restCount = command.forwardsArguments ? countAfterDoubleDash(args) : 0;
     const commandArgs = operands.slice(0, operands.length - restCount);
     const rest = operands.slice(commandArgs.length);
-    result = await command.run(commandArgs, { ...options, rest }, new Session(terminal, options));
+    const session = new Session(terminal, options);
+    result = selectOutput(await command.run(commandArgs, { ...options, rest }, session), options);
   });
   await program.parseAsync(args, { from: 'user' });
   return result;

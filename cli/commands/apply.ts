@@ -1,4 +1,4 @@
-import { type Command, type CommandResult, formatJson, JSON_OPTION } from '../command';
+import { type Command, type CommandResult, JSON_OPTION } from '../command';
 import { CommandError, ExitCode } from '../errors';
 import {
   type ApplyResult,
@@ -74,9 +74,8 @@ async function applyAll(
   }
   const toDo = [...remaining, ...results.flatMap((result) => result.remaining)];
   if (toDo.length > 0) settings.print(['\nStill to do:', ...toDo].join('\n- '));
-  const result = options.output ? { output: formatJson(results) } : {};
   const hasProblems = results.some(({ problems }) => problems.length > 0);
-  return hasProblems ? { ...result, code: ExitCode.NEEDS_ATTENTION } : result;
+  return hasProblems ? { json: results, code: ExitCode.NEEDS_ATTENTION } : { json: results };
 }
 
 /**
@@ -109,7 +108,7 @@ function parseSettings(options: Options, { terminal }: Session): ApplySettings {
       if (options.output) return terminal.info(text);
       // `formatProblems` does its own wrapping, so that a suggested command stays on one line.
       const { columns } = terminal;
-      const ending = problems.length > 0 ? formatProblems(problems, columns) : '\n';
+      const ending = formatProblems(problems, columns) || '\n';
       terminal.print(wrapped(text, columns) + ending);
     },
   };

@@ -2,7 +2,6 @@ import {
   type Command,
   type CommandGroup,
   cliCommand,
-  formatJson,
   JSON_OPTION,
   RELEASE_ARGUMENT,
 } from '../command';
@@ -38,11 +37,11 @@ prune old backups. If a backup is already running, wait for it instead.`,
   },
   changesCluster: true,
   examples: { 'Back up before a risky change': 'backup create -n shop' },
-  run: async ([name], { acceptFewerKeys, output }, session) => {
+  run: async ([name], { acceptFewerKeys }, session) => {
     const release = await findRelease(session.kubectl, name);
     const result = await createBackup(release, acceptFewerKeys === true, session);
     const isDryRun = result === undefined;
-    if (isDryRun) return output ? { output: formatJson({ dryRun: true }) } : {};
+    if (isDryRun) return { json: { dryRun: true } };
     const { backup, lastGood } = result;
     if (backup.suspect)
       session.terminal.warn(
@@ -51,7 +50,7 @@ prune old backups. If a backup is already running, wait for it instead.`,
       );
     printBackupNote(release, session.terminal);
     const content = `${counted(backup.keys ?? 0, 'key')}, ${size(backup.bytes)}`;
-    return { output: output ? formatJson(backup) : `Stored backup ${backup.id}: ${content}.\n` };
+    return { json: backup, output: `Stored backup ${backup.id}: ${content}.\n` };
   },
 };
 
@@ -67,7 +66,7 @@ pod reads the backup bucket or PVC, so you need no direct access to that storage
     const release = await findRelease(kubectl, name);
     const backups = await listBackups(release, terminal);
     const shown = all ? backups : backups.filter(({ own }) => own);
-    if (output) return { output: formatJson(shown) };
+    if (output) return { json: shown };
     const hiddenCount = backups.length - shown.length;
     const createCommand = cliCommand(release.namespace, 'backup', 'create', release.name);
     if (shown.length === 0) terminal.info(`No backups yet: run \`${createCommand}\`.`);
@@ -100,7 +99,7 @@ The backup of a RedisCluster is a tar archive, with an RDB file for each shard a
     'Download the latest backup': 'backup download latest -n shop',
     'Download the current data of the release named orders': 'backup download orders -n shop',
   },
-  run: async (args, { to, output }, { kubectl, terminal }) => {
+  run: async (args, { to }, { kubectl, terminal }) => {
     const { backupName, name } = parseDownloadArguments(args);
     const file = to as string | undefined;
     if (file !== undefined) checkFileIsNew(file);
@@ -109,8 +108,10 @@ The backup of a RedisCluster is a tar archive, with an RDB file for each shard a
       ? downloadCurrent(release, terminal, file)
       : downloadStored(release, backupName, terminal, file));
     printBackupNote(release, terminal);
-    const text = `Saved ${saved.file} (${size(saved.bytes)}) from ${saved.from}.\n`;
-    return { output: output ? formatJson(saved) : text };
+    return {
+      json: saved,
+      output: `Saved ${saved.file} (${size(saved.bytes)}) from ${saved.from}.\n`,
+    };
   },
 };
 

@@ -1,4 +1,4 @@
-import { type Command, formatJson, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
+import { type Command, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
 import { CommandError, ExitCode } from '../errors';
 import { findRelease } from '../release';
 import type { Session } from '../session';
@@ -36,13 +36,16 @@ export const promote: Command = {
     const options = { to: to as string | undefined, group };
     const plan = await topology.planPromotion(release, status, options);
     if (plan.kind === 'has-master') {
-      const text = `${plan.master} is the master already; nothing was changed.\n`;
-      return { output: output ? formatJson({ master: plan.master }) : text };
+      const { master } = plan;
+      return {
+        json: { master },
+        output: `${master} is the master already; nothing was changed.\n`,
+      };
     }
 
     const { copies, notes, candidates } = plan;
     if (session.dryRun && output)
-      return { output: formatJson({ next: options.to, candidates, copies, notes, dryRun: true }) };
+      return { json: { next: options.to, candidates, copies, notes, dryRun: true } };
     terminal.info([...formatCopies(copies), ...notes].join('\n'));
     const pod = options.to ?? (await askForPod(candidates, session));
     const action = `Make ${pod} the master, and overwrite all other copies`;
@@ -50,8 +53,7 @@ export const promote: Command = {
     if (!(await session.confirm(action, confirmation))) return {};
 
     await topology.promote(release, pod, terminal);
-    if (output) return { output: formatJson({ master: pod }) };
-    return { output: `${pod} is the master now.\n` };
+    return { json: { master: pod }, output: `${pod} is the master now.\n` };
   },
 };
 

@@ -1,4 +1,4 @@
-import { type Command, formatJson, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
+import { type Command, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
 import { restoreRelease } from '../operations/backup';
 import { findRelease } from '../release';
 import { counted } from '../terminal';
@@ -46,7 +46,7 @@ has lost all its volumes, it also gets its slots back; "empty" does that without
       from: from === undefined ? undefined : await findRelease(session.kubectl, from as string),
     };
     const result = await restoreRelease(release, backupName, options, session);
-    if (output) return { output: formatJson(result) };
+    if (output) return { json: result };
     const { dryRun, keys, backup, saved } = result;
     if (dryRun) return {};
     // There is no backup if the user has restored "empty".

@@ -1,4 +1,4 @@
-import { type Command, formatJson, JSON_OPTION } from '../command';
+import { type Command, JSON_OPTION } from '../command';
 import { ExitCode } from '../errors';
 import { type RotationResult, runRotation } from '../operations/rotation';
 import { formatProblems } from '../operations/status';
@@ -27,17 +27,16 @@ If it is interrupted, run it again to continue.`,
     'Revoke the old one, once all applications have restarted': 'rotate-password -n shop --finish',
     'Add a new password for the user orders': 'rotate-password orders -n shop',
   },
-  run: async ([user], { finish, force, release: name, output }, session) => {
+  run: async ([user], { finish, force, release: name }, session) => {
     const release = await findRelease(session.kubectl, name as string | undefined);
     const options = { user, finish: finish === true, force: force === true };
     const result = await runRotation(release, options, session);
     const isDryRun = result === undefined;
-    if (isDryRun) return output ? { output: formatJson({ dryRun: true }) } : {};
+    if (isDryRun) return { json: { dryRun: true } };
     const code = result.problems.length > 0 ? ExitCode.NEEDS_ATTENTION : ExitCode.SUCCESS;
-    if (output) return { output: formatJson(result), code };
     const { columns } = session.terminal;
     const text = wrapped(describeResult(result), columns);
-    return { output: `${text}\n${formatProblems(result.problems, columns)}`, code };
+    return { json: result, output: `${text}\n${formatProblems(result.problems, columns)}`, code };
   },
 };
 

@@ -2,9 +2,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import {
   type Command,
   type CommandResult,
-  formatJson,
   JSON_OPTION,
   RELEASE_ARGUMENT,
+  selectOutput,
 } from '../command';
 import { CommandError, ExitCode } from '../errors';
 import {
@@ -14,7 +14,7 @@ import {
   type StatusReading,
 } from '../operations/status';
 import { findRelease, findReleases, hasNothingToReport } from '../release';
-import type { Options, Session } from '../session';
+import type { Session } from '../session';
 import type { Terminal } from '../terminal';
 
 const REFRESH_MS = 2000;
@@ -46,28 +46,28 @@ Slots that are still moving count as an unfinished update.`,
     'List the releases on another cluster': 'status -A --context production',
   },
   run: ([name], options, session) => {
-    const show = options.allNamespaces ? showAllReleases : showRelease;
-    if (options.watch) return watch(() => show(name, options, session), session.terminal);
-    return show(name, options, session);
+    const showScope = options.allNamespaces ? showAllReleases : showRelease;
+    const show = async () => selectOutput(await showScope(name, session), options);
+    return options.watch ? watch(show, session.terminal) : show();
   },
 };
 
 async function showRelease(
   name: string | undefined,
-  { output }: Options,
   { kubectl, terminal }: Session,
 ): Promise<CommandResult> {
   const [{ context }, release] = await Promise.all([kubectl.target(), findRelease(kubectl, name)]);
   const reading = await readReleaseStatus(release);
-  const code = exitCode([reading]);
-  if (output) return { output: formatJson({ context, ...reading.status }), code };
-  return { output: formatStatus(reading, context, terminal.columns), code };
+  return {
+    json: { context, ...reading.status },
+    output: formatStatus(reading, context, terminal.columns),
+    code: exitCode([reading]),
+  };
 }
 
 /** @param name shows only the releases of this name, in any namespace */
 async function showAllReleases(
   name: string | undefined,
-  { output }: Options,
   { kubectl, terminal }: Session,
 ): Promise<CommandResult> {
   const [{ context }, releases] = await Promise.all([
@@ -79,12 +79,11 @@ async function showAllReleases(
     if (name === undefined || release.name === name)
       readings.push(await readReleaseStatus(release));
   }
-  const code = exitCode(readings);
-  if (output) {
-    const statuses = readings.map((reading) => ({ context, ...reading.status }));
-    return { output: formatJson(statuses), code };
-  }
-  return { output: formatOverview(readings, context, terminal.columns), code };
+  return {
+    json: readings.map((reading) => ({ context, ...reading.status })),
+    output: formatOverview(readings, context, terminal.columns),
+    code: exitCode(readings),
+  };
 }
 
 function exitCode(readings: readonly StatusReading[]): number {

@@ -1,4 +1,4 @@
-import { type Command, formatJson, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
+import { type Command, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
 import { ExitCode } from '../errors';
 import { formatProblems } from '../operations/status';
 import { findRelease, type InstalledRelease } from '../release';
@@ -37,7 +37,7 @@ not while slots are moving. After an election in that shard, the command first w
     'Make redis-2 the master': 'switchover -n shop --to redis-2',
     'Move the master of shard 1': 'switchover -n shop --shard 1',
   },
-  run: async ([name], { to, shard, force, output }, session) => {
+  run: async ([name], { to, shard, force }, session) => {
     const { terminal } = session;
     const release = await findRelease(session.kubectl, name);
     const topology = selectTopology(release.descriptor);
@@ -50,12 +50,12 @@ not while slots are moving. After an election in that shard, the command first w
     });
 
     const isMove = plan.from !== plan.to;
-    const dryRunJson = formatJson({ master: plan.from, next: plan.to, dryRun: true });
+    const dryRunJson = { master: plan.from, next: plan.to, dryRun: true };
     if (isMove) {
       const isConfirmed = await confirmMove(release, plan, session);
-      if (!isConfirmed) return { output: output ? dryRunJson : '' };
+      if (!isConfirmed) return { json: dryRunJson, output: '' };
     } else if (session.dryRun) {
-      return { output: output ? dryRunJson : describeNoMove(plan) };
+      return { json: dryRunJson, output: describeNoMove(plan) };
     }
 
     // Even if nothing has to move, this waits until the release is healthy.
@@ -67,8 +67,8 @@ not while slots are moving. After an election in that shard, the command first w
       switchoverProblem === undefined && statusProblems.length === 0
         ? ExitCode.SUCCESS
         : ExitCode.NEEDS_ATTENTION;
-    if (output) return { output: formatJson(result), code };
     return {
+      json: result,
       output: describeResult(plan, result) + formatProblems(statusProblems, terminal.columns),
       code,
     };

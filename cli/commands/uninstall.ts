@@ -1,4 +1,4 @@
-import { type Command, formatJson, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
+import { type Command, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
 import { uninstallRelease } from '../operations/uninstall';
 import { counted, wrapped } from '../terminal';
 
@@ -19,10 +19,9 @@ created, or Secrets that another workload in the namespace uses.`,
     'Remove the release, and keep its data': 'uninstall -n shop',
     'See what a complete removal would delete': 'uninstall -n shop --delete-data --dry-run',
   },
-  run: async ([requestedName], { deleteData, output }, session) => {
+  run: async ([requestedName], { deleteData }, session) => {
     const result = await uninstallRelease(requestedName, deleteData === true, session);
     const { name, deleted, kept, outcome } = result;
-    if (output) return { output: formatJson({ deleted, kept, dryRun: session.dryRun }) };
 
     const lines: string[] = [];
     if (outcome === 'absent') lines.push(`${name} is already uninstalled.`);
@@ -33,6 +32,9 @@ created, or Secrets that another workload in the namespace uses.`,
     if (kept.length > 0)
       lines.push('Kept:', ...kept.map(({ object, reason }) => `  ${object}: ${reason}`));
     const text = lines.map((line) => `${line}\n`).join('');
-    return { output: wrapped(text, session.terminal.columns) };
+    return {
+      json: { deleted, kept, dryRun: session.dryRun },
+      output: wrapped(text, session.terminal.columns),
+    };
   },
 };

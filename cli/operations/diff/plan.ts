@@ -11,6 +11,7 @@ import {
   pairObjects,
   subtractObjects,
 } from '../../kube';
+import { groupBy } from '../../lists';
 import { listReleases, type RenderedRelease } from '../../release';
 import { type Change, type LiveState, type Row, selectTopology } from '../../topology';
 import { type Effect, listEffects } from './effects';
@@ -48,10 +49,7 @@ function matchRows(rows: readonly Row[], change: Change): MatchedRow[] {
 }
 
 function uniqueRowsWorstFirst(rows: readonly MatchedRow[]): MatchedRow[] {
-  const unique: MatchedRow[] = [];
-  for (const row of rows) {
-    if (!unique.some(({ id }) => id === row.id)) unique.push(row);
-  }
+  const unique = groupBy(rows, ({ id }) => id).map(([, [first]]) => first);
   return unique.sort((a, b) => compareVerdicts(rowVerdict(a), rowVerdict(b)));
 }
 
