@@ -14,7 +14,6 @@ import { withPrefix } from '../../terminal';
 import type { Action } from '../../topology';
 import type { Comparison } from './compare';
 import type { Detail } from './differences';
-import type { Effect } from './effects';
 import { canGenerate } from './findings';
 import { isDirectory, type Manifests } from './manifest-file';
 import { type Changes, type MatchedRow, type Plan, rowVerdict, updatesClients } from './plan';
@@ -121,21 +120,24 @@ const MAX_DETAILS = 10;
 /** Matches a whole config file, or the start of a field: `redis.conf`, or the container `redis`. */
 const PART = /^[^.]+(\.(conf|cfg|env)$)?/;
 
+/** The images, and who may access which keys, are never left out. */
+const isEssential = ({ field }: Detail) => field.endsWith('.image') || field.endsWith('.acl');
+
+function formatDetails(details: readonly Detail[]): string[] {
+  const lines = joinFields(details);
+  if (lines.length <= MAX_DETAILS) return lines;
+  const others = details.filter((detail) => !isEssential(detail));
+  const parts = withoutDuplicates(others.map(({ field }) => PART.exec(field)?.[0]));
+  const summary = `${others.length} changes in ${parts.join(', ')}`;
+  return [...joinFields(details.filter(isEssential)), summary];
+}
+
 /** Fields that change in the same way share a line, such as the images of two containers. */
-function formatDetails(details: Effect['details']): string[] {
-  const lines = groupBy(details, ({ change }) => change).map(([change, group]) => {
+function joinFields(details: readonly Detail[]): string[] {
+  return groupBy(details, ({ change }) => change).map(([change, group]) => {
     const fields = withoutDuplicates(group.map(({ field }) => field));
     return `${fields.join(', ')}: ${change}`;
   });
-  if (lines.length <= MAX_DETAILS) return lines;
-  // Who may access which keys is always shown in full.
-  const isAccessRule = ({ field }: Detail) => field.endsWith('.acl');
-  const others = details.filter((detail) => !isAccessRule(detail));
-  const parts = withoutDuplicates(others.map(({ field }) => PART.exec(field)?.[0]));
-  return [
-    `${others.length} changes in ${parts.join(', ')}`,
-    ...details.filter(isAccessRule).map(({ field, change }) => `${field}: ${change}`),
-  ];
 }
 
 function formatLeftovers({ plans, leftBehind }: Changes): string {

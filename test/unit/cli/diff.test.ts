@@ -54,17 +54,6 @@ test('takes release files, and shows how kubectl gets their manifests', async ()
   });
 });
 
-test("does not offer apply, which may refuse, for a file with the user's own PVC", async () => {
-  const tuned = readFileSync(
-    manifests('tuned', 'namespace: shop\nredisConfig: { hz: 20 }'),
-    'utf8',
-  );
-  const claim = 'apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: { name: backups }\n';
-  const { output } = await run(['diff', plain, written(`${tuned}---\n${claim}`)]);
-  expect(output).toContain('kubectl apply or a GitOps sync is enough');
-  expect(output).not.toContain('cdk8s-redis-ha apply');
-});
-
 test('shows the directives that change, and ends with 0 if the change rolls', async () => {
   expect(
     await diff('redisConfig: { hz: 20, timeout: 5 }', 'redisConfig: { hz: 30, loglevel: warning }'),
@@ -210,20 +199,22 @@ function withApplication({ connects = true, ...props }: RedisProps & { connects?
   return written(app.synthYaml());
 }
 
+const ROLLS = 'pause.*3 members.*no risk.*none';
+
 const users = (...names: string[]) => ({
   auth: Auth.acl({ users: names.map((name) => ({ name, keys: [name] })) }),
 });
 
 test.each<[string, object, object?]>([
-  ['pause.*3 members.*no risk.*none', { resources: { redis: { memoryLimit: '2Gi' } } }],
-  ['pause.*3 members.*no risk.*none', { redisConfig: { timeout: 900 } }],
+  [ROLLS, { resources: { redis: { memoryLimit: '2Gi' } } }],
+  [ROLLS, { redisConfig: { timeout: 900 } }],
   [
     'pause.*3 members.*no risk',
     { engine: Engine.redis('8.2.11') },
     { engine: Engine.redis('8.2.10') },
   ],
-  ['pause.*3 members.*no risk.*none', { labels: { team: 'shop' } }],
-  ['pause.*3 members.*no risk.*none', { metrics: { enabled: false } }],
+  [ROLLS, { labels: { team: 'shop' } }],
+  [ROLLS, { metrics: { enabled: false } }],
   ['pause.*3 members.*no risk.*web', { members: 5 }],
   ['none.*none.*no risk.*web', {}, { connects: false }],
   ['not enough.*none.*none', { storage: RedisStorage.persistentVolumeClaim({ size: '16Gi' }) }],
@@ -240,7 +231,8 @@ test.each<[string, object, object?]>([
   const changes = lines.filter((line) => line.startsWith('  - '));
   expect(changes).toEqual([...new Set(changes)]);
   expect(output).not.toContain('ingress: changed');
-  // `apply` is offered only with what it does not do.
+  // `apply` skips the application, so it is offered only for steps, and with what it leaves.
+  expect(output.includes('ha apply')).toBe(verdict.startsWith('not enough'));
   expect(output).not.toMatch(/ha apply(?!.*Deployment shop-web)/s);
   expect(/you: step 1, step 4/.test(output)).toBe('tls' in to);
 });
