@@ -16,7 +16,7 @@ export const changesPodTemplate = ({ before, after }: Pair<Workload>) =>
 /** Whether a variable names one of the release's Services as a host, as those of `connect()` do. */
 export function isConnected(workload: Workload, { namespace, objects }: RenderedRelease): boolean {
   const services = filterKind(objects, 'Service').map(({ metadata }) => metadata.name);
-  // Matches `redis`, `redis.shop.svc:26379` and `redis://user:password@redis.shop.svc:6379`.
+  // Matches `redis`, `redis.shop.svc:6379` and `redis://user:password@redis.shop.svc:6379`.
   const host = new RegExp(`(^|[@/])(${services.join('|')})(\\.${namespace}\\b|:\\d|$)`);
   const variables = allContainers(findPodSpec(workload)).flatMap(({ env }) => env ?? []);
   return variables.some(({ value = '' }) => host.test(value));
