@@ -8,15 +8,13 @@ import { ClusterRelease } from '../../support/e2e/release';
 import { ShardedRelease } from '../../support/e2e/sharded-release';
 import { SingleServerRelease } from '../../support/e2e/single-server-release';
 
-/** The manifests name their own images. */
-const UNUSED_ENGINE = Engine.valkey('9.1');
-
 describe.each([
-  ['one server', SingleServerRelease],
-  ['three members', ClusterRelease],
-  ['shards', ShardedRelease],
-] as const)('%s:', (name, Release) => {
-  const release = new Release(UNUSED_ENGINE);
+  ['one server', SingleServerRelease, Engine.redis('8.2')],
+  ['three members', ClusterRelease, Engine.redis('8.2')],
+  ['shards', ShardedRelease, Engine.valkey('9.1')],
+] as const)('%s:', (name, Release, defaultEngine) => {
+  // The engine only labels the figures. The manifests name their own images.
+  const release = new Release(defaultEngine);
   const { step } = sessionWith(release, {});
 
   async function deploy(manifests: object[]): Promise<void> {
