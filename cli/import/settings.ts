@@ -2,7 +2,7 @@
 // (see charts/rule.ts). This file matches the values against that table, adds the chart's defaults,
 // and sets aside the keys that have no effect.
 
-import { isHarmless, isSwitch, type Keys, type Mode, type Rule } from './charts';
+import { isHarmless, type Keys, type Mode, type Rule } from './charts';
 import type { Entry } from './entry';
 import {
   isEmpty,
@@ -41,14 +41,11 @@ export function findSettings(mode: Mode, values: Tree): { settings: Setting[]; e
   for (const setting of candidates) {
     const { key, isChartDefault } = setting;
     const disabledToggle = disabledToggles.find((toggle) => isControlledBy(key, toggle.key));
-    if (isEmpty(setting.value)) {
-      entries.push({ key, isChartDefault, outcome: 'harmless', reason: SAME_BY_DEFAULT });
-    } else if (disabledToggle) {
-      const reason = `${disabledToggle.key} is not true`;
+    const leaveOut = (reason: string) =>
       entries.push({ key, isChartDefault, outcome: 'harmless', reason });
-    } else {
-      settings.push(setting);
-    }
+    if (isEmpty(setting.value)) leaveOut(SAME_BY_DEFAULT);
+    else if (disabledToggle) leaveOut(`${disabledToggle.key} is not true`);
+    else settings.push(setting);
   }
   return { settings, entries };
 }
@@ -69,12 +66,12 @@ function groupByKey(
     const prefixes = listPrefixes(path);
     const knownPrefixes = prefixes.filter((prefix) => Object.hasOwn(mode.keys, prefix));
     const key = knownPrefixes.at(-1);
-    const leafKey = prefixes.at(-1);
+
     if (key === undefined) {
       if (!isEmpty(value)) entries.push(unknownKeyEntry(mode.keys, path));
     } else if (!isHarmless(mode.keys[key]) && isBoilerplate(mode, leaf)) {
       entries.push({ key: path.join('.'), outcome: 'adjusted', reason: RESTATED_DEFAULT });
-    } else if (key === leafKey) {
+    } else if (key === prefixes.at(-1)) {
       valuesByKey.set(key, value);
     } else {
       const pathBelowKey = path.slice(prefixes.indexOf(key) + 1);
@@ -127,7 +124,8 @@ function settingsOfKey(
   const meansOff = isGiven && OFF_IF_BLANK.includes(rule) && isEmpty(valuesByKey.get(key));
   const value = meansOff ? false : valuesByKey.get(key);
   // A switch is off unless the chart has another default for it.
-  const implicitDefault = isSwitch(rule) ? false : undefined;
+  const isSwitch = typeof rule === 'object' && 'switches' in rule;
+  const implicitDefault = isSwitch ? false : undefined;
   const chartDefault = mode.defaults[key] ?? implicitDefault;
   const fromChart = remainingDefault(rule, chartDefault, value);
 

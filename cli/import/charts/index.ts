@@ -7,7 +7,7 @@ import { VALKEY } from './valkey';
 
 export type { Chart, Mode, PolicyTraits, VersionRange } from './chart';
 export type { Copied, Dangerous, InputName, Keys, Rule } from './rule';
-export { isCopied, isDangerous, isDirective, isHarmless, isSwitch } from './rule';
+export { isHarmless } from './rule';
 export { BITNAMI_REDIS_CLUSTER };
 
 /** The charts that the importer supports. */

@@ -32,17 +32,17 @@ export interface Copied {
 }
 
 /** The value is the argument of a redis.conf directive. */
-export interface Directive {
+interface Directive {
   readonly directive: string;
 }
 
 /** The key is a toggle, off by default. If it is on, it enables a prop, as in `proxy: {}`. */
-export interface Switch {
+interface Switch {
   readonly switches: string;
 }
 
 /** The key is not converted, and nothing is lost. The text says why. */
-export interface Harmless {
+interface Harmless {
   readonly harmless: string;
 }
 
@@ -137,24 +137,8 @@ export interface Keys {
   readonly [key: string]: Rule;
 }
 
-export function isCopied(rule: Rule): rule is Copied {
-  return typeof rule === 'object' && 'prop' in rule;
-}
-
-export function isDirective(rule: Rule): rule is Directive {
-  return typeof rule === 'object' && 'directive' in rule;
-}
-
-export function isSwitch(rule: Rule): rule is Switch {
-  return typeof rule === 'object' && 'switches' in rule;
-}
-
 export function isHarmless(rule: Rule): rule is Harmless {
   return typeof rule === 'object' && 'harmless' in rule;
-}
-
-export function isDangerous(rule: Rule): rule is Dangerous {
-  return typeof rule === 'object' && 'dangerous' in rule;
 }
 
 /** Makes a shorthand for `Copied` rules of one type: `text('masterName')` copies to that prop. */

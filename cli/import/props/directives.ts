@@ -1,7 +1,6 @@
 // Converts the directives of redis.conf and sentinel.conf. Some have a prop of their own, some are
 // set by the release, and the rest go to `redisConfig` and `sentinelConfig`.
 
-import { isDirective } from '../charts';
 import type { Conversion } from '../conversion';
 import type { Setting } from '../settings';
 import { keepEviction, keepMaxLag, keepPersistence } from './directive-defaults';
@@ -32,7 +31,8 @@ function readDirectiveKeys(conversion: Conversion): Line[] {
   const lines: Line[] = [];
   for (const setting of conversion.settings) {
     const { rule, value } = setting;
-    if (isDirective(rule)) lines.push(parseLine(setting, `${rule.directive} ${value}`));
+    const isDirective = typeof rule === 'object' && 'directive' in rule;
+    if (isDirective) lines.push(parseLine(setting, `${rule.directive} ${value}`));
   }
   return lines;
 }

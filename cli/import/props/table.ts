@@ -1,15 +1,8 @@
 // Each chart has a table with a rule for each of its keys (see charts/rule.ts). This file applies
 // the rules that need no other setting. The other files in this folder convert the rest.
 
-import {
-  type Copied,
-  type Dangerous,
-  isCopied,
-  isDangerous,
-  isHarmless,
-  isSwitch,
-  type Rule,
-} from '../charts';
+import { groupBy } from '../../lists';
+import type { Copied, Dangerous, Rule } from '../charts';
 import type { Conversion } from '../conversion';
 import type { Setting } from '../settings';
 import { isOn, isTree, type Tree, toList, toPath, valueAt } from '../tree';
@@ -48,18 +41,15 @@ export function applyTable(conversion: Conversion): void {
   for (const setting of conversion.settings) {
     const { rule, value } = setting;
     reportIfNotLiteral(conversion, setting);
-    if (isHarmless(rule)) conversion.reportHarmless(setting, rule.harmless);
-    if (isDangerous(rule)) applyDangerousRule(conversion, setting, rule);
-    if (isSwitch(rule)) applySwitch(conversion, setting, rule.switches);
-    if (!isCopied(rule)) continue;
-    if (needsNoCopy(rule, value)) conversion.reportHarmless(setting, NO_EFFECT);
+    if (typeof rule === 'string' || 'directive' in rule) continue;
+    if ('harmless' in rule) conversion.reportHarmless(setting, rule.harmless);
+    else if ('dangerous' in rule) applyDangerousRule(conversion, setting, rule);
+    else if ('switches' in rule) applySwitch(conversion, setting, rule.switches);
+    else if (needsNoCopy(rule, value)) conversion.reportHarmless(setting, NO_EFFECT);
     else toCopy.push({ ...setting, rule });
   }
-  const props = new Set(toCopy.map(({ rule }) => rule.prop));
-  for (const prop of props) {
-    const settings = toCopy.filter(({ rule }) => rule.prop === prop);
+  for (const [, settings] of groupBy(toCopy, ({ rule }) => rule.prop))
     copyToProp(conversion, settings);
-  }
 }
 
 /** Reports a value that Helm, or a tool before it, reads differently than import does. */
@@ -85,7 +75,8 @@ function isBoolean({ key, rule }: Setting): boolean {
 }
 
 function needsStructure(rule: Rule): boolean {
-  return isCopied(rule) ? isCollection(rule) : STRUCTURED_INPUTS.includes(rule);
+  if (typeof rule === 'string') return STRUCTURED_INPUTS.includes(rule);
+  return 'prop' in rule && isCollection(rule);
 }
 
 function isCollection({ type }: Copied): boolean {
@@ -94,7 +85,8 @@ function isCollection({ type }: Copied): boolean {
 
 /** Whether a key's value goes into the release. A password never does. */
 function usesValue(rule: Rule): boolean {
-  return !isHarmless(rule) && !isDangerous(rule) && rule !== 'password';
+  if (typeof rule === 'string') return rule !== 'password';
+  return !('harmless' in rule || 'dangerous' in rule);
 }
 
 /** Whether a value contains a template or a variable, which begin with `{{` and `${`. */
@@ -144,13 +136,12 @@ function needsNoCopy({ type, prop }: Copied, value: unknown): boolean {
 
 /** Copies the settings of one prop. Maps and lists are merged; otherwise, the first one wins. */
 function copyToProp(conversion: Conversion, settings: readonly CopiedSetting[]): void {
-  const [first, ...others] = settings;
-  if (isCollection(first.rule)) {
-    for (const setting of settings) copySetting(conversion, setting);
-    return;
+  const [first] = settings;
+  for (const setting of settings) {
+    const isOverridden = setting !== first && !isCollection(setting.rule);
+    if (isOverridden) conversion.reportOverridden(setting, first);
+    else copySetting(conversion, setting);
   }
-  for (const setting of others) conversion.reportOverridden(setting, first);
-  copySetting(conversion, first);
 }
 
 function copySetting(conversion: Conversion, setting: CopiedSetting): void {
