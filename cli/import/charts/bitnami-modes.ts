@@ -28,10 +28,10 @@ export interface Dialect {
   readonly configKey: string;
   /** The keys of the master's section that the chart reads even with Sentinel. */
   readonly masterKeysWithSentinel?: Keys;
-  /** The suffix of the master's Service, unless it is `-master` as in a release. */
-  readonly masterSuffix?: string;
-  /** The suffix of the replicas' Service, unless it is `-replicas` as in a release. */
-  readonly replicasSuffix?: string;
+  /** The suffix of the master's Service. */
+  readonly masterSuffix: string;
+  /** The suffix of the replicas' Service. */
+  readonly replicasSuffix: string;
 }
 
 export const REDIS: Dialect = {
@@ -40,6 +40,8 @@ export const REDIS: Dialect = {
   replicaCountKey: 'replica.replicaCount',
   masterCountKeys: 'count',
   configKey: 'configuration',
+  masterSuffix: '-master',
+  replicasSuffix: '-replicas',
 };
 
 export const REDIS_BEFORE_14: Dialect = {
@@ -130,7 +132,7 @@ function sentinelMode(range: VersionRange, dialect: Dialect): Mode {
       [`${replica}.persistence.size`]: '8Gi',
       'sentinel.persistentVolumeClaimRetentionPolicy.enabled': false,
     },
-    renamedSuffixes: { '-node-N': '-N', ...renameSuffix(dialect.masterSuffix, '-master') },
+    renamedSuffixes: { '-node-N': '-N', [dialect.masterSuffix]: '-master' },
   };
 }
 
@@ -165,21 +167,21 @@ function modeWithoutSentinel(range: VersionRange, dialect: Dialect, values: Tree
     },
     defaults: defaultsWithoutSentinel(range, dialect),
   };
-  const renamedSuffixes = { [`-${master}-N`]: '-N', ...renameSuffix(masterSuffix, '-master') };
+  const renamedSuffixes = { [`-${master}-N`]: '-N', [masterSuffix]: '-master' };
   const reason = 'the chart does not run these pods';
   if (isStandalone)
     return {
       ...shared,
       name: 'standalone',
       keys: ignoreSections(keys, `sentinel auth.sentinel ${replica} ${replicaCountKey}`, reason),
-      masterSuffix: masterSuffix ?? '-master',
+      masterSuffix,
       renamedSuffixes,
     };
   return {
     ...shared,
     name: 'replication',
     keys: ignoreSections(keys, 'sentinel auth.sentinel', reason),
-    renamedSuffixes: { ...renamedSuffixes, ...renameSuffix(replicasSuffix, '-replicas') },
+    renamedSuffixes: { ...renamedSuffixes, [replicasSuffix]: '-replicas' },
   };
 }
 
@@ -223,12 +225,4 @@ function replicaDurabilityRule(key: string, { master, replica }: Dialect, values
   // The values differ, so the key is dangerous whether the replica's is on or off. A dangerous rule
   // normally ignores a value that is off, such as `replica.persistence.enabled: false`.
   return { dangerous: reason, isDangerousWhenOff: !isOn(replicaValue) };
-}
-
-/** An entry for `Mode.renamedSuffixes`; none if the chart already has the release's suffix. */
-function renameSuffix(
-  chartSuffix: string | undefined,
-  releaseSuffix: string,
-): Mode['renamedSuffixes'] {
-  return chartSuffix === undefined ? {} : { [chartSuffix]: releaseSuffix };
 }

@@ -157,14 +157,21 @@ export const AUTH = underKey('auth', {
   'acl.enabled': SELECTS_MODE,
 });
 
-export const TLS = underKey('tls', {
-  enabled: switches('tls'),
-  authClients: 'tlsRequireClientCert',
-  existingSecret: text('tls.fromSecret.secret'),
-  certFilename: text('tls.fromSecret.certificateKey'),
-  certKeyFilename: text('tls.fromSecret.privateKeyKey'),
-  certCAFilename: text('tls.fromSecret.caKey'),
-});
+/** The rules for the keys under `tls` that name the Secret, and the three files in it. */
+export function tlsSecretKeys(secret: string, certificate: string, key: string, ca: string): Keys {
+  return underKey('tls', {
+    [secret]: text('tls.fromSecret.secret'),
+    [certificate]: text('tls.fromSecret.certificateKey'),
+    [key]: text('tls.fromSecret.privateKeyKey'),
+    [ca]: text('tls.fromSecret.caKey'),
+  });
+}
+
+export const TLS: Keys = {
+  'tls.enabled': switches('tls'),
+  'tls.authClients': 'tlsRequireClientCert',
+  ...tlsSecretKeys('existingSecret', 'certFilename', 'certKeyFilename', 'certCAFilename'),
+};
 
 export const POLICY = underKey('networkPolicy', {
   enabled: 'policyEnabled',

@@ -84,6 +84,7 @@ function listRenames(
   // its old name.
   const isMasterServiceRenamed = conversion.get('proxy') !== undefined && !adopt;
   for (const [oldSuffix, newSuffix] of Object.entries(conversion.mode.renamedSuffixes)) {
+    if (newSuffix === oldSuffix) continue;
     if (newSuffix === '-master' && !isMasterServiceRenamed) continue;
     renames.push(`${oldName}${oldSuffix} -> ${name}${newSuffix}`);
   }
@@ -110,8 +111,7 @@ function keepMasterServiceName(
   // The Service keeps a name such as valkey-primary in two cases: if it leads to an adopted proxy,
   // and if it leads to a standalone server, the only mode that has `masterSuffix`.
   const suffix = adoptsProxy ? findOldMasterSuffix(mode) : mode.masterSuffix;
-  if (suffix !== undefined && suffix !== '' && suffix !== '-master')
-    conversion.set('services.master.name', oldName + suffix);
+  if (suffix && suffix !== '-master') conversion.set('services.master.name', oldName + suffix);
 }
 
 /** The chart's suffix that would otherwise be renamed to `-master`, such as `-primary`. */
