@@ -20,7 +20,7 @@ import {
   RUN_UPGRADE,
   SUGGEST_ADOPT,
 } from './steps';
-import type { Path, Tree } from './tree';
+import type { Tree } from './tree';
 import { trySynth } from './trial-synth';
 
 export interface ImportOptions {
@@ -114,73 +114,51 @@ export function importRelease(source: HelmRelease, options: ImportOptions = {}):
     adopt,
   });
 
-  const { release, steps } = conversion;
+  const { release } = conversion;
   const entries = conversion.finish().map((entry) => markIfAccepted(entry, accepted));
   const origin = `${chart.name} ${version} (${mode.name})`;
   const file = formatReleaseFile(release, entries, origin);
-  const draft = { origin, release, file, entries, steps, notInChart: listPropsNotInChart(release) };
-  if (adopt) return finishAdoptValues(draft, chart, section);
-  return finishReleaseFile(draft, chart, describeMove(mode, keepNames));
-}
+  const notInChart = listPropsNotInChart(release);
+  const chartProblems = describeNotInChart(notInChart);
+  const adoptProblems = [...chartProblems, ...listAdoptObstacles(release)];
 
-/** An imported release that synth has not checked yet. */
-type Draft = Omit<ImportedRelease, 'refusals'>;
-
-/** @param moveStep the step that says how to move the data */
-function finishReleaseFile(draft: Draft, chart: Chart, moveStep: string): ImportedRelease {
-  const { release, notInChart } = draft;
-  const { refusals, steps } = synthDraft(draft, chart);
-  if (notInChart.length > 0)
-    return { ...draft, refusals, steps: [describeNotInChart(notInChart), ...steps, moveStep] };
-  const canAdopt = chart.isAdoptable && listAdoptObstacles(release).length === 0;
-  const lastSteps = canAdopt ? [moveStep, SUGGEST_ADOPT] : [moveStep];
-  return { ...draft, refusals, steps: [...steps, ...lastSteps] };
-}
-
-/** @param section the path of the subchart's section; empty if the chart is not a subchart */
-function finishAdoptValues(draft: Draft, chart: Chart, section: Path): ImportedRelease {
-  const { release, file, notInChart } = draft;
-  // Synth reads the release file, but the user sees the values file. With `--at app.redis`, that
-  // begins with two more lines, `app:` and `redis:`. Add as many blank lines, so that the refusals
-  // have the line numbers of the values file.
-  const shiftedFile = '\n'.repeat(section.length) + file;
-  const { refusals, steps } = synthDraft({ ...draft, file: shiftedFile }, chart);
-  const chartRefusals = notInChart.length > 0 ? [describeNotInChart(notInChart)] : [];
-  return {
-    ...draft,
-    file: formatAdoptValues(file, section),
-    refusals: [...refusals, ...chartRefusals, ...listAdoptObstacles(release)],
-    steps: [...steps, RUN_UPGRADE],
-  };
-}
-
-/** Runs synth on the draft. Returns the refusals, and the steps, including synth's warnings. */
-function synthDraft(draft: Draft, chart: Chart): Pick<ImportedRelease, 'refusals' | 'steps'> {
-  const { refusals, warnings, roomForData } = trySynth(draft.file);
+  // Synth reads the release file, but with --adopt the user sees the values file. With `--at
+  // app.redis`, that begins with two more lines, `app:` and `redis:`. Add as many blank lines, so
+  // that the refusals have the line numbers of the values file.
+  const blankLines = adopt ? '\n'.repeat(section.length) : '';
+  const { refusals, warnings, roomForData } = trySynth(blankLines + file);
   const steps = [
     ...warnings.map((text) => `Warning: ${text}`),
-    ...draft.steps,
-    describeServerCheck(chart, draft.release, roomForData),
+    ...conversion.steps,
+    describeServerCheck(chart, release, roomForData),
   ];
-  return { refusals, steps };
+  const imported = { origin, release, entries, notInChart };
+  if (adopt)
+    return {
+      ...imported,
+      file: formatAdoptValues(file, section),
+      refusals: [...refusals, ...adoptProblems],
+      steps: [...steps, RUN_UPGRADE],
+    };
+
+  steps.push(describeMove(mode, keepNames));
+  if (chart.isAdoptable && adoptProblems.length === 0) steps.push(SUGGEST_ADOPT);
+  return { ...imported, file, refusals, steps: [...chartProblems, ...steps] };
 }
 
 /** @throws unless our Helm chart can take this chart's place */
 function checkAdoptable(chart: Chart, keepNames: boolean): void {
   const adoptable = CHARTS.filter(({ isAdoptable }) => isAdoptable).map(({ name }) => name);
-  const refusalFields = {
+  if (chart.isAdoptable && keepNames) return;
+  const problem = keepNames
+    ? { reason: "our chart cannot take over this chart's data", got: chart.name }
+    : { reason: 'a swap keeps the names', got: '--names new' };
+  refuse({
     prop: '--adopt',
+    ...problem,
     allowed: `${adoptable.join(' or ')}, with the old names`,
     fix: `leave it out, and follow ${guide('move-from-a-chart')}`,
-  };
-  if (!keepNames)
-    refuse({ ...refusalFields, reason: 'a swap keeps the names', got: '--names new' });
-  if (!chart.isAdoptable)
-    refuse({
-      ...refusalFields,
-      reason: "our chart cannot take over this chart's data",
-      got: chart.name,
-    });
+  });
 }
 
 /** Adds rules for `enabled` and `global`, which Helm allows in any subchart's section. */

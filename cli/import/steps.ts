@@ -31,11 +31,13 @@ export function listSubchartChecks(source: HelmRelease, at: string, values: Tree
   return checks;
 }
 
-export function describeNotInChart(settings: readonly string[]): string {
-  return (
+/** One message that names these settings; none if there are none. */
+export function describeNotInChart(settings: readonly string[]): string[] {
+  if (settings.length === 0) return [];
+  return [
     `Our Helm chart cannot install this file, because it lacks ${settings.join(', ')}. ` +
-    'Install a release file with `apply` instead.'
-  );
+      'Install a release file with `apply` instead.',
+  ];
 }
 
 /**
