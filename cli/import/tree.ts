@@ -1,9 +1,8 @@
 // Reads and combines parsed YAML of unknown shape, by Helm's rules.
 
-/** A YAML map: a chart's values, or part of them. */
-export interface Tree {
-  readonly [key: string]: unknown;
-}
+import { isMap as isTree, type PlainMap as Tree } from '../release-file';
+
+export { isTree, type Tree };
 
 /** The keys from the root of a file to a value. */
 export type Path = readonly string[];
@@ -12,10 +11,6 @@ export type Path = readonly string[];
 export interface Leaf {
   readonly path: Path;
   readonly value: unknown;
-}
-
-export function isTree(value: unknown): value is Tree {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** The maps in a list; none if the value is not a list. */

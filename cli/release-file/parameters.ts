@@ -23,9 +23,8 @@ export function hasParameterNames(parameters: Fields, given: PlainMap): boolean 
     );
   const takesOneStruct =
     otherTypes.length === 0 && (firstType.name in STRUCTS || firstType.name in K8S_FIELDS);
-  // The map holds the fields of that struct.
-  if (takesOneStruct) return false;
-  return true;
+  // In that case, the map holds the fields of the struct.
+  return !takesOneStruct;
 }
 
 /**
