@@ -1,5 +1,6 @@
 // The report that `import` prints: what became of each key, and what the user must do next.
 
+import { groupBy } from '../lists';
 import { printable, wrap } from '../text';
 import type { Entry, Outcome } from './entry';
 import type { ImportedRelease } from './import';
@@ -30,9 +31,9 @@ export function formatReport(imported: ImportedRelease, { isVerbose = false } = 
     ),
     ...formatSection(
       'Dangerous: resolve each key, or pass --accept KEY',
-      formatByReason(selectEntries(entries, 'dangerous')),
+      formatByReason(entries, 'dangerous'),
     ),
-    ...formatSection('Changed for you', formatByReason(selectEntries(entries, 'adjusted'))),
+    ...formatSection('Changed for you', formatByReason(entries, 'adjusted')),
     ...formatSection('Before you apply', steps.flatMap(formatItem)),
     ...details,
     '',
@@ -43,9 +44,9 @@ export function formatReport(imported: ImportedRelease, { isVerbose = false } = 
 /** The sections for the keys that need no decision. */
 function formatDetails(entries: readonly Entry[]): string[] {
   return [
-    ...formatSection('Dangerous, but accepted', formatByReason(selectEntries(entries, 'accepted'))),
+    ...formatSection('Dangerous, but accepted', formatByReason(entries, 'accepted')),
     ...formatSection('Converted', selectEntries(entries, 'converted').map(formatConverted)),
-    ...formatSection('Not needed', formatByReason(selectEntries(entries, 'harmless'))),
+    ...formatSection('Not needed', formatByReason(entries, 'harmless')),
   ];
 }
 
@@ -71,12 +72,13 @@ function formatItem(item: string): string[] {
 }
 
 /** Formats one list item for each reason, with all the keys that share it. */
-function formatByReason(entries: readonly Entry[]): string[] {
-  const reasons = [...new Set(entries.map(({ reason }) => reason))];
-  return reasons.flatMap((reason) => {
-    const keys = entries.filter((entry) => entry.reason === reason).map(formatKey);
-    return formatItem(printable(`${keys.join(', ')}: ${reason}`));
-  });
+function formatByReason(entries: readonly Entry[], outcome: Outcome): string[] {
+  return groupBy(selectEntries(entries, outcome), ({ reason }) => String(reason)).flatMap(
+    ([reason, group]) => {
+      const keys = group.map(formatKey).join(', ');
+      return formatItem(printable(`${keys}: ${reason}`));
+    },
+  );
 }
 
 function formatConverted(entry: Entry): string {

@@ -162,10 +162,8 @@ function readArgoSource(application: Tree, source: Tree): HelmRelease {
 
 /** Argo CD ignores `values` if `valuesObject` is set. */
 function readArgoValues(source: Tree): unknown {
-  const valuesObject = valueAt(source, 'helm.valuesObject');
-  if (valuesObject !== undefined && valuesObject !== null) return valuesObject;
   const text = textAt(source, 'helm.values') ?? '';
-  return merge(...parseFile({ name: 'helm.values', text }));
+  return valueAt(source, 'helm.valuesObject') ?? merge(...parseFile({ name: 'helm.values', text }));
 }
 
 /** A dot without a backslash before it: only the first one in `podLabels.example\.com/team`. */

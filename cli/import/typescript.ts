@@ -28,12 +28,17 @@ type Imports = Set<string>;
 export function formatTypescript(releases: readonly Tree[]): string {
   const imports: Imports = new Set();
   const statements = releases.map((release, index) => {
+    const { kind = 'Redis', name = 'redis', namespace, ...props } = sortProps(release);
+    imports.add(String(kind));
     const position = index + 1;
-    const variable = position === 1 ? 'chart' : `chart${position}`;
-    const { name = 'redis' } = release;
+    const chart = position === 1 ? 'chart' : `chart${position}`;
     // Releases in different namespaces can have the same name.
     const chartId = releases.length === 1 ? name : `${position}-${name}`;
-    return formatRelease(release, { variable, id: chartId }, imports);
+    const chartArguments = ['app', formatScalar(chartId)];
+    if (namespace !== undefined) chartArguments.push(`{ namespace: ${formatScalar(namespace)} }`);
+    const releaseProps = formatValue({ name: `${kind}Props` }, props, imports);
+    return `const ${chart} = new Chart(${chartArguments.join(', ')});
+new ${kind}(${chart}, ${formatScalar(name)}, ${releaseProps});`;
   });
   const importedNames = [...imports].sort().join(', ');
   return `import { App, Chart } from 'cdk8s';
@@ -43,21 +48,6 @@ const app = new App();
 ${statements.join('\n')}
 app.synth();
 `;
-}
-
-/** Formats the statements that create a cdk8s chart, and the release in it. */
-function formatRelease(
-  release: Tree,
-  chart: { readonly variable: string; readonly id: unknown },
-  imports: Imports,
-): string {
-  const { kind = 'Redis', name = 'redis', namespace, ...props } = sortProps(release);
-  imports.add(String(kind));
-  const chartArguments = ['app', formatScalar(chart.id)];
-  if (namespace !== undefined) chartArguments.push(`{ namespace: ${formatScalar(namespace)} }`);
-  const releaseProps = formatValue({ name: `${kind}Props` }, props, imports);
-  return `const ${chart.variable} = new Chart(${chartArguments.join(', ')});
-new ${kind}(${chart.variable}, ${formatScalar(name)}, ${releaseProps});`;
 }
 
 function formatValue(type: Type, value: unknown, imports: Imports): string {

@@ -36,13 +36,11 @@ function convertImage(conversion: Conversion): void {
 
 /** Joins those parts of `registry/repository:tag` that the values have. */
 function joinReference(parts: readonly Setting[]): string {
-  let reference = '';
-  for (const [index, { rule, value }] of parts.entries()) {
-    const separator = rule === 'exporterTag' ? ':' : '/';
-    if (index > 0) reference += separator;
-    reference += String(value);
-  }
-  return reference;
+  const texts = parts.map(({ rule, value }) =>
+    rule === 'exporterTag' ? `:${value}` : `/${value}`,
+  );
+  // The first part needs no separator.
+  return texts.join('').slice(1);
 }
 
 /** The Prometheus Operator accepts the action `Replace` or `replace`; a release needs lowercase. */

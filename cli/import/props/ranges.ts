@@ -6,22 +6,14 @@ import { catchRefusal } from '../../release-file';
 import type { Conversion } from '../conversion';
 import { type Tree, toTree } from '../tree';
 
-/** A prop with a fixed range, which the `@limit` tag in the library's docstring declares. */
-interface FixedRange {
+interface Range {
   readonly section: string;
   readonly name: string;
-  /** The struct that declares the prop. */
-  readonly struct: string;
+  /** For a fixed range, the struct that declares it in a `@limit` tag. */
+  readonly struct?: string;
+  /** For any other range, the failover props that it depends on, besides the number of members. */
+  readonly dependsOn?: readonly string[];
 }
-
-/** A failover prop whose range depends on the number of members and on other failover props. */
-interface DependentRange {
-  readonly section: 'failover';
-  readonly name: string;
-  readonly dependsOn: readonly string[];
-}
-
-type Range = FixedRange | DependentRange;
 
 /**
  * The props that are reset to their default if they are out of range. Each one comes after the
@@ -31,7 +23,7 @@ const RANGES: readonly Range[] = [
   { section: 'pod', name: 'terminationGracePeriod', struct: 'RedisPodProps' },
   { section: 'failover', name: 'nodeTimeout', struct: 'ClusterFailoverProps' },
   { section: 'failover', name: 'downAfter', struct: 'FailoverProps' },
-  { section: 'failover', name: 'quorum', dependsOn: [] },
+  { section: 'failover', name: 'quorum' },
   { section: 'failover', name: 'minReplicasMaxLag', dependsOn: ['downAfter'] },
   { section: 'failover', name: 'timeout', dependsOn: ['downAfter', 'minReplicasMaxLag'] },
 ];
@@ -76,11 +68,8 @@ function adjustMembers(conversion: Conversion, members: number): number {
  *
  * @throws if the library refuses one of them
  */
-function checkRange(range: Range, sectionProps: Tree, members: number): void {
-  if ('struct' in range) checkType(range.struct, '', pick(sectionProps, [range.name]));
-  else resolveFailover(members, pick(sectionProps, [...range.dependsOn, range.name]));
-}
-
-function pick(props: Tree, names: readonly string[]): Tree {
-  return Object.fromEntries(Object.entries(props).filter(([name]) => names.includes(name)));
+function checkRange({ name, struct, dependsOn = [] }: Range, section: Tree, members: number): void {
+  const props = Object.fromEntries([...dependsOn, name].map((prop) => [prop, section[prop]]));
+  if (struct === undefined) resolveFailover(members, props);
+  else checkType(struct, '', props);
 }

@@ -93,10 +93,9 @@ function acceptedRoom(
 
 /** How much data the chart could hold; undefined if the release's default size will do. */
 function estimateData({ maxmemory, limit, request }: ChartMemory): number | undefined {
-  if (maxmemory !== undefined) return maxmemory;
-  if (limit !== undefined) return limit;
   // Without a limit, the request is the only sign of how much data there is.
-  return request !== undefined && request > DEFAULT_ROOM ? request : undefined;
+  const largeRequest = request !== undefined && request > DEFAULT_ROOM ? request : undefined;
+  return maxmemory ?? limit ?? largeRequest;
 }
 
 function raiseVolume(conversion: Conversion, needed: number, reason: string): void {
