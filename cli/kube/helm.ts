@@ -1,26 +1,10 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { CommandError } from '../errors';
+import { formatFlags, type Kubectl } from './kubectl';
 
 /** The options that select a cluster and a namespace, as kubectl names them. */
-export interface HelmFlags {
-  readonly context?: string;
-  readonly kubeconfig?: string;
-  readonly namespace?: string;
-}
-
-/** A release that Helm has installed. */
-export interface InstalledHelmRelease {
-  readonly name: string;
-  readonly namespace: string;
-  readonly chart: {
-    readonly name: string;
-    readonly version: string;
-    /** The chart's home page and source addresses. */
-    readonly origins: readonly string[];
-  };
-  readonly values: { readonly [key: string]: unknown };
-}
+export type HelmFlags = Kubectl['flags'];
 
 /**
  * A template for `helm get all` that prints one value on each line. `helm get metadata` lacks the
@@ -42,10 +26,8 @@ export async function readHelmRelease(
   name: string,
   { context, kubeconfig, namespace }: HelmFlags,
   withDefaults: boolean,
-): Promise<InstalledHelmRelease> {
-  const flags = Object.entries({ 'kube-context': context, kubeconfig, namespace })
-    .filter(([, value]) => value !== undefined)
-    .map(([flag, value]) => `--${flag}=${value}`);
+) {
+  const flags = formatFlags({ 'kube-context': context, kubeconfig, namespace });
   const get = (...args: string[]) => runHelm(['get', ...args, ...flags, '--', name]);
   const metadata = await get('all', `--template=${METADATA_TEMPLATE}`);
   const values = await get('values', '--output=json', `--all=${withDefaults}`);

@@ -174,9 +174,15 @@ export class Kubectl {
   }
 
   private withFlags(args: readonly string[]): string[] {
-    const flags = Object.entries(this.flags).filter(([, value]) => value !== undefined);
-    return [...flags.map(([name, value]) => `--${name}=${value}`), ...args];
+    return [...formatFlags(this.flags), ...args];
   }
+}
+
+/** `--name=value` for each flag that has a value. */
+export function formatFlags(flags: object): string[] {
+  return Object.entries(flags)
+    .filter(([, value]) => value !== undefined)
+    .map(([name, value]) => `--${name}=${value}`);
 }
 
 /**
