@@ -71,8 +71,7 @@ const refusalsByError = new WeakMap<object, Refusal>();
 
 /** Returns the refusal behind one of this library's errors; undefined for other errors. */
 export function findRefusal(error: unknown): Refusal | undefined {
-  if (typeof error !== 'object' || error === null) return undefined;
-  return refusalsByError.get(error);
+  return refusalsByError.get(Object(error));
 }
 
 /**
@@ -93,14 +92,8 @@ export function refusalText(refusal: Refusal): string {
   return `${redactedProp}: ${explanation}`;
 }
 
-interface RefusalParts {
-  readonly redactedProp: string;
-  /** The rest of the message: `reason (got ..., allowed: ...); fix`. */
-  readonly explanation: string;
-}
-
-/** Splits a refusal's message into the prop and the rest, both redacted. */
-export function refusalParts(refusal: Refusal): RefusalParts {
+/** A refusal's prop and the rest, `reason (got ..., allowed: ...); fix`, both redacted. */
+export function refusalParts(refusal: Refusal) {
   const { prop, reason, got, sensitive, allowed, fix } = refusal;
   const isSecret = mayHoldPassword(prop, got, sensitive);
   const shownValue = isSecret ? 'a value that is not shown' : describeValue(got);

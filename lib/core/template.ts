@@ -59,8 +59,10 @@ export function selectEntries<T extends Conditional>(entries: T[], values: Templ
 function expand(text: string, values: TemplateValues): string {
   return text.replaceAll(SECTION_OR_VALUE, (_, sign, name, body, expression) => {
     if (expression !== undefined) return expandValue(expression, values);
-    if (sign === '^') return expandInvertedSection(name, body, values);
-    return expandSection(name, body, values);
+    const value = lookUp(name, values);
+    if (sign === '^') return isTrue(value) ? '' : expand(body, values);
+    if (!Array.isArray(value)) return isTrue(value) ? expand(body, values) : '';
+    return value.map((entry) => expand(body, { ...values, ...entry })).join('');
   });
 }
 
@@ -68,18 +70,6 @@ function expandValue(expression: string, values: TemplateValues): string {
   const isFormula = expression.includes(' ');
   if (isFormula) return String(calculateSum(expression, values));
   return String(lookUp(expression, values));
-}
-
-function expandSection(name: string, body: string, values: TemplateValues): string {
-  const value = lookUp(name, values);
-  if (Array.isArray(value)) {
-    return value.map((entry) => expand(body, { ...values, ...entry })).join('');
-  }
-  return isTrue(value) ? expand(body, values) : '';
-}
-
-function expandInvertedSection(name: string, body: string, values: TemplateValues): string {
-  return isTrue(lookUp(name, values)) ? '' : expand(body, values);
 }
 
 function isTrue(value: TemplateValues[string]): boolean {

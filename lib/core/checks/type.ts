@@ -83,35 +83,29 @@ function checkLineBreaks(path: string, value: unknown): void {
   });
 }
 
-/** One of the values that a prop allows. */
-interface Choice {
-  /** Its name alone: `Always`, `REQUIRED`. */
-  readonly name: string;
-  /** As a user writes it: `'Always'`, `AntiAffinity.REQUIRED`. */
-  readonly code: string;
-}
-
 function checkUnion(names: readonly string[], path: string, value: unknown): void {
-  const choices = names.map((name) => ({ name, code: `'${name}'` }));
-  if (!choices.some(({ name }) => name === value)) refuseChoice(path, value, choices);
+  if (!names.includes(value as string)) refuseChoice(path, value, names, (name) => `'${name}'`);
 }
 
 function checkEnum(type: string, path: string, value: unknown): void {
   if (Object.values<unknown>(ENUMS[type]).includes(value)) return;
-  const choices = Object.keys(ENUMS[type]).map((name) => ({ name, code: `${type}.${name}` }));
-  refuseChoice(path, value, choices);
+  refuseChoice(path, value, Object.keys(ENUMS[type]), (name) => `${type}.${name}`);
 }
 
-function refuseChoice(path: string, value: unknown, choices: readonly Choice[]): never {
-  const isSimilar = ({ name }: Choice) =>
-    typeof value === 'string' && closestMatch(value, [name]) !== undefined;
-  const similar = choices.find(isSimilar);
+/** @param toCode how a user writes a choice: `'Always'`, `AntiAffinity.REQUIRED` */
+function refuseChoice(
+  path: string,
+  value: unknown,
+  names: readonly string[],
+  toCode: (name: string) => string,
+): never {
+  const similar = typeof value === 'string' ? closestMatch(value, names) : undefined;
   return refuse({
     prop: path,
     reason: INVALID_CHOICE.reason,
     got: value,
-    allowed: choices.map(({ code }) => code).join(', '),
-    fix: similar === undefined ? INVALID_CHOICE.fix : `write ${similar.code}`,
+    allowed: names.map(toCode).join(', '),
+    fix: similar === undefined ? INVALID_CHOICE.fix : `write ${toCode(similar)}`,
   });
 }
 

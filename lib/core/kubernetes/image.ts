@@ -36,14 +36,9 @@ const DOCKER_HUB = 'docker.io';
  */
 export function applyMirror(registry: string | undefined, image: string): string {
   if (registry === undefined) return image;
-  const nameAndVersion = NAME_AND_VERSION.exec(image);
-  if (nameAndVersion === null) return image;
-  const [, name, version] = nameAndVersion;
-
-  const hostAndPath = name.match(IMAGE_REFERENCE);
-  if (hostAndPath === null) return image;
-  const [, host = DOCKER_HUB, path] = hostAndPath;
-  if (host !== DOCKER_HUB) return image;
+  const [, name = '', version] = NAME_AND_VERSION.exec(image) ?? [];
+  const [, host = DOCKER_HUB, path] = name.match(IMAGE_REFERENCE) ?? [];
+  if (path === undefined || host !== DOCKER_HUB) return image;
 
   // On Docker Hub, `redis` is short for `library/redis`.
   const fullPath = path.includes('/') ? path : `library/${path}`;
