@@ -208,42 +208,46 @@ const refusedCommands = () =>
     [[`sum by (err) (${rate('redis_errors_total')})`, '{{err}}']],
   );
 
-const removedKeys = () =>
-  linePanel(
-    'Evicted and expired keys',
-    'Evicted: the memory was full. Expired: their TTL ran out.',
-    'ops',
-    [
-      [`sum(${rate('redis_evicted_keys_total')})`, 'evicted'],
-      [`sum(${rate('redis_expired_keys_total')})`, 'expired'],
-    ],
-  );
+const withLoadRow = (board: dashboard.DashboardBuilder) =>
+  board
+    .withRow(new dashboard.RowBuilder('Load'))
+    .withPanel(commands(REDIS))
+    .withPanel(timePerCommand(REDIS))
+    .withPanel(clients(REDIS))
+    .withPanel(memory(REDIS))
+    .withPanel(
+      linePanel(
+        'Evicted and expired keys',
+        'Evicted: the memory was full. Expired: their TTL ran out.',
+        'ops',
+        [
+          [`sum(${rate('redis_evicted_keys_total')})`, 'evicted'],
+          [`sum(${rate('redis_expired_keys_total')})`, 'expired'],
+        ],
+      ),
+    )
+    .withPanel(hits());
+
+const render = (board: dashboard.DashboardBuilder) =>
+  `${JSON.stringify(board.build(), undefined, 1)}\n`;
 
 export function renderSingleServerDashboard() {
   const description = 'A cdk8s-redis-ha release with one server: its health and its load.';
-  const json = emptyDashboard(description, 'standalone', 'redis_up')
+  const board = emptyDashboard(description, 'standalone', 'redis_up')
     .withRow(new dashboard.RowBuilder('Can clients write?'))
     .withPanel(
       stepPanel('Server up', 'One while the server responds.', 'none', [
         [`max(redis_up{${REDIS}}) or vector(0)`, 'up'],
       ]).span(12),
     )
-    .withPanel(refusedCommands().span(12))
-    .withRow(new dashboard.RowBuilder('Load'))
-    .withPanel(commands(REDIS))
-    .withPanel(timePerCommand(REDIS))
-    .withPanel(clients(REDIS))
-    .withPanel(memory(REDIS))
-    .withPanel(removedKeys())
-    .withPanel(hits())
-    .build();
-  return `${JSON.stringify(json, undefined, 1)}\n`;
+    .withPanel(refusedCommands().span(12));
+  return render(withLoadRow(board));
 }
 
 export function renderSentinelDashboard() {
   const description =
     'A cdk8s-redis-ha release: the current master, client impact and replication lag.';
-  const json = emptyDashboard(description, 'sentinel', 'redis_sentinel_masters')
+  const board = emptyDashboard(description, 'sentinel', 'redis_sentinel_masters')
     .annotation(
       new dashboard.AnnotationQueryBuilder()
         .name('Switchover or failover')
@@ -370,14 +374,8 @@ export function renderSentinelDashboard() {
         'none',
         [[`sum(increase(redis_replica_resyncs_full{${REDIS}}[$__rate_interval]))`, 'copies']],
       ),
-    )
-    .withRow(new dashboard.RowBuilder('Load'))
-    .withPanel(commands(REDIS))
-    .withPanel(timePerCommand(REDIS))
-    .withPanel(clients(REDIS))
-    .withPanel(memory(REDIS))
-    .withPanel(removedKeys())
-    .withPanel(hits())
+    );
+  withLoadRow(board)
     .withRow(new dashboard.RowBuilder('Proxy, if the release has one'))
     .withPanel(
       stepPanel(
@@ -395,9 +393,8 @@ export function renderSentinelDashboard() {
           '{{proxy}}',
         ],
       ]),
-    )
-    .build();
-  return `${JSON.stringify(json, undefined, 1)}\n`;
+    );
+  return render(board);
 }
 
 /** Grafana repeats the last row for each shard, so the JSON is the same for any number of them. */
@@ -406,7 +403,7 @@ export function renderClusterDashboard() {
   const masters = `redis_instance_info{${REDIS},role="master"}`;
   const ofMasters = (samples: string) =>
     `sum by (shard) (${withShard(`${samples} and on (pod) ${masters}`)})`;
-  const json = emptyDashboard(description, 'cluster', 'redis_cluster_state')
+  const board = emptyDashboard(description, 'cluster', 'redis_cluster_state')
     .withVariable(
       new dashboard.QueryVariableBuilder('shard')
         .label('Shard')
@@ -451,12 +448,9 @@ export function renderClusterDashboard() {
       ]),
     )
     .withPanel(
-      linePanel(
-        'Refused commands',
+      refusedCommands().description(
         'Error replies to clients. MOVED is a redirect, which is normal after a failover and ' +
           'while slots move. CROSSSLOT: a command has keys in several slots.',
-        'ops',
-        [[`sum by (err) (${rate('redis_errors_total')})`, '{{err}}']],
       ),
     )
     .withPanel(hits())
@@ -466,7 +460,6 @@ export function renderClusterDashboard() {
     .withPanel(memory(SHARD))
     .withPanel(timeBehind(SHARD))
     .withPanel(timePerCommand(SHARD))
-    .withPanel(clients(SHARD))
-    .build();
-  return `${JSON.stringify(json, undefined, 1)}\n`;
+    .withPanel(clients(SHARD));
+  return render(board);
 }
