@@ -141,9 +141,7 @@ export class Reader {
     const refusalsBefore = this.refusals.length;
     const args = this.readArguments(CLASSES[type][factory], value, `${path}.${factory}`);
     const wasArgumentRefused = this.refusals.length > refusalsBefore;
-    // `attempt` reads nothing more once it has collected the maximum number of refusals.
-    const wereArgumentsSkipped = refusalsBefore >= MAX_REFUSALS;
-    if (wasArgumentRefused || wereArgumentsSkipped) return undefined;
+    if (wasArgumentRefused) return undefined;
     try {
       return LIBRARY_CLASSES[type][factory](...args);
     } catch (error) {
