@@ -2,6 +2,7 @@
 
 import { listRows, listSteps, ROLLOUT, rowVerdict } from '../../cli/operations/diff';
 import { toAnchor } from '../../cli/operations/docs';
+import { wrap as wrapWords } from '../../cli/text';
 import type { Row } from '../../cli/topology';
 import { cluster } from '../../cli/topology/cluster';
 import { sentinel } from '../../cli/topology/sentinel';
@@ -65,15 +66,9 @@ const LIST_MARKER = /^(\d+\.|-) /;
 
 function wrapLine(line: string): string {
   if (line.length <= 100) return line;
-  const indent = ' '.repeat(LIST_MARKER.exec(line)?.[0].length ?? 0);
-  const [first = '', ...words] = line.match(WORD) ?? [];
-  const lines = [first];
-  for (const word of words) {
-    const last = lines.length - 1;
-    if (lines[last].length + word.length < 100) lines[last] += ` ${word}`;
-    else lines.push(indent + word);
-  }
-  return lines.join('\n');
+  const [marker = ''] = LIST_MARKER.exec(line) ?? [];
+  const lines = wrapWords(line.slice(marker.length), 100 - marker.length, WORD);
+  return marker + lines.join(`\n${' '.repeat(marker.length)}`);
 }
 
 /** Breaks lines at 100 columns, but not inside code or a link. */
