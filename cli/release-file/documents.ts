@@ -50,7 +50,6 @@ const DEFAULT_MAX_LENGTH = 1_000_000;
 
 /** No custom tags. Merge keys and repeated keys are left to `toPlainContent`. */
 const PARSER_OPTIONS = {
-  prettyErrors: false,
   schema: 'core',
   resolveKnownTags: false,
   merge: false,
@@ -69,7 +68,9 @@ const SAFE_ERROR_CODES: readonly yaml.ErrorCode[] = [
 const INVALID_YAML =
   'not valid YAML; quote a value that begins with a character such as ! | > @ % or has a backslash';
 const NO_TEMPLATES = 'has no templates: replace {{ }} with values, or render the file first';
-const TOO_DEEP = 'the YAML is nested too deeply';
+
+/** Far more levels than any manifest has, and far fewer than the call stack allows. */
+const MAX_NESTING = 200;
 
 /** What the documents of a file share. */
 interface Source {
@@ -88,25 +89,34 @@ export function parseDocuments(text: string, options: FileOptions = RELEASE_FILE
     return [unreadableDocument(`${limit}, but this one has ${text.length}`)];
   }
   const lines = new yaml.LineCounter();
-  let parsedDocuments: Document.Parsed[];
-  try {
-    parsedDocuments = yaml.parseAllDocuments(text, { ...PARSER_OPTIONS, lineCounter: lines });
-  } catch (error) {
-    const isStackOverflow = error instanceof RangeError;
-    if (isStackOverflow) return [unreadableDocument(TOO_DEEP)];
-    throw error;
-  }
+  const tokens = readTokens(text, lines);
+  if (tokens === undefined) return [unreadableDocument('the YAML is nested too deeply')];
   const source: Source = {
     lines,
     mayBeTemplate: text.includes('{{'),
     templateMessage: `${kind} ${NO_TEMPLATES}`,
   };
-  const documents = parsedDocuments
+  const documents = [...new yaml.Composer(PARSER_OPTIONS).compose(tokens)]
     .map((parsed) => toDocument(parsed, source))
     .filter(({ content }) => content !== null);
   if (documents.length === 0 && emptyMessage !== undefined)
     return [unreadableDocument(emptyMessage)];
   return documents;
+}
+
+/**
+ * The first stage of parsing; undefined if the text is nested too deeply. The next stage is
+ * recursive, and Node.js can abort if it compiles a regular expression on a full stack.
+ */
+function readTokens(text: string, lines: LineCounter): yaml.CST.Token[] | undefined {
+  const parser = new yaml.Parser(lines.addNewLine);
+  const tokens: yaml.CST.Token[] = [];
+  lines.addNewLine(0);
+  for (const lexeme of new yaml.Lexer().lex(text)) {
+    tokens.push(...parser.next(lexeme));
+    if (parser.stack.length > MAX_NESTING) return undefined;
+  }
+  return [...tokens, ...parser.end()];
 }
 
 /** A document with an error that has no better position than the start of the file. */
@@ -122,7 +132,6 @@ function toDocument(parsed: Document.Parsed, source: Source): YamlDocument {
     toPosition(lines, findOffset(parsed, path) ?? contentStart);
 
   const [parserError] = [...parsed.errors, ...parsed.warnings];
-  if (parserError?.code === 'RESOURCE_EXHAUSTION') return unreadableDocument(TOO_DEEP);
   if (parserError) {
     const text = describeParserError(parserError, source);
     return { fault: { ...toPosition(lines, parserError.pos[0]), text }, findPosition };

@@ -4,7 +4,7 @@ import { CommandError } from '../../errors';
 import { type Kubectl, type KubeObject, releaseName } from '../../kube';
 import { listReleases, type RenderedRelease } from '../../release';
 import type { Session } from '../../session';
-import { listTitles, readManifests } from '../diff';
+import { filterUnapplied, listTitles, readManifests } from '../diff';
 import { applySkippedCommand, checkSkippedObjects } from './skipped';
 
 /** One release to apply. */
@@ -16,7 +16,7 @@ export interface Target {
 /** What `apply` makes of a release file or of manifests. */
 export interface Targets {
   readonly targets: readonly Target[];
-  /** Tells the user to apply the objects that belong to no release. Empty if there are none. */
+  /** Tells the user to apply the objects that belong to no release, unless they are up to date. */
   readonly remaining: readonly string[];
 }
 
@@ -34,8 +34,9 @@ export async function readTargets(file: string, { kubectl, terminal }: Session):
     release,
     manifests: selectManifests(release, releases, input.manifests),
   }));
-  if (input.others.length === 0) return { targets, remaining: [] };
-  const skipped = listTitles(input.others);
+  const unapplied = await filterUnapplied(kubectl, input.others);
+  if (unapplied.length === 0) return { targets, remaining: [] };
+  const skipped = listTitles(unapplied);
   terminal.info(`Skipping ${skipped}: this command applies only releases.`);
   const command = applySkippedCommand(input, releases[0]);
   return { targets, remaining: [`Apply ${skipped}, which this command skips: ${command}`] };

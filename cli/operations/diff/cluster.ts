@@ -4,6 +4,7 @@ import { guide } from '../../command';
 import { CommandError, ExitCode } from '../../errors';
 import {
   firstStatefulSets,
+  ignoreFailure,
   type Kubectl,
   type KubeObject,
   type Pair,
@@ -13,8 +14,8 @@ import {
   writeManifests,
 } from '../../kube';
 import { listSupportedKinds, releaseSelector } from '../../release';
+import { differences } from './differences';
 import { volumeGrowth, withImmutableFields } from './immutable';
-import { isWorkload, type Workload } from './workloads';
 
 const SHOW_MANAGED_FIELDS = '--show-managed-fields';
 
@@ -92,11 +93,27 @@ export async function dryRun(
   );
 }
 
-/** The user's workloads that are on the cluster, as they are and as an apply would leave them. */
-export async function dryRunApplications(kubectl: Kubectl, manifests: readonly Workload[]) {
+/** Those of the user's objects that are on the cluster, as they are and after an apply. */
+export async function dryRunOthers<T extends KubeObject>(
+  kubectl: Kubectl,
+  manifests: readonly T[],
+) {
   if (manifests.length === 0) return [];
   const installed = await kubectl.in(undefined).send(manifests, 'get', '--ignore-not-found');
   const existing = pairObjects(installed, manifests).map(({ after }) => after);
   const applied = await dryRun(kubectl, installed, existing);
-  return pairObjects(installed.filter(isWorkload), applied.filter(isWorkload));
+  // A pair has two objects of the same kind as its manifest.
+  return pairObjects(installed, applied) as Pair<T>[];
+}
+
+/** The fields that differ between two readings of an object that nobody has edited. */
+const VOLATILE_FIELD = /^(status|metadata\.(managedFields|resourceVersion))\b/;
+
+/** Those of the user's objects that an apply would create or change. All, if that is unknown. */
+export async function filterUnapplied(kubectl: Kubectl, manifests: readonly KubeObject[]) {
+  const pairs = (await dryRunOthers(kubectl, manifests).catch(ignoreFailure())) ?? [];
+  const isCurrent = ({ before, after }: Pair) =>
+    differences(before, after).every(({ path }) => VOLATILE_FIELD.test(path));
+  const current = pairs.filter(isCurrent).map(({ after }) => after);
+  return subtractObjects(manifests, current);
 }

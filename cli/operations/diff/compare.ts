@@ -26,7 +26,7 @@ import {
   releaseSelector,
 } from '../../release';
 import { readStatus, replacesPods } from '../../topology';
-import { dryRun, dryRunApplications, readInstalled } from './cluster';
+import { dryRun, dryRunOthers, readInstalled } from './cluster';
 import type { Manifests } from './manifest-file';
 import { type Changes, compare, type Plan, restartsAll } from './plan';
 import { compareWithRunning, type GroupOnCluster } from './running';
@@ -75,7 +75,7 @@ export async function diffCluster(
     ...renames,
   ];
   // The user may have rights only to the release.
-  const compared = await dryRunApplications(kubectl, applications).catch(ignoreFailure());
+  const compared = await dryRunOthers(kubectl, applications).catch(ignoreFailure());
   return { changes, applications: compared ?? [], risks };
 }
 

@@ -482,8 +482,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'lose the data if you scale to zero, or if a change replaces the only pod or needs a full ' +
       'restart.',
     alternative:
-      'If you can afford to lose the data, apply the manifests, then delete all pods and any ' +
-      `PVCs. To keep the data, ${dataTransfer}`,
+      'If you can afford to lose the data, apply the manifests with kubectl, then delete all ' +
+      `pods and any PVCs. To keep the data, ${dataTransfer}`,
     when: (change) => stopsAll(change) && !change.after.isDurable,
   },
   {

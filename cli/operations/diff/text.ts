@@ -90,7 +90,7 @@ function describeAdvice({ verdict }: Plan, risks: readonly string[]): string {
 function describeClients(plan: Plan, comparison: Comparison): string {
   const need = updatesClients(plan) ? 'all need new connection settings; ' : '';
   const clients = findClients(plan, comparison);
-  if (clients.length === 0) return `${need}none was found to compare`;
+  if (clients.length === 0) return `${need}no connected workload was found`;
   const restarting = clients.filter(changesPodTemplate).map(({ after }) => after);
   return `${need}${listTitles(restarting) || 'none in the file'} will restart`;
 }

@@ -54,7 +54,11 @@ export async function uninstallRelease(
 
   // Check permissions before deleting anything.
   await kubectl.delete(deleted, '--dry-run=server', '--wait=false');
-  if (!deleteData) terminal.info('The data stays: the PVCs and the Secrets are kept.');
+  terminal.info(
+    deleteData
+      ? 'The data is deleted for good, with its PVCs.'
+      : 'The data stays: the PVCs and the Secrets are kept.',
+  );
   if (deleted.length > 0) terminal.info(['To delete:', ...deleted].join('\n  '));
   const isConfirmed = deleteData
     ? await session.confirm(`Uninstall ${name} and delete its data for good`, {

@@ -62,7 +62,7 @@ test('shows the directives that change, and ends with 0 if the change rolls', as
 Downtime: writes pause up to 3 times, for about a second
 Restarts: 3 members, in a rolling update
 Data:     no risk
-Clients:  none was found to compare
+Clients:  no connected workload was found
 
 StatefulSet redis:
   - redis.conf: hz 20 -> 30

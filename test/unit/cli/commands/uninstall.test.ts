@@ -19,7 +19,9 @@ test('keeps and lists the data and the Secrets, and can delete them later', asyn
   expect(left()).toEqual([...DATA, 'secret/redis', 'secret/tls']);
   for (const each of [...left(), 'persistentvolumeclaim/backups'])
     expect(output).toContain(`  ${each}: `);
-  expect((await run(['uninstall', '--yes', '--delete-data'])).stderr).not.toContain('stays');
+  expect((await run(['uninstall', '--yes', '--delete-data'])).stderr).toMatch(
+    /^The data is deleted/,
+  );
   expect(left()).toEqual(['secret/tls']);
 });
 
