@@ -23,7 +23,8 @@ main() {
   umask 077
   cd /run/volume || exit 1
   [ "$DURABLE" = yes ] || die 'persistence is off: delete the PVC and the pod, and restore again'
-  [ ! -e had-members ] || die 'this volume is from a release of several members: set members back'
+  [ ! -e "${HAD_MEMBERS#/data/}" ] ||
+    die 'this volume is from a release of several members: set members back'
 
   new=$(mktemp -d restoring.XXXXXX) || die "can't write to the volume; enlarge or repair it"
   trap 'rm -r "$new"' EXIT

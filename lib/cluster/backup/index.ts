@@ -35,6 +35,8 @@ export function resolveClusterBackup(
     files: Object.fromEntries(
       ARCHIVER_FILES.map((file) => [file, textFile('cluster/backup', file)]),
     ),
-    memberFiles: ['engine.sh', 'state.awk'],
+    memberFiles: ['engine.sh', 'blocked-clients.sh', 'state.awk'].filter(
+      (file) => file in shared.files,
+    ),
   });
 }

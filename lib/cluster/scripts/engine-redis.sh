@@ -1,5 +1,6 @@
 # Sourced by: the scripts that watch or order a move or a planned failover, as engine.sh.
 # Changes:    nothing by itself. A move is an atomic slot migration, as of Redis 8.4.
+. /etc/redis/blocked-clients.sh
 
 # start_failover MASTER REPLICA: prints the reply. The failover's own pause takes the place of ours.
 start_failover() {

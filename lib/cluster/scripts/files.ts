@@ -30,6 +30,8 @@ const MANAGER_SCRIPTS = [
   'size-move.awk',
   'has-room.awk',
 ];
+/** Valkey redirects blocked clients by itself. */
+const BLOCKED_CLIENTS = { name: 'blocked-clients.sh', when: ['redis'] };
 
 function readScriptFile(name: string): string {
   return textFile('cluster/scripts', name);
@@ -49,8 +51,9 @@ export function clusterFiles(
   const { settings, security } = runtime;
   const { encryption } = security;
   const scripts = [...MEMBER_SCRIPTS, ...MANAGER_SCRIPTS, 'reconcile.sh'];
-  const sharedFiles = selectEntries(SHARED_SCRIPTS, {
+  const sharedFiles = selectEntries([...SHARED_SCRIPTS, BLOCKED_CLIENTS], {
     replicas: true,
+    redis: release.engine.family === 'redis',
     'append-only': settings.appendOnly,
     'reload-tls': encryption.enabled,
     defrag: settings.enablesDefrag,

@@ -2,6 +2,7 @@
 # Changes:    nothing by itself. These steps move the master role between the source
 #             and this release, and redirect the source's Sentinels.
 . /etc/redis/source.sh
+. /etc/redis/blocked-clients.sh
 
 # Writes wait this long for the new master to catch up. Then the old master resumes by itself.
 readonly CATCH_UP_MS=1500

@@ -183,7 +183,11 @@ function migrationPodPart(
     redisMounts: passwordSecret ? [SOURCE_MOUNT] : [],
     // source.env cannot hold AWS CDK tokens, which are resolved only at deploy time.
     memberEnv: hasToken(hosts) ? [{ name: 'SOURCE_HOSTS', value: hosts.join(' ') }] : [],
-    files: { 'source.env': renderSourceEnv(source, encryption), ...Object.fromEntries(scripts) },
+    files: {
+      'source.env': renderSourceEnv(source, encryption),
+      'blocked-clients.sh': textFile('server/scripts', 'blocked-clients.sh'),
+      ...Object.fromEntries(scripts),
+    },
     readme: migrationReadme(release, source),
   };
 }
