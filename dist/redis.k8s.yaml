@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-5e1e21f4
+  name: redis-config-55b9d972
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -389,14 +389,6 @@ data:
       redis_ok "$LOCALHOST" CONFIG SET "$@"
     }
 
-    # pause_and_close_blocked CLI...: for a master that the servers are about to demote. It would answer
-    # clients in BLPOP and the like with the error UNBLOCKED. The pause keeps them from blocking again.
-    pause_and_close_blocked() {
-      printf '%s\n' "CLIENT PAUSE $((2 * REPLY_SECONDS * 1000)) WRITE" 'CLIENT LIST TYPE normal' |
-        "$@" | sed -nE 's/^id=([0-9]+) .* flags=[^ ]*b.* cmd=(b[lrz]|xread).*/CLIENT KILL ID \1/p' |
-        "$@" > /dev/null
-    }
-
     # --- Reading replies. INFO is name:value lines, as from redis_info. What a stopping master needs
     # starts no program, because each one prolongs its write pause.
 
@@ -552,7 +544,7 @@ data:
     . /etc/redis/topology.sh
 
     REDIS_CONF=/run/redis/redis.conf # exists once init.sh has started Redis
-    MOUNTED=/run/secrets/redis
+    MOUNTED=/run/secrets/redis # the Secret, which the kubelet updates while the pod runs
     PASSWORDS=/run/redis/passwords # the copy of the Secret that this pod started with
     LOCALHOST=127.0.0.1
 
@@ -768,6 +760,8 @@ data:
     SHORTCUT=yes
     # The scripts that run beside Sentinel.
     SENTINEL_HELPERS='failover.sh report-disk.sh'
+    # Marks a volume from a release of several members. One server does not start on it.
+    HAD_MEMBERS=/data/had-members
     # The scripts that run beside Redis.
     HELPERS='reconcile.sh'
   replica.conf: |
@@ -1493,7 +1487,7 @@ data:
     # Runs Redis with REDIS_CONF, and the HELPERS beside it. The shell stays PID 1, because Redis
     # would not reap the orphans that BusyBox's `timeout` leaves behind.
     run_redis() {
-      touch /data/had-members # keeps a release of one server from starting on this volume
+      touch "$HAD_MEMBERS" # keeps a release of one server from starting on this volume
       for helper in $HELPERS; do
         sh "/etc/redis/$helper" 9>&- &
       done
@@ -2026,7 +2020,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-5e1e21f4
+            name: redis-config-55b9d972
           name: config
         - emptyDir:
             medium: Memory

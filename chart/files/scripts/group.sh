@@ -75,14 +75,6 @@ configure() {
   redis_ok "$LOCALHOST" CONFIG SET "$@"
 }
 
-# pause_and_close_blocked CLI...: for a master that the servers are about to demote. It would answer
-# clients in BLPOP and the like with the error UNBLOCKED. The pause keeps them from blocking again.
-pause_and_close_blocked() {
-  printf '%s\n' "CLIENT PAUSE $((2 * REPLY_SECONDS * 1000)) WRITE" 'CLIENT LIST TYPE normal' |
-    "$@" | sed -nE 's/^id=([0-9]+) .* flags=[^ ]*b.* cmd=(b[lrz]|xread).*/CLIENT KILL ID \1/p' |
-    "$@" > /dev/null
-}
-
 # --- Reading replies. INFO is name:value lines, as from redis_info. What a stopping master needs
 # starts no program, because each one prolongs its write pause.
 

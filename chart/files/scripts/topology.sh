@@ -154,7 +154,7 @@ confirm_writes() {
 # Runs Redis with REDIS_CONF, and the HELPERS beside it. The shell stays PID 1, because Redis
 # would not reap the orphans that BusyBox's `timeout` leaves behind.
 run_redis() {
-  touch /data/had-members # keeps a release of one server from starting on this volume
+  touch "$HAD_MEMBERS" # keeps a release of one server from starting on this volume
   for helper in $HELPERS; do
     sh "/etc/redis/$helper" 9>&- &
   done

@@ -4,8 +4,6 @@
 . /etc/redis/container.sh
 . /etc/redis/disk.sh
 
-HAD_MEMBERS=/data/had-members # another member may have newer data; every member creates this too
-
 had_other_members() {
   [ -e "$HAD_MEMBERS" ]
 }
