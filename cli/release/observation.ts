@@ -54,7 +54,7 @@ const WRITE_STATUS_FIELDS = [
 /** The first sentence of an error reply, such as `ERR max number of clients reached`. */
 const ERROR_REPLY = /\b(ERR|BUSY|WRONGPASS) [^.\n]*/;
 /** The same for the errors that only a write gets. The probe prints TIMEOUT for no reply. */
-const WRITE_ERROR_REPLY = /^(OOM|MISCONF|NOREPLICAS|LOADING|TIMEOUT)[^.\n]*/;
+const WRITE_ERROR_REPLY = /^(OOM|MISCONF|NOREPLICAS|LOADING|TIMEOUT)[^.\n]*/m;
 
 /** The subject of the read error if the Services can't be listed. */
 export const SERVICES_SUBJECT = 'the Services';
@@ -189,7 +189,14 @@ async function runProbe(
   const options = { container: isServerDown ? sidecar : 'redis', seconds: 15 };
   const { name } = pod.metadata;
   const output = await errors.attempt(name, kubectl.exec(name, probeCommand(sections), options));
-  return output === undefined ? undefined : new MemberProbe(output);
+  if (output === undefined) return undefined;
+  const probe = new MemberProbe(output);
+  const message = /^NOPERM.*/m.exec(probe.section('write'))?.[0];
+  if (message) {
+    const subject = `whether ${name} accepts writes`;
+    errors.list.push({ subject, failure: 'forbidden', message, isOptional: false });
+  }
+  return probe;
 }
 
 function findByName<T extends { metadata: { name: string } }>(

@@ -17,8 +17,14 @@ const SECTIONS: ProbeSections = {
   members: `! ${HAS_GROUP} || echo "$MEMBERS"`,
   info: 'info=$(query INFO); printf "%s\\n" "$info"',
   // This script changes nothing, but with a shebang, a server rejects it whenever it rejects writes.
+  // If an ACL forbids scripts, a write that is queued and never run gets the same errors except OOM.
   write: `case $info in
-  *role:master*) query EVAL '#!lua\nreturn 1' 0 || echo TIMEOUT ;;
+  *role:master*)
+    reply=$(query EVAL '#!lua\nreturn 1' 0 || echo TIMEOUT)
+    case $reply in
+      NOPERM*) printf '%s\\n' MULTI 'SWAPDB 0 0' | query || echo TIMEOUT ;;
+      *) echo "$reply" ;;
+    esac ;;
 esac`,
   persistence: 'echo "$PERSISTENCE"',
   replicas: 'query CONFIG GET min-replicas-to-write | tail -n 1',

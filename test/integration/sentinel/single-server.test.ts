@@ -2,6 +2,7 @@ import { appendFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis as Client } from 'ioredis';
+import { MemberProbe, probeCommand } from '../../../cli/release';
 import { type RedisProps, RedisStorage } from '../../../lib';
 import { field } from '../../support/load';
 import { MemoryCgroup } from '../../support/servers/cgroup';
@@ -56,6 +57,18 @@ test.each<[string, RedisProps, RedisProps]>([
     );
   }),
 );
+
+test('the probe of `status` sees why writes fail, also with scripts turned off', () =>
+  withRelease('redis-8.2', { redis: ONE }, async (release) => {
+    const probeAfter = async (command: string, ...args: string[]) => {
+      await release.ask(0, (redis) => redis.call(command, args));
+      const { output } = await release.pod(0).container('redis').exec(probeCommand({}));
+      return new MemberProbe(output).section('write');
+    };
+    expect(await probeAfter('ACL', 'SETUSER', 'default', '-@scripting')).toMatch(/QUEUED$/);
+    expect(await probeAfter('CLIENT', 'PAUSE', '600000', 'WRITE')).toMatch(/^TIMEOUT/m);
+    expect(await probeAfter('CONFIG', 'SET', 'min-replicas-to-write', '1')).toMatch(/^NOREPLICAS/m);
+  }));
 
 test('it starts after a power cut, and a pod from `kubectl scale` does not', () =>
   withRelease('redis-7.0', { redis: ONE }, async (release) => {

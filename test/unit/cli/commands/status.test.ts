@@ -184,7 +184,7 @@ test('a restore says what it has brought, and there is no master before', async 
 test.each<[string, Faults, RegExp]>([
   [
     'a master that needs more replicas than there are',
-    { answers: [`${answer(0)}=== write\nNOREPLICAS Not enough good replicas\n`] },
+    { answers: [`${answer(0)}=== write\nOK\nNOREPLICAS Not enough good replicas\n`] },
     /redis-0 rejects all writes/,
   ],
   [
@@ -372,6 +372,13 @@ test('tells the last backup, and that a release without keys has one', async () 
     output: expect.stringContaining('the release has no keys, but it has a backup'),
     code: 2,
   });
+});
+
+test('calls it unknown whether a master accepts writes, if it may not ask', async () => {
+  kubectl({ answers: [`${answer(0)}=== write\nOK\nNOPERM no swapdb\n`] });
+  const { output } = await run(['status']);
+  expect(output).toMatch(/Not seen:\n- whether redis-0 accepts writes: NOPERM no swapdb/);
+  expect(output).not.toMatch(/Problems|All is well/);
 });
 
 test('says what the rights of the user do not show', async () => {
