@@ -87,13 +87,14 @@ function toClusterMember(
   const self = findSelf(view);
   const disconnectedAt = probe && findDisconnectionTime(probe);
   if (self === undefined) return { ...member, disconnectedAt };
+  // Clients write only to a master that has slots.
+  const isIdleMaster = member.role === 'master' && self.ranges.length === 0;
   // The probe's write has no key, so it does not get this error.
-  const isDown = probe?.section('state').includes('cluster_state:fail');
+  const isDown = self.ranges.length > 0 && probe?.section('state').includes('cluster_state:fail');
   const error = isDown ? 'CLUSTERDOWN, as when it cannot reach most masters' : member.error;
   return {
     ...member,
-    // Clients write only to a master that has slots.
-    error: self.ranges.length > 0 ? error : undefined,
+    error: isIdleMaster ? undefined : error,
     id: self.id,
     heldBack: self.flags.includes('nofailover'),
     moving: probe?.section('moving') === 'yes',

@@ -115,6 +115,12 @@ SHARD  SLOTS  KEYS  MEMORY         MASTER          NODE  REPLICAS        LAG
     expect((await run(['status'])).output).toMatch(/shard 3 has no StatefulSet.*CLUSTERDOWN/s);
   });
 
+  it("shows a replica's error reply", async () => {
+    new ShardedCluster().member(0, 1).view = (text) =>
+      `${text}\n=== info\nERR max number of clients reached`;
+    expect((await run(['status'])).output).toMatch(/redis-shard0-1 returns ERR max number/);
+  });
+
   it('does not take a replica that it could not query for broken', async () => {
     new ShardedCluster().member(0, 1).silent = 'hidden';
     expect(await readStatus()).toMatchObject({ problems: [], code: 2 });
