@@ -34,7 +34,7 @@ const VOTE_EXPIRY_NODE_TIMEOUTS = 5;
  * seconds; this script exits after 7, and then prints nothing. `clock` counts hundredths of a
  * second: it prints 12345 for an uptime of 123.45.
  */
-const FAIL_OVER = `clock() { read -r up _ < /proc/uptime; echo "\${up%.*}\${up#*.}"; }
+export const FAIL_OVER = `clock() { read -r up _ < /proc/uptime; echo "\${up%.*}\${up#*.}"; }
 . /etc/redis/engine.sh
 master=$(field "$(local_info)" master_host)
 begin=$(clock)

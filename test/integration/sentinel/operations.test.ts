@@ -6,6 +6,8 @@ import { shellCommand } from '../../../cli/release';
 import { dumpCommand, loadCommand, replaceCommand } from '../../../cli/topology/sentinel/data';
 import { RESET_PRIORITY } from '../../../cli/topology/sentinel/switchover';
 import { Auth, MaxmemoryPolicy, RedisStorage } from '../../../lib';
+import { followMaster } from '../../support/load/connection';
+import { Workers } from '../../support/load/workers';
 import { fill, picture } from '../../support/servers/copied-data';
 import type { Pod } from '../../support/servers/kubelet';
 import { until } from '../../support/servers/poll';
@@ -15,6 +17,8 @@ import { withRelease } from '../../support/servers/with-release';
 // What `restore` and `backup download` run in the pods. The e2e tests run the commands.
 
 let helperPod: Pod | undefined;
+let workers: Workers | undefined;
+afterEach(() => workers?.stop());
 
 /** The helper must end before the release, which deletes its folder. */
 const withHelper: typeof withRelease = (engine, props, body) =>
@@ -91,11 +95,16 @@ it('a restore that outlasts down-after keeps the master, and reaches every membe
 
     // The transfer begins only when Sentinel has long been looking for another master.
     await helper.container.exec(['sh', '/etc/redis/cli.sh', ...delay(10)]);
+    workers = new Workers((options) => followMaster(release.connection, options), 'jobs');
+    await until('the blocked clients', 60, async () =>
+      (await release.ask(master, (redis) => redis.info('clients'))).includes('blocked_clients:3'),
+    );
     expect(await replace(release, master, 'printf ..r')).toMatchObject({ code: 0 });
     expect(release.logs()).toContain('-failover-abort-no-good-slave');
     expect(await release.settled()).toBe(master);
     for (const ordinal of [0, 1, 2]) expect(await release.ask(ordinal, picture)).toEqual(before);
     expect(await write(release, master, 'afterwards')).toBe('OK');
+    await workers.expectServed(['READONLY']);
   }));
 
 it('a single member keeps its data until a whole, valid file is served', () => {

@@ -4,6 +4,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { shellCommand } from '../../../cli/release';
+import { FAIL_OVER } from '../../../cli/topology/cluster/switchover';
 import type { RedisClusterProps } from '../../../lib';
 import { requireEngine } from './engines';
 import { until } from './poll';
@@ -104,6 +106,15 @@ function defineStopsAndCrashes(scenario: DefineScenario): void {
     };
     await run.planned('planned stop', stop, { workers: true });
     expect(release.elections).toBe(0);
+  });
+
+  scenario('no worker gets UNBLOCKED in a `switchover`', {}, async (run) => {
+    const switchOver = async ([master]: number[]) => {
+      const [replica] = run.release.shard(0).filter((number) => number !== master);
+      const { output } = await server(run.release, replica).exec(shellCommand(FAIL_OVER));
+      expect(output).toContain('pause_ms=');
+    };
+    await run.planned('switchover', switchOver, { workers: true });
   });
 
   scenario('a master is killed, or loses its volume', { essentialOn: [VALKEY] }, async (run) => {
