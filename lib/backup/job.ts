@@ -14,20 +14,18 @@ import {
 } from '../core';
 import { type JobTraffic, jobNetworkPolicy, type NetworkSettings } from '../network';
 import {
-  CONFIG_MOUNT,
   containerSecurityContext,
   identityEnv,
   LIBRARY_FILES,
-  PASSWORD_MOUNT,
   type PlacementSettings,
   type PodSettings,
-  passwordVolume,
   podSpec,
   type Release,
   type ResourceDefaults,
-  RUN_MOUNT,
   resourceRequirements,
   type SecuritySettings,
+  scriptMounts,
+  scriptVolumes,
 } from '../server';
 import type { RedisJobProps } from './job-props';
 
@@ -211,7 +209,7 @@ function jobPodSpec(
     // All steps but the last are init containers, so that they run one after another.
     initContainers: steps.length > 1 ? steps.slice(0, -1) : undefined,
     containers: steps.slice(-1),
-    volumes: [...commonVolumes(configMapName, shared.security), ...(job.volumes ?? [])],
+    volumes: [...scriptVolumes(configMapName, shared.security, '1Mi'), ...(job.volumes ?? [])],
   });
 }
 
@@ -230,32 +228,8 @@ function scriptContainer(release: Release, shared: JobSettings, job: JobTemplate
       job.props.resources ?? {},
     ),
     securityContext: containerSecurityContext(),
-    volumeMounts: [...commonMounts(shared.security), ...(job.mounts ?? [])],
+    volumeMounts: [...scriptMounts(shared.security), ...(job.mounts ?? [])],
   };
-}
-
-function commonMounts({ credentials, encryption }: SecuritySettings): k8s.VolumeMount[] {
-  const mounts = [CONFIG_MOUNT, RUN_MOUNT];
-  if (credentials.internalPassword) mounts.push(PASSWORD_MOUNT);
-  if (encryption.mount) mounts.push(encryption.mount);
-  return mounts;
-}
-
-function commonVolumes(
-  configMapName: string,
-  { credentials, encryption }: SecuritySettings,
-): k8s.Volume[] {
-  const volumes: k8s.Volume[] = [
-    { name: CONFIG_MOUNT.name, configMap: { name: configMapName } },
-    {
-      name: RUN_MOUNT.name,
-      emptyDir: { medium: 'Memory', sizeLimit: k8s.Quantity.fromString('1Mi') },
-    },
-  ];
-  if (credentials.internalPassword)
-    volumes.push(passwordVolume([{ user: 'default', secret: credentials.internalPassword }]));
-  const tlsVolumes = encryption.podPart.volumes ?? [];
-  return [...volumes, ...tlsVolumes];
 }
 
 /**

@@ -4,16 +4,14 @@
 import type { ApiObjectProps } from 'cdk8s';
 import { envFromField, k8s, RUN_PATH, SCRIPTS_PATH } from '../core';
 import {
-  CONFIG_MOUNT,
   containerSecurityContext,
-  PASSWORD_MOUNT,
   type PlacementSettings,
   type PodSettings,
-  passwordVolume,
   podSpec,
   type ResourceDefaults,
-  RUN_MOUNT,
   type SecuritySettings,
+  scriptMounts,
+  scriptVolumes,
   serviceAddress,
 } from '../server';
 import type { ClusterRelease } from './release';
@@ -72,7 +70,7 @@ export function managerDeployment(manager: ManagerSettings, configMapName: strin
           priorityClassName,
           affinity: nodeAffinity ? { nodeAffinity } : undefined,
           containers: [managerContainer(manager)],
-          volumes: managerVolumes(configMapName, security),
+          volumes: scriptVolumes(configMapName, security, '16Mi'),
         }),
       },
     },
@@ -94,7 +92,7 @@ function managerContainer({ release, pod, security, resources }: ManagerSettings
     ],
     resources,
     securityContext: containerSecurityContext(),
-    volumeMounts: managerMounts(security),
+    volumeMounts: scriptMounts(security),
     // manager.sh writes the reason why it is not ready to /run/redis/problem. The probe prints that
     // file for `kubectl describe`, and exits with its line count, so it passes only if it is empty.
     readinessProbe: {
@@ -104,26 +102,4 @@ function managerContainer({ release, pod, security, resources }: ManagerSettings
       failureThreshold: 2,
     },
   };
-}
-
-function managerVolumes(
-  configMapName: string,
-  { credentials, encryption }: SecuritySettings,
-): k8s.Volume[] {
-  const sizeLimit = k8s.Quantity.fromString('16Mi');
-  const volumes: k8s.Volume[] = [
-    { name: CONFIG_MOUNT.name, configMap: { name: configMapName } },
-    { name: RUN_MOUNT.name, emptyDir: { medium: 'Memory', sizeLimit } },
-  ];
-  if (credentials.internalPassword)
-    volumes.push(passwordVolume([{ user: 'default', secret: credentials.internalPassword }]));
-  const tlsVolumes = encryption.podPart.volumes ?? [];
-  return [...volumes, ...tlsVolumes];
-}
-
-function managerMounts({ credentials, encryption }: SecuritySettings): k8s.VolumeMount[] {
-  const mounts = [CONFIG_MOUNT, RUN_MOUNT];
-  if (credentials.internalPassword) mounts.push(PASSWORD_MOUNT);
-  if (encryption.mount) mounts.push(encryption.mount);
-  return mounts;
 }

@@ -8,6 +8,7 @@ export * from './pod';
 export { POD_SPEC_FIELDS, PullPolicy, type RedisPodProps } from './pod-props';
 export * from './probes';
 export * from './resources';
+export * from './script-volumes';
 export * from './security-context';
 export * from './stateful-set';
 export * from './storage';
