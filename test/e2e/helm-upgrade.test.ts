@@ -10,7 +10,8 @@ step('`helm upgrade` loses no write, and keeps the password', async () => {
   await release.locate();
   const password = await readPassword();
   const roll = () => upgrade({ redisConfig: { timeout: 900 } }).then(() => release.rolledOut());
-  expect(await release.underLoad('helm upgrade', roll, GENTLE)).toMatchObject(HANDOVER);
+  const report = await release.underLoad('helm upgrade', roll, { ...GENTLE, workers: true });
+  expect(report).toMatchObject(HANDOVER);
   expect(await command('cli', '--', 'CONFIG', 'GET', 'timeout')).toContain('900');
   expect(await readPassword()).toBe(password);
 });

@@ -104,6 +104,7 @@ async function expectGrowth(release: LocalRelease, { name, lags, redis }: Varian
   const reconnecting = await release.load({
     server: proxy,
     writers: 1,
+    workers: true,
     connect: () => openReconnectingWriter(proxy, connection),
   });
   await Promise.all([standing.steady(), reconnecting.steady()]);

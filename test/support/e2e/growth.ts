@@ -22,7 +22,10 @@ export async function expectGrowth(
   const connect = () => openReconnectingWriter(server, connection);
   const loads = new Map<string, Load>();
   try {
-    loads.set('standing connections', await Load.start({ ...connection, ...GENTLE }));
+    loads.set(
+      'standing connections',
+      await Load.start({ ...connection, ...GENTLE, workers: true }),
+    );
     loads.set(
       'a connection for each write',
       await Load.start({ ...connection, ...GENTLE, connect }),

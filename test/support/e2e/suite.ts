@@ -1,5 +1,5 @@
 import type { Engine, RedisProps } from '../../../lib';
-import { FAULTS, type Fault, throughProxy } from './faults';
+import { FAULTS, type Fault, HANDOVER, throughProxy } from './faults';
 import { ClusterRelease } from './release';
 
 /**
@@ -30,8 +30,9 @@ export function installedSuite(engine: Engine, props: RedisProps, ...needed: obj
   function survives(name: keyof typeof FAULTS): void {
     const { event, inject, outcome }: Fault = FAULTS[name];
     const witness = 'lostConfirmed' in outcome;
+    const workers = outcome === HANDOVER;
     scenario(`${event}: nothing is lost${witness ? ' that WAIT confirmed' : ''}`, async () => {
-      const clients = name === 'proxy' ? await throughProxy(release) : { witness };
+      const clients = name === 'proxy' ? await throughProxy(release) : { witness, workers };
       const report = await release.underLoad(event, (master) => inject(release, master), clients);
       expect(report).toMatchObject(outcome);
     });

@@ -91,11 +91,24 @@ function chooseTimeouts({ isPatient }: ConnectionOptions): RedisOptions {
  * A client that does not speak Sentinel: it connects to one address, and again when its connection
  * ends.
  */
-export function openPlainWriter(address: Address, options: ConnectionOptions): Writer {
+export function openPlainClient(
+  address: Address,
+  options: ConnectionOptions,
+  overrides: RedisOptions = {},
+): Redis {
   const { username, password, tls } = options;
-  return createWriter(
-    new Redis({ ...address, username, password, tls, ...chooseTimeouts(options) }),
-  );
+  return new Redis({
+    ...address,
+    username,
+    password,
+    tls,
+    ...chooseTimeouts(options),
+    ...overrides,
+  });
+}
+
+export function openPlainWriter(address: Address, options: ConnectionOptions): Writer {
+  return createWriter(openPlainClient(address, options));
 }
 
 /** A client that opens a new connection for each write, as PHP applications do. */

@@ -95,8 +95,7 @@ export class Load {
         writers: 1,
         connect: this.target.connectWitness,
       });
-    if (options.workers && this.target.connectWorker)
-      this.workers = new Workers(this.target.connectWorker, this.ledger.prefix);
+    if (options.workers) this.workers = new Workers(this.target.connectWorker, this.ledger.prefix);
     const connect = options.connect ?? this.target.connect;
     this.connections = Array.from({ length: this.ledger.writers }, (_, writer) => connect(writer));
     this.loops = this.connections.map((connection, writer) =>

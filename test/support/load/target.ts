@@ -4,6 +4,7 @@ import {
   type ConnectionOptions,
   createWitness,
   followMaster,
+  openPlainClient,
   openPlainWriter,
   openWriter,
   type Writer,
@@ -38,8 +39,7 @@ export interface Target {
   readonly repeats: boolean;
   connect(writer: number): Writer;
   connectWitness(): Writer;
-  /** One server has none, because it never hands over. */
-  readonly connectWorker?: OpenClient;
+  readonly connectWorker: OpenClient;
   /** Reads every acknowledged write back, and deletes the keys of the run. */
   collect(attempted: number, options: FinishOptions): Promise<Findings>;
 }
@@ -73,6 +73,7 @@ export function serverTarget(
     repeats: false,
     connect,
     connectWitness: connect,
+    connectWorker: (options) => openPlainClient(server, connection, options),
     async collect(attempted) {
       const master = await readBack(ledger, server, connection);
       await removeKeys(ledger, attempted, server, connection);
