@@ -234,6 +234,18 @@ stage(files, 'sentinel.sh', { finally: 'cat sentinel/sentinel.conf' })
     when(`* ${NAMED}`, 'peer'),
   );
 
+const saved = (address: string) => `mkdir sentinel
+  printf '%s\\n' 'sentinel monitor redis ${address} 6379 2' 'sentinel config-epoch redis 7' \\
+    '# members old0 old1 old2' > sentinel/sentinel.conf`;
+
+// With the same epoch for different masters, all members wait: "too few Sentinels are up".
+stage(files, 'sentinel.sh', {
+  before: saved('old1'),
+  finally: 'cat sentinel/sentinel.conf',
+}).unless("keeps the master's epoch", ['sentinel config-epoch redis 7'], {
+  'it cannot tell which member that was': { before: saved('older1') },
+});
+
 stage(files, 'sentinel.sh', {
   stubs: 'server() { command kill $$; command sleep 60; }', // SIGTERM arrives while Sentinel runs
 })
