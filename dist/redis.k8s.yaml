@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-55b9d972
+  name: redis-config-ad83e168
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -544,8 +544,8 @@ data:
     . /etc/redis/topology.sh
 
     REDIS_CONF=/run/redis/redis.conf # exists once init.sh has started Redis
-    MOUNTED=/run/secrets/redis # the Secret, which the kubelet updates while the pod runs
-    PASSWORDS=/run/redis/passwords # the copy of the Secret that this pod started with
+    MOUNTED=/run/secrets/redis       # the Secret, which the kubelet updates while the pod runs
+    PASSWORDS=/run/redis/passwords   # the copy of the Secret that this pod started with
     LOCALHOST=127.0.0.1
 
     # The CLI logs in with REDISCLI_AUTH, which stays unset in a release without passwords.
@@ -819,6 +819,11 @@ data:
       [ -z "$position" ] || list_members | sed -n "${position%%:*}p"
     }
 
+    # A pod that started while the Services were recreated may have saved an address from another list.
+    has_unknown_master() {
+      grep -qs '^sentinel monitor' "$SAVED_CONF" && [ -z "$(remembered_master)" ]
+    }
+
     # The last resort is a guess, pod 0: see has_witnesses in init.sh. INITIAL_MASTER is set
     # only in a migration, once the release has taken over from the source.
     initial_master() {
@@ -830,7 +835,7 @@ data:
 
     # print_config MASTER
     print_config() {
-      local member
+      local member epochs='current|config|leader'
       print_template "$1" /etc/redis/sentinel.conf |
         sed "s/@DOWN_AFTER@/$((DOWN_AFTER_MS + ORDINAL * STAGGER_MS))/"
       print_users sentinel
@@ -846,8 +851,10 @@ data:
       done
       list_members | grep -vxF "$1" | sed "s/.*/sentinel known-replica $MASTER_NAME & 6379/"
 
+      # The config-epoch belongs to the saved master. With it, no Sentinel could correct a guess.
+      ! has_unknown_master || epochs='current|leader'
       # The saved epochs may be under an earlier masterName.
-      grep -sE '^sentinel (current|config|leader)-epoch ' "$SAVED_CONF" |
+      grep -sE "^sentinel ($epochs)-epoch " "$SAVED_CONF" |
         sed -E "s/epoch [^ ]+ /epoch $MASTER_NAME /"
       echo "# members $MEMBERS"
     }
@@ -2020,7 +2027,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-55b9d972
+            name: redis-config-ad83e168
           name: config
         - emptyDir:
             medium: Memory

@@ -7,8 +7,8 @@ set -u
 . /etc/redis/topology.sh
 
 REDIS_CONF=/run/redis/redis.conf # exists once init.sh has started Redis
-MOUNTED=/run/secrets/redis # the Secret, which the kubelet updates while the pod runs
-PASSWORDS=/run/redis/passwords # the copy of the Secret that this pod started with
+MOUNTED=/run/secrets/redis       # the Secret, which the kubelet updates while the pod runs
+PASSWORDS=/run/redis/passwords   # the copy of the Secret that this pod started with
 LOCALHOST=127.0.0.1
 
 # The CLI logs in with REDISCLI_AUTH, which stays unset in a release without passwords.

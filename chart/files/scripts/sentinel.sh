@@ -19,6 +19,11 @@ remembered_master() {
   [ -z "$position" ] || list_members | sed -n "${position%%:*}p"
 }
 
+# A pod that started while the Services were recreated may have saved an address from another list.
+has_unknown_master() {
+  grep -qs '^sentinel monitor' "$SAVED_CONF" && [ -z "$(remembered_master)" ]
+}
+
 # The last resort is a guess, pod 0: see has_witnesses in init.sh. INITIAL_MASTER is set
 # only in a migration, once the release has taken over from the source.
 initial_master() {
@@ -30,7 +35,7 @@ initial_master() {
 
 # print_config MASTER
 print_config() {
-  local member
+  local member epochs='current|config|leader'
   print_template "$1" /etc/redis/sentinel.conf |
     sed "s/@DOWN_AFTER@/$((DOWN_AFTER_MS + ORDINAL * STAGGER_MS))/"
   print_users sentinel
@@ -46,8 +51,10 @@ print_config() {
   done
   list_members | grep -vxF "$1" | sed "s/.*/sentinel known-replica $MASTER_NAME & 6379/"
 
+  # The config-epoch belongs to the saved master. With it, no Sentinel could correct a guess.
+  ! has_unknown_master || epochs='current|leader'
   # The saved epochs may be under an earlier masterName.
-  grep -sE '^sentinel (current|config|leader)-epoch ' "$SAVED_CONF" |
+  grep -sE "^sentinel ($epochs)-epoch " "$SAVED_CONF" |
     sed -E "s/epoch [^ ]+ /epoch $MASTER_NAME /"
   echo "# members $MEMBERS"
 }
