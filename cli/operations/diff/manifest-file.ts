@@ -178,13 +178,14 @@ function splitObjects(path: string, objects: readonly KubeObject[], namespace: s
   });
   const manifests = objects.filter(hasReleaseLabel).map(withNamespace);
   if (manifests.length === 0) throw new CommandError(`${path} has no manifests of a release`);
-  const others = objects.filter((object) => !hasReleaseLabel(object));
-  const namespaces = [...manifests, ...others].map(({ metadata }) => metadata.namespace);
+  const givenOthers = objects.filter((object) => !hasReleaseLabel(object));
+  const namespaces = [...manifests, ...givenOthers].map(({ metadata }) => metadata.namespace);
+  const others = givenOthers.map(withNamespace);
   return {
     path,
     manifests,
     others,
-    applications: others.filter(isWorkload).map(withNamespace),
+    applications: others.filter(isWorkload),
     spansNamespaces: new Set(namespaces.filter(Boolean)).size > 1,
   };
 }

@@ -56,7 +56,7 @@ function describeRestarts(plan: Plan, memberCount: number): string {
     filterKind(after.objects, 'Deployment'),
   );
   const others = deployments.filter(changesPodTemplate).map((pair) => objectTitle(pair.after));
-  if (memberCount === 0) return ['no running member', ...others].join('; ');
+  if (memberCount === 0) return ['none of the running members', ...others].join('; ');
   const pace = restartsAll(plan) ? 'all at once' : 'in a rolling update';
   return [`${counted(memberCount, 'member')}, ${pace}`, ...others].join('; ');
 }

@@ -209,6 +209,10 @@ test("keeps its NetworkPolicy until the file's own replacement exists", async ()
   const result = await run(['apply', file, '--yes']);
   expect(result).not.toHaveProperty('code');
   expect(result.output).toMatch(/Apply NetworkPolicy own, .*kubectl -n shop apply -l .*\n$/);
+  // The dry run of an object that is up to date returns the live object.
+  const live = JSON.stringify(cluster.find('NetworkPolicy', 'own'));
+  sabotage.override = ({ line, input }) => /dry-run/.test(line) && /"own"/.test(input) && live;
+  expect((await run(['apply', file, '--yes'])).output).not.toContain('Still to do');
 });
 
 /** Applies settings, and is killed after the first write that matches. */

@@ -621,7 +621,7 @@ test.each<{ name: string; before: RedisProps; after: RedisProps }>([
 ])('objects: $name rolls, and replaces no member', ({ before, after }) => {
   const { plans, effects, added } = compare(renderObjects(before), renderObjects(after));
   expect(plans[0].verdict).toBe('rolls');
-  expect(describeCost(plans[0])[1]).toBe('Restarts: no running member');
+  expect(describeCost(plans[0])[1]).toBe('Restarts: none of the running members');
   expect(effects.length + added.length).toBeGreaterThan(0);
 });
 

@@ -267,7 +267,7 @@ describe('with the cluster', () => {
     cluster(objects.slice(0, -1), { '^get --ig.*found --f': JSON.stringify(objects.at(-1)) });
     expect((await run(words)).output).toMatch(/Clients: +Deployment shop-web/);
     cluster(objects.slice(0, -1), { '^get --ig.*found --f': failed('Forbidden') });
-    expect((await run(words)).output).toMatch(/Clients: +none was found/);
+    expect((await run(words)).output).toMatch(/Clients: +no connected workload/);
   });
 
   test('does not advise apply for a release that another tool manages', async () => {
