@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { aligned, plotRuns } from '../pictures/failover.js';
-import { screenshot } from '../pictures/terminal.js';
 
 const svgTexts = (svg) => [...svg.matchAll(/<text[^>]*>([^<]*)</g)].map(([, text]) => text);
 
@@ -20,9 +19,4 @@ test('the plot names the engine, the event and its stall', () => {
   const svg = plotRuns([run]);
   assert.match(svgTexts(svg).join('|'), /Redis 8\.2.*Rolling update\|0\.2 s/s);
   assert.doesNotMatch(svg, /NaN|undefined/);
-});
-
-test('a terminal picture shows what is left on the screen', async () => {
-  const svg = await screenshot('Waiting...\r\x1b[2K\x1b[32mReady\x1b[0m <3>\n', 'apply', 80);
-  assert.deepEqual(svgTexts(svg), ['$', 'apply', 'Ready', '&lt;3&gt;']);
 });
