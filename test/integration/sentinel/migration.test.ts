@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Redis as Client } from 'ioredis';
 import { ExternalRedis, Tls } from '../../../lib';
 import { describeReport, type Load, openPlainWriter, type Writer } from '../../support/load';
+import { askingAgain } from '../../support/load/topology';
 import { Authority } from '../../support/servers/certificates';
 import { requireEngine } from '../../support/servers/engines';
 import type { Pod } from '../../support/servers/kubelet';
@@ -50,10 +51,22 @@ async function takeOver(): Promise<void> {
   await release.scriptMustSucceed(0, 'take-over.sh');
 }
 
+/** They start a moment after a takeover, and go-back.sh refuses until then. */
+async function awaitSentinels(): Promise<void> {
+  for (const number of release.running) {
+    const host = release.network.address(number);
+    await until('a Sentinel', 60, () => release.askAt(host, 26379, (sentinel) => sentinel.ping()));
+  }
+}
+
+/** Asks again if the connection breaks: a Sentinel closes it when it reconfigures the server. */
+const askSource = <T>(host: string, ask: (redis: Client) => Promise<T>) =>
+  askingAgain({ host, port: 6379 }, release.connection, ask);
+
 /** All servers that say they are master: those of the source by address, members by number. */
 async function masters(): Promise<(string | number)[]> {
   const roles = await Promise.all(
-    servers.hosts.map((host) => release.askAt(host, 6379, (redis) => redis.role())),
+    servers.hosts.map((host) => askSource(host, (redis) => redis.role())),
   );
   return [
     ...servers.hosts.filter((_, index) => roles[index][0] === 'master'),
@@ -125,7 +138,7 @@ describe('redis 8.2 migrates from a master with three sentinels', () => {
     release.pod(2).container('redis').signal('CONT');
     // The old master stops taking writes, and then cannot log in here.
     const logInAs = (user: string) =>
-      release.askAt(String(master), 6379, (redis) => redis.config('SET', 'masteruser', user));
+      askSource(String(master), (redis) => redis.config('SET', 'masteruser', user));
     await logInAs('nobody');
     expect(await run('take-over.sh')).toContain('nothing changed');
     await logInAs('');
@@ -140,6 +153,7 @@ describe('redis 8.2 migrates from a master with three sentinels', () => {
     await takeOver();
     expect(await masters()).toEqual([0]);
     await load.steady();
+    await awaitSentinels();
     await release.scriptMustSucceed(0, 'go-back.sh');
     expect(await masters()).toEqual(before);
     await load.steady();
@@ -222,11 +236,13 @@ describe('valkey 9.1 migrates from redis 7.0 without sentinels', () => {
     expect(await masters()).toEqual([0]);
     await expect(atSource((redis) => redis.set('late', 1))).rejects.toThrow('READONLY');
     await load.steady();
+    await awaitSentinels();
     await release.scriptMustSucceed(0, 'go-back.sh');
     expect(await masters()).toEqual(servers.hosts);
     await load.steady();
     await takeOver();
     await load.steady();
+    await awaitSentinels();
     // Somebody else's replica: go-back.sh must not guess which one was the old master.
     // Redis 7.0 can't load Valkey's snapshot, so a stranger of that engine would keep reconnecting.
     const stranger = servers.addReplica(release.network.address(0), requireEngine('valkey-9.1'));
