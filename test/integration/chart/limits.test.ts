@@ -89,7 +89,7 @@ const inEditor = ajv
   .compile(valuesSchema);
 
 test('every declared limit of a release has a case', () => {
-  // These structs describe a client, so no release file has them. refused.txt has their cases.
+  // These structs describe a client, so no release file has them.
   const ofClient = /^(RedisAttributes|EnvProps|ConnectProps)\./;
   const declared = Object.keys(LIMITS).filter((key) => !ofClient.test(key));
   expect(declared.filter((key) => !cases.some((each) => each.key === key))).toEqual([]);
