@@ -42,8 +42,9 @@ function start(props: WorkloadsProps<RedisClusterProps>): Promise<number[]> {
   return release.settled(240);
 }
 
-/** Starts the helper pod, and returns a function that runs distribute.sh there. */
+/** Starts a new helper pod, and returns a function that runs distribute.sh there. */
 async function startHelper(input: string) {
+  await helper?.crash();
   const { template } = release.manifest('StatefulSet', 'redis-shard0').spec;
   const plan = {
     template,
@@ -155,16 +156,24 @@ test('a Redis 8.2 file replaces the data of Valkey shards, whose users are block
   });
   const wanted = await writeFiles();
   await askingCluster(release.connection, (cluster) => cluster.set('old', 1));
-  const distribute = await startHelper(folder);
   const variables = {
     FILES: 'dump.rdb/0-16383',
     TARGETS: masters.map((master, shard) => `${addresses([master])}/${SLOTS[shard]}`).join(' '),
   };
-  const check = (file: string) =>
-    distribute('check', { ...variables, BYTES: `${statSync(join(folder, file)).size}` }, file);
-  expect(await check('databases.rdb')).toEqual({ code: 1, output: expect.stringMatching(/e 3/) });
-  expect(await check('field-times.rdb')).toMatchObject({ code: 1 });
-  const { keys, used_memory } = parseFields((await check('good.rdb')).output);
+  const withSize = (file: string) => ({
+    ...variables,
+    BYTES: `${statSync(join(folder, file)).size}`,
+  });
+  // A refusal leaves its private server running, so each file gets a pod, as in a real restore.
+  const reasons = { 'databases.rdb': 'database 3', 'field-times.rdb': 'does not load' };
+  for (const [file, reason] of Object.entries(reasons)) {
+    const refusal = await (await startHelper(folder))('check', withSize(file), file);
+    expect(refusal).toEqual({ code: 1, output: expect.stringContaining(reason) });
+  }
+  const distribute = await startHelper(folder);
+  const checked = await distribute('check', withSize('good.rdb'), 'good.rdb');
+  expect(checked).toEqual({ code: 0, output: expect.any(String) });
+  const { keys, used_memory } = parseFields(checked.output);
   expect(Number(keys)).toBe(Object.keys(wanted).length + 1);
   expect(Number(used_memory)).toBeGreaterThan(15e6);
 
