@@ -1,13 +1,18 @@
 import { ApiObject, JsonPatch } from 'cdk8s';
 import type { Redis } from '../../../../lib';
+import { IMAGES } from '../../../../lib/core';
 import { Rendered, render } from '../../../support';
 
 describe('the objects of a release', () => {
   it('all carry the labels and annotations of the release and of the user', () => {
     const rendered = render({ labels: { team: 'shop' }, annotations: { note: 'x y' } });
     const labels = { ...rendered.redis.selectorLabels, team: 'shop' };
-    for (const { metadata } of [...rendered.objects, rendered.statefulSet.template]) {
-      expect(metadata.labels).toMatchObject(labels);
+    const pod = { kind: 'Pod', ...rendered.statefulSet.template };
+    for (const { kind, metadata } of [...rendered.objects, pod]) {
+      const hasVersion = kind === 'StatefulSet' || kind === 'Pod';
+      const version = hasVersion ? { 'app.kubernetes.io/version': IMAGES.redis.tag } : {};
+      const own = metadata.name === 'redis-metrics' ? { 'cdk8s-redis-ha/metrics-of': 'redis' } : {};
+      expect(metadata.labels).toEqual({ ...labels, ...version, ...own });
       expect(metadata.annotations).toMatchObject({ note: 'x y' });
     }
   });
