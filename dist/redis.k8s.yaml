@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-ad83e168
+  name: redis-config-a47e4874
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -819,7 +819,7 @@ data:
       [ -z "$position" ] || list_members | sed -n "${position%%:*}p"
     }
 
-    # A pod that started while the Services were recreated may have saved an address from another list.
+    # The saved address may be from another list, if Services were recreated or members were added.
     has_unknown_master() {
       grep -qs '^sentinel monitor' "$SAVED_CONF" && [ -z "$(remembered_master)" ]
     }
@@ -2027,7 +2027,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-ad83e168
+            name: redis-config-a47e4874
           name: config
         - emptyDir:
             medium: Memory

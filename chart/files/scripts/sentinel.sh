@@ -19,7 +19,7 @@ remembered_master() {
   [ -z "$position" ] || list_members | sed -n "${position%%:*}p"
 }
 
-# A pod that started while the Services were recreated may have saved an address from another list.
+# The saved address may be from another list, if Services were recreated or members were added.
 has_unknown_master() {
   grep -qs '^sentinel monitor' "$SAVED_CONF" && [ -z "$(remembered_master)" ]
 }
