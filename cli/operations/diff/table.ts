@@ -57,6 +57,7 @@ const MEMORY_PROPS = ['maxmemory', 'development', 'resources.redis.{memoryLimit,
 const DEFAULT_DATABASES = 16;
 
 const databaseCount = ({ conf }: RenderedRelease) => conf.number('databases') ?? DEFAULT_DATABASES;
+const evicts = ({ conf }: RenderedRelease) => conf.value('maxmemory-policy') !== 'noeviction';
 const hasRestore = (release: RenderedRelease) => release.hasService(`${release.name}-restore`);
 const changesPersistence = (change: Change) => differs(change, ({ conf }) => conf.persistence);
 
@@ -374,6 +375,14 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     describe: describeMemoryChange,
   },
   {
+    id: 'eviction',
+    title: 'Turn eviction on',
+    props: ['maxmemoryPolicy'],
+    reason: 'A full server deletes keys instead of rejecting writes.',
+    dataRisk: 'keys are evicted once memory is full',
+    when: ({ before, after }) => !evicts(before) && evicts(after),
+  },
+  {
     id: 'encodings',
     title: 'Store values less compactly',
     props: ['redisConfig'],
@@ -484,6 +493,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     alternative:
       'If you can afford to lose the data, apply the manifests with kubectl, then delete all ' +
       `pods and any PVCs. To keep the data, ${dataTransfer}`,
+    dataRisk: 'lost',
     when: (change) => stopsAll(change) && !change.after.isDurable,
   },
   {

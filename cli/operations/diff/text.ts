@@ -153,10 +153,14 @@ const describeRelease = ({ name, namespace }: RenderedRelease) =>
   namespace === undefined ? name : `${name} in ${namespace}`;
 
 /** The rows of the table of changes that make a change impossible. */
-export function formatObstacles({ change, rows }: Plan): string {
-  const obstacles = rows.filter((row) => rowVerdict(row) === 'impossible');
-  const title = `This change to ${describeRelease(change.before)} is not possible.`;
-  return section(title, obstacles.map(formatRow));
+export function formatObstacles(plan: Plan): string {
+  const obstacles = plan.rows.filter((row) => rowVerdict(row) === 'impossible');
+  const title = `This change to ${describeRelease(plan.change.before)} is not possible`;
+  const reasons = obstacles.map(formatRow);
+  // The owner of a cache may accept the loss, and so needs to know the cost.
+  if (obstacles.every(({ dataRisk }) => dataRisk !== undefined))
+    return section(`${title} without losing data.`, [...describeCost(plan), ...reasons]);
+  return section(`${title}.`, reasons);
 }
 
 /** The rows of the table of changes that match a possible change. */

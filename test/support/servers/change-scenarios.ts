@@ -152,7 +152,7 @@ export const SCENARIOS: readonly Scenario[] = [
     changes: [
       { rows: ['password'], to: { auth: Auth.fromSecret() } },
       {
-        rows: ['settings', 'failover'],
+        rows: ['settings', 'eviction', 'failover'],
         to: {
           redisConfig: { hz: 20, databases: 32, 'rename-command KEYS': '' },
           sentinelConfig: { loglevel: 'verbose' },

@@ -7,7 +7,15 @@ import fc from 'fast-check';
 import { parseAllDocuments } from 'yaml';
 import { run } from '../../../cli';
 import { readReleases } from '../../../cli/release-file';
-import { Auth, Engine, Redis, type RedisProps, RedisStorage, Tls } from '../../../lib';
+import {
+  Auth,
+  Engine,
+  MaxmemoryPolicy,
+  Redis,
+  type RedisProps,
+  RedisStorage,
+  Tls,
+} from '../../../lib';
 import { failed, fakeKubectl, forbidden } from '../../support/cli/kubectl';
 import { type Fixture, find, type Manifest } from '../../support/manifests';
 
@@ -200,6 +208,7 @@ function withApplication({ connects = true, ...props }: RedisProps & { connects?
 }
 
 const ROLLS = 'pause.*3 members.*no risk.*none';
+const CACHE = { members: 1, storage: RedisStorage.emptyDir() };
 
 const users = (...names: string[]) => ({
   auth: Auth.acl({ users: names.map((name) => ({ name, keys: [name] })) }),
@@ -223,6 +232,8 @@ test.each<[string, object, object?]>([
   ['stop once.*1 member.*no risk.*none', { proxy: {} }, { members: 1 }],
   ['not enough.*stop once.*new connection.*web', {}, { members: 1 }],
   ['pause.*cannot read', {}, { engine: Engine.redis('7.2') }],
+  ['pause.*evicted', { maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU }],
+  ['20 s.*1 member.*Data: +lost', { ...CACHE, redisConfig: { hz: 20 } }, CACHE],
 ])('five lines give the verdict (%s), and 40 each change once', async (verdict, to, from = {}) => {
   const { output = '' } = await run(['diff', withApplication(from), withApplication(to)]);
   const lines = output.trimEnd().split('\n');
