@@ -7,7 +7,7 @@ import { asking, field } from '../support/load/topology';
 export const GIGABYTES = [0, 0.5, 2];
 
 /** The smallest round memory limit that holds the largest of them. */
-export const LARGE_RELEASE = { resources: { redis: { memoryLimit: '4Gi' } } };
+export const LARGE_RELEASE = { resources: { redis: { memoryLimit: '5Gi' } } };
 
 /** Grows the dataset to this size, and times a rolling update under one paced writer. */
 export async function rollingUpdate(release: ClusterRelease, gigabytes: number) {

@@ -164,7 +164,7 @@ ${clientTable(results)}
 
 ## Rolling updates with large datasets
 
-Each row is a single run, with one client writing at a steady rate. The memory limit is 4Gi, and
+Each row is a single run, with one client writing at a steady rate. The memory limit is 5Gi, and
 each key holds 1 KB of incompressible data. Each restarted pod does a full sync and rewrites its
 append-only file.
 
