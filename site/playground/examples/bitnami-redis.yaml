@@ -12,7 +12,7 @@ auth:
   existingSecretPasswordKey: redis-password
 commonConfiguration: |-
   appendonly yes
-  maxmemory 1gb
+  maxmemory 1000mb
   maxmemory-policy allkeys-lru
 replica:
   replicaCount: 3
