@@ -105,7 +105,7 @@ function formatPlan({ changes, tasks, handovers, reusedClaims }: ApplyPlan): str
   const effects = formatEffects(changes);
   const showsSteps = effects === '' || tasks.some(({ isRoutine }) => !isRoutine);
   const text = paragraphs(
-    ...changes.plans.map((changePlan) => describeCost(changePlan, handovers).join('\n')),
+    ...changes.plans.map((changePlan) => describeCost(changePlan, { handovers }).join('\n')),
     reusedClaims.length > 0
       ? `The release starts with the data on ${objectNames(reusedClaims)}.`
       : '',

@@ -121,7 +121,9 @@ const PREPARATION = {
   },
   'client-certificates': { text: "Give every client a certificate from the release's CA." },
   'create-secrets': {
-    text: 'Create the Secret keys that the new pods need, if they do not exist yet.',
+    text:
+      'Create the Secret keys that the new pods need, if they do not exist yet. For a password, ' +
+      `see ${guide('secure-a-release/create-the-passwords')}.`,
     actions: (change) => missingSecrets(change).map((key) => ({ kind: 'secret', key })),
   },
   'copy-passwords': {

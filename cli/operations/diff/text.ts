@@ -196,11 +196,11 @@ function formatApplyCommand({ change, steps }: Plan, input: Manifests): string {
   const namespace = input.spansNamespaces ? undefined : change.after.namespace;
   // `apply` cannot read a file from standard input, which it needs for its prompts.
   const lines = [`  ${cliCommand(namespace, 'apply', input.path === '-' ? 'FILE' : input.path)}`];
-  const remaining = [
-    ...steps.flatMap((step, index) => (isUpToUser(step, change.after) ? `step ${index + 1}` : [])),
-    ...input.others.map(objectTitle),
-  ];
+  const remaining = steps.flatMap((step, index) =>
+    isUpToUser(step, change.after) ? `step ${index + 1}` : [],
+  );
   if (remaining.length > 0) lines.push(item('It leaves to you: ', remaining.join(', ')));
+  if (input.others.length > 0) lines.push(item('It does not apply: ', listTitles(input.others)));
   return section('Unless Argo CD, Flux or Helm manages the release, you can also run:', lines);
 }
 

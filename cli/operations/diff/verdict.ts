@@ -3,6 +3,7 @@
 import { filterKind, objectTitle, pairObjects } from '../../kube';
 import { counted } from '../../terminal';
 import { replacesPods } from '../../topology';
+import { enlargesVolumes } from './findings';
 import { type Plan, restartsAll, splitByGroup } from './plan';
 import { stopsAll } from './table';
 import { changesPodTemplate } from './workloads';
@@ -13,17 +14,21 @@ export const RESTART_SECONDS = 20;
 /**
  * The lines with which `diff` and the preview of `apply` begin.
  *
- * @param handovers how often the master changes, if `apply` replaces the volumes
+ * @param volumes what `apply` has learned from the StorageClass, which `diff` does not read. With
+ *   `handovers`, it replaces the volumes, and the master changes that often.
  */
-export function describeCost(plan: Plan, handovers?: number): string[] {
+export function describeCost(plan: Plan, volumes?: { readonly handovers?: number }): string[] {
+  const handovers = volumes?.handovers;
+  const mayReplaceVolumes = volumes === undefined && enlargesVolumes(plan.change);
+  const condition = mayReplaceVolumes ? ', if the StorageClass can expand volumes' : '';
   const { before, after } = plan.change;
   const restartingGroups = splitByGroup(plan.change).filter(
     (group) => before.replicas > 0 && (handovers !== undefined || replacesPods(group)),
   );
   const keptMembers = restartingGroups.length > 0 ? Math.min(before.members, after.members) : 0;
   return [
-    `Downtime: ${describeDowntime(plan, handovers ?? keptMembers)}`,
-    `Restarts: ${describeRestarts(plan, restartingGroups.length * keptMembers)}`,
+    `Downtime: ${describeDowntime(plan, handovers ?? keptMembers)}${condition}`,
+    `Restarts: ${describeRestarts(plan, restartingGroups.length * keptMembers)}${condition}`,
     `Data:     ${describeDataRisk(plan)}`,
   ];
 }

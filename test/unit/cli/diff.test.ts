@@ -226,7 +226,10 @@ test.each<[string, object, object?]>([
   [ROLLS, { metrics: { enabled: false } }],
   ['pause.*3 members.*no risk.*web', { members: 5 }],
   ['none.*none.*no risk.*web', {}, { connects: false }],
-  ['not enough.*none.*none', { storage: RedisStorage.persistentVolumeClaim({ size: '16Gi' }) }],
+  [
+    'not enough.*none, if.*none.*expand',
+    { storage: RedisStorage.persistentVolumeClaim({ size: '16Gi' }) },
+  ],
   ['not enough.*pause.*3 members', users('a', 'b'), users('a')],
   ['not enough.*20 s.*at once.*new connection.*web', { tls: Tls.fromSecret('tls') }],
   ['stop once.*1 member.*no risk.*none', { proxy: {} }, { members: 1 }],
