@@ -1815,6 +1815,7 @@ spec:
         app.kubernetes.io/instance: redis
         app.kubernetes.io/name: redis
         app.kubernetes.io/version: 8.2.11
+        cdk8s-redis-ha/endpoint: none
         cdk8s-redis-ha/release: redis
         cdk8s-redis-ha/topology: sentinel
     spec:

@@ -30,6 +30,8 @@ annotations: {{- toYaml . | nindent 2 }}
 {{- $labels := mergeOverwrite dict ($s.pod.labels | default dict) (.labels | default dict) }}
 {{- if or (eq .component "proxy") (not $s.hasReplicas) }}
   {{- $labels = mergeOverwrite $labels $s.masterEndpointLabels }}
+{{- else }}
+  {{- $_ := set $labels "cdk8s-redis-ha/endpoint" "none" }}
 {{- end -}}
 labels: {{- include "redisha.labels" (dict "settings" $s "component" .component "labels" $labels) | nindent 2 }}
 annotations: {{- toYaml $annotations | nindent 2 }}

@@ -8,6 +8,7 @@ import {
   checkNamespaces,
   checkType,
   type Descriptor,
+  ENDPOINT_LABEL,
   ifEnabled,
   mergeFiles,
   type PodPart,
@@ -222,8 +223,9 @@ function resolveMembers(
     descriptor: describeRelease(release, servers.security, props),
     storage: servers.storage,
     placement: pods.placement,
-    // A single server is always the master, so the master Service selects its pod.
-    podLabels: release.hasSentinel ? {} : release.masterEndpointLabels,
+    // A single server is always the master, so the master Service selects its pod. Other members
+    // need a value too: `kubectl apply` would keep a label that `rollout undo` has brought back.
+    podLabels: release.hasSentinel ? { [ENDPOINT_LABEL]: 'none' } : release.masterEndpointLabels,
   };
 }
 

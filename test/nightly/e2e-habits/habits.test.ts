@@ -183,6 +183,10 @@ describe.each(COLUMNS)('$name:', ({ name, props, pods, grows, hasShards, usesHel
     if (!grows) return;
     await expectLog('redis-2', NO_MEMBER);
     await deploy();
+    // With the one server's label, replicas would get writes, and reply READONLY.
+    expect(await release.field('sts/redis', '.spec.template.metadata.labels')).not.toMatch(
+      'master',
+    );
   });
 
   row('delete the StatefulSet', async () => {

@@ -10,11 +10,19 @@ describe('the objects of a release', () => {
     const pod = { kind: 'Pod', ...rendered.statefulSet.template };
     for (const { kind, metadata } of [...rendered.objects, pod]) {
       const hasVersion = kind === 'StatefulSet' || kind === 'Pod';
+      const endpoint = kind === 'Pod' ? { 'cdk8s-redis-ha/endpoint': 'none' } : {};
       const version = hasVersion ? { 'app.kubernetes.io/version': IMAGES.redis.tag } : {};
       const own = metadata.name === 'redis-metrics' ? { 'cdk8s-redis-ha/metrics-of': 'redis' } : {};
-      expect(metadata.labels).toEqual({ ...labels, ...version, ...own });
+      expect(metadata.labels).toEqual({ ...labels, ...version, ...endpoint, ...own });
       expect(metadata.annotations).toMatchObject({ note: 'x y' });
     }
+  });
+
+  // Otherwise, an apply after `rollout undo` leaves replicas behind the master Service: READONLY.
+  it('overwrite each label of the one server from which they may have grown', () => {
+    const labelNames = (members: number) =>
+      Object.keys(render({ members }).statefulSet.template.metadata.labels ?? {});
+    expect(labelNames(3)).toEqual(expect.arrayContaining(labelNames(1)));
   });
 });
 
