@@ -4,6 +4,17 @@ import { MEBIBYTE } from '../../../lib/internal';
 import type { RenderedRelease } from '../../release';
 import { type Change, HEADROOM, type MemoryFit, maxmemory } from '../../topology';
 
+const policy = ({ conf }: RenderedRelease) => conf.value('maxmemory-policy') ?? 'noeviction';
+
+/** The `volatile-` policies evict only keys with a TTL. */
+const evictsAnyKey = (release: RenderedRelease) => policy(release).startsWith('allkeys-');
+
+/** Whether a full server can evict keys that it had to keep before. */
+export function evictsMore({ before, after }: Change): boolean {
+  if (policy(before) === 'noeviction') return policy(after) !== 'noeviction';
+  return !evictsAnyKey(before) && evictsAnyKey(after);
+}
+
 const backlogSize = ({ conf }: RenderedRelease) => conf.number('repl-backlog-size') ?? 0;
 
 const backlogGrowth = ({ before, after }: Change) =>
@@ -20,8 +31,7 @@ export const losesRoom = (change: Change) => remainingRoom(change) < maxmemory(c
  */
 function losesNegligibleRoom({ before, after, live }: Change): boolean {
   const getsOnlyBacklog = before.members === 1 && maxmemory(after) >= maxmemory(before);
-  const evicts = after.conf.value('maxmemory-policy')?.startsWith('allkeys-') ?? false;
-  return getsOnlyBacklog && (evicts || live.usedMemory === undefined);
+  return getsOnlyBacklog && (evictsAnyKey(after) || live.usedMemory === undefined);
 }
 
 export function memoryFit(change: Change): MemoryFit {

@@ -45,7 +45,7 @@ import {
   toggledCommands,
   usersWithReusedKey,
 } from './findings';
-import { describeMemoryChange, memoryFit } from './memory';
+import { describeMemoryChange, evictsMore, memoryFit } from './memory';
 import type { StepId } from './steps';
 
 const DEFAULT_SIZE_NOTE =
@@ -57,7 +57,6 @@ const MEMORY_PROPS = ['maxmemory', 'development', 'resources.redis.{memoryLimit,
 const DEFAULT_DATABASES = 16;
 
 const databaseCount = ({ conf }: RenderedRelease) => conf.number('databases') ?? DEFAULT_DATABASES;
-const evicts = ({ conf }: RenderedRelease) => conf.value('maxmemory-policy') !== 'noeviction';
 const hasRestore = (release: RenderedRelease) => release.hasService(`${release.name}-restore`);
 const changesPersistence = (change: Change) => differs(change, ({ conf }) => conf.persistence);
 
@@ -376,11 +375,11 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   },
   {
     id: 'eviction',
-    title: 'Turn eviction on',
+    title: 'Turn eviction on, or extend it to all keys',
     props: ['maxmemoryPolicy'],
     reason: 'A full server deletes keys instead of rejecting writes.',
     dataRisk: 'keys are evicted once memory is full',
-    when: ({ before, after }) => !evicts(before) && evicts(after),
+    when: evictsMore,
   },
   {
     id: 'encodings',

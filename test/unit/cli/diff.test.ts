@@ -208,6 +208,8 @@ function withApplication({ connects = true, ...props }: RedisProps & { connects?
 }
 
 const ROLLS = 'pause.*3 members.*no risk.*none';
+const EVICTS_ANY = { maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU };
+const EVICTS_VOLATILE = { maxmemoryPolicy: MaxmemoryPolicy.VOLATILE_LRU };
 const CACHE = { members: 1, storage: RedisStorage.emptyDir() };
 
 const users = (...names: string[]) => ({
@@ -235,7 +237,10 @@ test.each<[string, object, object?]>([
   ['stop once.*1 member.*no risk.*none', { proxy: {} }, { members: 1 }],
   ['not enough.*stop once.*new connection.*web', {}, { members: 1 }],
   ['pause.*cannot read', {}, { engine: Engine.redis('7.2') }],
-  ['pause.*evicted', { maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU }],
+  ['pause.*evicted', EVICTS_ANY],
+  ['pause.*evicted', EVICTS_VOLATILE],
+  ['pause.*evicted', EVICTS_ANY, EVICTS_VOLATILE],
+  [ROLLS, EVICTS_VOLATILE, EVICTS_ANY],
   ['20 s.*1 member.*Data: +lost', { ...CACHE, redisConfig: { hz: 20 } }, CACHE],
 ])('five lines give the verdict (%s), and 40 each change once', async (verdict, to, from = {}) => {
   const { output = '' } = await run(['diff', withApplication(from), withApplication(to)]);
