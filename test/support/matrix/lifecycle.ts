@@ -37,6 +37,8 @@ export async function runLifecycle(choices: Case): Promise<void> {
 /** A key that the release has before its first write, from a restore. */
 const INHERITED = 'load:inherited';
 
+const isDurable = ({ storage, persistence }: Case) => storage === 'pvc' && persistence !== 'none';
+
 const answer = <T>(question: () => Promise<T>) => until('an answer', 60, question);
 
 class Lifecycle {
@@ -58,7 +60,6 @@ class Lifecycle {
   async run(): Promise<void> {
     const { choices } = this;
     const isAlone = choices.members === '1';
-    const isPersistent = choices.storage === 'pvc' && choices.persistence !== 'none';
     const hasAof = choices.persistence === 'aof' || choices.persistence === 'both';
 
     this.event = 'first start';
@@ -67,7 +68,7 @@ class Lifecycle {
 
     this.event = 'planned stop of the master';
     const loads = await this.write();
-    const survivesStop = !isAlone || isPersistent;
+    const survivesStop = !isAlone || isDurable(choices);
     const master = await this.release.settled();
     await this.release.stop(master);
     await this.comeBack(
@@ -90,7 +91,7 @@ class Lifecycle {
     await this.finish(await this.write());
     await Promise.all(this.ordinals.map((ordinal) => this.release.stop(ordinal)));
     await this.comeBack(
-      { keepsData: isPersistent },
+      { keepsData: isDurable(choices) },
       choices.storage === 'emptyDir' ? this.ordinals : [],
     );
     await this.finish(await this.write());
@@ -116,8 +117,8 @@ class Lifecycle {
     return Array.from({ length: this.release.members }, (_, ordinal) => ordinal);
   }
 
-  private synthesized(): Synthesized[] {
-    const releases = synthesize(this.choices);
+  private synthesized(changes: Partial<Case> = {}): Synthesized[] {
+    const releases = synthesize({ ...this.choices, ...changes });
     if (typeof releases === 'string') throw new Error(releases);
     return releases;
   }
@@ -256,7 +257,10 @@ class Lifecycle {
 
     this.event = 'restore into a new release';
     await Promise.all(this.ordinals.map((ordinal) => this.release.crash(ordinal)));
-    this.release = this.install({ ...this.props, restore: { from: BackupStore.volume(CLAIM) } });
+    // Synth refuses to restore into one server that keeps nothing on a PVC.
+    const losesData = this.choices.members === '1' && !isDurable(this.choices);
+    const [{ props }] = this.synthesized(losesData ? { storage: 'pvc', persistence: 'aof' } : {});
+    this.release = this.install({ ...props, restore: { from: BackupStore.volume(CLAIM) } });
     this.release.start();
     await this.setup.job(this.release, 'restore');
     await this.expectAllWrites();
