@@ -184,9 +184,8 @@ describe.each(COLUMNS)('$name:', ({ name, props, pods, grows, hasShards, usesHel
     await expectLog('redis-2', NO_MEMBER);
     await deploy();
     // With the one server's label, replicas would get writes, and reply READONLY.
-    expect(await release.field('sts/redis', '.spec.template.metadata.labels')).not.toMatch(
-      'master',
-    );
+    const labels = JSON.parse(await release.field('sts/redis', '.spec.template.metadata.labels'));
+    expect(labels['cdk8s-redis-ha/endpoint']).toBe('none');
   });
 
   row('delete the StatefulSet', async () => {

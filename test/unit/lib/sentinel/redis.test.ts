@@ -19,7 +19,7 @@ describe('the objects of a release', () => {
   });
 
   // Otherwise, an apply after `rollout undo` leaves replicas behind the master Service: READONLY.
-  it('overwrite each label of the one server from which they may have grown', () => {
+  it('set every pod label that a single server sets', () => {
     const labelNames = (members: number) =>
       Object.keys(render({ members }).statefulSet.template.metadata.labels ?? {});
     expect(labelNames(3)).toEqual(expect.arrayContaining(labelNames(1)));
