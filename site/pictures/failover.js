@@ -102,15 +102,13 @@ if (process.argv[1] === import.meta.filename) {
     options: {
       data: { type: 'string', default: join(root, 'docs/explanation/measurements.json') },
       output: { type: 'string', default: pictureFile('failover') },
-      engine: { type: 'string' },
       only: { type: 'string' },
     },
   });
   const path = (file) => resolve(process.env.INIT_CWD ?? '', file);
   const all = JSON.parse(readFileSync(path(values.data), 'utf8'));
-  const engine = values.engine ?? all[0]?.engine;
+  const [{ engine }] = all;
   const measured = all.filter((run) => run.engine === engine && run.writesPer100Ms);
-  if (measured.length === 0) throw new Error(`${values.data} has no runs of ${engine}`);
   const runs = values.only?.split(',').map((name) => {
     const run = measured.find(({ fault }) => fault === name);
     if (run === undefined) throw new Error(`${values.data} has no run of ${name} on ${engine}`);
