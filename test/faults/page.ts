@@ -148,7 +148,7 @@ acknowledged write. *Lost* is the number of acknowledged writes lost, summed ove
 number in parentheses is the most that a single client lost in a single run.
 
 Cutting a node off for only 5 s still triggers a failover, so the downtime is similar to that of a
-longer outage.
+longer outage. The events ran on [different machines](#conditions), so do not compare their rates.
 
 ${table(['Event', ...eventColumns], events)}
 
