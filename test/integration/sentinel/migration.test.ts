@@ -59,6 +59,17 @@ async function awaitSentinels(): Promise<void> {
   }
 }
 
+async function goBack(): Promise<void> {
+  await awaitSentinels();
+  await release.scriptMustSucceed(0, 'go-back.sh');
+}
+
+/** Returns the script's output. */
+async function tryGoingBack(...args: string[]): Promise<string> {
+  await awaitSentinels();
+  return run('go-back.sh', ...args);
+}
+
 /** Asks again if the connection breaks: a Sentinel closes it when it reconfigures the server. */
 const askSource = <T>(host: string, ask: (redis: Client) => Promise<T>) =>
   askingAgain({ host, port: 6379 }, release.connection, ask);
@@ -153,8 +164,7 @@ describe('redis 8.2 migrates from a master with three sentinels', () => {
     await takeOver();
     expect(await masters()).toEqual([0]);
     await load.steady();
-    await awaitSentinels();
-    await release.scriptMustSucceed(0, 'go-back.sh');
+    await goBack();
     expect(await masters()).toEqual(before);
     await load.steady();
     await canFailOver(servers.hosts[0]);
@@ -236,22 +246,20 @@ describe('valkey 9.1 migrates from redis 7.0 without sentinels', () => {
     expect(await masters()).toEqual([0]);
     await expect(atSource((redis) => redis.set('late', 1))).rejects.toThrow('READONLY');
     await load.steady();
-    await awaitSentinels();
-    await release.scriptMustSucceed(0, 'go-back.sh');
+    await goBack();
     expect(await masters()).toEqual(servers.hosts);
     await load.steady();
     await takeOver();
     await load.steady();
-    await awaitSentinels();
     // Somebody else's replica: go-back.sh must not guess which one was the old master.
     // Redis 7.0 can't load Valkey's snapshot, so a stranger of that engine would keep reconnecting.
     const stranger = servers.addReplica(release.network.address(0), requireEngine('valkey-9.1'));
     const replicas = () => release.ask(0, (redis) => redis.info('replication'));
     await until('a fourth replica', 60, async () => (await replicas()).includes(`ip=${stranger},`));
-    expect(await run('go-back.sh')).toMatch(new RegExp(`nothing changed.*${stranger} 6379`));
+    expect(await tryGoingBack()).toMatch(new RegExp(`nothing changed.*${stranger} 6379`));
     // The master stops taking writes, and then cannot log in at the source.
     await release.ask(0, (redis) => redis.config('SET', 'masteruser', 'nobody'));
-    expect(await run('go-back.sh', servers.hosts[0], '6379')).toContain('could not hand over');
+    expect(await tryGoingBack(servers.hosts[0], '6379')).toContain('could not hand over');
     expect(await masters()).toEqual([0]);
     await release.settled();
     await nothingLost('redis 7.0 to valkey 9.1', load);
@@ -260,9 +268,9 @@ describe('valkey 9.1 migrates from redis 7.0 without sentinels', () => {
   test('does not go back to a server that restarted, is too small, or skips writes', async () => {
     // As after a restart, which also resets the count of skipped writes.
     await atSource((redis) => redis.config('SET', 'replica-priority', '100'));
-    expect(await run('go-back.sh', servers.hosts[0], '6379')).toMatch(/nothing changed.*restarted/);
+    expect(await tryGoingBack(servers.hosts[0], '6379')).toMatch(/nothing changed.*restarted/);
     await atSource((redis) => redis.config('SET', 'replica-priority', '0', 'maxmemory', '100kb'));
-    expect(await run('go-back.sh', servers.hosts[0], '6379')).toMatch(/nothing changed.*maxmemory/);
+    expect(await tryGoingBack(servers.hosts[0], '6379')).toMatch(/nothing changed.*maxmemory/);
     await atSource((redis) => redis.config('SET', 'maxmemory', '0'));
 
     await release.ask(0, async (redis) => {
@@ -271,7 +279,7 @@ describe('valkey 9.1 migrates from redis 7.0 without sentinels', () => {
       await redis.set('later', 1);
     });
     await until('the later write', 60, () => atSource((redis) => redis.get('later')));
-    const reply = await run('go-back.sh', servers.hosts[0], '6379');
+    const reply = await tryGoingBack(servers.hosts[0], '6379');
     expect(reply).toMatch(/nothing changed.* has skipped 1 /);
     expect(await masters()).toEqual([0]);
   });
@@ -329,7 +337,7 @@ describe('a member that lags', () => {
   test("prevents going back, because it would replay our Sentinels' announcements", async () => {
     await release.ask(2, (redis) => redis.call('CLIENT', 'PAUSE', 3_600_000, 'WRITE'));
     await release.ask(0, (redis) => redis.set('later', 1));
-    expect(await run('go-back.sh')).toMatch(/nothing changed: redis-2 .*lagging/);
+    expect(await tryGoingBack()).toMatch(/nothing changed: redis-2 .*lagging/);
     expect(await masters()).toEqual([0]);
   });
 });
