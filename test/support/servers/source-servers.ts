@@ -110,6 +110,16 @@ export async function startMigration(release: LocalRelease, servers: SourceServe
   release.start();
   const isReady = () => release.pods.every((pod) => pod?.container('redis').started);
   await until('all members replicate', 60, isReady, () => `${servers.logs}\n${release.logs()}`);
+  // After a full sync, the source may hold back its writes for a second, until the replica's next
+  // acknowledgement. A takeover within that second can time out.
+  const [master, ...ownReplicas] = servers.hosts;
+  const replicas = ownReplicas.length + release.members;
+  await until('the source streams to all replicas', 60, () =>
+    release.askAt(master, 6379, async (redis) => {
+      await redis.publish('marker', 'is replicated, and leaves no key');
+      return (await redis.wait(replicas, 1000)) >= replicas;
+    }),
+  );
 }
 
 function redisConf(master?: string): string {
