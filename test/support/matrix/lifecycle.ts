@@ -39,6 +39,9 @@ const INHERITED = 'load:inherited';
 
 const isDurable = ({ storage, persistence }: Case) => storage === 'pvc' && persistence !== 'none';
 
+/** Whether the data outlives the master's pod. */
+const survivesStop = (choices: Case) => choices.members !== '1' || isDurable(choices);
+
 const answer = <T>(question: () => Promise<T>) => until('an answer', 60, question);
 
 class Lifecycle {
@@ -46,15 +49,13 @@ class Lifecycle {
   private readonly setup: Setup;
   private readonly releases: LocalRelease[] = [];
   private release: LocalRelease;
-  private readonly props: RedisProps;
   /** The writes that the release must have now. */
   private ledgers: Ledger[] = [];
   private hasInherited = false;
 
   constructor(private readonly choices: Case) {
     this.setup = new Setup(choices);
-    this.props = this.synthesized()[0].props;
-    this.release = this.install(this.props);
+    this.release = this.install(this.synthesized()[0].props);
   }
 
   async run(): Promise<void> {
@@ -68,15 +69,12 @@ class Lifecycle {
 
     this.event = 'planned stop of the master';
     const loads = await this.write();
-    const survivesStop = !isAlone || isDurable(choices);
+    const keepsData = survivesStop(choices);
     const master = await this.release.settled();
     await this.release.stop(master);
-    await this.comeBack(
-      { keepsData: survivesStop },
-      choices.storage === 'emptyDir' ? [master] : [],
-    );
+    await this.comeBack({ keepsData }, choices.storage === 'emptyDir' ? [master] : []);
     for (const load of loads) await load.acknowledged(20);
-    await this.finish(loads, survivesStop);
+    await this.finish(loads, keepsData);
     await this.expectAllWrites();
 
     // Without writers: a crash may lose the writes that no replica has yet.
@@ -258,8 +256,8 @@ class Lifecycle {
     this.event = 'restore into a new release';
     await Promise.all(this.ordinals.map((ordinal) => this.release.crash(ordinal)));
     // Synth refuses to restore into one server that keeps nothing on a PVC.
-    const losesData = this.choices.members === '1' && !isDurable(this.choices);
-    const [{ props }] = this.synthesized(losesData ? { storage: 'pvc', persistence: 'aof' } : {});
+    const durable = { storage: 'pvc', persistence: 'aof' } as const;
+    const [{ props }] = this.synthesized(survivesStop(this.choices) ? {} : durable);
     this.release = this.install({ ...props, restore: { from: BackupStore.volume(CLAIM) } });
     this.release.start();
     await this.setup.job(this.release, 'restore');
