@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-a47e4874
+  name: redis-config-bfbe8a6a
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -704,9 +704,9 @@ data:
 
     # Limits for the buffers of all clients but replicas, for one reply, and for one value. A client
     # that exceeds them gets an error or is disconnected. Redis has no such limit for scripts.
-    maxmemory-clients 64mb
-    client-output-buffer-limit normal 64mb 0 0
-    proto-max-bulk-len 64mb
+    maxmemory-clients 48mb
+    client-output-buffer-limit normal 48mb 0 0
+    proto-max-bulk-len 48mb
 
     # Persistence: the append-only file, how often it is synced to disk, and snapshots.
     appendonly yes
@@ -2028,7 +2028,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-a47e4874
+            name: redis-config-bfbe8a6a
           name: config
         - emptyDir:
             medium: Memory

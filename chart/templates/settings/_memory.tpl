@@ -101,14 +101,13 @@ The data gets half the limit minus 8 MiB. lib/server/configuration/memory.ts exp
 {{- end }}
 
 {{- $memoryInUse := add $room (mul 8 $Mi) | mul 2 | min $available }}
-{{- $sixteenth := div $memoryInUse (mul 16 $Mi) | mul $Mi }}
 {{- $memory := dict
   "limit" $limit
   "maxmemory" (add $room $backlog)
   "backlog" $backlog
   "replicaBuffer" (div $available (mul 4 $Mi) | mul $Mi)
-  "clientBuffers" (max $sixteenth (mul 8 $Mi))
-  "ignoredFragmentation" $sixteenth
+  "clientBuffers" (div (mul 3 $memoryInUse) (mul 64 $Mi) | max 8 | mul $Mi)
+  "ignoredFragmentation" (div $memoryInUse (mul 16 $Mi) | mul $Mi)
 }}
 
 {{- $defaultVolume := mul $Mi (empty .values.development | ternary 8192 1024) }}

@@ -18,6 +18,8 @@ const OVERHEAD = 8 * MEBIBYTE;
 const DATA_SHARE = 1 / 2;
 const BACKLOG_SHARE = 1 / 32;
 const REPLICA_BUFFER_SHARE = 1 / 4;
+/** Clients can occupy several times what the server counts. */
+const CLIENT_SHARE = 3 / 64;
 
 /** The buffer sizes that the user has set. */
 export interface Buffers {
@@ -91,13 +93,12 @@ export function memorySettings(memory: number, { room, backlog }: MaxmemoryParts
   // Client buffers count toward `maxmemory`. If that is small for the limit, they shrink with it,
   // or one stuck client would evict all the data.
   const memoryInUse = Math.min(memory, (room + OVERHEAD) / DATA_SHARE);
-  const sixteenth = roundDownToMebibytes(memoryInUse / 16);
   return {
     maxmemory: room + backlog,
     backlog,
     replicaBuffer: roundDownToMebibytes(memory * REPLICA_BUFFER_SHARE),
-    clientBuffers: Math.max(sixteenth, 8 * MEBIBYTE),
-    ignoredFragmentation: sixteenth,
+    clientBuffers: Math.max(roundDownToMebibytes(memoryInUse * CLIENT_SHARE), 8 * MEBIBYTE),
+    ignoredFragmentation: roundDownToMebibytes(memoryInUse / 16),
   };
 }
 

@@ -21,8 +21,8 @@ function room(...args: Parameters<typeof plan>): number {
 describe('the memory rule', () => {
   it.each([
     [64, [26, 2, 16, 8]],
-    [1024, [536, 32, 256, 64]],
-    [16_384, [8696, 512, 4096, 1024]],
+    [1024, [536, 32, 256, 48]],
+    [16_384, [8696, 512, 4096, 768]],
   ])('divides %d MiB into maxmemory, backlog, replica and client buffers: %j', (limit, sizes) => {
     const { maxmemory, backlog, replicaBuffer, clientBuffers } = plan(limit).memory;
     expect([maxmemory, backlog, replicaBuffer, clientBuffers]).toEqual(
