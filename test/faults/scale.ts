@@ -5,9 +5,8 @@ import { statSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isDeepStrictEqual } from 'node:util';
 import type { ShardedRelease } from '../support/e2e/sharded-release';
-import { type Address, askingCluster, type Credentials, shardsSettled } from '../support/load';
+import { type Address, askingCluster, type Credentials } from '../support/load';
 import { asking, field } from '../support/load/topology';
 import { requireEngine } from '../support/servers/engines';
 import { until } from '../support/servers/poll';
@@ -24,7 +23,7 @@ export async function timeMove(release: ShardedRelease) {
   const props = { resources: { redis: { memoryLimit: '2560Mi', memoryRequest: '256Mi' } } };
   await release.install({ ...props, shards: 4 });
   const { connection } = release;
-  const master = (await findFinalMasters(release))[3];
+  const master = (await release.findFinalMasters())[3];
   const tags = await findTags(master, connection);
   await asking(master, connection, async (redis) => {
     while (Number(field(await redis.info('memory'), 'used_memory_dataset')) < 1e9) {
@@ -50,21 +49,6 @@ export async function timeMove(release: ShardedRelease) {
   const report = await release.underLoad('moving 1 GB', drain, { writers: 1 });
   const lost = report.lost + Math.max(0, before - (await count()));
   return { gigabytes: 1, seconds, stall: report.longestStallMs, lost };
-}
-
-/** The masters, once the manager has spread them: it moves one after every quiet period. */
-export async function findFinalMasters(release: ShardedRelease): Promise<Address[]> {
-  const { connection, members } = release;
-  const findNode = (master: Address) =>
-    release.field(`pod/${members[connection.nodes.indexOf(master)]}`, '.spec.nodeName');
-  let [previous, since]: [Address[], number] = [[], 0];
-  for (;;) {
-    const masters = (await shardsSettled(connection)).map(({ master }) => master);
-    if (!isDeepStrictEqual(masters, previous)) [previous, since] = [masters, Date.now()];
-    const nodes = new Set(await Promise.all(masters.map(findNode)));
-    if (nodes.size === masters.length || Date.now() - since > 45_000) return masters;
-    await sleep(2000);
-  }
 }
 
 /** Those of so many hash tags whose slots a master owns. */
@@ -100,7 +84,7 @@ export async function measureThroughput(
     await release.apply({ ...props, shards });
     await release.settled(290);
     const { connection } = release;
-    const masters = await findFinalMasters(release);
+    const masters = await release.findFinalMasters();
     const keys = await Promise.all(masters.map((master) => findTags(master, connection)));
     const counts = await Promise.all(
       masters.map((master, shard) => flood(master, connection, keys[shard])),

@@ -6,7 +6,6 @@ import { type Load, OldKeys, shardsSettled } from '../support/load';
 import { KEYS } from './page';
 import { atRest } from './rest';
 import {
-  findFinalMasters,
   findTags,
   measureThroughput,
   ROUND_SIZES,
@@ -95,7 +94,7 @@ async function measureEvents(
 async function measureEachShard(release: ShardedRelease, fault: Fault) {
   const probes: Load[] = [];
   // Otherwise the manager could move the master just before the fault, or one node could have two.
-  const masters = await findFinalMasters(release);
+  const masters = await release.findFinalMasters();
   const tags = await Promise.all(masters.map((each) => findTags(each, release.connection, 100)));
   const figures = await measureFault(release, {
     ...fault,

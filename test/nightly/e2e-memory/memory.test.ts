@@ -106,7 +106,11 @@ describe.each(RELEASES)('%s at %dMi', (name, mebibytes, create) => {
   ])('with %s', (maxmemoryPolicy, workloads) => {
     const release = create();
     const resources = { redis: { memoryLimit: `${mebibytes}Mi` } };
-    beforeAll(() => release.install({ maxmemoryPolicy, resources }));
+    beforeAll(async () => {
+      await release.install({ maxmemoryPolicy, resources });
+      // A workload stays with one master, so the manager must not move that later.
+      if (release instanceof ShardedRelease) await release.findFinalMasters();
+    });
     afterAll(() => release.delete());
 
     it.each(Object.entries(workloads))('survives: %s', async (title, workload) => {

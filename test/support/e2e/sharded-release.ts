@@ -1,6 +1,8 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
 import { RedisCluster, type RedisClusterProps } from '../../../lib';
 import { createChart } from '..';
-import { type ShardsConnection, shardsSettled } from '../load';
+import { type Address, type ShardsConnection, shardsSettled } from '../load';
 import { PASSWORD, TestRelease } from './test-release';
 
 /** A release with shards on the cluster that TEST_KUBECONFIG names. */
@@ -36,5 +38,20 @@ export class ShardedRelease extends TestRelease<RedisClusterProps> {
     await this.kubectl(`rollout status deployment/redis-manager --timeout=${seconds}s`);
     const [{ master }] = await shardsSettled(this.connection, seconds * 1000);
     return this.members[this.connection.nodes.findIndex(({ host }) => host === master.host)];
+  }
+
+  /** The masters, once the manager has spread them: it moves one after every quiet period. */
+  async findFinalMasters(): Promise<Address[]> {
+    const { connection, members } = this;
+    const findNode = (master: Address) =>
+      this.field(`pod/${members[connection.nodes.indexOf(master)]}`, '.spec.nodeName');
+    let [previous, since]: [Address[], number] = [[], 0];
+    for (;;) {
+      const masters = (await shardsSettled(connection)).map(({ master }) => master);
+      if (!isDeepStrictEqual(masters, previous)) [previous, since] = [masters, Date.now()];
+      const nodes = new Set(await Promise.all(masters.map(findNode)));
+      if (nodes.size === masters.length || Date.now() - since > 45_000) return masters;
+      await sleep(2000);
+    }
   }
 }
