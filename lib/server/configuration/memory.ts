@@ -18,7 +18,7 @@ const OVERHEAD = 8 * MEBIBYTE;
 const DATA_SHARE = 1 / 2;
 const BACKLOG_SHARE = 1 / 32;
 const REPLICA_BUFFER_SHARE = 1 / 4;
-/** Clients can occupy several times what the server counts. */
+/** The server undercounts client memory: at 1/16, clients took a full Valkey to its limit. */
 const CLIENT_SHARE = 3 / 64;
 
 /** The buffer sizes that the user has set. */

@@ -108,7 +108,7 @@ describe.each(RELEASES)('%s at %dMi', (name, mebibytes, create) => {
     const resources = { redis: { memoryLimit: `${mebibytes}Mi` } };
     beforeAll(async () => {
       await release.install({ maxmemoryPolicy, resources });
-      // A workload stays with one master, so the manager must not move that later.
+      // A workload connects to one master, so wait until the manager has finished moving them.
       if (release instanceof ShardedRelease) await release.findFinalMasters();
     });
     afterAll(() => release.delete());
