@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-bfbe8a6a
+  name: redis-config-d363d14c
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -179,6 +179,11 @@ data:
     # Sourced by: the scripts that start a server.
     # Changes:    nothing by itself. These are the steps of starting a server.
     . /etc/redis/library.sh
+
+    # By default, jemalloc does not split a large free block for a small allocation. The buffers of
+    # disconnected clients then pile up for seconds, past the memory limit. Builds read either name.
+    export MALLOC_CONF="${MALLOC_CONF:-lg_extent_max_active_fit:63}"
+    export JE_MALLOC_CONF="${JE_MALLOC_CONF:-$MALLOC_CONF}"
 
     # prepare_container DIRECTORY: the server will keep its files there.
     prepare_container() {
@@ -702,11 +707,13 @@ data:
     maxmemory 536mb
     maxmemory-policy noeviction
 
-    # Limits for the buffers of all clients but replicas, for one reply, and for one value. A client
-    # that exceeds them gets an error or is disconnected. Redis has no such limit for scripts.
-    maxmemory-clients 48mb
-    client-output-buffer-limit normal 48mb 0 0
-    proto-max-bulk-len 48mb
+    # The last resort before an OOM kill: clients whose requests and replies exceed this, together or
+    # alone, are disconnected. Their commands may have run already.
+    maxmemory-clients 256mb
+    client-output-buffer-limit normal 256mb 0 0
+
+    # The largest value. A connection that writes it and reads it back holds it twice.
+    proto-max-bulk-len 96mb
 
     # Persistence: the append-only file, how often it is synced to disk, and snapshots.
     appendonly yes
@@ -793,7 +800,7 @@ data:
     sentinel client-reconfig-script redis /etc/redis/step-down.sh
 
     # Limits for query and reply buffers, with or without a login. Subscriptions have no such limit.
-    maxmemory-clients 12mb
+    maxmemory-clients 64mb
     client-query-buffer-limit 1mb
     client-output-buffer-limit normal 8mb 0 0
     proto-max-bulk-len 1mb
@@ -1930,7 +1937,7 @@ spec:
               name: tcp-sentinel
           resources:
             limits:
-              memory: 128Mi
+              memory: 256Mi
             requests:
               cpu: 100m
               memory: 32Mi
@@ -2028,7 +2035,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-bfbe8a6a
+            name: redis-config-d363d14c
           name: config
         - emptyDir:
             medium: Memory

@@ -41,7 +41,12 @@ export {
   ZONE_LABEL,
 } from './core';
 export { DEFAULT_METRICS_PORT } from './metrics';
-export { ORIGINATES_TLS_ANNOTATION, resolveFailover, SENTINEL_PORT } from './sentinel';
+export {
+  ORIGINATES_TLS_ANNOTATION,
+  PROXY_CONFIG_DIRECTORY,
+  resolveFailover,
+  SENTINEL_PORT,
+} from './sentinel';
 export {
   type Buffers,
   DATA_VOLUME,

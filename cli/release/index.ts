@@ -7,6 +7,7 @@ export * from './health';
 export * from './info';
 export * from './jobs';
 export * from './kept-data';
+export * from './limits';
 export * from './member';
 export * from './observation';
 export * from './preflight';

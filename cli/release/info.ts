@@ -22,6 +22,11 @@ export class Info {
     return Number(this.get(name) ?? 0);
   }
 
+  /** How many error replies had this code, from a line such as `errorstat_OOM:count=3`. */
+  public countErrors(code: string): number {
+    return Number(this.get(`errorstat_${code}`)?.replace('count=', '') ?? 0);
+  }
+
   /** Undefined if the server did not respond. */
   public get role(): 'master' | 'replica' | undefined {
     if (!this.fields.has('role')) return undefined;

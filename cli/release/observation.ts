@@ -39,6 +39,7 @@ import {
 } from './causes';
 import { findManagingTool, type InstalledRelease } from './discovery';
 import { jobResult, jobStatus, listNewestFirst } from './jobs';
+import { findLimitWarnings } from './limits';
 import { MemberProbe, type ProbeSections, probeCommand } from './probe';
 import type { BackupResult, JobStatus, MemberStatus, Observed, Usage } from './status';
 
@@ -83,6 +84,7 @@ interface Observation {
   readonly observed: Observed;
   /** Each member's probe, in the order of `members`. */
   readonly probes: (MemberProbe | undefined)[];
+  readonly pods: readonly Pod[];
   /** Empty if they could not be read. */
   readonly services: readonly Resources['services'][];
 }
@@ -148,13 +150,16 @@ export async function observe(
       .filter(({ metadata }) => metadata.deletionTimestamp)
       .map(({ metadata }) => metadata.name),
     warnings: [
+      ...readings.flatMap(({ name, probe }) =>
+        probe ? findLimitWarnings(name, 'redis', probe.info) : [],
+      ),
       ...engines.flatMap(engineWarnings),
       ...rotationWarnings(release, answered),
       ...readings.flatMap(({ pod }) => findOutOfMemoryWarnings(pod)),
     ],
     readErrors: errors.list,
   };
-  return { observed, probes, services: services ?? [] };
+  return { observed, probes, pods, services: services ?? [] };
 }
 
 async function readMember(
@@ -413,11 +418,13 @@ function serverStatus(probe: MemberProbe, pod: Pod | undefined): Partial<MemberS
     memory: { used: info.usedMemory, limit: info.number('maxmemory') },
     residentMemory: { used: info.number('used_memory_rss'), limit: memoryLimit(pod) },
     clients: { used: info.number('connected_clients'), limit: info.number('maxclients') },
+    largestValue: Number(probe.section('largestValue')) || undefined,
     persistenceFails: WRITE_STATUS_FIELDS.some((field) => info.get(field) === 'err'),
-    // A replica turns it off by itself, during a full sync.
+    // It is also off while a server loads its data, and during a replica's full sync.
     isAofTurnedOff:
       probe.section('persistence') === 'aof' &&
       info.role === 'master' &&
+      info.get('loading') !== '1' &&
       info.get('aof_enabled') === '0',
   };
 }

@@ -28,6 +28,7 @@ const SECTIONS: ProbeSections = {
 esac`,
   persistence: 'echo "$PERSISTENCE"',
   replicas: 'query CONFIG GET min-replicas-to-write | tail -n 1',
+  largestValue: 'query CONFIG GET proto-max-bulk-len | tail -n 1',
   // $PASSWORDS has the passwords that this pod started with, and $MOUNTED those that a new pod
   // would get. A pod logs in with the file `default`, and also accepts `default.other` during a
   // rotation.

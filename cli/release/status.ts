@@ -118,6 +118,8 @@ export interface MemberStatus extends PodState {
   readonly residentMemory?: Usage;
   readonly volume?: Usage;
   readonly clients?: Usage;
+  /** `proto-max-bulk-len`. */
+  readonly largestValue?: number;
   /** Whether the last AOF or RDB write failed. */
   readonly persistenceFails?: boolean;
   /** Whether it is a master that no longer writes the append-only file that it would start from. */

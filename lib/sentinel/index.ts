@@ -17,7 +17,13 @@ export type { CopyProps, VerificationProps } from './jobs';
 export type { MigrationProps } from './migration';
 export type { MetricsProps } from './monitoring';
 export type { SentinelResourcesProps } from './pods';
-export { ORIGINATES_TLS_ANNOTATION, type ProxyProps, ProxyTls, RedisProxy } from './proxy';
+export {
+  ORIGINATES_TLS_ANNOTATION,
+  PROXY_CONFIG_DIRECTORY,
+  type ProxyProps,
+  ProxyTls,
+  RedisProxy,
+} from './proxy';
 export { Redis } from './redis';
 export type { RedisProps } from './redis-props';
 export { SENTINEL_PORT } from './release';

@@ -19,7 +19,7 @@ export interface SentinelResourcesProps extends ResourcesProps {
   /**
    * Resources for the `sentinel` container.
    *
-   * @default - a CPU request of 100m, a memory request of 32Mi, and a memory limit of 128Mi
+   * @default - a CPU request of 100m, a memory request of 32Mi, and a memory limit of 256Mi
    * @constraint only with 3 or more members
    */
   readonly sentinel?: RedisContainerResources;
@@ -38,7 +38,8 @@ export interface SentinelResources {
 export const SENTINEL_RESOURCES: ResourceDefaults = {
   cpuRequest: '100m',
   memoryRequest: '32Mi',
-  memoryLimit: '128Mi',
+  // Clients get a quarter. On Valkey, 500 new connections a second need more than 32 MiB.
+  memoryLimit: '256Mi',
 };
 
 /**

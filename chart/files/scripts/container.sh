@@ -2,6 +2,11 @@
 # Changes:    nothing by itself. These are the steps of starting a server.
 . /etc/redis/library.sh
 
+# By default, jemalloc does not split a large free block for a small allocation. The buffers of
+# disconnected clients then pile up for seconds, past the memory limit. Builds read either name.
+export MALLOC_CONF="${MALLOC_CONF:-lg_extent_max_active_fit:63}"
+export JE_MALLOC_CONF="${JE_MALLOC_CONF:-$MALLOC_CONF}"
+
 # prepare_container DIRECTORY: the server will keep its files there.
 prepare_container() {
   umask 077

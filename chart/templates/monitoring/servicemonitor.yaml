@@ -29,7 +29,7 @@ spec:
       {{- if eq .endpoint "http-sentinel" }}
       metricRelabelings:
         - sourceLabels: [__name__]
-          regex: redis_(up|sentinel_.+|acl_access_denied_auth_total|start_time_seconds)
+          regex: redis_(up|sentinel_.+|acl_access_denied_auth_total|evicted_clients_total|start_time_seconds)
           action: keep
         {{- with $given.metricRelabelings }}{{ toYaml . | nindent 8 }}{{ end }}
       {{- else }}

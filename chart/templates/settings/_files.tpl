@@ -55,6 +55,7 @@
   "ignored-fragmentation" (and $evicts (include "redisha.confSize" .memory.ignoredFragmentation))
   "urgent-fragmentation" (and $evicts 30)
   "clients" (include "redisha.confSize" .memory.clientBuffers)
+  "largest-value" (include "redisha.confSize" .memory.largestValue)
   "shutdown" (ternary "nosave force" "force" .data.appendOnly)
   "rewrite-percentage" 50
   "rewrite-min-size" (include "redisha.confSize" (min .memory.maxmemory (mul 64 $Mi)))
@@ -70,10 +71,11 @@
 
 {{/* Takes (dict settings template). */}}
 {{- define "redisha.sentinelConf" }}
+{{- $Mi := 1048576 }}
 {{- with .settings }}
 {{- $values := dict
   "listen" (include "redisha.listen" (dict "tls" .tls "port" 26379))
-  "clients" (div (include "redisha.bytes" .resources.sentinel.limits.memory) 10485760 | max 4 | printf "%dmb")
+  "clients" (div (include "redisha.bytes" .resources.sentinel.limits.memory) (mul 4 $Mi) | printf "%dmb")
   "master-name" .masterName
   "quorum" .failover.quorum
   "failover-timeout" .failover.timeout

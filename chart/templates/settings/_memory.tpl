@@ -106,7 +106,8 @@ The data gets half the limit minus 8 MiB. lib/server/configuration/memory.ts exp
   "maxmemory" (add $room $backlog)
   "backlog" $backlog
   "replicaBuffer" (div $available (mul 4 $Mi) | mul $Mi)
-  "clientBuffers" (div (mul 3 $memoryInUse) (mul 64 $Mi) | max 8 | mul $Mi)
+  "clientBuffers" (div $available (mul 4 $Mi) | mul $Mi)
+  "largestValue" (div (mul 3 $available) (mul 32 $Mi) | min 512 | mul $Mi)
   "ignoredFragmentation" (div $memoryInUse (mul 16 $Mi) | mul $Mi)
 }}
 

@@ -87,6 +87,7 @@ function listSummaryLines(
     ...roles,
     ['update', update && formatUpdate(update)],
     ['storage', formatStorage(status)],
+    ['values', formatLargestValue(status)],
     ...features,
     ['backup', backups && formatBackups(backups)],
     ['restore', restore && formatRestore(restore, waitsForBackup)],
@@ -185,6 +186,13 @@ function formatStorage({ volumeSize, members }: ReleaseStatus): string | undefin
   );
   const note = hasLargerDisk ? ', on larger disks that other volumes may share' : '';
   return `${volumeSize} per member${note}`;
+}
+
+/** Always shown, because the servers neither count nor log the values that they reject. */
+function formatLargestValue({ members }: ReleaseStatus): string | undefined {
+  const limits = members.flatMap(({ largestValue }) => largestValue ?? []);
+  if (limits.length === 0) return undefined;
+  return `up to ${size(Math.min(...limits))} each; for more, raise the memory limit`;
 }
 
 function formatRestore({ state, result }: JobStatus, waitsForBackup: boolean): string {

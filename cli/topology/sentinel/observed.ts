@@ -1,6 +1,6 @@
 // What `status` reports about a release with Sentinel, besides what all topologies have in common.
 
-import type { MemberStatus, Observed } from '../../release';
+import type { MemberStatus, Observed, Usage } from '../../release';
 
 export interface SentinelMember extends MemberStatus {
   /** A replica's `replica-priority`. Sentinel prefers 10 to 100, and never promotes 0. */
@@ -13,6 +13,11 @@ export interface SentinelMember extends MemberStatus {
   readonly disk?: string;
   /** Whether its Sentinel reports the same master as the majority, and takes it for down. */
   readonly seesMasterDown?: boolean;
+}
+
+/** The connections to a proxy's busiest port. Those beyond the limit are waiting. */
+export interface ProxyConnections extends Usage {
+  readonly pod: string;
 }
 
 export interface SentinelObserved extends Observed<SentinelMember> {
@@ -35,5 +40,9 @@ export interface SentinelObserved extends Observed<SentinelMember> {
     /** The most seconds since a member last heard from it. Negative if none is connected. */
     readonly heard: number;
   };
-  readonly proxies?: { readonly ready: number; readonly wanted: number };
+  readonly proxies?: {
+    readonly ready: number;
+    readonly wanted: number;
+    readonly connections: readonly ProxyConnections[];
+  };
 }

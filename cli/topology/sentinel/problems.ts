@@ -50,7 +50,11 @@ export function findSentinelProblems(status: SentinelObserved): Problem[] {
         ...findFailoverProblems(status, expectedMembers),
       ];
     },
-    features: [...findMissingHost(status), ...findProxyProblems(status)],
+    features: [
+      ...findMissingHost(status),
+      ...findProxyProblems(status),
+      ...findFullProxies(status),
+    ],
   });
 }
 
@@ -213,6 +217,16 @@ function findProxyProblems({ proxies }: SentinelObserved): Problem[] {
   if (proxies?.wanted === 0) return [{ what: 'the proxy is scaled to 0: scale it back', page }];
   if (proxies === undefined || proxies.ready >= proxies.wanted) return [];
   return [{ what: `${proxies.ready} of ${proxies.wanted} proxies are ready`, page }];
+}
+
+function findFullProxies({ proxies }: SentinelObserved): Problem[] {
+  const full = proxies?.connections.filter(({ used, limit }) => used > 0.9 * limit) ?? [];
+  return full.map(({ pod, used, limit }) => ({
+    what:
+      `the proxy ${pod} has ${used} connections, and beyond ${limit}, clients hang without an ` +
+      'error. Raise proxy.resources.memoryLimit',
+    page: 'alerts/RedisProxyFull',
+  }));
 }
 
 /** Warns of a node that runs most of the members, because a failover needs a majority of them. */

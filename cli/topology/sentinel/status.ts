@@ -5,6 +5,7 @@ import { isOlder, parseVersion, SCRIPTS_PATH, SENTINEL_PORT } from '../../../lib
 import { ReadErrors } from '../../kube';
 import {
   type Diagnosis,
+  findLimitWarnings,
   findUnhealthyReason,
   Info,
   type InstalledRelease,
@@ -14,6 +15,7 @@ import {
 } from '../../release';
 import type { SentinelMember, SentinelObserved } from './observed';
 import { findPlacementWarnings, findSentinelProblems } from './problems';
+import { readProxyConnections } from './proxy';
 import { findMasterAddress, HAS_SENTINEL } from './shape';
 
 export type SentinelStatus = SentinelObserved & Diagnosis;
@@ -27,6 +29,7 @@ export const SENTINEL_SECTIONS = {
   shape: `${HAS_SENTINEL} || echo one-server`,
   sentinel: `! ${HAS_SENTINEL} || query -p ${SENTINEL_PORT} SENTINEL MASTER "$MASTER_NAME"`,
   quorum: `! ${HAS_SENTINEL} || query -p ${SENTINEL_PORT} SENTINEL CKQUORUM "$MASTER_NAME"`,
+  sentinelStats: `! ${HAS_SENTINEL} || query -p ${SENTINEL_PORT} INFO stats`,
   // Until Redis has started: the volume's state and its last write, such as `complete 1798077610`.
   disk: `! ${HAS_SENTINEL} || [ -e "$REDIS_CONF" ] || disk_report "$LOCALHOST"`,
   // The external source's reply to INFO.
@@ -47,7 +50,7 @@ const FIRST_MEMBER: Election = { ordinal: 0, agreeingProbes: [] };
 
 export async function readStatus(release: InstalledRelease): Promise<SentinelStatus> {
   const errors = new ReadErrors();
-  const [{ observed, probes, services }, deployments] = await Promise.all([
+  const [{ observed, probes, pods, services }, deployments] = await Promise.all([
     // While Redis is crash-looping, its Sentinel still has a vote.
     observe(release, errors, SENTINEL_SECTIONS, 'sentinel'),
     errors.attempt('the proxies', release.kubectl.list('deployments.apps', release.selector)),
@@ -82,9 +85,16 @@ export async function readStatus(release: InstalledRelease): Promise<SentinelSta
     masterFor: Math.max(0, ...agreeingProbes.map(secondsAsMaster)),
     sentinels: { agree: agreeingProbes.length, canFailOver: answered.filter(hasQuorum).length },
     replicatesFrom: election ? undefined : findExternalSource(answered),
-    proxies: proxy && { ready: proxy.status.readyReplicas ?? 0, wanted: proxy.spec.replicas },
+    proxies: proxy && {
+      ready: proxy.status.readyReplicas ?? 0,
+      wanted: proxy.spec.replicas,
+      connections: await readProxyConnections(release.kubectl, pods, errors),
+    },
     warnings: [
       ...observed.warnings,
+      ...members.flatMap(({ name }, ordinal) =>
+        findLimitWarnings(name, 'sentinel', new Info(probes[ordinal]?.section('sentinelStats'))),
+      ),
       ...findPlacementWarnings(observed),
       ...new Set(answered.flatMap(findSourceWarnings)),
     ],

@@ -105,6 +105,21 @@ export const SERVER_ALERTS: Alert[] = [
       'At the limit, it rejects new connections. Check which application is leaking connections.',
   },
   {
+    name: 'RedisClientsDisconnected',
+    severity: 'warning',
+    expression: [
+      'redis_evicted_clients_total',
+      'redis_client_output_buffer_limit_disconnections_total',
+    ]
+      .map((counter) => `sum by (pod, endpoint) (increase(${exporters(counter)}[10m])) > 0`)
+      .join(' or '),
+    seconds: 0,
+    summary: '{{ $labels.pod }} has disconnected clients whose buffers exceeded a limit',
+    description:
+      'Their commands may have run, so a retry repeats them, and replies and messages are lost. ' +
+      "Raise the container's memory limit, or read less at once.",
+  },
+  {
     name: 'RedisVolumeNearFull',
     // A release without PVCs has no `claims` pattern, and so does not get this alert.
     when: ['claims'],

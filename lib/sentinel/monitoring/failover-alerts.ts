@@ -133,15 +133,31 @@ export const FAILOVER_ALERTS: Alert[] = [
   },
 ];
 
-/** The alert for the proxies. */
-export const PROXY_ALERT: Alert = {
-  name: 'RedisProxyWithoutMaster',
-  when: ['proxy'],
-  severity: 'critical',
-  expression: `absent(${proxySeries('haproxy_backend_active_servers', 'proxy="master"')} > 0)`,
-  seconds: FAILOVER_SECONDS,
-  summary: 'no proxy can find a master that accepts writes',
-  description:
-    `Writes through the Service ${releaseValue('master-service')} fail. If the release has a ` +
-    'master, check the proxy logs.',
-};
+const PROXY_USAGE =
+  `${proxySeries('haproxy_frontend_current_sessions')} / ` +
+  proxySeries('haproxy_frontend_limit_sessions');
+
+/** Alerts for the proxies. */
+export const PROXY_ALERTS: Alert[] = [
+  {
+    name: 'RedisProxyWithoutMaster',
+    when: ['proxy'],
+    severity: 'critical',
+    expression: `absent(${proxySeries('haproxy_backend_active_servers', 'proxy="master"')} > 0)`,
+    seconds: FAILOVER_SECONDS,
+    summary: 'no proxy can find a master that accepts writes',
+    description:
+      `Writes through the Service ${releaseValue('master-service')} fail. If the release has a ` +
+      'master, check the proxy logs.',
+  },
+  {
+    name: 'RedisProxyFull',
+    when: ['proxy'],
+    severity: 'warning',
+    expression: `max by (pod) (${PROXY_USAGE}) > 0.9`,
+    seconds: 0,
+    summary: '{{ $labels.pod }} is at {{ $value | humanizePercentage }} of its connection limit',
+    description:
+      'At the limit, new clients hang without an error. Raise proxy.resources.memoryLimit.',
+  },
+];

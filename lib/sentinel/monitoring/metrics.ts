@@ -18,7 +18,8 @@ export const SENTINEL_ENDPOINT = 'http-sentinel';
 // dashboards do not count another server.
 const KEEP_SENTINEL_METRICS: RelabelingProps = {
   sourceLabels: ['__name__'],
-  regex: 'redis_(up|sentinel_.+|acl_access_denied_auth_total|start_time_seconds)',
+  regex:
+    'redis_(up|sentinel_.+|acl_access_denied_auth_total|evicted_clients_total|start_time_seconds)',
   action: RelabelAction.KEEP,
 };
 

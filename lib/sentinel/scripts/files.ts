@@ -1,12 +1,6 @@
+import { fillTemplate, mergeFiles, type StringMap, selectEntries, textFile } from '../../core';
 import {
-  fillTemplate,
-  MEBIBYTE,
-  mergeFiles,
-  type StringMap,
-  selectEntries,
-  textFile,
-} from '../../core';
-import {
+  clientBuffersFor,
   cliOptions,
   type Directive,
   type FixedFile,
@@ -127,7 +121,7 @@ function renderSentinelConf(
   const { encryption } = security;
   // A line of sentinel.conf is left out if its value is undefined.
   const values = {
-    clients: formatSize(maxClientMemory(sentinelMemoryLimit)),
+    clients: formatSize(clientBuffersFor(sentinelMemoryLimit)),
     listen: listenDirectives(release.sentinelPort, encryption),
     'sentinel-user': release.passwordlessDiscovery ? 'members' : undefined,
     'master-name': release.masterName,
@@ -140,16 +134,6 @@ function renderSentinelConf(
   return fillConf(textFile('sentinel/scripts', 'sentinel.conf'), values, {
     added: sentinelDirectives,
   });
-}
-
-/**
- * The bytes that Sentinel's clients may use: a tenth of its memory limit, and at least 4 MiB. The
- * share is that small because a command with many tiny arguments takes six times the memory that
- * Sentinel counts for it.
- */
-function maxClientMemory(memoryLimit: number): number {
-  const mebibytes = Math.floor(memoryLimit / 10 / MEBIBYTE);
-  return Math.max(4, mebibytes) * MEBIBYTE;
 }
 
 /**

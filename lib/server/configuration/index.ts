@@ -9,6 +9,7 @@ export {
 export { MaxmemoryPolicy, resolveMaxmemoryPolicy } from './maxmemory-policy';
 export {
   type Buffers,
+  clientBuffersFor,
   HIGH_RESIDENT_SHARE,
   largestRoom,
   maxmemoryFor,

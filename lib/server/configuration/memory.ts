@@ -18,8 +18,14 @@ const OVERHEAD = 8 * MEBIBYTE;
 const DATA_SHARE = 1 / 2;
 const BACKLOG_SHARE = 1 / 32;
 const REPLICA_BUFFER_SHARE = 1 / 4;
-/** The server undercounts client memory: at 1/16, clients took a full Valkey to its limit. */
-const CLIENT_SHARE = 3 / 64;
+const CLIENT_SHARE = 1 / 4;
+/**
+ * A connection that writes a value and reads it back holds it twice, and the allocator rounds each
+ * copy up by as much as a quarter. That must fit in the client buffers, so a tenth is too much.
+ */
+const VALUE_SHARE = 3 / 32;
+/** The server's default for `proto-max-bulk-len`. */
+const STOCK_LARGEST_VALUE = 512 * MEBIBYTE;
 
 /** The buffer sizes that the user has set. */
 export interface Buffers {
@@ -40,8 +46,10 @@ export interface MaxmemoryParts {
 /** The sizes in redis.conf. */
 export interface MemorySettings extends Required<Buffers> {
   readonly maxmemory: number;
-  /** `maxmemory-clients`: the total of all client buffers. It also caps a value or a reply. */
+  /** `maxmemory-clients`: the total of all client buffers. It also caps a reply. */
   readonly clientBuffers: number;
+  /** `proto-max-bulk-len`: the longest string that a client can send or build. */
+  readonly largestValue: number;
   /** `active-defrag-ignore-bytes`: how much fragmentation is left alone. */
   readonly ignoredFragmentation: number;
 }
@@ -89,15 +97,22 @@ export function splitMaxmemory(maxmemory: number, buffers: Buffers): MaxmemoryPa
   return { room: maxmemory - backlog, backlog };
 }
 
+/**
+ * The `maxmemory-clients` of a process with this much memory. A client is disconnected after its
+ * commands have run, and then repeats them, so this is only the last resort before an OOM kill.
+ */
+export function clientBuffersFor(memory: number): number {
+  return roundDownToMebibytes(memory * CLIENT_SHARE);
+}
+
 export function memorySettings(memory: number, { room, backlog }: MaxmemoryParts): MemorySettings {
-  // Client buffers count toward `maxmemory`. If that is small for the limit, they shrink with it,
-  // or one stuck client would evict all the data.
   const memoryInUse = Math.min(memory, (room + OVERHEAD) / DATA_SHARE);
   return {
     maxmemory: room + backlog,
     backlog,
     replicaBuffer: roundDownToMebibytes(memory * REPLICA_BUFFER_SHARE),
-    clientBuffers: Math.max(roundDownToMebibytes(memoryInUse * CLIENT_SHARE), 8 * MEBIBYTE),
+    clientBuffers: clientBuffersFor(memory),
+    largestValue: Math.min(roundDownToMebibytes(memory * VALUE_SHARE), STOCK_LARGEST_VALUE),
     ignoredFragmentation: roundDownToMebibytes(memoryInUse / 16),
   };
 }

@@ -42,6 +42,7 @@ export function renderRedisConf(
     'ignored-fragmentation': settings.evicts ? formatSize(memory.ignoredFragmentation) : undefined,
     'urgent-fragmentation': settings.evicts ? 30 : undefined,
     clients: formatSize(memory.clientBuffers),
+    'largest-value': formatSize(memory.largestValue),
     // For `shutdown-on-sigterm`. With an append-only file, a last snapshot would only delay the
     // exit.
     shutdown: appendOnly ? 'nosave force' : 'force',

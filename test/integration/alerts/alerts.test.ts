@@ -215,6 +215,22 @@ const causes: [alerts: string[], what: string, state: State, rules?: string][] =
     { differ: { redis_connected_clients: 9100 } },
   ],
   [
+    ['RedisClientsDisconnected'],
+    'Redis evicts clients',
+    { differ: { [`redis_evicted_clients_total${of('metrics')}`]: 1 } },
+  ],
+  [
+    ['RedisClientsDisconnected'],
+    'Sentinel evicts clients',
+    { differ: { [`redis_evicted_clients_total${of('sentinel')}`]: 1 } },
+  ],
+  [
+    ['RedisClientsDisconnected'],
+    'a reply is too large',
+    { differ: { redis_client_output_buffer_limit_disconnections_total: 1 } },
+  ],
+  [['RedisProxyFull'], 'a proxy is full', { differ: { haproxy_frontend_current_sessions: 1024 } }],
+  [
     ['RedisVolumeNearFull'],
     'a volume is nearly full',
     { differ: { kubelet_volume_stats_available_bytes: 5e8 } },

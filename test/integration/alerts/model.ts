@@ -135,6 +135,8 @@ function scrapeRedis(set: SetSample, view: View, ordinal: number, redis: Labels)
   for (const counter of [
     'redis_rejected_connections_total',
     'redis_evicted_keys_total',
+    'redis_evicted_clients_total',
+    'redis_client_output_buffer_limit_disconnections_total',
     'redis_replica_resyncs_full',
   ])
     set(counter, 0, redis);
@@ -157,6 +159,7 @@ function scrapeSentinel(set: SetSample, view: View, sentinel: Labels): void {
     ...sentinel,
     message: `${running.length} usable`,
   });
+  set('redis_evicted_clients_total', 0, sentinel);
   set('redis_sentinel_tilt', 0, sentinel);
   set('redis_acl_access_denied_auth_total', 0, sentinel);
 }
@@ -168,13 +171,12 @@ function scrapeOtherTargets(set: SetSample, { name, masters }: View, ordinals: n
     set('kubelet_volume_stats_available_bytes', 6e9, claim);
     set('kubelet_volume_stats_capacity_bytes', 8e9, claim);
   }
-  for (const pod of ['a', 'b'])
-    set('haproxy_backend_active_servers', masters.length, {
-      job: `${name}-proxy-metrics`,
-      endpoint: 'http-metrics',
-      pod,
-      proxy: 'master',
-    });
+  for (const pod of ['a', 'b']) {
+    const proxy = { job: `${name}-proxy-metrics`, endpoint: 'http-metrics', pod, proxy: 'master' };
+    set('haproxy_backend_active_servers', masters.length, proxy);
+    set('haproxy_frontend_current_sessions', 900, proxy);
+    set('haproxy_frontend_limit_sessions', 1024, proxy);
+  }
   set('certmanager_certificate_renewal_timestamp_seconds', 1e6, {
     name: `${name}-tls`,
     job: 'cert-manager',

@@ -1,35 +1,10 @@
 // The command line sends shell code to the pods, and one server has fewer scripts than a member.
 
-import { run } from '../../../cli';
 import { redisCliCommand } from '../../../cli/release';
-import { cluster, type Faults, ONE_SERVER } from '../../support/cli/cluster';
-import { type Call, failed, fakeKubectl } from '../../support/cli/kubectl';
-import { ofKind } from '../../support/manifests';
+import { ONE_SERVER } from '../../support/cli/cluster';
+import { runAgainst } from '../../support/cli/real-pods';
 import { until } from '../../support/servers/poll';
-import type { LocalRelease } from '../../support/servers/release';
 import { withRelease } from '../../support/servers/with-release';
-
-/** Runs the command line against a simulated API server, whose `exec` reaches the real pods. */
-async function runAgainst(release: LocalRelease, faults: Faults, args: string[]) {
-  const exec = async ({ args: words }: Call) => {
-    const container = release.pod(release.member(words[1]).number).container('redis');
-    const { code, output } = await container.exec(words.slice(words.indexOf('--') + 1));
-    return code === 0 ? output : failed(output);
-  };
-  const services = ofKind(release.manifests, 'Service');
-  const withAddresses = services.map((service) => {
-    const ordinal = release.numbers.find((number) => service.metadata.name === `redis-${number}`);
-    const clusterIP = ordinal === undefined ? undefined : release.network.address(ordinal);
-    return { ...service, spec: { ...service.spec, clusterIP } };
-  });
-  const apiServer = cluster({ ...faults, first: { '^get services': withAddresses } });
-  fakeKubectl((call) => (call.args[0] === 'exec' ? exec(call) : apiServer(call)));
-  try {
-    return await run(args);
-  } finally {
-    jest.restoreAllMocks();
-  }
-}
 
 const WRITE_FAULTS = [
   ['CONFIG SET maxmemory 1', 'writes: OOM', 'CONFIG SET maxmemory 100mb'],

@@ -5,10 +5,9 @@ import type { Redis as Client } from 'ioredis';
 import { MemberProbe, probeCommand } from '../../../cli/release';
 import { type RedisProps, RedisStorage } from '../../../lib';
 import { field } from '../../support/load';
-import { MemoryCgroup } from '../../support/servers/cgroup';
 import { until } from '../../support/servers/poll';
 import type { LocalRelease } from '../../support/servers/release';
-import { withRelease } from '../../support/servers/with-release';
+import { withMemoryLimits, withRelease } from '../../support/servers/with-release';
 
 jest.setTimeout(180_000);
 
@@ -168,20 +167,11 @@ describe('within a memory limit of 64Mi', () => {
     props: RedisProps,
     use: (client: Client) => Promise<void>,
   ): Promise<void> {
-    const cgroup = new MemoryCgroup(64 * MEBIBYTE);
     const resources = { redis: { memoryLimit: '64Mi' } };
     const redis = { ...ONE, storage: RedisStorage.emptyDir(), resources, ...props };
-    try {
-      await withRelease(engine, { redis, cgroup: () => cgroup.folder }, (release) =>
-        release.ask(0, use, { commandTimeout: 30_000 }),
-      );
-      expect(cgroup.kills).toBe(0);
-    } finally {
-      await until('an empty cgroup', 20, () => {
-        cgroup.remove();
-        return true;
-      });
-    }
+    await withMemoryLimits(engine, { redis }, (release) =>
+      release.ask(0, use, { commandTimeout: 30_000 }),
+    );
   }
 
   test.each(['redis-8.2', 'valkey-8.1'])('%s fills its room of 24 MiB', (engine) =>

@@ -76,7 +76,10 @@ else
   test('Celery workers survive ten planned stops with a CPU limit of 200m', async () => {
     installPython(folder);
     const cgroups: Record<string, string> = {};
-    const cgroup = (pod: string) => (cgroups[pod] ??= createCpuCgroup(200));
+    const cgroup = (pod: string, { name }: { name: string }) => {
+      cgroups[pod] ??= createCpuCgroup(200);
+      return name === 'redis' ? cgroups[pod] : undefined;
+    };
     const props = { redis: { proxy: {} }, programs: dirname(haproxy), cgroup };
     try {
       await withRelease('redis-8.2', props, expectSurvival);

@@ -1,13 +1,10 @@
-import { readFileSync } from 'node:fs';
+// Clients that misbehave must not get a container OOM-killed. One that has logged in can always do
+// that on purpose, as the threat model says.
+
 import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Auth } from '../../../lib';
 import { type LocalRelease, PASSWORD } from '../../support/servers/release';
-import { withRelease } from '../../support/servers/with-release';
-
-const ONE = { members: 1 };
-
-// Secrets, ACL patterns and clients that try to open or kill a server.
+import { withMemoryLimits } from '../../support/servers/with-release';
 
 const MEBIBYTE = 1024 * 1024;
 
@@ -22,23 +19,27 @@ interface Attack {
   readonly rest?: [chunk: string, mebibytes: number];
 }
 
-/**
- * Each of these asks for at least twice the free memory of the container. No client reads replies.
- */
-const attacks = (mebibytes: number): Record<string, Attack> => ({
+/** Before the login, a command may have ten arguments of 16 kB, or one line of 64 kB. */
+const WITHOUT_LOGIN: Record<string, Attack> = {
+  'unfinished commands': {
+    connections: 9000,
+    first: `*10\r\n${bulk('x'.repeat(16_000)).repeat(9)}`,
+  },
+  'unfinished lines': { connections: 9000, first: 'x'.repeat(60_000) },
+  'idle connections': { connections: 11_000, first: '' },
+  'unread errors': { connections: 20, first: '', rest: ['PING\r\n'.repeat(10_000), 2] },
+};
+
+/** For a container with this limit. No client reads replies. */
+const withLogin = (mebibytes: number): Record<string, Attack> => ({
   'one huge argument': {
     connections: 2,
     first: `${LOGIN}*2\r\n$4\r\nPING\r\n$${500 * MEBIBYTE}\r\n`,
     rest: ['x'.repeat(MEBIBYTE), 499],
   },
-  'unfinished commands': {
+  'unfinished large commands': {
     connections: mebibytes,
     first: `${LOGIN}*10\r\n${bulk('x'.repeat(900_000))}`,
-  },
-  'endless tiny arguments': {
-    connections: 1,
-    first: `${LOGIN}*2000000000\r\n`,
-    rest: [bulk('x').repeat(150_000), mebibytes / 4],
   },
   'unread replies': { connections: 4, first: LOGIN, rest: [command('COMMAND').repeat(500), 1] },
 });
@@ -64,70 +65,84 @@ async function attack(host: string, port: number, { connections, first, rest }: 
   };
 }
 
-function peakMebibytes(release: LocalRelease, container: string): number {
-  const status = readFileSync(
-    `/proc/${release.pod(0).container(container).serverProcessId()}/status`,
-  );
-  return Math.round(Number(/VmHWM:\s*(\d+)/.exec(String(status))?.[1]) / 1024);
-}
+const ENGINES = ['redis-8.2', 'redis-7.0', 'valkey-9.1'];
+const PORTS = { redis: 6379, sentinel: 26379 };
+const PATIENT = { connectTimeout: 60_000, commandTimeout: 60_000 };
 
-const WITHOUT_LOGIN: Attack = {
-  connections: 1500,
-  first: `*10\r\n${bulk('x'.repeat(16_000)).repeat(9)}`,
-};
-
-const SERVERS: [string, Auth][] = [
-  ['redis-8.2', Auth.fromSecret()],
-  ['redis-7.0', Auth.none()],
-  ['valkey-9.1', Auth.fromSecret()],
-];
-
-/** The reserve is for the scripts, and for the kernel's socket buffers. */
-const SENTINEL = { container: 'sentinel', port: 26379, limit: 128, reserve: 20 };
-const REDIS = { container: 'redis', port: 6379, limit: 1024, reserve: 100 };
-type Victim = typeof REDIS;
-
-function expectWithinLimit(release: LocalRelease, victim: Victim, event: string): void {
-  const peak = peakMebibytes(release, victim.container);
-  if (peak > victim.limit - victim.reserve) throw new Error(`${event}: a peak of ${peak} MiB`);
-  expect(release.pod(0).container(victim.container).restarts).toBe(0);
-}
-
-async function runAttacks(release: LocalRelease, victim: Victim): Promise<void> {
-  const all = { 'no login': WITHOUT_LOGIN, ...attacks(victim.limit) };
-  for (const [name, each] of Object.entries(all)) {
-    (await attack(release.network.address(0), victim.port, each))();
-    expectWithinLimit(release, victim, name);
+async function runAttacks(release: LocalRelease, victim: keyof typeof PORTS, mebibytes: number) {
+  const container = release.pod(0).container(victim);
+  for (const [name, each] of Object.entries({ ...WITHOUT_LOGIN, ...withLogin(mebibytes) })) {
+    const close = await attack(release.network.address(0), PORTS[victim], each);
+    close();
+    expect({ name, restarts: container.restarts }).toEqual({ name, restarts: 0 });
   }
+  expect(container.log.includes('Evicting client')).toBe(true);
 }
 
-test.each(SERVERS)('%s: client buffers do not take Sentinel to its memory limit', (engine, auth) =>
-  withRelease(engine, { redis: { auth } }, async (release) => {
-    await runAttacks(release, SENTINEL);
-    await release.settled();
-  }),
-);
+type Send = (command: string, ...args: (string | number)[]) => Promise<unknown>;
 
-test.each(SERVERS)('%s: nor do they take a full Redis to its limit', async (engine, auth) => {
-  const redis = { ...ONE, auth, redisConfig: { appendonly: false } };
-  await withRelease(engine, { redis }, async (release) => {
-    const ask = (...words: [string, ...(string | number)[]]) =>
-      release.ask(0, (client) => client.call(...words), { commandTimeout: 20_000 });
-    await expect(ask('SETRANGE', 'huge', 500 * MEBIBYTE, 'x')).rejects.toThrow();
-    await ask('SADD', 'set', 'x'.repeat(1000));
+/** The server is full, and has the set `set` with one member of 1 kB, and `hash` with 2.5 MB. */
+function withFullServer(
+  engine: string,
+  mebibytes: number,
+  body: (release: LocalRelease, send: Send) => Promise<void>,
+) {
+  const resources = { redis: { memoryLimit: `${mebibytes}Mi` } };
+  const redis = { members: 1, resources, redisConfig: { appendonly: false } };
+  return withMemoryLimits(engine, { redis }, async (release) => {
+    const send: Send = (...words) => release.ask(0, (client) => client.call(...words), PATIENT);
+    const kilobyte = 'x'.repeat(1000);
+    await send('SADD', 'set', kilobyte);
+    await send('HSET', 'hash', ...[...Array(2500).keys()].flatMap((field) => [field, kilobyte]));
     const fill = async () => {
-      for (let key = 0; key < 100; key++) await ask('SETRANGE', `key:${key}`, 8_000_000, 'x');
+      const value = 'x'.repeat(mebibytes * 4000);
+      for (let key = 0; key < 200; key++) await send('SET', key, value);
     };
     await expect(fill()).rejects.toThrow('OOM');
-
-    await runAttacks(release, REDIS);
-    await expect(ask('SRANDMEMBER', 'set', -1_000_000)).rejects.toThrow();
-    expectWithinLimit(release, REDIS, 'one huge reply');
-    const subscribe = { connections: 100, first: LOGIN + command('SUBSCRIBE', 'news') };
-    const close = await attack(release.network.address(0), REDIS.port, subscribe);
-    for (let sent = 0; sent < 30; sent++) await ask('PUBLISH', 'news', 'x'.repeat(MEBIBYTE));
-    close();
-    expectWithinLimit(release, REDIS, 'slow subscribers');
+    await body(release, send);
     await release.settled();
   });
+}
+
+describe.each(ENGINES)('%s', (engine) => {
+  test.each([64, 1024])('clients do not kill a Sentinel at %dMi', (mebibytes) => {
+    const resources = { sentinel: { memoryLimit: `${mebibytes}Mi` } };
+    return withMemoryLimits(engine, { redis: { resources } }, async (release) => {
+      await runAttacks(release, 'sentinel', mebibytes);
+      await release.settled();
+    });
+  });
+
+  test.each([64, 1024])('nor a full server at %dMi', (mebibytes) =>
+    withFullServer(engine, mebibytes, async (release, send) => {
+      await runAttacks(release, 'redis', mebibytes);
+      await expect(send('SRANDMEMBER', 'set', -1_000_000)).rejects.toThrow();
+      const subscribe = { connections: 100, first: LOGIN + command('SUBSCRIBE', 'news') };
+      const close = await attack(release.network.address(0), PORTS.redis, subscribe);
+      for (let sent = 0; sent < 30; sent++)
+        await send('PUBLISH', 'news', 'x'.repeat(mebibytes * 1024));
+      close();
+    }),
+  );
+
+  // 150 readers would not reach the limit of 1Gi.
+  test.each([
+    [150, 64],
+    [150, 256],
+    [450, 1024],
+  ])('nor do %d readers of one hash of 2.5 MB at %dMi', (connections, mebibytes) =>
+    withFullServer(engine, mebibytes, async (release) => {
+      const readers = { connections, first: LOGIN + command('HGETALL', 'hash') };
+      const container = release.pod(0).container('redis');
+      for (let round = 0; round < 2; round++) {
+        // So that the server finds all requests at once.
+        container.signal('STOP');
+        const close = await attack(release.network.address(0), PORTS.redis, readers);
+        container.signal('CONT');
+        await release.settled();
+        close();
+      }
+      expect(container.log.includes('Evicting client')).toBe(true);
+    }),
+  );
 });

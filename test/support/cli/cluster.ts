@@ -535,6 +535,9 @@ export interface Faults {
     readonly status: Fixture<'Job'>['status'];
     readonly pod?: Fixture<'Pod'>['status'];
   };
+  /** Whether it has one ready proxy, in the pod `redis-proxy`. */
+  readonly hasProxy?: boolean;
+  readonly podLabels?: Record<string, string>;
   readonly nodeIsLost?: boolean;
   /** The nodes of the pods. By default, each has its own. */
   readonly nodeNames?: readonly string[];
@@ -621,7 +624,13 @@ export function cluster(faults: Faults = {}): Script {
   addresses.forEach((clusterIP, ordinal) => {
     fake.add('Service', `redis-${ordinal}`, { spec: { clusterIP } });
     fake.add('Pod', `redis-${ordinal}`, {
-      metadata: { labels: { ...endpoint, 'controller-revision-hash': revisions[ordinal] } },
+      metadata: {
+        labels: {
+          ...endpoint,
+          ...faults.podLabels,
+          'controller-revision-hash': revisions[ordinal],
+        },
+      },
       spec: {
         nodeName: faults.nodeNames?.[ordinal] ?? `node-${ordinal}`,
         containers: [{ name: 'redis', resources: { limits: { memory: '1Gi' } } }],
@@ -635,6 +644,13 @@ export function cluster(faults: Faults = {}): Script {
     });
   });
   const metadata = { labels: { 'app.kubernetes.io/component': job?.component, 'job-name': 'job' } };
+  if (faults.hasProxy) {
+    fake.add('Deployment', 'redis-proxy', { spec: { replicas: 1 }, status: { readyReplicas: 1 } });
+    fake.add('Pod', 'redis-proxy', {
+      spec: { containers: [{ name: 'haproxy' }] },
+      status: { conditions: [{ type: 'Ready', status: 'True' }] },
+    });
+  }
   if (backups) fake.add('CronJob', 'backup', { spec: {}, status: backups });
   if (job) fake.add('Job', 'job', { metadata, status: job.status });
   if (job?.pod) fake.add('Pod', 'job', { metadata, status: job.pod });

@@ -21,6 +21,7 @@ export interface ContainerManifest {
     valueFrom?: { fieldRef?: { fieldPath: string }; secretKeyRef?: { name: string; key: string } };
   }[];
   readonly volumeMounts?: { name: string; mountPath: string; subPath?: string }[];
+  readonly resources?: { limits?: Record<string, string> };
   readonly startupProbe?: { exec?: { command: string[] } };
   readonly readinessProbe?: { exec?: { command: string[] } };
   readonly lifecycle?: { preStop: { exec: { command: string[] } } };
@@ -38,8 +39,8 @@ export interface PodContext {
   /** Where its programs are. */
   readonly path: string;
   readonly graceSeconds: number;
-  /** The folder of a cgroup for the container `redis`, including its probes and hooks. */
-  readonly cgroup?: string;
+  /** The folder of a cgroup for a container, including its probes and hooks. */
+  readonly cgroup?: (container: ContainerManifest) => string | undefined;
 }
 
 /**
@@ -279,9 +280,9 @@ export class Container {
 
   /** Runs the command with the container's PATH, not the test's, and in its cgroup. */
   private command(words: readonly string[]): string[] {
-    const { path, cgroup } = this.context;
-    const command = ['env', `PATH=${path}`, ...words];
-    if (cgroup === undefined || this.name !== 'redis') return command;
+    const cgroup = this.context.cgroup?.(this.manifest);
+    const command = ['env', `PATH=${this.context.path}`, ...words];
+    if (cgroup === undefined) return command;
     return ['sh', '-c', 'echo 0 > "$0/cgroup.procs" && exec "$@"', cgroup, ...command];
   }
 

@@ -56,6 +56,10 @@ export class LocalRelease extends LocalWorkloads<RedisProps> {
     return this.deploy('proxy', PROXY);
   }
 
+  get proxy(): Pod | undefined {
+    return this.deployed.get('proxy')?.pod;
+  }
+
   get proxyAddress(): string {
     return this.network.address(PROXY);
   }

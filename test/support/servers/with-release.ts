@@ -1,4 +1,7 @@
+import { parseBytes } from '../../../lib/core';
+import { MemoryCgroup } from './cgroup';
 import { requireEngine } from './engines';
+import { until } from './poll';
 import { LocalRelease, type LocalReleaseProps } from './release';
 
 type Props = Omit<LocalReleaseProps, 'engine'>;
@@ -10,6 +13,25 @@ export function withRelease(engineName: string, props: Props, body: TestBody): P
     await release.settled();
     await body(release);
   });
+}
+
+/** The same with each container's memory limit. Fails if the kernel kills a process. */
+export async function withMemoryLimits(engineName: string, props: Props, body: TestBody) {
+  const cgroups: Record<string, MemoryCgroup> = {};
+  const cgroup: Props['cgroup'] = (pod, { name, resources }) => {
+    cgroups[`${pod} ${name}`] ??= new MemoryCgroup(parseBytes(String(resources?.limits?.memory)));
+    return cgroups[`${pod} ${name}`].folder;
+  };
+  try {
+    await withRelease(engineName, { ...props, cgroup }, body);
+    expect(Object.keys(cgroups).filter((container) => cgroups[container].kills > 0)).toEqual([]);
+  } finally {
+    for (const each of Object.values(cgroups))
+      await until('an empty cgroup', 20, () => {
+        each.remove();
+        return true;
+      });
+  }
 }
 
 /** Runs a test with a release whose pods have just started, and stops the release. */

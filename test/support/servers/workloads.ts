@@ -61,8 +61,8 @@ export interface WorkloadsProps<Props> {
   readonly programs?: string;
   /** The size of each volume. @default - that of this machine's disk */
   readonly volumeMegabytes?: number;
-  /** The folder of a cgroup for a pod's container `redis`. @default - no limits */
-  readonly cgroup?: (pod: string) => string;
+  /** The folder of a cgroup for a pod's container. @default - no limits */
+  readonly cgroup?: (pod: string, container: ContainerManifest) => string | undefined;
   /** The folder of another release, whose volumes this one takes over. */
   readonly volumes?: string;
   /** Props that depend on the addresses of this machine. They are read at each `apply`. */
@@ -188,7 +188,7 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
           .filter(Boolean)
           .join(':'),
         graceSeconds: spec.terminationGracePeriodSeconds ?? 30,
-        cgroup: this.props.cgroup?.(name),
+        cgroup: (container) => this.props.cgroup?.(name, container),
       },
     );
     this.history.push(pod);

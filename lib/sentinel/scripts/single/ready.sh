@@ -4,6 +4,10 @@
 . /etc/redis/library.sh
 
 info=$(redis "$LOCALHOST" INFO persistence replication | tr -d '\r')
+case $info in
+  # Stay in the Service, so that new clients get this error instead of "connection refused".
+  *'max number of clients reached'*) exit 0 ;;
+esac
 if has "$info" loading:1; then
   die 'loading its data'
 elif has "$info" role:slave; then

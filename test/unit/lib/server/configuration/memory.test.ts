@@ -20,12 +20,12 @@ function room(...args: Parameters<typeof plan>): number {
 
 describe('the memory rule', () => {
   it.each([
-    [64, [26, 2, 16, 8]],
-    [1024, [536, 32, 256, 48]],
-    [16_384, [8696, 512, 4096, 768]],
-  ])('divides %d MiB into maxmemory, backlog, replica and client buffers: %j', (limit, sizes) => {
-    const { maxmemory, backlog, replicaBuffer, clientBuffers } = plan(limit).memory;
-    expect([maxmemory, backlog, replicaBuffer, clientBuffers]).toEqual(
+    [64, [26, 2, 16, 16, 6]],
+    [1024, [536, 32, 256, 256, 96]],
+    [16_384, [8696, 512, 4096, 4096, 512]],
+  ])('divides %d MiB into maxmemory, three buffers and the largest value: %j', (limit, sizes) => {
+    const { maxmemory, backlog, replicaBuffer, clientBuffers, largestValue } = plan(limit).memory;
+    expect([maxmemory, backlog, replicaBuffer, clientBuffers, largestValue]).toEqual(
       sizes.map((size) => size * MEBIBYTE),
     );
   });
@@ -59,8 +59,11 @@ describe('the memory rule', () => {
     expect(room(1024, { buffers: { replicaBuffer: 356 * MEBIBYTE } })).toBe(404);
   });
 
-  it('keeps one stuck client from evicting a cache that is small for its limit', () => {
-    expect(plan(1024, { maxmemory: '64Mi' }).memory.clientBuffers).toBe(8 * MEBIBYTE);
+  it('gives clients more with a higher limit, even if maxmemory stays the same', () => {
+    expect(plan(1024, { maxmemory: '64Mi' }).memory).toMatchObject({
+      clientBuffers: 256 * MEBIBYTE,
+      largestValue: 96 * MEBIBYTE,
+    });
   });
 
   it('subtracts a volume in memory from the limit', () => {

@@ -1,0 +1,43 @@
+// Reports the limits that clients have met. A server counts each case in INFO, until it restarts.
+
+import { guide } from '../command';
+import { counted } from '../terminal';
+import type { Info } from './info';
+
+/** They are only warnings, because the cause may be long gone. */
+export function findLimitWarnings(pod: string, container: string, info: Info): string[] {
+  const memoryLimit = `resources.${container}.memoryLimit`;
+  const limits = [
+    {
+      count: info.number('evicted_clients'),
+      effect: 'disconnected a client at maxmemory-clients, so commands may have run twice',
+      cure: `Raise ${memoryLimit}`,
+      alert: 'RedisClientsDisconnected',
+    },
+    {
+      count: info.number('client_output_buffer_limit_disconnections'),
+      effect: 'disconnected a client or a replica at client-output-buffer-limit, and lost replies',
+      cure: `Raise ${memoryLimit}, and for a subscriber also client-output-buffer-limit pubsub`,
+      alert: 'RedisClientsDisconnected',
+    },
+    {
+      count: info.number('rejected_connections'),
+      effect: 'rejected a connection at maxclients',
+      cure: `Raise maxclients in ${container}Config`,
+      alert: 'RedisConnectionsRejected',
+    },
+    {
+      count: info.countErrors('OOM'),
+      effect: 'rejected a command at maxmemory',
+      cure: `Raise ${memoryLimit}, and maxmemory if you have set it`,
+      alert: 'RedisMemoryNearLimit',
+    },
+  ];
+  return limits
+    .filter(({ count }) => count > 0)
+    .map(
+      ({ count, effect, cure, alert }) =>
+        `the container ${container} of ${pod} has ${effect} (${counted(count, 'time')} since it ` +
+        `started). ${cure}. See ${guide(`alerts/${alert}`)}`,
+    );
+}
