@@ -142,6 +142,7 @@ else {
     const withProxy = (memoryLimit: string) => ({ metrics, proxy: { resources: { memoryLimit } } });
     const props = { exporter, programs: dirname(haproxy), redis: withProxy('50Mi') };
     return withRelease('redis-8.2', props, async (release) => {
+      release.runProxy();
       const host = release.network.address(1);
       await expectAlert(release, { alert, address: `${host}:9122` }, async () => {
         const unfinishedCommand = `*2\r\n$900000\r\n${'x'.repeat(800_000)}`;
@@ -157,7 +158,6 @@ else {
         const countAnswered = () => clients.filter(({ bytesRead }) => bytesRead > 0).length;
         await until(`${answered} answers`, 60, () => countAnswered() === answered);
       };
-      release.runProxy();
       const target = { address: `${proxyAddress}:8405`, job: 'redis-proxy-metrics' };
       await expectAlert(release, { alert: 'RedisProxyFull', ...target }, () => connectClients(25));
       await expectStatus(release, /30 connections, and beyond 25.*proxy.resources.memoryLimit/, 2);

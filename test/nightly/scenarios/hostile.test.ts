@@ -113,7 +113,8 @@ describe.each(ENGINES)('%s', (engine) => {
     });
   });
 
-  test.each([64, 1024])('nor a full server at %dMi', (mebibytes) =>
+  // At 64Mi, thousands of connections kill Redis 7.0, as the threat model says.
+  test.each([engine === 'redis-7.0' ? 128 : 64, 1024])('nor a full server at %dMi', (mebibytes) =>
     withFullServer(engine, mebibytes, async (release, send) => {
       await runAttacks(release, 'redis', mebibytes);
       await expect(send('SRANDMEMBER', 'set', -1_000_000)).rejects.toThrow();

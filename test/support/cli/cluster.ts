@@ -535,8 +535,8 @@ export interface Faults {
     readonly status: Fixture<'Job'>['status'];
     readonly pod?: Fixture<'Pod'>['status'];
   };
-  /** Whether it has one ready proxy, in the pod `redis-proxy`. */
-  readonly hasProxy?: boolean;
+  /** With these, it has one ready proxy, in the pod `redis-proxy`. */
+  readonly proxyLabels?: Record<string, string>;
   readonly podLabels?: Record<string, string>;
   readonly nodeIsLost?: boolean;
   /** The nodes of the pods. By default, each has its own. */
@@ -644,9 +644,10 @@ export function cluster(faults: Faults = {}): Script {
     });
   });
   const metadata = { labels: { 'app.kubernetes.io/component': job?.component, 'job-name': 'job' } };
-  if (faults.hasProxy) {
+  if (faults.proxyLabels) {
     fake.add('Deployment', 'redis-proxy', { spec: { replicas: 1 }, status: { readyReplicas: 1 } });
     fake.add('Pod', 'redis-proxy', {
+      metadata: { labels: faults.proxyLabels },
       spec: { containers: [{ name: 'haproxy' }] },
       status: { conditions: [{ type: 'Ready', status: 'True' }] },
     });

@@ -24,7 +24,8 @@ export async function runAgainst(release: LocalRelease, faults: Faults, args: st
   const apiServer = cluster({
     ...faults,
     podLabels: release.member(0).statefulSet.spec.template.metadata.labels,
-    hasProxy: release.proxy !== undefined,
+    proxyLabels:
+      release.proxy && release.manifest('Deployment', 'redis-proxy').spec.template.metadata.labels,
     first: { '^get services': withAddresses },
   });
   fakeKubectl((call) => (call.args[0] === 'exec' ? exec(call) : apiServer(call)));
