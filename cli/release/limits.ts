@@ -12,32 +12,44 @@ export function findLimitWarnings(pod: string, container: string, info: Info): s
       count: info.number('evicted_clients'),
       effect: 'disconnected a client at maxmemory-clients, so commands may have run twice',
       cure: `Raise ${memoryLimit}`,
-      alert: 'RedisClientsDisconnected',
+      page: 'alerts/RedisClientsDisconnected',
     },
     {
       count: info.number('client_output_buffer_limit_disconnections'),
       effect: 'disconnected a client or a replica at client-output-buffer-limit, and lost replies',
       cure: `Raise ${memoryLimit}, and for a subscriber also client-output-buffer-limit pubsub`,
-      alert: 'RedisClientsDisconnected',
+      page: 'alerts/RedisClientsDisconnected',
     },
     {
       count: info.number('rejected_connections'),
       effect: 'rejected a connection at maxclients',
       cure: `Raise maxclients in ${container}Config`,
-      alert: 'RedisConnectionsRejected',
+      page: 'alerts/RedisConnectionsRejected',
     },
     {
       count: info.countErrors('OOM'),
       effect: 'rejected a command at maxmemory',
       cure: `Raise ${memoryLimit}, and maxmemory if you have set it`,
-      alert: 'RedisMemoryNearLimit',
+      page: 'alerts/RedisMemoryNearLimit',
+    },
+    {
+      count: info.number('evicted_keys'),
+      effect: 'evicted a key at maxmemory',
+      cure: `That is normal for a cache. To keep more, raise ${memoryLimit}, and any maxmemory`,
+      page: 'alerts/RedisEvictsKeys',
+    },
+    {
+      count: info.countErrors('BUSY'),
+      effect: 'rejected a command during a long script, which makes a master count as failed',
+      cure: 'Shorten the script, or raise both busy-reply-threshold and the time before a failover',
+      page: 'choose-sizes/limits-that-applications-can-meet',
     },
   ];
   return limits
     .filter(({ count }) => count > 0)
     .map(
-      ({ count, effect, cure, alert }) =>
+      ({ count, effect, cure, page }) =>
         `the container ${container} of ${pod} has ${effect} (${counted(count, 'time')} since it ` +
-        `started). ${cure}. See ${guide(`alerts/${alert}`)}`,
+        `started). ${cure}. See ${guide(page)}`,
     );
 }

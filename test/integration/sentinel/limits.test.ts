@@ -4,7 +4,7 @@
 import { connect, type Socket } from 'node:net';
 import { dirname, join } from 'node:path';
 import { parse, stringify } from 'yaml';
-import { AlertFormat, type RedisProps } from '../../../lib';
+import { AlertFormat, MaxmemoryPolicy, type RedisProps } from '../../../lib';
 import { MEBIBYTE } from '../../../lib/core';
 import { ONE_SERVER } from '../../support/cli/cluster';
 import { runAgainst } from '../../support/cli/real-pods';
@@ -170,6 +170,23 @@ else {
     });
   });
 }
+
+test('status names evicted keys, and a long script', () => {
+  const maxmemoryPolicy = MaxmemoryPolicy.ALLKEYS_LRU;
+  const redis = {
+    ...oneServer('64Mi'),
+    maxmemoryPolicy,
+    redisConfig: { 'busy-reply-threshold': 100 },
+  };
+  return withRelease('redis-8.2', { redis }, async (release) => {
+    await release.burst(0, 300, 100_000);
+    await expectStatus(release, /evicted a key at maxmemory/);
+    open(release.network.address(0), 6379, 1, 'EVAL "while true do end" 0\r\n');
+    await expectStatus(release, /BUSY/, 2);
+    await release.script(0, 'cli.sh', 'SCRIPT', 'KILL');
+    await expectStatus(release, /long script.*busy-reply-threshold/);
+  });
+});
 
 test('at maxclients, one server stays ready, so that clients do not get ECONNREFUSED', () => {
   const redis = { members: 1, redisConfig: { maxclients: 32 } };
