@@ -60,6 +60,12 @@ stage(render({ members: 1 }).files, 'init.sh', {
   'that is another release, named redis-1': when('peer CONFIG GET', 'replica-announce-ip\n'),
 });
 
+stage(render({ members: 1 }).files, 'init.sh', { env: { MEMBERS: 'self' } }).unless(
+  'starts the one server',
+  ['server'],
+  { 'its pod is from kubectl scale': { env: { POD_NAME: 'redis-1' } } },
+);
+
 const report = (address: string) => `id=3 addr=${address}:4000 fd=8 name=disk:complete:5 age=1`;
 
 stage(files, 'init.sh', {

@@ -16,7 +16,11 @@ import {
   RDB,
   restore,
 } from '../../../support/cli/backup-restore';
-import { ONE_SERVER, cluster as releaseCluster } from '../../../support/cli/cluster';
+import {
+  CRASHED_SERVER,
+  ONE_SERVER,
+  cluster as releaseCluster,
+} from '../../../support/cli/cluster';
 import {
   type Answer,
   type Call,
@@ -175,6 +179,27 @@ describe('restore', () => {
     expect((await run([...restore(), '--yes'])).stderr).toContain('To undo this restore');
     expect(seen.savedAtOrder).toBe(true);
     expect(calls.find(({ args }) => args.includes('dump.sh'))?.args[1]).toBe('redis-0');
+  });
+
+  it.each([
+    { used: 50, replaces: true },
+    { used: 101, replaces: false },
+  ])('replaces the files of a crashed server if they fit: %j', async ({ used, replaces }) => {
+    skipWaits();
+    const { objects } = render({ members: 1 }, 'redis', 'shop');
+    const first = { '^get statefulsets': ofKind(objects, 'StatefulSet') };
+    let release = releaseCluster({ ...CRASHED_SERVER, first });
+    const helpers = cluster({ instead: when('load.sh', `keys=1\nused_memory=${used}\n`) });
+    const calls = fakeKubectl((call) => {
+      if (call.line.endsWith('cat /etc/redis/redis.conf')) return 'maxmemory 100\n';
+      if (/helper|^create/.test(call.line.split(' -- ')[0])) return helpers(call);
+      if (!call.line.startsWith('delete pod/redis-0')) return release(call);
+      release = releaseCluster({ ...ONE_SERVER, first });
+      return '';
+    });
+    const { code = 0 } = await run([...restore(), '--yes']);
+    expect(calls.some(({ line }) => line.includes('state=copied'))).toBe(replaces);
+    expect(code).toBe(replaces ? 0 : 1);
   });
 
   it('leaves the master its source, if the command is interrupted during the sync', async () => {
