@@ -75,6 +75,8 @@ start_cluster() {
       *) "$cluster" alias "${image%.*}" "$image" || return ;;
     esac
   done
+  # It has no image with modules, and none on Alpine. Only the workflows on kind run those.
+  export TEST_MODULES='' TEST_ALPINE_TAG=8.8
   CLUSTER_EXEC="$cluster exec env TEST_KUBECONFIG=$("$cluster" exec printenv KUBECONFIG)"
   export CLUSTER_EXEC
   export CLUSTER_CUT_NODE="$cluster cut" CLUSTER_JOIN_NODE="$cluster join"

@@ -10,12 +10,31 @@ permissions:
   contents: read
 
 jobs:
+  # First, so that a forgotten step of CONTRIBUTING.md does not cost the hours of the tests.
+  tag:
+    name: Check the tag
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - name: The tag is the version of package.json, and the changelog has a section for it
+        run: |
+          version=$(node --print "require('./package.json').version")
+          test "$GITHUB_REF_NAME" = "v$version"
+          grep --quiet --fixed-strings "## [$version]" CHANGELOG.md
+      - name: No page says that the package is not published
+        run: test -z "$(git grep --files-with-matches 'not published yet' README.md docs)"
+
   ci:
     name: CI
+    needs: tag
     uses: ./.github/workflows/ci.yml
 
   nightly:
     name: Nightly
+    needs: tag
     uses: ./.github/workflows/nightly.yml
 
   pack:
@@ -38,11 +57,6 @@ jobs:
         with:
           distribution: temurin
           java-version: '17'
-      - name: The tag is the version of package.json, and the changelog has a section for it
-        run: |
-          version=$(node --print "require('./package.json').version")
-          test "$GITHUB_REF_NAME" = "v$version"
-          grep --quiet --fixed-strings "## [$version]" CHANGELOG.md
       - run: npm ci
       # These names depend on who owns the repository. Provenance needs its address too.
       - name: Set the coordinates of the packages
@@ -51,8 +65,6 @@ jobs:
           npm pkg set "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git" \
             "jsii.targets.java.maven.groupId=io.github.$owner" \
             "jsii.targets.go.moduleName=github.com/$GITHUB_REPOSITORY-go"
-      - run: npm test
-        env: { TEST_STRICT: 1 }
       - run: npm run build
       - run: npx jsii-pacmak --targets js python java go
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0

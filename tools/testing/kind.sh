@@ -20,6 +20,7 @@ as_root() {
 up() {
   local images node pulls=()
   images=$(cd "$(dirname "$self")" && npx tsx images.ts)
+  images="$images $(grep /library/redis: <<< "$images")-alpine"
   kind create cluster --name "$name" --wait 5m --config=- << 'YAML'
 kind: Cluster
 apiVersion: kind.x-k8s.io/v1alpha4
