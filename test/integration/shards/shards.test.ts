@@ -1,3 +1,3 @@
-import { testShards } from '../../support/servers/shards-tests';
+import { testShards } from './scenarios';
 
 testShards('essential');

@@ -1,3 +1,3 @@
-import { testShards } from '../../support/servers/shards-tests';
+import { testShards } from '../../integration/shards/scenarios';
 
 testShards({ othersOn: 'redis-8.6' });

@@ -7,11 +7,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { shellCommand } from '../../../cli/release';
 import { FAIL_OVER } from '../../../cli/topology/cluster/switchover';
 import type { RedisClusterProps } from '../../../lib';
-import { requireEngine } from './engines';
-import { until } from './poll';
-import type { LocalShards } from './shards';
-import { type Move, ShardsRun } from './shards-run';
-import { memberNumber } from './workloads';
+import { requireEngine } from '../../support/servers/engines';
+import { until } from '../../support/servers/poll';
+import type { LocalShards } from '../../support/servers/shards';
+import { type Move, ShardsRun } from '../../support/servers/shards-run';
+import { memberNumber } from '../../support/servers/workloads';
 
 const [VALKEY, REDIS] = ['valkey-9.1', 'redis-8.6'];
 
@@ -98,7 +98,8 @@ function defineStopsAndCrashes(scenario: DefineScenario): void {
 
   scenario('a planned stop needs no manager, and no worker gets UNBLOCKED', {}, async (run) => {
     const { release } = run;
-    const stop = async ([, master]: number[]) => {
+    const stop = async (masterByShard: number[]) => {
+      const master = masterByShard[1];
       await release.manager.crash();
       await run.controller.replace(master);
       expect(await run.controller.isReady(master)).toBe(true);
@@ -121,7 +122,7 @@ function defineStopsAndCrashes(scenario: DefineScenario): void {
     const { release } = run;
     await run.crash('server killed', ([master]) => killServer(release, master));
     expect(release.elections).toBe(0);
-    await run.crash('volume lost', ([, master]) => loseVolumes(release, master));
+    await run.crash('volume lost', (masterByShard) => loseVolumes(release, masterByShard[1]));
   });
 
   scenario('a master is force-deleted, or loses its node', {}, async (run) => {
@@ -130,8 +131,8 @@ function defineStopsAndCrashes(scenario: DefineScenario): void {
       await release.forceStop(master);
       release.start(master);
     });
-    await run.crash('node lost', ([, master]) => loseNode(release, master));
-    await run.crash('container killed', ([, , master]) => release.killRedis(master));
+    await run.crash('node lost', (masterByShard) => loseNode(release, masterByShard[1]));
+    await run.crash('container killed', (masterByShard) => release.killRedis(masterByShard[2]));
   });
 
   scenario('a master that hangs is replaced, and follows when it wakes up', {}, async (run) => {
@@ -364,7 +365,7 @@ function defineMoves(scenario: DefineScenario): void {
   );
 }
 
-/** What needs a person. Each leaves the cluster as it was, except the last two. */
+/** What needs a person, by the manager's state. Each gets a new cluster of four shards. */
 const PROBLEMS: Record<string, (run: ShardsRun) => Promise<void>> = {
   async 'removed-shard'(run) {
     await run.apply({ shards: 3 });
@@ -384,6 +385,7 @@ const PROBLEMS: Record<string, (run: ShardsRun) => Promise<void>> = {
     expect(await run.release.reported('no-room')).toMatch(/shard [012]\b/);
     await run.apply({ shards: 4, drainingShards: 0 });
     await limit('100mb');
+    await run.expectOldKeys();
   },
 
   async 'move-failing'(run) {
@@ -394,6 +396,7 @@ const PROBLEMS: Record<string, (run: ShardsRun) => Promise<void>> = {
     expect(await release.reported('move-failing', 180)).toMatch(/shard 3 to shard [012].*: \S/);
     await run.apply({ shards: 4, drainingShards: 0 });
     release.network.heal();
+    await run.expectOldKeys();
   },
 
   async foreign(run) {
@@ -430,10 +433,6 @@ const PROBLEMS: Record<string, (run: ShardsRun) => Promise<void>> = {
 };
 
 function defineProblems(scenario: DefineScenario): void {
-  scenario('the manager names the cause and the shard', { redis: { shards: 4 } }, async (run) => {
-    for (const cause of Object.values(PROBLEMS)) {
-      if (cause !== PROBLEMS.conflict) await run.release.settled();
-      await cause(run);
-    }
-  });
+  for (const [state, cause] of Object.entries(PROBLEMS))
+    scenario(`the manager reports ${state}, and names the shard`, { redis: { shards: 4 } }, cause);
 }
