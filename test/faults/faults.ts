@@ -14,13 +14,13 @@ import { asking } from '../support/load/topology';
 import { CLIENT_SETTINGS, installClients, measureClients } from './clients';
 import { GIGABYTES, LARGE_RELEASE, rollingUpdate } from './large';
 import {
-  demandVersion,
+  demandSetup,
   type Figures,
   KEYS,
   type Run,
   renderJson,
   renderPage,
-  updateResults,
+  summarizeResults,
 } from './page';
 import { atRest } from './rest';
 import { SHARD_NAMES, SHARDS } from './shards';
@@ -30,9 +30,9 @@ const NAMES = ['rest', ...CLIENT_SETTINGS, ...Object.keys(FAULTS), 'large', 'com
 const HELP = `npm run faults -- [options]
 
 Injects faults into a release on the cluster that TEST_KUBECONFIG names, while four clients write as
-fast as they can. Replaces the figures that it measured in docs/explanation/measurements.md and
-measurements.json. The others stay, and the page says which commit each is from. Run nothing else on
-the machine. Runs are kept in faults-report/, so the same command resumes after an interruption.
+fast as they can. Writes docs/explanation/measurements.md and measurements.json from the runs in
+faults-report/, which must all be from one commit and one machine. Run nothing else on that machine.
+The same command resumes after an interruption.
 
 "rest" measures an idle pod. "large" times a rolling update with up to 2 GB, once, on the first
 engine; it needs 10 GiB of memory and 25 GiB of disk. "compressed" repeats the largest with
@@ -47,9 +47,8 @@ servers on loopback, from TEST_ENGINES.
   --shards        measures a RedisCluster
   --only NAMES    some of ${NAMES.join(', ')}
                   with --shards: ${SHARD_NAMES.join(', ')}
-  --engine NAMES  default: redis-8.2,valkey-9.1; with --shards: valkey-9.1,redis-8.6
+  --engine NAMES  default: redis-8.8,valkey-9.1; with --shards: valkey-9.1,redis-8.6
   --runs NUMBER   runs of each fault, including earlier results; default: 10
-  --note TEXT     what else the machine does meanwhile, for the page
   --install       only installs the client libraries, for a cluster without a route to registries
   --page          only writes the page, from the results so far
 `;
@@ -59,7 +58,7 @@ const ROOT = join(__dirname, '..', '..');
 const SENTINEL: Suite = {
   page: 'measurements',
   scripts: 'lib/sentinel/scripts',
-  engines: 'redis-8.2,valkey-9.1',
+  engines: 'redis-8.8,valkey-9.1',
   names: NAMES,
   firstEngineOnly: [...CLIENT_SETTINGS, 'large', 'compressed'],
   runs: { rest: MEMBERS.length, large: GIGABYTES.length, compressed: 1 },
@@ -91,7 +90,6 @@ async function main(): Promise<void> {
       only: { type: 'string' },
       engine: { type: 'string' },
       runs: { type: 'string', default: '10' },
-      note: { type: 'string' },
       install: { type: 'boolean' },
       page: { type: 'boolean' },
       help: { type: 'boolean' },
@@ -110,7 +108,6 @@ async function main(): Promise<void> {
   const published = join(ROOT, 'docs', 'explanation', suite.page);
   const results = () => readRuns(file);
   const version = runtimeVersion(suite);
-  demandVersion(results(), version);
   mkdirSync(dirname(file), { recursive: true });
   const measureMissing = async (engine: string, group: readonly string[]) => {
     const missing = (fault: string) => {
@@ -120,8 +117,9 @@ async function main(): Promise<void> {
       return wanted - runs.filter(({ client }) => client === runs[0].client).length;
     };
     const cluster = await describeCluster();
+    demandSetup(results(), { version, cluster });
     const add = (run: Figures) =>
-      appendFileSync(file, `${JSON.stringify({ ...run, version, cluster, note: values.note })}\n`);
+      appendFileSync(file, `${JSON.stringify({ ...run, version, cluster })}\n`);
     const faults = group.filter((fault) => only.includes(fault) && missing(fault) > 0);
     if (faults.length > 0) await suite.measure(engine, faults, missing, add);
   };
@@ -129,7 +127,8 @@ async function main(): Promise<void> {
   const onEveryEngine = names.filter((name) => !firstEngineOnly.includes(name));
   for (const engine of engines) await measureMissing(engine, onEveryEngine);
   for (const engine of engines.slice(0, 1)) await measureMissing(engine, firstEngineOnly);
-  const updated = updateResults(JSON.parse(readFileSync(`${published}.json`, 'utf8')), results());
+  const updated = summarizeResults(results());
+  if (updated.length === 0) throw new Error(`${file} has no runs`);
   writeFileSync(`${published}.md`, suite.renderPage(updated));
   writeFileSync(`${published}.json`, renderJson(updated));
 }

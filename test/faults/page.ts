@@ -36,13 +36,14 @@ export interface Figures {
   readonly writesPerSecond?: number;
 }
 
-export interface Run extends Figures {
+export type Run = Figures & Setup;
+
+/** What all runs on a page have in common. */
+interface Setup {
   /** The last commit of the scripts in the pods. */
   readonly version: string;
   /** The cluster and the machine. */
   readonly cluster: string;
-  /** What else the machine did meanwhile. */
-  readonly note?: string;
 }
 
 /**
@@ -56,24 +57,22 @@ export interface Result extends Omit<Run, 'timeline'> {
   readonly writesPer100Ms?: readonly number[];
 }
 
-/** Refuses runs of another version: a median of two versions says nothing about either. */
-export function demandVersion(runs: readonly Run[], version: string): void {
-  const other = runs.find((run) => run.version !== version);
+/** Refuses runs of another version or machine: a median of two says nothing about either. */
+export function demandSetup(runs: readonly Run[], { version, cluster }: Setup): void {
+  const other = runs.find((run) => run.version !== version || run.cluster !== cluster);
   if (other === undefined) return;
   throw new Error(
-    `the runs in faults-report/ are about the scripts at ${other.version}, ` +
-      `which are now at ${version}: delete the file to begin anew`,
+    `the runs in faults-report/ are from ${other.version} on ${other.cluster}, ` +
+      `and this is ${version} on ${cluster}: delete the file to begin anew`,
   );
 }
 
-/** Replaces the published results that these runs measured again, and keeps the others. */
-export function updateResults(published: readonly Result[], runs: readonly Run[]): Result[] {
+export function summarizeResults(runs: readonly Run[]): Result[] {
   const key = ({ engine, fault, client, gigabytes, shards }: Figures) =>
     `${engine} ${fault} ${client} ${gigabytes} ${shards}`;
-  const results = new Map(published.map((result) => [key(result), result]));
-  for (const name of new Set(runs.map(key)))
-    results.set(name, summarizeRuns(runs.filter((run) => key(run) === name)));
-  return [...results.values()];
+  return [...new Set(runs.map(key))].map((name) =>
+    summarizeRuns(runs.filter((run) => key(run) === name)),
+  );
 }
 
 function summarizeRuns(runs: readonly Run[]): Result {
@@ -118,14 +117,7 @@ export function renderPage(results: readonly Result[]): string {
     millicores.toFixed(1),
     processes.toFixed(1),
   ]);
-  const setups = listByCondition(
-    results,
-    ({ version, cluster }) => `With the failover scripts of commit ${version}, on ${cluster}`,
-  );
-  const notes = listByCondition(
-    results,
-    ({ note }) => note && `${capitalized(note)}, competing for the CPU`,
-  );
+  const [{ version, cluster }] = results;
   const servers = results.flatMap(({ engine, server }) =>
     server ? [engineTitle(engine.replace(/[\d.]+$/, server))] : [],
   );
@@ -148,7 +140,7 @@ acknowledged write. *Lost* is the number of acknowledged writes lost, summed ove
 number in parentheses is the most that a single client lost in a single run.
 
 Cutting a node off for only 5 s still triggers a failover, so the downtime is similar to that of a
-longer outage. The events ran on [different machines](#conditions), so do not compare their rates.
+longer outage.
 
 ${table(['Event', ...eventColumns], events)}
 
@@ -180,13 +172,15 @@ ${table(['Engine', 'CPU, millicores', 'New processes per second'], idle)}
 ## Conditions
 
 - Server binaries: ${[...new Set(servers)].join(' and ')}, with the default settings of a release.
+  They stand in for the official images, and like those, they are built with TLS.
 - In the first table, four ioredis clients find the master through Sentinel and write as fast as
   they can. They reconnect after 20 ms at first, and then at least every 100 ms.
 - The client libraries ran on the first engine, in the
   [tested versions](../how-to/connect-an-app.md#your-framework). Their programs kept running from
   one run to the next.
 - In the runs that delete all pods or use the proxy, Redis held ${KEYS.toLocaleString('en')} other keys.
-${[...setups, ...notes].join('\n')}
+- All figures are from the scripts of commit ${version}, on one idle machine:
+  ${cluster}.
 `;
 }
 
@@ -210,32 +204,6 @@ export function downtimeCells(result: Result | undefined): unknown[] {
   if (result === undefined) return ['not measured', '', ''];
   const { stalls, runs, lost, lostByOne } = result;
   return [stalls, runs, lost === 0 ? 0 : `${lost} (${lostByOne})`];
-}
-
-/** Each condition, with the events and engines that it applies to, unless those are all. */
-function listByCondition(
-  results: readonly Result[],
-  describe: (result: Result) => string | undefined,
-): string[] {
-  const events = {
-    ...FAULTS,
-    defaults: { event: 'client libraries with their defaults' },
-    advice: { event: 'client libraries with our advice' },
-    rest: { event: 'an idle pod' },
-    large: { event: 'large datasets' },
-    compressed: { event: 'a large dataset with `rdbcompression`' },
-  };
-  return [...new Set(results.flatMap((result) => describe(result) ?? []))].map((condition) => {
-    if (results.every((result) => describe(result) === condition)) return `- ${condition}.`;
-    const affected = Object.entries(events).flatMap(([fault, { event }]) => {
-      const engines = results
-        .filter((result) => result.fault === fault && describe(result) === condition)
-        .map(({ engine }) => engineTitle(engine));
-      if (engines.length === 0) return [];
-      return `\n  - ${capitalized(event)}: ${[...new Set(engines)].sort().join(', ')}`;
-    });
-    return `- ${condition}:${affected.join('')}`;
-  });
 }
 
 export function table(head: readonly string[], rows: readonly (readonly unknown[])[]): string {

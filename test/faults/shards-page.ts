@@ -43,8 +43,8 @@ export function renderShardsPage(results: readonly Result[]): string {
   ]);
   const rounds = rows('round', ({ shards, seconds = 0 }) => [shards, `${seconds.toFixed(2)} s`]);
   const idle = rows('rest', ({ millicores = 0 }) => [millicores.toFixed(1)]);
-  const conditions = results.flatMap(({ engine, server, version, cluster, note }) => [
-    `- The scripts of commit ${version}, on ${cluster}${note ? `; ${note}` : ''}.`,
+  const conditions = results.flatMap(({ engine, server, version, cluster }) => [
+    `- The scripts of commit ${version}, on ${cluster}.`,
     ...(server ? [`- Server binary: ${engineTitle(engine.replace(/[\d.]+$/, server))}.`] : []),
   ]);
   const section = (head: string[], body: unknown[][]) =>

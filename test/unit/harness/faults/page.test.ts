@@ -1,4 +1,4 @@
-import { demandVersion, type Run, renderPage, updateResults } from '../../../faults/page';
+import { demandSetup, type Run, renderPage, summarizeResults } from '../../../faults/page';
 
 const run = (engine: string, fault: string, stall: number, lost = 0): Run => ({
   version: 'abc',
@@ -25,7 +25,7 @@ test('the table has the stalls and the lost writes of each event, side by side',
     millicores: 12.04,
     processes: 1.5,
   };
-  const page = renderPage(updateResults([], [...runs, rest]));
+  const page = renderPage(summarizeResults([...runs, rest]));
   expect(page).toContain(
     "| The master's Redis is killed | 1200 / 1250 / 1300 | 3 | 4 (1) | 1100 / 1100 / " +
       '1100 | 1 | 0 |',
@@ -34,33 +34,23 @@ test('the table has the stalls and the lost writes of each event, side by side',
   expect(page).toContain('| Redis 8.6 | 12.0 | 1.5 |');
 });
 
-test('fails when the results are of another version of the scripts', () => {
-  expect(() => demandVersion([run('redis-8.6', 'killed', 1200)], 'def')).toThrow(
-    'at abc, which are now at def: delete the file',
-  );
-});
+test.each([{ version: 'def' }, { cluster: 'a fast machine' }])(
+  'refuses to add runs of %j',
+  (other) => {
+    const earlier = run('redis-8.6', 'killed', 1200);
+    expect(() => demandSetup([earlier], earlier)).not.toThrow();
+    expect(() => demandSetup([earlier], { ...earlier, ...other })).toThrow('delete the file');
+  },
+);
 
 test('the plot gets the run with the median stall', () => {
   const runs = [900, 500, 700].map((stall) => ({
     ...run('redis-8.2', 'deleted', stall),
     timeline: [stall],
   }));
-  expect(updateResults([], runs)).toMatchObject([
+  expect(summarizeResults(runs)).toMatchObject([
     { engine: 'redis-8.2', fault: 'deleted', stall: 700, writesPer100Ms: [700] },
   ]);
-});
-
-test('a call replaces only what it measured, and the page names the commit of each figure', () => {
-  const published = updateResults(
-    [],
-    [run('redis-8.2', 'deleted', 900), run('redis-8.2', 'killed', 800)],
-  );
-  const again = { ...run('redis-8.2', 'deleted', 600), version: 'def' };
-  const page = renderPage(updateResults(published, [again]));
-  expect(page).toContain('pod is deleted | 600 / 600 / 600 | 1 |');
-  expect(page).toContain('Redis is killed | 800 / 800 / 800 | 1 |');
-  expect(page).toMatch(/commit def, .*\n {2}- The master's pod is deleted: Redis 8.2\n-/);
-  expect(page).toMatch(/commit abc, .*\n {2}- The master's Redis is killed: Redis 8.2\n$/);
 });
 
 test('each client library has a row of its own, with its defaults beside our advice', () => {
@@ -70,7 +60,7 @@ test('each client library has a row of its own, with its defaults beside our adv
     { ...run('redis-8.2', 'defaults', 300), client: 'ioredis', errors: 0 },
     { ...run('redis-8.2', 'advice', 120), client: 'ioredis', errors: 0 },
   ];
-  const page = renderPage(updateResults([], runs));
+  const page = renderPage(summarizeResults(runs));
   expect(page).toContain('| redis-py | 90 / 100 / 110 | 2 | 0 | 2 | not measured |');
   expect(page).toContain('| ioredis | 300 / 300 / 300 | 1 | 0 | 0 | 120 / 120 / 120 | 1 | 0 | 0 |');
 });
