@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-d363d14c
+  name: redis-config-7f692bf3
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -36,7 +36,7 @@ data:
 
     A dead node's pod stays down until the node returns, is deleted, or is tainted out-of-service.
     MOVE THE MASTER by deleting its pod. SENTINEL FAILOVER by hand can lose writes.
-    As it stops, it logs "took the shortcut" (~0.1 s), or why it left the failover to Sentinel (~1 s).
+    As it stops, it logs "took the shortcut" (~0.2 s), or why it left the failover to Sentinel (~1 s).
     A PVC'S DISK GONE FOR GOOD? Give its pod a new one: kubectl delete pvc/data-NAME-N pod/NAME-N
     CHANGE A PASSWORD, if there is one, with all pods Ready. For its KEY in the Secret:
     1. Add NEW as KEY-other. 2. Swap the two values. 3. Move clients, remove KEY-other.
@@ -191,13 +191,19 @@ data:
       trap exit TERM # PID 1 ignores signals that it has no handler for
       # Kubernetes leaves the reference to a variable unexpanded if it does not know the Service.
       case $MEMBERS in
-        *SERVICE_HOST*) die "a Service is missing, or enableServiceLinks is off: $MEMBERS" ;;
+        *SERVICE_HOST*) cannot_start "a Service is missing, or enableServiceLinks is off: $MEMBERS" ;;
       esac
       case $1 in
         /data*) halt_extra_pod ;; # only the pods of a StatefulSet have that volume
       esac
       copy_passwords
       lock_directory "$1"
+    }
+
+    # Exits as a shell does if it can't run a program, so that `status` does not suspect the data.
+    cannot_start() {
+      log "$*"
+      exit 126
     }
 
     # A StatefulSet can be given more pods than MEMBERS lists. Each would be a server of its own.
@@ -213,7 +219,7 @@ data:
     # A mounted Secret changes under a running pod. The servers keep the pod's first passwords.
     copy_passwords() {
       if [ -d "$MOUNTED" ] && [ ! -d "$PASSWORDS" ]; then
-        is_password "$MOUNTED/default" || die 'the password in the Secret is empty'
+        is_password "$MOUNTED/default" || cannot_start 'the password in the Secret is empty'
         mkdir -p "$PASSWORDS.new"
         cp -f "$MOUNTED"/* "$PASSWORDS.new"
         mv "$PASSWORDS.new" "$PASSWORDS"
@@ -225,7 +231,7 @@ data:
     # The kernel frees the lock however the container ends.
     lock_directory() {
       mkdir -p "$1"
-      touch "$1/lock" || die "user $(id -u) can't write to the volume"
+      touch "$1/lock" || cannot_start "user $(id -u) can't write to the volume"
       cd "$1" || exit 1
       exec 9>> lock
       flock -n 9 || log 'waiting: another pod uses the volume, or it has no locks'
@@ -1042,38 +1048,61 @@ data:
       list_members | awk -v host="$1" -v name="${POD_NAME%-*}" '$0 == host { print name "-" NR - 1 }'
     }
 
-    # describe HOST: prints pod, role, keys, last write, disk_state, last write in seconds (0 if
-    # unknown), replication ID and offset. The first five are shown.
+    # The columns of `describe` by which its lines are sorted.
+    readonly BY_POD=1,1
+    readonly NEWEST_WRITE_FIRST=6,6nr
+    readonly HIGHEST_OFFSET_FIRST=8,8nr
+
+    # describe HOST: prints one line. last_write is in seconds, and 0 if it is unknown. Only a server
+    # without a link to a master gets the last two columns.
     describe() {
-      local host="$1" info role=down keys=- disk time=- replication=''
+      local host="$1" info report
+      local pod role=down keys=- last_write_text=- disk last_write replid='' offset=''
+      pod=$(pod_at "$host")
       [ "$host" != "$SELF" ] || host=$LOCALHOST # works even without hairpin traffic
       if info=$(redis_info "$host"); then
         role=replica
         is_master "$info" && role=master
         is_loading "$info" && role=loading
         keys=$(key_count "$info")
-        is_linked "$info" ||
-          replication="$(field "$info" master_replid) $(field "$info" slave_repl_offset)"
+        if ! is_linked "$info"; then
+          replid=$(field "$info" master_replid)
+          offset=$(field "$info" slave_repl_offset)
+        fi
       fi
-      disk=$(disk_report "$host")
-      disk=${disk:-unknown 0}
-      ! has "$disk" incomplete || disk='incomplete 0' # memory may be newer than the file
-      [ "${disk#* }" = 0 ] || time=$(date -u -d "@${disk#* }" +%FT%TZ)
-      echo "$(pod_at "$1") $role $keys $time $disk $replication"
+      report=$(disk_report "$host")
+      report=${report:-unknown 0}
+      disk=${report% *}
+      last_write=${report#* }
+      [ "$disk" != incomplete ] || last_write=0 # memory may be newer than the file
+      [ "$last_write" = 0 ] || last_write_text=$(date -u -d "@$last_write" +%FT%TZ)
+      echo "$pod $role $keys $last_write_text $disk $last_write $replid $offset"
     }
 
     mark_stale() {
-      sort -k 8,8nr | awk -f /etc/redis/mark-stale.awk
+      sort -k "$HIGHEST_OFFSET_FIRST" | awk -f /etc/redis/mark-stale.awk
+    }
+
+    print_row() {
+      printf '%-20s %-8s %10s  %-21s %s\n' "$@"
+    }
+
+    print_table() {
+      print_row POD REDIS KEYS 'LAST WRITE' 'COPY ON DISK'
+      sort -k "$BY_POD" | while read -r pod role keys last_write_text disk _; do
+        print_row "$pod" "$role" "$keys" "$last_write_text" "$disk"
+      done
     }
 
     print_advice() {
-      awk -v master="$(pod_at "$(current_master)")" -v tie_seconds="$TIE_SECONDS" -v fields="$*" \
-        -f /etc/redis/advice.awk
+      sort -k "$NEWEST_WRITE_FIRST" |
+        awk -v master="$(pod_at "$(current_master)")" -v tie_seconds="$TIE_SECONDS" -v fields="$*" \
+          -f /etc/redis/advice.awk
     }
 
-    members=$(in_parallel "$MEMBERS" describe | mark_stale | sort)
-    printf '%-20s %-8s %10s  %-21s %s%.0s\n' POD REDIS KEYS 'LAST WRITE' 'COPY ON DISK' '' $members
-    echo "$members" | sort -k 6,6nr | print_advice "$@"
+    members=$(in_parallel "$MEMBERS" describe | mark_stale)
+    echo "$members" | print_table
+    echo "$members" | print_advice "$@"
   step-down.sh: |
     #!/bin/sh
     # Called by: this pod's Sentinel, whenever it learns of a new master (client-reconfig-script).
@@ -2035,7 +2064,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-d363d14c
+            name: redis-config-7f692bf3
           name: config
         - emptyDir:
             medium: Memory

@@ -34,7 +34,6 @@ export {
 export {
   type CommonConnectProps,
   type CommonEnvProps,
-  type CommonServicesProps,
   type ConnectionSecretKey,
   type EgressRule,
   type ICommonConnection,

@@ -1,5 +1,6 @@
 import { type Chart, Testing, Yaml } from 'cdk8s';
 import { isLibraryScript, RELEASE_LABEL, type StringMap, shortHash } from './core';
+import { isLibraryDashboard } from './metrics';
 import { isWaitScript } from './network';
 
 /** Renders a chart for people to read, such as in a snapshot test or a pull request. */
@@ -8,15 +9,16 @@ export class Review {
    * Returns the YAML of all of a chart's objects, without the text of this library's scripts.
    *
    * In each ConfigMap, those scripts and their README become one line with a hash of their text, so
-   * a changed script still shows. Everything else stays whole: the configuration files, the ACL,
-   * your own objects, and any script that you have patched. The result is not for `kubectl apply`.
+   * a changed script still shows. So does the dashboard. Everything else stays whole: the
+   * configuration files, the ACL, your own objects, and any script or dashboard that you have patched.
+   * The result is not for `kubectl apply`.
    *
    * @throws if the chart fails to synthesize
    * @example
    * expect(Review.yaml(chart)).toMatchSnapshot();
    */
   public static yaml(chart: Chart): string {
-    const manifests = Testing.synth(chart).map(omitScriptFiles).map(omitWaitScripts);
+    const manifests = Testing.synth(chart).map(omitScriptFiles).map(omitLongTexts);
     return Yaml.stringify(...manifests);
   }
 
@@ -40,9 +42,13 @@ function omitScriptFiles(manifest: Manifest): Manifest {
   return { ...manifest, data: { '(scripts)': summary, ...kept } };
 }
 
-/** With `waitForMaster`, an application's init container has our script in its command. */
-function omitWaitScripts(manifest: Manifest): Manifest {
-  const replace = (_key: string, value: unknown) =>
-    isWaitScript(value) ? `script omitted, hash ${shortHash(String(value))}` : value;
+/** Our dashboard, and the script that `waitForMaster` puts in an application's init container. */
+function omitLongTexts(manifest: Manifest): Manifest {
+  const replace = (_key: string, value: unknown) => {
+    if (typeof value !== 'string') return value;
+    if (isWaitScript(value)) return `script omitted, hash ${shortHash(value)}`;
+    if (isLibraryDashboard(value)) return `dashboard omitted, hash ${shortHash(value)}`;
+    return value;
+  };
   return JSON.parse(JSON.stringify(manifest, replace));
 }

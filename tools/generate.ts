@@ -1,6 +1,6 @@
 // `npm run generate [-- STAGE...]`: writes all generated files, or those of some stages.
 
-import { fail, runOrExit, write } from './repository';
+import { fail, read, runOrExit, write } from './repository';
 
 /** In order: a stage reads only the source and what earlier stages wrote. */
 const STAGES: Record<string, () => unknown> = {
@@ -29,7 +29,10 @@ const STAGES: Record<string, () => unknown> = {
     write('docs/reference/cli.md', await (await import('./docs/cli')).renderCli());
   },
   chart: () => import('./chart/generate'),
-  api: () => runOrExit('jsii-docgen/bin/jsii-docgen', '--submodule=root'),
+  async api() {
+    runOrExit('jsii-docgen/bin/jsii-docgen', '--submodule=root');
+    write('API.md', (await import('./docs/api')).addTags(read('API.md')));
+  },
 };
 
 async function generate(wanted: string[]) {

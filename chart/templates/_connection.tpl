@@ -4,8 +4,8 @@ For a parent chart: the variables with which a container connects, as a YAML lis
   env: {{- include "redisha.env" .Subcharts.redis | nindent 12 }}
   env: {{- include "redisha.env" (dict "chart" .Subcharts.redis "style" "spring" "user" "shop") | nindent 12 }}
 
-`style` is proxy, sentinel or spring. The default is proxy if the release has one host for writes:
-with one member or a proxy. That host stays the same when one member grows into three with a proxy.
+`style` is host, sentinel or spring. The default is host for one member, and otherwise sentinel. With
+a proxy, it is required. The host stays the same when one member grows into three with a proxy.
 `user` is an ACL user, and required if there are several. `database` is the number of a logical
 database. `prefix` goes before each name.
 */}}
@@ -13,7 +13,14 @@ database. `prefix` goes before each name.
 {{- $chart := .chart | default . }}
 {{- include "redisha.resolve" $chart }}
 {{- $s := $chart.settings | default nil | required "redisha.env: the chart is disabled" }}
-{{- $style := .style | default (ternary "proxy" "sentinel" $s.hasMasterService) }}
+{{- if and (not .style) $s.hasMasterService $s.hasReplicas }}
+  {{- include "redisha.refuse" (dict
+    "path" "redisha.env"
+    "reason" "the release has both a host and Sentinel, so the application must choose one"
+    "fix" "pass the style sentinel to keep the REDIS_SENTINEL variables of a release without a proxy, or host to keep REDIS_HOST and REDIS_URL of one server"
+  ) }}
+{{- end }}
+{{- $style := .style | default (ternary "host" "sentinel" $s.hasMasterService) }}
 {{- $usesHost := and $s.hasMasterService (ne $style "sentinel") }}
 {{- $prefix := print (.prefix | default "") (eq $style "spring" | ternary "SPRING_DATA_REDIS_" "REDIS_") }}
 {{- $login := empty $s.auth.users | ternary (and (eq $s.auth.mode "password") $s.auth.own) nil }}
@@ -49,11 +56,11 @@ database. `prefix` goes before each name.
 {{- range $s.memberNames }}{{ $sentinels = append $sentinels (print . $domain ":26379") }}{{ end }}
 {{- $hasTls := and $s.tls (not (and $usesHost $s.proxy.originatesTls)) }}
 
-{{- if not (has $style (list "proxy" "sentinel" "spring")) }}
+{{- if not (has $style (list "host" "sentinel" "spring")) }}
   {{- include "redisha.refuse" (dict
     "path" "redisha.env"
     "got" $style
-    "reason" "the style must be proxy, sentinel or spring"
+    "reason" "the style must be host, sentinel or spring"
     "fix" "correct it, or leave it out"
   ) }}
 {{- else if $usesHost -}}
@@ -103,7 +110,7 @@ database. `prefix` goes before each name.
 {{ include "redisha.secretEnv" (dict "name" (print $prefix "TLS_CA") "secret" $s.tls.secret "key" $s.tls.caKey) }}
 {{- end }}
 
-{{- if eq $style "proxy" }}
+{{- if eq $style "host" }}
 - name: {{ $prefix }}URL
   value: "redis{{ if $hasTls }}s{{ end }}://
   {{- with $login }}{{ if $s.auth.users }}{{ .name }}{{ else }}default{{ end }}:$({{ $prefix }}PASSWORD)@{{ end }}

@@ -1,13 +1,16 @@
-{{- include "redisha.resolve" . }}
-{{- with $s := .settings }}
 {{- /* Renders nothing. Without a cluster to ask, as in Argo CD, it checks nothing. */}}
-{{- range (lookup "apps/v1" "StatefulSet" .namespace "").items }}
-  {{- $state := dig "annotations" "cdk8s-redis-ha/chart" "{}" .metadata | fromJson }}
-  {{- $wasRenamed := and (include "redisha.owns" (dict "root" $ "object" .)) (eq ($state.alias | default "") $.Chart.Name) }}
-  {{- $hasDescriptor := dig "template" "metadata" "annotations" "cdk8s-redis-ha/descriptor" "" .spec }}
-  {{- if and $hasDescriptor (or (eq .metadata.name $s.name) $wasRenamed) }}
-    {{- include "redisha.checkUpgrade" (dict "root" $ "installed" .) }}
-  {{- else if eq .metadata.name $s.name }}
+{{- include "redisha.resolve" $ }}
+{{- if $s := $.settings }}
+{{- range $set := (lookup "apps/v1" "StatefulSet" $s.namespace "").items }}
+  {{- $state := dig "annotations" "cdk8s-redis-ha/chart" "{}" $set.metadata | fromJson }}
+  {{- $isFromThisRelease := include "redisha.owns" (dict "root" $ "object" $set) }}
+  {{- /* A parent may include this chart twice. The alias finds our StatefulSet even after a rename. */}}
+  {{- $isOurs := and $isFromThisRelease (eq ($state.alias | default "") $.Chart.Name) }}
+  {{- $hasOurName := eq $set.metadata.name $s.name }}
+  {{- $hasDescriptor := dig "template" "metadata" "annotations" "cdk8s-redis-ha/descriptor" "" $set.spec }}
+  {{- if and $hasDescriptor (or $hasOurName $isOurs) }}
+    {{- include "redisha.checkUpgrade" (dict "root" $ "installed" $set) }}
+  {{- else if $hasOurName }}
     {{- /* No confirmation helps: Helm would change the Services, and then fail on the selector. */}}
     {{- $fix := print "set another name. To keep the clients' address, also set services.master.name: " $s.name }}
     {{- if not $s.hasMasterService }}{{ $fix = print $fix " and proxy: {}" }}{{ end }}

@@ -1,15 +1,16 @@
 import type { Command } from '../command';
 import { CommandError, ExitCode } from '../errors';
-import { diffCluster, diffFiles, formatDiff, readManifests } from '../operations/diff';
+import { diffCluster, diffFiles, formatDiff, isApproved, readManifests } from '../operations/diff';
 
 /** Shows what an apply would do. */
 export const diff: Command = {
   name: 'diff',
   summary: 'Show what applying a file would change',
   description:
-    'Show what applying a file would change, beginning with the downtime, the restarts and the ' +
-    'risk to the data. Exits with code 0 if a rolling update is ' +
-    'enough, or 2 if the change needs extra steps, is impossible, or is risky. For example, ' +
+    'Show what applying a file would change, beginning with the downtime, the restarts, the ' +
+    'risk to the data, and what clients lose. Exits with code 0 if a rolling update is enough, ' +
+    'or 2 if the change needs extra steps, is impossible, takes something away from clients, or ' +
+    'is risky. For example, ' +
     'renaming a release is risky, because a GitOps sync with pruning deletes the old release.',
   takesFiles: true,
   usage: '[options] [old] <new>',
@@ -39,12 +40,9 @@ export const diff: Command = {
       const comparison = oldInput
         ? diffFiles(oldInput, newInput)
         : await diffCluster(kubectl, newInput, allowNew === true);
-      const { changes, risks } = comparison;
-      const isSafe =
-        risks.length === 0 && changes.plans.every(({ verdict }) => verdict === 'rolls');
       return {
         output: formatDiff(comparison, newInput),
-        code: isSafe ? ExitCode.SUCCESS : ExitCode.NEEDS_ATTENTION,
+        code: isApproved(comparison) ? ExitCode.SUCCESS : ExitCode.NEEDS_ATTENTION,
       };
     } catch (error) {
       if (error instanceof CommandError) throw error;

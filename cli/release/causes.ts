@@ -36,6 +36,9 @@ const LOG_TAIL_LINES = 3;
  */
 const FAILURE_REASON = /BackOff|Err|Invalid/;
 
+/** The exit codes of a shell that can't run or find a program, and of a runtime's `StartError`. */
+const NOT_STARTED_CODES = [126, 127, 128];
+
 type MissingSecret = Observed['missingSecrets'][number];
 
 /** The Secrets and keys that a new pod would wait for. Empty without permission to read them. */
@@ -98,6 +101,7 @@ export async function readLogTail(
   }
   const terminated = container.state?.terminated ?? container.lastState?.terminated;
   if (terminated?.reason === 'OOMKilled') return [`${container.name} exceeded its memory limit`];
+  if (terminated?.reason === 'StartError') return [shortenMessage(String(terminated.message))];
 
   const hasCrashed = Boolean(terminated?.exitCode);
   const flags = ['--tail=20'];
@@ -146,7 +150,8 @@ export function findServerFailure(pod: Pod | undefined): 'crashed' | 'out-of-mem
   if (server === undefined || server.started) return undefined;
   const terminated = server.state?.terminated ?? server.lastState?.terminated;
   if (terminated?.reason === 'OOMKilled') return 'out-of-memory';
-  return terminated?.exitCode ? 'crashed' : undefined;
+  if (!terminated?.exitCode || NOT_STARTED_CODES.includes(terminated.exitCode)) return undefined;
+  return 'crashed';
 }
 
 function keepsFailing({ ready, state, restartCount }: ContainerStatus): boolean {

@@ -65,7 +65,7 @@ export function compareWithKeptData(
 function isSameEngineOrUpgrade(kept: DataSettings['engine'], { engine }: RenderedRelease): boolean {
   if (kept.family !== String(engine.family)) return false;
   const isDowngrade = isOlder(parseVersion(engine.version), parseVersion(kept.version));
-  return !isDowngrade && engine.canRead(toEngine(kept.family, kept.version));
+  return !isDowngrade && engine._canRead(toEngine(kept.family, kept.version));
 }
 
 /** Whether all data that fit under the old `maxmemory` fits under the new one. 0 is no limit. */

@@ -152,7 +152,7 @@ function describeScaledGroup(
   if (surplus.some(({ keys }) => keys))
     return { what: `${what}. The other pods have data: deploy with members: ${replicas}`, page };
   const next = kubectlLine(namespace, 'scale', 'statefulset', group, `--replicas=${declared}`);
-  return { what: `${what}. Only the setting members can change that number`, page, next };
+  return { what: `${what}. Change that number only in the release's settings`, page, next };
 }
 
 export const describeBrokenService = (name: string): Problem => ({

@@ -288,6 +288,8 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
   accessRequirements(release: RenderedRelease): boolean[];
   /** The settings that clients need, each as a title and a text: `['Master name', 'mymaster']`. */
   describeConnection(release: RenderedRelease): string[][];
+  /** The users that only the release's own pods log in as. */
+  readonly internalUsers: readonly string[];
 }
 
 /** What only a running release can tell. Anything that could not be read is absent. */

@@ -2,7 +2,7 @@
 // another, and a proxy follows the master.
 import { ApiObject, App, Chart, JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-27';
-import { Redis } from 'cdk8s-redis-ha';
+import { EnvStyle, Redis } from 'cdk8s-redis-ha';
 
 const app = new App();
 const chart = new Chart(app, 'shop', { namespace: 'shop' });
@@ -21,7 +21,7 @@ shop.addContainer({
   liveness: kplus.Probe.fromHttpGet('/live'),
   securityContext: { user: 10001 },
 });
-redis.connect(shop); // REDIS_URL, REDIS_HOST, REDIS_PASSWORD ...
+redis.connect(shop, { style: EnvStyle.HOST }); // REDIS_URL, REDIS_HOST, REDIS_PASSWORD ...
 
 // Pod Security `restricted` requires two settings for which cdk8s-plus-27 has no props.
 const pod = '/spec/template/spec';

@@ -55,7 +55,7 @@ export interface StoreClientProps extends RedisJobProps {
    * @default - the rclone image in docs/reference/engines.md#default-images
    * @limit image
    */
-  readonly image?: string;
+  readonly rcloneImage?: string;
 
   /**
    * Resource requests and limits for the rclone container.

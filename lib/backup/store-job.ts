@@ -172,13 +172,13 @@ export function rcloneContainer(
   shared: JobSettings,
   component: Component,
   store: BackupStore,
-  { image, rcloneResources = {} }: StoreClientProps,
+  { rcloneImage, rcloneResources = {} }: StoreClientProps,
   env: k8s.EnvVar[],
 ): k8s.Container {
   const script = component === 'backup' ? 'upload' : 'download';
   return {
     name: script,
-    image: release.mirroredImage(image ?? RCLONE_IMAGE),
+    image: release.mirroredImage(rcloneImage ?? RCLONE_IMAGE),
     imagePullPolicy: shared.pod.imagePullPolicy,
     command: ['sh', `${SCRIPTS_PATH}/${script}.sh`],
     env: [

@@ -114,7 +114,7 @@ export interface RedisClusterProps extends CommonRedisProps {
    * The modules to load from the official Redis image.
    *
    * @default - none
-   * @constraint only with Redis; not RedisModule.SEARCH
+   * @constraint only with Redis; not RedisModule.SEARCH or RedisModule.TIME_SERIES
    */
   readonly modules?: RedisModule[];
 

@@ -161,14 +161,21 @@ export class RedisCluster extends Construct {
   }
 
   // biome-ignore-start lint/suspicious/noExplicitAny: cdk8s-plus' types have private members
+  /** Selects the members for cdk8s-plus: `web.scheduling.colocate(cache)`. */
   public toPodSelectorConfig(): any {
     return this.access.memberPods();
   }
 
+  /** Selects the members for cdk8s-plus: `web.connections.allowTo(cache)`. */
   public toNetworkPolicyPeerConfig(): any {
     return this.access.networkPolicyPeer();
   }
 
+  /**
+   * Lets cdk8s-plus create the ingress policy for `web.connections.allowTo(cache)`.
+   *
+   * @throws if the release's NetworkPolicy is disabled
+   */
   public toPodSelector(): any {
     return this.access.policyTarget(this);
   }

@@ -121,20 +121,27 @@ export function checkPersistence({ appendOnly }: ServerSettings, storage: Storag
     });
 }
 
-/** A path with `search` in its filename, such as `/usr/lib/redis/modules/redisearch.so`. */
-const SEARCH_MODULE = /search[^/]*$/;
+/** By a word in the filename, which also finds other builds, such as Valkey's `libsearch.so`. */
+const UNSUPPORTED_MODULES = [
+  {
+    module: RedisModule.SEARCH,
+    file: /search[^/]*$/,
+    reason: 'search indexes are not tested with moving slots',
+  },
+  {
+    module: RedisModule.TIME_SERIES,
+    file: /timeseries[^/]*$/,
+    reason: 'TS.MRANGE would read only one shard, and a move or a restore loses compaction rules',
+  },
+];
 
 /** @throws if a module does not work across shards */
 export function checkModules({ modules }: ServerSettings): void {
-  const searchModule = modules.find((path) => SEARCH_MODULE.test(path));
-  if (searchModule === undefined) return;
-  // Names the prop that loads the module. The `modules` prop uses the filename in the Redis image.
-  const isFromModulesProp = searchModule.endsWith(`/${RedisModule.SEARCH}.so`);
-  refuse({
-    prop: isFromModulesProp ? 'modules' : "redisConfig['loadmodule']",
-    reason: 'search indexes are not tested with moving slots',
-    got: searchModule,
-    allowed: 'other modules',
-    fix: USE_REDIS_INSTEAD,
-  });
+  for (const { module, file, reason } of UNSUPPORTED_MODULES) {
+    const path = modules.find((each) => file.test(each));
+    if (path === undefined) continue;
+    // Names the prop that loads the module. The `modules` prop uses the filename in the Redis image.
+    const prop = path.endsWith(`/${module}.so`) ? 'modules' : "redisConfig['loadmodule']";
+    refuse({ prop, reason, got: path, allowed: 'other modules', fix: USE_REDIS_INSTEAD });
+  }
 }

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { ApiObjectProps } from 'cdk8s';
-import { k8s } from '../core';
+import { k8s, shortHash } from '../core';
 import type { Release } from '../server';
 import { type MonitoringObjectProps, monitoringMetadata } from './monitoring-object';
 
@@ -28,6 +28,12 @@ export interface DashboardModel {
 /** The label by which Grafana's dashboard sidecar finds the ConfigMaps to load. */
 const SIDECAR_LABELS = { grafana_dashboard: '1' };
 
+/** Unlike a script, a dashboard differs between releases, so there is no file to compare it with. */
+const renderedHashes = new Set<string>();
+
+/** Whether a text is a dashboard as this library rendered it, without a patch. */
+export const isLibraryDashboard = (text: string) => renderedHashes.has(shortHash(text));
+
 /** Builds the `<name>-dashboard` ConfigMap, labeled for the Grafana dashboard sidecar. */
 export function dashboardConfigMap(
   release: Release,
@@ -49,6 +55,7 @@ export function dashboardConfigMap(
     .digest('hex')
     .slice(0, 32);
   const dashboard = renderDashboard(model, uid, qualifiedName, { namespace, release: name });
+  renderedHashes.add(shortHash(dashboard));
   const folderAnnotation = props.folder ? { grafana_folder: props.folder } : undefined;
   const fileName = `${qualifiedName.replace('/', '-')}.json`;
   return k8s.KubeConfigMap.manifest({

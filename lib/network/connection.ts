@@ -23,7 +23,6 @@ interface Account {
 /** The part of a release's connection that does not depend on its topology. */
 export abstract class CommonConnection implements ICommonConnection {
   public readonly serviceName: string;
-  public readonly address: string;
   public readonly port: number;
   public readonly caSecret?: ConnectionSecretKey;
   public readonly tlsServerName?: string;
@@ -37,12 +36,11 @@ export abstract class CommonConnection implements ICommonConnection {
     private readonly userIds: UserIds,
   ) {
     this.serviceName = release.name;
-    this.address = release.hostName(release.name);
     this.port = release.redisPort;
     this.#node = node;
     const { authority } = security.encryption;
     this.caSecret = authority && connectionSecret(node, authority);
-    this.tlsServerName = authority === undefined ? undefined : this.address;
+    this.tlsServerName = authority === undefined ? undefined : release.hostName(release.name);
   }
 
   public get username(): string | undefined {

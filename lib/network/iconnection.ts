@@ -80,8 +80,6 @@ export interface CommonConnectProps extends CommonEnvProps {
 export interface ICommonConnection {
   /** The client Service's name, for example `redis`. */
   readonly serviceName: string;
-  /** The client Service's hostname, for example `redis.shop.svc`. */
-  readonly address: string;
   /** The Redis port, 6379. */
   readonly port: number;
   /**

@@ -103,30 +103,9 @@ export interface RedisServiceProps {
   readonly externalTrafficPolicy?: TrafficPolicy;
 }
 
-/** Settings for the Services that every release has. */
+/** The settings of a topology's Services that the shared code reads. Not part of the public API. */
 export interface CommonServicesProps {
-  /**
-   * The Services' IP families. Members connect to each other over the first family.
-   *
-   * @default - the cluster's default
-   * @constraint no duplicates; the first family is immutable after installation
-   * @see https://kubernetes.io/docs/concepts/services-networking/dual-stack/
-   */
   readonly ipFamilies?: IpFamily[];
-
-  /**
-   * Whether client-facing Services are single-stack or dual-stack.
-   *
-   * @default - IpFamilyPolicy.SINGLE_STACK, or REQUIRE_DUAL_STACK with two families
-   * @constraint not SINGLE_STACK with two families
-   * @see https://kubernetes.io/docs/concepts/services-networking/dual-stack/
-   */
   readonly ipFamilyPolicy?: IpFamilyPolicy;
-
-  /**
-   * The `<name>` Service, through which clients discover the members.
-   *
-   * @default - a ClusterIP Service
-   */
   readonly client?: RedisServiceProps;
 }

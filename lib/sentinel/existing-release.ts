@@ -33,7 +33,7 @@ export interface IRedis extends IConstruct {
    * the workload is in another namespace, the app that defines the release must allow the workload
    * with `allowFrom`.
    *
-   * @throws if the construct has no pods, `user` is missing or unknown, or a required client
+   * @throws if the construct has no pods, `connection.env()` throws, or a required client
    * certificate is missing
    */
   connect(workload: IConstruct, props?: ConnectProps): void;
@@ -130,7 +130,7 @@ export interface RedisAttributes {
   readonly tls?: Tls;
 
   /**
-   * The release's proxy. If it is set, applications connect to it by default.
+   * The release's proxy. If it is set, `connect()` requires a `style`.
    *
    * @default - none
    */

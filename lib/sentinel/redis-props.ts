@@ -119,7 +119,7 @@ export interface RedisProps extends CommonRedisProps {
   /**
    * Scheduling settings for the member pods. They do not apply to the proxy; use `proxy.placement`.
    *
-   * @default - one member per node, spread across zones where possible
+   * @default - spread evenly over the nodes, and over the zones where possible
    * @see https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
    */
   readonly placement?: PlacementProps;

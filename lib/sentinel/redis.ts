@@ -220,8 +220,8 @@ export class Redis extends Construct implements IRedis {
    * @param workload a Deployment, StatefulSet, DaemonSet, Job, CronJob or Pod, made with cdk8s-plus
    * or as an `ApiObject`
    * @throws if the construct has no pods, only one of the workload and the release has a namespace,
-   * `user` is missing or unknown, a required client certificate is missing, or the release has
-   * `migration`; if the workload is part of a release
+   * `connection.env()` throws (as without `style` in a release with a proxy), a required client
+   * certificate is missing, the release has `migration`, or the workload is part of a release
    * @example
    * redis.connect(deployment);
    */
@@ -238,6 +238,11 @@ export class Redis extends Construct implements IRedis {
     return this.access.networkPolicyPeer();
   }
 
+  /**
+   * Lets cdk8s-plus create the ingress policy for `web.connections.allowTo(redis)`.
+   *
+   * @throws if the release's NetworkPolicy is disabled
+   */
   public toPodSelector(): any {
     return this.access.policyTarget(this);
   }

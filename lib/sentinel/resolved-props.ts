@@ -30,7 +30,6 @@ import {
 import { checkNotItself } from './external-redis';
 import {
   checkRestoredDataSurvives,
-  findUnverifiedSourceWarnings,
   resolveCopy,
   resolveRestore,
   resolveVerification,
@@ -140,7 +139,6 @@ export function resolveProps(
         { client: services.client, master: services.master, replicas: services.replicas },
         security,
       ),
-      ...findUnverifiedSourceWarnings(props.copy),
     ],
   };
 }

@@ -1,4 +1,4 @@
-import type { CommonServicesProps, RedisServiceProps } from '../network';
+import type { IpFamily, IpFamilyPolicy, RedisServiceProps } from '../network';
 
 /** Settings for the write Service. */
 export interface MasterServiceProps extends RedisServiceProps {
@@ -13,7 +13,32 @@ export interface MasterServiceProps extends RedisServiceProps {
 }
 
 /** Settings for the release's Services. For other fields and Services, use a JSON patch. */
-export interface ServicesProps extends CommonServicesProps {
+export interface ServicesProps {
+  /**
+   * The Services' IP families. Members connect to each other over the first family.
+   *
+   * @default - the cluster's default
+   * @constraint no duplicates; the first family is immutable after installation
+   * @see https://kubernetes.io/docs/concepts/services-networking/dual-stack/
+   */
+  readonly ipFamilies?: IpFamily[];
+
+  /**
+   * Whether client-facing Services are single-stack or dual-stack.
+   *
+   * @default - IpFamilyPolicy.SINGLE_STACK, or REQUIRE_DUAL_STACK with two families
+   * @constraint not SINGLE_STACK with two families
+   * @see https://kubernetes.io/docs/concepts/services-networking/dual-stack/
+   */
+  readonly ipFamilyPolicy?: IpFamilyPolicy;
+
+  /**
+   * The `<name>` Service, through which clients discover the members.
+   *
+   * @default - a ClusterIP Service
+   */
+  readonly client?: RedisServiceProps;
+
   /**
    * The `<name>-master` Service, for clients without Sentinel support. It selects the proxy pods,
    * or with `members: 1`, the server.
@@ -25,6 +50,7 @@ export interface ServicesProps extends CommonServicesProps {
    * The proxy's `<name>-replicas` Service, for reads.
    *
    * @default - a ClusterIP Service
+   * @constraint only with a proxy
    */
   readonly replicas?: RedisServiceProps;
 }

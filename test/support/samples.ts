@@ -55,6 +55,7 @@ const SAMPLES: Record<string, unknown[]> = {
   version: ['8.4.9', '8.4.10'],
   digest: [digest('1'), digest('2')],
   image: images,
+  rcloneImage: images,
   'MetricsProps.image': exporters,
   'CommonMetricsProps.image': exporters,
   imageRegistry: ['a.example.com', 'b.example.com'],

@@ -164,7 +164,7 @@ function describeEngines() {
       hasSetInfo: clientInfoCommands(engine).length > 0,
       hasModules: lines.some(({ moduleCommands }) => moduleCommands.size > 0),
       bundlesModules: engine._hasModules,
-      reads: all.filter((other) => engine.canRead(createEngine(other))),
+      reads: all.filter((other) => engine._canRead(createEngine(other))),
     };
   });
 }

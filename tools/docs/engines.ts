@@ -60,7 +60,7 @@ function describeReadable(engine: Engine): string {
     );
     const newest = versions
       .reverse()
-      .find((version) => engine.canRead(createEngine(family, version)));
+      .find((version) => engine._canRead(createEngine(family, version)));
     if (newest !== undefined) texts.push(`${TITLES[family]} up to ${newest}`);
   }
   return texts.join(', ');

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { App, Chart } from 'cdk8s';
-import { Auth, Engine, k8s, MaxmemoryPolicy, Redis, RedisCluster, Tls } from '../../lib';
+import { Auth, Engine, EnvStyle, k8s, MaxmemoryPolicy, Redis, RedisCluster, Tls } from '../../lib';
 import { root } from '../repository';
 
 const FILE = join(root, 'api', 'baseline.manifests.gz');
@@ -33,7 +33,7 @@ const APPS = {
       maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU,
       redisConfig: { appendonly: 'no', save: '60 1' },
     });
-    const containers = [{ name: 'app', env: connection.env() }];
+    const containers = [{ name: 'app', env: connection.env({ style: EnvStyle.HOST }) }];
     const template = { spec: { initContainers: [connection.waitForMaster()], containers } };
     new k8s.KubeDeployment(chart, 'app', {
       metadata: { name: 'app' },

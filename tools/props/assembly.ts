@@ -17,7 +17,8 @@ export const inSourceOrder = <T extends spec.SourceLocatable>(items: readonly T[
 /** The props of a struct. Inherited props come first, because the base struct is more general. */
 export function allProps(struct: spec.Type): spec.Property[] {
   if (struct.kind !== 'interface') return [];
-  const inherited = (struct.interfaces ?? []).flatMap((base) => allProps(types[base]));
+  const ownBases = (struct.interfaces ?? []).filter((base) => base in types);
+  const inherited = ownBases.flatMap((base) => allProps(types[base]));
   return [...inherited, ...inSourceOrder(struct.properties)];
 }
 

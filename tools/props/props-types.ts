@@ -3,6 +3,7 @@
 // a prop is declared. `npm run generate` runs this.
 
 import type * as spec from '@jsii/spec';
+import type { Declaration } from '../../data/limit';
 import * as library from '../../lib';
 import { toJson } from '../json';
 import { allProps, describeType, factoryMethods, typeNamed, yamlName } from './assembly';
@@ -44,15 +45,18 @@ function exampleCall(type: spec.Type) {
   throw new Error(`${type.name}.${name} has no example`);
 }
 
-function listLimits(type: spec.Type) {
-  const ofProps = allProps(type).map((prop) => [prop.name, readLimits(prop)] as const);
-  const ofParameters = factoryMethods(type).flatMap((factory) =>
-    (factory.parameters ?? []).map(
-      (parameter) => [`${factory.name}.${parameter.name}`, readLimits(parameter, factory)] as const,
-    ),
-  );
-  const declared = [...ofProps, ...ofParameters].filter(([, limits]) => limits.length > 0);
-  return Object.fromEntries(declared.map(([name, limits]) => [`${type.name}.${name}`, limits]));
+/** The limits of a struct's props, or of a class's factories: `Engine.redis.version`. */
+function listLimits(type: spec.Type): Record<string, Declaration[]> {
+  const limitsByPath: Record<string, Declaration[]> = {};
+  const add = (path: string, limits: Declaration[]) => {
+    if (limits.length > 0) limitsByPath[`${type.name}.${path}`] = limits;
+  };
+  for (const prop of allProps(type)) add(prop.name, readLimits(prop));
+  for (const factory of factoryMethods(type)) {
+    for (const parameter of factory.parameters ?? [])
+      add(`${factory.name}.${parameter.name}`, readLimits(parameter, factory));
+  }
+  return limitsByPath;
 }
 
 /** The example of a class, or those of the required props of a struct. */

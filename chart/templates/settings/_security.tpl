@@ -72,9 +72,9 @@ the exporter and the proxy, and `client` the one that applications use by defaul
 
   {{- $users := list }}
   {{- if $isAcl }}
-    {{- $app := dict "name" "app" "key" "redis-password" "keys" (list "*") "channels" (list "*") }}
+    {{- $app := dict "name" "app" "passwordKey" "redis-password" "keys" (list "*") "channels" (list "*") }}
     {{- range $index, $user := dig "users" (list $app) $given }}
-      {{- $user = merge (deepCopy $user) (dict "secret" $secret "key" (print $user.name "-password")) }}
+      {{- $user = merge (deepCopy $user) (dict "secret" $secret "key" ($user.passwordKey | default (print $user.name "-password"))) }}
       {{- $resolved := include "redisha.resolveUser" (dict "user" $user "path" (printf "auth.acl.users[%d]" $index) "settings" $.settings "facts" $.facts) | mustFromJson }}
       {{- $users = append $users (merge $user (pick $resolved "rules" "onRedis")) }}
       {{- $warnings = concat $warnings $resolved.warnings }}

@@ -109,7 +109,12 @@ export function convertUsers(conversion: Conversion, users: readonly ChartUser[]
         conversion.reportDangerous(user.source, difference);
       // A release cannot restrict `default`, so the chart's restricted one becomes the user `app`.
       const name = user.name === 'default' ? 'app' : user.name;
-      converted.push({ name, ...user.passwordSecret, ...user.props });
+      const { passwordSecret } = user;
+      const password = passwordSecret && {
+        secret: passwordSecret.secret,
+        passwordKey: passwordSecret.key,
+      };
+      converted.push({ name, ...password, ...user.props });
     }
   }
   return converted;

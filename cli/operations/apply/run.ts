@@ -10,8 +10,10 @@ import { selectTopology } from '../../topology';
 import {
   describeCost,
   formatEffects,
+  formatLosses,
   formatNotes,
   formatObstacles,
+  listLosses,
   numberedStep,
   type Plan,
   paragraphs,
@@ -105,7 +107,12 @@ function formatPlan({ changes, tasks, handovers, reusedClaims }: ApplyPlan): str
   const effects = formatEffects(changes);
   const showsSteps = effects === '' || tasks.some(({ isRoutine }) => !isRoutine);
   const text = paragraphs(
-    ...changes.plans.map((changePlan) => describeCost(changePlan, { handovers }).join('\n')),
+    ...changes.plans.map((changePlan) =>
+      [
+        ...describeCost(changePlan, { handovers }),
+        ...formatLosses(listLosses(changePlan.change, [])),
+      ].join('\n'),
+    ),
     reusedClaims.length > 0
       ? `The release starts with the data on ${objectNames(reusedClaims)}.`
       : '',

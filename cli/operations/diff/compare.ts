@@ -27,18 +27,35 @@ import {
 } from '../../release';
 import { readStatus, replacesPods } from '../../topology';
 import { dryRun, dryRunOthers, readInstalled } from './cluster';
+import { listLosses } from './losses';
 import type { Manifests } from './manifest-file';
 import { type Changes, compare, type Plan, restartsAll } from './plan';
 import { compareWithRunning, type GroupOnCluster } from './running';
 import { findKeptServiceSettings } from './takeover';
-import type { Workload } from './workloads';
+import { isConnected } from './workloads';
 
 export interface Comparison {
   readonly changes: Changes;
   /** The user's workloads that could be compared. */
-  readonly applications: readonly Pair<Workload>[];
+  readonly applications: readonly Pair[];
   /** One paragraph for each risk. */
   readonly risks: string[];
+}
+
+/** The applications that connect to a release, before or after its change. */
+export const findClients = ({ change }: Plan, { applications }: Comparison) =>
+  applications.filter(
+    ({ before, after }) => isConnected(before, change.before) || isConnected(after, change.after),
+  );
+
+export const findLosses = (plan: Plan, comparison: Comparison) =>
+  listLosses(plan.change, findClients(plan, comparison));
+
+/** Whether an apply is enough, and takes nothing away from clients. */
+export function isApproved(comparison: Comparison): boolean {
+  const isHarmless = (plan: Plan) =>
+    plan.verdict === 'rolls' && findLosses(plan, comparison).length === 0;
+  return comparison.risks.length === 0 && comparison.changes.plans.every(isHarmless);
 }
 
 export function diffFiles(before: Manifests, after: Manifests): Comparison {

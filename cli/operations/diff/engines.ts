@@ -5,7 +5,7 @@ import type { RenderedRelease } from '../../release';
 import { type Change, differs } from '../../topology';
 import { skipsFullSync } from './findings';
 
-export const readsOldData = ({ before, after }: Change) => after.engine.canRead(before.engine);
+export const readsOldData = ({ before, after }: Change) => after.engine._canRead(before.engine);
 
 /** Whether the new engine may lack commands that the old one has. */
 export function losesCommands({ before, after }: Change): boolean {

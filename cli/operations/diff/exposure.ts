@@ -3,11 +3,11 @@
 // adds both a password and a load balancer, the old pods can be reached without a password.
 
 import { isDeepStrictEqual } from 'node:util';
-import type { NetworkPolicyIngressRule, NetworkPolicyPeer } from 'kubernetes-types/networking/v1';
-import { RELEASE_LABEL } from '../../../lib/internal';
+import type { NetworkPolicyPeer } from 'kubernetes-types/networking/v1';
 import { filterKind, type KubeObject, objectTitle, pairObjects, subtractObjects } from '../../kube';
 import type { RenderedRelease } from '../../release';
 import { type Change, hasAuth, hasTls, type Topology } from '../../topology';
+import { allowedPeers, covers } from './peers';
 
 /** The titles of the objects that would let clients reach pods that are less protected. */
 export function findExposures(change: Change): string[] {
@@ -96,40 +96,4 @@ function accessSettings(object: KubeObject): object | undefined {
     .filter(([name]) => LOAD_BALANCER_ANNOTATION.test(name))
     .sort();
   return { type, externalIPs, loadBalancerClass, loadBalancerSourceRanges, annotations };
-}
-
-/** A rule without `from` allows any peer. */
-const ANY_PEER: NetworkPolicyPeer = {};
-
-/** The peers that a NetworkPolicy lets connect to the servers, except the release's own pods. */
-function allowedPeers(object: KubeObject, topology: Topology): NetworkPolicyPeer[] {
-  if (object.kind !== 'NetworkPolicy') return [];
-  return (object.spec.ingress ?? [])
-    .filter((rule) => opensServerPort(rule, topology))
-    .flatMap(({ from }) => (from?.length ? from : [ANY_PEER]))
-    .filter(({ podSelector }) => !podSelector?.matchLabels?.[RELEASE_LABEL]);
-}
-
-function opensServerPort({ ports }: NetworkPolicyIngressRule, { servers }: Topology): boolean {
-  // A rule without ports opens all of them.
-  if (!ports) return true;
-  const serverPorts: unknown[] = Object.values(servers);
-  return ports.some(({ port }) => serverPorts.includes(port));
-}
-
-/**
- * Whether the outer peer certainly includes every client of the inner one. For example, in the same
- * namespace, the pods with `app=shop` include those with `app=shop, tier=web`.
- */
-function covers(outer: NetworkPolicyPeer, inner: NetworkPolicyPeer): boolean {
-  // The scope is the namespace selector or the IP block.
-  const { podSelector: outerPods = {}, ...outerScope } = outer;
-  const { podSelector: innerPods = {}, ...innerScope } = inner;
-  if (!isDeepStrictEqual(outerScope, innerScope)) return false;
-  const { matchLabels = {}, matchExpressions } = outerPods;
-  if (matchExpressions && !isDeepStrictEqual(matchExpressions, innerPods.matchExpressions))
-    return false;
-  return Object.entries(matchLabels).every(
-    ([key, value]) => innerPods.matchLabels?.[key] === value,
-  );
 }

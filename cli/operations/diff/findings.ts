@@ -1,7 +1,7 @@
 // Questions about a change to a release. The table of changes (table.ts) asks them to recognize
 // each kind of change, and its steps (steps.ts) to find the objects that they act on.
 
-import { filterKind, type KubeObject, pairObjects } from '../../kube';
+import { allContainers, filterKind, findPodSpec, type KubeObject, pairObjects } from '../../kube';
 import { isSameKey, type RenderedRelease, type SecretKey } from '../../release';
 import type { Change } from '../../topology';
 import { immutableChanges, volumeGrowth } from './immutable';
@@ -62,6 +62,13 @@ export function changesPrimaryIpFamily(change: Change): boolean {
     const newFamily = after.spec.ipFamilies?.[0];
     return newFamily !== undefined && newFamily !== oldFamily;
   });
+}
+
+/** How many backups a release keeps; 0 if it takes none. */
+export function retention(release: RenderedRelease): number {
+  const cronJob = release.find('CronJob');
+  const variables = allContainers(cronJob && findPodSpec(cronJob)).flatMap(({ env = [] }) => env);
+  return Number(variables.find(({ name }) => name === 'RETENTION')?.value ?? 0);
 }
 
 interface PasswordMove {

@@ -2,6 +2,7 @@ export * from './cluster';
 export * from './compare';
 export { canGenerate } from './findings';
 export { volumeGrowth } from './immutable';
+export * from './losses';
 export * from './manifest-file';
 export * from './plan';
 export * from './running';

@@ -7,7 +7,6 @@ import { CommandError } from '../../errors';
 import { readInput } from '../../files';
 import { findPodSpec, hasReleaseLabel, type KubeObject, objectTitle } from '../../kube';
 import { parseDocuments, readReleases, YamlFileError } from '../../release-file';
-import { isWorkload, type Workload } from './workloads';
 
 /** How the YAML parser names a manifest file in its errors, and how large one may be. */
 const MANIFEST_FORMAT = {
@@ -38,7 +37,7 @@ export interface Manifests {
   /** All other objects, as they are in the file. `apply` skips them. */
   readonly others: KubeObject[];
   /** The workloads among the other objects, with the default namespace. */
-  readonly applications: Workload[];
+  readonly applications: KubeObject[];
   /** `kubectl apply` and `apply` refuse `--namespace` if an object is in another namespace. */
   readonly spansNamespaces: boolean;
   /** Whether the manifests were rendered from release files. */
@@ -185,7 +184,8 @@ function splitObjects(path: string, objects: readonly KubeObject[], namespace: s
     path,
     manifests,
     others,
-    applications: others.filter(isWorkload),
+    // A Pod's variables can't change: the API server rejects that.
+    applications: others.filter((object) => object.kind !== 'Pod' && findPodSpec(object)),
     spansNamespaces: new Set(namespaces.filter(Boolean)).size > 1,
   };
 }

@@ -40,6 +40,7 @@ import {
   movedPasswords,
   needsNewVolumes,
   removedModules,
+  retention,
   servicesWithNewClass,
   skipsFullSync,
   toggledCommands,
@@ -167,7 +168,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'metrics.alerts.{enabled,namespace,labels,format,alertLabels,scrapeInterval,runbooks}',
       'metrics.dashboard.{enabled,namespace,labels,folder}',
       'tls.certManager.{duration,renewBefore,clusterDomain,dnsNames,ipAddresses}',
-      'backup.{image,schedule,to,retention,pushgateway,serviceAccountName}',
+      'backup.{rcloneImage,schedule,to,retention,pushgateway,serviceAccountName}',
       `backup.{resources,rcloneResources}.${CONTAINER_PROPS}`,
       'backup.scratchVolume.{size,storageClassName}',
       '{copy,verification}',
@@ -216,7 +217,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     props: [
       'auth.fromSecret.{secret,key}',
       'auth.acl.{secret,internalKey}',
-      'auth.acl.users.{secret,key}',
+      'auth.acl.users.{secret,passwordKey}',
     ],
     steps: ['copy-passwords'],
     reason:
@@ -227,7 +228,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   {
     id: 'password-reuse',
     title: "Reuse one user's Secret key for another user",
-    props: ['auth.acl.{secret,internalKey}', 'auth.acl.users.{secret,key}'],
+    props: ['auth.acl.{secret,internalKey}', 'auth.acl.users.{secret,passwordKey}'],
     reason:
       "The key still holds the previous user's password. Both users would have the same " +
       'password, and each could log in as the other.',
@@ -553,7 +554,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'Take a backup first. Once the master runs the new engine there is no rollback, because ' +
       'the old engine cannot read the new format.',
     dataRisk: 'the old engine cannot read it afterward',
-    when: (change) => readsOldData(change) && !change.before.engine.canRead(change.after.engine),
+    when: (change) => readsOldData(change) && !change.before.engine._canRead(change.after.engine),
     describe: describeEngines,
   },
   {
@@ -645,7 +646,26 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       differs(change, ({ pod }) => pod.securityContext?.runAsUser),
   },
 
-  // Restore
+  // Backup and restore
+  {
+    id: 'fewer-backups',
+    keepsMembers: true,
+    title: 'Keep fewer backups',
+    props: ['backup.retention'],
+    reason: 'First download the older backups that you still need.',
+    dataRisk: 'the next backup deletes older ones',
+    when: ({ before, after }) => retention(after) > 0 && retention(after) < retention(before),
+    describe: ({ before, after }) => `${retention(before)} -> ${retention(after)}`,
+  },
+  {
+    id: 'remove-backup',
+    keepsMembers: true,
+    title: 'Remove `backup`',
+    props: ['backup'],
+    reason: 'The existing backups stay in their store.',
+    dataRisk: 'no longer backed up',
+    when: ({ before, after }) => retention(before) > 0 && retention(after) === 0,
+  },
   {
     id: 'add-restore',
     title: 'Add `restore` to an installed release',
@@ -671,7 +691,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'job',
     title: 'Change the pod template of an existing Job',
     props: [
-      'restore.{image,from,backup,namespace,release}',
+      'restore.{rcloneImage,from,backup,namespace,release}',
       'copy.{from,caSecret}',
       'verification.annotations',
       '{restore,copy,verification}.serviceAccountName',

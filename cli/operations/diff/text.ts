@@ -12,7 +12,7 @@ import { groupBy, withoutDuplicates } from '../../lists';
 import { findManagingTool, type RenderedRelease, type SecretKey } from '../../release';
 import { withPrefix } from '../../terminal';
 import type { Action } from '../../topology';
-import type { Comparison } from './compare';
+import { type Comparison, findClients, findLosses } from './compare';
 import type { Detail } from './differences';
 import { canGenerate } from './findings';
 import { isDirectory, type Manifests } from './manifest-file';
@@ -20,7 +20,7 @@ import { type Changes, type MatchedRow, type Plan, rowVerdict, updatesClients } 
 import { isUpdating } from './running';
 import type { Step } from './steps';
 import { describeCost } from './verdict';
-import { changesPodTemplate, isConnected } from './workloads';
+import { changesPodTemplate } from './workloads';
 
 const item = (prefix: string, text: string) => withPrefix(prefix, text, 80);
 
@@ -55,17 +55,12 @@ export function formatDiff(comparison: Comparison, input: Manifests): string {
   return `${text}\n`;
 }
 
-/** The applications that connect to a release, before or after its change. */
-const findClients = ({ change }: Plan, { applications }: Comparison) =>
-  applications.filter(
-    ({ before, after }) => isConnected(before, change.before) || isConnected(after, change.after),
-  );
-
 function isAffected(plan: Plan, comparison: Comparison): boolean {
   const { effects, added, takenOver, leftBehind } = comparison.changes;
   const objects = [...effects.map(({ object }) => object), ...added, ...takenOver, ...leftBehind];
   return (
     plan.verdict !== 'rolls' ||
+    findLosses(plan, comparison).length > 0 ||
     objects.some((object) => isSameRelease(object, plan.change.after.statefulSet)) ||
     findClients(plan, comparison).some(changesPodTemplate)
   );
@@ -73,17 +68,27 @@ function isAffected(plan: Plan, comparison: Comparison): boolean {
 
 function formatVerdict(plan: Plan, comparison: Comparison): string {
   if (plan.verdict === 'impossible') return formatObstacles(plan);
-  const advice = describeAdvice(plan, comparison.risks);
+  const losses = findLosses(plan, comparison);
+  const advice = describeAdvice(plan, comparison.risks, losses);
   return section(`For ${describeRelease(plan.change.before)}, ${advice}.`, [
     ...describeCost(plan),
     item('Clients:  ', describeClients(plan, comparison)),
+    ...formatLosses(losses),
   ]);
 }
 
-function describeAdvice({ verdict }: Plan, risks: readonly string[]): string {
+export const formatLosses = (losses: readonly string[]) =>
+  losses.length === 0 ? [] : [item('Removes:  ', losses.join('; '))];
+
+function describeAdvice(
+  { verdict }: Plan,
+  risks: readonly string[],
+  losses: readonly string[],
+): string {
   if (verdict === 'steps') return 'kubectl apply is not enough: follow the steps below';
   // With a risk, such as a release that a sync would delete, don't say that an apply is enough.
   if (risks.length > 0) return 'resolve the warnings first';
+  if (losses.length > 0) return 'first check that no client needs what this removes';
   return 'kubectl apply or a GitOps sync is enough';
 }
 

@@ -34,7 +34,7 @@ export const dataTransfer = `restore a backup into a second release: ${guide('op
 export const conversion = `restore a backup into a second release: ${guide('operate-shards/grow-from-sentinel')}.`;
 
 /** The users that only the release's own pods log in as. */
-const INTERNAL_USERS = ['default', 'replica', 'exporter'];
+export const INTERNAL_USERS = ['default', 'replica', 'exporter'];
 
 export function describeConnection(release: RenderedRelease): string[][] {
   const { name, namespace, descriptor } = release;
@@ -74,9 +74,19 @@ function movesSlotsDuringRollout(change: Change): boolean {
  * StatefulSets of 2 members each, its variable MEMBERS must have 6 addresses.
  */
 function lacksShardsOrManager({ after }: Change): boolean {
-  const listedMembers = managerVariable(after, 'MEMBERS')?.split(' ');
-  if (listedMembers === undefined) return true;
-  return listedMembers.length !== totalShardCount(after) * after.members;
+  return countListedShards(after) !== totalShardCount(after);
+}
+
+/** Undefined without a manager. */
+function countListedShards(release: RenderedRelease): number | undefined {
+  const listedMembers = managerVariable(release, 'MEMBERS')?.split(' ');
+  return listedMembers && listedMembers.length / release.members;
+}
+
+/** After an apply with fewer shards and no pruning, the manager can no longer drain the others. */
+function removesUnlistedShards(change: Change): boolean {
+  const listed = countListedShards(change.before) ?? Infinity;
+  return removesSlots(change) && listed < totalShardCount(change.before);
 }
 
 export const changeSteps: { readonly [id: string]: StepType } = {
@@ -193,6 +203,17 @@ export const changeRows: readonly Row[] = [
     background:
       'When `diff` compares two files, it assumes that a shard owns slots unless it was draining.',
     when: removesSlots,
+  },
+  {
+    id: 'remove-unlisted',
+    title: 'Remove shards that own slots, but that the manager no longer lists',
+    props: ['shards', 'drainingShards'],
+    reason: 'An earlier deployment lowered `shards` without a drain, so nothing moves their slots.',
+    alternative:
+      'Count them in `drainingShards`, and deploy. Remove them once the manager is ready.',
+    when: removesUnlistedShards,
+    describe: ({ before, after }) =>
+      `needs drainingShards: ${totalShardCount(before) - activeShardCount(after)}`,
   },
   {
     id: 'remove-drained',

@@ -17,7 +17,7 @@ import {
 import { counted, type Steps } from '../../terminal';
 import { rejectWhenEnded, startHeartbeat } from '../heartbeat';
 import type { BackupFile, BackupSource, Replacement, RestorePlan, RestoreScope } from '../topology';
-import { type ClusterMember, ownsSlots, type ShardStatus } from './observed';
+import { type ClusterMember, describeOpenSlots, ownsSlots, type ShardStatus } from './observed';
 import { ALL_SLOTS, formatSlots, listSlots, parseSlots, subtractSlots } from './slots';
 import { areSlotsMoving, type ClusterStatus, readStatus } from './status';
 
@@ -45,9 +45,17 @@ function toBackupSource(
   };
 }
 
+/** A restore takes only a shard's own slots from its file, and so would skip the keys that moved. */
+function checkNoOpenSlots(status: ClusterStatus): void {
+  const problem = describeOpenSlots(status);
+  if (problem)
+    throw new CommandError(`${problem}, so a backup would lack keys; run status for the fix`);
+}
+
 /** Prefers in-sync replicas, which spares the masters a fork. */
 export function backupSources(status: ClusterStatus): BackupSource[] {
   checkProbed(status);
+  checkNoOpenSlots(status);
   if (areSlotsMoving(status))
     throw new CommandError('slots are moving; try again when they have moved');
   const owners = status.shards.filter(ownsSlots);
@@ -93,8 +101,10 @@ export function findRestoreObstacle(
   scope: RestoreScope,
 ): string | undefined {
   const { name, namespace, manager, shards } = status;
-  if (!hasLostShard(status))
+  if (!hasLostShard(status)) {
+    checkNoOpenSlots(status); // a restore begins with a backup
     return manager.state === 'ready' ? status.unhealthy : `the manager says: ${manager.text}`;
+  }
 
   const includesIntactShard = shardsInScope(status, scope).some(ownsSlots);
   if (includesIntactShard) {

@@ -8,6 +8,7 @@ import {
   conversion,
   dataTransfer,
   describeConnection,
+  INTERNAL_USERS,
   revisedRows,
 } from './changes';
 import { checkUntargetedCommand } from './client';
@@ -75,6 +76,7 @@ export const cluster: Topology<ClusterStatus> = {
   readPending,
   accessRequirements: () => [],
   describeConnection,
+  internalUsers: INTERNAL_USERS,
 
   backupExtension: 'tar',
   backupSources,

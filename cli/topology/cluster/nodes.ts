@@ -12,6 +12,8 @@ export interface ClusterNode {
   /** For a replica: the ID of its master. */
   readonly follows?: string;
   readonly ranges: readonly SlotRange[];
+  /** The slots that are being moved key by key. Only a node's own line has them. */
+  readonly openSlots: readonly number[];
 }
 
 /** What one member knows of the cluster. Empty if its reply was an error. */
@@ -39,6 +41,7 @@ function parseNode(line: string): ClusterNode {
     flags: flags.split(','),
     follows: master === '-' ? undefined : master,
     ranges: ownedSlots.map(parseRange),
+    openSlots: slots.flatMap((entry) => /^\[(\d+)/.exec(entry)?.[1] ?? []).map(Number),
   };
 }
 

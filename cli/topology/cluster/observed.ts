@@ -11,6 +11,8 @@ export interface ClusterMember extends MemberStatus {
   readonly heldBack?: boolean;
   /** Whether it is sending or receiving slots. */
   readonly moving?: boolean;
+  /** For a master: the slots that are half moved, as by an interrupted `--cluster reshard`. */
+  readonly openSlots?: readonly number[];
   /** For a replica that has lost its master: when that was, in ISO 8601. */
   readonly disconnectedAt?: string;
   /** Whether it disagrees with most members on who owns some slots. */
@@ -56,4 +58,12 @@ export interface ClusterObserved extends Observed<ClusterMember> {
   /** How many slots belong to no shard. Undefined if no member that would know has responded. */
   readonly straySlots?: number;
   readonly manager: ManagerStatus;
+}
+
+/** For example `slot 7 is half moved`. Undefined if no slot is. */
+export function describeOpenSlots({ members }: ClusterObserved): string | undefined {
+  const slots = new Set(members.flatMap(({ openSlots = [] }) => openSlots));
+  if (slots.size === 0) return undefined;
+  const numbers = [...slots].join(', ');
+  return slots.size === 1 ? `slot ${numbers} is half moved` : `slots ${numbers} are half moved`;
 }

@@ -1,7 +1,7 @@
 // The problems that only a cluster can have. `findProblems` merges them with those that any release
 // can have. The manager is the pod that joins the members and moves slots between the shards.
 
-import { managerName } from '../../../lib/internal';
+import { managerName, REDIS_PORT } from '../../../lib/internal';
 import { cliCommand, kubectlLine } from '../../command';
 import {
   adviseApply,
@@ -12,10 +12,17 @@ import {
   isUnseen,
   type Problem,
   REDEPLOY,
+  redisCliLine,
 } from '../../release';
 import { counted } from '../../terminal';
 import { type BlockedState, isBlocked } from './manager';
-import { type ClusterMember, type ClusterObserved, ownsSlots, type ShardStatus } from './observed';
+import {
+  type ClusterMember,
+  type ClusterObserved,
+  describeOpenSlots,
+  ownsSlots,
+  type ShardStatus,
+} from './observed';
 
 const NO_MASTER_PAGE = 'operate-shards/a-shard-has-no-master';
 const MANAGER_PAGE = 'operate-shards/the-manager-is-not-ready';
@@ -28,7 +35,7 @@ export function findClusterProblems(status: ClusterObserved, areSlotsMoving: boo
     {
       rootCauses: [],
       replication: () => findReplicationProblems(status, areSlotsMoving),
-      features: findManagerDown(status),
+      features: [...findOpenSlots(status), ...findManagerDown(status)],
     },
   );
   return [...findDeletedShards(status), ...findManagerBlocked(status), ...memberProblems];
@@ -89,9 +96,13 @@ function findMissingMaster(
   ];
 }
 
-function findStraySlots({ straySlots = 0, manager }: ClusterObserved): Problem[] {
-  // A blocked manager is reported as the cause instead.
-  if (straySlots === 0 || isBlocked(manager)) return [];
+const hasStoppedShard = ({ scaled }: ClusterObserved) =>
+  scaled.some(({ replicas }) => replicas === 0);
+
+function findStraySlots(status: ClusterObserved): Problem[] {
+  const { straySlots = 0, manager } = status;
+  // A blocked manager or a stopped shard is reported as the cause instead.
+  if (straySlots === 0 || isBlocked(manager) || hasStoppedShard(status)) return [];
   const what = `no shard owns ${counted(straySlots, 'slot')}, so commands for their keys fail`;
   return [{ what, page: MANAGER_PAGE }];
 }
@@ -111,6 +122,20 @@ function findReplicaProblems({ members }: ClusterObserved, shard: ShardStatus): 
   if (mayFailOver) return findSeveralMasters(inShard, MANAGER_PAGE);
   const what = `shard ${shard.shard} has no replica that can take over right now`;
   return [{ what, page: 'alerts/RedisShardReplicaMissing' }];
+}
+
+function findOpenSlots(status: ClusterObserved): Problem[] {
+  const master = status.members.find(({ openSlots }) => openSlots?.length);
+  if (master === undefined) return [];
+  // With 127.0.0.1, another member would try to move the keys to itself.
+  const address = `${master.address}:${REDIS_PORT}`;
+  return [
+    {
+      what: `${describeOpenSlots(status)}, so backups and scaling fail. Finish the move`,
+      page: 'operate-shards/a-slot-is-half-moved',
+      next: redisCliLine(status.namespace, master.name, '--cluster', 'fix', address),
+    },
+  ];
 }
 
 function findManagerDown({ manager }: ClusterObserved): Problem[] {
@@ -160,7 +185,9 @@ function findManagerBlocked(status: ClusterObserved): Problem[] {
 }
 
 /** Warns of each node and zone whose failure the cluster could not recover from by itself. */
-export function findPlacementWarnings({ members, shards }: ClusterObserved): string[] {
+export function findPlacementWarnings(status: ClusterObserved): string[] {
+  if (hasStoppedShard(status)) return [];
+  const { members, shards } = status;
   const warnings: string[] = [];
   for (const [node, inNode] of groupByLocation(members, 'node')) {
     warnings.push(...findFailureDomainWarnings(`the node ${node}`, inNode, shards));

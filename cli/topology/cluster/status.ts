@@ -60,7 +60,9 @@ async function readOnce(release: InstalledRelease): Promise<ClusterStatus> {
   const shards = release.groups.map(({ statefulSet }) => {
     const { name } = statefulSet.metadata;
     const inShard = members.filter(({ group }) => group === name);
-    const shard = shardStatus(name, inShard, commonView, manager.shardCount);
+    // Nothing drains a shard that the manager does not list.
+    const shardCount = manager.state === 'removed-shard' ? undefined : manager.shardCount;
+    const shard = shardStatus(name, inShard, commonView, shardCount);
     return areSlotsKnown ? shard : { ...shard, slots: undefined };
   });
   const ownedSlots = countSlots(shards.flatMap(({ ranges }) => ranges));
@@ -98,6 +100,7 @@ function toClusterMember(
     id: self.id,
     heldBack: self.flags.includes('nofailover'),
     moving: probe?.section('moving') === 'yes',
+    openSlots: member.role === 'master' ? self.openSlots : undefined,
     disconnectedAt,
     disagrees: hasSlots(view) && ownershipKey(view) !== ownershipKey(commonView),
   };

@@ -91,7 +91,7 @@ export function accessRequirements(release: RenderedRelease): boolean[] {
 }
 
 /** The users that only the release's own pods log in as. */
-const INTERNAL_USERS = ['default', 'members', 'exporter', 'proxy'];
+export const INTERNAL_USERS = ['default', 'members', 'exporter', 'proxy'];
 
 export function describeConnection(release: RenderedRelease): string[][] {
   const { name, namespace, descriptor } = release;
@@ -162,9 +162,7 @@ export const changeRows: readonly Row[] = [
     title: 'Grow from one server without the proxy',
     props: ['members', 'proxy.enabled'],
     steps: ['update-clients'],
-    reason:
-      'The host `<name>-master` goes away, so clients must ask Sentinel for the master. To keep ' +
-      'the host instead, add `proxy: {}`.',
+    reason: 'Clients must ask Sentinel for the master. To keep `<name>-master`, add `proxy: {}`.',
     when: (change) => grows(change) && !hasMasterAddress(change.after),
   },
   {

@@ -10,6 +10,7 @@ import {
   conversion,
   dataTransfer,
   describeConnection,
+  INTERNAL_USERS,
   revisedRows,
 } from './changes';
 import { backupSources, findOfflineMember, findRestoreObstacle, planRestore } from './data';
@@ -64,6 +65,7 @@ export const sentinel: Topology<SentinelStatus> = {
   changeSteps,
   accessRequirements,
   describeConnection,
+  internalUsers: INTERNAL_USERS,
   backupExtension: 'rdb',
   backupSources,
   findOfflineMember,

@@ -48,7 +48,7 @@ write_index() {
 # read_slots FILE
 read_slots() {
   retry "$SETTLE_SECONDS" write_index "$1" ||
-    fail 'slots are moving, or a shard has no master; run status to see why'
+    fail 'slots are moving or half moved, or a shard has no master; run status to see why'
 }
 
 # append FILE: moves it into the archive. BusyBox's tar can't append, so this cuts off the end mark.

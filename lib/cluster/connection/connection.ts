@@ -16,6 +16,8 @@ import type { ClusterRelease } from '../release';
  * release is scaled.
  */
 export interface IClusterConnection extends ICommonConnection {
+  /** The client Service's hostname, for example `cache.shop.svc`. */
+  readonly address: string;
   /**
    * Returns the environment variables, for containers that you configure without `connect()`.
    *
@@ -44,6 +46,8 @@ export interface IClusterConnection extends ICommonConnection {
 
 /** A cluster's connection, derived from its settings. */
 export class ClusterConnection extends CommonConnection implements IClusterConnection {
+  public readonly address: string;
+
   public constructor(
     scope: IConstruct,
     release: ClusterRelease,
@@ -51,6 +55,7 @@ export class ClusterConnection extends CommonConnection implements IClusterConne
     ids: UserIds,
   ) {
     super(scope, release, security, ids);
+    this.address = release.hostName(release.name);
   }
 
   public env(props: CommonEnvProps = {}): k8s.EnvVar[] {

@@ -26,8 +26,15 @@ watch_moves() {
   done
 }
 
+# A master that does not answer in time counts as busy too.
 report_moving() {
-  report moving "$(sum 'slots - share' 'slots > share') slots left to move"
+  local left
+  left=$(sum 'slots - share' 'slots > share')
+  if [ "$left" -gt 0 ]; then
+    report moving "$left slots left to move"
+  else
+    report waiting 'a master answers late, or is finishing a move'
+  fi
 }
 
 read_memory() {

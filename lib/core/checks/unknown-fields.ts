@@ -55,6 +55,11 @@ const SYNONYMS: readonly Synonym[] = [
     fix: 'write name, namespace and labels without metadata',
   },
   { names: ['name'], field: 'secret', fix: 'write secret' },
+  {
+    names: ['key'],
+    field: 'passwordKey',
+    fix: "write passwordKey for the Secret's key, or keys for Redis keys",
+  },
   { names: ['storageClass'], field: 'storageClassName', fix: 'write storageClassName' },
   { names: ['podLabels'], field: 'pod', fix: 'write pod.labels' },
   { names: ['podAnnotations'], field: 'pod', fix: 'write pod.annotations' },

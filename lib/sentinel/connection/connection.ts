@@ -10,7 +10,6 @@ import { type EnvProps, EnvStyle, type IConnection } from './iconnection';
 export class Connection extends CommonConnection implements IConnection {
   public readonly masterAddress?: string;
   public readonly replicasAddress?: string;
-  private readonly defaultStyle: EnvStyle;
 
   /**
    * @param proxy the proxy of the release; undefined if it has none
@@ -28,7 +27,11 @@ export class Connection extends CommonConnection implements IConnection {
     const { hasMasterService, masterServiceName } = release;
     this.masterAddress = hasMasterService ? release.hostName(masterServiceName) : undefined;
     this.replicasAddress = proxy && release.hostName(release.replicasServiceName);
-    this.defaultStyle = hasMasterService ? EnvStyle.PROXY : EnvStyle.SENTINEL;
+  }
+
+  public get sentinelHost(): string {
+    this.checkHasSentinel('connection.sentinelHost');
+    return this.release.hostName(this.serviceName);
   }
 
   public get sentinelPort(): number {
@@ -49,10 +52,10 @@ export class Connection extends CommonConnection implements IConnection {
 
   public env(props: EnvProps = {}): k8s.EnvVar[] {
     checkType('EnvProps', 'env', props);
-    const { style = this.defaultStyle, user, prefix = '', database } = props;
+    const { style = this.onlyStyle(), user, prefix = '', database } = props;
     const databaseEnv = (name: string) => this.databaseEnv(`${prefix}${name}`, database);
     switch (style) {
-      case EnvStyle.PROXY:
+      case EnvStyle.HOST:
         return [...this.hostEnv(prefix, user, database), ...databaseEnv('REDIS_DB')];
       case EnvStyle.SPRING:
         return [...this.springEnv(prefix, user), ...databaseEnv('SPRING_DATA_REDIS_DATABASE')];
@@ -67,11 +70,11 @@ export class Connection extends CommonConnection implements IConnection {
 
   public waitForMaster(props: WaitForMasterProps = {}): k8s.Container {
     checkType('WaitForMasterProps', 'waitForMaster', props);
-    return this.waitContainerFor(this.defaultStyle, props);
+    return this.waitContainerFor(undefined, props);
   }
 
   /** Whether a client of this style connects to `masterAddress`, instead of asking Sentinel. */
-  public usesHost(style = this.defaultStyle): boolean {
+  public usesHost(style?: EnvStyle): boolean {
     return this.masterAddress !== undefined && style !== EnvStyle.SENTINEL;
   }
 
@@ -81,6 +84,20 @@ export class Connection extends CommonConnection implements IConnection {
     const env = this.usesHost(style) ? this.hostEnv('', user) : this.sentinelEnv('', user);
     const script = textFile('sentinel/connection', 'wait-for-master.sh');
     return this.waitContainer(script, env, certificate);
+  }
+
+  /** With a default for both, adding the proxy would take an application's variables away. */
+  private onlyStyle(): EnvStyle {
+    if (this.masterAddress === undefined) return EnvStyle.SENTINEL;
+    if (!this.release.hasSentinel) return EnvStyle.HOST;
+    return refuse({
+      prop: 'env.style',
+      reason: 'the release has both a host and Sentinel, so the application must choose one',
+      allowed: 'EnvStyle.HOST, EnvStyle.SENTINEL or EnvStyle.SPRING',
+      fix:
+        'pass { style: EnvStyle.SENTINEL } to keep the REDIS_SENTINEL variables of a release ' +
+        'without a proxy, or { style: EnvStyle.HOST } to keep REDIS_HOST and REDIS_URL of one server',
+    });
   }
 
   private databaseEnv(name: string, database?: number): k8s.EnvVar[] {
@@ -118,7 +135,7 @@ export class Connection extends CommonConnection implements IConnection {
     return [
       { name: `${prefix}REDIS_SENTINELS`, value: this.sentinels.join(',') },
       { name: `${prefix}REDIS_SENTINEL_MASTER`, value: this.masterName },
-      { name: `${prefix}REDIS_SENTINEL_HOST`, value: this.address },
+      { name: `${prefix}REDIS_SENTINEL_HOST`, value: this.sentinelHost },
       { name: `${prefix}REDIS_SENTINEL_PORT`, value: String(this.sentinelPort) },
       ...this.redisAndSentinelLoginEnv(`${prefix}REDIS_`, user),
       ...this.tlsEnv(prefix),
@@ -132,8 +149,8 @@ export class Connection extends CommonConnection implements IConnection {
         prop: 'env.style',
         reason:
           'the release has no proxy, so there is no address for clients without Sentinel support',
-        got: 'EnvStyle.PROXY',
-        allowed: 'EnvStyle.PROXY with the proxy setting, or with one member',
+        got: 'EnvStyle.HOST',
+        allowed: 'EnvStyle.HOST with the proxy setting, or with one member',
         fix: 'set proxy: {} on the release, or leave the style out for a Sentinel-aware client',
       });
     }

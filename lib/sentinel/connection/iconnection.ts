@@ -28,7 +28,7 @@ export enum EnvStyle {
    * - `REDIS_URL`, such as `redis://default:PASSWORD@redis-master:6379`. It is valid only if the
    *   password consists of letters, digits, `-`, `_`, `.` and `~`.
    */
-  PROXY = 'proxy',
+  HOST = 'host',
   /**
    * Environment variables for Spring Boot. Sets `SPRING_DATA_REDIS_HOST` and `..._PORT` with one
    * member or a proxy, and otherwise `SPRING_DATA_REDIS_SENTINEL_MASTER` and `..._NODES`. Where
@@ -42,7 +42,8 @@ export interface EnvProps extends CommonEnvProps {
   /**
    * The set of environment variables to generate.
    *
-   * @default - EnvStyle.PROXY with one member or a proxy, otherwise EnvStyle.SENTINEL
+   * @default - EnvStyle.HOST with one member, otherwise EnvStyle.SENTINEL
+   * @constraint required with a proxy, because the release then has both a host and Sentinel
    */
   readonly style?: EnvStyle;
 
@@ -72,6 +73,13 @@ export interface ConnectProps extends EnvProps, CommonConnectProps {}
  * Redis and Sentinel accept the same username, password and CA certificate.
  */
 export interface IConnection extends ICommonConnection {
+  /**
+   * One hostname for all Sentinels, for example `redis.shop.svc`. Use it only with `sentinelPort`:
+   * on `port`, it also leads to the read-only replicas.
+   *
+   * @throws if the release has one member
+   */
+  readonly sentinelHost: string;
   /**
    * The Sentinel port, 26379.
    *
@@ -104,13 +112,15 @@ export interface IConnection extends ICommonConnection {
    * Returns the environment variables, for containers that you configure without `redis.connect()`.
    * For a cdk8s-plus container, use `envVariables()`.
    *
-   * @throws if `user` is missing or unknown, or the style needs a proxy or Sentinel that is missing
+   * @throws if `user` or `style` is required but missing, or the release has no such user, style
+   * or `database`
    */
   env(props?: EnvProps): k8s.EnvVar[];
   /**
    * Returns the result of `env()` keyed by name, for a cdk8s-plus container's `envVariables`.
    *
-   * @throws if `user` is missing or unknown, or the style needs a proxy or Sentinel that is missing
+   * @throws if `user` or `style` is required but missing, or the release has no such user, style
+   * or `database`
    */
   envVariables(props?: EnvProps): { [name: string]: k8s.EnvVar };
   /**

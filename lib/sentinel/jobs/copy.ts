@@ -38,6 +38,13 @@ export function resolveCopy(
       allowed: 'a certificate only if the source uses TLS',
       fix: 'set tls: true on the source, or leave caSecret out',
     });
+  if (caSecret === undefined && source.tls)
+    refuse({
+      prop: 'copy.caSecret',
+      reason: 'the official Debian images have no CA certificates to verify the source with',
+      allowed: 'a CA certificate if the source uses TLS',
+      fix: "put the root certificate of the source's CA in a Secret, and set caSecret: { secret: 'old-ca', key: 'ca.crt' }",
+    });
   const volume = sourceVolume(source.passwordSecret, caSecret);
   return jobManifests(release, shared, {
     component: 'copy',
@@ -59,17 +66,6 @@ export function resolveCopy(
     // A NetworkPolicy cannot select the source by its hostname, so all egress is allowed.
     traffic: { destinations: [groupDestination(release.group)], needsAllEgress: true },
   });
-}
-
-/** Warns if the Job connects over TLS, but trusts every public CA. */
-export function findUnverifiedSourceWarnings(props?: CopyProps): string[] {
-  const usesTls = props?.from._settings.tls;
-  if (!usesTls || props.caSecret) return [];
-  return [
-    "copy: the Job cannot verify the source's hostname, so any server with a publicly trusted " +
-      'certificate can impersonate the source and collect its password; set copy.caSecret to ' +
-      'a private CA, or copy over a trusted network with a temporary password',
-  ];
 }
 
 /** The volume with the source's password and CA certificate; undefined if it has neither. */

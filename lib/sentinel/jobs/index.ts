@@ -1,4 +1,4 @@
-export { findUnverifiedSourceWarnings, resolveCopy } from './copy';
+export { resolveCopy } from './copy';
 export * from './job-props';
 export { checkRestoredDataSurvives, resolveRestore } from './restore';
 export { resolveVerification } from './verification';

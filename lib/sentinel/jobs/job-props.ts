@@ -22,7 +22,8 @@ export interface CopyProps extends RedisJobProps {
    * The CA certificate for verifying a source that uses TLS. The Job accepts every certificate from
    * this CA, whatever its hostnames, because redis-cli and valkey-cli cannot verify hostnames.
    *
-   * @default - the CAs that the engine image trusts
+   * @default - none
+   * @constraint required if the source uses TLS, even with a public CA, and otherwise not allowed
    */
   readonly caSecret?: SecretKeyReference;
 }

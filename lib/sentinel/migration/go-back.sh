@@ -35,7 +35,7 @@ old_master() {
 # HSETEX, for example. The data may also have outgrown the old master.
 require_all_data() {
   local info count reason
-  info=$(source_info "$1")
+  info=$(source_info $1)
   # A restart resets the count of skipped writes, and the priority that take-over.sh has set.
   has_priority_zero "$info" ||
     refuse "$1 does not answer, or has restarted and may lack writes. To go back anyway, run" \

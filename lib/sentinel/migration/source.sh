@@ -1,7 +1,8 @@
 # shellcheck disable=SC2034
 # Sourced by: the scripts of a migration.
 # Changes:    nothing by itself. The source is the external server that this release replicates
-#             from until it takes over. An ADDRESS is two words: host and port.
+#             from until it takes over. An ADDRESS is one string, "HOST PORT". Without quotes, it
+#             gives the two arguments HOST and PORT.
 . /etc/redis/startup.sh
 . /etc/redis/disk.sh
 . /etc/redis/source.env
@@ -12,7 +13,7 @@ source_password() {
   head -n 1 /run/secrets/source/password 2> /dev/null | tr -d '\n'
 }
 
-# ask_source ADDRESS COMMAND...: queries any server, using the source's password.
+# ask_source HOST PORT COMMAND...: queries any server, using the source's password.
 ask_source() (
   host=$1
   port=$2
@@ -24,9 +25,9 @@ ask_source() (
   redis "$host" -p "$port" "$@"
 )
 
-# source_info ADDRESS: all default sections, because Redis 6.2 can't list several.
+# source_info HOST PORT: all default sections, because Redis 6.2 can't list several.
 source_info() {
-  ask_source $1 INFO | tr -d '\r'
+  ask_source "$1" "$2" INFO | tr -d '\r'
 }
 
 # ask_old_sentinel HOST SUBCOMMAND...: a Sentinel of the source, which may have no password.
@@ -63,7 +64,7 @@ live_source() {
     echo "$address"
     return 1
   fi
-  info=$(source_info "$address")
+  info=$(source_info $address)
   role=$(field "$info" role)
   if has "$info" "config_file:$REDIS_CONF"; then
     # If its pods restarted after the takeover, they would choose a master among themselves.

@@ -23,7 +23,7 @@ require_same_password() {
 # Keys that this pod evicted as master would be deleted from the source too.
 require_room() {
   local info reason
-  info=$(source_info "$SELF 6379")
+  info=$(source_info "$SELF" 6379)
   is_linked "$info" || refuse "$POD_NAME does not answer"
   reason=$(lack_of_room "$info")
   [ -z "$reason" ] || refuse "$reason. Raise the memory limit."

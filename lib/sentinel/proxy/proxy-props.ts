@@ -55,7 +55,8 @@ export interface ProxyProps {
 
   /**
    * Resource requests and limits for the `haproxy` container. The memory limit determines how many
-   * client connections a proxy accepts per port: 1024 with 128Mi. Further connections are queued.
+   * client connections a proxy accepts per port: 1024 with 128Mi, or 512 with ProxyTls.ORIGINATE.
+   * Further clients wait without an error.
    *
    * @default - a CPU request of 50m, a memory request of 64Mi, a memory limit of 128Mi, no CPU
    * limit

@@ -52,7 +52,7 @@ function upgradeVersion(engine: Engine): string {
   }
 
   // The default cannot read the data of a line with a newer format. The newest line can.
-  if (familyDefault.canRead(engine)) return defaultVersion;
+  if (familyDefault._canRead(engine)) return defaultVersion;
   return secureVersion(newestLine(family));
 }
 

@@ -91,7 +91,8 @@ export class Engine {
 
   /**
    * A custom image, for example from a private registry or with extra modules. Like the official
-   * images, it must contain the Redis or Valkey binaries and a shell.
+   * images, it must contain the Redis or Valkey binaries, and either BusyBox or these programs: sh,
+   * coreutils, grep, sed, awk, flock, tar and find. Hardened images often lack some.
    *
    * @throws if the image has neither tag nor digest, the family is unknown, or the version is
    * invalid or too old
@@ -135,8 +136,10 @@ export class Engine {
   /**
    * Whether this engine can load data written by another engine. A version newer than all known
    * versions is assumed to read every data format of its own family.
+   *
+   * @internal
    */
-  public canRead(other: Engine): boolean {
+  public _canRead(other: Engine): boolean {
     return canReadFormat(this.readableFormats, other.writtenFormat);
   }
 

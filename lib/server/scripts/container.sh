@@ -13,13 +13,19 @@ prepare_container() {
   trap exit TERM # PID 1 ignores signals that it has no handler for
   # Kubernetes leaves the reference to a variable unexpanded if it does not know the Service.
   case $MEMBERS in
-    *SERVICE_HOST*) die "a Service is missing, or enableServiceLinks is off: $MEMBERS" ;;
+    *SERVICE_HOST*) cannot_start "a Service is missing, or enableServiceLinks is off: $MEMBERS" ;;
   esac
   case $1 in
     /data*) halt_extra_pod ;; # only the pods of a StatefulSet have that volume
   esac
   copy_passwords
   lock_directory "$1"
+}
+
+# Exits as a shell does if it can't run a program, so that `status` does not suspect the data.
+cannot_start() {
+  log "$*"
+  exit 126
 }
 
 # A StatefulSet can be given more pods than MEMBERS lists. Each would be a server of its own.
@@ -35,7 +41,7 @@ halt_extra_pod() {
 # A mounted Secret changes under a running pod. The servers keep the pod's first passwords.
 copy_passwords() {
   if [ -d "$MOUNTED" ] && [ ! -d "$PASSWORDS" ]; then
-    is_password "$MOUNTED/default" || die 'the password in the Secret is empty'
+    is_password "$MOUNTED/default" || cannot_start 'the password in the Secret is empty'
     mkdir -p "$PASSWORDS.new"
     cp -f "$MOUNTED"/* "$PASSWORDS.new"
     mv "$PASSWORDS.new" "$PASSWORDS"
@@ -47,7 +53,7 @@ copy_passwords() {
 # The kernel frees the lock however the container ends.
 lock_directory() {
   mkdir -p "$1"
-  touch "$1/lock" || die "user $(id -u) can't write to the volume"
+  touch "$1/lock" || cannot_start "user $(id -u) can't write to the volume"
   cd "$1" || exit 1
   exec 9>> lock
   flock -n 9 || log 'waiting: another pod uses the volume, or it has no locks'

@@ -21,7 +21,7 @@ export interface AclProps {
   readonly internalKey?: string;
 
   /**
-   * The application users. By default, `redis.connect()` uses the first one. In Python, pass
+   * The application users. With several, `connect()` needs the name of one. In Python, pass
    * `AclUserProps(...)`. In a plain dict, fields such as `readable_keys` are ignored.
    *
    * @default - one user, `app`, with access to all keys and channels and its password in the
@@ -55,14 +55,14 @@ export interface AclUserProps {
   readonly secret?: INamedSecret | string;
 
   /**
-   * The Secret key that holds the user's password. An optional `<key>-other` key holds a second
-   * valid password, for rotation.
+   * The Secret key that holds the user's password. An optional `<passwordKey>-other` key holds a
+   * second valid password, for rotation.
    *
    * @default - `<username>-password`
    * @limit secretKey
    * @constraint a key that holds no other password of this release
    */
-  readonly key?: string;
+  readonly passwordKey?: string;
 
   /**
    * The commands that the user may run.

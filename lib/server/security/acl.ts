@@ -34,7 +34,7 @@ export interface ApplicationUser {
 
 const DEFAULT_APPLICATION_USER: AclUserProps = {
   name: 'app',
-  key: DEFAULT_PASSWORD_KEY,
+  passwordKey: DEFAULT_PASSWORD_KEY,
   keys: ['*'],
   channels: ['*'],
 };
@@ -68,7 +68,7 @@ function resolveUser(path: string, user: AclUserProps, defaultSecret: string): A
     name: user.name,
     secret: {
       name: secretName(user.secret ?? defaultSecret),
-      key: user.key ?? userPasswordKey(user.name),
+      key: user.passwordKey ?? userPasswordKey(user.name),
     },
     mayLogInToRedis: rights.onRedis,
     listedRules: rights.listed,

@@ -29,7 +29,7 @@ const SEPARATE_KEY_FIX = "give the user its own key, like '<name>-password', or 
 export function checkSecretKeys(internalKey: SecretReference, userKeys: SecretReference[]): void {
   checkNotComponentKey('auth.internalKey', internalKey, internalKey.name);
   for (const [index, userKey] of userKeys.entries()) {
-    checkNotComponentKey(`auth.users[${index}].key`, userKey, internalKey.name);
+    checkNotComponentKey(`auth.users[${index}].passwordKey`, userKey, internalKey.name);
   }
   checkNotInternalKey(internalKey, userKeys);
   checkKeysUnique(userKeys);
@@ -53,7 +53,7 @@ function checkNotInternalKey(internalKey: SecretReference, userKeys: SecretRefer
   const index = userKeys.findIndex((userKey) => sharePassword(userKey, internalKey));
   if (index < 0) return;
   refuse({
-    prop: `auth.users[${index}].key`,
+    prop: `auth.users[${index}].passwordKey`,
     reason: "this is the release's own password, so the application could run any command",
     got: userKeys[index].key,
     allowed:
@@ -67,7 +67,7 @@ function checkKeysUnique(userKeys: SecretReference[]): void {
   const index = indexOfDuplicate(userKeys.map(({ name, key }) => `${name}/${key}`));
   if (index < 0) return;
   refuse({
-    prop: `auth.users[${index}].key`,
+    prop: `auth.users[${index}].passwordKey`,
     reason: "this key holds another user's password, so each could log in as the other",
     got: userKeys[index].key,
     allowed: 'a different key or Secret for each user',
@@ -80,7 +80,7 @@ function checkNotSecondKey(userKeys: SecretReference[]): void {
   const index = userKeys.findIndex((userKey) => secondKeys.some((key) => isSameKey(key, userKey)));
   if (index < 0) return;
   refuse({
-    prop: `auth.users[${index}].key`,
+    prop: `auth.users[${index}].passwordKey`,
     reason:
       "this key holds another user's second password, so one password would be valid for both " +
       'users',

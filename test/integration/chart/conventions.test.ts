@@ -119,7 +119,7 @@ test.concurrent.each(
 });
 
 test("a parent's variables name a host, and stay the same when one server grows", async () => {
-  const connect = { prefix: 'MY_' };
+  const connect = { prefix: 'MY_', style: 'host' };
   const env = await readParentEnv(connect, { members: 1 });
   expect(env).toContainEqual({ name: 'MY_REDIS_HOST', value: 'redis-queue-master.shop.svc' });
   expect(await readParentEnv(connect, { members: 3, proxy: {} })).toEqual(env);

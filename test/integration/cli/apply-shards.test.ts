@@ -43,6 +43,19 @@ test.each([false, true])('fewer shards are drained first (no exec: %s)', async (
   expect(text).toMatch(/delete pvc( data-redis-shard[34]-[01]){4}(?! data)/);
 });
 
+test('after kubectl has applied fewer shards, diff asks for drainingShards', async () => {
+  await install();
+  const managerOfThree = cluster.find('Deployment', 'redis-manager').spec;
+  await succeed({ shards: 4 });
+  cluster.find('Deployment', 'redis-manager').spec = managerOfThree;
+  const { code, output } = await run(['diff', write({})]);
+  expect(code).toBe(2);
+  expect(output).toMatch(/drainingShards:\s1/);
+  expect(output).not.toContain('delete');
+  await succeed({ drainingShards: 1 });
+  expect(cluster.slots).toEqual([...THREE, 0]);
+});
+
 test('the previous file removes a shard that never started', async () => {
   await install();
   cluster.haltedPod = 'redis-shard3-0';

@@ -240,7 +240,7 @@ test.each(['redis-7.0', 'redis-8.2', 'valkey-9.1'])(
         keys: ['*'],
         access: AclAccess.commands(['+@all', '-@dangerous', '-select']),
       },
-    ].map((user) => ({ ...user, key: user.name }));
+    ].map((user) => ({ ...user, passwordKey: user.name }));
     const passwords = Object.fromEntries(users.map((user) => [user.name, PASSWORD]));
     const props = {
       redis: {

@@ -146,7 +146,12 @@ test('a Redis 8.2 file replaces the data of Valkey shards, whose users are block
       membersPerShard: 1,
       auth: Auth.acl({ users }),
       tls: Tls.fromSecret('tls', { clientAuthentication: ClientAuthentication.REQUIRED }),
-      redisConfig: { 'rename-command FLUSHALL': '' },
+      redisConfig: {
+        'rename-command FLUSHALL': '',
+        'proto-max-bulk-len': '12mb',
+        'maxmemory-clients': '12mb',
+        'client-output-buffer-limit normal': '12mb 0 0',
+      },
     },
     secrets: {
       redis: { 'internal-password': PASSWORD, 'shop-password': 'shop', 'exporter-password': 'e' },
@@ -274,5 +279,51 @@ async function restoreLostShard(): Promise<void> {
   expect(readdirSync(store)).toEqual([file, 'cut.tar'].sort());
 }
 
-if (programFolder('rclone') === undefined) notRun('a lost shard: install rclone 1.65 or newer');
-else test('a lost shard comes back from a backup, and no backup lacks it', restoreLostShard);
+async function repairHalfMovedSlot(engine: string): Promise<void> {
+  const backup = { schedule: '@daily', to: BackupStore.volume('backups') };
+  const redis = { development: true, membersPerShard: 1, backup };
+  const [source, target] = await start({ engine: requireEngine(engine), redis });
+  const send = (member: number, command: string, ...args: (string | number)[]) =>
+    release.ask(member, (client) => client.call(command, ...args), PATIENT);
+  // Both keys are in slot 0.
+  await send(source, 'MSET', '{06S}a', 1, '{06S}b', 2);
+  await send(target, 'CLUSTER', 'SETSLOT', 0, 'IMPORTING', (await release.self(source)).id);
+  await send(source, 'CLUSTER', 'SETSLOT', 0, 'MIGRATING', (await release.self(target)).id);
+  await send(source, 'MIGRATE', addresses([target]), 6379, '{06S}a', 0, 20_000, 'AUTH', PASSWORD);
+  const store = mkdtempSync(join(folder, 'store-'));
+  const backUp = () => startJob(release, 'backup', { claims: { backups: store }, seconds: 180 });
+  expect(await backUp().ended).toMatchObject({
+    code: 1,
+    log: expect.stringContaining('half moved'),
+  });
+  expect(readdirSync(store)).toEqual([]);
+
+  // The cure that `status` prints.
+  await release.scriptMustSucceed(
+    source,
+    'cli.sh',
+    '--cluster',
+    'fix',
+    `${addresses([source])}:6379`,
+  );
+  await until(
+    'the manager has evened out the slots',
+    120,
+    async () => (await release.slots(source)) === 5461,
+  );
+  await release.settled();
+  expect(
+    await askingCluster(release.connection, (cluster) => cluster.mget('{06S}a', '{06S}b')),
+  ).toEqual(['1', '2']);
+  expect((await backUp().ended).message).toContain('"keys":2');
+}
+
+if (programFolder('rclone') === undefined)
+  notRun('backups of shards: install rclone 1.65 or newer');
+else {
+  test('a lost shard comes back from a backup, and no backup lacks it', restoreLostShard);
+  test.each(['valkey-9.1', 'redis-8.6'])(
+    '%s: no backup succeeds with a half-moved slot',
+    repairHalfMovedSlot,
+  );
+}

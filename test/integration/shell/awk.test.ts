@@ -43,9 +43,10 @@ const TABLES: Record<string, Table> = {
     variables: { start: 'file 9' },
     rows: {
       'lists its own slots': [
-        [node('a', 'myself,master', '0 2-5 [7->-b]'), node('b', 'master', '1')],
+        [node('a', 'myself,master', '0 2-5'), node('b', 'master', '1')],
         ['file 9 0,2-5'],
       ],
+      'keeps a half-moved slot': [[node('a', 'myself,master', '[7-<-b]')], ['file 9 [7-<-b]']],
       'skips a master without slots': [[node('a', 'myself,master')], []],
     },
   },

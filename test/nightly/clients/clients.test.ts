@@ -55,7 +55,7 @@ else {
   const longest = new Map<string, Record<Fault, number>>();
 
   function envStyle({ proxy, spring }: ClientProgram): EnvStyle {
-    if (proxy) return EnvStyle.PROXY;
+    if (proxy) return EnvStyle.HOST;
     return spring ? EnvStyle.SPRING : EnvStyle.SENTINEL;
   }
 

@@ -86,7 +86,7 @@ const service = one(
 const named = { name: 'writes', type: 'NodePort', nodePort: 30379 };
 
 const user = (name: string) => {
-  const login = { secret: `${name}-login`, key: `${name}-key` };
+  const login = { secret: `${name}-login`, passwordKey: `${name}-key` };
   return one(
     record({ name, access: one({ unrestricted: {} }, { discoveryOnly: {} }) }, login),
     record({ name, keys: ['*'] }, { channels: ['*'] }),
@@ -293,7 +293,7 @@ const SETTINGS = {
         }),
       ),
     },
-    { retention: 3, image: image('1.75') },
+    { retention: 3, rcloneImage: image('1.75') },
   ),
 };
 

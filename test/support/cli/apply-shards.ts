@@ -111,6 +111,7 @@ class ManagedCluster extends FakeCluster {
       slotsToMove: spare.reduce((sum, each) => sum + each, 0),
       straySlots: this.isHidden ? undefined : 0,
       manager: { state, text: state },
+      scaled: [],
       missingSecrets: [],
       problems: [],
       unhealthy: state === 'moving' || members.some(({ ready }) => !ready) ? 'busy' : undefined,

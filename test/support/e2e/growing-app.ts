@@ -1,5 +1,5 @@
 import { ApiObject } from 'cdk8s';
-import { Redis, type RedisProps } from '../../../lib';
+import { EnvStyle, Redis, type RedisProps } from '../../../lib';
 import { createChart } from '..';
 import type { ClusterRelease } from './release';
 
@@ -34,7 +34,7 @@ export async function applyWithApp(release: ClusterRelease, props: RedisProps): 
     metadata: { name: 'shop' },
     spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec } },
   });
-  redis.connect(app, { egress: true, waitForMaster: true });
+  redis.connect(app, { style: EnvStyle.HOST, egress: true, waitForMaster: true });
   await release.kubectl('apply --warnings-as-errors --validate=strict -f -', ...chart.toJson());
 }
 

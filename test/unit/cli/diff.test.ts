@@ -9,7 +9,9 @@ import { run } from '../../../cli';
 import { readReleases } from '../../../cli/release-file';
 import {
   Auth,
+  BackupStore,
   Engine,
+  EnvStyle,
   MaxmemoryPolicy,
   Redis,
   type RedisProps,
@@ -166,6 +168,13 @@ test('lists what an apply leaves behind', async () => {
   );
 });
 
+test('a change that takes something from clients ends with 2', async () => {
+  expect(await diff('proxy: {}', '')).toEqual({
+    output: expect.stringMatching(/^Removes: +the Service redis-master/m),
+    code: 2,
+  });
+});
+
 test('a release that leaves the file ends with 2', async () => {
   expect(await diff('---\nname: cache', '')).toEqual({
     output: expect.stringContaining('The release cache is removed.'),
@@ -203,13 +212,15 @@ function withApplication({ connects = true, ...props }: RedisProps & { connects?
   const chart = new Chart(app, 'shop', { namespace: 'shop' });
   const redis = new Redis(chart, 'redis', props);
   const web = new Deployment(chart, 'web', { containers: [{ image: 'web' }] });
-  if (connects) redis.connect(web, { user: props.auth && 'a' });
+  if (connects)
+    redis.connect(web, { user: props.auth && 'a', style: props.proxy && EnvStyle.HOST });
   return written(app.synthYaml());
 }
 
 const ROLLS = 'pause.*3 members.*no risk.*none';
 const EVICTS_ANY = { maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU };
 const EVICTS_VOLATILE = { maxmemoryPolicy: MaxmemoryPolicy.VOLATILE_LRU };
+const BACKUP = { schedule: '@daily', to: BackupStore.volume('backups') };
 const CACHE = { members: 1, storage: RedisStorage.emptyDir() };
 
 const users = (...names: string[]) => ({
@@ -237,6 +248,8 @@ test.each<[string, object, object?]>([
   ['stop once.*1 member.*no risk.*none', { proxy: {} }, { members: 1 }],
   ['not enough.*stop once.*new connection.*web', {}, { members: 1 }],
   ['pause.*cannot read', {}, { engine: Engine.redis('7.2') }],
+  ['Data: .*deletes older', { backup: { ...BACKUP, retention: 2 } }, { backup: BACKUP }],
+  ['Data: +no longer backed up', {}, { backup: BACKUP }],
   ['pause.*evicted', EVICTS_ANY],
   ['pause.*evicted', EVICTS_VOLATILE],
   ['pause.*evicted', EVICTS_ANY, EVICTS_VOLATILE],

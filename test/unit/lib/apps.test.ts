@@ -49,7 +49,10 @@ describe('a shop', () => {
     new kplus.Deployment(chart, name, { metadata: { name }, ...props });
 
   const web = deployment('web');
-  web.addContainer({ image: 'web:1', envVariables: connection.envVariables() });
+  web.addContainer({
+    image: 'web:1',
+    envVariables: connection.envVariables({ style: EnvStyle.HOST }),
+  });
   web.connections.allowTo(redis);
   web.scheduling.colocate(redis);
 
@@ -59,7 +62,9 @@ describe('a shop', () => {
     env.addVariable('PASSWORD', kplus.EnvValue.fromSecretValue(connection.passwordSecret));
   redis.allowFrom(admin);
 
-  redis.connect(deployment('isolated', { isolate: true, containers: [{ image: 'worker:1' }] }));
+  redis.connect(deployment('isolated', { isolate: true, containers: [{ image: 'worker:1' }] }), {
+    style: EnvStyle.HOST,
+  });
   deployment('other', { containers: [{ image: 'other:1' }] });
 
   const network = new Network(app);
@@ -79,7 +84,7 @@ describe('a shop', () => {
   });
 
   test('gives its containers the connection', () => {
-    expect(pod('web').containers[0].env).toEqual(connection.env());
+    expect(pod('web').containers[0].env).toEqual(connection.env({ style: EnvStyle.HOST }));
     expect(pod('admin').containers[0].env).toEqual([
       {
         name: 'PASSWORD',
@@ -188,7 +193,7 @@ describe('a worker with two releases of one name from another repository', () =>
     containers: [{ image: 'worker:1' }, { name: 'logs', image: 'logs:1' }],
   });
   queue.connect(worker, { prefix: 'QUEUE_', waitForMaster: true });
-  cache.connect(worker, { prefix: 'CACHE_', style: EnvStyle.PROXY, waitForMaster: true });
+  cache.connect(worker, { prefix: 'CACHE_', style: EnvStyle.HOST, waitForMaster: true });
   worker.scheduling.separate(queue);
 
   // The other repository.
@@ -203,7 +208,7 @@ describe('a worker with two releases of one name from another repository', () =>
 
   test('waits for both, and then migrates', () => {
     expect(names(initContainers)).toEqual(['wait-for-redis-2', 'wait-for-redis', 'migrate']);
-    expect(initContainers[0].env).toEqual(cache.connection.env());
+    expect(initContainers[0].env).toEqual(cache.connection.env({ style: EnvStyle.HOST }));
     expect(initContainers[1].env).toEqual(queue.connection.env());
   });
 

@@ -63,7 +63,7 @@ describe('Redis.fromReleaseAttributes', () => {
     );
     expect(existing.connection.waitForMaster()).toEqual(connection.waitForMaster());
     for (const attribute of [
-      'address',
+      'sentinelHost',
       'port',
       'sentinelPort',
       'sentinels',
@@ -82,7 +82,7 @@ describe('Redis.fromReleaseAttributes', () => {
   test('is in the namespace of the chart by default', () => {
     expect(
       Redis.fromReleaseAttributes(createChart('shop'), 'redis', { name: 'redis' }).connection
-        .address,
+        .sentinelHost,
     ).toBe('redis.shop.svc');
   });
 

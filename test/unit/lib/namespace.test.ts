@@ -6,6 +6,7 @@ import { Construct } from 'constructs';
 import {
   Auth,
   BackupStore,
+  EnvStyle,
   ExternalRedis,
   Redis,
   RedisCluster,
@@ -55,7 +56,8 @@ describe('the namespace prop', () => {
       const chart = createChart(chartNamespace);
       const redis = create(chart, namespace);
       const client = deployment(chart, 'shop');
-      redis.connect(client, { egress: true });
+      if (redis instanceof Redis) redis.connect(client, { egress: true, style: EnvStyle.HOST });
+      else redis.connect(client, { egress: true });
       redis.allowFrom(
         new kplus.Pod(chart, 'job', {
           metadata: { namespace: 'video' },

@@ -6,6 +6,7 @@ import {
   BackupStore,
   type ConnectProps,
   Engine,
+  EnvStyle,
   Redis,
   RedisCluster,
   type RedisProps,
@@ -44,7 +45,10 @@ test('the default release has at most 700 lines', () => {
 
 test('has every configuration file, and none of our scripts', () => {
   const backup = { schedule: '@daily', to: BackupStore.volume('backups') };
-  const { chart, redis } = createShop({ proxy: {}, backup }, { waitForMaster: true });
+  const { chart, redis } = createShop(
+    { proxy: {}, backup },
+    { style: EnvStyle.HOST, waitForMaster: true },
+  );
   new RedisCluster(chart, 'cache', { backup });
   const yaml = Review.yaml(chart);
   const files = { ...redis.configMap.toJson().data, ...redis.proxy?.configMap.toJson().data };
@@ -68,6 +72,19 @@ test('shows that one of our scripts has changed', () => {
   expect(changed).toContainEqual(expect.stringMatching(/^\+ \(scripts\): /));
 });
 
+test('shortens our dashboards, unless a panel was patched', () => {
+  const metrics = { dashboard: {} };
+  const { chart, redis } = createShop({ metrics });
+  new Redis(chart, 'one', { members: 1, metrics });
+  new RedisCluster(chart, 'cache', { metrics });
+  expect(Review.yaml(chart).match(/dashboard omitted, hash \w+/g)).toHaveLength(3);
+  const patched = redis.dashboard
+    ?.toJson()
+    .data['shop-redis.json'].replace(/"panels":.*?"expr":"/, '$&patched_');
+  redis.dashboard?.addJsonPatch(JsonPatch.replace('/data/shop-redis.json', patched));
+  expect(Review.yaml(chart)).toContain('patched_');
+});
+
 test('shows a user who gets all keys', () => {
   const withKeys = (keys: string[]) => review({ auth: Auth.acl({ users: [{ name: 'a', keys }] }) });
   const changed = listChangedLines(withKeys(['order:*']), withKeys(['*']));
@@ -76,7 +93,7 @@ test('shows a user who gets all keys', () => {
 
 test('a patch version changes at most 10 lines, none in the proxy or the application', () => {
   const [before, after] = ['8.2.10', '8.2.11'].map((version) =>
-    review({ engine: Engine.redis(version), proxy: {} }, {}),
+    review({ engine: Engine.redis(version), proxy: {} }, { style: EnvStyle.HOST }),
   );
   expect(listChangedLines(before, after).length).toBeLessThanOrEqual(10);
   const deployments = (yaml: string) => yaml.match(/^kind: Deployment$.*?(^---$|$(?!.))/gms);

@@ -133,7 +133,7 @@ test.each(all)('a token in %s', (path, type, make) => {
 
 test('a token as the namespace gets into the addresses, and into no ConfigMap', () => {
   const { redis, objects } = render({ proxy: {} }, 'redis', TOKEN);
-  expect(redis.connection.address).toBe(`redis.${TOKEN}.svc`);
+  expect(redis.connection.sentinelHost).toBe(`redis.${TOKEN}.svc`);
   expect(JSON.stringify(ofKind(objects, 'ConfigMap').map(({ data }) => data))).not.toContain(
     'Token[',
   );

@@ -150,7 +150,7 @@ it('the paths in the construct tree', () => {
 it('the addresses that clients know', () => {
   const { connection } = redis;
   const known = [
-    connection.address,
+    connection.sentinelHost,
     connection.port,
     connection.sentinelPort,
     connection.sentinels[0],

@@ -81,6 +81,21 @@ SHARD  SLOTS  KEYS  MEMORY         MASTER          NODE  REPLICAS        LAG
     expect((await run(['status'])).output).toMatch(/, now to shard 3$/m);
   });
 
+  it('names a half-moved slot, with which nothing is downloaded', async () => {
+    const fake = new ShardedCluster();
+    fake.member(1, 0).view = (text) => text.replace(/myself.*/, `$& [7-<-${fake.member(0, 0).id}]`);
+    const what = expect.stringContaining('slot 7 ');
+    const next = expect.stringContaining('--cluster fix 10.0.1.0:6379');
+    expect(await readStatus()).toMatchObject({ problems: [{ what, next }], code: 2 });
+    const download = await run(['backup', 'download', '--to', join(tmpdir(), 'open.tar')]);
+    expect(download).toMatchObject({ code: 1, stderr: what });
+  });
+
+  it('does not call a shard draining that the manager no longer lists', async () => {
+    new ShardedCluster(4, 3).problem = 'removed-shard: a shard above 2 still owns slots';
+    expect((await run(['status'])).output).not.toMatch(/draining|left to move|undefined/);
+  });
+
   it('names the command that brings a lost shard back', async () => {
     const fake = new ShardedCluster();
     const lost = fake.member(1, 0);

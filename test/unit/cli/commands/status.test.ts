@@ -647,6 +647,18 @@ test('an update does not hide why the only server is down', async () => {
   expect((await run(['status'])).output).toContain('waiting: the reason');
 });
 
+test.each([
+  { exitCode: 128, reason: 'StartError', message: '"sh": executable file not found in $PATH' },
+  { exitCode: 126, reason: 'Error' },
+])('a container that could not start needs no restore: %j', async (terminated) => {
+  const containerStatuses = [{ name: 'redis', restartCount: 3, state: { terminated } }];
+  const first = { '^logs': terminated.message ? '' : 'grep: not found' };
+  kubectl({ ...CRASHED_SERVER, pods: [{ conditions: [], containerStatuses }], first });
+  const { output } = await run(['status']);
+  expect(output).toContain('not found');
+  expect(output).not.toMatch(/restore|crashed/);
+});
+
 test('after that way back, the advice is to delete the pod that is still stuck', async () => {
   kubectl({ ...CRASHED_SERVER, ...updating });
   const { output } = await run(['status']);

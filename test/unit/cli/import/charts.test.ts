@@ -18,7 +18,7 @@ describe('the official Valkey chart', () => {
         acl: {
           secret: 'cache-users',
           internalKey: 'default',
-          users: [{ name: 'shop', key: 'shop', keys: ['shop:*'] }],
+          users: [{ name: 'shop', passwordKey: 'shop', keys: ['shop:*'] }],
         },
       },
     });
@@ -112,7 +112,7 @@ describe("the engine reads the chart's data", () => {
     );
     const [, name, tag] = /(redis|valkey):(.*)$/.exec(spec.template.spec.containers[0].image) ?? [];
     const factory = (each: string) => (each === 'redis' ? Engine.redis : Engine.valkey);
-    return factory(name)(tag).canRead(factory(family)(`${major}.${minor}`));
+    return factory(name)(tag)._canRead(factory(family)(`${major}.${minor}`));
   };
 
   test.each(LINES)('of $family $major.$minor', (line) => {

@@ -28,7 +28,7 @@ test('a Job runs on the nodes of the release, with the image of rclone that it i
   const backup = {
     schedule: '0 2 * * *',
     to,
-    image: `registry.example.com/rclone@sha256:${'a'.repeat(64)}`,
+    rcloneImage: `registry.example.com/rclone@sha256:${'a'.repeat(64)}`,
   };
   const spec = podSpec(find(objects({ placement, backup }), 'CronJob', 'redis-backup'));
   expect(spec).toMatchObject(placement);

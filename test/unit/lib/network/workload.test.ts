@@ -161,7 +161,7 @@ describe('egress', () => {
   ])('egress: true reaches the release and DNS, and nothing else, after %s', (_, restrict) => {
     const { app, redis, chart } = setUp({ ...CLOSED, proxy: {} }, ['shop', 'billing']);
     const deployment = new kplus.Deployment(chart, 'web', plus('web'));
-    redis.connect(deployment, { egress: true });
+    redis.connect(deployment, { egress: true, style: EnvStyle.HOST });
     restrict(chart, deployment);
     const network = new Network(app);
     const web = network.pod('web');
@@ -245,7 +245,7 @@ test('egress policies have different names without name hashes', () => {
   const redis = new Redis(data, 'shop-session-cache', { proxy: {} });
   const chart = new Chart(app, 'shop', { namespace: 'shop', disableResourceNameHashes: true });
   for (const id of ['checkout-web', 'checkout-api'])
-    redis.connect(plain('Job', { template })(chart, id), { egress: true, style: EnvStyle.PROXY });
+    redis.connect(plain('Job', { template })(chart, id), { egress: true, style: EnvStyle.HOST });
   const policies = Testing.synth(chart).filter(({ kind }) => kind === 'NetworkPolicy');
   expect(new Set(policies.map(({ metadata }) => metadata.name)).size).toBe(2);
 });
@@ -294,7 +294,7 @@ describe('refuses', () => {
     ['the release itself', (redis) => redis.connect(redis), /is part of a release/],
     [
       'the proxy of the release',
-      (redis) => redis.connect(redis.proxy as IConstruct),
+      (redis) => redis.connect(redis.proxy as IConstruct, { style: EnvStyle.HOST }),
       /^connect: .* part of a release/,
       [{ proxy: {} }],
     ],

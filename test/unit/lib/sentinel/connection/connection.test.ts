@@ -11,7 +11,7 @@ describe('connection', () => {
     const { connection } = render({ masterName: 'orders' }, 'cache', 'shop').redis;
     expect(connection).toMatchObject({
       serviceName: 'cache',
-      address: 'cache.shop.svc',
+      sentinelHost: 'cache.shop.svc',
       sentinels: [0, 1, 2].map((ordinal) => `cache-${ordinal}.shop.svc:26379`),
       masterName: 'orders',
     });
@@ -35,16 +35,26 @@ describe('connection', () => {
     ]);
   });
 
-  it.each([{ proxy: {} }, { members: 1 }])('gives a host and a URL by default: %j', (props) => {
+  it.each([
+    ['SENTINEL', {}],
+    ['HOST', { members: 1 }],
+  ] as const)('needs a style with a proxy, and %s keeps the variables of %j', (name, before) => {
+    const { connection } = render({ proxy: {} }).redis;
+    expect(refusal(() => connection.env())).toContain(`EnvStyle.${name} } to keep`);
+    expect(connection.env({ style: EnvStyle[name] })).toEqual(
+      render(before).redis.connection.env(),
+    );
+  });
+
+  it.each([{ proxy: {} }, { members: 1 }])('gives a host and a URL: %j', (props) => {
     const { connection } = render(props, 'redis', 'shop').redis;
     expect(connection.masterAddress).toBe('redis-master.shop.svc');
-    expect(connection.env({ style: EnvStyle.PROXY })).toEqual(connection.env());
     expect(connection.env({ style: EnvStyle.SPRING })).toEqual([
       { name: 'SPRING_DATA_REDIS_HOST', value: 'redis-master.shop.svc' },
       { name: 'SPRING_DATA_REDIS_PORT', value: '6379' },
       secret('SPRING_DATA_REDIS_PASSWORD'),
     ]);
-    expect(connection.env({ prefix: 'CACHE_', database: 2 })).toEqual([
+    expect(connection.env({ style: EnvStyle.HOST, prefix: 'CACHE_', database: 2 })).toEqual([
       { name: 'CACHE_REDIS_HOST', value: 'redis-master.shop.svc' },
       { name: 'CACHE_REDIS_PORT', value: '6379' },
       secret('CACHE_REDIS_PASSWORD'),
@@ -66,7 +76,7 @@ describe('connection', () => {
 
   it('has no host with several members and no proxy', () => {
     expect(render().redis.connection.masterAddress).toBeUndefined();
-    expect(refusal(() => render().redis.connection.env({ style: EnvStyle.PROXY }))).toMatch(
+    expect(refusal(() => render().redis.connection.env({ style: EnvStyle.HOST }))).toMatch(
       /^env.style: the release has no proxy/,
     );
   });
@@ -81,7 +91,9 @@ describe('connection', () => {
 
 describe('connection with users', () => {
   const { connection } = render({
-    auth: Auth.acl({ users: [{ name: 'shop' }, { name: 'reports', secret: 'others', key: 'R' }] }),
+    auth: Auth.acl({
+      users: [{ name: 'shop' }, { name: 'reports', secret: 'others', passwordKey: 'R' }],
+    }),
   }).redis;
   const named = (env: { name: string }[]) =>
     Object.fromEntries(env.map((each) => [each.name, each]));

@@ -29,7 +29,7 @@ const TLS: Record<string, Tls> = {
     clientAuthentication: ClientAuthentication.REQUIRED,
   }),
 };
-const STYLES = [undefined, ...Object.values(EnvStyle)].filter((each) => each !== EnvStyle.SENTINEL);
+const STYLES = Object.values(EnvStyle).filter((each) => each !== EnvStyle.SENTINEL);
 
 /** The objects of an application in its own chart: a Deployment and its egress policy. */
 function application(settings: Settings, props: ConnectProps, isInSameApp: boolean): Manifest[] {

@@ -54,25 +54,14 @@ test('sentinels can name the source', () => {
 
 test('a source with TLS is found by its name, and checked by its own authority', () => {
   const service = ExternalRedis.server({ host: 'cache.example.com', tls: true });
-  expect(variables({ from: service })).toHaveProperty(
-    'SOURCE_OPTIONS',
-    '--tls --sni cache.example.com',
-  );
   const caSecret = { secret: 'old-ca', key: 'ca.pem' };
+  expect(variables({ from: service, caSecret })).toHaveProperty(
+    'SOURCE_OPTIONS',
+    '--tls --sni cache.example.com --cacert /run/secrets/source/ca.crt',
+  );
   expect(
     variables({ from: ExternalRedis.server({ host: '10.0.0.1', tls: true }), caSecret }),
   ).toHaveProperty(...['SOURCE_OPTIONS', '--tls --cacert /run/secrets/source/ca.crt']);
-});
-
-test.each<[boolean, CopyProps['caSecret'], number]>([
-  [true, undefined, 1],
-  [true, { secret: 'old-ca', key: 'ca.pem' }, 0],
-  [false, undefined, 0],
-])('warns if any public certificate would pass (TLS: %p, CA: %j)', (tls, caSecret, count) => {
-  const copy = { from: ExternalRedis.server({ host: 'old', tls }), caSecret };
-  expect(render({ copy }).redis.warnings.filter((text) => /hostname/.test(text))).toHaveLength(
-    count,
-  );
 });
 
 test.each<[string, Partial<CopyProps>, RedisProps, string]>([
@@ -83,6 +72,12 @@ test.each<[string, Partial<CopyProps>, RedisProps, string]>([
     'copy.caSecret',
   ],
   ['a release that follows another server', {}, { migration: { from } }, 'copy'],
+  [
+    'TLS without a CA, which ended in "certificate verify failed"',
+    { from: ExternalRedis.server({ host: 'old', tls: true }) },
+    {},
+    'copy.caSecret',
+  ],
   ['no source', { from: undefined }, {}, 'copy.from'],
 ])('fails with %s', (_, copy, props, prop) => {
   const text = refusal(() => copied({ from, ...copy }, props));

@@ -38,7 +38,7 @@ describe('Engine', () => {
   ])('%s %s reads the data of %s %s: %s', (family, version, otherFamily, otherVersion, reads) => {
     const of = (family: string, version: string) =>
       Engine.fromImage({ image, family: family as EngineFamily, version });
-    expect(of(family, version).canRead(of(otherFamily, otherVersion))).toBe(reads);
+    expect(of(family, version)._canRead(of(otherFamily, otherVersion))).toBe(reads);
   });
 
   it('takes a digest, also beside a tag', () => {

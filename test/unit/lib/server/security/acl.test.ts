@@ -44,7 +44,7 @@ describe('the release itself', () => {
   });
 
   it('has a file for each password, and an optional one for the second', () => {
-    const users = [{ name: 'shop' }, { name: 'reports', secret: 'others', key: 'R' }];
+    const users = [{ name: 'shop' }, { name: 'reports', secret: 'others', passwordKey: 'R' }];
     const { volumes } = render({
       auth: Auth.acl({ secret: 'mine', internalKey: 'own', users }),
     }).pod;

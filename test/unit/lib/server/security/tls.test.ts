@@ -101,7 +101,7 @@ describe('certificates by cert-manager', () => {
       ).redis;
       const { dnsNames } = certificate(namespace);
       const hosts = [
-        connection.address,
+        connection.sentinelHost,
         connection.tlsServerName,
         ...connection.sentinels.map((at) => at.split(':')[0]),
       ];

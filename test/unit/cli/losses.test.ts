@@ -1,0 +1,161 @@
+// An edit never silently takes something from an application: each example of the table of changes,
+// in both directions, with connected applications.
+
+import { Testing } from 'cdk8s';
+import { diffFiles, formatDiff, isApproved, type Manifests } from '../../../cli/operations/diff';
+import {
+  AclAccess,
+  type AclUserProps,
+  Auth,
+  EnvStyle,
+  k8s,
+  Peer,
+  Redis,
+  type RedisProps,
+  RedisServiceType,
+} from '../../../lib';
+import { findRefusal } from '../../../lib/internal';
+import { createChart, find, type Manifest, ofKind, podSpec } from '../../support';
+import { ON_MANIFESTS, SIBLINGS } from '../../support/cli/change-cases';
+import { SCENARIOS } from '../../support/servers/change-scenarios';
+import { reaches } from '../manifests/reachability';
+
+/** One application for each style, named after it. Synth may refuse some, which is not silent. */
+function renderShop(props: RedisProps): Manifests {
+  const chart = createChart('shop');
+  const redis = new Redis(chart, 'redis', props);
+  const manifests: Manifest[] = Testing.synth(chart);
+  const [user] = listUsers(manifests);
+  const applications: Manifest[] = [];
+  for (const style of [undefined, ...Object.values(EnvStyle)]) {
+    const name = style ?? 'plain';
+    const template = { spec: { containers: [{ name: 'app' }] } };
+    const spec = { schedule: '@daily', jobTemplate: { spec: { template } } };
+    const workload = style
+      ? new k8s.KubeDeployment(chart, name, {
+          metadata: { name },
+          spec: { selector: {}, template },
+        })
+      : new k8s.KubeCronJob(chart, name, { metadata: { name }, spec });
+    try {
+      redis.connect(workload, { style, user });
+      applications.push(workload.toJson());
+    } catch (error) {
+      if (!findRefusal(error)) throw error;
+    }
+  }
+  const file = { path: '-', spansNamespaces: false, isReleaseFile: false, warnings: [] };
+  return { ...file, manifests, applications, others: applications };
+}
+
+function listUsers(manifests: Manifest[]): string[] {
+  const acl = ofKind(manifests, 'ConfigMap').map(({ data }) => data['users.acl']);
+  return acl.join('\n').match(/(?<=^redis +)(?!default|members|exporter|proxy)\S+/gm) ?? [];
+}
+
+const PLACES = [
+  { name: 'a neighbor', namespace: 'shop' },
+  { name: 'a labeled neighbor', namespace: 'shop', labels: { app: 'shop' } },
+  { name: 'a stranger', namespace: 'keda', labels: { app: 'shop' } },
+  { name: 'a machine', address: '192.0.2.1' },
+];
+
+/** What clients have, each with a pattern for the verdict that would name its loss. */
+function listAssets(input: Manifests, applicationNames: string[]): Map<string, string> {
+  const manifests = input.manifests as Manifest[];
+  const assets = new Map<string, string>();
+  const add = (pattern: string) => assets.set(pattern, pattern);
+  for (const application of input.applications as Manifest<'Deployment'>[]) {
+    if (!applicationNames.includes(application.metadata.name)) continue;
+    for (const { name } of podSpec(application).containers[0].env)
+      add(`\\b${name}\\b[^;]* in \\w+ ${application.metadata.name}`);
+  }
+  const isForClients = ({ metadata }: Manifest) => !/-(metrics|restore)$/.test(metadata.name);
+  for (const { metadata, spec } of ofKind(manifests, 'Service').filter(isForClients)) {
+    const pattern = `Service ${metadata.name}(;|$)`;
+    for (const { port } of spec.ports) assets.set(`${metadata.name}:${port}`, pattern);
+    if (spec.type && spec.type !== 'ClusterIP') assets.set(`${metadata.name} outside`, pattern);
+  }
+  for (const user of listUsers(manifests)) add(`the user ${user}`);
+  const { labels } = find(manifests, 'StatefulSet').spec.template.metadata;
+  const member = { name: 'member', namespace: 'shop', labels };
+  for (const place of PLACES)
+    if (reaches(ofKind(manifests, 'NetworkPolicy'), place, member, 6379))
+      assets.set(place.name, 'access from');
+  return assets;
+}
+
+function diff(before: Manifests, after: Manifests) {
+  const comparison = diffFiles(before, after);
+  const [verdict] = formatDiff(comparison, after).split('\n\n');
+  return {
+    removes: /Removes:(.*)/s.exec(verdict)?.[1].replace(/\s+/g, ' ') ?? '',
+    isApproved: isApproved(comparison),
+    isImpossible: comparison.changes.plans[0].verdict === 'impossible',
+  };
+}
+
+function expectLossesNamed(before: Manifests, after: Manifests): void {
+  const verdict = diff(before, after);
+  if (verdict.isImpossible) return;
+  const names = after.applications.map(({ metadata }) => metadata.name);
+  const kept = listAssets(after, names);
+  for (const [asset, pattern] of listAssets(before, names)) {
+    if (kept.has(asset)) continue;
+    expect(verdict).toMatchObject({ removes: expect.stringMatching(pattern), isApproved: false });
+  }
+}
+
+/** The changes that other tests apply to real servers, unless they need those for their props. */
+const ON_SERVERS = SCENARIOS.flatMap(({ name, props = {}, changes }) => {
+  const steps = [props, ...changes.map(({ to }) => to)].filter((to) => typeof to !== 'function');
+  return steps.slice(1).map((to, index) => {
+    const before: RedisProps = Object.assign({}, ...steps.slice(0, index + 1));
+    return { name: `${name}, step ${index + 1}`, before, after: { ...before, ...to } };
+  });
+});
+
+test.each([...ON_MANIFESTS, ...SIBLINGS, ...ON_SERVERS])('$name, and back', (change) => {
+  const [before, after] = [change.before, change.after].map(renderShop);
+  expectLossesNamed(before, after);
+  expectLossesNamed(after, before);
+});
+
+const from = (...allowFrom: Peer[]) => ({ networkPolicy: { allowFrom } });
+const shop = (user: Partial<AclUserProps>) => ({
+  auth: Auth.acl({ users: [{ name: 'shop', keys: ['order:*'], ...user }] }),
+});
+const balanced = (loadBalancerSourceRanges?: string[]): RedisProps => ({
+  members: 1,
+  services: { master: { type: RedisServiceType.LOAD_BALANCER, loadBalancerSourceRanges } },
+});
+
+test.each<[string, RedisProps, RedisProps]>([
+  ["all pods in the release's namespace", {}, from(Peer.pods({ app: 'shop' }))],
+  ['all pods and addresses', { networkPolicy: { enabled: false } }, {}],
+  ['name=keda', from(Peer.pods(), Peer.podsIn('keda')), {}],
+  [
+    'app=shop in all namespaces',
+    from(Peer.podsAnywhere({ app: 'shop' })),
+    from(Peer.pods({ app: 'shop' })),
+  ],
+  ['192.0.2.0/24', from(Peer.pods(), Peer.addresses('192.0.2.0/24')), {}],
+  ['the load balancer', balanced(), { members: 1 }],
+  ['source range', balanced(), balanced(['192.0.2.0/24'])],
+  ['~order:*', shop({}), shop({ keys: ['order:old:*'] })],
+  ['~*', shop({ keys: ['*'] }), shop({})],
+  ['&news', shop({ channels: ['news'] }), shop({})],
+  [
+    '+set',
+    shop({ access: AclAccess.commands(['+get', '+set']) }),
+    shop({ access: AclAccess.commands(['+get']) }),
+  ],
+  ['the command KEYS', {}, { redisConfig: { 'rename-command KEYS': '' } }],
+])('names the loss of %s, and approves the way back', (loss, ...props) => {
+  const [wide, narrow] = props.map(renderShop);
+  expect(diff(wide, narrow)).toMatchObject({
+    removes: expect.stringContaining(loss),
+    isApproved: false,
+  });
+  expect(diff(narrow, wide)).toMatchObject({ removes: '', isApproved: true });
+});
