@@ -132,6 +132,17 @@ const RULES: Rule[] = [
     }),
   ],
   [
+    'the name fits a backup',
+    45,
+    46,
+    (length) => ({ name: 'a'.repeat(Number(length)), ...backup({}) }),
+  ],
+  ['the name fits a proxy', 49, 50, (length) => ({ name: 'a'.repeat(Number(length)), proxy: {} })],
+];
+
+/** The chart does not have these settings. */
+const LIBRARY_RULES: Rule[] = [
+  [
     "a backup's memory >= a member's",
     '1024Mi',
     '1023Mi',
@@ -143,17 +154,6 @@ const RULES: Rule[] = [
     '1023Mi',
     (size) => backup({ scratchVolume: { size } }),
   ],
-  [
-    'the name fits a backup',
-    45,
-    46,
-    (length) => ({ name: 'a'.repeat(Number(length)), ...backup({}) }),
-  ],
-  ['the name fits a proxy', 49, 50, (length) => ({ name: 'a'.repeat(Number(length)), proxy: {} })],
-];
-
-/** The chart does not have these settings. */
-const LIBRARY_RULES: Rule[] = [
   [
     'shards + drainingShards <= 32',
     29,

@@ -29,7 +29,10 @@ const RELEASES: Record<string, Values> = {
     proxy: {},
     metrics: { serviceMonitor: {}, alerts: {} },
     services: { client: balanced, master: balanced, replicas: balanced },
-    copy: { from: { 'ExternalRedis.server': { props: { host: 'old', tls: true } } } },
+    copy: {
+      from: { 'ExternalRedis.server': { props: { host: 'old', tls: true } } },
+      caSecret: { secret: 'old', key: 'ca.crt' },
+    },
     backup: { schedule: '@daily', to: store },
   },
   migrating: { masterName: 'mymaster', migration: { from } },
