@@ -97,11 +97,11 @@ export function describeConnection(release: RenderedRelease): string[][] {
   const { name, namespace, descriptor } = release;
   const tlsNote = descriptor.tls ? ', with TLS' : '';
   const logins = describeLogins(release, INTERNAL_USERS);
-  if (isOneServer(release)) {
-    const address = findMasterAddress(filterKind(release.objects, 'Service'));
-    return [['Host', `${address}${tlsNote}`], ...logins];
-  }
+  const address = findMasterAddress(filterKind(release.objects, 'Service'));
+  const host = ['Host', `${address}${originatesTls(release) ? '' : tlsNote}`];
+  if (isOneServer(release)) return [host, ...logins];
   return [
+    ...(hasMasterAddress(release) ? [host] : []),
     ['Sentinel', `${name}.${namespace}.svc:${SENTINEL_PORT}${tlsNote}`],
     ['Master name', String(masterName(release))],
     ...logins,

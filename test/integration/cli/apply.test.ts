@@ -974,6 +974,11 @@ test('rotate-password refuses a migration', async () => {
   expect(cluster.writes).toEqual([]);
 });
 
+test('an install with a proxy prints both ways to connect', async () => {
+  const { output } = await succeed({ proxy: {} });
+  expect(output).toMatch(/Host: +redis-master\.shop\.svc:6379\n +Sentinel:/);
+});
+
 describe('one server', () => {
   const grown = { members: 3, proxy: {} };
 
