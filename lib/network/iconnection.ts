@@ -42,7 +42,7 @@ export interface WaitForMasterProps {
 export interface CommonConnectProps extends CommonEnvProps {
   /**
    * The names of the containers and init containers that receive the environment variables,
-   * including the password.
+   * including the password. Synth throws if the workload has no container of such a name.
    *
    * @default - the first container and the init containers, but no sidecars
    */

@@ -17,6 +17,7 @@ import {
   releaseName,
   type StatefulSet,
 } from '../../kube';
+import { withoutDuplicates } from '../../lists';
 import {
   findRelease,
   findStatefulSets,
@@ -32,7 +33,7 @@ import type { Manifests } from './manifest-file';
 import { type Changes, compare, type Plan, restartsAll } from './plan';
 import { compareWithRunning, type GroupOnCluster } from './running';
 import { findKeptServiceSettings } from './takeover';
-import { isConnected } from './workloads';
+import { isConnected, listSecretCopies } from './workloads';
 
 export interface Comparison {
   readonly changes: Changes;
@@ -63,7 +64,11 @@ export function diffFiles(before: Manifests, after: Manifests): Comparison {
   return {
     changes,
     applications: pairObjects(before.applications, after.applications),
-    risks: [...findRemovalRisks(changes), ...findNamespaceRisks(changes)],
+    risks: [
+      ...findRemovalRisks(changes),
+      ...findNamespaceRisks(changes),
+      ...findSecretRisks(changes, before.applications, after.applications),
+    ],
   };
 }
 
@@ -93,7 +98,27 @@ export async function diffCluster(
   ];
   // The user may have rights only to the release.
   const compared = await dryRunOthers(kubectl, applications).catch(ignoreFailure());
-  return { changes, applications: compared ?? [], risks };
+  if (compared === undefined) return { changes, applications: [], risks };
+  const running = compared.map((pair) => pair.before);
+  const secretRisks = findSecretRisks(changes, running, applications);
+  return { changes, applications: compared, risks: [...risks, ...secretRisks] };
+}
+
+/** Compares the user's workloads, so it takes no right to read Secrets. */
+function findSecretRisks(
+  { plans }: Changes,
+  before: readonly KubeObject[],
+  after: readonly KubeObject[],
+): string[] {
+  return plans.flatMap(({ change }) => {
+    const inUse = listSecretCopies(before, change.before);
+    const needed = listSecretCopies(after, change.after).filter((copy) => !inUse.includes(copy));
+    return withoutDuplicates(needed).map(
+      (copy) =>
+        `Clients of ${change.after.name} cannot start without ${copy}. Unless you already have, ` +
+        `copy it from ${change.after.namespace} before you apply.`,
+    );
+  });
 }
 
 /**

@@ -4,6 +4,7 @@
 import { globCovers } from '../../../lib/internal';
 import {
   allContainers,
+  type Container,
   filterKind,
   findPodSpec,
   objectTitle,
@@ -21,7 +22,7 @@ type Service = Resources['services'];
 /** @param clients the workloads that connect to the release */
 export function listLosses(change: Change, clients: readonly Pair[]): string[] {
   return [
-    ...clients.flatMap(findLostVariables),
+    ...clients.flatMap(findLostSettings),
     ...listClientServices(change).flatMap((service) => findServiceLosses(service, change.after)),
     ...findLostUsers(change),
     ...findLostCommands(change),
@@ -33,19 +34,33 @@ function subtract<T>(items: readonly T[], others: readonly T[]): T[] {
   return items.filter((item) => !others.includes(item));
 }
 
-function findLostVariables({ before, after }: Pair): string[] {
+function findLostSettings({ before, after }: Pair): string[] {
   const lost: string[] = [];
-  for (const { name, env = [] } of allContainers(findPodSpec(after))) {
-    const old = allContainers(findPodSpec(before)).find((container) => container.name === name);
-    lost.push(...subtract(connectionVariables(old?.env ?? []), connectionVariables(env)));
+  for (const container of allContainers(findPodSpec(after))) {
+    const old = allContainers(findPodSpec(before)).find(({ name }) => name === container.name);
+    if (old) lost.push(...subtract(listSettings(old), listSettings(container)));
   }
   if (lost.length === 0) return [];
   return [`${withoutDuplicates(lost).join(', ')} in ${objectTitle(after)}`];
 }
 
-/** Those of `connect()` have this in their names, with any prefix and style. */
-const connectionVariables = (env: readonly { name: string }[]) =>
-  env.map(({ name }) => name).filter((name) => name.includes('REDIS_'));
+/** The variables of `connect()`, with any prefix and style, and the user and database in them. */
+function listSettings({ env = [] }: Container): string[] {
+  const variables = env.filter(({ name }) => name.includes('REDIS_'));
+  const findValue = (...names: string[]) => env.find(({ name }) => names.includes(name))?.value;
+  const settings = variables.map(({ name }) => name);
+  for (const { name, value } of variables) {
+    if (name.endsWith('REDIS_USERNAME')) settings.push(`the login as ${value} (${name})`);
+    const prefix = ADDRESS_VARIABLE.exec(name)?.[1];
+    if (prefix === undefined) continue;
+    const database = findValue(`${prefix}DB`, `${prefix}DATABASE`) ?? '0';
+    settings.push(`access to the keys of database ${database} (${prefix}*)`);
+  }
+  return settings;
+}
+
+/** Each connection has one of these. The group is the prefix of all its variables. */
+const ADDRESS_VARIABLE = /^(.*REDIS_)(HOST|SENTINEL_MASTER)$/;
 
 const listPorts = ({ spec }: Service) => (spec.ports ?? []).map(({ port }) => port);
 
@@ -96,21 +111,30 @@ function findLostUsers({ before, after, topology }: Change): string[] {
   if (!hasUsers(before)) return hasUsers(after) ? ['the user default'] : [];
   const losses: string[] = [];
   for (const user of subtract([...before.passwords.keys()], topology.internalUsers)) {
-    const rules = findNarrowedRules(readUsers(before).get(user), readUsers(after).get(user));
+    const rights = findLostRights(readUsers(before).get(user), readUsers(after).get(user));
     if (!after.passwords.has(user)) losses.push(`the user ${user}`);
-    else if (rules.length > 0) losses.push(`permissions of the user ${user} (${rules.join(' ')})`);
+    else if (rights.length > 0)
+      losses.push(`permissions of the user ${user} (${rights.join(', ')})`);
   }
   return losses;
 }
 
 /** The rules that no longer allow something, and those that newly deny something. */
-function findNarrowedRules(before: string[] = [], after: string[] = []): string[] {
+function findLostRights(before: string[] = [], after: string[] = []): string[] {
   const isDenial = (rule: string) => rule.startsWith('-');
   const revoked = before.filter(
     (rule) => !isDenial(rule) && !after.some((wider) => grants(wider, rule)),
   );
+  // `readOnly()` lists what it allows, and the wider presets what they deny, so these rules differ
+  // without a loss. Only the patterns can be compared.
+  const patterns = revoked.filter((rule) => !rule.startsWith('+'));
+  if (onlyReads(before) && after.includes('+@all')) return patterns;
+  if (before.includes('+@all') && onlyReads(after)) return ['all writes', ...patterns];
   return [...revoked, ...subtract(after, before).filter(isDenial)];
 }
+
+const onlyReads = (rules: string[]) =>
+  rules.includes('+@read') && !rules.some((rule) => rule.startsWith('~'));
 
 /** `~order:*` grants `~order:old:*`, and the read-only `%R~order:*`. */
 function grants(wider: string, rule: string): boolean {

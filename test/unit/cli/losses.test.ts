@@ -7,6 +7,7 @@ import {
   AclAccess,
   type AclUserProps,
   Auth,
+  type ConnectProps,
   EnvStyle,
   k8s,
   Peer,
@@ -44,6 +45,10 @@ function renderShop(props: RedisProps): Manifests {
       if (!findRefusal(error)) throw error;
     }
   }
+  return toFile(manifests, applications);
+}
+
+function toFile(manifests: Manifest[], applications: Manifest[]): Manifests {
   const file = { path: '-', spansNamespaces: false, isReleaseFile: false, warnings: [] };
   return { ...file, manifests, applications, others: applications };
 }
@@ -150,6 +155,7 @@ test.each<[string, RedisProps, RedisProps]>([
     shop({ access: AclAccess.commands(['+get', '+set']) }),
     shop({ access: AclAccess.commands(['+get']) }),
   ],
+  ['all writes', shop({}), shop({ access: AclAccess.readOnly() })],
   ['the command KEYS', {}, { redisConfig: { 'rename-command KEYS': '' } }],
 ])('names the loss of %s, and approves the way back', (loss, ...props) => {
   const [wide, narrow] = props.map(renderShop);
@@ -158,4 +164,45 @@ test.each<[string, RedisProps, RedisProps]>([
     isApproved: false,
   });
   expect(diff(narrow, wide)).toMatchObject({ removes: '', isApproved: true });
+});
+
+function renderWorker(connect: ConnectProps, namespace = 'shop', secret = 'redis'): Manifests {
+  const chart = createChart('shop');
+  const users = ['web', 'worker'].map((name) => ({ name, keys: [`${name}:*`], secret }));
+  const redis = new Redis(chart, 'redis', { proxy: {}, auth: Auth.acl({ users }) });
+  const manifests: Manifest[] = Testing.synth(chart);
+  const labels = { app: 'worker' };
+  const worker = new k8s.KubeDeployment(chart, 'worker', {
+    metadata: { name: 'worker', namespace },
+    spec: {
+      selector: { matchLabels: labels },
+      template: { metadata: { labels }, spec: { containers: [{ name: 'app' }] } },
+    },
+  });
+  redis.connect(worker, { user: 'worker', style: EnvStyle.HOST, ...connect });
+  return toFile(manifests, [worker.toJson()]);
+}
+
+describe.each(Object.values(EnvStyle))('an edit of connect() with the style %s', (style) => {
+  test.each<[string, ConnectProps, ConnectProps]>([
+    ['database 0', {}, { database: 1 }],
+    ['database 2', { database: 2, prefix: 'JOBS_' }, { database: 3, prefix: 'JOBS_' }],
+    ['login as worker', {}, { user: 'web' }],
+    ['^$', {}, { database: 0 }],
+  ])('removes /%s/', (loss, ...options) => {
+    const [before, after] = options.map((connect) => renderWorker({ ...connect, style }));
+    expect(diff(before, after).removes).toMatch(new RegExp(loss));
+  });
+});
+
+test('names a Secret that a client in another namespace did not need before', () => {
+  const [near, far] = [renderWorker({}), renderWorker({}, 'jobs')];
+  expect(diffFiles(near, far).risks).toEqual([
+    expect.stringContaining('worker-password of the Secret redis in jobs'),
+  ]);
+  expect(diffFiles(far, renderWorker({}, 'jobs', 'own')).risks).toEqual([
+    expect.stringContaining('Secret own in jobs'),
+  ]);
+  expect(diffFiles(far, far).risks).toEqual([]);
+  expect(diffFiles(far, near).risks).toEqual([]);
 });
