@@ -62,7 +62,7 @@ export async function findMissingSecrets({
  * The required keys that a Secret lacks, or only its name if it does not exist. Undefined if it has
  * all of them, or can't be read.
  */
-async function findMissingKeys(
+export async function findMissingKeys(
   kubectl: Kubectl,
   secret: string,
   requiredKeys: readonly string[],

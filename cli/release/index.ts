@@ -1,5 +1,5 @@
 export * from './backups';
-export { readLogTail, readWarning } from './causes';
+export { findMissingKeys, readLogTail, readWarning } from './causes';
 export * from './conf';
 export * from './descriptor';
 export * from './discovery';

@@ -17,7 +17,6 @@ import {
   releaseName,
   type StatefulSet,
 } from '../../kube';
-import { withoutDuplicates } from '../../lists';
 import {
   findRelease,
   findStatefulSets,
@@ -27,13 +26,14 @@ import {
   releaseSelector,
 } from '../../release';
 import { readStatus, replacesPods } from '../../topology';
+import { findClientRisks, readClientRisks } from './client-risks';
 import { dryRun, dryRunOthers, readInstalled } from './cluster';
 import { listLosses } from './losses';
 import type { Manifests } from './manifest-file';
 import { type Changes, compare, type Plan, restartsAll } from './plan';
 import { compareWithRunning, type GroupOnCluster } from './running';
 import { findKeptServiceSettings } from './takeover';
-import { isConnected, listSecretCopies } from './workloads';
+import { isConnected } from './workloads';
 
 export interface Comparison {
   readonly changes: Changes;
@@ -67,7 +67,7 @@ export function diffFiles(before: Manifests, after: Manifests): Comparison {
     risks: [
       ...findRemovalRisks(changes),
       ...findNamespaceRisks(changes),
-      ...findSecretRisks(changes, before.applications, after.applications),
+      ...changes.plans.flatMap(({ change }) => findClientRisks(change, before, after)),
     ],
   };
 }
@@ -75,9 +75,10 @@ export function diffFiles(before: Manifests, after: Manifests): Comparison {
 /** @param allowsNew whether the user has confirmed that a release that is not installed is new */
 export async function diffCluster(
   kubectl: Kubectl,
-  { manifests, applications }: Manifests,
+  input: Manifests,
   allowsNew: boolean,
 ): Promise<Comparison> {
+  const { manifests, applications } = input;
   const before = await readInstalled(kubectl, manifests);
   const after = await dryRun(kubectl, before, manifests);
   const unsettled = await readUnsettledGroups(kubectl, before, after);
@@ -87,6 +88,9 @@ export async function diffCluster(
   const pruning = await findPruningRisks(kubectl, before, after);
   const lockouts = await Promise.all(changes.plans.map((plan) => findLockoutRisks(kubectl, plan)));
   const renames = allowsNew ? [] : await findRenameRisks(kubectl, newReleases, after);
+  const clientRisks = await Promise.all(
+    changes.plans.map(({ change }) => readClientRisks(kubectl, change, input)),
+  );
   const risks = [
     ...findRemovalRisks(changes),
     ...pruning,
@@ -95,30 +99,11 @@ export async function diffCluster(
     ...newReleases.flatMap(findReusedClaimRisks),
     ...lockouts.flat(),
     ...renames,
+    ...clientRisks.flat(),
   ];
   // The user may have rights only to the release.
   const compared = await dryRunOthers(kubectl, applications).catch(ignoreFailure());
-  if (compared === undefined) return { changes, applications: [], risks };
-  const running = compared.map((pair) => pair.before);
-  const secretRisks = findSecretRisks(changes, running, applications);
-  return { changes, applications: compared, risks: [...risks, ...secretRisks] };
-}
-
-/** Compares the user's workloads, so it takes no right to read Secrets. */
-function findSecretRisks(
-  { plans }: Changes,
-  before: readonly KubeObject[],
-  after: readonly KubeObject[],
-): string[] {
-  return plans.flatMap(({ change }) => {
-    const inUse = listSecretCopies(before, change.before);
-    const needed = listSecretCopies(after, change.after).filter((copy) => !inUse.includes(copy));
-    return withoutDuplicates(needed).map(
-      (copy) =>
-        `Clients of ${change.after.name} cannot start without ${copy}. Unless you already have, ` +
-        `copy it from ${change.after.namespace} before you apply.`,
-    );
-  });
+  return { changes, applications: compared ?? [], risks };
 }
 
 /**

@@ -156,6 +156,6 @@ function findLostPeers({ before, after, topology }: Change): string[] {
   const kept = listPeers(after);
   const lost = listPeers(before).filter((peer) => !kept.some((outer) => covers(outer, peer)));
   return withoutDuplicates(lost.map(describePeers)).map(
-    (peers) => `access from ${peers}, unless the NetworkPolicy names them otherwise`,
+    (peers) => `access from ${peers}, unless connect() or allowFrom still allows them`,
   );
 }

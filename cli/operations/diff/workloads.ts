@@ -1,13 +1,6 @@
-// The workloads of a release, and the user's applications that connect to it.
+// Which workloads restart: those of a release, and the user's applications that connect to it.
 
-import {
-  allContainers,
-  filterKind,
-  findPodSpec,
-  type KubeObject,
-  type Pair,
-  secretUses,
-} from '../../kube';
+import { allContainers, filterKind, findPodSpec, type KubeObject, type Pair } from '../../kube';
 import type { RenderedRelease } from '../../release';
 import { differences } from './differences';
 
@@ -32,19 +25,4 @@ export function isConnected(
   const host = new RegExp(`(^|[@/])(${services.join('|')})(\\.${namespace}\\b|:\\d|$)`);
   const variables = allContainers(findPodSpec(workload)).flatMap(({ env }) => env ?? []);
   return variables.some(({ value = '' }) => host.test(value));
-}
-
-/** What clients in other namespaces need copies of: a pod can't read a Secret across namespaces. */
-export function listSecretCopies(workloads: readonly KubeObject[], release: RenderedRelease) {
-  const ownSecrets = secretUses(release.pod).map(({ name }) => name);
-  const copies: string[] = [];
-  for (const workload of workloads) {
-    const { namespace } = workload.metadata;
-    if (namespace === release.namespace || !isConnected(workload, release)) continue;
-    for (const { name, keys } of secretUses(findPodSpec(workload))) {
-      if (!ownSecrets.includes(name)) continue;
-      copies.push(...keys.map((key) => `the key ${key} of the Secret ${name} in ${namespace}`));
-    }
-  }
-  return copies;
 }

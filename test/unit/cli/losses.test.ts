@@ -2,7 +2,9 @@
 // in both directions, with connected applications.
 
 import { Testing } from 'cdk8s';
+import { Kubectl, subtractObjects } from '../../../cli/kube';
 import { diffFiles, formatDiff, isApproved, type Manifests } from '../../../cli/operations/diff';
+import { readClientRisks } from '../../../cli/operations/diff/client-risks';
 import {
   AclAccess,
   type AclUserProps,
@@ -18,6 +20,7 @@ import {
 import { findRefusal } from '../../../lib/internal';
 import { createChart, find, type Manifest, ofKind, podSpec } from '../../support';
 import { ON_MANIFESTS, SIBLINGS } from '../../support/cli/change-cases';
+import { fakeKubectl } from '../../support/cli/kubectl';
 import { SCENARIOS } from '../../support/servers/change-scenarios';
 import { reaches } from '../manifests/reachability';
 
@@ -180,7 +183,10 @@ function renderWorker(connect: ConnectProps, namespace = 'shop', secret = 'redis
     },
   });
   redis.connect(worker, { user: 'worker', style: EnvStyle.HOST, ...connect });
-  return toFile(manifests, [worker.toJson()]);
+  return {
+    ...toFile(manifests, [worker.toJson()]),
+    others: subtractObjects(Testing.synth(chart), manifests),
+  };
 }
 
 describe.each(Object.values(EnvStyle))('an edit of connect() with the style %s', (style) => {
@@ -205,4 +211,29 @@ test('names a Secret that a client in another namespace did not need before', ()
   ]);
   expect(diffFiles(far, far).risks).toEqual([]);
   expect(diffFiles(far, near).risks).toEqual([]);
+});
+
+test('names the egress policy that a client loses, but not one that is replaced', () => {
+  const isolated = renderWorker({ egress: true });
+  expect(diffFiles(isolated, renderWorker({})).risks).toEqual([
+    expect.stringContaining('NetworkPolicy deployment.worker.egress-to.redis'),
+  ]);
+  const withSentinel = renderWorker({ egress: true, style: EnvStyle.SENTINEL });
+  expect(diffFiles(isolated, withSentinel).risks).toEqual([]);
+});
+
+test('on the cluster, names both until the Secret has the key and the policy is gone', async () => {
+  const [before, after] = [renderWorker({ egress: true }, 'jobs'), renderWorker({}, 'jobs')];
+  const [{ change }] = diffFiles(before, after).changes.plans;
+  const readRisks = (key: string, items: object[]) => {
+    fakeKubectl(({ line }) =>
+      line.includes('secret') ? `keys: ${key}` : JSON.stringify({ items }),
+    );
+    return readClientRisks(new Kubectl({}), change, after);
+  };
+  expect(await readRisks('web-password', before.others)).toEqual([
+    expect.stringContaining('worker-password'),
+    expect.stringContaining('egress-to'),
+  ]);
+  expect(await readRisks('worker-password', [])).toEqual([]);
 });

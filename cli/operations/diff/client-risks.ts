@@ -1,0 +1,95 @@
+// What connected workloads need besides the release: copies of its Secrets, and a way out.
+
+import {
+  filterKind,
+  findPodSpec,
+  ignoreFailure,
+  type Kubectl,
+  type KubeObject,
+  objectTitle,
+  secretUses,
+} from '../../kube';
+import { withoutDuplicates } from '../../lists';
+import { findMissingKeys, type RenderedRelease } from '../../release';
+import type { Change } from '../../topology';
+import type { Manifests } from './manifest-file';
+import { isConnected } from './workloads';
+
+/** A key that a client needs in its own namespace, because a pod can't read a Secret in another. */
+interface SecretCopy {
+  readonly namespace?: string;
+  readonly secret: string;
+  readonly key: string;
+}
+
+export function findClientRisks(change: Change, before: Manifests, after: Manifests): string[] {
+  const known = listSecretCopies(change.before, before).map(describeSecretRisk);
+  const needed = listSecretCopies(change.after, after).map(describeSecretRisk);
+  return withoutDuplicates([
+    ...needed.filter((risk) => !known.includes(risk)),
+    ...findEgressRisks(change.after, before.others, after),
+  ]);
+}
+
+/** Like `findClientRisks`, on the cluster. It skips what the user may not read. */
+export async function readClientRisks(
+  kubectl: Kubectl,
+  { after: release }: Change,
+  input: Manifests,
+): Promise<string[]> {
+  const risks: string[] = [];
+  for (const copy of listSecretCopies(release, input)) {
+    const missing = await findMissingKeys(kubectl.in(copy.namespace), copy.secret, [copy.key]);
+    if (missing) risks.push(describeSecretRisk(copy));
+  }
+  const namespaces = listClients(release, input).map(({ metadata }) => metadata.namespace);
+  for (const namespace of new Set(namespaces)) {
+    const policies = await kubectl
+      .in(namespace)
+      .list('networkpolicies.networking.k8s.io')
+      .catch(ignoreFailure());
+    risks.push(...findEgressRisks(release, policies ?? [], input));
+  }
+  return withoutDuplicates(risks);
+}
+
+const listClients = (release: RenderedRelease, { applications }: Manifests) =>
+  applications.filter((workload) => isConnected(workload, release));
+
+function listSecretCopies(release: RenderedRelease, input: Manifests): SecretCopy[] {
+  const ownSecrets = secretUses(release.pod).map(({ name }) => name);
+  return listClients(release, input).flatMap((client) => {
+    const { namespace } = client.metadata;
+    if (namespace === release.namespace) return [];
+    return secretUses(findPodSpec(client))
+      .filter(({ name }) => ownSecrets.includes(name))
+      .flatMap(({ name, keys }) => keys.map((key) => ({ namespace, secret: name, key })));
+  });
+}
+
+const describeSecretRisk = ({ namespace, secret, key }: SecretCopy) =>
+  `Clients cannot start without the key ${key} of the Secret ${secret} in ${namespace}. Copy it ` +
+  "from the release's namespace before you apply.";
+
+/** Warns of each client that had a policy from `connect()` among `before`, and no longer has one. */
+function findEgressRisks(
+  release: RenderedRelease,
+  before: readonly KubeObject[],
+  after: Manifests,
+): string[] {
+  return listClients(release, after).flatMap((client) => {
+    const { name, namespace } = client.metadata;
+    const prefix = `${client.kind.toLowerCase()}.${name}.egress-to.${release.name}.`;
+    const findPolicy = (objects: readonly KubeObject[]) =>
+      filterKind(objects, 'NetworkPolicy').find(
+        ({ metadata }) =>
+          metadata.namespace === namespace && `${metadata.name}.`.startsWith(prefix),
+      );
+    const dropped = findPolicy(before);
+    if (dropped === undefined || findPolicy(after.others)) return [];
+    return (
+      `${objectTitle(client)} loses the ${objectTitle(dropped)}. If another policy restricts its ` +
+      'egress, keep `egress: true`. Otherwise, delete this one, or it keeps blocking other traffic.'
+    );
+  });
+}
