@@ -51,16 +51,12 @@ function listSettings({ env = [] }: Container): string[] {
   const settings = variables.map(({ name }) => name);
   for (const { name, value } of variables) {
     if (name.endsWith('REDIS_USERNAME')) settings.push(`the login as ${value} (${name})`);
-    const prefix = ADDRESS_VARIABLE.exec(name)?.[1];
-    if (prefix === undefined) continue;
+    const prefix = `${name.slice(0, name.lastIndexOf('REDIS_'))}REDIS_`;
     const database = findValue(`${prefix}DB`, `${prefix}DATABASE`) ?? '0';
     settings.push(`access to the keys of database ${database} (${prefix}*)`);
   }
   return settings;
 }
-
-/** Each connection has one of these. The group is the prefix of all its variables. */
-const ADDRESS_VARIABLE = /^(.*REDIS_)(HOST|SENTINEL_MASTER)$/;
 
 const listPorts = ({ spec }: Service) => (spec.ports ?? []).map(({ port }) => port);
 
