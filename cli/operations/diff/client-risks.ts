@@ -1,5 +1,6 @@
-// What connected workloads need besides the release: copies of its Secrets, and a way out.
+// What connected workloads need besides the release: copies of its Secrets, and egress to it.
 
+import { isDeepStrictEqual } from 'node:util';
 import {
   filterKind,
   findPodSpec,
@@ -23,10 +24,10 @@ interface SecretCopy {
 }
 
 export function findClientRisks(change: Change, before: Manifests, after: Manifests): string[] {
-  const known = listSecretCopies(change.before, before).map(describeSecretRisk);
-  const needed = listSecretCopies(change.after, after).map(describeSecretRisk);
+  const known = listSecretCopies(change.before, before);
+  const isNew = (copy: SecretCopy) => !known.some((old) => isDeepStrictEqual(old, copy));
   return withoutDuplicates([
-    ...needed.filter((risk) => !known.includes(risk)),
+    ...listSecretCopies(change.after, after).filter(isNew).map(describeSecretRisk),
     ...findEgressRisks(change.after, before.others, after),
   ]);
 }
