@@ -1,4 +1,4 @@
-// What connected workloads need besides the release: copies of its Secrets, and egress to it.
+// What connected workloads need besides the release: copies of its Secrets, and a network path.
 
 import { isDeepStrictEqual } from 'node:util';
 import {
@@ -9,6 +9,7 @@ import {
   type KubeObject,
   objectTitle,
   secretUses,
+  subtractObjects,
 } from '../../kube';
 import { withoutDuplicates } from '../../lists';
 import { findMissingKeys, type RenderedRelease } from '../../release';
@@ -29,16 +30,18 @@ export function findClientRisks(change: Change, before: Manifests, after: Manife
   return withoutDuplicates([
     ...listSecretCopies(change.after, after).filter(isNew).map(describeSecretRisk),
     ...findEgressRisks(change.after, before.others, after),
+    ...findIngressRisks(change, after),
   ]);
 }
 
 /** Like `findClientRisks`, on the cluster. It skips what the user may not read. */
 export async function readClientRisks(
   kubectl: Kubectl,
-  { after: release }: Change,
+  change: Change,
   input: Manifests,
 ): Promise<string[]> {
-  const risks: string[] = [];
+  const release = change.after;
+  const risks = findIngressRisks(change, input);
   for (const copy of listSecretCopies(release, input)) {
     const missing = await findMissingKeys(kubectl.in(copy.namespace), copy.secret, [copy.key]);
     if (missing) risks.push(describeSecretRisk(copy));
@@ -57,6 +60,7 @@ export async function readClientRisks(
 const listClients = (release: RenderedRelease, { applications }: Manifests) =>
   applications.filter((workload) => isConnected(workload, release));
 
+/** Without the copies that the file itself declares. */
 function listSecretCopies(release: RenderedRelease, input: Manifests): SecretCopy[] {
   const ownSecrets = secretUses(release.pod).map(({ name }) => name);
   return listClients(release, input).flatMap((client) => {
@@ -64,13 +68,30 @@ function listSecretCopies(release: RenderedRelease, input: Manifests): SecretCop
     if (namespace === release.namespace) return [];
     return secretUses(findPodSpec(client))
       .filter(({ name }) => ownSecrets.includes(name))
-      .flatMap(({ name, keys }) => keys.map((key) => ({ namespace, secret: name, key })));
+      .flatMap(({ name, keys }) => keys.map((key) => ({ namespace, secret: name, key })))
+      .filter((copy) => !isDeclared(copy, input));
   });
 }
+
+const isDeclared = ({ namespace, secret, key }: SecretCopy, { others }: Manifests) =>
+  filterKind(others, 'Secret')
+    .filter(({ metadata }) => metadata.namespace === namespace && metadata.name === secret)
+    .some(({ data, stringData }) => key in { ...data, ...stringData });
 
 const describeSecretRisk = ({ namespace, secret, key }: SecretCopy) =>
   `Clients cannot start without the key ${key} of the Secret ${secret} in ${namespace}. Copy it ` +
   "from the release's namespace before you apply.";
+
+/** After `networkPolicy.enabled: false`, `connect()` opens nothing, but the old policy still applies. */
+function findIngressRisks({ before, after }: Change, { others }: Manifests): string[] {
+  if (after.find('NetworkPolicy')) return [];
+  const dropped = subtractObjects(filterKind(before.objects, 'NetworkPolicy'), others);
+  if (dropped.length === 0) return [];
+  return [
+    `New clients stay blocked until you delete the ${dropped.map(objectTitle).join(', ')}, or a ` +
+      'sync with pruning does.',
+  ];
+}
 
 /** Warns of each client that had a policy from `connect()` among `before`, and no longer has one. */
 function findEgressRisks(

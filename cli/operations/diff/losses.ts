@@ -14,6 +14,7 @@ import {
 } from '../../kube';
 import { withoutDuplicates } from '../../lists';
 import { codeLines, findConfigFiles, type RenderedRelease } from '../../release';
+import { size } from '../../terminal';
 import { type Change, removedGroups } from '../../topology';
 import { ANY_PEER, allowedPeers, covers, describePeers } from './peers';
 
@@ -26,6 +27,7 @@ export function listLosses(change: Change, clients: readonly Pair[]): string[] {
     ...listClientServices(change).flatMap((service) => findServiceLosses(service, change.after)),
     ...findLostUsers(change),
     ...findLostCommands(change),
+    ...findLostValueSizes(change),
     ...findLostPeers(change),
   ];
 }
@@ -141,6 +143,13 @@ function findLostCommands({ before, after }: Change): string[] {
   const listDisabled = ({ conf }: RenderedRelease) =>
     conf.values('rename-command').map((value) => `the command ${value.split(' ')[0]}`);
   return subtract(listDisabled(after), listDisabled(before));
+}
+
+/** The largest value is a share of the memory limit, so it falls even if all data still fits. */
+function findLostValueSizes({ before, after }: Change): string[] {
+  const [old, largest] = [before, after].map(({ conf }) => conf.number('proto-max-bulk-len'));
+  if (old === undefined || largest === undefined || largest >= old) return [];
+  return [`writes of values from ${size(largest)} to ${size(old)}`];
 }
 
 function findLostPeers({ before, after, topology }: Change): string[] {

@@ -2,7 +2,7 @@
 // in both directions, with connected applications.
 
 import { Testing } from 'cdk8s';
-import { Kubectl, subtractObjects } from '../../../cli/kube';
+import { filterKind, Kubectl, type KubeObject, subtractObjects } from '../../../cli/kube';
 import { diffFiles, formatDiff, isApproved, type Manifests } from '../../../cli/operations/diff';
 import { readClientRisks } from '../../../cli/operations/diff/client-risks';
 import {
@@ -133,6 +133,7 @@ const from = (...allowFrom: Peer[]) => ({ networkPolicy: { allowFrom } });
 const shop = (user: Partial<AclUserProps>) => ({
   auth: Auth.acl({ users: [{ name: 'shop', keys: ['order:*'], ...user }] }),
 });
+const withMemory = (memoryLimit: string) => ({ resources: { redis: { memoryLimit } } });
 const balanced = (loadBalancerSourceRanges?: string[]): RedisProps => ({
   members: 1,
   services: { master: { type: RedisServiceType.LOAD_BALANCER, loadBalancerSourceRanges } },
@@ -140,7 +141,6 @@ const balanced = (loadBalancerSourceRanges?: string[]): RedisProps => ({
 
 test.each<[string, RedisProps, RedisProps]>([
   ["all pods in the release's namespace", {}, from(Peer.pods({ app: 'shop' }))],
-  ['all pods and addresses', { networkPolicy: { enabled: false } }, {}],
   ['name=keda', from(Peer.pods(), Peer.podsIn('keda')), {}],
   [
     'app=shop in all namespaces',
@@ -159,6 +159,7 @@ test.each<[string, RedisProps, RedisProps]>([
     shop({ access: AclAccess.commands(['+get']) }),
   ],
   ['all writes', shop({}), shop({ access: AclAccess.readOnly() })],
+  ['values from 24 MiB to 96 MiB', withMemory('1Gi'), withMemory('256Mi')],
   ['the command KEYS', {}, { redisConfig: { 'rename-command KEYS': '' } }],
 ])('names the loss of %s, and approves the way back', (loss, ...props) => {
   const [wide, narrow] = props.map(renderShop);
@@ -167,6 +168,19 @@ test.each<[string, RedisProps, RedisProps]>([
     isApproved: false,
   });
   expect(diff(narrow, wide)).toMatchObject({ removes: '', isApproved: true });
+});
+
+test('names whom a first NetworkPolicy locks out, and that a dropped one still does', () => {
+  const [open, closed] = [{ networkPolicy: { enabled: false } }, {}].map(renderShop);
+  expect(diff(open, closed)).toMatchObject({
+    removes: expect.stringContaining('all pods and addresses'),
+    isApproved: false,
+  });
+  expect(diff(closed, open)).toMatchObject({ removes: '', isApproved: false });
+  expect(diffFiles(closed, open).risks).toEqual([expect.stringContaining('NetworkPolicy redis')]);
+  const withOwnPolicy = { ...open, others: filterKind(closed.manifests, 'NetworkPolicy') };
+  expect(diffFiles(closed, withOwnPolicy).risks).toEqual([]);
+  expect(diffFiles(open, open).risks).toEqual([]);
 });
 
 function renderWorker(connect: ConnectProps, namespace = 'shop', secret = 'redis'): Manifests {
@@ -211,6 +225,21 @@ test('names a Secret that a client in another namespace did not need before', ()
   ]);
   expect(diffFiles(far, far).risks).toEqual([]);
   expect(diffFiles(far, near).risks).toEqual([]);
+});
+
+test.each([
+  ['jobs', 'worker-password', 0],
+  ['jobs', 'web-password', 1],
+  ['shop', 'worker-password', 1],
+])('with a Secret in %s that has %s, the file gets %i warnings', (namespace, key, count) => {
+  const secret = {
+    kind: 'Secret',
+    metadata: { name: 'redis', namespace },
+    stringData: { [key]: 'secret' },
+  } as KubeObject;
+  const far = renderWorker({}, 'jobs');
+  const withSecret = { ...far, others: [...far.others, secret] };
+  expect(diffFiles(renderWorker({}), withSecret).risks).toHaveLength(count);
 });
 
 test('names the egress policy that a client loses, but not one that is replaced', () => {
