@@ -68,6 +68,7 @@ export {
   roundUp,
   SINGLE_SERVER_BACKLOG,
   SMALLEST_ROOM,
+  STOCK_LARGEST_VALUE,
   secondPasswordKey,
   userPasswordKey,
   volumeNeeded,

@@ -1,6 +1,7 @@
 // Formats the status of releases for a terminal.
 
 import { styleText } from 'node:util';
+import { STOCK_LARGEST_VALUE } from '../../../lib/internal';
 import { cliCommand } from '../../command';
 import { parseQuantity } from '../../kube';
 import {
@@ -188,11 +189,12 @@ function formatStorage({ volumeSize, members }: ReleaseStatus): string | undefin
   return `${volumeSize} per member${note}`;
 }
 
-/** Always shown, because the servers neither count nor log the values that they reject. */
+/** Shown if it is below a stock server's: the servers neither count nor log rejected values. */
 function formatLargestValue({ members }: ReleaseStatus): string | undefined {
   const limits = members.flatMap(({ largestValue }) => largestValue ?? []);
-  if (limits.length === 0) return undefined;
-  return `up to ${size(Math.min(...limits))} each; for more, raise the memory limit`;
+  const largest = Math.min(...limits, STOCK_LARGEST_VALUE);
+  if (largest === STOCK_LARGEST_VALUE) return undefined;
+  return `up to ${size(largest)} each; for more, raise the memory limit`;
 }
 
 function formatRestore({ state, result }: JobStatus, waitsForBackup: boolean): string {

@@ -18,6 +18,7 @@ export {
   roundUp,
   SINGLE_SERVER_BACKLOG,
   SMALLEST_ROOM,
+  STOCK_LARGEST_VALUE,
 } from './memory';
 export { checkNotReserved, RESERVED_DIRECTIVES, type Reservation } from './reserved';
 export * from './settings';

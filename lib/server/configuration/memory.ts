@@ -25,7 +25,7 @@ const CLIENT_SHARE = 1 / 4;
  */
 const VALUE_SHARE = 3 / 32;
 /** The server's default for `proto-max-bulk-len`. */
-const STOCK_LARGEST_VALUE = 512 * MEBIBYTE;
+export const STOCK_LARGEST_VALUE = 512 * MEBIBYTE;
 
 /** The buffer sizes that the user has set. */
 export interface Buffers {
