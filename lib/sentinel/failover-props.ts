@@ -8,7 +8,7 @@ export interface FailoverProps {
    * @default - a majority of the members: floor(members / 2) + 1
    * @limit { minimum: 1, allowed: at least a majority of the members,
    *   reason: a minority of Sentinels could declare the master down }
-   * @constraint a majority of the members, and less than `members`
+   * @constraint less than `members`
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/
    */
   readonly quorum?: number;
@@ -46,7 +46,7 @@ export interface FailoverProps {
    * @default - half of the members, rounded down: 1 with three members, and 2 with five
    * @limit { minimum: 0, allowed: a whole number below the number of members },
    * { maximum: 8, reason: 'the master would never accept a write: it has fewer replicas' }
-   * @constraint less than `members`; a value below the default requires `allowMinorityWrites`
+   * @constraint a value below the default requires `allowMinorityWrites`
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/replication/
    */
   readonly minReplicasToWrite?: number;
