@@ -192,8 +192,9 @@ function formatStorage({ volumeSize, members }: ReleaseStatus): string | undefin
 /** Shown if it is below a stock server's: the servers neither count nor log rejected values. */
 function formatLargestValue({ members }: ReleaseStatus): string | undefined {
   const limits = members.flatMap(({ largestValue }) => largestValue ?? []);
-  const largest = Math.min(...limits, STOCK_LARGEST_VALUE);
-  if (largest === STOCK_LARGEST_VALUE) return undefined;
+  if (limits.length === 0) return undefined;
+  const largest = Math.min(...limits);
+  if (largest >= STOCK_LARGEST_VALUE) return undefined;
   return `up to ${size(largest)} each; for more, raise the memory limit`;
 }
 
