@@ -88,8 +88,8 @@ function findIngressRisks({ before, after }: Change, { others }: Manifests): str
   const dropped = subtractObjects(filterKind(before.objects, 'NetworkPolicy'), others);
   if (dropped.length === 0) return [];
   return [
-    `New clients stay blocked until you delete the ${dropped.map(objectTitle).join(', ')}, or a ` +
-      'sync with pruning does.',
+    `After you apply, delete the ${dropped.map(objectTitle).join(', ')}, or sync with pruning. ` +
+      'Until then, new clients stay blocked.',
   ];
 }
 

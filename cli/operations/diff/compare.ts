@@ -59,6 +59,10 @@ export function isApproved(comparison: Comparison): boolean {
   return comparison.risks.length === 0 && comparison.changes.plans.every(isHarmless);
 }
 
+/** Advice for a refused change can do harm, such as deleting the policy of pods without a password. */
+const listPossiblePlans = ({ plans }: Changes) =>
+  plans.filter(({ verdict }) => verdict !== 'impossible');
+
 export function diffFiles(before: Manifests, after: Manifests): Comparison {
   const changes = compare(before.manifests, after.manifests);
   return {
@@ -67,7 +71,7 @@ export function diffFiles(before: Manifests, after: Manifests): Comparison {
     risks: [
       ...findRemovalRisks(changes),
       ...findNamespaceRisks(changes),
-      ...changes.plans.flatMap(({ change }) => findClientRisks(change, before, after)),
+      ...listPossiblePlans(changes).flatMap(({ change }) => findClientRisks(change, before, after)),
     ],
   };
 }
@@ -89,7 +93,7 @@ export async function diffCluster(
   const lockouts = await Promise.all(changes.plans.map((plan) => findLockoutRisks(kubectl, plan)));
   const renames = allowsNew ? [] : await findRenameRisks(kubectl, newReleases, after);
   const clientRisks = await Promise.all(
-    changes.plans.map(({ change }) => readClientRisks(kubectl, change, input)),
+    listPossiblePlans(changes).map(({ change }) => readClientRisks(kubectl, change, input)),
   );
   const risks = [
     ...findRemovalRisks(changes),

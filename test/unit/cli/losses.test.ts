@@ -170,7 +170,7 @@ test.each<[string, RedisProps, RedisProps]>([
   expect(diff(narrow, wide)).toMatchObject({ removes: '', isApproved: true });
 });
 
-test('names whom a first NetworkPolicy locks out, and that a dropped one still does', () => {
+test('names the clients that a new NetworkPolicy blocks, and warns of one left behind', () => {
   const [open, closed] = [{ networkPolicy: { enabled: false } }, {}].map(renderShop);
   expect(diff(open, closed)).toMatchObject({
     removes: expect.stringContaining('all pods and addresses'),
@@ -181,6 +181,13 @@ test('names whom a first NetworkPolicy locks out, and that a dropped one still d
   const withOwnPolicy = { ...open, others: filterKind(closed.manifests, 'NetworkPolicy') };
   expect(diffFiles(closed, withOwnPolicy).risks).toEqual([]);
   expect(diffFiles(open, open).risks).toEqual([]);
+});
+
+test('never advises deleting the NetworkPolicy of pods that still lack their password', () => {
+  const before = renderShop({ auth: Auth.none(), ...from(Peer.pods({ app: 'shop' })) });
+  const after = renderShop({ networkPolicy: { enabled: false } });
+  expect(diff(before, after).isImpossible).toBe(true);
+  expect(formatDiff(diffFiles(before, after), after)).not.toMatch(/delete/i);
 });
 
 function renderWorker(connect: ConnectProps, namespace = 'shop', secret = 'redis'): Manifests {
