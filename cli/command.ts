@@ -2,6 +2,7 @@
 // messages tell the user to run.
 
 import type { Options, Session } from './session';
+import { isPlainName, printable } from './text';
 
 /** The program name in help text and messages. */
 export const PROGRAM = 'cdk8s-redis-ha';
@@ -9,28 +10,58 @@ export const PROGRAM = 'cdk8s-redis-ha';
 /** A word that no shell changes, such as `--selector=app=redis` or `pod/redis-0`. */
 const SHELL_SAFE = /^[\w./:=@,-]+$/;
 
-/** Puts a word in single quotes if a shell would change it: `cart:*` becomes `'cart:*'`. */
+/** Makes text one shell word on one line: `cart:*` becomes `'cart:*'`. */
 export function quoteForShell(word: string): string {
   if (SHELL_SAFE.test(word)) return word;
   // Single quotes cannot contain a single quote, so `it's` becomes `'it'\''s'`.
-  const escaped = word.replaceAll("'", "'\\''");
+  const escaped = printable(word).replaceAll("'", "'\\''");
   return `'${escaped}'`;
+}
+
+/** For a name that nobody has validated, as in an annotation. Quotes would not disarm a flag. */
+export const nameOr = (placeholder: string, name = '') => (isPlainName(name) ? name : placeholder);
+
+/** The options with which the user has selected a cluster. A process runs one command. */
+let selectedCluster: Options = {};
+
+/** Makes each command that is formatted during the work repeat --context and --kubeconfig. */
+export async function withSelectedCluster<T>(options: Options, work: () => Promise<T>): Promise<T> {
+  const previous = selectedCluster;
+  selectedCluster = options;
+  try {
+    return await work();
+  } finally {
+    selectedCluster = previous;
+  }
+}
+
+function targetFlags(namespace: string | undefined, contextFlag = '--context'): string[] {
+  const { context, kubeconfig } = selectedCluster;
+  const flags = namespace ? ['-n', namespace] : [];
+  if (context) flags.push(`${contextFlag}=${context}`);
+  if (kubeconfig) flags.push(`--kubeconfig=${kubeconfig}`);
+  return flags;
 }
 
 const commandLine = (...words: readonly string[]) => words.map(quoteForShell).join(' ');
 
-const namespaceFlag = (namespace?: string) => (namespace ? ['-n', namespace] : []);
-
 /** A kubectl command for the user to type: `kubectl -n shop get pods`. */
 export const kubectlLine = (namespace: string | undefined, ...args: readonly string[]) =>
-  commandLine('kubectl', ...namespaceFlag(namespace), ...args);
+  commandLine('kubectl', ...targetFlags(namespace), ...args);
+
+/** A Helm command for the user to type: `helm rollback redis -n shop`. */
+export const helmLine = (namespace: string, ...args: readonly string[]) =>
+  commandLine('helm', ...args, ...targetFlags(namespace, '--kube-context'));
 
 /** A command of this program for the user to type: `npx cdk8s-redis-ha status -n shop`. */
 export const cliCommand = (namespace: string | undefined, ...args: readonly string[]) =>
-  commandLine('npx', PROGRAM, ...args, ...namespaceFlag(namespace));
+  commandLine('npx', PROGRAM, ...args, ...targetFlags(namespace));
 
-/** The command that prints a page or a section of the documentation, for use in a sentence. */
-export const guide = (topic: string) => `\`${cliCommand(undefined, 'docs', topic)}\``;
+/** The command that prints a page or a section of the documentation. */
+export const docsCommand = (topic: string) => commandLine('npx', PROGRAM, 'docs', topic);
+
+/** The same, for use in a sentence. */
+export const guide = (topic: string) => `\`${docsCommand(topic)}\``;
 
 interface CommandHelp {
   readonly name: string;
@@ -50,6 +81,8 @@ export interface Command extends CommandHelp {
   readonly options?: { readonly [flags: string]: string | Option };
   /** Whether it changes the cluster: it takes --yes and --dry-run, and must call `confirm`. */
   readonly changesCluster?: boolean;
+  /** Why --namespace does not apply to it, and what to do instead. */
+  readonly refusesNamespace?: string;
   /** Whether it also takes its arguments as `-f FILE`, like kubectl and Helm. */
   readonly takesFiles?: boolean;
   /** Whether the arguments after `--` are passed to another program, as `options.rest`. */

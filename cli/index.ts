@@ -12,6 +12,7 @@ import {
   type CommandResult,
   PROGRAM,
   selectOutput,
+  withSelectedCluster,
 } from './command';
 import { apply } from './commands/apply';
 import { backup } from './commands/backup';
@@ -104,7 +105,8 @@ async function parseAndRun(args: readonly string[], terminal: Terminal): Promise
     const commandArgs = operands.slice(0, operands.length - restCount);
     const rest = operands.slice(commandArgs.length);
     const session = new Session(terminal, options);
-    result = selectOutput(await command.run(commandArgs, { ...options, rest }, session), options);
+    const runCommand = () => command.run(commandArgs, { ...options, rest }, session);
+    result = selectOutput(await withSelectedCluster(options, runCommand), options);
   });
   await program.parseAsync(args, { from: 'user' });
   return result;
@@ -153,7 +155,15 @@ function addCompletionCommand(program: Commander): void {
   const completion = program.commands.find((command) => command.name() === 'completion');
   const examples = { 'Add it to Bash (needs a global install)': 'completion bash >> ~/.bashrc' };
   completion?.addHelpText('after', formatExamples(Object.entries(examples)));
+  completion?.hook('preAction', refuseNamespace('the script works for every namespace'));
 }
+
+/** A hook for a command that has no use for --namespace. */
+const refuseNamespace = (reason: string) => (parser: Commander) => {
+  const { namespace } = parser.optsWithGlobals();
+  if (namespace !== undefined)
+    throw new CommandError(`${parser.name()} does not take --namespace ${namespace}: ${reason}`);
+};
 
 /** Suggests a command for an unknown one. Commander would suggest `uninstall` for `install`. */
 function refuseCommand(typed: string): never {
@@ -203,6 +213,7 @@ function configureCommand(parser: Commander, command: Command, action: Action): 
     const option = new Option('-f, --filename <file>').hideHelp();
     parser.addOption(option.argParser((file) => files.push(file)));
   }
+  if (command.refusesNamespace) parser.hook('preAction', refuseNamespace(command.refusesNamespace));
   if (command.usage) parser.usage(command.usage);
   parser
     .allowExcessArguments(command.forwardsArguments === true)

@@ -12,6 +12,9 @@ export function printable(text: string): string {
   });
 }
 
+/** Whether a name cannot be mistaken for a flag, or for a path into another folder. */
+export const isPlainName = (name: string) => /^[^-.]/.test(name) && !/[/\\]/.test(name);
+
 /** Wraps text into lines. A word or a `code span` is never split. */
 export function wrap(text: string, width: number, wordPattern = WORD): string[] {
   const lines: string[] = [];

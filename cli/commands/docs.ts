@@ -7,6 +7,7 @@ export const docs: Command = {
   name: 'docs',
   summary: 'Print a runbook or a how-to guide',
   description: 'Print a runbook or a how-to guide. Without a topic, list the pages.',
+  refusesNamespace: 'the pages are the same for every namespace',
   arguments: { '[topic]': 'a page, or PAGE/SECTION' },
   examples: { 'Print the runbook of an alert': 'docs alerts/RedisNoMaster' },
   run: async ([topic]) => {

@@ -60,6 +60,7 @@ export const importCommand: Command = {
     if (options.adopt && options.as === 'typescript')
       throw new CommandError('--adopt writes values for the Helm chart: leave out --as');
     const imported = await convert(files, options);
+    if (options.helm === undefined) checkNamespace(imported.release.namespace, options);
     const text = options.as === 'typescript' ? formatTypescript([imported.release]) : imported.file;
     const report = formatReport(imported, { isVerbose: options.verbose === true });
     writeFiles({ text, report }, files, options);
@@ -70,6 +71,14 @@ export const importCommand: Command = {
     };
   },
 };
+
+/** Values can name a namespace of their own, as with `namespaceOverride`. */
+function checkNamespace(imported: unknown, { namespace }: Options): void {
+  if (namespace === undefined || imported === undefined || imported === namespace) return;
+  throw new CommandError(
+    printable(`the values set the namespace ${imported}, but --namespace is ${namespace}; omit it`),
+  );
+}
 
 async function convert(files: readonly string[], options: Options) {
   try {

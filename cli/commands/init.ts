@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { IMAGES } from '../../lib/internal';
-import type { Command } from '../command';
+import { type Command, cliCommand } from '../command';
 import { writeOutput } from '../files';
 
 const SCHEMA_PATH = 'node_modules/cdk8s-redis-ha/release.schema.json';
@@ -17,7 +17,7 @@ export const init: Command = {
     const schemaComment = `# yaml-language-server: $schema=${findSchema(file)}`;
     const text = namespace ? withNamespace(STARTER_FILE, String(namespace)) : STARTER_FILE;
     writeOutput(file, `${schemaComment}\n${text}`);
-    return { stderr: `Wrote ${file}. Next: npx cdk8s-redis-ha apply ${file}\n` };
+    return { stderr: `Wrote ${file}. Next: ${cliCommand(undefined, 'apply', file)}\n` };
   },
 };
 

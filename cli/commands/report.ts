@@ -1,4 +1,4 @@
-import { type Command, RELEASE_ARGUMENT } from '../command';
+import { type Command, RELEASE_ARGUMENT, withSelectedCluster } from '../command';
 import { checkOutput, writeOutput } from '../files';
 import { collectReport, createArchive } from '../operations/report';
 import { findRelease } from '../release';
@@ -25,7 +25,8 @@ names and addresses, so review it before you share it.`,
     const file = String(output ?? `${folder}.tar.gz`);
     checkOutput(file);
     const { files, missingCount } = await terminal.step('Collecting', (progress) =>
-      collectReport(release, progress),
+      // The archive is for others, so its advice names neither the context nor the kubeconfig.
+      withSelectedCluster({}, () => collectReport(release, progress)),
     );
     const entries = new Map<string, string>();
     for (const [path, text] of files) entries.set(`${folder}/${path}`, text);

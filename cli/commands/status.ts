@@ -46,6 +46,8 @@ Slots that are still moving count as an unfinished update.`,
     'List the releases on another cluster': 'status -A --context production',
   },
   run: ([name], options, session) => {
+    if (options.allNamespaces && options.namespace !== undefined)
+      throw new CommandError(`pass --namespace ${options.namespace} or --all-namespaces, not both`);
     const showScope = options.allNamespaces ? showAllReleases : showRelease;
     const show = async () => selectOutput(await showScope(name, session), options);
     return options.watch ? watch(show, session.terminal) : show();

@@ -11,6 +11,7 @@ export const synth: Command = {
   name: 'synth',
   summary: 'Render release files to Kubernetes manifests',
   description: 'Render release files to plain manifests, for kubectl apply or GitOps.',
+  refusesNamespace: 'set namespace in the release file, or pass it to kubectl apply',
   takesFiles: true,
   usage: '[options] <file...>',
   arguments: { '[file...]': 'a release file, a folder of them, or - for standard input' },

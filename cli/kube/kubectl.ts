@@ -7,7 +7,9 @@ import {
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import { isPlainName, printable } from '../text';
 import { ignoreFailure, KubectlError, toKubectlError } from './kubectl-error';
+import { releaseName } from './manifest';
 import type { KubeObject, Resource, Resources } from './objects';
 
 export interface RunOptions {
@@ -81,12 +83,14 @@ export class Kubectl {
   }
 
   /** One object, or undefined if it does not exist. */
-  public get<R extends Resource>(kind: R, name: string, ...flags: string[]) {
-    return this.json<Resources[R]>(['get', kind, name, '--ignore-not-found', ...flags]);
+  public async get<R extends Resource>(kind: R, name: string, ...flags: string[]) {
+    checkName(name);
+    return (await this.list(kind, name, '--ignore-not-found', ...flags)).at(0);
   }
 
   /** The names of a Secret's keys. Its values never leave kubectl. */
   public async secretKeys(name: string): Promise<string[] | undefined> {
+    checkName(name);
     const template = '--output=go-template=keys:{{range $key, $_ := .data}} {{$key}}{{end}}';
     // The output is `keys: password user`.
     const output = await this.run(['get', 'secret', name, template]);
@@ -123,16 +127,18 @@ export class Kubectl {
   }
 
   /** Runs a command in a container, by default `redis`, and returns its standard output. */
-  public exec(
+  public async exec(
     pod: string,
     command: readonly string[],
     { container = 'redis', ...options }: ExecOptions = {},
   ): Promise<string> {
+    checkName(pod);
     const stdin = options.input === undefined ? [] : ['--stdin'];
     return this.run(['exec', pod, `--container=${container}`, ...stdin, '--', ...command], options);
   }
 
-  public logs(pod: string, container: string, ...flags: string[]): Promise<string> {
+  public async logs(pod: string, container: string, ...flags: string[]): Promise<string> {
+    checkName(pod);
     return this.run(['logs', pod, `--container=${container}`, ...flags]);
   }
 
@@ -176,6 +182,27 @@ export class Kubectl {
   private withFlags(args: readonly string[]): string[] {
     return [...formatFlags(this.flags), ...args];
   }
+}
+
+/**
+ * Kubernetes does not validate references such as a volume's `secretName`. With the name
+ * `--server=URL`, kubectl would send the user's token there.
+ */
+function checkName(name: string): void {
+  if (isPlainName(name)) return;
+  throw new KubectlError(
+    'not found',
+    `"${printable(String(name))}" is not a valid name: it must begin with a letter or a digit, ` +
+      'and have no slash. Correct the object that contains it',
+  );
+}
+
+/** Checks the fields of a release's object that become arguments and file names. */
+export function checkIdentity(object: KubeObject): void {
+  const release = releaseName(object);
+  if (release === undefined) return;
+  const { name, namespace } = object.metadata;
+  for (const word of [release, object.kind, name, namespace || 'default']) checkName(word);
 }
 
 /** `--name=value` for each flag that has a value. */
@@ -225,7 +252,9 @@ function connectStreams(
 /** kubectl prints a list, a single object, or nothing. */
 function listItems<T>(output: (T & { items?: T[] }) | undefined): T[] {
   if (output === undefined) return [];
-  return output.items ?? [output];
+  const items = output.items ?? [output];
+  for (const item of items) checkIdentity(item as KubeObject);
+  return items;
 }
 
 function waitForExit(child: ChildProcess): Promise<number> {

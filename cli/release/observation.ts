@@ -2,7 +2,7 @@
 // member is read with a probe: one `kubectl exec`, whose output has named sections.
 
 import { ZONE_LABEL } from '../../lib/internal';
-import { cliCommand, guide } from '../command';
+import { cliCommand, guide, nameOr } from '../command';
 import {
   type CronJob,
   containerStatuses,
@@ -231,7 +231,8 @@ function rotationWarnings(
   // `members` is an internal user with the passwords of `default`, so it would repeat that warning.
   users.delete('members');
   return [...users].map((user) => {
-    const command = cliCommand(namespace, 'rotate-password', user, '--release', name, '--finish');
+    const args = [nameOr('USER', user), '--release', name, '--finish'];
+    const command = cliCommand(namespace, 'rotate-password', ...args);
     const page = guide('rotate-passwords/rotate-a-synced-secret');
     // `rotate-password` refuses a release that replicates from an external source.
     const advice = descriptor.migratesFrom

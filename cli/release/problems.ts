@@ -1,7 +1,7 @@
 // Turns what was observed about a release into the problems that `status` lists.
 
 import { HIGH_RESIDENT_SHARE } from '../../lib/internal';
-import { cliCommand, kubectlLine } from '../command';
+import { cliCommand, helmLine, kubectlLine, nameOr } from '../command';
 import type { PlacementConflict } from '../kube';
 import { counted } from '../terminal';
 import { parseBackupName } from './backups';
@@ -127,7 +127,7 @@ const isDown = ({ state, ready }: MemberStatus) => state !== 'running' || !ready
 
 /** The command that undoes the last change. Argo CD and Flux need a revert in Git. */
 export function adviseRollback({ namespace, managedBy, helmRelease }: Observed): string {
-  if (managedBy === 'Helm') return `helm rollback ${helmRelease} -n ${namespace}`;
+  if (managedBy === 'Helm') return helmLine(namespace, 'rollback', nameOr('RELEASE', helmRelease));
   if (managedBy !== undefined) return 'git revert COMMIT';
   return cliCommand(namespace, 'apply', 'PREVIOUS_FILE');
 }

@@ -2,6 +2,7 @@
 // report tell the user what to put in that Secret.
 
 import { DEFAULT_PASSWORD_KEY, userPasswordKey } from '../../../lib/internal';
+import { kubectlLine, nameOr } from '../../command';
 import type { Conversion } from '../conversion';
 import { shellWord } from '../shell';
 import { treesIn } from '../tree';
@@ -28,7 +29,7 @@ export function addPasswordSecretStep(conversion: Conversion, chartSecret?: Char
     conversion.set('auth.fromSecret.key', chartSecret.key);
     return;
   }
-  const name = shellWord(conversion.get('name'));
+  const name = shellWord(nameOr('NAME', String(conversion.get('name'))));
   const key = shellWord(conversion.get('auth.fromSecret.key') ?? DEFAULT_PASSWORD_KEY);
   if (chartSecret === undefined) {
     conversion.steps.push(`Put the server's password in the Secret ${name}, under the key ${key}.`);
@@ -37,9 +38,11 @@ export function addPasswordSecretStep(conversion: Conversion, chartSecret?: Char
 
   // The password goes through a pipe, because other processes can read a command's arguments.
   const namespace = conversion.get('namespace');
-  const kubectl = namespace === undefined ? 'kubectl' : `kubectl -n ${shellWord(namespace)}`;
+  const kubectl = kubectlLine(
+    namespace === undefined ? undefined : nameOr('NAMESPACE', String(namespace)),
+  );
   const output = `jsonpath='{.data.${chartSecret.key}}'`;
-  const oldSecret = shellWord(chartSecret.name);
+  const oldSecret = shellWord(nameOr('OLD_NAME', chartSecret.name));
   const readCommand = `${kubectl} get secret ${oldSecret} -o ${output} | base64 -d`;
   const createCommand = `${kubectl} create secret generic ${name} --from-file=${key}=/dev/stdin`;
   const replacesChartSecret = name === chartSecret.name;

@@ -7,6 +7,7 @@ import { rewordFailure } from '../../kube';
 import { type InstalledRelease, parseBackupName, rcloneCause } from '../../release';
 import type { Session } from '../../session';
 import { counted, type Steps } from '../../terminal';
+import { isPlainName } from '../../text';
 import { selectTopology } from '../../topology';
 import type { Helper, Helpers } from './helper';
 
@@ -105,13 +106,14 @@ export class Store {
   }
 }
 
-/** Parses the output of LIST_SCRIPT. Newest first. */
+/** Parses the output of LIST_SCRIPT, whose names can become local files. Newest first. */
 function parseListing(release: InstalledRelease, listing: string): StoredBackup[] {
   const [ownPrefix, ...lines] = listing.trim().split('\n');
   return lines
     .map((line) => LISTED_BACKUP.exec(line))
     .filter((match) => match !== null)
     .map(([, bytes, file]) => toStoredBackup(release, ownPrefix, file, Number(bytes)))
+    .filter(({ file }) => isPlainName(file))
     .sort((a, b) => (b.time ?? '').localeCompare(a.time ?? ''));
 }
 

@@ -5,7 +5,13 @@ import { basename, join } from 'node:path';
 import { App } from 'cdk8s';
 import { CommandError } from '../../errors';
 import { readInput } from '../../files';
-import { findPodSpec, hasReleaseLabel, type KubeObject, objectTitle } from '../../kube';
+import {
+  checkIdentity,
+  findPodSpec,
+  hasReleaseLabel,
+  type KubeObject,
+  objectTitle,
+} from '../../kube';
 import { parseDocuments, readReleases, YamlFileError } from '../../release-file';
 
 /** How the YAML parser names a manifest file in its errors, and how large one may be. */
@@ -137,6 +143,7 @@ function parseObjects({ path, text }: InputFile): KubeObject[] {
     typeof object?.kind === 'string' && typeof object.metadata?.name === 'string';
   if (!objects.filter(hasReleaseLabel).every(isNamed))
     throw new CommandError(`${path}: an object has no kind or no name`);
+  for (const object of objects) checkIdentity(object);
   // Drop what kubectl could not apply either, such as an empty document.
   return objects.filter(isNamed);
 }

@@ -11,6 +11,7 @@ import {
 import { groupBy, withoutDuplicates } from '../../lists';
 import { findManagingTool, type RenderedRelease, type SecretKey } from '../../release';
 import { withPrefix } from '../../terminal';
+import { printable } from '../../text';
 import type { Action } from '../../topology';
 import { type Comparison, findClients, findLosses } from './compare';
 import type { Detail } from './differences';
@@ -230,7 +231,7 @@ export function formatKubectlApply(
 }
 
 export const formatKey = ({ secret, key }: SecretKey) =>
-  key === undefined ? `the Secret ${secret}` : `the key ${key} of the Secret ${secret}`;
+  printable(key === undefined ? `the Secret ${secret}` : `the key ${key} of the Secret ${secret}`);
 
 /** Formats an action as a shell command. */
 function formatAction(

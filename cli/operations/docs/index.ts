@@ -37,7 +37,10 @@ export const toAnchor = (heading: string) =>
  */
 export function readTopic(topic: string): string {
   const [name, anchor] = topic.toLowerCase().split('/');
-  const notFound = new CommandError(`there is no topic ${topic}; run docs without one for a list`);
+  const notFound = new CommandError(
+    `there is no topic ${topic}; run docs without one to list the runbooks and how-to guides. ` +
+      "The tutorial and the reference are in the repository's docs folder",
+  );
   if (!Object.hasOwn(PAGES, name)) throw notFound;
   const page = PAGES[name];
   const text = anchor === undefined ? page.text : findSection(page.text, anchor);

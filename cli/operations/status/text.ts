@@ -2,7 +2,7 @@
 
 import { styleText } from 'node:util';
 import { STOCK_LARGEST_VALUE } from '../../../lib/internal';
-import { cliCommand } from '../../command';
+import { docsCommand } from '../../command';
 import { parseQuantity } from '../../kube';
 import {
   formatUsage,
@@ -14,6 +14,7 @@ import {
   type ReleaseStatus,
 } from '../../release';
 import { counted, duration, size, table, withPrefix, wrapped } from '../../terminal';
+import { printable } from '../../text';
 import type { SummaryLine, Topology } from '../../topology';
 
 /** A status, with the release's topology, which knows how to summarize it. */
@@ -55,7 +56,7 @@ export function formatStatus(
   const verdict = formatProblems(problems, columns).trim() || describeCalm(status);
   const lines = [verdict, ''];
   for (const [title, text] of listSummaryLines(status, summary, context)) {
-    if (text) lines.push(withPrefix(title.padEnd(TITLE_WIDTH), text, columns));
+    if (text) lines.push(withPrefix(title.padEnd(TITLE_WIDTH), printable(text), columns));
   }
   lines.push('', ...splitTable(summary.table ?? memberTable(status), columns));
   lines.push(...bulletList('Warnings:', warnings, columns));
@@ -98,7 +99,7 @@ function listSummaryLines(
 
 function memberTable({ members }: ReleaseStatus): string[][] {
   const rows = members.map((member) =>
-    Object.values(MEMBER_COLUMNS).map((column) => String(column(member) ?? '')),
+    Object.values(MEMBER_COLUMNS).map((column) => printable(String(column(member) ?? ''))),
   );
   return [Object.keys(MEMBER_COLUMNS), ...rows];
 }
@@ -106,7 +107,7 @@ function memberTable({ members }: ReleaseStatus): string[][] {
 /** Empty if there are no items. */
 function bulletList(title: string, items: readonly string[], columns: number): string[] {
   if (items.length === 0) return [];
-  return ['', title, ...items.map((item) => withPrefix('- ', item, columns))];
+  return ['', title, ...items.map((item) => withPrefix('- ', printable(item), columns))];
 }
 
 /** Lists the problems, each with the command to run next. Empty if there is none. */
@@ -114,10 +115,10 @@ export function formatProblems(problems: readonly Problem[], columns: number): s
   if (problems.length === 0) return '';
   const lines: string[] = [];
   for (const { what, page, next, logTail = [] } of problems) {
-    lines.push(colored('red', withPrefix('- ', what, columns)));
+    lines.push(colored('red', withPrefix('- ', printable(what), columns)));
     lines.push(...logTail.map((line) => wrapped(line, columns, '  | ')));
     if (next) lines.push(`  Next: ${next}`);
-    lines.push(`  Help: ${cliCommand(undefined, 'docs', page)}`);
+    lines.push(`  Help: ${docsCommand(page)}`);
   }
   return `\nProblems:\n${lines.join('\n')}\n`;
 }
@@ -213,7 +214,8 @@ function formatBackups(backups: Backups): string {
 }
 
 function formatLastBackup({ last: takenAt, result, isBeforeRestore }: Backups): string {
-  if (takenAt === undefined) return 'none taken yet';
+  if (takenAt === undefined)
+    return 'none since it was set up; `backup list` shows any earlier ones';
   const name = parseBackupName(result?.file ?? '')?.id;
   const ageSeconds = (Date.now() - Date.parse(takenAt)) / 1000;
   const parts: string[] = [];

@@ -2,7 +2,7 @@
 // can have. The manager is the pod that joins the members and moves slots between the shards.
 
 import { managerName, REDIS_PORT } from '../../../lib/internal';
-import { cliCommand, kubectlLine } from '../../command';
+import { cliCommand, kubectlLine, nameOr } from '../../command';
 import {
   adviseApply,
   adviseRollback,
@@ -128,7 +128,7 @@ function findOpenSlots(status: ClusterObserved): Problem[] {
   const master = status.members.find(({ openSlots }) => openSlots?.length);
   if (master === undefined) return [];
   // With 127.0.0.1, another member would try to move the keys to itself.
-  const address = `${master.address}:${REDIS_PORT}`;
+  const address = `${nameOr('ADDRESS', master.address)}:${REDIS_PORT}`;
   return [
     {
       what: `${describeOpenSlots(status)}, so backups and scaling fail. Finish the move`,

@@ -53,10 +53,11 @@ export class ShardedCluster {
         keys: shard < count ? 100 : 0,
       };
     });
-    this.calls = fakeKubectl(
-      (call) => this.instead?.(call) ?? this.exec(call) ?? this.objects().kubectl(call),
-    );
+    this.calls = fakeKubectl(this.kubectl);
   }
+
+  readonly kubectl = (call: Call): Answer =>
+    this.instead?.(call) ?? this.exec(call) ?? this.objects().kubectl(call);
 
   member = (shard: number, ordinal: number) => this.members[2 * shard + ordinal];
 

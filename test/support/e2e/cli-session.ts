@@ -49,7 +49,8 @@ export function sessionWith<Release extends TestRelease>(release: Release, initi
   /** Runs the built command line in the namespace, whatever its exit code. */
   const attempt = (...words: string[]) =>
     new Promise<{ stdout: string; stderr: string; code: number }>((resolve) => {
-      const args = [PROGRAM, '--namespace', release.namespace, ...words];
+      const scope = words[0] === 'synth' ? [] : ['--namespace', release.namespace];
+      const args = [PROGRAM, ...scope, ...words];
       const options = { cwd: folder, timeout: 600_000 };
       execFile(process.execPath, args, options, (error, stdout, stderr) =>
         resolve({ stdout, stderr, code: error ? Number(error.code ?? 1) : 0 }),

@@ -1,6 +1,10 @@
+import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { run } from '../../../cli';
 import { version } from '../../../package.json';
+import { cluster } from '../../support/cli/cluster';
 import { failed, fakeKubectl, forbidden } from '../../support/cli/kubectl';
 
 /** The help of a command and of all below it, by their words. */
@@ -58,6 +62,66 @@ test.each([
   const calls = fakeKubectl(() => []);
   expect((await run(words)).stderr).toContain('the namespace cart of test');
   expect(calls[0].flags).toEqual({ context: 'test', kubeconfig: 'file', namespace: 'cart' });
+});
+
+describe('--namespace', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'namespace-'));
+  const written = join(folder, 'written.yaml');
+  function file(name: string, text: string): string {
+    writeFileSync(join(folder, name), text);
+    return join(folder, name);
+  }
+  const release = file('release.yaml', 'name: redis');
+  const chart = '--chart=bitnami/redis@20.1.0';
+  const operands: Record<string, string[]> = {
+    init: [written],
+    import: [file('values.yaml', 'architecture: standalone'), chart],
+    synth: [release],
+    apply: [release],
+    diff: [release],
+    restore: ['latest'],
+    completion: ['bash'],
+  };
+
+  async function ignoresNamespace(words: string[]): Promise<boolean> {
+    const calls = fakeKubectl(({ args }) => (args[0] === 'api-resources' ? '' : []));
+    const { output = '', stderr = '', code } = await run([...words, '-n', 'cart']);
+    // Objects on standard input have their namespace in them.
+    if (calls.length > 0)
+      return calls.some(({ flags, input }) => flags.namespace !== 'cart' && input === '');
+    if (code === 1) return !stderr.includes('--namespace cart');
+    const result = words.includes(written) ? readFileSync(written, 'utf8') : output;
+    return !/namespace: "?cart/.test(result);
+  }
+
+  test('is obeyed or refused by every command', async () => {
+    const ignoring: string[] = [];
+    for (const [words, help] of await helps()) {
+      const isGroup = /^Usage: .*\[command\]$/m.test(help);
+      if (isGroup) continue;
+      if (await ignoresNamespace([...words, ...(operands[words[0]] ?? [])]))
+        ignoring.push(words.join(' '));
+    }
+    expect(ignoring).toEqual([]);
+    expect(existsSync(written)).toBe(true);
+  });
+
+  test.each([
+    ['status', ['--all-namespaces']],
+    ['import', [file('override.yaml', 'namespaceOverride: shop'), chart]],
+  ])('is refused by %s if its other input contradicts it', async (verb, words) => {
+    fakeKubectl(() => []);
+    expect(await run([verb, ...words, '-n', 'cart'])).toEqual({
+      stderr: expect.stringContaining('--namespace'),
+      code: 1,
+    });
+  });
+});
+
+test('a printed kubectl command keeps the context', async () => {
+  fakeKubectl(cluster({ spec: { replicas: 2 } }));
+  const { output } = await run(['status', '--context', 'test']);
+  expect(output).toContain('kubectl -n shop --context=test scale');
 });
 
 test('wraps an error between words on a terminal', async () => {
