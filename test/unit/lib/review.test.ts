@@ -109,7 +109,8 @@ test("the README's diff is real", () => {
   const shown = findCode('README.md', 'diff', 'timeout').trim().split('\n');
   const changed = listChangedLines(review(), review({ redisConfig: { timeout: 900 } }));
   const maskHash = (line: string) => line.replace(/ +/, ' ').replace(/[0-9a-f]{8}$/, '');
-  expect(changed.map(maskHash)).toEqual(expect.arrayContaining(shown.map(maskHash)));
+  const maskPlaceholder = (line: string) => line.replace(/ +/, ' ').replace(/<\w+ hash>$/, '');
+  expect(changed.map(maskHash)).toEqual(expect.arrayContaining(shown.map(maskPlaceholder)));
 });
 
 test('a patched script with CRLF is refused', () => {
