@@ -41,6 +41,7 @@ export {
   ZONE_LABEL,
 } from './core';
 export { DEFAULT_METRICS_PORT } from './metrics';
+export { CLIENT_LABEL } from './network';
 export {
   ORIGINATES_TLS_ANNOTATION,
   PROXY_CONFIG_DIRECTORY,

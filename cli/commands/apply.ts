@@ -67,7 +67,7 @@ async function applyAll(
       results.push(await applyRelease(target, settings, session));
     } catch (error) {
       if (!(error instanceof CommandError) || targets.length === 1) throw error;
-      const message = `in ${target.release.name}: ${error.message}`;
+      const message = `${target.release.title}: ${error.message}`;
       const outcomes = describeOutcomes(targets, results);
       throw new CommandError(`${message}\nReleases: ${outcomes}.`, error.exitCode);
     }
@@ -80,16 +80,16 @@ async function applyAll(
 
 /**
  * Lists each release with its outcome, after one of them has failed. The list ends like
- * `orders failed, sessions skipped`.
+ * `orders in shop failed, sessions in shop skipped`.
  *
  * @param results those of the releases before the one that failed
  */
 function describeOutcomes(targets: readonly Target[], results: readonly ApplyResult[]): string {
   const failedIndex = results.length;
   const outcomes = targets.map(({ release }, index) => {
-    if (index < failedIndex) return `${release.name} ${results[index].result}`;
-    if (index === failedIndex) return `${release.name} failed`;
-    return `${release.name} skipped`;
+    if (index < failedIndex) return `${release.title} ${results[index].result}`;
+    if (index === failedIndex) return `${release.title} failed`;
+    return `${release.title} skipped`;
   });
   return outcomes.join(', ');
 }

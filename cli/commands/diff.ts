@@ -1,6 +1,6 @@
 import type { Command } from '../command';
 import { CommandError, ExitCode } from '../errors';
-import { diffCluster, diffFiles, formatDiff, isApproved, readManifests } from '../operations/diff';
+import { diffCluster, diffFiles, formatDiff, readManifests } from '../operations/diff';
 
 /** Shows what an apply would do. */
 export const diff: Command = {
@@ -8,10 +8,9 @@ export const diff: Command = {
   summary: 'Show what applying a file would change',
   description:
     'Show what applying a file would change, beginning with the downtime, the restarts, the ' +
-    'risk to the data, and what clients lose. Exits with code 0 if a rolling update is enough, ' +
-    'or 2 if the change needs extra steps, is impossible, takes something away from clients, or ' +
-    'is risky. For example, ' +
-    'renaming a release is risky, because a GitOps sync with pruning deletes the old release.',
+    'risk to the data, and what clients may lose. Exits with code 0 if kubectl apply is enough, ' +
+    'or 2 if the change is impossible, needs extra steps, has a warning, puts data at risk, or ' +
+    'may remove something that clients use.',
   takesFiles: true,
   usage: '[options] [old] <new>',
   arguments: {
@@ -42,7 +41,7 @@ export const diff: Command = {
         : await diffCluster(kubectl, newInput, allowNew === true);
       return {
         output: formatDiff(comparison, newInput),
-        code: isApproved(comparison) ? ExitCode.SUCCESS : ExitCode.NEEDS_ATTENTION,
+        code: comparison.findings.length === 0 ? ExitCode.SUCCESS : ExitCode.NEEDS_ATTENTION,
       };
     } catch (error) {
       if (error instanceof CommandError) throw error;

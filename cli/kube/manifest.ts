@@ -16,6 +16,13 @@ export const lastApplied = ({ metadata }: KubeObject) =>
 /** For example `StatefulSet redis`. */
 export const objectTitle = ({ kind, metadata }: KubeObject) => `${kind} ${metadata.name}`;
 
+/** For example `redis in shop`, or only `redis` if the namespace is unknown. */
+export const qualify = (name: string | undefined, { metadata: { namespace } }: KubeObject) =>
+  namespace === undefined ? `${name}` : `${name} in ${namespace}`;
+
+/** For example `StatefulSet redis in shop`. */
+export const qualifiedTitle = (object: KubeObject) => qualify(objectTitle(object), object);
+
 /** For example `statefulset/redis`, as kubectl takes it. */
 export const objectReference = ({ kind, metadata }: KubeObject) =>
   `${kind.toLowerCase()}/${metadata.name}`;

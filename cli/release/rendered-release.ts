@@ -11,6 +11,7 @@ import {
   type PodSpec,
   podNames,
   podRevision,
+  qualify,
   releaseName,
   type SecretUse,
   type StatefulSet,
@@ -96,6 +97,18 @@ export class RenderedRelease {
     this.objects = allObjects.filter((object) => isSameRelease(object, statefulSet));
     this.pod = statefulSet.spec.template.spec;
     this.conf = new Conf(findConfigFiles(this.pod, this.objects)?.['redis.conf']);
+  }
+
+  /** For example `redis in shop`. */
+  get title(): string {
+    return qualify(this.name, this.statefulSet);
+  }
+
+  /** Unlike `objects`, this includes those in another namespace, such as a ServiceMonitor. */
+  owns(object: KubeObject): boolean {
+    if (releaseName(object) !== this.name) return false;
+    const hasNamespacePrefix = object.metadata.name.startsWith(`${this.namespace}-${this.name}`);
+    return hasNamespacePrefix || isSameRelease(object, this.statefulSet);
   }
 
   /** All replica groups of the release, including this one. */

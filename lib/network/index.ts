@@ -10,3 +10,4 @@ export * from './service-props';
 export * from './service-settings';
 export * from './services';
 export { isWaitScript } from './wait-script';
+export { CLIENT_LABEL } from './workload';

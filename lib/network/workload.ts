@@ -15,8 +15,8 @@ import {
 import { plusPodSelector } from './cdk8s-plus';
 import { isWaitScript } from './wait-script';
 
-/** The pod label that identifies a workload that was not made with cdk8s-plus. */
-const CLIENT_LABEL = 'cdk8s-redis-ha/client';
+/** The pod label that identifies a Job, or a workload that was not made with cdk8s-plus. */
+export const CLIENT_LABEL = 'cdk8s-redis-ha/client';
 
 // The few fields of a workload's manifest that this file reads.
 
@@ -68,8 +68,10 @@ export class Workload {
   ) {
     this.object = requireApiObject(method, construct);
     this.templatePath = podTemplatePath(this.object.kind);
-    // cdk8s-plus gives each workload a unique pod label. Any other workload gets one from us.
-    this.selector = plusPodSelector(construct) ?? { matchLabels: this.addClientLabel() };
+    // cdk8s-plus gives each workload a unique pod label. Any other workload gets one from us, and so
+    // does every Job, because `diff` recognizes it by that label in a NetworkPolicy.
+    const plusSelector = this.object.kind === 'Job' ? undefined : plusPodSelector(construct);
+    this.selector = plusSelector ?? { matchLabels: this.addClientLabel() };
     this.object.node.addValidation({ validate: () => this.validatePods() });
   }
 

@@ -28,10 +28,26 @@ tells you about any that you must do yourself, such as updating clients. With Ar
 \`diff\` to get the steps as commands, and follow them manually.
 
 For a \`RedisCluster\`, also see [the changes of its own](#changes-to-a-rediscluster).
+Before you rely on \`diff\` in CI, see [what it does not judge](#what-diff-does-not-judge).
 
 In the lists of settings, \`a.{b,c}\` means \`a.b\` and \`a.c\`.
 
 <!-- Generated from the table of changes in cli/ by \`npm run generate\`. -->`;
+
+const LIMITS = `## What diff does not judge
+
+- Whether a new pod can be scheduled, pull its image and mount its volume.
+
+- Your own objects, such as NetworkPolicies, and workloads that are not in the input or lack the
+variables of \`connect()\`. It also ignores a Job's loss of network access, and whether the clients of
+a new release have its Secret.
+
+- Whether an application relies on a directive such as \`notify-keyspace-events\`.
+
+- Whether a new backup store or prefix has your earlier backups.
+
+- What ACL rules and address ranges mean. \`May remove\` compares their text, so it also lists a
+rule that you replace with a wider one.`;
 
 const VERDICTS = { rolls: 'Rolling update', steps: 'Extra steps', impossible: 'Not possible' };
 
@@ -120,6 +136,7 @@ export function renderChanges() {
   const parts = [
     wrap(unwrap(INTRODUCTION)),
     renderOverview(TABLE),
+    wrap(unwrap(LIMITS)),
     ...format([
       ...TABLE.flatMap(renderSection),
       `## ${RESTART}`,

@@ -13,7 +13,7 @@ import {
   formatLosses,
   formatNotes,
   formatObstacles,
-  listLosses,
+  listFindings,
   numberedStep,
   type Plan,
   paragraphs,
@@ -60,7 +60,7 @@ export async function applyRelease(
   const mayCreateNamespace = settings.createsNamespace || session.mayAsk;
   const makePlan = () => planApply(context, manifests, mayCreateNamespace);
 
-  const plan = await terminal.step(`Comparing ${name} with the cluster`, makePlan);
+  const plan = await terminal.step(`Comparing ${release.title} with the cluster`, makePlan);
   const changePlan = plan.changes.plans.at(0);
   const isInstall = changePlan === undefined;
   const steps = listTaskTexts(plan);
@@ -68,7 +68,7 @@ export async function applyRelease(
   if (changePlan?.verdict === 'impossible') {
     print(paragraphs(formatObstacles(changePlan), formatEffects(plan.changes)));
     throw new CommandError(
-      `this change to ${name} is not possible; nothing was changed`,
+      `this change to ${release.title} is not possible; nothing was changed`,
       ExitCode.NEEDS_ATTENTION,
     );
   }
@@ -93,7 +93,7 @@ export async function applyRelease(
     readFinalFindings(context, { hasChanged: hasWork }),
   );
 
-  print(`${name} in ${namespace} is ${describeState(hasWork, problems)}.`, problems);
+  print(`${release.title} is ${describeState(hasWork, problems)}.`, problems);
   terminal.warn(...warnings);
   if (hasNewConnectionSettings(release, changePlan)) print(formatConnection(release));
   const outcome = isInstall ? 'installed' : 'changed';
@@ -108,10 +108,9 @@ function formatPlan({ changes, tasks, handovers, reusedClaims }: ApplyPlan): str
   const showsSteps = effects === '' || tasks.some(({ isRoutine }) => !isRoutine);
   const text = paragraphs(
     ...changes.plans.map((changePlan) =>
-      [
-        ...describeCost(changePlan, { handovers }),
-        ...formatLosses(listLosses(changePlan.change, [])),
-      ].join('\n'),
+      [...describeCost(changePlan, { handovers }), ...formatLosses(listFindings(changePlan))].join(
+        '\n',
+      ),
     ),
     reusedClaims.length > 0
       ? `The release starts with the data on ${objectNames(reusedClaims)}.`
@@ -131,13 +130,13 @@ function describeState(hasChanged: boolean, problems: readonly Problem[]): strin
 }
 
 function listRemaining(
-  { name, namespace }: RenderedRelease,
+  { title, namespace }: RenderedRelease,
   { changes, keptClaims }: ApplyPlan,
 ): string[] {
   const remaining: string[] = [];
   if (changes.plans.some(updatesClients))
     remaining.push(
-      `Roll out the new connection settings to all clients of ${name}: ${guide('connect-an-app')}`,
+      `Roll out the new connection settings to all clients of ${title}: ${guide('connect-an-app')}`,
     );
   if (keptClaims.length > 0)
     remaining.push(

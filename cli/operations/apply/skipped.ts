@@ -13,11 +13,17 @@ import {
   usedSecrets,
 } from '../../kube';
 import type { RenderedRelease } from '../../release';
-import { formatKubectlApply, type Manifests } from '../diff';
+import { formatKubectlApply, type Manifests, staysInNamespace } from '../diff';
 
-/** The command that applies all objects of the input that belong to no release. */
-export const applySkippedCommand = (input: Manifests, { namespace }: RenderedRelease) =>
-  `\`${formatKubectlApply(input, namespace, ['-l', `!${RELEASE_LABEL}`])}\``;
+/**
+ * Ends a sentence with the command that applies all objects that belong to no release, unless that
+ * would also reach another namespace.
+ */
+export function adviseApplySkipped(input: Manifests, release: RenderedRelease): string {
+  if (!staysInNamespace(input, release)) return '.';
+  const scope = { ...input, manifests: [], selector: `!${RELEASE_LABEL}` };
+  return `: \`${formatKubectlApply(scope, release)}\``;
+}
 
 /**
  * Checks that the cluster has the skipped objects that a release needs. Otherwise `apply` would
@@ -30,14 +36,13 @@ export async function checkSkippedObjects(
   input: Manifests,
   release: RenderedRelease,
 ): Promise<void> {
-  const { name, namespace } = release;
+  const { title, namespace } = release;
   for (const object of input.others) {
     const isInNamespace = (object.metadata.namespace ?? namespace) === namespace;
     if (!isInNamespace || !(await isMissing(kubectl.in(namespace), release, object))) continue;
     throw new CommandError(
-      `${name} needs your ${objectTitle(object)}, which apply skips; create it with kubectl ` +
-        'first. This applies all objects that belong to no release:\n  ' +
-        applySkippedCommand(input, release),
+      `${title} needs your ${objectTitle(object)}, which apply skips; first apply your own ` +
+        `objects with kubectl${adviseApplySkipped(input, release)}`,
       ExitCode.NEEDS_ATTENTION,
     );
   }

@@ -1,11 +1,11 @@
 // Reads the releases that `apply` is to install.
 
 import { CommandError } from '../../errors';
-import { type Kubectl, type KubeObject, releaseName } from '../../kube';
+import { type KubeObject, qualifiedTitle, releaseName } from '../../kube';
 import { listReleases, type RenderedRelease } from '../../release';
 import type { Session } from '../../session';
-import { filterUnapplied, listTitles, readManifests } from '../diff';
-import { applySkippedCommand, checkSkippedObjects } from './skipped';
+import { filterUnapplied, readManifests } from '../diff';
+import { adviseApplySkipped, checkSkippedObjects } from './skipped';
 
 /** One release to apply. */
 export interface Target {
@@ -22,31 +22,21 @@ export interface Targets {
 
 export async function readTargets(file: string, { kubectl, terminal }: Session): Promise<Targets> {
   const { namespace } = await kubectl.target();
-  const input = await readManifests(file, namespace);
+  const input = await readManifests(file, kubectl.flags.namespace, namespace);
   terminal.warn(...input.warnings);
   const releases = listReleases(input.manifests);
   if (releases.length === 0) throw new CommandError(`${file} contains no release StatefulSet`);
-  for (const release of releases) {
-    checkNamespace(kubectl, release);
-    await checkSkippedObjects(kubectl, input, release);
-  }
+  for (const release of releases) await checkSkippedObjects(kubectl, input, release);
   const targets = releases.map((release) => ({
     release,
     manifests: selectManifests(release, releases, input.manifests),
   }));
   const unapplied = await filterUnapplied(kubectl, input.others);
   if (unapplied.length === 0) return { targets, remaining: [] };
-  const skipped = listTitles(unapplied);
+  const skipped = unapplied.map(qualifiedTitle).join(', ');
   terminal.info(`Skipping ${skipped}: this command applies only releases.`);
-  const command = applySkippedCommand(input, releases[0]);
-  return { targets, remaining: [`Apply ${skipped}, which this command skips: ${command}`] };
-}
-
-/** @throws CommandError if the release's namespace differs from `--namespace` */
-function checkNamespace(kubectl: Kubectl, { namespace }: RenderedRelease): void {
-  const given = kubectl.flags.namespace;
-  if (given && namespace !== given)
-    throw new CommandError(`the file sets the namespace ${namespace}, but --namespace is ${given}`);
+  const advice = adviseApplySkipped(input, releases[0]);
+  return { targets, remaining: [`Apply ${skipped}, which this command skips${advice}`] };
 }
 
 /**
@@ -61,7 +51,7 @@ function selectManifests(
 ): KubeObject[] {
   return manifests.filter((manifest) => {
     if (releaseName(manifest) !== release.name) return false;
-    const owner = allReleases.find(({ objects }) => objects.includes(manifest));
+    const owner = allReleases.find((candidate) => candidate.owns(manifest));
     return owner === undefined || owner === release;
   });
 }

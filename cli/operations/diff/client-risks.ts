@@ -7,7 +7,7 @@ import {
   ignoreFailure,
   type Kubectl,
   type KubeObject,
-  objectTitle,
+  qualifiedTitle,
   secretUses,
   subtractObjects,
 } from '../../kube';
@@ -88,7 +88,7 @@ function findIngressRisks({ before, after }: Change, { others }: Manifests): str
   const dropped = subtractObjects(filterKind(before.objects, 'NetworkPolicy'), others);
   if (dropped.length === 0) return [];
   return [
-    `After you apply, delete the ${dropped.map(objectTitle).join(', ')}, or sync with pruning. ` +
+    `After you apply, delete the ${dropped.map(qualifiedTitle).join(', ')}, or sync with pruning. ` +
       'Until then, new clients stay blocked.',
   ];
 }
@@ -110,7 +110,7 @@ function findEgressRisks(
     const dropped = findPolicy(before);
     if (dropped === undefined || findPolicy(after.others)) return [];
     return (
-      `${objectTitle(client)} loses the ${objectTitle(dropped)}. If another policy restricts its ` +
+      `${qualifiedTitle(client)} loses the ${qualifiedTitle(dropped)}. If another policy restricts its ` +
       'egress, keep `egress: true`. Otherwise, delete this one, or it keeps blocking other traffic.'
     );
   });

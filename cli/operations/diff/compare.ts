@@ -11,9 +11,10 @@ import {
   type Kubectl,
   type KubeObject,
   objectNames,
-  objectTitle,
   type Pair,
   pairObjects,
+  qualifiedTitle,
+  qualify,
   releaseName,
   type StatefulSet,
 } from '../../kube';
@@ -28,35 +29,18 @@ import {
 import { readStatus, replacesPods } from '../../topology';
 import { findClientRisks, readClientRisks } from './client-risks';
 import { dryRun, dryRunOthers, readInstalled } from './cluster';
-import { listLosses } from './losses';
 import type { Manifests } from './manifest-file';
 import { type Changes, compare, type Plan, restartsAll } from './plan';
 import { compareWithRunning, type GroupOnCluster } from './running';
 import { findKeptServiceSettings } from './takeover';
-import { isConnected } from './workloads';
+import { type Finding, listFindings, toFindings } from './verdict';
 
 export interface Comparison {
   readonly changes: Changes;
   /** The user's workloads that could be compared. */
   readonly applications: readonly Pair[];
-  /** One paragraph for each risk. */
-  readonly risks: string[];
-}
-
-/** The applications that connect to a release, before or after its change. */
-export const findClients = ({ change }: Plan, { applications }: Comparison) =>
-  applications.filter(
-    ({ before, after }) => isConnected(before, change.before) || isConnected(after, change.after),
-  );
-
-export const findLosses = (plan: Plan, comparison: Comparison) =>
-  listLosses(plan.change, findClients(plan, comparison));
-
-/** Whether an apply is enough, and takes nothing away from clients. */
-export function isApproved(comparison: Comparison): boolean {
-  const isHarmless = (plan: Plan) =>
-    plan.verdict === 'rolls' && findLosses(plan, comparison).length === 0;
-  return comparison.risks.length === 0 && comparison.changes.plans.every(isHarmless);
+  /** Empty if an apply is enough. */
+  readonly findings: readonly Finding[];
 }
 
 /** Advice for a refused change can do harm, such as deleting the policy of pods without a password. */
@@ -65,15 +49,15 @@ const listPossiblePlans = ({ plans }: Changes) =>
 
 export function diffFiles(before: Manifests, after: Manifests): Comparison {
   const changes = compare(before.manifests, after.manifests);
-  return {
-    changes,
-    applications: pairObjects(before.applications, after.applications),
-    risks: [
-      ...findRemovalRisks(changes),
-      ...findNamespaceRisks(changes),
-      ...listPossiblePlans(changes).flatMap(({ change }) => findClientRisks(change, before, after)),
-    ],
-  };
+  const applications = pairObjects(before.applications, after.applications);
+  const findings = [
+    ...changes.plans.flatMap((plan) => listFindings(plan, applications)),
+    ...toFindings('warning', [...findRemovalRisks(changes), ...findNamespaceRisks(changes)]),
+    ...listPossiblePlans(changes).flatMap((plan) =>
+      toFindings('warning', findClientRisks(plan.change, before, after), plan),
+    ),
+  ];
+  return { changes, applications, findings };
 }
 
 /** @param allowsNew whether the user has confirmed that a release that is not installed is new */
@@ -82,32 +66,31 @@ export async function diffCluster(
   input: Manifests,
   allowsNew: boolean,
 ): Promise<Comparison> {
-  const { manifests, applications } = input;
+  const { manifests } = input;
   const before = await readInstalled(kubectl, manifests);
   const after = await dryRun(kubectl, before, manifests);
   const unsettled = await readUnsettledGroups(kubectl, before, after);
   const changes = await compareWithRunning(kubectl, unsettled, before, after);
 
   const newReleases = unsettled.filter((group) => startsNewRelease(group, changes, after));
-  const pruning = await findPruningRisks(kubectl, before, after);
-  const lockouts = await Promise.all(changes.plans.map((plan) => findLockoutRisks(kubectl, plan)));
-  const renames = allowsNew ? [] : await findRenameRisks(kubectl, newReleases, after);
-  const clientRisks = await Promise.all(
-    listPossiblePlans(changes).map(({ change }) => readClientRisks(kubectl, change, input)),
-  );
-  const risks = [
+  // The user may have rights only to the release.
+  const applications =
+    (await dryRunOthers(kubectl, input.applications).catch(ignoreFailure())) ?? [];
+  const findings = toFindings('warning', [
     ...findRemovalRisks(changes),
-    ...pruning,
+    ...(await findPruningRisks(kubectl, before, after)),
     ...findTakeoverRisks(changes),
     ...findKeptServiceSettings(before, manifests),
     ...newReleases.flatMap(findReusedClaimRisks),
-    ...lockouts.flat(),
-    ...renames,
-    ...clientRisks.flat(),
-  ];
-  // The user may have rights only to the release.
-  const compared = await dryRunOthers(kubectl, applications).catch(ignoreFailure());
-  return { changes, applications: compared ?? [], risks };
+    ...(allowsNew ? [] : await findRenameRisks(kubectl, newReleases, after)),
+  ]);
+  findings.push(...changes.plans.flatMap((plan) => listFindings(plan, applications)));
+  for (const plan of listPossiblePlans(changes)) {
+    const lockouts = await findLockoutRisks(kubectl, plan);
+    const clientRisks = await readClientRisks(kubectl, plan.change, input);
+    findings.push(...toFindings('warning', [...lockouts, ...clientRisks], plan));
+  }
+  return { changes, applications, findings };
 }
 
 /**
@@ -192,14 +175,15 @@ function findRemovalRisks({ leftBehind, plans }: Changes): string[] {
   // A release that has a plan is changed or renamed, not removed.
   const planned = plans.map(({ change }) => change.before.statefulSet);
   return releasesExcept(leftBehind, planned).map(
-    (set) => `The release ${releaseName(set)} is removed. A sync with pruning deletes it.`,
+    (set) =>
+      `The release ${qualify(releaseName(set), set)} is removed. A sync with pruning deletes it.`,
   );
 }
 
 function findTakeoverRisks({ takenOver }: Changes): string[] {
   if (takenOver.length === 0) return [];
   return [
-    `This takes ${takenOver.map(objectTitle).join(', ')} from another owner. Apply with ` +
+    `This takes ${takenOver.map(qualifiedTitle).join(', ')} from another owner. Apply with ` +
       '--server-side --force-conflicts, then again without these flags. A client-side apply ' +
       "alone would keep the old owner's selector labels; a server-side apply alone would keep " +
       'later applies from removing fields.',
@@ -217,7 +201,7 @@ function findNamespaceRisks({ plans }: Changes): string[] {
     return (
       `Only one file sets the namespace of ${after.name} (${namespaces[0]}). In another ` +
       'namespace, the release would start empty, and a sync with pruning deletes the old one. ' +
-      'Add --namespace with the namespace that the other file is applied to.'
+      'If both files are applied to that namespace, confirm it with --namespace.'
     );
   });
 }
@@ -250,9 +234,9 @@ async function findPruningRisks(
     .filter((set) => syncUnits.includes(findSyncUnit(set)))
     .map(
       (set) =>
-        `The release ${releaseName(set)} in ${set.metadata.namespace} belongs to ` +
+        `The release ${qualify(releaseName(set), set)} belongs to ` +
         `${findSyncUnit(set)}, but is not in this file. A sync with pruning deletes it. If it ` +
-        'is in another file, compare all files at once: pipe them to `diff -`, separated by `---`.',
+        'is in another file, compare the whole directory.',
     );
 }
 
@@ -260,7 +244,7 @@ function findReusedClaimRisks({ release, objects }: GroupOnCluster): string[] {
   const claims = release.filterAllClaims(objects);
   if (claims.length === 0) return [];
   return [
-    `An earlier install of ${release.name} left ${objectNames(claims)}. With other settings than ` +
+    `An earlier install of ${release.title} left ${objectNames(claims)}. With other settings than ` +
       `it had, their data can be lost: see ${guide('operate/uninstall')}.`,
   ];
 }

@@ -55,13 +55,12 @@ const withSameSetting = (lines: readonly string[], line: string) =>
 /** The ACL rules of each user. */
 type Users = ReadonlyMap<string, readonly string[]>;
 
-/** Each line has a server, a user and its rules: `redis app on ~app:* +@read`. */
-function parseUsers(text: string | undefined): Users {
+/** Reads lines such as `redis app ~app:* +@read`. No setting changes a user's rules on Sentinel. */
+export function parseUsers(text: string | undefined): Users {
   const users = new Map<string, string[]>();
   for (const line of codeLines(text)) {
-    const [_server, user, ...rules] = line.split(/ +/);
-    const earlierRules = users.get(user) ?? [];
-    users.set(user, [...earlierRules, ...rules]);
+    const [server, user, ...rules] = line.split(/ +/);
+    if (server === 'redis') users.set(user, rules);
   }
   return users;
 }
@@ -94,8 +93,5 @@ function describeKeys(rules: readonly string[]): string {
 }
 
 function keyPatterns(rules: readonly string[], prefix: string): string[] {
-  const patterns = rules
-    .filter((rule) => rule.startsWith(prefix))
-    .map((rule) => rule.slice(prefix.length));
-  return [...new Set(patterns)];
+  return rules.filter((rule) => rule.startsWith(prefix)).map((rule) => rule.slice(prefix.length));
 }

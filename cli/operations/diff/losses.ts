@@ -1,29 +1,33 @@
-// What a change takes away from a release's clients. It follows from the objects before and after,
-// so it does not depend on the table of changes.
+// What a change may take away from a release's clients. This compares the text of the objects, and
+// evaluates neither ACL rules nor address ranges, so a wider rule can look like a loss.
 
-import { globCovers } from '../../../lib/internal';
+import type { NetworkPolicyPeer } from 'kubernetes-types/networking/v1';
+import { CLIENT_LABEL, globCovers } from '../../../lib/internal';
 import {
   allContainers,
   type Container,
   filterKind,
   findPodSpec,
+  type KubeObject,
   objectTitle,
   type Pair,
   pairObjects,
+  qualifiedTitle,
   type Resources,
 } from '../../kube';
 import { withoutDuplicates } from '../../lists';
-import { codeLines, findConfigFiles, type RenderedRelease } from '../../release';
+import { findConfigFiles, type RenderedRelease } from '../../release';
 import { size } from '../../terminal';
 import { type Change, removedGroups } from '../../topology';
+import { parseUsers } from './config-files';
 import { ANY_PEER, allowedPeers, covers, describePeers } from './peers';
+import { isConnected, listPrefixes } from './workloads';
 
 type Service = Resources['services'];
 
-/** @param clients the workloads that connect to the release */
-export function listLosses(change: Change, clients: readonly Pair[]): string[] {
+export function listLosses(change: Change, applications: readonly Pair[]): string[] {
   return [
-    ...clients.flatMap(findLostSettings),
+    ...applications.flatMap((application) => findLostSettings(application, change)),
     ...listClientServices(change).flatMap((service) => findServiceLosses(service, change.after)),
     ...findLostUsers(change),
     ...findLostCommands(change),
@@ -36,28 +40,42 @@ function subtract<T>(items: readonly T[], others: readonly T[]): T[] {
   return items.filter((item) => !others.includes(item));
 }
 
-function findLostSettings({ before, after }: Pair): string[] {
+function findLostSettings({ before, after }: Pair, change: Change): string[] {
+  if (!isConnected(before, change.before)) return [];
+  if (!isConnected(after, change.after)) return [`the connection of ${qualifiedTitle(after)}`];
   const lost: string[] = [];
   for (const container of allContainers(findPodSpec(after))) {
     const old = allContainers(findPodSpec(before)).find(({ name }) => name === container.name);
-    if (old) lost.push(...subtract(listSettings(old), listSettings(container)));
+    if (old === undefined) continue;
+    const kept = listSettings(after, container, change.after);
+    lost.push(...subtract(listSettings(before, old, change.before), kept));
   }
   if (lost.length === 0) return [];
-  return [`${withoutDuplicates(lost).join(', ')} in ${objectTitle(after)}`];
+  return [`${withoutDuplicates(lost).join(', ')} of ${qualifiedTitle(after)}`];
 }
 
-/** The variables of `connect()`, with any prefix and style, and the user and database in them. */
-function listSettings({ env = [] }: Container): string[] {
-  const variables = env.filter(({ name }) => name.includes('REDIS_'));
-  const findValue = (...names: string[]) => env.find(({ name }) => names.includes(name))?.value;
-  const settings = variables.map(({ name }) => name);
-  for (const { name, value } of variables) {
-    if (name.endsWith('REDIS_USERNAME')) settings.push(`the login as ${value} (${name})`);
-    const prefix = `${name.slice(0, name.lastIndexOf('REDIS_'))}REDIS_`;
-    const database = findValue(`${prefix}DB`, `${prefix}DATABASE`) ?? '0';
-    settings.push(`access to the keys of database ${database} (${prefix}*)`);
-  }
-  return settings;
+/** The variables that `connect()` can set, after their prefix. A test checks that none is missing. */
+const CONNECT_VARIABLES = [
+  /^(SPRING_DATA_)?REDIS_(SENTINEL_)?(HOST|PORT|USERNAME|PASSWORD)$/,
+  /^REDIS_(URL|DB|SENTINELS|SENTINEL_MASTER|CLUSTER_NODES|TLS|TLS_SERVERNAME|TLS_CA)$/,
+  /^SPRING_DATA_REDIS_(DATABASE|SENTINEL_MASTER|SENTINEL_NODES|SSL_ENABLED|SSL_BUNDLE)$/,
+  /^SPRING_SSL_BUNDLE_PEM_REDIS_TRUSTSTORE_CERTIFICATE$/,
+];
+
+const isConnectVariable = (name: string, prefix: string) =>
+  name.startsWith(prefix) &&
+  CONNECT_VARIABLES.some((pattern) => pattern.test(name.slice(prefix.length)));
+
+/** The variables that `connect()` has set for this release, and the user and database in them. */
+function listSettings(workload: KubeObject, container: Container, release: RenderedRelease) {
+  return listPrefixes(workload, container, release).flatMap((prefix) => {
+    const variables = (container.env ?? []).filter(({ name }) => isConnectVariable(name, prefix));
+    const findValue = (pattern: RegExp) => variables.find(({ name }) => pattern.test(name))?.value;
+    const database = findValue(/_(DB|DATABASE)$/) ?? '0';
+    const user = findValue(/_USERNAME$/);
+    const settings = [...variables.map(({ name }) => name), `the keys in database ${database}`];
+    return user ? [...settings, `the login as ${user}`] : settings;
+  });
 }
 
 const listPorts = ({ spec }: Service) => (spec.ports ?? []).map(({ port }) => port);
@@ -94,15 +112,8 @@ function listEntrances({ spec: { type, ports = [] } }: Service): string[] {
   return entrances;
 }
 
-/** The ACL rules of each user, from the lines such as `redis shop ~order:* +@all` in users.acl. */
-function readUsers({ pod, objects }: RenderedRelease): Map<string, string[]> {
-  const users = new Map<string, string[]>();
-  for (const line of codeLines(findConfigFiles(pod, objects)?.['users.acl'])) {
-    const [server, user, ...rules] = line.split(/ +/);
-    if (server === 'redis') users.set(user, rules);
-  }
-  return users;
-}
+const readUsers = ({ pod, objects }: RenderedRelease) =>
+  parseUsers(findConfigFiles(pod, objects)?.['users.acl']);
 
 function findLostUsers({ before, after, topology }: Change): string[] {
   const hasUsers = ({ descriptor }: RenderedRelease) => descriptor.auth === 'users';
@@ -118,7 +129,7 @@ function findLostUsers({ before, after, topology }: Change): string[] {
 }
 
 /** The rules that no longer allow something, and those that newly deny something. */
-function findLostRights(before: string[] = [], after: string[] = []): string[] {
+function findLostRights(before: readonly string[] = [], after: readonly string[] = []): string[] {
   const isDenial = (rule: string) => rule.startsWith('-');
   const revoked = before.filter(
     (rule) => !isDenial(rule) && !after.some((wider) => grants(wider, rule)),
@@ -131,11 +142,13 @@ function findLostRights(before: string[] = [], after: string[] = []): string[] {
   return [...revoked, ...subtract(after, before).filter(isDenial)];
 }
 
-const onlyReads = (rules: string[]) =>
+const onlyReads = (rules: readonly string[]) =>
   rules.includes('+@read') && !rules.some((rule) => rule.startsWith('~'));
 
 /** `~order:*` grants `~order:old:*`, and the read-only `%R~order:*`. */
 function grants(wider: string, rule: string): boolean {
+  // PSUBSCRIBE needs its exact pattern, so a wider one does not grant a channel.
+  if (rule.startsWith('&')) return wider === rule;
   return globCovers(wider, rule) || globCovers(`%R${wider}`, rule);
 }
 
@@ -152,6 +165,10 @@ function findLostValueSizes({ before, after }: Change): string[] {
   return [`writes of values from ${size(largest)} to ${size(old)}`];
 }
 
+/** A Job runs once, so its access ends whenever it is replaced by one with another name. */
+const selectsJob = ({ podSelector }: NetworkPolicyPeer) =>
+  podSelector?.matchLabels?.[CLIENT_LABEL]?.startsWith('job.');
+
 function findLostPeers({ before, after, topology }: Change): string[] {
   const listPeers = ({ objects }: RenderedRelease) => {
     const policies = filterKind(objects, 'NetworkPolicy');
@@ -159,8 +176,8 @@ function findLostPeers({ before, after, topology }: Change): string[] {
     return policies.flatMap((policy) => allowedPeers(policy, topology));
   };
   const kept = listPeers(after);
-  const lost = listPeers(before).filter((peer) => !kept.some((outer) => covers(outer, peer)));
-  return withoutDuplicates(lost.map(describePeers)).map(
-    (peers) => `access from ${peers}, unless connect() or allowFrom still allows them`,
-  );
+  const lost = listPeers(before)
+    .filter((peer) => !selectsJob(peer))
+    .filter((peer) => !kept.some((outer) => covers(outer, peer)));
+  return withoutDuplicates(lost.map(describePeers)).map((peers) => `access from ${peers}`);
 }

@@ -1,16 +1,17 @@
 // The input of `diff` and `apply`: manifests or release files, in one file or in a directory.
 
 import { readdirSync, statSync } from 'node:fs';
-import { basename, join } from 'node:path';
-import { App } from 'cdk8s';
+import { basename, join, relative } from 'node:path';
+import { App, Chart } from 'cdk8s';
 import { CommandError } from '../../errors';
 import { readInput } from '../../files';
 import {
   checkIdentity,
   findPodSpec,
+  firstStatefulSets,
   hasReleaseLabel,
   type KubeObject,
-  objectTitle,
+  qualifiedTitle,
 } from '../../kube';
 import { parseDocuments, readReleases, YamlFileError } from '../../release-file';
 
@@ -27,6 +28,9 @@ const API_VERSION_LINE = /^apiVersion:|^\s*\{?\s*"apiVersion":/m;
 /** The files that `kubectl apply` reads from a directory. */
 const MANIFEST_EXTENSION = /\.(yaml|yml|json)$/;
 
+/** The source code of a cdk8s app. */
+const CODE_EXTENSION = /\.(ts|js|py|go|java)$/;
+
 /** The file that cdk8s writes beside the manifests with `recordConstructMetadata`. */
 const CONSTRUCT_METADATA = 'construct-metadata.json';
 
@@ -35,17 +39,21 @@ interface InputFile {
   readonly text: string;
 }
 
-/** What a file or a directory declares. */
+interface ParsedFile {
+  readonly path: string;
+  readonly objects: readonly KubeObject[];
+}
+
+/** What a file or a directory declares. Objects that set no namespace have the default one. */
 export interface Manifests {
   readonly path: string;
+  readonly files: readonly ParsedFile[];
   /** The objects that belong to a release. They lack the fields that the API server fills in. */
   readonly manifests: KubeObject[];
-  /** All other objects, as they are in the file. `apply` skips them. */
+  /** All other objects. `apply` skips them. */
   readonly others: KubeObject[];
-  /** The workloads among the other objects, with the default namespace. */
+  /** The workloads among the other objects. */
   readonly applications: KubeObject[];
-  /** `kubectl apply` and `apply` refuse `--namespace` if an object is in another namespace. */
-  readonly spansNamespaces: boolean;
   /** Whether the manifests were rendered from release files. */
   readonly isReleaseFile: boolean;
   readonly warnings: string[];
@@ -59,28 +67,46 @@ export function isDirectory(path: string): boolean {
  * Reads manifests, or release files, which it renders.
  *
  * @param path a file, `-` for standard input, or a directory, which is read recursively
+ * @param flag the value of `--namespace`
  * @param namespace for the manifests that do not set one
+ * @throws CommandError if a release is in another namespace than the flag says
  */
 export async function readManifests(
   path: string,
-  namespace: string | undefined,
+  flag: string | undefined,
+  namespace = flag,
 ): Promise<Manifests> {
-  const files = isDirectory(path)
-    ? await readDirectory(path)
-    : [{ path, text: await readInput(path) }];
-  if (files.some(hasManifests)) {
-    const objects = parseFiles(files);
-    return { ...splitObjects(path, objects, namespace), isReleaseFile: false, warnings: [] };
-  }
-
+  const texts = isDirectory(path) ? await readDirectory(path) : [await readFile(path)];
+  const isReleaseFile = !texts.some(hasManifests);
   const app = new App();
-  const releases = files.flatMap((file) => readReleases(file.text, file.path, app));
-  const objects = app.charts.flatMap((chart) => chart.toJson());
-  return {
-    ...splitObjects(path, objects, namespace),
-    isReleaseFile: true,
-    warnings: releases.flatMap((release) => release.warnings),
-  };
+  const parsed = texts.map((file) =>
+    isReleaseFile ? renderFile(file, app) : { ...file, objects: parseObjects(file), warnings: [] },
+  );
+  const files = parsed.map((file) => withNamespace(file, namespace));
+  checkDeclaredOnce(files);
+  if (flag) checkNamespace(files, flag);
+  const warnings = parsed.flatMap((file) => file.warnings);
+  return { ...splitObjects(path, files), isReleaseFile, warnings };
+}
+
+/** The part of an input that is in one of its files or directories. */
+export function selectPath(input: Manifests, path: string): Manifests {
+  const files = input.files.filter((file) => !relative(path, file.path).startsWith('..'));
+  return { ...input, ...splitObjects(path, files) };
+}
+
+async function readFile(path: string): Promise<InputFile> {
+  if (CODE_EXTENSION.test(path))
+    throw new CommandError(`${path} is source code; run cdk8s synth, and specify its output`);
+  const text = await readInput(path);
+  if (text === '') throw new CommandError(`${path === '-' ? 'standard input' : path} is empty`);
+  return { path, text };
+}
+
+function renderFile({ path, text }: InputFile, app: App) {
+  const releases = readReleases(text, path, app);
+  const objects: KubeObject[] = releases.flatMap(({ redis }) => Chart.of(redis).toJson());
+  return { path, objects, warnings: releases.flatMap(({ warnings }) => warnings) };
 }
 
 const hasManifests = ({ text }: InputFile) => API_VERSION_LINE.test(text);
@@ -122,14 +148,6 @@ function listFiles(directory: string): string[] {
 const compareNames = (left: string, right: string) =>
   left.localeCompare(right, 'en', { numeric: true });
 
-function parseFiles(files: readonly InputFile[]): KubeObject[] {
-  const parsed = files.map((file) => ({ path: file.path, objects: parseObjects(file) }));
-  checkDeclaredOnce(parsed);
-  const objects = parsed.flatMap((file) => file.objects);
-  const isFilePerObject = parsed.every((file) => file.objects.length === 1);
-  return isFilePerObject ? putWorkloadsLast(objects) : objects;
-}
-
 function parseObjects({ path, text }: InputFile): KubeObject[] {
   const objects = parseDocuments(text, MANIFEST_FORMAT).flatMap(
     ({ content, fault }): KubeObject[] => {
@@ -149,16 +167,15 @@ function parseObjects({ path, text }: InputFile): KubeObject[] {
 }
 
 /** @throws CommandError if two files declare the same object of a release */
-function checkDeclaredOnce(files: readonly { path: string; objects: KubeObject[] }[]): void {
+function checkDeclaredOnce(files: readonly ParsedFile[]): void {
   const declaredIn = new Map<string, string>();
   for (const { path, objects } of files) {
     for (const object of objects.filter(hasReleaseLabel)) {
-      const key = `${object.metadata.namespace} ${objectTitle(object)}`;
+      const key = qualifiedTitle(object);
       const earlierPath = declaredIn.get(key);
       if (earlierPath !== undefined && earlierPath !== path)
         throw new CommandError(
-          `${earlierPath} and ${path} both have the ${objectTitle(object)}; delete the file ` +
-            'that is outdated',
+          `${earlierPath} and ${path} both have the ${key}; specify only one of the files`,
         );
       declaredIn.set(key, path);
     }
@@ -175,24 +192,36 @@ function putWorkloadsLast(objects: readonly KubeObject[]): KubeObject[] {
   return [...byName.filter((object) => !hasPods(object)), ...byName.filter(hasPods)];
 }
 
-/** Separates the objects of releases from all others, and gives them the default namespace. */
-function splitObjects(path: string, objects: readonly KubeObject[], namespace: string | undefined) {
+function checkNamespace(files: readonly ParsedFile[], flag: string): void {
+  for (const { path, objects } of files) {
+    const sets = firstStatefulSets(objects.filter(hasReleaseLabel));
+    const outside = sets.find(({ metadata }) => metadata.namespace !== flag);
+    if (outside === undefined) continue;
+    throw new CommandError(
+      `${path} sets the namespace ${outside.metadata.namespace}, but --namespace is ${flag}; ` +
+        'specify a file with only that namespace, or remove the flag',
+    );
+  }
+}
+
+function withNamespace({ path, objects }: ParsedFile, namespace: string | undefined): ParsedFile {
   // The object's own namespace, if it has one, replaces the default.
-  const withNamespace = <T extends KubeObject>(object: T): T => ({
+  const withDefault = <T extends KubeObject>(object: T): T => ({
     ...object,
     metadata: Object.assign({ namespace }, object.metadata),
   });
-  const manifests = objects.filter(hasReleaseLabel).map(withNamespace);
+  return { path, objects: objects.map(withDefault) };
+}
+
+/** Separates the objects of releases from all others. */
+function splitObjects(path: string, files: readonly ParsedFile[]) {
+  const all = files.flatMap((file) => file.objects);
+  const isFilePerObject = files.every((file) => file.objects.length === 1);
+  const objects = isFilePerObject ? putWorkloadsLast(all) : all;
+  const manifests = objects.filter(hasReleaseLabel);
   if (manifests.length === 0) throw new CommandError(`${path} has no manifests of a release`);
-  const givenOthers = objects.filter((object) => !hasReleaseLabel(object));
-  const namespaces = [...manifests, ...givenOthers].map(({ metadata }) => metadata.namespace);
-  const others = givenOthers.map(withNamespace);
-  return {
-    path,
-    manifests,
-    others,
-    // A Pod's variables can't change: the API server rejects that.
-    applications: others.filter((object) => object.kind !== 'Pod' && findPodSpec(object)),
-    spansNamespaces: new Set(namespaces.filter(Boolean)).size > 1,
-  };
+  const others = objects.filter((object) => !hasReleaseLabel(object));
+  // A Pod's variables can't change: the API server rejects that.
+  const applications = others.filter((object) => object.kind !== 'Pod' && findPodSpec(object));
+  return { path, files, manifests, others, applications };
 }

@@ -103,7 +103,8 @@ export function compare(installed: readonly KubeObject[], after: readonly KubeOb
 }
 
 function isDeletedByStep(object: KubeObject, plans: readonly Plan[]): boolean {
-  const actions = plans.flatMap((plan) => plan.steps).flatMap((step) => step.actions);
+  const steps = plans.find(({ change }) => change.before.owns(object))?.steps ?? [];
+  const actions = steps.flatMap((step) => step.actions);
   return actions.some(
     (action) =>
       action.kind === 'kubectl' &&

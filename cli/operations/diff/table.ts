@@ -148,8 +148,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'tls.{fromSecret,certManager}.acceptRemoteCodeExecution',
     ],
     reason:
-      'If the first new pod cannot be scheduled or does not start, the rollout stops there, and ' +
-      'the other members keep serving.',
+      'If the first new pod cannot be scheduled or does not start, the rollout stops there. ' +
+      'Other members keep serving, but one server is down until you revert the change.',
   },
   {
     id: 'objects',
@@ -327,7 +327,9 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     reason:
       'Applying creates a second, empty release. The data stays in the old release, which Argo ' +
       'CD or Flux may delete.',
-    alternative: `Keep the old name and namespace, or ${dataTransfer}`,
+    alternative:
+      'Set `name` (by default the construct ID) and `namespace` to their old values, ' +
+      `or ${dataTransfer}`,
     when: ({ before, after }) => !isSameRelease(before.statefulSet, after.statefulSet),
   },
   {

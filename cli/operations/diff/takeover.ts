@@ -1,7 +1,13 @@
 // Warns about Services of another owner, such as a Helm chart, that the manifests take over.
 
 import type { ServiceSpec } from 'kubernetes-types/core/v1';
-import { filterKind, hasReleaseLabel, type KubeObject, pairObjects } from '../../kube';
+import {
+  filterKind,
+  hasReleaseLabel,
+  type KubeObject,
+  pairObjects,
+  qualifiedTitle,
+} from '../../kube';
 
 /** The fields that decide who reaches a Service, or which pods answer, with their defaults. */
 const DEFAULTS: [keyof ServiceSpec, unknown][] = [
@@ -41,7 +47,7 @@ export function findKeptServiceSettings(
     const kept = listKeptSettings(before.spec ?? {}, after.spec);
     if (kept.length === 0) return [];
     return (
-      `The Service ${after.metadata.name} would keep settings that are not in the file ` +
+      `The ${qualifiedTitle(after)} would keep settings that are not in the file ` +
       `(${kept.join(', ')}). They can expose the new pods, or send clients to the wrong ones. ` +
       'Remove them with kubectl edit, unless you need them.'
     );

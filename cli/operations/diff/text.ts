@@ -2,10 +2,11 @@
 
 import { cliCommand, kubectlLine } from '../../command';
 import {
-  isSameRelease,
+  firstStatefulSets,
   type KubeObject,
   objectReference,
   objectTitle,
+  qualify,
   SERVER_SIDE,
 } from '../../kube';
 import { groupBy, withoutDuplicates } from '../../lists';
@@ -13,15 +14,16 @@ import { findManagingTool, type RenderedRelease, type SecretKey } from '../../re
 import { withPrefix } from '../../terminal';
 import { printable } from '../../text';
 import type { Action } from '../../topology';
-import { type Comparison, findClients, findLosses } from './compare';
+import type { Comparison } from './compare';
 import type { Detail } from './differences';
 import { canGenerate } from './findings';
-import { isDirectory, type Manifests } from './manifest-file';
+import type { Manifests } from './manifest-file';
 import { type Changes, type MatchedRow, type Plan, rowVerdict, updatesClients } from './plan';
 import { isUpdating } from './running';
+import { findScope, formatKubectlApply, type Scope, spansNamespaces } from './scope';
 import type { Step } from './steps';
-import { describeCost } from './verdict';
-import { changesPodTemplate } from './workloads';
+import { describeCost, type Finding, formatHeadline, listFindings, listTexts } from './verdict';
+import { changesPodTemplate, isConnected } from './workloads';
 
 const item = (prefix: string, text: string) => withPrefix(prefix, text, 80);
 
@@ -34,77 +36,94 @@ export const paragraphs = (...texts: string[]) => texts.filter(Boolean).join('\n
 export const section = (title: string, lines: readonly string[]) =>
   lines.length === 0 ? '' : [title, ...lines].join('\n');
 
-export const listTitles = (objects: readonly KubeObject[]) => objects.map(objectTitle).join(', ');
+/** Adds an object's namespace to its title, if the output covers several namespaces. */
+type Qualifier = (title: string, object: KubeObject) => string;
+
+const unqualified: Qualifier = (title) => title;
+
+const listTitles = (objects: readonly KubeObject[], qualifier: Qualifier) =>
+  objects.map((object) => qualifier(objectTitle(object), object)).join(', ');
+
+interface Report extends Comparison {
+  readonly input: Manifests;
+  readonly qualifier: Qualifier;
+}
 
 /** The output of `diff`. The verdicts come first, so that a reviewer can stop reading there. */
 export function formatDiff(comparison: Comparison, input: Manifests): string {
-  const { changes, risks } = comparison;
-  const plans = changes.plans.filter((plan) => isAffected(plan, comparison));
+  const { changes, findings } = comparison;
+  const objects = [...input.manifests, ...input.others, ...changes.leftBehind];
+  const qualifier = spansNamespaces(objects) ? qualify : unqualified;
+  const report = { ...comparison, input, qualifier };
+  const plans = changes.plans.filter((plan) => isAffected(plan, report));
   const unfinishedUpdates = changes.plans
     .filter(({ change }) => change.before.groups.some(({ statefulSet }) => isUpdating(statefulSet)))
-    .map(({ change }) => `An update of ${change.before.name} has not finished.`);
-  const verdicts = plans.map((plan) => formatVerdict(plan, comparison));
-  const effects = [formatEffects(changes), formatLeftovers(changes)].filter(Boolean).join('\n');
-  const withoutPlans = effects === '' ? 'No change for any release.' : 'No member restarts.';
+    .map(({ change }) => `An update of ${change.before.title} has not finished.`);
+  const effects = formatEffects(changes, qualifier);
+  const isUnchanged = plans.length === 0 && findings.length === 0 && effects === '';
+  if (isUnchanged) return `${paragraphs('No change for any release.', ...unfinishedUpdates)}\n`;
   const text = paragraphs(
+    // The headline of the only affected release already covers all findings.
+    plans.length === 1 ? '' : formatHeadline('the whole input', findings),
+    ...plans.map((plan) => formatVerdict(plan, report)),
+    ...formatWarnings(findings, undefined),
     ...unfinishedUpdates,
-    ...risks.map((risk) => item('Warning: ', risk)),
-    paragraphs(...verdicts) || withoutPlans,
     effects,
-    ...plans.flatMap((plan) => [formatNotes(plan), formatInstructions(plan, input, risks)]),
+    ...plans.map((plan) => formatInstructions(plan, report)),
   );
   return `${text}\n`;
 }
 
-function isAffected(plan: Plan, comparison: Comparison): boolean {
-  const { effects, added, takenOver, leftBehind } = comparison.changes;
+/** The applications that connect to a release, before or after its change. */
+const findClients = ({ change }: Plan, { applications }: Report) =>
+  applications.filter(
+    ({ before, after }) => isConnected(before, change.before) || isConnected(after, change.after),
+  );
+
+function isAffected(plan: Plan, report: Report): boolean {
+  const { effects, added, takenOver, leftBehind } = report.changes;
   const objects = [...effects.map(({ object }) => object), ...added, ...takenOver, ...leftBehind];
   return (
-    plan.verdict !== 'rolls' ||
-    findLosses(plan, comparison).length > 0 ||
-    objects.some((object) => isSameRelease(object, plan.change.after.statefulSet)) ||
-    findClients(plan, comparison).some(changesPodTemplate)
+    report.findings.some((finding) => finding.plan === plan) ||
+    objects.some((object) => plan.change.after.owns(object)) ||
+    findClients(plan, report).some(changesPodTemplate)
   );
 }
 
-function formatVerdict(plan: Plan, comparison: Comparison): string {
+function formatVerdict(plan: Plan, report: Report): string {
   if (plan.verdict === 'impossible') return formatObstacles(plan);
-  const losses = findLosses(plan, comparison);
-  const advice = describeAdvice(plan, comparison.risks, losses);
-  return section(`For ${describeRelease(plan.change.before)}, ${advice}.`, [
+  const findings = report.findings.filter((finding) => !finding.plan || finding.plan === plan);
+  return section(formatHeadline(plan.change.before.title, findings), [
     ...describeCost(plan),
-    item('Clients:  ', describeClients(plan, comparison)),
-    ...formatLosses(losses),
+    item('Clients:  ', describeClients(plan, report)),
+    ...formatLosses(findings),
+    ...formatWarnings(findings, plan),
+    ...plan.rows.map(formatRow),
   ]);
 }
 
-export const formatLosses = (losses: readonly string[]) =>
-  losses.length === 0 ? [] : [item('Removes:  ', losses.join('; '))];
-
-function describeAdvice(
-  { verdict }: Plan,
-  risks: readonly string[],
-  losses: readonly string[],
-): string {
-  if (verdict === 'steps') return 'kubectl apply is not enough: follow the steps below';
-  // With a risk, such as a release that a sync would delete, don't say that an apply is enough.
-  if (risks.length > 0) return 'resolve the warnings first';
-  if (losses.length > 0) return 'first check that no client needs what this removes';
-  return 'kubectl apply or a GitOps sync is enough';
+function formatWarnings(findings: readonly Finding[], plan: Plan | undefined): string[] {
+  const own = findings.filter((finding) => finding.plan === plan);
+  return listTexts(own, 'warning').map((text) => item('Warning:  ', text));
 }
 
-function describeClients(plan: Plan, comparison: Comparison): string {
+export function formatLosses(findings: readonly Finding[]): string[] {
+  const losses = listTexts(findings, 'loss');
+  return losses.length === 0 ? [] : [item('May remove: ', losses.join('; '))];
+}
+
+function describeClients(plan: Plan, report: Report): string {
   const need = updatesClients(plan) ? 'all need new connection settings; ' : '';
-  const clients = findClients(plan, comparison);
+  const clients = findClients(plan, report);
   if (clients.length === 0) return `${need}no connected workload was found`;
   const restarting = clients.filter(changesPodTemplate).map(({ after }) => after);
-  return `${need}${listTitles(restarting) || 'none in the file'} will restart`;
+  return `${need}${listTitles(restarting, report.qualifier) || 'none in the file'} will restart`;
 }
 
 /** Each change once, under all the objects that have it. */
-export function formatEffects({ effects, added }: Changes): string {
-  const changes = effects.flatMap(({ title, details }) =>
-    formatDetails(details).map((line) => ({ title, line })),
+export function formatEffects({ effects, added }: Changes, qualifier = unqualified): string {
+  const changes = effects.flatMap(({ object, title, details }) =>
+    formatDetails(details).map((line) => ({ title: qualifier(title, object), line })),
   );
   const distinct = groupBy(changes, ({ line }) => line).map(([line, occurrences]) => ({
     line,
@@ -116,7 +135,7 @@ export function formatEffects({ effects, added }: Changes): string {
       group.map(({ line }) => item('  - ', line)),
     ),
   );
-  if (added.length > 0) sections.push(item('New: ', listTitles(added)));
+  if (added.length > 0) sections.push(item('New: ', listTitles(added, qualifier)));
   return sections.join('\n');
 }
 
@@ -146,32 +165,17 @@ function joinFields(details: readonly Detail[]): string[] {
   });
 }
 
-function formatLeftovers({ plans, leftBehind }: Changes): string {
-  // Don't suggest deleting objects if the change is impossible.
-  if (plans.some(({ verdict }) => verdict === 'impossible')) return '';
-  const commands = leftBehind.map(
-    (object) => `  ${kubectlLine(object.metadata.namespace, 'delete', objectReference(object))}`,
-  );
-  return section('Left behind, because kubectl apply deletes nothing:', commands);
-}
-
-const describeRelease = ({ name, namespace }: RenderedRelease) =>
-  namespace === undefined ? name : `${name} in ${namespace}`;
-
 /** The rows of the table of changes that make a change impossible. */
 export function formatObstacles(plan: Plan): string {
   const obstacles = plan.rows.filter((row) => rowVerdict(row) === 'impossible');
-  const title = `This change to ${describeRelease(plan.change.before)} is not possible`;
-  const reasons = obstacles.map(formatRow);
   // The owner of a cache may accept the loss, and so needs to know the cost.
-  if (obstacles.every(({ dataRisk }) => dataRisk !== undefined))
-    return section(`${title} without losing data.`, [...describeCost(plan), ...reasons]);
-  return section(`${title}.`, reasons);
+  const cost = obstacles.every(({ dataRisk }) => dataRisk) ? describeCost(plan) : [];
+  const headline = formatHeadline(plan.change.before.title, listFindings(plan));
+  return section(headline, [...cost, ...obstacles.map(formatRow)]);
 }
 
 /** The rows of the table of changes that match a possible change. */
-export const formatNotes = ({ verdict, rows }: Plan) =>
-  verdict === 'impossible' ? '' : rows.map(formatRow).join('\n');
+export const formatNotes = ({ rows }: Plan) => rows.map(formatRow).join('\n');
 
 function formatRow({ title, detail, reason, alternative }: MatchedRow): string {
   const heading = detail === undefined ? title : `${title} (${detail})`;
@@ -179,34 +183,61 @@ function formatRow({ title, detail, reason, alternative }: MatchedRow): string {
 }
 
 /** How to make the change by hand, and how much of that `apply` does. */
-function formatInstructions(plan: Plan, input: Manifests, risks: readonly string[]): string {
-  const { verdict, steps, change } = plan;
-  if (verdict === 'impossible') return '';
-  if (verdict === 'rolls') {
-    const isApplyAsGood = risks.length === 0 && input.others.length === 0;
-    return isApplyAsGood ? formatApplyCommand(plan, input) : '';
-  }
-  const stepLines = steps.flatMap((step, index) => [
-    numberedStep(step.text, index),
-    ...step.actions.map((action) => `       ${formatAction(action, change.after, input)}`),
-  ]);
+function formatInstructions(plan: Plan, report: Report): string {
+  if (plan.verdict === 'impossible') return '';
+  const { input, findings } = report;
+  const release = plan.change.after;
+  const scope = findScope(input, release);
+  if (scope === undefined)
+    return item(
+      '',
+      `No steps for ${release.title}, because they would also apply another release of that ` +
+        'name. Put each namespace in its own file, such as with one cdk8s chart each, and run diff ' +
+        'on that file.',
+    );
+  // With several releases, even a plain apply is a step, because it must leave the others alone.
+  const showsSteps = plan.verdict === 'steps' || firstStatefulSets(input.manifests).length > 1;
+  const isApplyAsGood = listTexts(findings, 'warning').length === 0 && scope.others.length === 0;
   return paragraphs(
-    section(`Steps for ${change.after.name}:`, stepLines),
-    formatApplyCommand(plan, input),
+    showsSteps ? formatSteps(plan, scope, report) : '',
+    formatLeftovers(release, report.changes),
+    plan.verdict === 'steps' || isApplyAsGood ? formatApplyCommand(plan, scope, report) : '',
   );
 }
 
-/** Empty if another tool is known to manage the release. */
-function formatApplyCommand({ change, steps }: Plan, input: Manifests): string {
-  if (findManagingTool(change.before.statefulSet) !== undefined) return '';
-  const namespace = input.spansNamespaces ? undefined : change.after.namespace;
+function formatSteps({ steps, change }: Plan, scope: Scope, { input, qualifier }: Report): string {
+  const release = change.after;
+  const lines = steps.flatMap((step, index) => [
+    numberedStep(step.text, index),
+    ...step.actions.map((action) => `       ${formatAction(action, release, scope)}`),
+  ]);
+  const skipped = input.applications.filter(
+    (workload) => isConnected(workload, release) && !scope.others.includes(workload),
+  );
+  if (skipped.length > 0) lines.push(item('They do not apply: ', listTitles(skipped, qualifier)));
+  return section(`Steps for ${release.title}:`, lines);
+}
+
+function formatLeftovers(release: RenderedRelease, { leftBehind }: Changes): string {
+  const commands = leftBehind
+    .filter((object) => release.owns(object))
+    .map(
+      (object) => `  ${kubectlLine(object.metadata.namespace, 'delete', objectReference(object))}`,
+    );
+  return section(`After the rollout, delete what ${release.title} no longer has:`, commands);
+}
+
+/** Empty if another tool is known to manage the release, or `apply` would change others too. */
+function formatApplyCommand({ change, steps }: Plan, scope: Scope, { qualifier }: Report): string {
+  if (findManagingTool(change.before.statefulSet) !== undefined || scope.selector) return '';
+  const { path, others } = scope;
   // `apply` cannot read a file from standard input, which it needs for its prompts.
-  const lines = [`  ${cliCommand(namespace, 'apply', input.path === '-' ? 'FILE' : input.path)}`];
+  const lines = [`  ${cliCommand(change.after.namespace, 'apply', path === '-' ? 'FILE' : path)}`];
   const remaining = steps.flatMap((step, index) =>
     isUpToUser(step, change.after) ? `step ${index + 1}` : [],
   );
   if (remaining.length > 0) lines.push(item('It leaves to you: ', remaining.join(', ')));
-  if (input.others.length > 0) lines.push(item('It does not apply: ', listTitles(input.others)));
+  if (others.length > 0) lines.push(item('It does not apply: ', listTitles(others, qualifier)));
   return section('Unless Argo CD, Flux or Helm manages the release, you can also run:', lines);
 }
 
@@ -216,35 +247,18 @@ function isUpToUser({ actions }: Step, release: RenderedRelease): boolean {
   return actions.length === 0 || actions.some(needsOwnSecret);
 }
 
-export function formatKubectlApply(
-  input: Manifests,
-  namespace: string | undefined,
-  flags: readonly string[],
-) {
-  const scope = input.spansNamespaces ? undefined : namespace;
-  if (input.isReleaseFile) {
-    const synth = cliCommand(undefined, 'synth', input.path);
-    return `${synth} | ${kubectlLine(scope, 'apply', ...flags, '-f', '-')}`;
-  }
-  const recursive = isDirectory(input.path) ? ['-R'] : [];
-  return kubectlLine(scope, 'apply', ...flags, ...recursive, '-f', input.path);
-}
-
 export const formatKey = ({ secret, key }: SecretKey) =>
   printable(key === undefined ? `the Secret ${secret}` : `the key ${key} of the Secret ${secret}`);
 
 /** Formats an action as a shell command. */
-function formatAction(
-  action: Action,
-  { name, namespace }: RenderedRelease,
-  input: Manifests,
-): string {
+function formatAction(action: Action, release: RenderedRelease, scope: Scope): string {
+  const { name, namespace } = release;
   switch (action.kind) {
     case 'kubectl':
     case 'wait':
       return kubectlLine(namespace, ...action.args);
     case 'apply':
-      return formatKubectlApply(input, namespace, action.serverSide ? SERVER_SIDE : []);
+      return formatKubectlApply(scope, release, action.serverSide ? SERVER_SIDE : []);
     case 'switchover':
       return cliCommand(namespace, 'switchover', name, '--to', action.to, '--yes');
     case 'secret':

@@ -1,12 +1,57 @@
-// What a change costs: downtime, restarts, and risk to the data.
+// What speaks against a change, and what it costs: downtime, restarts, and risk to the data.
 
-import { filterKind, objectTitle, pairObjects } from '../../kube';
+import { filterKind, objectTitle, type Pair, pairObjects } from '../../kube';
 import { counted } from '../../terminal';
 import { replacesPods } from '../../topology';
 import { enlargesVolumes } from './findings';
+import { listLosses } from './losses';
 import { type Plan, restartsAll, splitByGroup } from './plan';
 import { stopsAll } from './table';
 import { changesPodTemplate } from './workloads';
+
+/** The advice for each kind of finding, worst first. */
+const ADVICE = {
+  impossible: 'this change is not possible',
+  steps: 'kubectl apply is not enough: extra steps are needed',
+  warning: 'read the warnings before you apply',
+  dataRisk: 'first check that you accept the risk to the data',
+  loss: 'first check that no client needs what this may remove',
+};
+
+/** A reason not to approve a change. The headlines and the exit code of `diff` depend only on these. */
+export interface Finding {
+  readonly kind: keyof typeof ADVICE;
+  /** Undefined if it concerns the input as a whole, such as a release that a sync would delete. */
+  readonly plan?: Plan;
+  /** Undefined for `impossible` and `steps`, which the plan explains. */
+  readonly text?: string;
+}
+
+export const toFindings = (kind: Finding['kind'], texts: readonly string[], plan?: Plan) =>
+  texts.map((text): Finding => ({ kind, plan, text }));
+
+export const listTexts = (findings: readonly Finding[], kind: Finding['kind']) =>
+  findings.filter((finding) => finding.kind === kind).flatMap(({ text }) => text ?? []);
+
+/** @param applications the user's workloads, as far as they are known */
+export function listFindings(plan: Plan, applications: readonly Pair[] = []): Finding[] {
+  const { verdict, change } = plan;
+  if (verdict === 'impossible') return [{ kind: verdict, plan }];
+  return [
+    ...(verdict === 'steps' ? [{ kind: verdict, plan }] : []),
+    ...toFindings('dataRisk', listDataRisks(plan), plan),
+    ...toFindings('loss', listLosses(change, applications), plan),
+  ];
+}
+
+const listDataRisks = ({ rows }: Plan) => rows.flatMap(({ dataRisk }) => dataRisk ?? []);
+
+export function formatHeadline(subject: string, findings: readonly Finding[]): string {
+  for (const [kind, advice] of Object.entries(ADVICE)) {
+    if (findings.some((finding) => finding.kind === kind)) return `For ${subject}, ${advice}.`;
+  }
+  return `For ${subject}, kubectl apply or a GitOps sync is enough.`;
+}
 
 /** A generous estimate of the time from the stop of all pods until a master accepts writes. */
 export const RESTART_SECONDS = 20;
@@ -38,7 +83,7 @@ function describeDowntime(plan: Plan, handovers: number): string {
   if (before.replicas === 0) return 'the release is already stopped';
   if (after.replicas === 0) return 'until you start the release again';
   if (stopsAll(plan.change) || restartsAll(plan))
-    return `about ${RESTART_SECONDS} s, plus the time to load the data`;
+    return `up to about ${RESTART_SECONDS} s, plus the time to load the data`;
   // The clients of a migration still use its source.
   if (handovers === 0 || after.descriptor.migratesFrom) return 'none';
   const ownCost = plan.rows.find((row) => row.describeCost)?.describeCost?.(plan.change);
@@ -66,8 +111,8 @@ function describeRestarts(plan: Plan, memberCount: number): string {
   return [`${counted(memberCount, 'member')}, ${pace}`, ...others].join('; ');
 }
 
-function describeDataRisk({ rows, verdict }: Plan): string {
-  const risks = rows.flatMap(({ dataRisk }) => dataRisk ?? []);
+function describeDataRisk(plan: Plan): string {
+  const risks = listDataRisks(plan);
   if (risks.length > 0) return risks.join('; ');
-  return verdict === 'steps' ? 'no risk, if the steps are followed' : 'no risk';
+  return plan.verdict === 'steps' ? 'no risk, if the steps are followed' : 'no risk';
 }

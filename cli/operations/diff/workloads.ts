@@ -1,6 +1,13 @@
 // Which workloads restart: those of a release, and the user's applications that connect to it.
 
-import { allContainers, filterKind, findPodSpec, type KubeObject, type Pair } from '../../kube';
+import {
+  allContainers,
+  type Container,
+  filterKind,
+  findPodSpec,
+  type KubeObject,
+  type Pair,
+} from '../../kube';
 import type { RenderedRelease } from '../../release';
 import { differences } from './differences';
 
@@ -15,14 +22,25 @@ export const changesPodTemplate = ({ before, after }: Pair) =>
   isWorkload(after) &&
   differences(before.spec.template, after.spec.template).length > 0;
 
-/** Whether a variable names one of the release's Services as a host, as those of `connect()` do. */
-export function isConnected(
+/** The variable of `connect()` that has the address, in each style. It captures the `prefix`. */
+const ADDRESS_VARIABLE = /^(.*?)(?:SPRING_DATA_)?REDIS_(?:HOST|SENTINELS|SENTINEL_NODES)$/;
+
+/** The `prefix` of each `connect()` that leads a container to this release, such as `CACHE_`. */
+export function listPrefixes(
   workload: KubeObject,
+  { env = [] }: Container,
   { namespace, objects }: RenderedRelease,
-): boolean {
+): string[] {
   const services = filterKind(objects, 'Service').map(({ metadata }) => metadata.name);
-  // Matches `redis`, `redis.shop.svc:6379` and `redis://user:password@redis.shop.svc:6379`.
-  const host = new RegExp(`(^|[@/])(${services.join('|')})(\\.${namespace}\\b|:\\d|$)`);
-  const variables = allContainers(findPodSpec(workload)).flatMap(({ env }) => env ?? []);
-  return variables.some(({ value = '' }) => host.test(value));
+  return env.flatMap(({ name, value = '' }) => {
+    const [host] = value.split(':');
+    const [service, hostNamespace = workload.metadata.namespace ?? namespace] = host.split('.');
+    if (!services.includes(service) || hostNamespace !== namespace) return [];
+    return ADDRESS_VARIABLE.exec(name)?.[1] ?? [];
+  });
 }
+
+export const isConnected = (workload: KubeObject, release: RenderedRelease) =>
+  allContainers(findPodSpec(workload)).some(
+    (container) => listPrefixes(workload, container, release).length > 0,
+  );

@@ -79,7 +79,7 @@ test('warns of downtime, and ends with what clients need after it', async () => 
   expect(installed.output).toMatch(/redis\.shop\.svc:26379\n.*redis\n.*key redis-password\n$/);
   expect((await succeed(DOUBLED, ['--dry-run'])).output).toMatch(/^Downtime: writes pause/);
   const { output } = await succeed(USERS);
-  expect(output).toMatch(/^Downtime: about 20 s.*Still to do:\n- Roll out .*\n$/s);
+  expect(output).toMatch(/^Downtime: up to about 20 s.*Still to do:\n- Roll out .*\n$/s);
   expect(output?.match(/User: .*/g)).toEqual([expect.stringMatching(/app, .* redis-password$/)]);
 });
 

@@ -132,7 +132,7 @@ test('a namespace that only one file sets may move the release', async () => {
   const exitCode = async (...words: string[]) => (await run(['diff', ...words])).code;
   expect(await exitCode(...files)).toBe(2);
   expect(await exitCode(files[1], files[0])).toBe(2);
-  expect(await exitCode(...files, '--namespace', 'other')).toBe(2);
+  expect(await exitCode(...files, '--namespace', 'other')).toBe(1);
   expect(await exitCode(...files, '--namespace', 'shop')).toBe(0);
   expect(await exitCode(files[0], files[0])).toBe(0);
 });
@@ -150,7 +150,7 @@ test('a first password ends with 2, and with the commands in their order', async
 
 test('an impossible change ends with 2, and with no command', async () => {
   const { output, code } = await diff('proxy: {}', 'storage: { emptyDir: {} }');
-  expect(output).toContain('This change to redis in shop is not possible.');
+  expect(output).toContain('For redis in shop, this change is not possible.');
   expect(output).not.toContain('kubectl');
   expect(code).toBe(2);
 });
@@ -170,7 +170,7 @@ test('lists what an apply leaves behind', async () => {
 
 test('a change that takes something from clients ends with 2', async () => {
   expect(await diff('proxy: {}', '')).toEqual({
-    output: expect.stringMatching(/^Removes: +the Service redis-master/m),
+    output: expect.stringMatching(/^May remove: +the Service redis-master/m),
     code: 2,
   });
 });
@@ -430,13 +430,15 @@ describe('with the cluster', () => {
   test('an unfinished rollout is named', async () => {
     const status = { currentRevision: 'a', updateRevision: 'b' };
     cluster(readObjects(plain).map((each) => ({ ...each, status }) as Fixture));
-    expect((await run(['diff', plain])).output).toMatch(/^An update of redis has not finished/);
+    expect((await run(['diff', plain])).output).toMatch(
+      /^An update of redis in shop has not finished/m,
+    );
   });
 
   test("a chart's object with the same name needs a server-side apply", async () => {
     cluster([{ kind: 'Service', metadata: { name: 'redis', namespace: 'shop' } }]);
     expect(await run(['diff', plain])).toMatchObject({
-      output: expect.stringMatching(/Service redis from another owner.*--server-side/),
+      output: expect.stringMatching(/Service redis in shop from another owner.*--server-side/s),
       code: 2,
     });
   });
@@ -461,6 +463,8 @@ describe('with the cluster', () => {
 
 test.each<[string, () => string[], RegExp]>([
   ['no file', () => [], /diff needs one or two files/],
+  ['source code', () => ['main.ts'], /cdk8s synth/],
+  ['an empty file', () => [written(''), plain], /is empty/],
   ['three files', () => [plain, plain, plain], /diff needs one or two files/],
   ['a file that is not YAML', () => [plain, written('kind: [Service')], /\d\.yaml:\d+:\d+: .*\n$/],
 ])('fails in one line with %s', async (_, files, message) => {

@@ -58,11 +58,17 @@ test('with a file for each object, workloads come last, and shards in their orde
   expect(names.slice(-12)).toEqual(['redis-manager', ...shards]);
 });
 
-test('advice has no --namespace if the objects are in several, which would be refused', async () => {
+test('advice leaves out the objects in other namespaces', async () => {
   const smaller = synthesize('FILE_PER_CHART', {}, 'web');
   const { output } = await run(['diff', synthesize('FILE_PER_CHART', { members: 5 }), smaller]);
+  expect(output).toMatch(/kubectl -n shop apply -f \S+-data-\S+\n/);
+});
+
+test('advice has no --namespace if the objects are in several, which would be refused', async () => {
+  const metrics = { serviceMonitor: { namespace: 'monitoring' } };
+  const smaller = synthesize('FILE_PER_CHART', { metrics });
+  const { output } = await run(['diff', synthesize('FILE_PER_CHART', { members: 5 }), smaller]);
   expect(output).toContain(`kubectl apply -R -f ${smaller}\n`);
-  expect(output).toContain(`npx cdk8s-redis-ha apply ${smaller}\n`);
 });
 
 test('a directory of release files is rendered', async () => {

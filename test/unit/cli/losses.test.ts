@@ -3,7 +3,7 @@
 
 import { Testing } from 'cdk8s';
 import { filterKind, Kubectl, type KubeObject, subtractObjects } from '../../../cli/kube';
-import { diffFiles, formatDiff, isApproved, type Manifests } from '../../../cli/operations/diff';
+import { diffFiles, formatDiff, listTexts, type Manifests } from '../../../cli/operations/diff';
 import { readClientRisks } from '../../../cli/operations/diff/client-risks';
 import {
   AclAccess,
@@ -52,7 +52,12 @@ function renderShop(props: RedisProps): Manifests {
 }
 
 function toFile(manifests: Manifest[], applications: Manifest[]): Manifests {
-  const file = { path: '-', spansNamespaces: false, isReleaseFile: false, warnings: [] };
+  const file = {
+    path: '-',
+    files: [{ path: '-', objects: [...manifests, ...applications] }],
+    isReleaseFile: false,
+    warnings: [],
+  };
   return { ...file, manifests, applications, others: applications };
 }
 
@@ -76,7 +81,7 @@ function listAssets(input: Manifests, applicationNames: string[]): Map<string, s
   for (const application of input.applications as Manifest<'Deployment'>[]) {
     if (!applicationNames.includes(application.metadata.name)) continue;
     for (const { name } of podSpec(application).containers[0].env)
-      add(`\\b${name}\\b[^;]* in \\w+ ${application.metadata.name}`);
+      add(`\\b${name}\\b[^;]* of \\w+ ${application.metadata.name}`);
   }
   const isForClients = ({ metadata }: Manifest) => !/-(metrics|restore)$/.test(metadata.name);
   for (const { metadata, spec } of ofKind(manifests, 'Service').filter(isForClients)) {
@@ -97,11 +102,14 @@ function diff(before: Manifests, after: Manifests) {
   const comparison = diffFiles(before, after);
   const [verdict] = formatDiff(comparison, after).split('\n\n');
   return {
-    removes: /Removes:(.*)/s.exec(verdict)?.[1].replace(/\s+/g, ' ') ?? '',
-    isApproved: isApproved(comparison),
+    removes: /May remove:(.*(\n .*)*)/.exec(verdict)?.[1].replace(/\s+/g, ' ') ?? '',
+    isApproved: comparison.findings.length === 0,
     isImpossible: comparison.changes.plans[0].verdict === 'impossible',
   };
 }
+
+const listWarnings = (before: Manifests, after: Manifests) =>
+  listTexts(diffFiles(before, after).findings, 'warning');
 
 function expectLossesNamed(before: Manifests, after: Manifests): void {
   const verdict = diff(before, after);
@@ -170,6 +178,13 @@ test.each<[string, RedisProps, RedisProps]>([
   expect(diff(narrow, wide)).toMatchObject({ removes: '', isApproved: true });
 });
 
+test('names a channel pattern that a wider one replaces, because PSUBSCRIBE needs it exactly', () => {
+  const [narrow, wide] = ['orders.eu.*', 'orders.*'].map((pattern) =>
+    renderShop(shop({ channels: [pattern] })),
+  );
+  expect(diff(narrow, wide).removes).toContain('&orders.eu.*');
+});
+
 test('names the clients that a new NetworkPolicy blocks, and warns of one left behind', () => {
   const [open, closed] = [{ networkPolicy: { enabled: false } }, {}].map(renderShop);
   expect(diff(open, closed)).toMatchObject({
@@ -177,10 +192,10 @@ test('names the clients that a new NetworkPolicy blocks, and warns of one left b
     isApproved: false,
   });
   expect(diff(closed, open)).toMatchObject({ removes: '', isApproved: false });
-  expect(diffFiles(closed, open).risks).toEqual([expect.stringContaining('NetworkPolicy redis')]);
+  expect(listWarnings(closed, open)).toEqual([expect.stringContaining('NetworkPolicy redis')]);
   const withOwnPolicy = { ...open, others: filterKind(closed.manifests, 'NetworkPolicy') };
-  expect(diffFiles(closed, withOwnPolicy).risks).toEqual([]);
-  expect(diffFiles(open, open).risks).toEqual([]);
+  expect(listWarnings(closed, withOwnPolicy)).toEqual([]);
+  expect(listWarnings(open, open)).toEqual([]);
 });
 
 test('never advises deleting the NetworkPolicy of pods that still lack their password', () => {
@@ -224,14 +239,14 @@ describe.each(Object.values(EnvStyle))('an edit of connect() with the style %s',
 
 test('names a Secret that a client in another namespace did not need before', () => {
   const [near, far] = [renderWorker({}), renderWorker({}, 'jobs')];
-  expect(diffFiles(near, far).risks).toEqual([
+  expect(listWarnings(near, far)).toEqual([
     expect.stringContaining('worker-password of the Secret redis in jobs'),
   ]);
-  expect(diffFiles(far, renderWorker({}, 'jobs', 'own')).risks).toEqual([
+  expect(listWarnings(far, renderWorker({}, 'jobs', 'own'))).toEqual([
     expect.stringContaining('Secret own in jobs'),
   ]);
-  expect(diffFiles(far, far).risks).toEqual([]);
-  expect(diffFiles(far, near).risks).toEqual([]);
+  expect(listWarnings(far, far)).toEqual([]);
+  expect(listWarnings(far, near)).toEqual([]);
 });
 
 test.each([
@@ -246,16 +261,16 @@ test.each([
   } as KubeObject;
   const far = renderWorker({}, 'jobs');
   const withSecret = { ...far, others: [...far.others, secret] };
-  expect(diffFiles(renderWorker({}), withSecret).risks).toHaveLength(count);
+  expect(listWarnings(renderWorker({}), withSecret)).toHaveLength(count);
 });
 
 test('names the egress policy that a client loses, but not one that is replaced', () => {
   const isolated = renderWorker({ egress: true });
-  expect(diffFiles(isolated, renderWorker({})).risks).toEqual([
+  expect(listWarnings(isolated, renderWorker({}))).toEqual([
     expect.stringContaining('NetworkPolicy deployment.worker.egress-to.redis'),
   ]);
   const withSentinel = renderWorker({ egress: true, style: EnvStyle.SENTINEL });
-  expect(diffFiles(isolated, withSentinel).risks).toEqual([]);
+  expect(listWarnings(isolated, withSentinel)).toEqual([]);
 });
 
 test('on the cluster, names both until the Secret has the key and the policy is gone', async () => {

@@ -1,0 +1,59 @@
+// How to apply one release of an input that has more, such as both staging and production.
+
+import { dirname } from 'node:path';
+import { RELEASE_LABEL } from '../../../lib/internal';
+import { cliCommand, kubectlLine } from '../../command';
+import { type KubeObject, releaseName } from '../../kube';
+import type { RenderedRelease } from '../../release';
+import { isDirectory, type Manifests, selectPath } from './manifest-file';
+
+/** What a `kubectl apply` reads. */
+export interface Scope extends Pick<Manifests, 'path' | 'isReleaseFile' | 'manifests' | 'others'> {
+  /** The label selector, if the path has more than these objects. */
+  readonly selector?: string;
+}
+
+/** Whether all of the user's own objects are in the release's namespace. */
+export const staysInNamespace = ({ others }: Manifests, { namespace }: RenderedRelease) =>
+  others.every(({ metadata }) => (metadata.namespace ?? namespace) === namespace);
+
+const hasOnly = (input: Manifests, release: RenderedRelease) =>
+  input.manifests.every((object) => release.owns(object)) && staysInNamespace(input, release);
+
+/**
+ * The part of the input that applies this release and no other. Undefined if it shares its file with
+ * a release of the same name, because kubectl can select by label, but not by namespace.
+ */
+export function findScope(input: Manifests, release: RenderedRelease): Scope | undefined {
+  if (hasOnly(input, release)) return input;
+  const part = selectPath(input, findPath(input, release));
+  if (hasOnly(part, release)) return part;
+  const manifests = part.manifests.filter((object) => releaseName(object) === release.name);
+  if (!manifests.every((object) => release.owns(object))) return undefined;
+  return { ...part, manifests, others: [], selector: `${RELEASE_LABEL}=${release.name}` };
+}
+
+/** The file, or else the directory, that has all objects of a release. */
+function findPath({ path, files }: Manifests, release: RenderedRelease): string {
+  const ownFiles = files.filter(({ objects }) => objects.some((object) => release.owns(object)));
+  if (ownFiles.length === 1) return ownFiles[0].path;
+  const [directory, ...more] = new Set(ownFiles.map((file) => dirname(file.path)));
+  return more.length === 0 ? directory : path;
+}
+
+export const spansNamespaces = (objects: readonly KubeObject[]) =>
+  new Set(objects.flatMap(({ metadata }) => metadata.namespace ?? [])).size > 1;
+
+export function formatKubectlApply(
+  { path, isReleaseFile, manifests, others, selector }: Scope,
+  release: RenderedRelease,
+  flags: readonly string[] = [],
+): string {
+  // kubectl refuses --namespace if an object is in another one.
+  const namespace = spansNamespaces([...manifests, ...others]) ? undefined : release.namespace;
+  const args = selector ? ['apply', ...flags, '-l', selector] : ['apply', ...flags];
+  if (isReleaseFile)
+    return `${cliCommand(undefined, 'synth', path)} | ${kubectlLine(namespace, ...args, '-f', '-')}`;
+  const recursive = isDirectory(path) ? ['-R'] : [];
+  return kubectlLine(namespace, ...args, ...recursive, '-f', path);
+}

@@ -1,0 +1,248 @@
+// One app with several releases: `diff` has one verdict, and no step reaches another release.
+
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { type App, Chart, Testing, YamlOutputType } from 'cdk8s';
+import { Deployment, EnvValue, Job } from 'cdk8s-plus-34';
+import fc from 'fast-check';
+import { parseAllDocuments } from 'yaml';
+import { run } from '../../../cli';
+import {
+  Auth,
+  BackupStore,
+  Engine,
+  EnvStyle,
+  k8s,
+  MaxmemoryPolicy,
+  Peer,
+  Redis,
+  type RedisProps,
+  RedisCluster,
+  RedisStorage,
+  Tls,
+} from '../../../lib';
+import type { Manifest } from '../../support';
+
+const BACKUP = { schedule: '@daily', to: BackupStore.volume('backups') };
+
+interface Edit {
+  readonly before?: RedisProps;
+  readonly after?: RedisProps;
+  readonly isHarmless?: boolean;
+}
+
+const EDITS = {
+  nothing: { isHarmless: true },
+  directive: { after: { redisConfig: { hz: 20 } }, isHarmless: true },
+  monitor: {
+    before: { metrics: { serviceMonitor: { namespace: 'monitoring' } } },
+    isHarmless: true,
+  },
+  secret: { after: { auth: Auth.fromSecret('renamed') } },
+  members: { before: { members: 5 } },
+  storage: { after: { storage: RedisStorage.emptyDir() } },
+  retention: { before: { backup: BACKUP }, after: { backup: { ...BACKUP, retention: 2 } } },
+  eviction: { after: { maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU } },
+  upgrade: { before: { engine: Engine.redis('7.2') } },
+  proxy: { before: { proxy: {} } },
+  policy: { after: { networkPolicy: { enabled: false } } },
+} satisfies Record<string, Edit>;
+
+type EditName = keyof typeof EDITS;
+type Layout = keyof typeof YamlOutputType;
+
+const EDIT_NAMES = Object.keys(EDITS) as EditName[];
+
+function synthesize(define: (app: App) => void, layout: Layout = 'FILE_PER_CHART'): string {
+  const app = Testing.app({ yamlOutputType: YamlOutputType[layout] });
+  define(app);
+  app.synth();
+  return app.outdir;
+}
+
+const addWeb = (chart: Chart) =>
+  new Deployment(chart, 'web', { metadata: { name: 'web' }, containers: [{ image: 'web' }] });
+
+function addEnvironment(app: App, namespace: string, props?: RedisProps, name = 'redis'): void {
+  const chart = new Chart(app, namespace, { namespace });
+  new Redis(chart, name, props).connect(addWeb(chart), { style: EnvStyle.SENTINEL });
+}
+
+function readObjects(path: string): Manifest[] {
+  if (statSync(path).isDirectory())
+    return readdirSync(path).flatMap((name) => readObjects(join(path, name)));
+  return parseAllDocuments(readFileSync(path, 'utf8')).map((document) => document.toJS());
+}
+
+/** The objects that a printed `apply` sends to the cluster. */
+function listApplied(command: string): Manifest[] {
+  const [path = ''] = /(?<= )\/\S+/.exec(command) ?? [];
+  const [, label, value] = / -l (\S+)=(\S+)/.exec(command) ?? [];
+  return readObjects(path).filter(({ metadata }) => !label || metadata.labels?.[label] === value);
+}
+
+function expectStepsStayAtHome(output: string): void {
+  let namespace = 'none';
+  for (const line of output.split('\n')) {
+    namespace = /^(?:Steps for|After the rollout).* in (\w+)/.exec(line)?.[1] ?? namespace;
+    if (!/^ +(kubectl|npx) /.test(line)) continue;
+    expect(line).toMatch(new RegExp(`-n ${namespace}\\b|servicemonitor/${namespace}-`));
+    if (!line.includes(' apply ')) continue;
+    const namespaces = listApplied(line).map(({ metadata }) => metadata.namespace);
+    expect([...new Set(namespaces)]).toEqual([namespace]);
+  }
+}
+
+async function checkEdits(first: EditName, second: EditName, layout: Layout, name: string) {
+  const [staging, production]: Edit[] = [EDITS[first], EDITS[second]];
+  const directories = (['before', 'after'] as const).map((side) =>
+    synthesize((app) => {
+      addEnvironment(app, 'staging', staging[side]);
+      addEnvironment(app, 'production', production[side], name);
+    }, layout),
+  );
+  const { output = '', code } = await run(['diff', ...directories]);
+  expect(code).toBe(staging.isHarmless && production.isHarmless ? 0 : 2);
+  expect(/^(No change|.* is enough)/.test(output)).toBe(code === 0);
+  expect(/in staging, (?!.* is enough)/.test(output.match(/^For .*/gm)?.join('\n') ?? '')).toBe(
+    !staging.isHarmless,
+  );
+  expect(output).not.toMatch(/(StatefulSet\s+redis|Deployment\s+web)(?!\s+in\s)/);
+  expectStepsStayAtHome(output);
+  return output;
+}
+
+test.each(EDIT_NAMES)('the edit "%s" of staging gives no advice for production', async (edit) => {
+  expect(await checkEdits(edit, 'nothing', 'FILE_PER_CHART', 'redis')).not.toContain('production');
+});
+
+test('with any two edits, the exit code agrees with the headline, and steps stay apart', async () => {
+  const edit = fc.constantFrom(...EDIT_NAMES);
+  const layout = fc.constantFrom<Layout>(
+    'FILE_PER_APP',
+    'FILE_PER_CHART',
+    'FOLDER_PER_CHART_FILE_PER_RESOURCE',
+  );
+  await fc.assert(
+    fc.asyncProperty(edit, edit, layout, fc.constantFrom('redis', 'queue'), async (...values) => {
+      await checkEdits(...values);
+    }),
+    { numRuns: 12 },
+  );
+}, 120_000);
+
+test.each<[Layout, string, number]>([
+  ['FILE_PER_CHART', 'redis', 2],
+  ['FOLDER_PER_CHART_FILE_PER_RESOURCE', 'redis', 2],
+  ['FILE_PER_APP', 'queue', 2],
+  ['FILE_PER_APP', 'redis', 0],
+])(
+  'a renamed Secret with %s and a second release %s has %i applies',
+  async (layout, name, count) => {
+    const output = await checkEdits('secret', 'secret', layout, name);
+    expect(output.match(/^ +kubectl .*apply/gm) ?? []).toHaveLength(count);
+  },
+);
+
+describe('with both environments', () => {
+  const both = synthesize((app) => {
+    addEnvironment(app, 'staging');
+    addEnvironment(app, 'production');
+  });
+
+  test('--namespace is refused', async () => {
+    expect(await run(['diff', both, both, '-n', 'staging'])).toEqual({
+      stderr: expect.stringContaining('production.k8s.yaml'),
+      code: 1,
+    });
+  });
+
+  test('a comparison with only one of them does not advise deleting the other', async () => {
+    const { output, code } = await run(['diff', both, join(both, 'staging.k8s.yaml')]);
+    expect(output).toContain('redis in production is removed');
+    expect(output).not.toContain('kubectl');
+    expect(code).toBe(2);
+  });
+});
+
+/** Compares a chart before and after an edit. */
+async function diff(define: (chart: Chart, isEdited: boolean) => void) {
+  const directories = [false, true].map((isEdited) =>
+    synthesize((app) => define(new Chart(app, 'shop', { namespace: 'shop' }), isEdited)),
+  );
+  const { output = '', code } = await run(['diff', ...directories]);
+  const losses = output.split('\n\n').filter((verdict) => verdict.includes('May remove'));
+  return { output, code, losses };
+}
+
+test('a workload that moves is named under the release that it leaves', async () => {
+  const result = await diff((chart, isEdited) => {
+    const [cache, queue] = ['cache', 'queue'].map((name) => new Redis(chart, name));
+    (isEdited ? queue : cache).connect(addWeb(chart));
+  });
+  const loss = expect.stringMatching(/^For cache.*May remove.*Deployment web/s);
+  expect(result).toMatchObject({ code: 2, losses: [loss] });
+});
+
+test('another database is named only under its own release', async () => {
+  const { losses } = await diff((chart, isEdited) => {
+    const web = addWeb(chart);
+    new Redis(chart, 'cache').connect(web);
+    new Redis(chart, 'queue').connect(web, { prefix: 'QUEUE_', database: isEdited ? 2 : 1 });
+  });
+  expect(losses).toEqual([expect.stringMatching(/^For queue.*database 1/s)]);
+});
+
+test.each(['CELERY_REDIS_MAX_CONNECTIONS', 'REDIS_POOL_SIZE', 'OTHER_REDIS_HOST'])(
+  "the application's own variable %s is no loss",
+  async (name) => {
+    const result = await diff((chart, isEdited) => {
+      const web = addWeb(chart);
+      if (!isEdited) web.containers[0].env.addVariable(name, EnvValue.fromValue('10'));
+      new Redis(chart, 'redis').connect(web);
+    });
+    expect(result).toMatchObject({ code: 0, losses: [] });
+  },
+);
+
+test.each(['cdk8s-plus', 'k8s'])('a renamed Job from %s is no loss', async (library) => {
+  const containers = [{ name: 'migrate', image: 'web' }];
+  const result = await diff((chart, isEdited) => {
+    const id = isEdited ? 'migrate-v2' : 'migrate-v1';
+    const job =
+      library === 'k8s'
+        ? new k8s.KubeJob(chart, id, { spec: { template: { spec: { containers } } } })
+        : new Job(chart, id, { containers });
+    const networkPolicy = { allowFrom: [Peer.podsIn('keda')] };
+    new Redis(chart, 'redis', { networkPolicy }).connect(job);
+  });
+  expect(result).toMatchObject({ code: 0, losses: [] });
+});
+
+test('the growth from one server raises no alarm', async () => {
+  const result = await diff((chart, isEdited) => {
+    const sizes = { maxmemory: '100Mi', resources: { redis: { memoryLimit: '256Mi' } } };
+    const shape = isEdited ? { members: 3, proxy: {} } : { members: 1 };
+    new Redis(chart, 'queue', { ...sizes, ...shape }).connect(addWeb(chart), {
+      style: EnvStyle.HOST,
+    });
+  });
+  expect(result).toEqual({
+    code: 0,
+    losses: [],
+    output: expect.not.stringContaining('default gets'),
+  });
+});
+
+test.each([...Object.values(EnvStyle), undefined])('a new prefix names every old variable (%s)', async (style) => {
+  const props = { auth: Auth.acl(), tls: Tls.fromSecret('tls') };
+  const proxy = { enabled: style === EnvStyle.HOST };
+  const names: string[] = [];
+  const { losses } = await diff((chart, isEdited) => {
+    const release = style ? new Redis(chart, 'redis', { ...props, proxy }) : new RedisCluster(chart, 'redis', props);
+    const options = { prefix: isEdited ? 'NEW_' : 'OLD_', ...(style && { style, database: 1 }) };
+    release.connect(addWeb(chart), options);
+    if (!isEdited) names.push(...release.connection.env(options).map(({ name }) => name));
+  });
+  expect(losses.join().match(/OLD_\w+/g)).toEqual(names);
+});
