@@ -1,6 +1,6 @@
 import { type Chart, Testing, Yaml } from 'cdk8s';
 import { isLibraryScript, RELEASE_LABEL, type StringMap, shortHash } from './core';
-import { isLibraryDashboard } from './metrics';
+import { listLibraryDashboards } from './metrics';
 import { isWaitScript } from './network';
 
 /** Renders a chart for people to read, such as in a snapshot test or a pull request. */
@@ -18,7 +18,10 @@ export class Review {
    * expect(Review.yaml(chart)).toMatchSnapshot();
    */
   public static yaml(chart: Chart): string {
-    const manifests = Testing.synth(chart).map(omitScriptFiles).map(omitLongTexts);
+    const dashboards = listLibraryDashboards(chart);
+    const manifests = Testing.synth(chart)
+      .map(omitScriptFiles)
+      .map((manifest) => omitLongTexts(manifest, dashboards));
     return Yaml.stringify(...manifests);
   }
 
@@ -43,11 +46,11 @@ function omitScriptFiles(manifest: Manifest): Manifest {
 }
 
 /** Our dashboard, and the script that `waitForMaster` puts in an application's init container. */
-function omitLongTexts(manifest: Manifest): Manifest {
+function omitLongTexts(manifest: Manifest, dashboards: string[]): Manifest {
   const replace = (_key: string, value: unknown) => {
     if (typeof value !== 'string') return value;
     if (isWaitScript(value)) return `script omitted, hash ${shortHash(value)}`;
-    if (isLibraryDashboard(value)) return `dashboard omitted, hash ${shortHash(value)}`;
+    if (dashboards.includes(value)) return `dashboard omitted, hash ${shortHash(value)}`;
     return value;
   };
   return JSON.parse(JSON.stringify(manifest, replace));

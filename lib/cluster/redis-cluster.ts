@@ -8,6 +8,7 @@ import {
   printWarnings,
   VersionedConfigMap,
 } from '../core';
+import { addDashboard } from '../metrics';
 import { type CommonConnectProps, clientService, headlessService, type Peer } from '../network';
 import { ClusterAccess, ClusterConnection, type IClusterConnection } from './connection';
 import { managerDeployment } from './manager';
@@ -106,7 +107,7 @@ export class RedisCluster extends Construct {
     this.metricsService = addOptional('MetricsService', monitoring.service);
     this.serviceMonitor = addOptional('ServiceMonitor', monitoring.serviceMonitor);
     this.alerts = addOptional('Alerts', monitoring.alerts);
-    this.dashboard = addOptional('Dashboard', monitoring.dashboard);
+    this.dashboard = monitoring.dashboard && addDashboard(this, monitoring.dashboard);
 
     this.certificate = addOptional('Certificate', security.encryption.certificate);
     this.networkPolicy = addOptional(

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
-import type { ApiObjectProps } from 'cdk8s';
-import { k8s, shortHash } from '../core';
+import type { ApiObject, ApiObjectProps } from 'cdk8s';
+import type { Construct } from 'constructs';
+import { createObject, k8s } from '../core';
 import type { Release } from '../server';
 import { type MonitoringObjectProps, monitoringMetadata } from './monitoring-object';
 
@@ -28,11 +29,22 @@ export interface DashboardModel {
 /** The label by which Grafana's dashboard sidecar finds the ConfigMaps to load. */
 const SIDECAR_LABELS = { grafana_dashboard: '1' };
 
-/** Unlike a script, a dashboard differs between releases, so there is no file to compare it with. */
-const renderedHashes = new Set<string>();
+/** The type of the construct metadata that holds a dashboard's text as it was before any patch. */
+const ORIGINAL_TEXT = 'cdk8s-redis-ha/dashboard';
 
-/** Whether a text is a dashboard as this library rendered it, without a patch. */
-export const isLibraryDashboard = (text: string) => renderedHashes.has(shortHash(text));
+/** Adds a dashboard's ConfigMap. Unlike a script, it has no file that a review can compare with. */
+export function addDashboard(scope: Construct, manifest: ApiObjectProps): ApiObject {
+  const configMap = createObject(scope, 'Dashboard', manifest);
+  const [text] = Object.values(manifest.data);
+  configMap.node.addMetadata(ORIGINAL_TEXT, text);
+  return configMap;
+}
+
+/** The dashboards in a scope as this library rendered them, without patches. */
+export function listLibraryDashboards(scope: Construct): string[] {
+  const entries = scope.node.findAll().flatMap(({ node }) => node.metadata);
+  return entries.filter(({ type }) => type === ORIGINAL_TEXT).map(({ data }) => data);
+}
 
 /** Builds the `<name>-dashboard` ConfigMap, labeled for the Grafana dashboard sidecar. */
 export function dashboardConfigMap(
@@ -55,7 +67,6 @@ export function dashboardConfigMap(
     .digest('hex')
     .slice(0, 32);
   const dashboard = renderDashboard(model, uid, qualifiedName, { namespace, release: name });
-  renderedHashes.add(shortHash(dashboard));
   const folderAnnotation = props.folder ? { grafana_folder: props.folder } : undefined;
   const fileName = `${qualifiedName.replace('/', '-')}.json`;
   return k8s.KubeConfigMap.manifest({

@@ -1,5 +1,5 @@
 export * from './alerts';
-export { type DashboardProps, isLibraryDashboard } from './dashboard';
+export { addDashboard, type DashboardProps, listLibraryDashboards } from './dashboard';
 export { type Exporter, exportersPodPart } from './exporter';
 export { type MonitoringManifests, monitoringManifests } from './manifests';
 export { DEFAULT_METRICS_PORT, type MetricsSettings, resolveCommonMetrics } from './metrics';

@@ -85,6 +85,15 @@ test('shortens our dashboards, unless a panel was patched', () => {
   expect(Review.yaml(chart)).toContain('patched_');
 });
 
+test('needs only the chart to recognize a dashboard', () => {
+  const chart = new Chart(new App(), 'chart');
+  new Redis(chart, 'redis', { metrics: { dashboard: {} } });
+  jest.isolateModules(() => {
+    const fresh: typeof Review = require('../../../lib/review').Review;
+    expect(fresh.yaml(chart)).toContain('dashboard omitted');
+  });
+});
+
 test('shows a user who gets all keys', () => {
   const withKeys = (keys: string[]) => review({ auth: Auth.acl({ users: [{ name: 'a', keys }] }) });
   const changed = listChangedLines(withKeys(['order:*']), withKeys(['*']));
