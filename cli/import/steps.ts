@@ -53,7 +53,7 @@ export function describeServerCheck(
   roomForData = 'maxmemory',
 ): string {
   const check =
-    `Check \`${family}-cli info\` on the running server: its version must not be newer than ` +
+    `Check \`${family}-cli info\` on the old server: it must not be newer than ` +
     `\`engine\`, used_memory must fit in ${roomForData}`;
   const mayLackModules = family === 'redis' && !release.modules;
   return mayLackModules ? `${check}, and module data needs \`modules\`.` : `${check}.`;
@@ -63,7 +63,7 @@ export function describeServerCheck(
 export function describeMove(mode: Mode, keepNames: boolean): string {
   const advice =
     mode.name === 'cluster'
-      ? `Moving the data needs downtime: follow ${guide('operate-shards')}.`
+      ? `Moving data needs downtime: follow ${guide('operate-shards')}.`
       : `Follow ${guide('move-from-a-chart')}.`;
   if (!keepNames) return `The release starts empty. ${advice}`;
   if (mode.hasSameStatefulSetName)

@@ -101,6 +101,7 @@ export const BITNAMI_REDIS_CLUSTER: Chart = {
   family: 'redis',
   secretKey: 'redis-password',
   hasCustomImages: true,
+  hasScrapeAnnotations: true,
   ranges: [
     {
       since: '10',

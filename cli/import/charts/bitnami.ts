@@ -33,6 +33,7 @@ export const BITNAMI_REDIS: Chart = {
   secretKey: 'redis-password',
   isAdoptable: true,
   hasCustomImages: true,
+  hasScrapeAnnotations: true,
   ranges: [
     // Since version 23, the default image is Redis 8.2 or later, whose data Valkey cannot read.
     { since: '23', keys: KEYS_SINCE_14, defaults: DEFAULTS_SINCE_19 },
@@ -73,6 +74,7 @@ export const BITNAMI_VALKEY: Chart = {
   secretKey: 'valkey-password',
   isAdoptable: true,
   hasCustomImages: true,
+  hasScrapeAnnotations: true,
   ranges: [
     {
       since: '0',

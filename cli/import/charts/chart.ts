@@ -21,6 +21,8 @@ export interface Chart {
   readonly secretKey: string;
   /** Whether the chart has its own images, which work only with its scripts. */
   readonly hasCustomImages?: boolean;
+  /** Whether its pods get the annotation `prometheus.io/scrape` by default, with an exporter. */
+  readonly hasScrapeAnnotations?: boolean;
   /** Whether our Helm chart can take its place, and its data, with `adopt`. */
   readonly isAdoptable?: boolean;
   /** How the chart's NetworkPolicy differs from the usual one, which is Bitnami's. */

@@ -26,6 +26,7 @@ const HAPROXY: Keys = {
   additionalAffinities: common.HAPROXY.affinity,
   'networkPolicy.enabled': 'proxyPolicyEnabled',
   'networkPolicy.ingressRules': 'ingress',
+  'metrics.enabled': 'proxyMetrics',
   tls: dangerous('the proxy does not terminate TLS: set tls, which the proxy passes through'),
   ...sameRule('customConfig extraConfig', dangerous('the release generates haproxy.cfg')),
   ...sameRule(
@@ -87,7 +88,9 @@ const EXPORTER: Keys = {
     ...underKey('endpointAdditionalProperties', ENDPOINT),
   }),
   extraArgs: 'exporterArguments',
-  script: dangerous('mount the script with metrics.volumeMounts, and name it in metrics.args'),
+  script: dangerous(
+    'mount the script with metrics.volumeMounts, and set REDIS_EXPORTER_SCRIPT in metrics.env',
+  ),
   ...sameRule('pullPolicy portName scrapePath address sslEnabled', common.MANAGED),
   ...common.PROBES,
 };
@@ -199,6 +202,7 @@ export const REDIS_HA: Chart = {
   publisher: /dandydeveloper/i,
   family: 'redis',
   secretKey: 'auth',
+  hasScrapeAnnotations: true,
   policy: { hasDefaultPorts: true },
   ranges: [
     { since: '3', keys: KEYS, defaults: DEFAULTS },

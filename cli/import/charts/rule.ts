@@ -114,6 +114,7 @@ export type InputName =
   | 'exporterTag'
   | 'exporterEnv'
   | 'exporterArguments'
+  | 'proxyMetrics'
   // The NetworkPolicy: whether it exists, and whom it admits.
   | 'policyEnabled'
   | 'proxyPolicyEnabled'

@@ -9,6 +9,7 @@ import { convertNetwork } from './network';
 import { convertPlacement } from './placement';
 import { convertPods } from './pods';
 import { adjustRanges } from './ranges';
+import { warnAboutScraping } from './scraping';
 import { convertShards } from './shards';
 import { adjustSizes } from './sizes';
 import { applyTable } from './table';
@@ -26,6 +27,7 @@ export function convertProps(conversion: Conversion, chart: Chart, names: NameOp
   convertPlacement(conversion);
   convertTls(conversion, oldName);
   convertNetwork(conversion, chart, oldName);
+  warnAboutScraping(conversion, chart);
   const directives = readDirectives(conversion);
   convertDirectives(conversion, directives);
   convertShards(conversion);

@@ -43,9 +43,7 @@ export function convertNetwork(conversion: Conversion, chart: Chart, oldName: st
   const enabled = conversion.read('policyEnabled');
   if (enabled !== undefined && !isOn(enabled.value)) {
     conversion.set('networkPolicy.enabled', false, enabled);
-    conversion.steps.push(
-      `If your own NetworkPolicies select the chart's pods, add those with ${RELEASE_LABEL}.`,
-    );
+    conversion.steps.push(`If you have your own NetworkPolicies, also select ${RELEASE_LABEL}.`);
     return;
   }
   // The release's policy always covers its proxy. Reading the toggle keeps it from being reported.

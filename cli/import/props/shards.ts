@@ -39,7 +39,6 @@ export function convertShards(conversion: Conversion): void {
     typeof version === 'string' && isOlder(parseVersion(version), parseVersion(OLDEST_REDIS));
   if (isTooOld) conversion.set('engine.redis', newestVersion('redis', ANY_VERSION));
   conversion.steps.push(
-    `Shards need Redis ${OLDEST_REDIS} or later, so \`engine\` may be an upgrade: test your ` +
-      'applications with it.',
+    `Test your clients with \`engine\`, because shards need Redis ${OLDEST_REDIS} or later.`,
   );
 }
