@@ -68,10 +68,11 @@ start_cluster() {
   stop_cluster
   "$cluster" up || return
   # The cluster has one build of each line, which stands in for the pinned patch release.
-  # Its newest exporter is 1.86, which stands in for the default one.
+  # Its newest exporter is 1.86 and its rclone is 1.75, which stand in for the default ones.
   for image in $(npx tsx tools/testing/images.ts); do
     case $image in
       */redis_exporter:*) "$cluster" alias "${image%:*}:v1.86.0" "$image" || return ;;
+      */rclone:*) "$cluster" alias "${image%:*}:1.75" "$image" || return ;;
       *) "$cluster" alias "${image%.*}" "$image" || return ;;
     esac
   done

@@ -89,7 +89,7 @@ spec:
         {{- range .metrics.exporters }}
         - name: {{ .name }}
           image: {{ $s.images.exporter }}
-          args: [--disable-scrape-endpoint{{ range .args }}, {{ toJson . }}{{ end }}]
+          args: [--disable-scrape-endpoint]
           {{- include "redisha.containerDefaults" $s | nindent 10 }}
           env:
             - { name: REDIS_ADDR, value: "redis{{ if $s.tls }}s{{ end }}://127.0.0.1:{{ .serverPort }}" }

@@ -1,104 +1,63 @@
-// The flags and environment variables of redis_exporter that users may not set.
+// The environment variables of redis_exporter that users may not set. They cannot set flags at all:
+// after an invalid flag, the exporter logs its usage text, which contains the password.
 
-import { checkNames, type Refusal, refuse } from '../core';
-import type { CommonMetricsProps } from './metrics-props';
+import { checkNames, type k8s, type Refusal, refuse } from '../core';
 
-/** The exporter options that only the release may set. Each is both a flag and a variable. */
-const RESERVED_OPTIONS = [
-  'config-command',
-  'disable-scrape-endpoint',
-  'exclude-commandlog-metrics',
-  'redis.addr',
-  'redis.password',
-  'redis.password-file',
-  'redis.user',
-  'skip-tls-verification',
-  'tls-client-cert-file',
-  'tls-client-key-file',
-  'tls-server-cert-file',
-  'tls-server-key-file',
-  'web.listen-address',
+/** The variables that only the release may set. */
+export const RESERVED_ENV = [
+  'REDIS_ADDR',
+  'REDIS_PASSWORD',
+  'REDIS_PASSWORD_FILE',
+  'REDIS_USER',
+  'REDIS_EXPORTER_CONFIG_COMMAND',
+  'REDIS_EXPORTER_DISABLE_SCRAPE_ENDPOINT',
+  'REDIS_EXPORTER_EXCLUDE_COMMANDLOG_METRICS',
+  'REDIS_EXPORTER_SKIP_TLS_VERIFICATION',
+  'REDIS_EXPORTER_TLS_CLIENT_CERT_FILE',
+  'REDIS_EXPORTER_TLS_CLIENT_KEY_FILE',
+  'REDIS_EXPORTER_TLS_SERVER_CERT_FILE',
+  'REDIS_EXPORTER_TLS_SERVER_KEY_FILE',
+  'REDIS_EXPORTER_WEB_LISTEN_ADDRESS',
 ];
 
-/** A pattern for the exporter options that are refused, and the message that says why. */
+/** A pattern for the names of variables that are refused, and the message that says why. */
 interface OptionRule extends Omit<Refusal, 'prop' | 'got'> {
   readonly pattern: RegExp;
+  /** The values that are accepted nevertheless, in lowercase. The exporter ignores their case. */
+  readonly safeValues: string[];
 }
 
-/**
- * The options that require a login or a client certificate on every path, even `/health`, such as
- * `--basic-auth-username` and `REDIS_EXPORTER_TLS_SERVER_CA_CERT_FILE`.
- */
-const LOGIN_OPTIONS: OptionRule = {
-  pattern: /^(--?|REDIS_EXPORTER_)(basic.auth.|tls.server.ca.cert.file)/i,
-  reason: 'the exporter would also reject its liveness probe, so the pods would not stay ready',
-  allowed: 'options that require no password or certificate from a scraper',
-  fix: 'leave it out, and restrict the scrapers with networkPolicy.allowMetricsFrom',
-};
+export const OPTION_RULES: OptionRule[] = [
+  {
+    // These require a login or a client certificate on every path, even `/health`.
+    pattern: /^REDIS_EXPORTER_(BASIC_AUTH_|TLS_SERVER_CA_CERT_FILE)/i,
+    safeValues: [],
+    reason: 'the exporter would also reject its liveness probe, so the pods would not stay ready',
+    allowed: 'options that require no password or certificate from a scraper',
+    fix: 'leave it out, and restrict the scrapers with networkPolicy.allowMetricsFrom',
+  },
+  {
+    pattern: /^REDIS_EXPORTER_(DEBUG|LOG_LEVEL)/i,
+    // Only literals are safe: `$(LEVEL)` and `valueFrom` could turn out to be debug.
+    safeValues: ['info', 'warn', 'warning', 'error'],
+    reason: "this could enable the exporter's debug log, which contains the password",
+    allowed: 'REDIS_EXPORTER_LOG_LEVEL with the literal value info, warn or error',
+    fix: 'leave it out, or set REDIS_EXPORTER_LOG_LEVEL to info, warn or error',
+  },
+];
 
 /**
- * `--debug`, the log levels debug and trace, and any level that is not written in the flag itself,
- * as in `--log-level=$(LEVEL)` or `REDIS_EXPORTER_LOG_LEVEL`.
- */
-const DEBUG_OPTIONS: OptionRule = {
-  pattern: /^(--?|REDIS_EXPORTER_)(debug|log.level($|=debug|=trace|=.*\$))/i,
-  reason: "the exporter's debug log contains the password",
-  allowed: 'the flag --log-level=info, or a quieter level',
-  fix: "leave it out, or write '--log-level=warn' in metrics.args",
-};
-
-/** A variable in a flag's name, as in `--$(NAME)=1`. Kubernetes could expand it to any option. */
-const VARIABLE_IN_FLAG_NAME: OptionRule = {
-  pattern: /^[^=]*\$\(/,
-  reason: 'a variable in an option name could override an option that the release sets',
-  allowed: 'variables in the value only',
-  fix: "write it like '--check-keys=$(KEYS)'",
-};
-
-/** A pattern for the name of any reserved option: `config-command|...|redis\.addr|...`. */
-const ANY_RESERVED_OPTION = RESERVED_OPTIONS.join('|').replaceAll('.', '\\.');
-const RESERVED_FLAG_LIST = RESERVED_OPTIONS.map((option) => `--${option}`).join(', ');
-
-/** The reserved flags in every form: `--name`, `-name` and `--name=value`. */
-const RESERVED_FLAGS: OptionRule = {
-  pattern: new RegExp(`^--?(${ANY_RESERVED_OPTION})(=|$)`),
-  reason: 'the release sets this option itself',
-  allowed: `any option except ${RESERVED_FLAG_LIST}`,
-  fix: 'leave it out',
-  reserved: true,
-};
-
-/** The rules for the names in `metrics.env`, and for `metrics.args`. */
-export const OPTION_RULES = {
-  env: [LOGIN_OPTIONS, DEBUG_OPTIONS],
-  args: [LOGIN_OPTIONS, DEBUG_OPTIONS, VARIABLE_IN_FLAG_NAME, RESERVED_FLAGS],
-};
-
-/** The environment variables of the reserved flags. */
-export const RESERVED_ENV = RESERVED_OPTIONS.map(toEnvName);
-
-/** `redis.addr` maps to REDIS_ADDR, and `config-command` to REDIS_EXPORTER_CONFIG_COMMAND. */
-function toEnvName(option: string): string {
-  const name = option.toUpperCase().replaceAll(/[-.]/g, '_');
-  return option.startsWith('redis.') ? name : `REDIS_EXPORTER_${name}`;
-}
-
-/**
- * Checks `metrics.env` and `metrics.args`.
+ * Checks `metrics.env`.
  *
- * @throws if a variable is set twice, or a variable or flag is not allowed
+ * @throws if a variable is set twice, or is not allowed
  */
-export function checkExporterOptions({ env = [], args = [] }: CommonMetricsProps): void {
+export function checkExporterOptions(env: k8s.EnvVar[] = []): void {
   checkNames('metrics.env', 'variable', env, RESERVED_ENV);
-  const envNames = env.map(({ name }) => name);
-  for (const rule of OPTION_RULES.env) checkRule('metrics.env', envNames, rule);
-  for (const rule of OPTION_RULES.args) checkRule('metrics.args', args, rule);
-}
-
-function checkRule(prop: string, options: string[], { pattern, ...message }: OptionRule): void {
-  const index = options.findIndex((option) => pattern.test(option));
-  if (index === -1) return;
-  // The message shows only the option's name, because its value may be a password.
-  const [name] = options[index].split('=');
-  refuse({ prop: `${prop}[${index}]`, got: name, ...message });
+  for (const [index, { name, value = '' }] of env.entries()) {
+    for (const { pattern, safeValues, ...message } of OPTION_RULES) {
+      const isRefused = pattern.test(name) && !safeValues.includes(value.toLowerCase());
+      // The message shows only the name, because the value may be a password.
+      if (isRefused) refuse({ prop: `metrics.env[${index}]`, got: name, ...message });
+    }
+  }
 }

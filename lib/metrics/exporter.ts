@@ -56,7 +56,6 @@ export interface Exporter {
   /** The port of the server that it reads from. */
   readonly serverPort: number;
   readonly env?: k8s.EnvVar[];
-  readonly args?: string[];
   readonly volumeMounts?: k8s.VolumeMount[];
   /** The ServiceMonitor's rules for its samples, which run before the user's. */
   readonly metricRelabelings?: RelabelingProps[];
@@ -86,7 +85,7 @@ export function exportersPodPart(
     securityContext: containerSecurityContext(),
     name: exporter.name,
     image: metrics.image,
-    args: [DISABLE_SCRAPE_ENDPOINT, ...(exporter.args ?? [])],
+    args: [DISABLE_SCRAPE_ENDPOINT],
     ports: [{ name: exporter.endpoint, containerPort: exporter.port }],
     env: exporterEnv(exporter, metrics, security),
     volumeMounts: exporterMounts(exporter, security),

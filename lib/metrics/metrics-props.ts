@@ -48,18 +48,10 @@ export interface CommonMetricsProps {
    *
    * @default - none
    * @limit variables
-   * @constraint unique names not set by the release; no log level or debug option
-   */
-  readonly env?: k8s.EnvVar[];
-
-  /**
-   * Additional command-line flags for the Redis exporter, such as `--include-system-metrics`.
-   *
-   * @default - none
-   * @constraint flags the release does not set; no debug logging, which shows the password
+   * @constraint unique names not set by the release; no debug logging, which shows the password
    * @see https://github.com/oliver006/redis_exporter#command-line-flags
    */
-  readonly args?: string[];
+  readonly env?: k8s.EnvVar[];
 
   /**
    * Additional volume mounts for the Redis exporter, for example for a Lua script.

@@ -34,7 +34,7 @@ const MAX_SCRAPE_SECONDS = 120;
  * @param encryption the release's TLS settings
  * @param otherExporters the exporters that run beside the Redis exporter
  * @param exporterResources the prop `resources.exporter`, which is refused without metrics
- * @throws if a port is taken, or a flag or environment variable is reserved
+ * @throws if a port is taken, or an environment variable is reserved
  */
 export function resolveCommonMetrics(
   release: Release,
@@ -56,7 +56,7 @@ export function resolveCommonMetrics(
       fix: 'enable metrics, or leave resources.exporter out',
     });
   const usesHttps = resolveHttps(props, encryption);
-  checkExporterOptions(props);
+  checkExporterOptions(props.env);
   const exporters = [redisExporter(release, props), ...otherExporters];
   checkPortsAreFree(release, exporters);
   const runningExporters = enabled ? exporters : [];
@@ -96,7 +96,6 @@ function redisExporter(release: Release, props: CommonMetricsProps): Exporter {
     portProp: 'metrics.port',
     serverPort: release.redisPort,
     env: props.env,
-    args: props.args,
     volumeMounts: props.volumeMounts,
   };
 }

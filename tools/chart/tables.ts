@@ -321,9 +321,6 @@ function describeModules() {
   return Object.fromEntries(entries);
 }
 
-const describeOptions = (rules: typeof OPTION_RULES.args) =>
-  rules.map(({ pattern, reason, fix }) => ({ pattern: toPattern(pattern), reason, fix }));
-
 export const describeFacts = () => ({
   images: core.IMAGES,
   engines: describeEngines(),
@@ -347,8 +344,7 @@ export const describeFacts = () => ({
   modules: describeModules(),
   exporter: {
     reservedEnv: RESERVED_ENV,
-    env: describeOptions(OPTION_RULES.env),
-    args: describeOptions(OPTION_RULES.args),
+    rules: OPTION_RULES.map((rule) => ({ ...rule, pattern: toPattern(rule.pattern) })),
   },
   optionWords: OPTION_WORDS,
   allChannels: APPLICATION_CHANNELS,

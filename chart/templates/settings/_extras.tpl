@@ -1,4 +1,4 @@
-{{/* Checks the variables, arguments, volumes and mounts that the user adds to the members. Takes what a step takes. */}}
+{{/* Checks the variables, volumes and mounts that the user adds to the members. Takes what a step takes. */}}
 {{- define "redisha.checkExtras" }}
 {{- $pod := .values.pod | default dict }}
 {{- $metrics := .values.metrics | default dict }}
@@ -6,10 +6,7 @@
 {{- include "redisha.checkNames" (dict "path" "pod.volumes" "elements" $pod.volumes "reserved" list) }}
 {{- include "redisha.checkNames" (dict "path" "metrics.env" "elements" $metrics.env "reserved" .facts.exporter.reservedEnv) }}
 {{- range $index, $variable := $metrics.env }}
-  {{- include "redisha.checkOption" (dict "path" (printf "metrics.env[%d]" $index) "option" .name "rules" $.facts.exporter.env) }}
-{{- end }}
-{{- range $index, $argument := $metrics.args }}
-  {{- include "redisha.checkOption" (dict "path" (printf "metrics.args[%d]" $index) "option" . "rules" $.facts.exporter.args) }}
+  {{- include "redisha.checkOption" (dict "path" (printf "metrics.env[%d]" $index) "variable" . "rules" $.facts.exporter.rules) }}
 {{- end }}
 
 {{- $volumes := list "config" "data" "run" (and .settings.auth.secret "auth") (and .settings.tls "tls") | compact }}
@@ -46,13 +43,14 @@
 {{- end }}
 {{- end }}
 
-{{/* The option's value may be a password, and is not shown. Takes (dict path option rules). */}}
+{{/* The variable's value may be a password, and is not shown. Takes (dict path variable rules). */}}
 {{- define "redisha.checkOption" }}
 {{- range .rules }}
-  {{- if mustRegexMatch .pattern $.option }}
+  {{- $isSafe := has ($.variable.value | toString | lower) .safeValues }}
+  {{- if and (mustRegexMatch .pattern $.variable.name) (not $isSafe) }}
     {{- include "redisha.refuse" (dict
       "path" $.path
-      "got" (splitList "=" $.option | first)
+      "got" $.variable.name
       "reason" .reason
       "fix" .fix
     ) }}

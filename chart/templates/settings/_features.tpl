@@ -64,7 +64,7 @@
 
 {{- if dig "enabled" true $given }}
   {{- $exporter := dict "name" "exporter" "endpoint" "http-metrics" "port" $port "serverPort" 6379 }}
-  {{- $exporters := list (merge $exporter (pick $given "env" "args" "volumeMounts")) }}
+  {{- $exporters := list (merge $exporter (pick $given "env" "volumeMounts")) }}
   {{- if $hasSentinel }}
     {{- $exporters = append $exporters (dict "name" "sentinel-exporter" "endpoint" "http-sentinel" "port" $sentinelPort "serverPort" 26379) }}
   {{- end }}

@@ -10,6 +10,19 @@ const MINOR_VERSION = /(?:^|\/)redis_exporter:v1\.(\d+)/;
 /** Before 1.83, the exporter lets any scraper read the data in the server. */
 const OLDEST_SAFE_MINOR = 83;
 
+/** The variables for the exporter's common flags. Not every name follows from its flag. */
+const VARIABLES_BY_FLAG = new Map([
+  ['check-keys', 'REDIS_EXPORTER_CHECK_KEYS'],
+  ['check-single-keys', 'REDIS_EXPORTER_CHECK_SINGLE_KEYS'],
+  ['count-keys', 'REDIS_EXPORTER_COUNT_KEYS'],
+  ['include-system-metrics', 'REDIS_EXPORTER_INCL_SYSTEM_METRICS'],
+  ['log-format', 'REDIS_EXPORTER_LOG_FORMAT'],
+  ['log-level', 'REDIS_EXPORTER_LOG_LEVEL'],
+  ['script', 'REDIS_EXPORTER_SCRIPT'],
+]);
+
+const USE_VARIABLE = 'a release passes no flags to the exporter: set the variable in metrics.env';
+
 /** Converts the settings of the metrics exporter that need more than a copy. */
 export function convertExporter(conversion: Conversion): void {
   convertImage(conversion);
@@ -59,8 +72,12 @@ function convertArguments(conversion: Conversion, setting: Setting): void {
   const flags = isTree(setting.value) ? parseLines(setting) : parseFlags(setting);
   for (const flag of flags) {
     const { name, args } = flag;
-    const argument = args === '' ? `--${name}` : `--${name}=${args}`;
+    const variable = VARIABLES_BY_FLAG.get(name);
+    // The exporter also accepts flags with one dash, which `parseFlags` does not split off.
+    const hidesAnotherFlag = /(^|\s)-/.test(args);
     if (conversion.containsPassword(name, args)) conversion.reportPassword(setting, name);
-    else conversion.append('metrics.args', [argument], flag);
+    else if (variable === undefined || hidesAnotherFlag)
+      conversion.reportDangerous(flag, USE_VARIABLE);
+    else conversion.append('metrics.env', [{ name: variable, value: args || 'true' }], flag);
   }
 }

@@ -144,7 +144,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'pod.securityContext.runAsGroup',
       `placement.${PLACEMENT_PROPS}`,
       'storage.emptyDir.{sizeLimit,medium}',
-      'metrics.{enabled,port,image,tls,env,args,volumeMounts,readableKeys}',
+      'metrics.{enabled,port,image,tls,env,volumeMounts,readableKeys}',
       'tls.{fromSecret,certManager}.acceptRemoteCodeExecution',
     ],
     reason:

@@ -161,20 +161,9 @@ export class Redaction {
 const maskValues = (fields: object) =>
   Object.fromEntries(Object.keys(fields).map((name) => [name, MASK]));
 
-/** Masks what users can add to the library's containers: variables, and exporter arguments. */
+/** Masks what users can add to the library's containers, which is variables. */
 function redactLibraryContainer(container: Container): Container {
-  const { name, env, args } = container;
-  return {
-    ...container,
-    args: name === 'exporter' ? args?.map(redactArgument) : args,
-    env: env?.map(redactVariable),
-  };
-}
-
-/** Keeps only the name of an option: `--check-keys=[redacted]`. */
-function redactArgument(argument: string): string {
-  if (!argument.startsWith('-')) return MASK;
-  return argument.replace(/=.*/s, `=${MASK}`);
+  return { ...container, env: container.env?.map(redactVariable) };
 }
 
 /** The library's variables that hold no secret, such as `RELEASE` or `POLL_SECONDS`. */

@@ -74,6 +74,7 @@ exit_after_failover() {
 main() {
   conf="$SAVED_CONF"
   prepare_container /data/sentinel
+  check_volume
   master=$(initial_master)
   print_config "$master" > "$NEW_CONF"
   if ! { cp "$NEW_CONF" "$conf.new" && mv "$conf.new" "$conf"; }; then

@@ -79,7 +79,7 @@ export class AclAccess {
   }
 
   /**
-   * Allows read commands and subscriptions. The user's keys are read-only.
+   * Allows read commands, subscriptions and client-side caching. The user's keys are read-only.
    *
    * @example
    * const users = [{ name: 'reports', keys: ['*'], access: AclAccess.readOnly() }];
@@ -94,6 +94,8 @@ export class AclAccess {
       '+psubscribe',
       '+unsubscribe',
       '+punsubscribe',
+      '+client|tracking',
+      '+client|caching',
       '-@dangerous',
     ];
     return new AclAccess({ rules, readsOnly: true });

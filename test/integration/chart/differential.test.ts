@@ -33,7 +33,12 @@ const limited = (memoryLimit: string) => ({ resources: { redis: { memoryLimit } 
 
 test.concurrent.each<Values>([
   {},
-  { metrics: { serviceMonitor: { namespace: 'ops' }, args: ['--log-level=warn'] } },
+  {
+    metrics: {
+      serviceMonitor: { namespace: 'ops' },
+      env: [{ name: 'REDIS_EXPORTER_LOG_LEVEL', value: 'WARN' }],
+    },
+  },
   { development: true, metrics: { alerts: {}, dashboard: {}, serviceMonitor: {} } },
   { networkPolicy: { allowFrom: [] }, metrics: { enabled: false } },
   { tls: { certManager: { issuerRef: { name: 'ca' } } }, auth: { acl: {} } },

@@ -104,7 +104,7 @@ const PAIRS: [Values, Values][] = [
   ...[
     custom('redis', '8.2.11'),
     { metrics: { image: 'example.com/exporter:v1.86.0' } },
-    { metrics: { args: ['--log-level=warn'] } },
+    { metrics: { env: [{ name: 'REDIS_EXPORTER_LOG_LEVEL', value: 'WARN' }] } },
     { metrics: { serviceMonitor: { namespace: 'monitoring' } } },
     { pod: { env: [{ name: 'TZ', value: 'UTC' }] } },
     { pod: { volumes: [{ name: 'more', emptyDir: {} }] } },

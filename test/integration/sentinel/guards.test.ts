@@ -109,6 +109,13 @@ test.each([
   expect(await allowed(user, commands)).toEqual(expected);
 });
 
+test('a read-only user may use client-side caching on Redis, and no user on Sentinel', async () => {
+  const commands = ['CLIENT TRACKING ON OPTIN', 'CLIENT CACHING YES'];
+  expect(await allowed('reader', commands)).toEqual(commands);
+  for (const user of ['reader', 'app', 'finder', 'default'])
+    expect(await allowed(user, commands, 26379)).toEqual([]);
+});
+
 test('a user who may only find the master cannot log in to Redis', () =>
   expect(call(0, 'AUTH finder finder')).rejects.toThrow('WRONGPASS'));
 

@@ -1,6 +1,6 @@
 // Storage that misbehaves while clients write.
 
-import { execFile } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -10,8 +10,15 @@ import { awaitSuccessor, expectHandover, expectRecovery } from '../../support/se
 import { until } from '../../support/servers/poll';
 import type { LocalRelease } from '../../support/servers/release';
 import { disableShortcut } from '../../support/servers/shortcut';
-import { busyboxOnNfs, VOLUMES, whileFrozen } from '../../support/servers/storage';
-import { withRelease } from '../../support/servers/with-release';
+import {
+  AS_STRANGER,
+  AS_USER,
+  busyboxOnNfs,
+  VOLUMES,
+  whileFrozen,
+  wrapPrograms,
+} from '../../support/servers/storage';
+import { withRelease, withStartingRelease } from '../../support/servers/with-release';
 
 test('a volume that hangs costs its member the lead, and no confirmed write', () =>
   withRelease('redis-8.2', VOLUMES, async (release) => {
@@ -52,6 +59,65 @@ test('with BusyBox on NFS, only a master that has exited is replaced', () =>
     disableShortcut(release); // so that the failover depends on the lock
     await expectHandover(release);
   }));
+
+describe('the check of the volume', () => {
+  test.each(['chmod', 'touch'])('stops a member if %s is refused', (program) =>
+    withStartingRelease(
+      'redis-8.2',
+      { programs: wrapPrograms([program], AS_STRANGER) },
+      async (release) => {
+        for (const container of release.pod(0).containers) {
+          await until('a failed start', 30, () => container.restarts > 0);
+          // After this exit code, `status` shows the end of the log, and suggests no restore.
+          expect(container.log).toMatch(/chmod.*\n.* ended with 126/);
+        }
+      },
+    ),
+  );
+
+  test('does not apply to one server', () => {
+    const programs = wrapPrograms(['chmod', 'touch'], AS_STRANGER);
+    return withRelease('redis-8.2', { programs, redis: { members: 1 } }, async (release) => {
+      expect(await release.ask(0, (redis) => redis.set('greeting', 'hello'))).toBe('OK');
+    });
+  });
+
+  test('accepts the files of an earlier user', () =>
+    withRelease(
+      'redis-8.2',
+      { programs: wrapPrograms(['chmod', 'touch'], AS_USER) },
+      async (release) => {
+        await release.crash(2);
+        for (const leftover of ['last-write', 'volume-check'])
+          writeFileSync(join(release.dataDirectory(2), leftover), '');
+        execFileSync('chown', ['-R', '1234', release.dataDirectory(2)]);
+        release.start(2);
+        await release.settled();
+        const redis = release.pod(2).container('redis');
+        expect(await redis.exec(['chmod', '600', '/data/lock'])).toMatchObject({ code: 1 });
+        expect(redis.restarts).toBe(0);
+      },
+    ));
+
+  test.each([
+    ['blocks', 4096],
+    ['inodes', 0],
+  ])('accepts a volume without free %s', (_, fileBytes) =>
+    withRelease('redis-8.2', { volumeMegabytes: 16 }, async (release) => {
+      await release.stop(2);
+      const fill = () => {
+        for (let file = 0; ; file++)
+          writeFileSync(join(release.dataDirectory(2), `filler-${file}`), Buffer.alloc(fileBytes));
+      };
+      expect(fill).toThrow('ENOSPC');
+      release.start(2);
+      // Whether Redis can then open its append-only file is up to Redis.
+      const redis = release.pod(2).container('redis');
+      await until('the start of Redis', 60, () => redis.log.includes('Server initialized'));
+      expect(await release.named(2)).toBe(await release.named(0));
+    }),
+  );
+});
 
 const TORN = '*3\r\n$3\r\nSET\r\n$5\r\ngre';
 const ZEROS = '\0'.repeat(4096);

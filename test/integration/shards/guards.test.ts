@@ -2,6 +2,7 @@ import { Auth } from '../../../lib';
 import { requireEngine } from '../../support/servers/engines';
 import { until } from '../../support/servers/poll';
 import { LocalShards } from '../../support/servers/shards';
+import { AS_STRANGER, wrapPrograms } from '../../support/servers/storage';
 
 // Guards of a RedisCluster whose effect only a real server shows.
 
@@ -35,3 +36,17 @@ test('a new member is held back, and admits no replica and no application as adm
     await release.close();
   }
 }, 120_000);
+
+test('a member refuses a volume on which it cannot record the age of its data', async () => {
+  const programs = wrapPrograms(['touch'], AS_STRANGER);
+  const release = new LocalShards({ engine: requireEngine('valkey-9.1'), programs });
+  release.startManager = () => {};
+  try {
+    release.start(0);
+    const redis = release.pod(0).container('redis');
+    await until('a failed start', 30, () => redis.restarts > 0);
+    expect(redis.log).toMatch(/chmod.*\n.* ended with 126/);
+  } finally {
+    await release.close();
+  }
+});

@@ -258,7 +258,6 @@ const SETTINGS = {
         port: 9500,
         image: image('v1.90.0'),
         env,
-        args: ['--check-keys=a,b'],
         volumeMounts,
         serviceMonitor: some({
           ...monitored,

@@ -1,7 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { readlinkSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readlinkSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { busybox } from './engines';
+import { writeFiles } from './kubelet';
 import type { LocalRelease } from './release';
 
 export const VOLUMES = { volumeMegabytes: 256 };
@@ -29,4 +31,16 @@ export function busyboxOnNfs(): string {
   rmSync(flock);
   writeFileSync(flock, script, { mode: 0o755 });
   return folder;
+}
+
+/** Runs a wrapper's program as a pod's user would, who can set modes and times only as the owner. */
+export const AS_USER = 'exec setpriv --bounding-set=-fowner "/bin/$(basename "$0")" "$@"';
+
+/** The same on a volume where every file belongs to someone else, as on an SMB share. */
+export const AS_STRANGER = `chown -R 1234 /data; ${AS_USER}`;
+
+/** A folder in which each of these programs is this script. */
+export function wrapPrograms(names: string[], script: string): string {
+  const files = Object.fromEntries(names.map((name) => [name, `#!/bin/sh\n${script}\n`]));
+  return writeFiles(mkdtempSync(join(tmpdir(), 'programs-')), files, 0o755);
 }

@@ -50,7 +50,7 @@ test('collects the diagnostics without passwords or data, and says what is missi
   // The library's backup Job has a container of this name too.
   const sidecars = [{ name: 'backup', image: 'mine:1', args: ['LEAK'], env }];
   const initContainers = [{ name: 'prepare', image: 'mine:1', args: ['LEAK'] }];
-  const metrics = { args: ['--check-streams=LEAK', '--check-keys', 'LEAK'] };
+  const metrics = { env: [{ name: 'REDIS_EXPORTER_CHECK_STREAMS', value: 'LEAK' }] };
   const props = { pod: { sidecars, initContainers, env }, metrics, annotations: { note: 'LEAK' } };
   const set = render(props, 'redis', 'shop').object('StatefulSet');
   const containerStatuses = ['redis', 'backup'].map((name) => ({
@@ -107,7 +107,7 @@ test('collects the diagnostics without passwords or data, and says what is missi
     'probe failed',
     'Ready to accept',
     'the stack',
-    '--check-streams=',
+    'REDIS_EXPORTER_CHECK_STREAMS',
     'MEMBER ',
     'to list configmaps',
   ])

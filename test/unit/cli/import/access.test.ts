@@ -114,6 +114,10 @@ test.each<[string, string, unknown, Tree?]>([
   ['bitnami/redis', 'extraDeploy', [{ kind: 'NetworkPolicy' }]],
   ['bitnami/redis', 'tls.existingSecret', '{{ .Release.Name }}', at('tls.enabled', true)],
   ['bitnami/redis', 'metrics.extraArgs', { 'basic-auth-password': 'a' }, metrics],
+  ['bitnami/redis', 'metrics.extraArgs', { 'tls-server-ca-cert-file': 'a' }, metrics],
+  ['bitnami/redis', 'metrics.extraArgs', ['--web.listen-address=localhost:9121'], metrics],
+  ['bitnami/redis', 'metrics.extraArgs', ['--include-system-metric'], metrics],
+  ['bitnami/redis', 'metrics.extraArgs', ['--check-keys=a', '-tls-server-ca-cert-file=a'], metrics],
   ['bitnami/redis', 'sentinel.configuration', 'requirepass a', sentinel],
   ['redis-ha', 'password', 'a', { replicas: 3 }],
   ['redis-ha', 'sentinel.tlsPort', 26379],
@@ -131,8 +135,7 @@ test.each<[string, string, unknown, Tree?]>([
 test.each<[string, unknown, RegExp]>([
   ['master.disableCommands', ['CONFIG'], /rename-command CONFIG/],
   ['master.service.loadBalancerSourceRanges', ['$OFFICE'], /loadBalancerSourceRanges/],
-  ['metrics.extraArgs', { 'tls-server-ca-cert-file': 'a' }, /metrics\.args/],
-  ['metrics.extraArgs', ['--web.listen-address=localhost:9121'], /metrics\.args/],
+  ['metrics.extraArgs', { 'log-level': 'debug' }, /metrics\.env/],
   ['metrics.extraEnvVars', [{ name: 'REDIS_EXPORTER_BASIC_AUTH_USERNAME', value: 'a' }], /env/],
   ['metrics.extraEnvVars', [{ name: 'REDIS_EXPORTER_TLS_SERVER_KEY_FILE', value: 'a' }], /env/],
 ])('synth refuses %s: %j, a restriction that a release cannot keep', (key, value, refused) => {

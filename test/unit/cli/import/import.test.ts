@@ -218,10 +218,10 @@ describe('metrics', () => {
 
   test('the options of the exporter are converted, from a map or a list', () => {
     expect(metrics('extraArgs: { include-system-metrics: true }').release.metrics).toEqual({
-      args: ['--include-system-metrics=true'],
+      env: [{ name: 'REDIS_EXPORTER_INCL_SYSTEM_METRICS', value: 'true' }],
     });
     expect(metrics('extraArgs: [--check-keys, "db0=a"]').release.metrics).toEqual({
-      args: ['--check-keys=db0=a'],
+      env: [{ name: 'REDIS_EXPORTER_CHECK_KEYS', value: 'db0=a' }],
     });
   });
 

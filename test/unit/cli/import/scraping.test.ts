@@ -42,7 +42,7 @@ test.each<[string, string[], string[]]>([
 });
 
 test('an adopted release gets the same steps', () => {
-  const steps = imported(METRICS, { adopt: true, name: 'shop' }).steps.join();
+  const steps = imported(METRICS, { adopt: true }).steps.join();
   for (const prop of [ANNOTATIONS, SCRAPERS]) expect(steps).toContain(prop);
 });
 

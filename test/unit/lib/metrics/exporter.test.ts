@@ -38,7 +38,6 @@ describe('the exporter', () => {
       image: 'registry.example.com/exporter:v1.83.0',
       tls: false,
       env: [{ name: 'REDIS_EXPORTER_CHECK_KEYS', value: 'db0=orders:*' }],
-      args: ['--include-system-metrics'],
       volumeMounts: [{ name: 'lua', mountPath: '/lua' }],
       readableKeys: ['orders:*'],
       serviceMonitor: { interval: '45s' },
@@ -57,7 +56,7 @@ describe('the exporter', () => {
       'shop',
     );
     const exporter = rendered.container('exporter');
-    expect(exporter.args).toEqual(['--disable-scrape-endpoint', ...allProps.args]);
+    expect(exporter.args).toEqual(['--disable-scrape-endpoint']);
     expect(exporter.volumeMounts.at(-1)).toEqual(allProps.volumeMounts[0]);
     expect(exporter.livenessProbe.httpGet.scheme).toBeUndefined();
     expect(rendered.container('sentinel-exporter')).toMatchObject({
@@ -88,4 +87,16 @@ describe('the exporter', () => {
     for (const name of scripts) delete rendered.files[name];
     expect(JSON.stringify(rendered.objects)).not.toMatch(/exporter|http-metrics|912[12]/i);
   });
+});
+
+test.each(['info', 'WARN', 'Warning', 'error'])('the log level can be %s', (value) => {
+  const variable = { name: 'REDIS_EXPORTER_LOG_LEVEL', value };
+  expect(render({ metrics: { env: [variable] } }).container('exporter').env).toContainEqual(
+    variable,
+  );
+});
+
+test('takes no flags, because after a typo the exporter logs the password', () => {
+  const metrics = { enabled: true, args: ['--include-system-metric'] };
+  expect(() => render({ metrics })).toThrow('metrics.args');
 });
