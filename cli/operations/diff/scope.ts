@@ -26,7 +26,9 @@ const hasOnly = (input: Manifests, release: RenderedRelease) =>
  */
 export function findScope(input: Manifests, release: RenderedRelease): Scope | undefined {
   if (hasOnly(input, release)) return input;
-  const part = selectPath(input, findPath(input, release));
+  const path = findPath(input, release);
+  // In a command, a file name must not look like a flag.
+  const part = selectPath(input, path.startsWith('-') && path !== '-' ? `./${path}` : path);
   if (hasOnly(part, release)) return part;
   const manifests = part.manifests.filter((object) => releaseName(object) === release.name);
   if (!manifests.every((object) => release.owns(object))) return undefined;

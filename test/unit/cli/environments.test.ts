@@ -16,8 +16,8 @@ import {
   MaxmemoryPolicy,
   Peer,
   Redis,
-  type RedisProps,
   RedisCluster,
+  type RedisProps,
   RedisStorage,
   Tls,
 } from '../../../lib';
@@ -234,15 +234,20 @@ test('the growth from one server raises no alarm', async () => {
   });
 });
 
-test.each([...Object.values(EnvStyle), undefined])('a new prefix names every old variable (%s)', async (style) => {
-  const props = { auth: Auth.acl(), tls: Tls.fromSecret('tls') };
-  const proxy = { enabled: style === EnvStyle.HOST };
-  const names: string[] = [];
-  const { losses } = await diff((chart, isEdited) => {
-    const release = style ? new Redis(chart, 'redis', { ...props, proxy }) : new RedisCluster(chart, 'redis', props);
-    const options = { prefix: isEdited ? 'NEW_' : 'OLD_', ...(style && { style, database: 1 }) };
-    release.connect(addWeb(chart), options);
-    if (!isEdited) names.push(...release.connection.env(options).map(({ name }) => name));
-  });
-  expect(losses.join().match(/OLD_\w+/g)).toEqual(names);
-});
+test.each([...Object.values(EnvStyle), undefined])(
+  'a new prefix names every old variable (%s)',
+  async (style) => {
+    const props = { auth: Auth.acl(), tls: Tls.fromSecret('tls') };
+    const proxy = { enabled: style === EnvStyle.HOST };
+    const names: string[] = [];
+    const { losses } = await diff((chart, isEdited) => {
+      const release = style
+        ? new Redis(chart, 'redis', { ...props, proxy })
+        : new RedisCluster(chart, 'redis', props);
+      const options = { prefix: isEdited ? 'NEW_' : 'OLD_', ...(style && { style, database: 1 }) };
+      release.connect(addWeb(chart), options);
+      if (!isEdited) names.push(...release.connection.env(options).map(({ name }) => name));
+    });
+    expect(losses.join().match(/OLD_\w+/g)).toEqual(names);
+  },
+);
