@@ -290,6 +290,10 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
   describeConnection(release: RenderedRelease): string[][];
   /** The users that only the release's own pods log in as. */
   readonly internalUsers: readonly string[];
+  /** The variables that `connect()` can set, after its `prefix`. A test checks that none is missing. */
+  readonly connectVariables: readonly RegExp[];
+  /** The one of them that has the release's address. It captures the `prefix`. */
+  readonly addressVariable: RegExp;
 }
 
 /** What only a running release can tell. Anything that could not be read is absent. */

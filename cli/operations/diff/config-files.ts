@@ -55,7 +55,7 @@ const withSameSetting = (lines: readonly string[], line: string) =>
 /** The ACL rules of each user. */
 type Users = ReadonlyMap<string, readonly string[]>;
 
-/** Reads lines such as `redis app ~app:* +@read`. No setting changes a user's rules on Sentinel. */
+/** Reads lines such as `redis app ~app:* +@read`. The rules for other servers are fixed. */
 export function parseUsers(text: string | undefined): Users {
   const users = new Map<string, string[]>();
   for (const line of codeLines(text)) {

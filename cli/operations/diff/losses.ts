@@ -18,7 +18,7 @@ import {
 import { withoutDuplicates } from '../../lists';
 import { findConfigFiles, type RenderedRelease } from '../../release';
 import { size } from '../../terminal';
-import { type Change, removedGroups } from '../../topology';
+import { type Change, removedGroups, selectTopology } from '../../topology';
 import { parseUsers } from './config-files';
 import { ANY_PEER, allowedPeers, covers, describePeers } from './peers';
 import { isConnected, listPrefixes } from './workloads';
@@ -54,22 +54,18 @@ function findLostSettings({ before, after }: Pair, change: Change): string[] {
   return [`${withoutDuplicates(lost).join(', ')} of ${qualifiedTitle(after)}`];
 }
 
-/** The variables that `connect()` can set, after their prefix. A test checks that none is missing. */
-const CONNECT_VARIABLES = [
-  /^(SPRING_DATA_)?REDIS_(SENTINEL_)?(HOST|PORT|USERNAME|PASSWORD)$/,
-  /^REDIS_(URL|DB|SENTINELS|SENTINEL_MASTER|CLUSTER_NODES|TLS|TLS_SERVERNAME|TLS_CA)$/,
-  /^SPRING_DATA_REDIS_(DATABASE|SENTINEL_MASTER|SENTINEL_NODES|SSL_ENABLED|SSL_BUNDLE)$/,
-  /^SPRING_SSL_BUNDLE_PEM_REDIS_TRUSTSTORE_CERTIFICATE$/,
-];
-
-const isConnectVariable = (name: string, prefix: string) =>
+const isConnectVariable = (name: string, prefix: string, { descriptor }: RenderedRelease) =>
   name.startsWith(prefix) &&
-  CONNECT_VARIABLES.some((pattern) => pattern.test(name.slice(prefix.length)));
+  selectTopology(descriptor).connectVariables.some((pattern) =>
+    pattern.test(name.slice(prefix.length)),
+  );
 
 /** The variables that `connect()` has set for this release, and the user and database in them. */
 function listSettings(workload: KubeObject, container: Container, release: RenderedRelease) {
   return listPrefixes(workload, container, release).flatMap((prefix) => {
-    const variables = (container.env ?? []).filter(({ name }) => isConnectVariable(name, prefix));
+    const variables = (container.env ?? []).filter(({ name }) =>
+      isConnectVariable(name, prefix, release),
+    );
     const findValue = (pattern: RegExp) => variables.find(({ name }) => pattern.test(name))?.value;
     const database = findValue(/_(DB|DATABASE)$/) ?? '0';
     const user = findValue(/_USERNAME$/);

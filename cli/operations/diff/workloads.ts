@@ -9,6 +9,7 @@ import {
   type Pair,
 } from '../../kube';
 import type { RenderedRelease } from '../../release';
+import { selectTopology } from '../../topology';
 import { differences } from './differences';
 
 export type Workload = Extract<KubeObject, { kind: 'StatefulSet' | 'Deployment' }>;
@@ -22,21 +23,18 @@ export const changesPodTemplate = ({ before, after }: Pair) =>
   isWorkload(after) &&
   differences(before.spec.template, after.spec.template).length > 0;
 
-/** The variable of `connect()` that has the address, in each style. It captures the `prefix`. */
-const ADDRESS_VARIABLE = /^(.*?)(?:SPRING_DATA_)?REDIS_(?:HOST|SENTINELS|SENTINEL_NODES)$/;
-
 /** The `prefix` of each `connect()` that leads a container to this release, such as `CACHE_`. */
 export function listPrefixes(
   workload: KubeObject,
   { env = [] }: Container,
-  { namespace, objects }: RenderedRelease,
+  { namespace, objects, descriptor }: RenderedRelease,
 ): string[] {
   const services = filterKind(objects, 'Service').map(({ metadata }) => metadata.name);
   return env.flatMap(({ name, value = '' }) => {
     const [host] = value.split(':');
     const [service, hostNamespace = workload.metadata.namespace ?? namespace] = host.split('.');
     if (!services.includes(service) || hostNamespace !== namespace) return [];
-    return ADDRESS_VARIABLE.exec(name)?.[1] ?? [];
+    return selectTopology(descriptor).addressVariable.exec(name)?.[1] ?? [];
   });
 }
 

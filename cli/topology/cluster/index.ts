@@ -77,6 +77,10 @@ export const cluster: Topology<ClusterStatus> = {
   accessRequirements: () => [],
   describeConnection,
   internalUsers: INTERNAL_USERS,
+  connectVariables: [
+    /^REDIS_(CLUSTER_NODES|HOST|PORT|USERNAME|PASSWORD|TLS|TLS_SERVERNAME|TLS_CA)$/,
+  ],
+  addressVariable: /^(.*)REDIS_HOST$/,
 
   backupExtension: 'tar',
   backupSources,

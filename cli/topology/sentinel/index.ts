@@ -66,6 +66,13 @@ export const sentinel: Topology<SentinelStatus> = {
   accessRequirements,
   describeConnection,
   internalUsers: INTERNAL_USERS,
+  connectVariables: [
+    /^(SPRING_DATA_)?REDIS_(SENTINEL_)?(HOST|PORT|USERNAME|PASSWORD)$/,
+    /^REDIS_(URL|DB|SENTINELS|SENTINEL_MASTER|TLS|TLS_SERVERNAME|TLS_CA)$/,
+    /^SPRING_DATA_REDIS_(DATABASE|SENTINEL_MASTER|SENTINEL_NODES|SSL_ENABLED|SSL_BUNDLE)$/,
+    /^SPRING_SSL_BUNDLE_PEM_REDIS_TRUSTSTORE_CERTIFICATE$/,
+  ],
+  addressVariable: /^(.*?)(?:SPRING_DATA_)?REDIS_(?:HOST|SENTINELS|SENTINEL_NODES)$/,
   backupExtension: 'rdb',
   backupSources,
   findOfflineMember,
