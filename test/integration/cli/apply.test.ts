@@ -95,7 +95,7 @@ test('with several releases, a failure says which of them have changed', async (
   writeFileSync(file, documents.join('---\n'));
   sabotage.override = ({ line }) => /release=cart/.test(line) && forbidden('get', 'statefulsets');
   const { stderr, code } = await run(['apply', file, '--yes']);
-  expect(stderr).toMatch(/redis changed, cart failed, queue skipped\.\n$/);
+  expect(stderr).toMatch(/redis in shop changed, cart in shop failed, queue in shop skipped\.\n$/);
   expect(code).toBe(1);
 });
 
@@ -208,7 +208,9 @@ test("keeps its NetworkPolicy until the file's own replacement exists", async ()
   addForeign('NetworkPolicy', 'own');
   const result = await run(['apply', file, '--yes']);
   expect(result).not.toHaveProperty('code');
-  expect(result.output).toMatch(/Apply NetworkPolicy own, .*kubectl -n shop apply -l .*\n$/);
+  expect(result.output).toMatch(
+    /Apply NetworkPolicy own in shop, .*kubectl -n shop apply -l .*\n$/,
+  );
   // The dry run of an object that is up to date returns the live object.
   const live = JSON.stringify(cluster.find('NetworkPolicy', 'own'));
   sabotage.override = ({ line, input }) => /dry-run/.test(line) && /"own"/.test(input) && live;
@@ -407,7 +409,7 @@ describe('larger volumes after kubectl rollout restart', () => {
     cluster.restart();
     expect((await succeed({ members: 1 })).output).toContain('up to date');
     const { output } = await succeed({ members: 1, ...LARGER }, ['--dry-run']);
-    expect(output).toContain('Downtime: about');
+    expect(output).toContain('Downtime: up to about');
     expect((await run(['diff', await rendered()])).output).toContain('Restarts: 1 member');
   });
 });
