@@ -44,9 +44,14 @@ export const isHashedConfigMap = ({ kind, metadata }: KubeObject) =>
  */
 export function filterDeclared(objects: readonly KubeObject[]): KubeObject[] {
   const applied = objects.filter((object) => !isJobFromCronJob(object));
-  // The current ConfigMap is the one whose name occurs in the spec of some workload.
-  const specs = JSON.stringify(applied.map((object) => ('spec' in object ? object.spec : {})));
-  const isInUse = ({ metadata }: KubeObject) => specs.includes(`"${metadata.name}"`);
+  // The current ConfigMap is the one whose name occurs in the spec of a workload beside it.
+  const isInUse = (configMap: KubeObject) =>
+    applied
+      .filter((object) => inSameNamespace(object, configMap))
+      .some(
+        (object) =>
+          'spec' in object && JSON.stringify(object.spec).includes(`"${configMap.metadata.name}"`),
+      );
   return applied.filter((object) => !isHashedConfigMap(object) || isInUse(object));
 }
 

@@ -44,6 +44,9 @@ a new release have its Secret.
 
 - Whether an application relies on a directive such as \`notify-keyspace-events\`.
 
+- Against the cluster: a release that is no longer in the input, unless Argo CD, Flux or Helm manages
+it. Compare two files to see that.
+
 - Whether a new backup store or prefix has your earlier backups.
 
 - What ACL rules and address ranges mean. \`May remove\` compares their text, so it also lists a

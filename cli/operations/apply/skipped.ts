@@ -1,7 +1,6 @@
 // `apply` skips the objects of a file that belong to no release. If a release depends on one, such
 // as a Secret with its password, the user must apply that object first.
 
-import { RELEASE_LABEL } from '../../../lib/internal';
 import { CommandError, ExitCode } from '../../errors';
 import {
   hasReleaseLabel,
@@ -13,7 +12,7 @@ import {
   usedSecrets,
 } from '../../kube';
 import type { RenderedRelease } from '../../release';
-import { formatKubectlApply, type Manifests, staysInNamespace } from '../diff';
+import { formatApplyOthers, type Manifests, staysInNamespace } from '../diff';
 
 /**
  * Ends a sentence with the command that applies all objects that belong to no release, unless that
@@ -21,8 +20,7 @@ import { formatKubectlApply, type Manifests, staysInNamespace } from '../diff';
  */
 export function adviseApplySkipped(input: Manifests, release: RenderedRelease): string {
   if (!staysInNamespace(input, release)) return '.';
-  const scope = { ...input, manifests: [], selector: `!${RELEASE_LABEL}` };
-  return `: \`${formatKubectlApply(scope, release)}\``;
+  return `: \`${formatApplyOthers(input.path, release.namespace)}\``;
 }
 
 /**

@@ -48,14 +48,21 @@ export const spansNamespaces = (objects: readonly KubeObject[]) =>
 
 export function formatKubectlApply(
   { path, isReleaseFile, manifests, others, selector }: Scope,
-  release: RenderedRelease,
+  releaseNamespace: string | undefined,
   flags: readonly string[] = [],
 ): string {
   // kubectl refuses --namespace if an object is in another one.
-  const namespace = spansNamespaces([...manifests, ...others]) ? undefined : release.namespace;
+  const namespace = spansNamespaces([...manifests, ...others]) ? undefined : releaseNamespace;
   const args = selector ? ['apply', ...flags, '-l', selector] : ['apply', ...flags];
   if (isReleaseFile)
     return `${cliCommand(undefined, 'synth', path)} | ${kubectlLine(namespace, ...args, '-f', '-')}`;
   const recursive = isDirectory(path) ? ['-R'] : [];
   return kubectlLine(namespace, ...args, ...recursive, '-f', path);
 }
+
+/** The command that applies the user's own objects in a path, and no release. */
+export const formatApplyOthers = (path: string, namespace: string | undefined) =>
+  formatKubectlApply(
+    { path, isReleaseFile: false, manifests: [], others: [], selector: `!${RELEASE_LABEL}` },
+    namespace,
+  );

@@ -2,12 +2,15 @@
 
 import { cliCommand, kubectlLine } from '../../command';
 import {
+  findPodSpec,
   firstStatefulSets,
+  hasReleaseLabel,
   type KubeObject,
   objectReference,
   objectTitle,
   qualify,
   SERVER_SIDE,
+  subtractObjects,
 } from '../../kube';
 import { groupBy, withoutDuplicates } from '../../lists';
 import { findManagingTool, type RenderedRelease, type SecretKey } from '../../release';
@@ -15,12 +18,18 @@ import { withPrefix } from '../../terminal';
 import { printable } from '../../text';
 import type { Action } from '../../topology';
 import type { Comparison } from './compare';
-import type { Detail } from './differences';
+import { type Detail, differences } from './differences';
 import { canGenerate } from './findings';
 import type { Manifests } from './manifest-file';
 import { type Changes, type MatchedRow, type Plan, rowVerdict, updatesClients } from './plan';
 import { isUpdating } from './running';
-import { findScope, formatKubectlApply, type Scope, spansNamespaces } from './scope';
+import {
+  findScope,
+  formatApplyOthers,
+  formatKubectlApply,
+  type Scope,
+  spansNamespaces,
+} from './scope';
 import type { Step } from './steps';
 import { describeCost, type Finding, formatHeadline, listFindings, listTexts } from './verdict';
 import { changesPodTemplate, isConnected } from './workloads';
@@ -56,12 +65,14 @@ export function formatDiff(comparison: Comparison, input: Manifests): string {
   const qualifier = spansNamespaces(objects) ? qualify : unqualified;
   const report = { ...comparison, input, qualifier };
   const plans = changes.plans.filter((plan) => isAffected(plan, report));
+  const possible = plans.filter(({ verdict }) => verdict !== 'impossible');
   const unfinishedUpdates = changes.plans
     .filter(({ change }) => change.before.groups.some(({ statefulSet }) => isUpdating(statefulSet)))
     .map(({ change }) => `An update of ${change.before.title} has not finished.`);
   const effects = formatEffects(changes, qualifier);
   const isUnchanged = plans.length === 0 && findings.length === 0 && effects === '';
-  if (isUnchanged) return `${paragraphs('No change for any release.', ...unfinishedUpdates)}\n`;
+  if (isUnchanged)
+    return `${paragraphs('No change for any release in the input.', ...unfinishedUpdates)}\n`;
   const text = paragraphs(
     // The headline of the only affected release already covers all findings.
     plans.length === 1 ? '' : formatHeadline('the whole input', findings),
@@ -69,7 +80,9 @@ export function formatDiff(comparison: Comparison, input: Manifests): string {
     ...formatWarnings(findings, undefined),
     ...unfinishedUpdates,
     effects,
-    ...plans.map((plan) => formatInstructions(plan, report)),
+    ...possible.map((plan) => formatInstructions(plan, report)),
+    ...formatSkippedClients(plans, report),
+    ...possible.map(({ change }) => formatLeftovers(change.after, changes)),
   );
   return `${text}\n`;
 }
@@ -182,9 +195,12 @@ function formatRow({ title, detail, reason, alternative }: MatchedRow): string {
   return item('* ', [`${heading}: ${reason}`, alternative].filter(Boolean).join('\n'));
 }
 
+/** With several releases, even a plain apply is a step, because it must leave the others alone. */
+const showsSteps = ({ verdict }: Plan, { manifests }: Manifests) =>
+  verdict === 'steps' || firstStatefulSets(manifests).length > 1;
+
 /** How to make the change by hand, and how much of that `apply` does. */
 function formatInstructions(plan: Plan, report: Report): string {
-  if (plan.verdict === 'impossible') return '';
   const { input, findings } = report;
   const release = plan.change.after;
   const scope = findScope(input, release);
@@ -195,27 +211,50 @@ function formatInstructions(plan: Plan, report: Report): string {
         'name. Put each namespace in its own file, such as with one cdk8s chart each, and run diff ' +
         'on that file.',
     );
-  // With several releases, even a plain apply is a step, because it must leave the others alone.
-  const showsSteps = plan.verdict === 'steps' || firstStatefulSets(input.manifests).length > 1;
   const isApplyAsGood = listTexts(findings, 'warning').length === 0 && scope.others.length === 0;
   return paragraphs(
-    showsSteps ? formatSteps(plan, scope, report) : '',
-    formatLeftovers(release, report.changes),
+    showsSteps(plan, input) ? formatSteps(plan, scope) : '',
     plan.verdict === 'steps' || isApplyAsGood ? formatApplyCommand(plan, scope, report) : '',
   );
 }
 
-function formatSteps({ steps, change }: Plan, scope: Scope, { input, qualifier }: Report): string {
+function formatSteps({ steps, change }: Plan, scope: Scope): string {
   const release = change.after;
   const lines = steps.flatMap((step, index) => [
     numberedStep(step.text, index),
     ...step.actions.map((action) => `       ${formatAction(action, release, scope)}`),
   ]);
-  const skipped = input.applications.filter(
-    (workload) => isConnected(workload, release) && !scope.others.includes(workload),
-  );
-  if (skipped.length > 0) lines.push(item('They do not apply: ', listTitles(skipped, qualifier)));
   return section(`Steps for ${release.title}:`, lines);
+}
+
+/** The clients that change, but that the steps of their release do not apply. */
+function listSkippedClients(plan: Plan, { input, applications }: Report): KubeObject[] {
+  const scope = findScope(input, plan.change.after);
+  if (scope === undefined || plan.verdict === 'impossible' || !showsSteps(plan, input)) return [];
+  const unchanged = applications
+    .filter(
+      ({ before, after }) => differences(findPodSpec(before), findPodSpec(after)).length === 0,
+    )
+    .map(({ after }) => after);
+  const skipped = subtractObjects(input.applications, [...scope.others, ...unchanged]);
+  return skipped.filter((workload) => isConnected(workload, plan.change.after));
+}
+
+/** A file can have the clients of several releases, so this is a step of none of them. */
+function formatSkippedClients(plans: readonly Plan[], report: Report): string[] {
+  const skipped = plans.flatMap((plan) => listSkippedClients(plan, report));
+  const isRefused = plans.some(({ verdict }) => verdict === 'impossible');
+  return report.input.files.map(({ path, objects }) => {
+    const clients = objects.filter((object) => skipped.includes(object));
+    if (clients.length === 0) return '';
+    const title = item(
+      '',
+      `After the steps of each release, apply ${listTitles(clients, report.qualifier)}`,
+    );
+    const others = objects.filter((object) => !hasReleaseLabel(object));
+    if (isRefused || spansNamespaces(others)) return `${title}.`;
+    return `${title}:\n  ${formatApplyOthers(path, clients[0].metadata.namespace)}`;
+  });
 }
 
 function formatLeftovers(release: RenderedRelease, { leftBehind }: Changes): string {
@@ -258,7 +297,7 @@ function formatAction(action: Action, release: RenderedRelease, scope: Scope): s
     case 'wait':
       return kubectlLine(namespace, ...action.args);
     case 'apply':
-      return formatKubectlApply(scope, release, action.serverSide ? SERVER_SIDE : []);
+      return formatKubectlApply(scope, namespace, action.serverSide ? SERVER_SIDE : []);
     case 'switchover':
       return cliCommand(namespace, 'switchover', name, '--to', action.to, '--yes');
     case 'secret':

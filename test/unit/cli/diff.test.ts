@@ -290,7 +290,10 @@ describe('with the cluster', () => {
 
   test('the defaults of the API server are no change', async () => {
     cluster(readObjects(plain));
-    expect(await run(['diff', plain])).toEqual({ output: 'No change for any release.\n', code: 0 });
+    expect(await run(['diff', plain])).toEqual({
+      output: 'No change for any release in the input.\n',
+      code: 0,
+    });
   });
 
   test('names a connected application that restarts, unless it cannot be read', async () => {

@@ -36,7 +36,7 @@ describe.each(OUTPUT_TYPES)('diff of the output of %s', (type) => {
   test('finds the objects that a single file has', async () => {
     const file = join(synthesize('FILE_PER_APP'), 'app.k8s.yaml');
     expect(await run(['diff', file, synthesize(type)])).toEqual({
-      output: 'No change for any release.\n',
+      output: 'No change for any release in the input.\n',
       code: 0,
     });
   });

@@ -7,6 +7,7 @@ import { Deployment, EnvValue, Job } from 'cdk8s-plus-34';
 import fc from 'fast-check';
 import { parseAllDocuments } from 'yaml';
 import { run } from '../../../cli';
+import { filterDeclared } from '../../../cli/kube';
 import {
   Auth,
   BackupStore,
@@ -182,6 +183,30 @@ test('a workload that moves is named under the release that it leaves', async ()
   });
   const loss = expect.stringMatching(/^For cache.*May remove.*Deployment web/s);
   expect(result).toMatchObject({ code: 2, losses: [loss] });
+});
+
+test('with two releases in one file, a client that changes is applied after all steps', async () => {
+  const listCommands = async (edit: RedisProps) => {
+    const { output } = await diff((chart, isEdited) => {
+      new Redis(chart, 'cache', isEdited ? edit : {}).connect(addWeb(chart));
+      new Redis(chart, 'queue', isEdited ? edit : {});
+    });
+    return output.match(/(?<=apply -l )\S+/g);
+  };
+  const releases = ['cdk8s-redis-ha/release=cache', 'cdk8s-redis-ha/release=queue'];
+  expect(await listCommands(EDITS.secret.after)).toEqual([
+    ...releases,
+    "'!cdk8s-redis-ha/release'",
+  ]);
+  expect(await listCommands(EDITS.directive.after)).toEqual(releases);
+});
+
+test('an old ConfigMap is not current because another namespace still uses its name', () => {
+  const render = (namespace: string, props?: RedisProps) =>
+    readObjects(synthesize((app) => addEnvironment(app, namespace, props)));
+  const old = render('staging').filter(({ kind }) => kind === 'ConfigMap');
+  const current = [...render('staging', EDITS.directive.after), ...render('production')];
+  expect(filterDeclared([...old, ...current])).toHaveLength(current.length);
 });
 
 test('another database is named only under its own release', async () => {
