@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-352f0693
+  name: redis-config-133c465a
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -26,7 +26,7 @@ data:
     EVENT                        WRITES STOP FOR                         ACKNOWLEDGED WRITES LOST
     master drained or deleted    0.1 to 1 s; 1 min if replicas lag       none
       and no replica catches up  until that pod is back                  none
-    master crash, force delete   ~2 s                                    those not on every replica
+    master crash, force delete   0.3 to 2 s                              those not on every replica
     master's node dies           downAfter + ~3 s (by default, ~7 s)     those not on every replica
     master hangs or is cut off   downAfter + ~3 s                        those, and all it still accepts
     all pods restart, power cut  until a quorum with the master is up    those not on disk
@@ -83,6 +83,62 @@ data:
       else if (candidates == 0) print "No running copy. See the logs."
       else if (candidates == 1) print "Take the newest running copy:" commands
       else print "TIE: no copy is clearly newest. Compare KEYS, run ONE of:" commands
+    }
+  announce.sh: |
+    # Sourced by: failover.sh and shortcut.sh.
+    # Changes:    nothing by itself. These are the steps that announce a promoted replica.
+    # Sentinels learn of a new master from a "hello" message with a higher epoch (failover number) than
+    # their own. That is their protocol and no documented command, so its effect is checked. Like any
+    # failover, it starts step-down.sh, which may be the first to disconnect this server's clients.
+
+    HELLO='PUBLISH __sentinel__:hello'
+
+    # A Sentinel ignores a hello in its own name, so this pod's gets them in the name of another.
+    PEER=${OTHERS##* }
+    FROM_SELF="$SELF,26379,$(sentinel_id "$SELF")"
+    FROM_PEER="$PEER,26379,$(sentinel_id "$PEER")"
+
+    # Sentinel lists only released replicas. It flags the one that it chose in a failover as promoted.
+    count_healthy_replicas() {
+      sentinel_info REPLICAS | grep -cx -e flags:slave -e flags:slave,promoted
+    }
+
+    # Sentinel may take a replica for down, or know more than this pod does, as after scaling up.
+    sentinel_sees_members() {
+      [ "$(count_healthy_replicas)" = $((MEMBER_COUNT - 1)) ]
+    }
+
+    # The highest epoch that this pod's Sentinel has seen, also in a vote. No command shows it.
+    saved_epoch() {
+      sed -n 's/^sentinel current-epoch //p' "$SAVED_CONF"
+    }
+
+    # announce HOST NEWS: sends a hello to that pod's Sentinel, and prints the master that it names.
+    # NEWS is "HIGHEST_EPOCH,MASTER_NAME,MASTER,PORT,EPOCH_OF_THAT_MASTER".
+    announce() {
+      local sender="$FROM_SELF"
+      [ "$1" != "$SELF" ] || sender=$FROM_PEER
+      printf '%s\n' "$HELLO $sender,$2" "SENTINEL GET-MASTER-ADDR-BY-NAME $MASTER_NAME" |
+        redis "$1" -p 26379
+    }
+
+    # majority_switches MASTER NEWS: tells every Sentinel directly, in case one was not listening.
+    majority_switches() {
+      local word switched=0
+      for word in $(in_parallel "$MEMBERS" announce "$2"); do
+        [ "$word" != "$1" ] || switched=$((switched + 1))
+      done
+      [ "$switched" -gt $((MEMBER_COUNT / 2)) ]
+    }
+
+    # join HOST MASTER: a replica follows the new master, and that waits for the replicas that it needs.
+    join() {
+      if [ "$1" = "$2" ]; then
+        redis "$2" WAIT $((REPLICAS_FOR_HANDOVER - 1)) "$JOIN_MS"
+      else
+        # A replica rejects WAIT. If a later failover has promoted it, the CLI times out there instead.
+        printf '%s\n' 'WAIT 99 0' "REPLICAOF $2 6379" | redis "$1"
+      fi
     }
   aof-file.sh: |
     # Sourced by: the scripts that read the append-only file (AOF).
@@ -307,6 +363,31 @@ data:
     # An ordered failover needs no votes, and two failovers at once could leave two masters. So it is
     # ordered only well before another Sentinel would start one: see timing.sh.
     . /etc/redis/library.sh
+    . /etc/redis/announce.sh
+
+    # spread_epoch REPLICA: prints its role. The Sentinels listen there, and then don't reuse the epoch.
+    spread_epoch() {
+      printf '%s\n' "$HELLO $FROM_SELF,$epoch,$MASTER_NAME,$SELF,6379,0" ROLE | redis "$1"
+    }
+
+    # Sentinel chooses and promotes a replica, but notices that up to a second later. Our hello ends its
+    # failover, so the rest must be ready to join. On any doubt, Sentinel is left to finish.
+    announce_promotion() {
+      local master rest poll="-r -1 -i $POLL_SECONDS" # the CLI repeats until a match or its timeout
+      sentinel_sees_members || return
+      master=$(redis "$LOCALHOST" -p 26379 $poll SENTINEL REPLICAS "$MASTER_NAME" |
+        sed -n '/^ip$/ { n; h; }; /,promoted/ { g; p; q; }') # the last ip before that flag
+      has "$OTHERS" "$master" || return
+      rest=$(list_members | grep -vxF -e "$SELF" -e "$master")
+      [ "$(in_parallel "$rest" spread_epoch | grep -cx slave)" = $((MEMBER_COUNT - 2)) ] || return
+      was_master_until_now || return # otherwise, an election may have taken the same epoch
+      redis "$master" $poll ROLE | grep -qx master # also ends when the promotion disconnects it
+      is_master "$(redis_info "$master")" || return
+      [ "$(saved_epoch)" = "$epoch" ] || return # otherwise, the choice may be another failover's
+      majority_switches "$master" "$epoch,$MASTER_NAME,$master,6379,$epoch" || return
+      in_parallel "$rest" join "$master" > /dev/null
+      log "announced $master in epoch $epoch"
+    }
 
     exec 8>> "$ORDER_LOCK"
     while true; do
@@ -318,7 +399,10 @@ data:
       if ! wait_for_redis_exit; then
         log "can't lock $REDIS_LOCK: a failover has to wait for the Sentinels' vote"
       elif hears_majority && was_master_until_now; then
-        log "master exited; failover: $(sentinel FAILOVER "$MASTER_NAME")"
+        epoch=$(($(saved_epoch) + 1))
+        reply=$(sentinel FAILOVER "$MASTER_NAME")
+        log "master exited; failover: $reply"
+        [ "$reply" != OK ] || announce_promotion
       fi
       flock -u 8
     done
@@ -819,7 +903,6 @@ data:
     #            exit_after_failover.
     . /etc/redis/startup.sh
 
-    SAVED_CONF=/data/sentinel/sentinel.conf
     NEW_CONF=/run/redis/sentinel.conf
 
     # Recreated Services have new addresses. The comment "# members", which Sentinel preserves when it
@@ -910,16 +993,7 @@ data:
     # Changes:    nothing by itself. These are the steps by which a stopping master promotes a replica.
     #
     # Sentinel needs most of a second for that, because it takes one step at each tick of its timer.
-    # Sentinels learn of a new master from a "hello" message with a higher epoch (failover number) than
-    # their own. That is their protocol and no documented command, so its effect is checked. Like any
-    # failover, it starts step-down.sh, which may be the first to disconnect this server's clients.
-
-    SENTINEL_CONF=/data/sentinel/sentinel.conf
-
-    # A Sentinel ignores a hello in its own name, so this pod's gets them in the name of another.
-    PEER=${OTHERS##* }
-    FROM_SELF="$SELF,26379,$(sentinel_id "$SELF")"
-    FROM_PEER="$PEER,26379,$(sentinel_id "$PEER")"
+    . /etc/redis/announce.sh
 
     no_shortcut() {
       log "leaving the failover to Sentinel: $*"
@@ -948,21 +1022,10 @@ data:
       [ "$(field "$replicas" successor | wc -l)" -ge 2 ]
     }
 
-    # Sentinel may take a replica for down, or know more than this pod does, as after scaling up.
-    sentinel_sees_members() {
-      [ "$(count_healthy_replicas)" = $((MEMBER_COUNT - 1)) ]
-    }
-
-    # The highest epoch that this pod's Sentinel has seen, also in a vote. No command shows it.
-    saved_epoch() {
-      sed -n 's/^sentinel current-epoch //p' "$SENTINEL_CONF"
-    }
-
     # Makes any later failover outrank this one, even if the hook is killed or the promotion runs late.
     # The hello raises the highest epoch. Its last field, 0, makes the Sentinels keep their master.
     reserve_epoch() {
-      epoch=$(saved_epoch)
-      epoch=$((${epoch:-0} + 1)) # a new Sentinel has not saved one yet
+      epoch=$(($(saved_epoch) + 1)) # 1 if a new Sentinel has not saved one yet
       in_parallel "$MEMBERS" announce "$epoch,$MASTER_NAME,$SELF,6379,0" > /dev/null
       [ "$(saved_epoch)" = "$epoch" ]
     }
@@ -971,40 +1034,12 @@ data:
       has "$(master_flags)" flags:master && was_master_until_now
     }
 
-    # announce HOST NEWS: sends a hello to that pod's Sentinel, and prints the master that it names.
-    # NEWS is "HIGHEST_EPOCH,MASTER_NAME,MASTER,PORT,EPOCH_OF_THAT_MASTER".
-    announce() {
-      local sender="$FROM_SELF"
-      [ "$1" != "$SELF" ] || sender=$FROM_PEER
-      printf '%s\n' "PUBLISH __sentinel__:hello $sender,$2" \
-        "SENTINEL GET-MASTER-ADDR-BY-NAME $MASTER_NAME" | redis "$1" -p 26379
-    }
-
     # promote HOST NEWS: one transaction, so the Sentinels, which listen on every replica, hear of any
     # promotion. Clients that wanted a replica are disconnected, as by Sentinel; subscribers can stay.
     promote() {
       set -- $(printf '%s\n' MULTI 'REPLICAOF NO ONE' 'CLIENT KILL TYPE normal' \
-        "PUBLISH __sentinel__:hello $FROM_SELF,$2" "PUBLISH __sentinel__:hello $FROM_PEER,$2" EXEC |
-        redis "$1")
+        "$HELLO $FROM_SELF,$2" "$HELLO $FROM_PEER,$2" EXEC | redis "$1")
       [ "${1-} ${5-} ${6-}" = 'OK QUEUED OK' ] # the replies to MULTI, its last command, and REPLICAOF
-    }
-
-    # majority_switches MASTER NEWS: tells every Sentinel directly, in case one was not listening.
-    majority_switches() {
-      local word switched=0
-      for word in $(in_parallel "$MEMBERS" announce "$2"); do
-        [ "$word" != "$1" ] || switched=$((switched + 1))
-      done
-      [ "$switched" -gt $((MEMBER_COUNT / 2)) ]
-    }
-
-    # join HOST MASTER: a replica follows the new master, and that waits for the replicas that it needs.
-    join() {
-      if [ "$1" = "$2" ]; then
-        redis "$2" WAIT $((REPLICAS_FOR_HANDOVER - 1)) "$JOIN_MS"
-      else
-        redis "$1" REPLICAOF "$2" 6379
-      fi
     }
 
     # Call it with writes paused, and only if every replica that can be promoted has them all.
@@ -1170,11 +1205,6 @@ data:
       tune_sentinel "$INFO_PERIOD_MS"
     }
 
-    # Sentinel lists only released replicas, and the flags of a healthy one are just "slave".
-    count_healthy_replicas() {
-      sentinel_info REPLICAS | grep -cx flags:slave
-    }
-
     # A new master needs replicas of its own to take writes, so waiting for one that is restarting
     # shortens the outage. If none is left, all pods are stopping.
     is_good_moment() {
@@ -1252,7 +1282,6 @@ data:
         sleep "$NOTICE_SECONDS"
       fi
       refresh_sentinel
-      sleep "$HEAD_START_SECONDS"
     }
 
     hand_over() {
@@ -1361,7 +1390,8 @@ data:
     # Requires: 2 * REPLY_SECONDS * 1000 < DOWN_AFTER_MS
     REPLY_SECONDS=1
 
-    # The pause between attempts: while clients wait, while a member starts, and at rest.
+    # The pause between attempts: in a promotion, while clients wait, while a member starts, at rest.
+    POLL_SECONDS=0.01
     RETRY_SECONDS=0.1
     BUSY_SECONDS=0.5
     IDLE_SECONDS=5
@@ -1373,15 +1403,15 @@ data:
     # Requires: SPARE_REPLICA_SECONDS * 3 <= STOP_SECONDS
     SPARE_REPLICA_SECONDS=15
 
-    # Clients learn of a promotion at Sentinel's next INFO. stop-redis.sh makes Sentinel read INFO now
-    # and stops Redis HEAD_START_SECONDS later, so the next read comes just after the promotion.
+    # A promotion that failover.sh can't announce shows at Sentinel's next INFO. So stop-redis.sh has it
+    # read INFO, and stops Redis HEAD_START_SECONDS later: the next read comes just after the promotion.
     # Requires: REFRESH_SECONDS * 1000 >= REFRESH_PERIOD_MS + 100
     # Requires: HEAD_START_SECONDS * 1000 + 500 < INFO_PERIOD_MS
     REFRESH_PERIOD_MS=50
     REFRESH_SECONDS=0.15
     HEAD_START_SECONDS=0.4
 
-    # In the shortcut, a new master waits this long for its replicas before clients are sent to it.
+    # A new master gets this long for its replicas to join, before the shortcut sends clients to it.
     # Requires: JOIN_MS < REPLY_SECONDS * 1000
     JOIN_MS=300
 
@@ -1410,13 +1440,14 @@ data:
     #              ready.sh        probe            only reads
     #              stop-redis.sh   preStop          a master hands over to a replica with every write
     #   sentinel   sentinel.sh     start            runs Sentinel
-    #              failover.sh     Redis exits      orders a failover if that was the master
+    #              failover.sh     Redis exits      for a master, orders and announces a failover
     #              step-down.sh    after failover   demotes this pod's Redis if it was replaced
     #              report-disk.sh  always           tells the other pods what is on this disk
     #
     # timing.sh lists the scripts' waits.
     . /etc/redis/group.sh
 
+    SAVED_CONF=/data/sentinel/sentinel.conf
     REDIS_LOCK=/data/lock            # locked for as long as the redis container runs
     ORDER_LOCK=/run/redis/order.lock # locked while failover.sh may still order a failover
 
@@ -2078,7 +2109,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-352f0693
+            name: redis-config-133c465a
           name: config
         - emptyDir:
             medium: Memory

@@ -3,7 +3,8 @@
 
 const { default: Sequencer } = require('@jest/test-sequencer');
 
-const SMALL_BUT_SLOW = /\/(changes|changes-shards|faults|growth|matrix|shards|shortcut)\.test\.ts$/;
+const SMALL_BUT_SLOW =
+  /\/(announcement|changes|changes-shards|faults|growth|matrix|shards|shortcut)\.test\.ts$/;
 
 module.exports = class SlowFirst extends Sequencer {
   /**

@@ -6,7 +6,6 @@
 #            exit_after_failover.
 . /etc/redis/startup.sh
 
-SAVED_CONF=/data/sentinel/sentinel.conf
 NEW_CONF=/run/redis/sentinel.conf
 
 # Recreated Services have new addresses. The comment "# members", which Sentinel preserves when it

@@ -2,16 +2,7 @@
 # Changes:    nothing by itself. These are the steps by which a stopping master promotes a replica.
 #
 # Sentinel needs most of a second for that, because it takes one step at each tick of its timer.
-# Sentinels learn of a new master from a "hello" message with a higher epoch (failover number) than
-# their own. That is their protocol and no documented command, so its effect is checked. Like any
-# failover, it starts step-down.sh, which may be the first to disconnect this server's clients.
-
-SENTINEL_CONF=/data/sentinel/sentinel.conf
-
-# A Sentinel ignores a hello in its own name, so this pod's gets them in the name of another.
-PEER=${OTHERS##* }
-FROM_SELF="$SELF,26379,$(sentinel_id "$SELF")"
-FROM_PEER="$PEER,26379,$(sentinel_id "$PEER")"
+. /etc/redis/announce.sh
 
 no_shortcut() {
   log "leaving the failover to Sentinel: $*"
@@ -40,21 +31,10 @@ has_spare_successor() {
   [ "$(field "$replicas" successor | wc -l)" -ge 2 ]
 }
 
-# Sentinel may take a replica for down, or know more than this pod does, as after scaling up.
-sentinel_sees_members() {
-  [ "$(count_healthy_replicas)" = $((MEMBER_COUNT - 1)) ]
-}
-
-# The highest epoch that this pod's Sentinel has seen, also in a vote. No command shows it.
-saved_epoch() {
-  sed -n 's/^sentinel current-epoch //p' "$SENTINEL_CONF"
-}
-
 # Makes any later failover outrank this one, even if the hook is killed or the promotion runs late.
 # The hello raises the highest epoch. Its last field, 0, makes the Sentinels keep their master.
 reserve_epoch() {
-  epoch=$(saved_epoch)
-  epoch=$((${epoch:-0} + 1)) # a new Sentinel has not saved one yet
+  epoch=$(($(saved_epoch) + 1)) # 1 if a new Sentinel has not saved one yet
   in_parallel "$MEMBERS" announce "$epoch,$MASTER_NAME,$SELF,6379,0" > /dev/null
   [ "$(saved_epoch)" = "$epoch" ]
 }
@@ -63,40 +43,12 @@ is_undisputed_master() {
   has "$(master_flags)" flags:master && was_master_until_now
 }
 
-# announce HOST NEWS: sends a hello to that pod's Sentinel, and prints the master that it names.
-# NEWS is "HIGHEST_EPOCH,MASTER_NAME,MASTER,PORT,EPOCH_OF_THAT_MASTER".
-announce() {
-  local sender="$FROM_SELF"
-  [ "$1" != "$SELF" ] || sender=$FROM_PEER
-  printf '%s\n' "PUBLISH __sentinel__:hello $sender,$2" \
-    "SENTINEL GET-MASTER-ADDR-BY-NAME $MASTER_NAME" | redis "$1" -p 26379
-}
-
 # promote HOST NEWS: one transaction, so the Sentinels, which listen on every replica, hear of any
 # promotion. Clients that wanted a replica are disconnected, as by Sentinel; subscribers can stay.
 promote() {
   set -- $(printf '%s\n' MULTI 'REPLICAOF NO ONE' 'CLIENT KILL TYPE normal' \
-    "PUBLISH __sentinel__:hello $FROM_SELF,$2" "PUBLISH __sentinel__:hello $FROM_PEER,$2" EXEC |
-    redis "$1")
+    "$HELLO $FROM_SELF,$2" "$HELLO $FROM_PEER,$2" EXEC | redis "$1")
   [ "${1-} ${5-} ${6-}" = 'OK QUEUED OK' ] # the replies to MULTI, its last command, and REPLICAOF
-}
-
-# majority_switches MASTER NEWS: tells every Sentinel directly, in case one was not listening.
-majority_switches() {
-  local word switched=0
-  for word in $(in_parallel "$MEMBERS" announce "$2"); do
-    [ "$word" != "$1" ] || switched=$((switched + 1))
-  done
-  [ "$switched" -gt $((MEMBER_COUNT / 2)) ]
-}
-
-# join HOST MASTER: a replica follows the new master, and that waits for the replicas that it needs.
-join() {
-  if [ "$1" = "$2" ]; then
-    redis "$2" WAIT $((REPLICAS_FOR_HANDOVER - 1)) "$JOIN_MS"
-  else
-    redis "$1" REPLICAOF "$2" 6379
-  fi
 }
 
 # Call it with writes paused, and only if every replica that can be promoted has them all.

@@ -19,11 +19,6 @@ refresh_sentinel() {
   tune_sentinel "$INFO_PERIOD_MS"
 }
 
-# Sentinel lists only released replicas, and the flags of a healthy one are just "slave".
-count_healthy_replicas() {
-  sentinel_info REPLICAS | grep -cx flags:slave
-}
-
 # A new master needs replicas of its own to take writes, so waiting for one that is restarting
 # shortens the outage. If none is left, all pods are stopping.
 is_good_moment() {
@@ -101,7 +96,6 @@ catch_up() {
     sleep "$NOTICE_SECONDS"
   fi
   refresh_sentinel
-  sleep "$HEAD_START_SECONDS"
 }
 
 hand_over() {

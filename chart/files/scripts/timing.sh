@@ -56,7 +56,8 @@ TIE_SECONDS=2
 # Requires: 2 * REPLY_SECONDS * 1000 < DOWN_AFTER_MS
 REPLY_SECONDS=1
 
-# The pause between attempts: while clients wait, while a member starts, and at rest.
+# The pause between attempts: in a promotion, while clients wait, while a member starts, at rest.
+POLL_SECONDS=0.01
 RETRY_SECONDS=0.1
 BUSY_SECONDS=0.5
 IDLE_SECONDS=5
@@ -68,15 +69,15 @@ STAGGER_MS=200
 # Requires: SPARE_REPLICA_SECONDS * 3 <= STOP_SECONDS
 SPARE_REPLICA_SECONDS=15
 
-# Clients learn of a promotion at Sentinel's next INFO. stop-redis.sh makes Sentinel read INFO now
-# and stops Redis HEAD_START_SECONDS later, so the next read comes just after the promotion.
+# A promotion that failover.sh can't announce shows at Sentinel's next INFO. So stop-redis.sh has it
+# read INFO, and stops Redis HEAD_START_SECONDS later: the next read comes just after the promotion.
 # Requires: REFRESH_SECONDS * 1000 >= REFRESH_PERIOD_MS + 100
 # Requires: HEAD_START_SECONDS * 1000 + 500 < INFO_PERIOD_MS
 REFRESH_PERIOD_MS=50
 REFRESH_SECONDS=0.15
 HEAD_START_SECONDS=0.4
 
-# In the shortcut, a new master waits this long for its replicas before clients are sent to it.
+# A new master gets this long for its replicas to join, before the shortcut sends clients to it.
 # Requires: JOIN_MS < REPLY_SECONDS * 1000
 JOIN_MS=300
 

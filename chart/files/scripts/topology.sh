@@ -20,13 +20,14 @@
 #              ready.sh        probe            only reads
 #              stop-redis.sh   preStop          a master hands over to a replica with every write
 #   sentinel   sentinel.sh     start            runs Sentinel
-#              failover.sh     Redis exits      orders a failover if that was the master
+#              failover.sh     Redis exits      for a master, orders and announces a failover
 #              step-down.sh    after failover   demotes this pod's Redis if it was replaced
 #              report-disk.sh  always           tells the other pods what is on this disk
 #
 # timing.sh lists the scripts' waits.
 . /etc/redis/group.sh
 
+SAVED_CONF=/data/sentinel/sentinel.conf
 REDIS_LOCK=/data/lock            # locked for as long as the redis container runs
 ORDER_LOCK=/run/redis/order.lock # locked while failover.sh may still order a failover
 

@@ -43,6 +43,7 @@ const MEMBER_FILES: FixedFile[] = [
   { name: 'tls.sh', when: ['tls'], runsIn: 'sentinel' },
   { name: 'stop-redis.sh' },
   { name: 'shortcut.sh' },
+  { name: 'announce.sh' },
   { name: 'step-down.sh' },
   { name: 'status.sh' },
   { name: 'mark-stale.awk' },

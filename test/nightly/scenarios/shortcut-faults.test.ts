@@ -209,7 +209,7 @@ test('no replica needs a full sync if it is slow to learn of the promotion', () 
     expectShortcut(release, (master) => {
       // The old master keeps its other replica for longer than the time between two PINGs.
       amendFile(release, master, 'library.sh', 'case $0 in *step-down.sh) sleep 3 ;; esac');
-      interceptHook(release, master, 'case $* in *REPLICAOF*) sleep 1.5 ;; esac');
+      interceptHook(release, master, 'case $input in WAIT*REPLICAOF*) sleep 1.5 ;; esac');
     }),
   );
 });

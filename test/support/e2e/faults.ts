@@ -28,6 +28,16 @@ const deleted: Fault = {
   outcome: HANDOVER,
 };
 
+const killed: Fault = {
+  event: "the master's Redis is killed",
+  inject: async (release, master) => {
+    // The downtime can depend on the phase of Sentinel's timer, which has a period of a second.
+    await sleep(Math.random() * 1000);
+    await release.signal(master, 'kill -KILL $pid');
+  },
+  outcome: RECOVERY,
+};
+
 const rollout: Fault = {
   event: 'rolling update',
   inject: async (release) => {
@@ -55,11 +65,7 @@ const cutOff = (seconds: number): Fault => ({
 
 export const FAULTS = {
   deleted,
-  killed: {
-    event: "the master's Redis is killed",
-    inject: (release, master) => release.signal(master, 'kill -KILL $pid'),
-    outcome: RECOVERY,
-  },
+  killed,
   forced: {
     event: "the master's pod is force-deleted",
     inject: (release, master) => release.deletePods([master], '--force'),

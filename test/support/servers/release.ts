@@ -195,7 +195,7 @@ export class LocalRelease extends LocalWorkloads<RedisProps> {
 }
 
 /** The value of a field in an answer of Sentinel: names and values take turns. */
-function fieldValue(fields: string[], name: string): string {
+export function fieldValue(fields: string[], name: string): string {
   return fields[fields.indexOf(name) + 1];
 }
 

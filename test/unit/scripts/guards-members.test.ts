@@ -178,6 +178,7 @@ stage(files, 'stop-redis.sh', {
 const seen = (host: string, age: number) => `ip\n${host}\nlast-ok-ping-reply\n${age}`;
 
 stage(files, 'failover.sh', {
+  before: 'mkdir sentinel; touch sentinel/sentinel.conf',
   replies: {
     '* SENTINEL MASTER': seen('self', 10),
     '* SENTINEL SENTINELS': 'last-hello-message\n10',

@@ -13,6 +13,7 @@ import {
 } from '../../support/stage';
 
 // When a stopping master promotes a replica itself, and when it leaves that to Sentinel.
+// Also when failover.sh announces the replica that Sentinel has promoted.
 // support/stage/ explains the notation.
 
 const { files } = render({ masterName: 'redis' });
@@ -31,7 +32,7 @@ const SAVES_EPOCH = `record() {
   case $* in
     *"${HELLO} $SELF,"*) ;;
     "$SELF:26379 ${HELLO}"*)
-      echo "$*" | sed -E 's/([^,]*,){3}([0-9]+).*/sentinel current-epoch \\2/' > "$SENTINEL_CONF" ;;
+      echo "$*" | sed -E 's/([^,]*,){3}([0-9]+).*/sentinel current-epoch \\2/' > "$SAVED_CONF" ;;
   esac
 }`;
 
@@ -269,3 +270,64 @@ for (const [name, props] of Object.entries(WITHOUT_SHORTCUT))
     `${FALLBACK} this release has no shortcut`,
     PAUSE,
   ]);
+
+const ORDER = 'self:26379 SENTINEL FAILOVER';
+
+/** Sentinel saves this epoch when it gets the order. */
+const savesOnOrder = (epoch: number) => `record() {
+  printf '%s\\n' "$*" >> /run/trace
+  case $* in '${ORDER}'*) echo sentinel current-epoch ${epoch} > "$SAVED_CONF" ;; esac
+}`;
+
+const chosen = (flags: string, host = 'peer') =>
+  `ip\nthird\n${listed('slave')}\nip\n${host}\n${listed(flags)}`;
+
+const CRASHED = {
+  ...HEALTHY,
+  stubs: savesOnOrder(8),
+  sleeps: 2,
+  replies: {
+    'peer ROLE': 'Error: Server closed the connection',
+    'peer INFO': master(),
+    'third ROLE': 'slave',
+    ...HEALTHY.replies,
+    '* SENTINEL REPLICAS': chosen('slave,promoted'),
+  },
+} satisfies Scene;
+
+stage(files, 'failover.sh', CRASHED)
+  .unless('announces a replica', [`* ${HELLO} *,6379,[1-9]`], {
+    'Sentinel refuses the order': when(ORDER, 'INPROG Failover already in progress'),
+    'the order times out': when(ORDER, null),
+    'Sentinel has chosen none': when('* SENTINEL REPLICAS', chosen('slave')),
+    'it is not promoted yet': when('peer INFO', replica()),
+    'it is silent': when('peer INFO', null),
+    'the other replica is silent': when(`third ${HELLO}`, null),
+    'that is a master too': when('third ROLE', 'master'),
+    'Sentinel has not saved the epoch': { stubs: '' },
+    'another election has begun': { stubs: savesOnOrder(9) },
+    'the epoch may have spread too late': when('* SENTINEL MASTER', {
+      first: seen(),
+      after: 'third ROLE',
+      later: seen({ silence: 4000 }),
+    }),
+    'Sentinel has another replica to tell': when(
+      '* SENTINEL REPLICAS',
+      `${listed('slave')}\n${chosen('slave,promoted')}`,
+    ),
+  })
+  .unless(
+    'points the others at it',
+    [`third:26379 ${HELLO} *,8,redis,peer,6379,8$`, 'third REPLICAOF peer 6379'],
+    {
+      'only one Sentinel has switched': NOT_SWITCHED,
+      'one has become a master': when('third WAIT 99 0', null),
+    },
+  )
+  .does('announces an IPv6 address', [`* ${HELLO} *,fd00::2,6379,8$`], {
+    env: { MEMBERS: 'self fd00::2 third' },
+    replies: {
+      'fd00::2 INFO': master(),
+      '* SENTINEL REPLICAS': chosen('slave,promoted', 'fd00::2'),
+    },
+  });

@@ -1,0 +1,32 @@
+// After its order, failover.sh can end or stall at any step.
+
+import {
+  awaitMasterBesides,
+  CALLS,
+  type Call,
+  withCrash,
+} from '../../support/servers/announcement';
+
+const AFTER_ORDER = Object.keys(CALLS).slice(1) as Call[];
+
+describe.each(AFTER_ORDER)('before the %s', (call) => {
+  test('the script is killed', () =>
+    withCrash(async (crash) => {
+      if (!(await crash.runUntil(call))) return false;
+      await crash.killScript();
+      return true;
+    }));
+
+  test('the script stalls until after a second failover', () =>
+    withCrash(async (crash) => {
+      if (!(await crash.runUntil(call))) return false;
+      const { release, master } = crash;
+      await awaitMasterBesides(release, master, master);
+      const first = await release.settled();
+      await release.killRedis(first);
+      const second = await awaitMasterBesides(release, master, first);
+      await crash.resume();
+      expect(await release.settled()).toBe(second);
+      return true;
+    }));
+});
