@@ -45,7 +45,8 @@ a new release have its Secret.
 - Whether an application relies on a directive such as \`notify-keyspace-events\`.
 
 - Against the cluster: a release that is no longer in the input, unless Argo CD, Flux or Helm manages
-it. Compare two files to see that.
+it. Nor a removed object in another namespace, such as a dashboard, which \`apply\` leaves behind too.
+Compare two files to see these.
 
 - Whether a new backup store or prefix has your earlier backups.
 
