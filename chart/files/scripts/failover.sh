@@ -1,7 +1,7 @@
 #!/bin/sh
 # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
-# Changes:   calls tune_sentinel. When this pod's Redis exits as master, planned or not,
-#            orders a failover at once; Sentinel itself would wait DOWN_AFTER_MS and hold a vote.
+# Changes:   calls tune_sentinel. When this pod's Redis exits as master, planned or not, orders a
+#            failover and announces its result. Sentinel would wait DOWN_AFTER_MS and hold a vote.
 # An ordered failover needs no votes, and two failovers at once could leave two masters. So it is
 # ordered only well before another Sentinel would start one: see timing.sh.
 . /etc/redis/library.sh
@@ -13,7 +13,7 @@ spread_epoch() {
 }
 
 # Sentinel chooses and promotes a replica, but notices that up to a second later. Our hello ends its
-# failover, so the rest must be ready to join. On any doubt, Sentinel is left to finish.
+# failover, so the rest must be ready to join. On any doubt before it, Sentinel is left to finish.
 announce_promotion() {
   local master rest poll="-r -1 -i $POLL_SECONDS" # the CLI repeats until a match or its timeout
   sentinel_sees_members || return
