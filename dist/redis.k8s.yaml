@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-7317827d
+  name: redis-config-4bbf4ffe
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -380,7 +380,7 @@ data:
       has "$OTHERS" "$master" || return
       rest=$(list_members | grep -vxF -e "$SELF" -e "$master")
       [ "$(in_parallel "$rest" spread_epoch | grep -cx slave)" = $((MEMBER_COUNT - 2)) ] || return
-      was_master_until_now || return               # otherwise, an election may have taken the same epoch
+      was_master_until_now || return               # otherwise, an election may have the same epoch
       redis "$master" $poll ROLE | grep -qx master # also ends when the promotion disconnects it
       is_master "$(redis_info "$master")" || return
       [ "$(saved_epoch)" = "$epoch" ] || return # otherwise, the choice may be another failover's
@@ -2109,7 +2109,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-7317827d
+            name: redis-config-4bbf4ffe
           name: config
         - emptyDir:
             medium: Memory

@@ -22,7 +22,7 @@ announce_promotion() {
   has "$OTHERS" "$master" || return
   rest=$(list_members | grep -vxF -e "$SELF" -e "$master")
   [ "$(in_parallel "$rest" spread_epoch | grep -cx slave)" = $((MEMBER_COUNT - 2)) ] || return
-  was_master_until_now || return               # otherwise, an election may have taken the same epoch
+  was_master_until_now || return               # otherwise, an election may have the same epoch
   redis "$master" $poll ROLE | grep -qx master # also ends when the promotion disconnects it
   is_master "$(redis_info "$master")" || return
   [ "$(saved_epoch)" = "$epoch" ] || return # otherwise, the choice may be another failover's
