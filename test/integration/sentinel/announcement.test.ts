@@ -44,7 +44,12 @@ test('an election while the ordering pod is frozen does not reuse the epoch of i
     const hasNoticed = crash.log.includes('+promoted-slave');
     const { chosen } = crash;
     const [other] = replicas.filter((ordinal) => ordinal !== chosen);
-    await release.ask(other, (redis) => redis.config('SET', 'replica-priority', 10));
+    // Repeated, because Sentinel disconnects the clients of a server that it reconfigures.
+    const setPriority = (priority: number) =>
+      until(`the priority ${priority}`, 60, () =>
+        release.ask(other, (redis) => redis.config('SET', 'replica-priority', priority)),
+      );
+    await setPriority(10);
     await awaitMasterBesides(release, other, master);
     const [, orderedEpoch] = /\+new-epoch (\d+)/.exec(crash.log) ?? [];
     const peerLog = release.pod(other).container('sentinel').log;
@@ -53,8 +58,6 @@ test('an election while the ordering pod is frozen does not reuse the epoch of i
     sentinel.signal('CONT');
     await crash.resume();
     await setHelloPeriod('2000');
-    await until('the usual priority', 60, () =>
-      release.ask(other, (redis) => redis.config('SET', 'replica-priority', 100)),
-    );
+    await setPriority(100);
     return !hasNoticed;
   }));

@@ -14,8 +14,11 @@ test.each(['redis-8.2', 'valkey-9.1'])(
       await expectHandover(release, async (master) => {
         // Without their timers, replicas acknowledge only on request.
         const pauseTimers = async (flag: number) => {
+          // The promotion disconnects a replica's clients, which can include this one.
           for (const replica of [0, 1, 2].filter((ordinal) => ordinal !== master))
-            await release.ask(replica, (client) => client.call('DEBUG', 'PAUSE-CRON', flag));
+            await until('the reply to PAUSE-CRON', 30, () =>
+              release.ask(replica, (client) => client.call('DEBUG', 'PAUSE-CRON', flag)),
+            );
         };
         await pauseTimers(1);
         await release.burst(master, 1);
