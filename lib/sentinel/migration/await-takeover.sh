@@ -34,6 +34,8 @@ record_takeover() {
 
 main() {
   trap exit TERM # PID 1 ignores signals that it has no handler for
+
+  unset INITIAL_MASTER # sentinel.sh runs this script again after a SHUTDOWN
   if ! is_monitored; then
     until INITIAL_MASTER=$(member_master); do
       sleep "$BUSY_SECONDS"
@@ -41,7 +43,7 @@ main() {
     export INITIAL_MASTER
     record_takeover
   fi
-  exec sh /etc/redis/sentinel.sh
+  exec sh /etc/redis/sentinel.sh "$0"
 }
 
 main

@@ -80,7 +80,7 @@ await_members() {
   done
 }
 
-# Its container restarts, and await-takeover.sh looks up the master again.
+# sentinel.sh then runs await-takeover.sh, which looks up the master again.
 restart_sentinel() {
   redis "$1" -p 26379 SHUTDOWN > /dev/null
 }

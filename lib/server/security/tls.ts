@@ -77,7 +77,7 @@ export class Tls {
   /**
    * Uses the certificate, private key and CA certificate from a Secret in the release's namespace.
    * Pods wait until the Secret exists. A renewed certificate is loaded automatically, without
-   * restarting Redis.
+   * restarting a container of a member.
    *
    * @param secret the Secret or its name
    * @throws if the name or a key is invalid, or applications would receive the private key

@@ -3,11 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from 'node:tls';
-import { Tls } from '../../../lib';
+import { RedisStorage, Tls } from '../../../lib';
 import { Authority } from '../../support/servers/certificates';
+import { Controller } from '../../support/servers/controller';
+import { requireEngine } from '../../support/servers/engines';
 import { until } from '../../support/servers/poll';
-import { type LocalRelease, PASSWORD } from '../../support/servers/release';
-import { withRelease } from '../../support/servers/with-release';
+import { LocalRelease, PASSWORD } from '../../support/servers/release';
+import { withLogs, withRelease } from '../../support/servers/with-release';
 
 // Passwords and certificates that change while clients write.
 
@@ -99,5 +101,55 @@ test('a renewed certificate reaches Redis and Sentinel, and clients do not notic
     const report = await load.finish();
     expect(report.lost).toBe(0);
     expect(report.errorKinds).toEqual({});
+  });
+});
+
+test('a renewal during a rollout stops no second member', async () => {
+  const { certificate, props, serial } = createTlsSetup();
+  const redis = { ...props.redis, storage: RedisStorage.emptyDir() };
+  const release = new LocalRelease({ ...props, redis, engine: requireEngine('valkey-9.1') });
+  const controller = new Controller(release);
+  await withLogs(release, async () => {
+    await controller.roll();
+    const load = await release.load();
+    // The rollout stays at its first pod, until the two others have the new certificate.
+    const first = release.pod(2).container('redis');
+    first.signal('STOP');
+    const rollout = controller.restartAll();
+    release.changeSecret('redis-tls', certificate(2));
+    const isRenewed = async (ordinal: number) => (await serial(release, 26379, ordinal)) === '02';
+    try {
+      for (const ordinal of [0, 1]) await until('the renewal', 40, () => isRenewed(ordinal));
+      first.signal('CONT');
+    } finally {
+      await rollout; // or it would start pods after the test
+    }
+    expect(controller.mostOut).toBe(1);
+    await load.steady();
+    expect((await load.finish()).lost).toBe(0);
+  }).finally(() => release.close());
+});
+
+test('after a renewal, Sentinel has its helpers again, and a crash ends its container', async () => {
+  const { certificate, props, serial } = createTlsSetup();
+  await withRelease('valkey-9.1', props, async (release) => {
+    const sentinel = release.pod(0).container('sentinel');
+    const listProcesses = async () => (await sentinel.exec(['ps', '-e', '-o', 'args='])).output;
+    for (const number of [2, 3]) {
+      release.changeSecret('redis-tls', certificate(number));
+      await until(
+        'the renewal',
+        60,
+        async () => Number(await serial(release, 26379, 0)) === number,
+      );
+    }
+    await release.settled();
+    await until('failover.sh waits', 60, async () => /^flock/m.test(await listProcesses()));
+    expect((await listProcesses()).match(/^flock/gm)).toHaveLength(1);
+    expect(String(await release.askSentinel(0, 'DEBUG'))).toContain('INFO-PERIOD,1000,');
+    expect(sentinel.restarts).toBe(0);
+
+    process.kill(Number(sentinel.serverProcessId()), 'SIGKILL');
+    await until('the end of the container', 60, () => sentinel.restarts === 1);
   });
 });

@@ -263,6 +263,9 @@ describe('valkey 9.1 migrates from redis 7.0 without sentinels', () => {
     expect(await masters()).toEqual([0]);
     await release.settled();
     await nothingLost('redis 7.0 to valkey 9.1', load);
+    // A restart would make all pods unready together.
+    for (const number of release.running)
+      expect(release.pod(number).container('sentinel').restarts).toBe(0);
   });
 
   test('does not go back to a server that restarted, is too small, or skips writes', async () => {

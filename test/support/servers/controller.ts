@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { claimName } from '../../../cli/release';
 import type { Action } from '../../../cli/topology';
 import { until } from './poll';
@@ -8,14 +9,14 @@ const parseOrdinal = (name: string) => Number(/\d+$/.exec(name)?.[0]);
 
 /** The controllers of StatefulSets and Deployments, and kubectl, for a release on this machine. */
 export class Controller {
+  /** The most pods of one StatefulSet that a rollout has been replacing at the same time. */
+  mostOut = 0;
+  /** For each pod, the `readySince` for which a rollout has already waited. */
+  private readonly awaited: (number | undefined)[] = [];
   /** The pod template of each running pod. */
   private readonly revisions: (string | undefined)[] = [];
 
-  /** @param patience the seconds that a rollout waits for a pod */
-  constructor(
-    private readonly release: LocalWorkloads,
-    private readonly patience = 60,
-  ) {}
+  constructor(private readonly release: LocalWorkloads) {}
 
   private revision(number: number): string {
     return JSON.stringify(this.release.member(number).statefulSet.spec.template);
@@ -66,18 +67,49 @@ export class Controller {
     return this.roll();
   }
 
-  /** From the highest ordinal down, each pod after the one above is available. */
+  /**
+   * From the highest ordinal down, each pod once all others are available. As from Kubernetes 1.37
+   * on, an outdated pod that is not available is replaced at once, however many others are out.
+   */
   private async rollGroup(group: readonly Member[]): Promise<void> {
-    for (const { number, name, statefulSet } of [...group].reverse()) {
-      const isOutdated = this.revisions[number] !== this.revision(number);
-      const wasReady = !isOutdated && this.release.pod(number).container('redis').started;
-      if (isOutdated) await this.replace(number);
-      if (!(await this.isReady(number, this.patience)))
-        throw new Error(`the rollout stops at ${name}`);
-      // minReadySeconds. Going on as soon as the release has settled only makes the test harder.
-      if (!wasReady)
-        await this.release.settled(statefulSet.spec.minReadySeconds ?? 0).catch(() => undefined);
+    const isOutdated = ({ number }: Member) => this.revisions[number] !== this.revision(number);
+    const out = new Set<Member>();
+    const pending = new Map<Member, Promise<void>>();
+    const update = async (member: Member) => {
+      if (isOutdated(member)) {
+        out.add(member);
+        this.mostOut = Math.max(this.mostOut, out.size);
+        await this.replace(member.number);
+      }
+      await this.waitUntilAvailable(member);
+      out.delete(member);
+      pending.delete(member);
+    };
+    while (true) {
+      for (const member of group)
+        if (!pending.has(member) && !this.isAvailable(member)) pending.set(member, update(member));
+      if (pending.size === 0) {
+        const next = group.filter(isOutdated).at(-1);
+        if (next === undefined) return;
+        pending.set(next, update(next));
+      }
+      await Promise.race([...pending.values(), sleep(100)]);
     }
+  }
+
+  private isAvailable({ number, statefulSet }: Member): boolean {
+    const { readySince } = this.release.pod(number);
+    if (readySince === undefined) return false;
+    if (readySince === this.awaited[number]) return true;
+    return Date.now() - readySince >= statefulSet.spec.minReadySeconds * 1000;
+  }
+
+  private async waitUntilAvailable({ number, name, statefulSet }: Member): Promise<void> {
+    const { release } = this;
+    const readySince = await until(`${name} is ready`, 60, () => release.pod(number).readySince);
+    // Going on as soon as the release has settled only makes the test harder.
+    await release.settled(statefulSet.spec.minReadySeconds).catch(() => undefined);
+    this.awaited[number] = readySince;
   }
 
   /** Performs an action of a step, except the apply itself. */

@@ -23,7 +23,11 @@ export interface ContainerManifest {
   readonly volumeMounts?: { name: string; mountPath: string; subPath?: string }[];
   readonly resources?: { limits?: Record<string, string> };
   readonly startupProbe?: { exec?: { command: string[] } };
-  readonly readinessProbe?: { exec?: { command: string[] } };
+  readonly readinessProbe?: {
+    exec?: { command: string[] };
+    periodSeconds?: number;
+    failureThreshold?: number;
+  };
   readonly lifecycle?: { preStop: { exec: { command: string[] } } };
 }
 
@@ -65,6 +69,13 @@ export class Pod {
     const found = this.containers.find((container) => container.name === name);
     if (found === undefined) throw new Error(`${this.name} has no container ${name}`);
     return found;
+  }
+
+  /** The time since which all its containers have been ready. Undefined if one is not. */
+  get readySince(): number | undefined {
+    const times = this.containers.map(({ readySince }) => readySince);
+    if (this.stopping || !times.every((time) => time !== undefined)) return undefined;
+    return Math.max(...times);
   }
 
   /** The folder of a volume. */
@@ -117,16 +128,23 @@ export class Pod {
   }
 
   /**
-   * Runs the startup probe every second until it succeeds, then the readiness probe every ten
-   * seconds. A restart begins again.
+   * Runs the startup probe every second until it succeeds, then the readiness probe at its own
+   * period. A restart begins again.
    */
   private async runProbes(container: Container): Promise<void> {
-    const { startupProbe, readinessProbe } = container.manifest;
+    const { startupProbe, readinessProbe = {} } = container.manifest;
+    const { exec, periodSeconds = 10, failureThreshold = 3 } = readinessProbe;
+    const passes = async (command = ['true']) => (await container.exec(command)).code === 0;
+    let failures = 0;
     for (let second = 0; startupProbe?.exec !== undefined && !this.stopping; second++) {
-      if (container.isUp && !container.started)
-        container.started = (await container.exec(startupProbe.exec.command)).code === 0;
-      else if (container.isUp && second % 10 === 0)
-        await container.exec(readinessProbe?.exec?.command ?? ['true']);
+      if (container.isUp && !container.started) {
+        container.started = await passes(startupProbe.exec.command);
+        failures = 0;
+      } else if (container.isUp && second % periodSeconds === 0) {
+        failures = (await passes(exec?.command)) ? 0 : failures + 1;
+      }
+      const isReady = container.isUp && container.started && failures < failureThreshold;
+      container.readySince = isReady ? (container.readySince ?? Date.now()) : undefined;
       await sleep(1000, undefined, { ref: false });
     }
   }
@@ -145,6 +163,8 @@ const BACK_OFF = [0, 10_000, 20_000, 40_000];
 export class Container {
   /** Whether its startup probe has succeeded since its last start. */
   started = false;
+  /** The time since which it has been ready. Without a startup probe, that is its start. */
+  readySince?: number;
   /** Whether it starts again when it ends. */
   shouldRestart = true;
   restarts = 0;
@@ -191,6 +211,7 @@ export class Container {
     const script = [MOUNTING, 'mount -t tmpfs none /run', ...mounts, 'exec "$@"'].join('\n');
     const log = openSync(this.logFile, 'a');
     this.started = false;
+    if (this.manifest.startupProbe?.exec === undefined) this.readySince = Date.now();
     this.main = spawn(
       'setpriv',
       [...enter, ...apart, 'sh', '-c', script, 'container', ...this.command(this.manifest.command)],
@@ -203,6 +224,7 @@ export class Container {
     closeSync(log);
     this.main.once('exit', (code, signal) => {
       this.main = undefined;
+      this.readySince = undefined;
       appendFileSync(
         this.logFile,
         `## ${this.pod} ${this.name} ended with ${signal ?? code} at ${new Date().toISOString()}\n`,

@@ -236,5 +236,6 @@ export async function runChangeScenario(scenario: Scenario): Promise<void> {
   } finally {
     await run.close();
   }
+  expect(run.controller.mostOut).toBeLessThanOrEqual(1);
   expect(run.neededElection).toEqual([]);
 }

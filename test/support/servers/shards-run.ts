@@ -27,8 +27,7 @@ export class ShardsRun {
   ) {
     this.props = options.redis ?? {};
     this.release = new LocalShards(options);
-    // A member is not ready while its shard receives slots.
-    this.controller = new Controller(this.release, 180);
+    this.controller = new Controller(this.release);
   }
 
   async start(keys: number): Promise<void> {

@@ -231,7 +231,10 @@ stage(files, 'status.sh', {
     'no master is agreed on': when(`third:26379 ${NAMED}`, 'third'),
   });
 
-stage(files, 'sentinel.sh', { finally: 'cat sentinel/sentinel.conf' })
+// This Sentinel crashes, which ends the script.
+const ONE_START = { stubs: 'server() { return 1; }', finally: 'cat sentinel/sentinel.conf' };
+
+stage(files, 'sentinel.sh', ONE_START)
   .does('keeps its epoch', [`sentinel current-epoch ${NOW}`], {
     before: `mkdir sentinel; echo sentinel current-epoch ${NOW} > sentinel/sentinel.conf`,
   })
@@ -247,8 +250,8 @@ const saved = (address: string) => `mkdir sentinel
 
 // With the same epoch for different masters, all members wait: "too few Sentinels are up".
 stage(files, 'sentinel.sh', {
+  ...ONE_START,
   before: saved('old1'),
-  finally: 'cat sentinel/sentinel.conf',
 }).unless("keeps the master's epoch", ['sentinel config-epoch redis 7'], {
   'it cannot tell which member that was': { before: saved('older1') },
 });
