@@ -23,10 +23,9 @@ import { planSwitchover, switchOver } from './switchover';
 export { formatIndex, parseIndex } from './archive';
 
 /**
- * Prints the member's role if it can serve clients, and nothing otherwise. The pod's readiness
- * can't tell, because a shard that receives slots serves while it is not ready. Every new member
- * starts as a master, so a master must also have slots (`serving:1`), have a replica
- * (`followed:1`), or be its shard's only pod ($OTHERS is empty).
+ * Prints the member's role if it can serve clients, and nothing otherwise. Every new member starts
+ * as a master, so a master must also have slots (`serving:1`), have a replica (`followed:1`), or be
+ * its shard's only pod ($OTHERS is empty).
  */
 const PRINT_ROLE = `state=$(read_state "$LOCALHOST")
 if is_linked "$state"; then

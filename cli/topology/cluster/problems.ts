@@ -29,15 +29,11 @@ const MANAGER_PAGE = 'operate-shards/the-manager-is-not-ready';
 
 /** @param areSlotsMoving whether slots are moving, and all members respond */
 export function findClusterProblems(status: ClusterObserved, areSlotsMoving: boolean): Problem[] {
-  const members = areSlotsMoving ? status.members.map(markReadyIfResponding) : status.members;
-  const memberProblems = findProblems(
-    { ...status, members },
-    {
-      rootCauses: [],
-      replication: () => findReplicationProblems(status, areSlotsMoving),
-      features: [...findOpenSlots(status), ...findManagerDown(status)],
-    },
-  );
+  const memberProblems = findProblems(status, {
+    rootCauses: [],
+    replication: () => findReplicationProblems(status, areSlotsMoving),
+    features: [...findOpenSlots(status), ...findManagerDown(status)],
+  });
   return [...findDeletedShards(status), ...findManagerBlocked(status), ...memberProblems];
 }
 
@@ -49,12 +45,6 @@ function findDeletedShards({ shards, manager }: ClusterObserved): Problem[] {
       what: `shard ${number} has no StatefulSet. ${REDEPLOY}`,
       page: NO_MASTER_PAGE,
     }));
-}
-
-/** The pods of a shard that receives slots are not ready. That is no problem if they respond. */
-function markReadyIfResponding(member: ClusterMember): ClusterMember {
-  const responds = member.role !== undefined;
-  return responds ? { ...member, ready: true } : member;
 }
 
 function findReplicationProblems(status: ClusterObserved, areSlotsMoving: boolean): Problem[] {

@@ -148,6 +148,8 @@ function findFailoverObstacle({
   if (straySlots !== 0) return `no shard owns ${counted(straySlots, 'slot')}`;
   const outOfSync = shards.flatMap(({ replicas }) => replicas).find(({ inSync }) => !inSync);
   if (outOfSync) return `${outOfSync.name} is not in sync`;
+  const heldBack = members.find((member) => member.heldBack);
+  if (heldBack) return `${heldBack.name} is held back`;
   if (members.some(({ disagrees }) => disagrees))
     return 'the members disagree on who owns the slots';
   return undefined;
@@ -160,7 +162,7 @@ export function areSlotsMoving(status: ClusterObserved): boolean {
   return manager.state === 'waiting' && slotsToMove > 0 && allMembersRespond(status);
 }
 
-/** In this state, the move explains why some members are not ready, so that is not a problem. */
+/** In this state, the move explains why some members are held back, so that is not a problem. */
 export function isMovingWithAllMembersUp(status: ClusterObserved): boolean {
   return areSlotsMoving(status) && allMembersRespond(status);
 }

@@ -104,7 +104,7 @@ main() {
   yield_to_replica
   undo_unannounced_move
   prepare_disk
-  rm "$LAST_WRITE"
+  rm -f "$LAST_WRITE" "$WAS_RELEASED"
   print_config > "$REDIS_CONF"
   run_server
   yield_to_replica

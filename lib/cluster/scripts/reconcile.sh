@@ -48,7 +48,7 @@ release() {
     redis_ok "$LOCALHOST" ACL SETUSER replica on && is_fit "$state" && [ ! -e "$STOPPING" ] &&
     flock -n "$RESTORE_LOCK" true &&
     configure cluster-replica-no-failover no replica-priority 100 appendfsync "$APPENDFSYNC" &&
-    log "released as $(field "$state" role)"
+    touch "$WAS_RELEASED" && log "released as $(field "$state" role)"
 }
 
 # Fails if the server is silent. One that is loading or busy still answers.

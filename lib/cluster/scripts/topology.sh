@@ -5,11 +5,12 @@
 # The servers detect failures and elect masters. The scripts decide which replicas may be elected,
 # and keep a master that comes back from overwriting a replica with newer data.
 #
-#   held back   cluster-replica-no-failover yes   not Ready, never elected, no slots start to move
+#   held back   cluster-replica-no-failover yes   never elected, no slots start to move
 #   released    cluster-replica-no-failover no
 #
 # A member is held back from its start until it has its place and its data, while its shard
-# receives slots, while the command line restores into it, and once it is stopping.
+# receives slots, while the command line restores into it, and once it is stopping. Only the first
+# of these keeps its pod from being Ready.
 #
 #   POD      SCRIPT        WHEN      WHAT
 #   member   init.sh       start     lets a replica take over, runs the server
@@ -25,6 +26,7 @@
 . /etc/redis/group.sh
 
 RESTORE_LOCK=/run/redis/restore.lock # locked while this master's data is being replaced
+WAS_RELEASED=/run/redis/was-released # this server has been released since it started
 
 # read_state HOST: prints the name:value lines of state.awk.
 # Fails if the server does not answer, or is loading its data.

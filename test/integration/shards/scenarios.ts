@@ -52,6 +52,7 @@ async function runScenario(engine: string, { redis }: Options, body: Body): Prom
   try {
     await run.start(3000);
     await body(run);
+    expect(run.controller.mostOut).toBeLessThanOrEqual(1);
   } catch (error) {
     const title = expect.getState().currentTestName;
     process.stderr.write(`${title} failed: ${error}\n${run.release.logs(60)}\n`);
@@ -361,7 +362,10 @@ function defineMoves(scenario: DefineScenario): void {
       await release.manager.crash();
       release.startManager();
     },
-    (run) => run.controller.restartAll(),
+    async (run, { target }) => {
+      expect(await run.release.probe(target)).toBe(true);
+      await run.controller.restartAll();
+    },
   );
 }
 
