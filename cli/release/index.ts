@@ -1,3 +1,4 @@
+export * from './availability';
 export * from './backups';
 export { findMissingKeys, readLogTail, readWarning } from './causes';
 export * from './conf';

@@ -199,6 +199,9 @@ function findReplacedPassword({ namespace, members }: Observed): Problem[] {
   ];
 }
 
+/** From Kubernetes 1.37 on, a rollout replaces any old pod that becomes unready. */
+const ROLL_BACK_NOW = 'Roll back now, before the update spreads to another member';
+
 function findStuckUpdate(status: Observed): Problem[] {
   const { members, update } = status;
   const stuck = members.find(({ name }) => name === update?.stuckAt);
@@ -214,14 +217,16 @@ function findStuckUpdate(status: Observed): Problem[] {
       : adviseRollback(status);
   // Going back to the last revision does not undo a replaced password, or a scaling.
   const isPasswordReplaced = members.some(({ hasOldPassword }) => hasOldPassword);
+  const canRollBack = !isPasswordReplaced && status.scaled.length === 0;
+  const what = `the update is stuck at ${stuck.name}: ${reason}`;
   return [
     {
-      what: `the update is stuck at ${stuck.name}: ${reason}`,
+      what: canRollBack && members.length > 1 ? `${what}. ${ROLL_BACK_NOW}` : what,
       page,
       logTail: stuck.logTail,
       risk: stuck.state === 'node-lost' ? 'node' : 'member',
       subject: stuck.name,
-      next: isPasswordReplaced || status.scaled.length > 0 ? undefined : wayBack,
+      next: canRollBack ? wayBack : undefined,
     },
   ];
 }

@@ -9,7 +9,7 @@ import {
   objectReference,
   subtractObjects,
 } from '../../kube';
-import { releaseSelector } from '../../release';
+import { releaseSelector, waitUntilAvailable } from '../../release';
 import { removedGroups, selectTopology } from '../../topology';
 import { type Changes, findKeptServiceSettings } from '../diff';
 import { backupTasks } from './backups';
@@ -77,6 +77,8 @@ export async function planApply(
   ]);
   const replacesVolumes = volumes.replace.length > 0;
   await checkGroups(context, groups, plan, replacesVolumes);
+  // After the checks, which may have waited for a member to become ready.
+  if (replacesExistingPods(observation)) await waitUntilAvailable(kubectl, release.name);
 
   const needsUpdate = !isUpToDate(context, observation);
   // `updateTasks` includes the expansion of the volumes, which may also be all that is left to do.

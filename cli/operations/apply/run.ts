@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { cliCommand, guide, kubectlLine } from '../../command';
 import { CommandError, ExitCode } from '../../errors';
 import { objectNames } from '../../kube';
-import type { Problem, RenderedRelease } from '../../release';
+import { type Problem, type RenderedRelease, waitUntilAvailable } from '../../release';
 import type { Session } from '../../session';
 import { selectTopology } from '../../topology';
 import {
@@ -85,13 +85,11 @@ export async function applyRelease(
       return { name, namespace, result: 'dry run', steps, problems: [], remaining: [] };
   }
 
-  const undoCommand = isInstall
-    ? adviseUninstall(release)
-    : cliCommand(namespace, 'apply', 'PREVIOUS_FILE');
-  await runTasks(plan.tasks, session, undoCommand);
-  const { problems, warnings } = await terminal.step(`Checking ${name}`, () =>
-    readFinalFindings(context, { hasChanged: hasWork }),
-  );
+  await runTasks(plan.tasks, session, adviseWayBack(release, isInstall));
+  const { problems, warnings } = await terminal.step(`Checking ${name}`, async () => {
+    await waitUntilAvailable(context.kubectl, name);
+    return readFinalFindings(context, { hasChanged: hasWork });
+  });
 
   print(`${release.title} is ${describeState(hasWork, problems)}.`, problems);
   terminal.warn(...warnings);
@@ -197,11 +195,11 @@ async function confirmPrerequisites({ mayAsk, terminal }: Session): Promise<void
   );
 }
 
-/** @param undoCommand suggested if the apply gets stuck */
+/** @param wayBack suggested if the apply gets stuck */
 async function runTasks(
   tasks: readonly Task[],
   { terminal }: Session,
-  undoCommand: string,
+  wayBack: string,
 ): Promise<void> {
   try {
     for (const task of tasks) {
@@ -211,10 +209,14 @@ async function runTasks(
   } catch (error) {
     if (!(error instanceof StuckError)) throw error;
     throw new CommandError(
-      `${error.message}\nTo continue, fix the cause and run this command again.\n` +
-        `To go back: \`${undoCommand}\``,
+      `${error.message}\n${wayBack}\nTo continue, fix the cause and run this command again.`,
     );
   }
+}
+
+function adviseWayBack(release: RenderedRelease, isInstall: boolean): string {
+  if (isInstall) return `To go back: \`${adviseUninstall(release)}\``;
+  return `Roll back now: \`${cliCommand(release.namespace, 'apply', 'PREVIOUS_FILE')}\``;
 }
 
 /** Without --delete-data, `uninstall` refuses a release whose data it cannot keep. */

@@ -6,7 +6,13 @@ import { accessSync, constants } from 'node:fs';
 import { dirname } from 'node:path';
 import { cliCommand } from '../../command';
 import { CommandError } from '../../errors';
-import { checkProbed, type InstalledRelease, pollHealth, type ReleaseStatus } from '../../release';
+import {
+  checkProbed,
+  type InstalledRelease,
+  pollHealth,
+  type ReleaseStatus,
+  waitUntilAvailable,
+} from '../../release';
 import type { Session } from '../../session';
 import type { Progress, Terminal } from '../../terminal';
 import { type RestorePlan, type RestoreScope, selectShard, selectTopology } from '../../topology';
@@ -131,6 +137,11 @@ async function restore(
     plan.replace({ helper, save, savedTo }, terminal),
   );
   printNextSteps(request, status, savedTo);
+  await terminal.step('Waiting for the pods', async () => {
+    // A member that has loaded data for long is unready until its next probe.
+    await pollHealth(SETTLE_SECONDS, () => topology.readStatus(release));
+    await waitUntilAvailable(release.kubectl, release.name);
+  });
   return result;
 }
 

@@ -149,7 +149,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     ],
     reason:
       'If the first new pod cannot be scheduled or does not start, the rollout stops there. ' +
-      'Other members keep serving, but one server is down until you revert the change.',
+      'Revert the change right away: from Kubernetes 1.37 on, it spreads to any other member ' +
+      'whose container restarts. With `members: 1`, Redis is down meanwhile.',
   },
   {
     id: 'objects',

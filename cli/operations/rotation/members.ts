@@ -8,6 +8,7 @@ import {
   pollHealth,
   type ReleaseStatus,
   shellCommand,
+  waitUntilAvailable,
 } from '../../release';
 import type { Progress } from '../../terminal';
 import { readStatus } from '../../topology';
@@ -69,7 +70,7 @@ export async function restartOutdatedMembers(
       );
     const outdated = await listOutdatedMembers(release, password);
     const next = chooseNextPods(release, outdated, members);
-    if (next.length === 0) return;
+    if (next.length === 0) return waitUntilAvailable(release.kubectl, release.name);
     progress(`restarting ${next.join(', ')}`);
     await release.kubectl.delete(next.map((pod) => `pod/${pod}`));
   }

@@ -47,6 +47,35 @@ test('installs with a random password that is neither an argument nor printed', 
   expect(cluster.state.members.map(({ ready }) => ready)).toEqual([true, true, true]);
 });
 
+describe('from Kubernetes 1.37 on, a rollout deletes all pods that are only just ready', () => {
+  const countAvailable = () => cluster.all('Pod').filter(cluster.isAvailable).length;
+
+  test.each([
+    ['an install', async () => {}],
+    ['an update', () => succeed(TUNED)],
+    ['replacing the volumes', () => succeed(DOUBLED)],
+    ['a password rotation', () => run(['rotate-password', '--yes'])],
+  ])('so %s ends when they are available', async (_, command) => {
+    await install();
+    await command();
+    expect(countAvailable()).toBe(3);
+  });
+
+  test.each([[['--yes']], [['--yes', '--force']]])('so apply %j waits first', async (flags) => {
+    await install();
+    cluster.remove(...cluster.all('Pod'));
+    while (cluster.state.unhealthy) cluster.tick();
+    expect(countAvailable()).toBe(0);
+    let availableAtFirstWrite = 0;
+    sabotage.override = () => {
+      if (cluster.writes.length === 0) availableAtFirstWrite = countAvailable();
+      return false;
+    };
+    await succeed(TUNED, flags);
+    expect(availableAtFirstWrite).toBe(3);
+  });
+});
+
 test('adds keys to a Secret, and keeps those that it has', async () => {
   cluster.add('Secret', 'redis', { data: { 'redis-password': btoa('old'), other: btoa('x') } });
   await succeed(USERS);

@@ -69,6 +69,8 @@ export class FakeCluster {
   /** Answers that come first, by a pattern of the command line. */
   first: Faults['first'] = {};
   private uids = 0;
+  /** By pod UID, for how many ticks it has been ready. */
+  private readonly readyTicks = new Map<string, number>();
 
   constructor() {
     this.add('Namespace', 'shop');
@@ -205,10 +207,18 @@ export class FakeCluster {
     if (next && isReady(next) && set.spec.updateStrategy.type !== 'OnDelete') this.stop(next);
     const currentRevision = next ? (set.status?.currentRevision ?? revision) : revision;
     const observedGeneration = set.metadata.generation;
+    const counts = {
+      readyReplicas: pods.filter(isReady).length,
+      availableReplicas: pods.filter(this.isAvailable).length,
+    };
     Object.assign(set, {
-      status: { observedGeneration, currentRevision, updateRevision: revision },
+      status: { observedGeneration, currentRevision, updateRevision: revision, ...counts },
     });
   }
+
+  /** Two ticks stand for `minReadySeconds`. */
+  isAvailable = (pod: Manifest<'Pod'>) =>
+    isReady(pod) && (this.readyTicks.get(pod.metadata.uid) ?? 0) > 2;
 
   private ensurePod(set: Manifest<'StatefulSet'>, ordinal: number, revision: string) {
     const name = `${set.metadata.name}-${ordinal}`;
@@ -242,6 +252,8 @@ export class FakeCluster {
     // A pod needs two ticks, so that a caller can act too early.
     const status = ready && pod.status.phase === 'Running' ? 'True' : 'False';
     pod.status = { phase: 'Running', conditions: [{ type: 'Ready', status }] };
+    const { uid } = pod.metadata;
+    this.readyTicks.set(uid, isReady(pod) ? (this.readyTicks.get(uid) ?? 0) + 1 : 0);
   }
 
   /** The password with which a member logs in to the others. */
