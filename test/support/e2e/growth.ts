@@ -30,6 +30,7 @@ export async function expectGrowth(
       'a connection for each write',
       await Load.start({ ...connection, ...GENTLE, connect }),
     );
+    await release.available();
     await apply();
     await release.rolledOut();
     await release.locate();

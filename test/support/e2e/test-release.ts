@@ -10,6 +10,8 @@ import {
   type ShardsConnection,
 } from '../load';
 import { askingAgain } from '../load/topology';
+import type { Manifest } from '../manifests';
+import { until } from '../servers/poll';
 import { kubectl } from './command';
 import { admitThisMachine, Outside } from './outside';
 
@@ -97,6 +99,22 @@ export abstract class TestRelease<Props = object> {
     await this.kubectl('rollout status statefulset --timeout=600s');
   }
 
+  /** Waits until a rollout would replace the members one at a time, on any Kubernetes. */
+  async available(): Promise<void> {
+    await until(
+      'all members are available',
+      300,
+      async () => {
+        const { items } = JSON.parse(await this.kubectl('get statefulsets -o json'));
+        return items.every(
+          ({ spec, status }: Manifest<'StatefulSet'>) => status.availableReplicas === spec.replicas,
+        );
+      },
+      undefined,
+      1000,
+    );
+  }
+
   /** Deletes pods at once, and waits until new ones are ready. */
   async deletePods(pods: readonly string[], ...options: string[]): Promise<void> {
     await this.kubectl(['delete', 'pod', ...pods, ...options]);
@@ -142,6 +160,7 @@ export abstract class TestRelease<Props = object> {
     fault: (master: string) => Promise<unknown>,
     options: Partial<LoadOptions> = {},
   ): Promise<FaultReport> {
+    await this.available();
     const master = await this.settled();
     const id = await this.replicationId(master);
     const load = await this.load(options);

@@ -1,0 +1,64 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { cliSession, GENTLE, PROGRAM } from '../../support/e2e/cli-session';
+import { watchOutages } from '../../support/e2e/outages';
+import { shell } from '../../support/e2e/reader';
+import { describeReport } from '../../support/load';
+import { findCode } from '../../support/markdown';
+
+// The guides that replace every pod several times in a row, with their own commands, under writes.
+
+const fromGuide = (words: string) =>
+  findCode('docs/how-to/bring-your-own-certificates.md', 'sh', words);
+
+describe.each(['emptyDir', 'persistentVolumeClaim'])('on %s', (storage) => {
+  const { release, folder, edit, command, step } = cliSession();
+  const paste = (script: string) =>
+    shell(folder, script.replaceAll('-n shop', `-n ${release.namespace}`));
+
+  function trust(file: string): Promise<void> {
+    const tls = { ca: readFileSync(join(folder, file), 'utf8'), servername: 'redis' };
+    return release.locate('redis-password', { tls });
+  }
+
+  /** Unlike `underLoad`, this leaves it to the event to wait until the pods are available. */
+  async function expectOneOutAtATime(name: string, event: () => Promise<unknown>): Promise<void> {
+    const load = await release.load(GENTLE);
+    const outages = await watchOutages(release, event);
+    await load.steady({ deadlineMilliseconds: 120_000 });
+    await release.settled();
+    const report = await load.finish();
+    process.stderr.write(`figure: ${describeReport(`${name}, on ${storage}`, report)}\n`);
+    expect(report.lost).toBe(0);
+    expect(outages).toEqual({ mostOut: 1, restarted: [] });
+  }
+
+  function followStep(number: number, words: string): Promise<void> {
+    const script = fromGuide('certificates() {') + fromGuide(words);
+    return expectOneOutAtATime(`step ${number} of "Rotate the CA"`, () => paste(script));
+  }
+
+  step('"Rotate the CA" stops one member at a time, right after the install', async () => {
+    await paste(fromGuide('cat > extensions'));
+    await release.kubectl('create secret generic redis --from-literal=redis-password=first');
+    const file = edit({ tls: { fromSecret: 'redis-tls' }, storage: { [storage]: {} } });
+    await paste(`node ${PROGRAM} synth ${file} | kubectl -n shop apply -f -`);
+    await release.rolledOut();
+    await trust('ca.crt');
+    await followStep(1, '> both-ca.crt');
+    await trust('both-ca.crt');
+    await followStep(2, '-out new-tls.crt');
+    await trust('new-ca.crt');
+    await followStep(3, 'mv new-ca.key');
+  });
+
+  step('so does a password rotation', async () => {
+    await expectOneOutAtATime('a new password', () => command('rotate-password', '--yes'));
+    await release.locate();
+    expect(release.connection.password).not.toBe('first');
+    await expectOneOutAtATime('revoking the old password', () =>
+      command('rotate-password', '--finish', '--yes'),
+    );
+    expect(await release.field('statefulset/redis', '.status.availableReplicas')).toBe('3');
+  });
+});
