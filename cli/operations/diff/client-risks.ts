@@ -93,6 +93,15 @@ function findIngressRisks({ before, after }: Change, { others }: Manifests): str
   ];
 }
 
+const egressPrefix = ({ kind, metadata }: KubeObject) =>
+  `${kind.toLowerCase()}.${metadata.name}.egress-to.`;
+
+/** Whether an object is a policy that `connect()` has made for this client. */
+export const isEgressPolicyOf = ({ kind, metadata }: KubeObject, client: KubeObject) =>
+  kind === 'NetworkPolicy' &&
+  metadata.namespace === client.metadata.namespace &&
+  metadata.name.startsWith(egressPrefix(client));
+
 /** Warns of each client that had a policy from `connect()` among `before`, and no longer has one. */
 function findEgressRisks(
   release: RenderedRelease,
@@ -100,8 +109,8 @@ function findEgressRisks(
   after: Manifests,
 ): string[] {
   return listClients(release, after).flatMap((client) => {
-    const { name, namespace } = client.metadata;
-    const prefix = `${client.kind.toLowerCase()}.${name}.egress-to.${release.name}.`;
+    const { namespace } = client.metadata;
+    const prefix = `${egressPrefix(client)}${release.name}.`;
     const findPolicy = (objects: readonly KubeObject[]) =>
       filterKind(objects, 'NetworkPolicy').find(
         ({ metadata }) =>

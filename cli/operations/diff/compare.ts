@@ -2,6 +2,7 @@
 // changes themselves, they find risks that depend on how the manifests are deployed, such as a
 // release that a GitOps sync would delete.
 
+import { isDeepStrictEqual } from 'node:util';
 import { guide } from '../../command';
 import {
   filterKind,
@@ -28,7 +29,7 @@ import {
 } from '../../release';
 import { readStatus, replacesPods } from '../../topology';
 import { findClientRisks, readClientRisks } from './client-risks';
-import { dryRun, dryRunOthers, readInstalled } from './cluster';
+import { dryRun, dryRunOthers, filterUnapplied, readInstalled } from './cluster';
 import type { Manifests } from './manifest-file';
 import { type Changes, compare, type Plan, restartsAll } from './plan';
 import { compareWithRunning, type GroupOnCluster } from './running';
@@ -39,6 +40,8 @@ export interface Comparison {
   readonly changes: Changes;
   /** The user's workloads that could be compared. */
   readonly applications: readonly Pair[];
+  /** The user's objects that are new or changed, or that could not be compared. */
+  readonly unapplied: readonly KubeObject[];
   /** Empty if an apply is enough. */
   readonly findings: readonly Finding[];
 }
@@ -57,7 +60,10 @@ export function diffFiles(before: Manifests, after: Manifests): Comparison {
       toFindings('warning', findClientRisks(plan.change, before, after), plan),
     ),
   ];
-  return { changes, applications, findings };
+  const unapplied = after.others.filter(
+    (object) => !before.others.some((old) => isDeepStrictEqual(old, object)),
+  );
+  return { changes, applications, unapplied, findings };
 }
 
 /** @param allowsNew whether the user has confirmed that a release that is not installed is new */
@@ -90,7 +96,8 @@ export async function diffCluster(
     const clientRisks = await readClientRisks(kubectl, plan.change, input);
     findings.push(...toFindings('warning', [...lockouts, ...clientRisks], plan));
   }
-  return { changes, applications, findings };
+  const unapplied = await filterUnapplied(kubectl, input.others);
+  return { changes, applications, unapplied, findings };
 }
 
 /**

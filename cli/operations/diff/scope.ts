@@ -17,19 +17,30 @@ export interface Scope extends Pick<Manifests, 'path' | 'isReleaseFile' | 'manif
 export const staysInNamespace = ({ others }: Manifests, { namespace }: RenderedRelease) =>
   others.every(({ metadata }) => (metadata.namespace ?? namespace) === namespace);
 
-const hasOnly = (input: Manifests, release: RenderedRelease) =>
-  input.manifests.every((object) => release.owns(object)) && staysInNamespace(input, release);
+/** Whether an input has nothing but these releases, and the user's objects in their namespace. */
+const hasOnly = (input: Manifests, releases: readonly RenderedRelease[]) =>
+  input.manifests.every((object) => releases.some((release) => release.owns(object))) &&
+  staysInNamespace(input, releases[0]);
 
 /**
- * The part of the input that applies this release and no other. Undefined if it shares its file with
- * a release of the same name, because kubectl can select by label, but not by namespace.
+ * The part of the input that applies this release, and no other environment. Undefined if it shares
+ * its file with a release of the same name, because kubectl can select by label, but not by namespace.
+ *
+ * @param plainReleases those for which a plain apply is enough, and which can therefore share one
  */
-export function findScope(input: Manifests, release: RenderedRelease): Scope | undefined {
-  if (hasOnly(input, release)) return input;
+export function findScope(
+  input: Manifests,
+  release: RenderedRelease,
+  plainReleases: readonly RenderedRelease[],
+): Scope | undefined {
+  if (hasOnly(input, [release])) return input;
   const path = findPath(input, release);
   // In a command, a file name must not look like a flag.
   const part = selectPath(input, path.startsWith('-') && path !== '-' ? `./${path}` : path);
-  if (hasOnly(part, release)) return part;
+  const appliedTogether = plainReleases.includes(release)
+    ? plainReleases.filter(({ namespace }) => namespace === release.namespace)
+    : [release];
+  if (hasOnly(part, appliedTogether)) return part;
   const manifests = part.manifests.filter((object) => releaseName(object) === release.name);
   if (!manifests.every((object) => release.owns(object))) return undefined;
   return { ...part, manifests, others: [], selector: `${RELEASE_LABEL}=${release.name}` };

@@ -43,14 +43,21 @@ function selectAllMembers({ objects }: RenderedRelease): string {
   return selectors[0].filter(isShared).join(',');
 }
 
+/**
+ * A client-side apply would merge the old and new selectors of another owner's Services, so a
+ * server-side apply comes first. The client-side apply then records the last-applied configuration,
+ * without which later applies could not remove fields.
+ */
+const TAKEOVER_ACTIONS: Action[] = [{ kind: 'apply', serverSide: true }, { kind: 'apply' }];
+
 function applyActions({ before, after }: Change): Action[] {
+  // A migration takes over the Services of its source.
   const endsMigration = isMigrating(before) && !isMigrating(after);
-  if (!endsMigration) return [{ kind: 'apply' }];
-  // A migration takes over the Services of its source. A client-side apply would merge their old
-  // and new selectors, so a server-side apply comes first. The client-side apply then records the
-  // last-applied configuration, without which later applies could not remove fields.
-  return [{ kind: 'apply', serverSide: true }, { kind: 'apply' }];
+  return endsMigration ? TAKEOVER_ACTIONS : [{ kind: 'apply' }];
 }
+
+const waitAction = ({ group }: RenderedRelease) =>
+  kubectlAction('rollout', 'status', `statefulset/${group}`, '--timeout=15m');
 
 function deleteSnapshotActions({ after }: Change): Action[] {
   if (!after.claimTemplate) return [];
@@ -225,9 +232,7 @@ export const ROLLOUT = {
   'update-clients': { text: 'Roll out the new connection settings to all clients.' },
   wait: {
     text: 'Wait for the rollout.',
-    actions: ({ after }) => [
-      kubectlAction('rollout', 'status', `statefulset/${after.group}`, '--timeout=15m'),
-    ],
+    actions: ({ after }) => [waitAction(after)],
   },
   'delete-snapshots': {
     text:
@@ -264,6 +269,17 @@ export function resolveSteps(ids: readonly string[], change: Change): Step[] {
     if (isManual || actions.length > 0) steps.push({ ...type, id, actions });
   }
   return steps;
+}
+
+/** @param takesOver whether the new release overwrites objects of another owner */
+export function listInstallSteps(release: RenderedRelease, takesOver: boolean): Step[] {
+  const secrets = release.secrets.map((key): Action => ({ kind: 'secret', key }));
+  const steps: Step[] = [
+    { ...PREPARATION['create-secrets'], id: 'create-secrets', actions: secrets },
+    { ...ROLLOUT.apply, id: 'apply', actions: takesOver ? TAKEOVER_ACTIONS : [{ kind: 'apply' }] },
+    { ...ROLLOUT.wait, id: 'wait', actions: release.groups.map(waitAction) },
+  ];
+  return steps.filter(({ actions }) => actions.length > 0);
 }
 
 /** Joins the steps of several groups: each step once, with the actions of all groups. */

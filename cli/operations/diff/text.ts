@@ -2,15 +2,12 @@
 
 import { cliCommand, kubectlLine } from '../../command';
 import {
-  findPodSpec,
   firstStatefulSets,
-  hasReleaseLabel,
   type KubeObject,
   objectReference,
   objectTitle,
   qualify,
   SERVER_SIDE,
-  subtractObjects,
 } from '../../kube';
 import { groupBy, withoutDuplicates } from '../../lists';
 import { findManagingTool, type RenderedRelease, type SecretKey } from '../../release';
@@ -18,18 +15,13 @@ import { withPrefix } from '../../terminal';
 import { printable } from '../../text';
 import type { Action } from '../../topology';
 import type { Comparison } from './compare';
-import { type Detail, differences } from './differences';
+import type { Detail } from './differences';
 import { canGenerate } from './findings';
 import type { Manifests } from './manifest-file';
 import { type Changes, type MatchedRow, type Plan, rowVerdict, updatesClients } from './plan';
+import { findHomeRelease, findSkippedObjects, listProcedures, type Procedure } from './procedures';
 import { isUpdating } from './running';
-import {
-  findScope,
-  formatApplyOthers,
-  formatKubectlApply,
-  type Scope,
-  spansNamespaces,
-} from './scope';
+import { formatApplyOthers, formatKubectlApply, type Scope, spansNamespaces } from './scope';
 import type { Step } from './steps';
 import { describeCost, type Finding, formatHeadline, listFindings, listTexts } from './verdict';
 import { changesPodTemplate, isConnected } from './workloads';
@@ -80,8 +72,7 @@ export function formatDiff(comparison: Comparison, input: Manifests): string {
     ...formatWarnings(findings, undefined),
     ...unfinishedUpdates,
     effects,
-    ...possible.map((plan) => formatInstructions(plan, report)),
-    ...formatSkippedClients(plans, report),
+    formatInstructions(listProcedures(possible, changes, input), report),
     ...possible.map(({ change }) => formatLeftovers(change.after, changes)),
   );
   return `${text}\n`;
@@ -195,66 +186,75 @@ function formatRow({ title, detail, reason, alternative }: MatchedRow): string {
   return item('* ', [`${heading}: ${reason}`, alternative].filter(Boolean).join('\n'));
 }
 
-/** With several releases, even a plain apply is a step, because it must leave the others alone. */
-const showsSteps = ({ verdict }: Plan, { manifests }: Manifests) =>
-  verdict === 'steps' || firstStatefulSets(manifests).length > 1;
+/** With several releases, even a plain apply is a step, because it must stay in its environment. */
+const showsSteps = ({ plan }: Procedure, { manifests }: Manifests) =>
+  plan?.verdict === 'steps' || firstStatefulSets(manifests).length > 1;
+
+/** The steps of all releases, between the user's objects that they skip. */
+function formatInstructions(procedures: readonly Procedure[], report: Report): string {
+  const { input, qualifier, unapplied } = report;
+  const steps = procedures.map((procedure) => formatProcedure(procedure, report));
+  const shown = procedures.filter((procedure) => procedure.scope && showsSteps(procedure, input));
+  if (shown.length === 0) return paragraphs(...steps);
+  const { before, after, leftOut } = findSkippedObjects(shown, report, input);
+  const notYetDue = unapplied.filter((object) => !before.includes(object));
+
+  /** kubectl cannot select by name, so a file with an object that must wait gets no command. */
+  const formatSkipped = (
+    when: string,
+    due: readonly KubeObject[],
+    waiting: readonly KubeObject[],
+  ) =>
+    input.files.map(({ path, objects }) => {
+      const titles = listTitles(
+        objects.filter((object) => due.includes(object)),
+        qualifier,
+      );
+      if (titles === '') return '';
+      const home = findHomeRelease(objects, shown);
+      if (home === undefined) return item('', `${when}, apply ${titles}.`);
+      if (objects.some((object) => waiting.includes(object)))
+        return item('', `${when}, copy ${titles} to a separate file, and apply only that.`);
+      const command = formatApplyOthers(path, home.namespace);
+      return section(item('', `${when}, apply ${titles}:`), [`  ${command}`]);
+    });
+
+  return paragraphs(
+    leftOut.length === 0 ? '' : item('', `The steps leave out ${listTitles(leftOut, qualifier)}.`),
+    ...formatSkipped('Before the steps', before, notYetDue),
+    ...steps,
+    ...formatSkipped('After the steps of each release', after, leftOut),
+  );
+}
 
 /** How to make the change by hand, and how much of that `apply` does. */
-function formatInstructions(plan: Plan, report: Report): string {
-  const { input, findings } = report;
-  const release = plan.change.after;
-  const scope = findScope(input, release);
+function formatProcedure(procedure: Procedure, report: Report): string {
+  const { releases, scope, plan } = procedure;
   if (scope === undefined)
     return item(
       '',
-      `No steps for ${release.title}, because they would also apply another release of that ` +
+      `No steps for ${releases[0].title}, because they would also apply another release of that ` +
         'name. Put each namespace in its own file, such as with one cdk8s chart each, and run diff ' +
         'on that file.',
     );
-  const isApplyAsGood = listTexts(findings, 'warning').length === 0 && scope.others.length === 0;
+  const steps = showsSteps(procedure, report.input) ? formatSteps(procedure, scope) : '';
+  if (plan === undefined) return steps;
+  const hasWarnings = listTexts(report.findings, 'warning').length > 0;
+  const isApplyAsGood = !hasWarnings && scope.others.length === 0;
   return paragraphs(
-    showsSteps(plan, input) ? formatSteps(plan, scope) : '',
+    steps,
     plan.verdict === 'steps' || isApplyAsGood ? formatApplyCommand(plan, scope, report) : '',
   );
 }
 
-function formatSteps({ steps, change }: Plan, scope: Scope): string {
-  const release = change.after;
+function formatSteps({ steps, releases }: Procedure, scope: Scope): string {
+  const [first] = releases;
   const lines = steps.flatMap((step, index) => [
     numberedStep(step.text, index),
-    ...step.actions.map((action) => `       ${formatAction(action, release, scope)}`),
+    ...step.actions.map((action) => `       ${formatAction(action, first, scope)}`),
   ]);
-  return section(`Steps for ${release.title}:`, lines);
-}
-
-/** The clients that change, but that the steps of their release do not apply. */
-function listSkippedClients(plan: Plan, { input, applications }: Report): KubeObject[] {
-  const scope = findScope(input, plan.change.after);
-  if (scope === undefined || plan.verdict === 'impossible' || !showsSteps(plan, input)) return [];
-  const unchanged = applications
-    .filter(
-      ({ before, after }) => differences(findPodSpec(before), findPodSpec(after)).length === 0,
-    )
-    .map(({ after }) => after);
-  const skipped = subtractObjects(input.applications, [...scope.others, ...unchanged]);
-  return skipped.filter((workload) => isConnected(workload, plan.change.after));
-}
-
-/** A file can have the clients of several releases, so this is a step of none of them. */
-function formatSkippedClients(plans: readonly Plan[], report: Report): string[] {
-  const skipped = plans.flatMap((plan) => listSkippedClients(plan, report));
-  const isRefused = plans.some(({ verdict }) => verdict === 'impossible');
-  return report.input.files.map(({ path, objects }) => {
-    const clients = objects.filter((object) => skipped.includes(object));
-    if (clients.length === 0) return '';
-    const title = item(
-      '',
-      `After the steps of each release, apply ${listTitles(clients, report.qualifier)}`,
-    );
-    const others = objects.filter((object) => !hasReleaseLabel(object));
-    if (isRefused || spansNamespaces(others)) return `${title}.`;
-    return `${title}:\n  ${formatApplyOthers(path, clients[0].metadata.namespace)}`;
-  });
+  const names = releases.map(({ name }) => name).join(', ');
+  return section(`Steps for ${qualify(names, first.statefulSet)}:`, lines);
 }
 
 function formatLeftovers(release: RenderedRelease, { leftBehind }: Changes): string {
@@ -268,7 +268,9 @@ function formatLeftovers(release: RenderedRelease, { leftBehind }: Changes): str
 
 /** Empty if another tool is known to manage the release, or `apply` would change others too. */
 function formatApplyCommand({ change, steps }: Plan, scope: Scope, { qualifier }: Report): string {
-  if (findManagingTool(change.before.statefulSet) !== undefined || scope.selector) return '';
+  const changesOthers =
+    scope.selector !== undefined || firstStatefulSets(scope.manifests).length > 1;
+  if (findManagingTool(change.before.statefulSet) !== undefined || changesOthers) return '';
   const { path, others } = scope;
   // `apply` cannot read a file from standard input, which it needs for its prompts.
   const lines = [`  ${cliCommand(change.after.namespace, 'apply', path === '-' ? 'FILE' : path)}`];

@@ -438,6 +438,32 @@ describe('with the cluster', () => {
     );
   });
 
+  test('the steps install a second release, also over the Service of a chart', async () => {
+    const both = manifests('both', 'namespace: shop\n---\nname: cache\nnamespace: shop');
+    const listApplies = async (...foreign: Fixture[]) => {
+      cluster([...readObjects(plain), ...foreign], { '^get statefulsets.*=cache': '' });
+      const { output = '' } = await run(['diff', both, '--allow-new']);
+      expect(output).toContain('Secret cache');
+      return output.match(/kubectl -n shop apply .*/g);
+    };
+    expect(await listApplies()).toEqual([`kubectl -n shop apply -f ${both}`]);
+    expect(
+      await listApplies({ kind: 'Service', metadata: { name: 'cache', namespace: 'shop' } }),
+    ).toEqual([
+      expect.stringMatching(/--server-side .*release=cache/),
+      expect.stringMatching(/apply -l \S+release=cache/),
+    ]);
+  });
+
+  test.each([true, false])('names a skipped object unless it is applied (%s)', async (exists) => {
+    const metadata = { name: 'own', namespace: 'web' };
+    const own = JSON.stringify({ apiVersion: 'v1', kind: 'ServiceAccount', metadata });
+    const file = written(`${readFileSync(plain, 'utf8')}\n---\n${own}`);
+    const installed = readObjects(manifests('five', 'namespace: shop\nmembers: 5'));
+    cluster(installed, { '^get --ig.*found --f': exists ? own : '' });
+    expect((await run(['diff', file])).output?.includes('ServiceAccount own')).toBe(!exists);
+  });
+
   test("a chart's object with the same name needs a server-side apply", async () => {
     cluster([{ kind: 'Service', metadata: { name: 'redis', namespace: 'shop' } }]);
     expect(await run(['diff', plain])).toMatchObject({

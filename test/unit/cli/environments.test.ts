@@ -1,11 +1,9 @@
 // One app with several releases: `diff` has one verdict, and no step reaches another release.
 
-import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { type App, Chart, Testing, YamlOutputType } from 'cdk8s';
-import { Deployment, EnvValue, Job } from 'cdk8s-plus-34';
+import { type App, Chart } from 'cdk8s';
+import { EnvValue, Job } from 'cdk8s-plus-34';
 import fc from 'fast-check';
-import { parseAllDocuments } from 'yaml';
 import { run } from '../../../cli';
 import { filterDeclared } from '../../../cli/kube';
 import {
@@ -22,7 +20,7 @@ import {
   RedisStorage,
   Tls,
 } from '../../../lib';
-import type { Manifest } from '../../support';
+import { addWeb, type Layout, listApplied, readObjects, synthesize } from '../../support/cli/apps';
 
 const BACKUP = { schedule: '@daily', to: BackupStore.volume('backups') };
 
@@ -50,36 +48,12 @@ const EDITS = {
 } satisfies Record<string, Edit>;
 
 type EditName = keyof typeof EDITS;
-type Layout = keyof typeof YamlOutputType;
 
 const EDIT_NAMES = Object.keys(EDITS) as EditName[];
-
-function synthesize(define: (app: App) => void, layout: Layout = 'FILE_PER_CHART'): string {
-  const app = Testing.app({ yamlOutputType: YamlOutputType[layout] });
-  define(app);
-  app.synth();
-  return app.outdir;
-}
-
-const addWeb = (chart: Chart) =>
-  new Deployment(chart, 'web', { metadata: { name: 'web' }, containers: [{ image: 'web' }] });
 
 function addEnvironment(app: App, namespace: string, props?: RedisProps, name = 'redis'): void {
   const chart = new Chart(app, namespace, { namespace });
   new Redis(chart, name, props).connect(addWeb(chart), { style: EnvStyle.SENTINEL });
-}
-
-function readObjects(path: string): Manifest[] {
-  if (statSync(path).isDirectory())
-    return readdirSync(path).flatMap((name) => readObjects(join(path, name)));
-  return parseAllDocuments(readFileSync(path, 'utf8')).map((document) => document.toJS());
-}
-
-/** The objects that a printed `apply` sends to the cluster. */
-function listApplied(command: string): Manifest[] {
-  const [path = ''] = /(?<= )\/\S+/.exec(command) ?? [];
-  const [, label, value] = / -l (\S+)=(\S+)/.exec(command) ?? [];
-  return readObjects(path).filter(({ metadata }) => !label || metadata.labels?.[label] === value);
 }
 
 function expectStepsStayAtHome(output: string): void {
@@ -191,14 +165,14 @@ test('with two releases in one file, a client that changes is applied after all 
       new Redis(chart, 'cache', isEdited ? edit : {}).connect(addWeb(chart));
       new Redis(chart, 'queue', isEdited ? edit : {});
     });
-    return output.match(/(?<=apply -l )\S+/g);
+    return output.match(/(?<=apply -l )\S+|(?<=apply )-f/g);
   };
   const releases = ['cdk8s-redis-ha/release=cache', 'cdk8s-redis-ha/release=queue'];
   expect(await listCommands(EDITS.secret.after)).toEqual([
     ...releases,
     "'!cdk8s-redis-ha/release'",
   ]);
-  expect(await listCommands(EDITS.directive.after)).toEqual(releases);
+  expect(await listCommands(EDITS.directive.after)).toEqual(['-f']);
 });
 
 test('an old ConfigMap is not current because another namespace still uses its name', () => {
