@@ -50,6 +50,9 @@ Compare two files to see these.
 
 - Whether a new backup store or prefix has your earlier backups.
 
+- How far back your backups reach: \`retention\` is a count, so an hourly schedule instead of a daily
+one turns 14 days of backups into 14 hours.
+
 - What ACL rules and address ranges mean. \`May remove\` compares their text, so it also lists a
 rule that you replace with a wider one.`;
 

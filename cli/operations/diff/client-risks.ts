@@ -80,7 +80,8 @@ const isDeclared = ({ namespace, secret, key }: SecretCopy, { others }: Manifest
 
 const describeSecretRisk = ({ namespace, secret, key }: SecretCopy) =>
   `Clients cannot start without the key ${key} of the Secret ${secret} in ${namespace}. Copy it ` +
-  "from the release's namespace before you apply.";
+  "from the release's namespace before you apply. If another release already uses that name, " +
+  "rename this release's Secret instead.";
 
 /** After `networkPolicy.enabled: false`, `connect()` opens nothing, but the old policy still applies. */
 function findIngressRisks({ before, after }: Change, { others }: Manifests): string[] {
