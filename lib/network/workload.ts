@@ -81,16 +81,32 @@ export class Workload {
    * @throws at synth, if a container does not exist or already has one of the variables
    */
   public add(additions: PodAdditions): void {
-    // A few fields have other names in TypeScript than in a manifest, such as `hostIp` for
-    // `hostIP`. A class from `cdk8s import`, which has a static `manifest()`, renames them after
-    // the resolvers have run. For any other object, we rename them here.
-    const isImportedClass = 'manifest' in this.object.constructor;
-    const converted = isImportedClass ? additions : toKubernetesNames(additions);
+    const waitContainer = additions.waitContainer && this.adaptContainer(additions.waitContainer);
     this.changeAtSynth<PodSpec>([...this.templatePath, 'spec'], (spec) =>
-      withAdditions(spec, converted),
+      withAdditions(spec, { ...additions, waitContainer }),
     );
     for (const { name } of additions.waitContainer?.volumeMounts ?? [])
       this.object.node.addValidation({ validate: () => this.validateVolume(name) });
+  }
+
+  /** Unwraps the container's quantities, unless the object's class will do that itself. */
+  private adaptContainer(container: k8s.Container): k8s.Container {
+    if (this.unwrapsQuantities()) return container;
+    return k8s.toJson_Container(container) as k8s.Container;
+  }
+
+  /**
+   * Whether the object's class turns a `Quantity` into its value, after the resolvers have run. A
+   * class from `cdk8s import` does that only where the schema declares a quantity, which many CRDs
+   * do not. Its static `manifest()` makes the same conversion, so we try that on a sample.
+   */
+  private unwrapsQuantities(): boolean {
+    const objectClass = this.object.constructor as { manifest?(props: object): object };
+    if (typeof objectClass.manifest !== 'function') return false;
+    const resources = { limits: { memory: k8s.Quantity.fromString('1Mi') } };
+    let sample: object = { spec: { initContainers: [{ resources }] } };
+    for (const key of [...this.templatePath].reverse()) sample = { [key]: sample };
+    return JSON.stringify(objectClass.manifest(sample)).includes('"memory":"1Mi"');
   }
 
   /** Returns an error message if the pods lack the volume that the init container mounts. */
@@ -183,14 +199,6 @@ function podTemplatePath(kind: string): string[] {
     default:
       return ['spec', 'template'];
   }
-}
-
-function toKubernetesNames({ env, containers, waitContainer }: PodAdditions): PodAdditions {
-  return {
-    env: env.map((variable) => k8s.toJson_EnvVar(variable) as k8s.EnvVar),
-    containers,
-    waitContainer: k8s.toJson_Container(waitContainer) as k8s.Container | undefined,
-  };
 }
 
 function withClientLabel(template: PodTemplate, value: string): PodTemplate {

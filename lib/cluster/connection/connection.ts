@@ -39,6 +39,10 @@ export interface IClusterConnection extends ICommonConnection {
    * Returns a `wait-for-<name>` init container, for pods that you configure without `connect()`. It
    * exits once the cluster is up and every slot has an owner.
    *
+   * It is for the `Kube...` classes from `cdk8s import`, such as `KubeDeployment`. A plain
+   * `ApiObject` and many custom resources would write its quantities as `{ value: 32Mi }`, which
+   * Kubernetes rejects. Pass those to `connect()` with `waitForMaster: true` instead.
+   *
    * @throws if `user` is missing or unknown, or a required client certificate is missing
    */
   waitForCluster(props?: WaitForMasterProps): k8s.Container;

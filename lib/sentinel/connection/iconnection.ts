@@ -129,6 +129,10 @@ export interface IConnection extends ICommonConnection {
    * where a Sentinel reports it. It uses the engine image and meets the `restricted` Pod Security
    * Standard.
    *
+   * It is for the `Kube...` classes from `cdk8s import`, such as `KubeDeployment`. A plain
+   * `ApiObject` and many custom resources would write its quantities as `{ value: 32Mi }`, which
+   * Kubernetes rejects. Pass those to `connect()` with `waitForMaster: true` instead.
+   *
    * @throws if `user` is missing or unknown, or a required client certificate is missing
    */
   waitForMaster(props?: WaitForMasterProps): k8s.Container;
