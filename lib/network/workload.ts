@@ -72,7 +72,7 @@ export class Workload {
     // does every Job, because `diff` recognizes it by that label in a NetworkPolicy.
     const plusSelector = this.object.kind === 'Job' ? undefined : plusPodSelector(construct);
     this.selector = plusSelector ?? { matchLabels: this.addClientLabel() };
-    this.object.node.addValidation({ validate: () => this.validatePods() });
+    this.validateAtSynth(() => this.validatePods());
   }
 
   /**
@@ -86,7 +86,7 @@ export class Workload {
       withAdditions(spec, { ...additions, waitContainer }),
     );
     for (const { name } of additions.waitContainer?.volumeMounts ?? [])
-      this.object.node.addValidation({ validate: () => this.validateVolume(name) });
+      this.validateAtSynth(() => this.validateVolume(name));
   }
 
   /** Unwraps the container's quantities, unless the object's class will do that itself. */
@@ -157,6 +157,22 @@ export class Workload {
     App.of(this.object).resolvers.push({ resolve });
   }
 
+  /**
+   * Adds a validation that, once it has passed, runs again only after a new JSON patch. cdk8s
+   * validates the whole app for each chart, and rendering every workload that often is very slow.
+   */
+  private validateAtSynth(findErrors: () => string[]): void {
+    let validatedPatchCount: number | undefined;
+    const validate = () => {
+      const patchCount = countPatches(this.object);
+      if (patchCount === validatedPatchCount) return [];
+      const errors = findErrors();
+      if (errors.length === 0) validatedPatchCount = patchCount;
+      return errors;
+    };
+    this.object.node.addValidation({ validate });
+  }
+
   /** The pod template as it will be written, after all resolvers and JSON patches. */
   private renderPodTemplate(): PodTemplate | undefined {
     let value = this.object.toJson();
@@ -199,6 +215,12 @@ function podTemplatePath(kind: string): string[] {
     default:
       return ['spec', 'template'];
   }
+}
+
+/** cdk8s keeps an object's JSON patches in a private field, which another version may lack. */
+function countPatches(object: ApiObject): number {
+  const { patches = [] } = object as unknown as { patches?: unknown[] };
+  return patches.length;
 }
 
 function withClientLabel(template: PodTemplate, value: string): PodTemplate {

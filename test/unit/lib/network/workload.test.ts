@@ -270,6 +270,29 @@ test('the init container mounts the certificate from a volume of the pod', () =>
   expect(rendered(app).initContainers[0].volumeMounts).toEqual([certificate]);
 });
 
+test('synth renders a workload no more often if the app has more charts', () => {
+  function countRenderings(otherCharts: number): number {
+    const { app, redis, chart } = setUp();
+    const web = plain('Pod', { containers, volumes: [{ name: 'tls' }] })(chart, 'web');
+    redis.connect(web, { certificate, ...WAIT });
+    for (let index = 0; index < otherCharts; index++) new Chart(app, `other-${index}`);
+    const toJson = jest.spyOn(ApiObject.of(web), 'toJson');
+    app.synthYaml();
+    return toJson.mock.calls.length;
+  }
+  expect(countRenderings(20)).toBe(countRenderings(0));
+});
+
+test('a patch that is added after one synth is refused by each later one', () => {
+  const { app, redis, chart } = setUp();
+  const web = plain('Job', { template })(chart, 'web');
+  redis.connect(web);
+  app.synthYaml();
+  ApiObject.of(web).addJsonPatch(JsonPatch.replace('/spec/template/metadata/labels', shared));
+  expect(() => app.synthYaml()).toThrow('a JSON patch changed the pod label');
+  expect(() => app.synthYaml()).toThrow('a JSON patch changed the pod label');
+});
+
 test.each([
   { name: 'cdk8s-plus-27', library: kplus },
   { name: 'cdk8s-plus-34', library: newest as unknown as typeof kplus },
