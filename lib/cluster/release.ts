@@ -101,7 +101,7 @@ function checkAtomicSlotMigration(engine: Engine): void {
       'failover',
     got: engine.version,
     allowed: `valkey ${valkey} or newer, or redis ${redis} or newer`,
-    fix: `leave the engine out to use valkey ${IMAGES.valkey.tag}, or use Engine.redis('8.8.3')`,
+    fix: `leave the engine out to use valkey ${IMAGES.valkey.tag}, or use Engine.redis('8.8.4')`,
   });
 }
 

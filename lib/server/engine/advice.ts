@@ -42,7 +42,7 @@ function upgradeVersion(engine: Engine): string {
   const familyDefault =
     family === 'redis' ? Engine.redis(defaultVersion) : Engine.valkey(defaultVersion);
 
-  // Prefer a patch release of the same line, as long as that line is supported: 7.4.11 for Redis
+  // Prefer a patch release of the same line, as long as that line is supported: 7.4.12 for Redis
   // 7.4.2. The default line needs no such lookup, because the default version is its newest patch
   // release.
   const patchedVersion = missingSecurityPatch(engine);

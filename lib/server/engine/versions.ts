@@ -15,8 +15,8 @@
  *   February 2026, and 8.8 on 25 May. SECURITY.md in redis/redis lists 8.0 as unsupported since
  *   redis#14747, and omits 7.0. Valkey: valkey.io/topics/releases. Dates that these sources do not
  *   give are omitted.
- * - Security patches: the Redis releases of 18 September 2026
- *   (docker-library/official-images#22312), the Valkey releases of 18 November 2026
+ * - Security patches: the Redis releases of 26 October 2026 (a heap overflow in cluster Pub/Sub,
+ *   according to reports that quote the release notes), the Valkey releases of 18 November 2026
  *   (CVE-2026-130822), and Valkey 9.2.2 of 9 December 2026 (CVE-2026-125944).
  * - Redis 8.12 is assumed to have a new data format, so that no older line is considered able to
  *   read it.
@@ -83,8 +83,24 @@ export const NEWEST_REDIS_FORMAT_VALKEY_READS = 'REDIS0011';
  */
 export const LINES: readonly EngineLine[] = [
   { family: 'redis', major: 7, minor: 0, format: 'REDIS0010', support: 'ended' },
-  { family: 'redis', major: 7, minor: 2, format: 'REDIS0011', fixedIn: 16, support: '2029-12-01' },
-  { family: 'redis', major: 7, minor: 4, format: 'REDIS0012', fixedIn: 11, support: '2029-12-01' },
+  {
+    family: 'redis',
+    major: 7,
+    minor: 2,
+    format: 'REDIS0011',
+    fixedIn: 16,
+    securePatch: 17,
+    support: '2029-12-01',
+  },
+  {
+    family: 'redis',
+    major: 7,
+    minor: 4,
+    format: 'REDIS0012',
+    fixedIn: 11,
+    securePatch: 12,
+    support: '2029-12-01',
+  },
   { family: 'redis', major: 8, minor: 0, format: 'REDIS0012', support: 'ended' },
   {
     family: 'redis',
@@ -92,21 +108,29 @@ export const LINES: readonly EngineLine[] = [
     minor: 2,
     format: 'REDIS0012',
     fixedIn: 9,
-    securePatch: 10,
+    securePatch: 11,
     support: '2030-09-01',
   },
-  { family: 'redis', major: 8, minor: 4, format: 'REDIS0012', fixedIn: 6, support: '2026-08-10' },
+  {
+    family: 'redis',
+    major: 8,
+    minor: 4,
+    format: 'REDIS0012',
+    fixedIn: 6,
+    securePatch: 8,
+    support: '2026-08-10',
+  },
   {
     family: 'redis',
     major: 8,
     minor: 6,
     format: 'REDIS0013',
     fixedIn: 6,
-    securePatch: 7,
+    securePatch: 8,
     support: '2026-11-25',
   },
-  { family: 'redis', major: 8, minor: 8, format: 'REDIS0014', fixedIn: 2, securePatch: 3 },
-  { family: 'redis', major: 8, minor: 10, format: 'REDIS0015', fixedIn: 1, securePatch: 2 },
+  { family: 'redis', major: 8, minor: 8, format: 'REDIS0014', fixedIn: 2, securePatch: 4 },
+  { family: 'redis', major: 8, minor: 10, format: 'REDIS0015', fixedIn: 1, securePatch: 3 },
   { family: 'redis', major: 8, minor: 12, format: 'REDIS0016', fixedIn: 0 },
   {
     family: 'valkey',
@@ -196,7 +220,7 @@ export function securePatchLevel(line: EngineLine): number | undefined {
   return line.securePatch ?? line.fixedIn;
 }
 
-/** The full version with all known security fixes, for a line that has them: `8.2.10`. */
+/** The full version with all known security fixes, for a line that has them: `8.2.11`. */
 export function secureVersion(line: EngineLine): string {
   return `${formatLine(line)}.${securePatchLevel(line)}`;
 }

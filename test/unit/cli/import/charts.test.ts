@@ -136,14 +136,14 @@ describe("the engine reads the chart's data", () => {
   test('an old version of the chart gets the default engine, and 8.10 is not 8.1', () => {
     expect(imported('auth: {}', { chart: 'bitnami/redis@20.0.0' }).release.engine).toBeUndefined();
     expect(imported('image: { tag: 8.10 }', { chart: 'redis-ha' }).release.engine).toEqual({
-      redis: '8.10.2',
+      redis: '8.10.3',
     });
   });
 
   test.each([
     ['7.2.5-debian-12-r0', '7.2.5'],
-    ['"7.2"', '7.2.16'],
-    ['7-alpine', '7.4.11'],
+    ['"7.2"', '7.2.17'],
+    ['7-alpine', '7.4.12'],
   ])('the tag %s is written in full, as %s', (tag, redis) => {
     expect(imported(`image: { tag: ${tag} }`).release.engine).toEqual({ redis });
   });
