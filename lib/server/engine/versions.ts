@@ -18,8 +18,7 @@
  * - Security patches: the Redis releases of 26 October 2026 (a heap overflow in cluster Pub/Sub,
  *   according to reports that quote the release notes), the Valkey releases of 18 November 2026
  *   (CVE-2026-130822), and Valkey 9.2.2 of 9 December 2026 (CVE-2026-125944).
- * - Redis 8.12 is assumed to have a new data format, so that no older line is considered able to
- *   read it.
+ * - Redis 8.12's data format is the one that users report for its official image.
  */
 
 /** A parsed version. `patch` is undefined if the version has no patch level. */
@@ -131,7 +130,7 @@ export const LINES: readonly EngineLine[] = [
   },
   { family: 'redis', major: 8, minor: 8, format: 'REDIS0014', fixedIn: 2, securePatch: 4 },
   { family: 'redis', major: 8, minor: 10, format: 'REDIS0015', fixedIn: 1, securePatch: 3 },
-  { family: 'redis', major: 8, minor: 12, format: 'REDIS0016', fixedIn: 0 },
+  { family: 'redis', major: 8, minor: 12, format: 'REDIS0017', fixedIn: 0 },
   {
     family: 'valkey',
     major: 7,
