@@ -7,7 +7,7 @@ export const IMAGES = {
   valkey: { repository: 'docker.io/valkey/valkey', tag: '9.1.4' },
   exporter: { repository: 'docker.io/oliver006/redis_exporter', tag: 'v1.99.0' },
   haproxy: { repository: 'docker.io/library/haproxy', tag: '3.2.27' },
-  rclone: { repository: 'docker.io/rclone/rclone', tag: '1.76.1' },
+  rclone: { repository: 'docker.io/rclone/rclone', tag: '1.76.0' },
 } as const;
 
 /** The full reference of a default image, with its tag. */
