@@ -113,8 +113,10 @@ describe.each(ENGINES)('%s', (engine) => {
     });
   });
 
-  // At 64Mi, thousands of connections kill Redis 7.0, as the threat model says.
-  test.each([engine === 'redis-7.0' ? 128 : 64, 1024])('nor a full server at %dMi', (mebibytes) =>
+  // For Redis 7.0, docs/explanation/security.md promises only 1Gi: at 128Mi, thousands of
+  // connections can kill it.
+  const safeLimits = engine === 'redis-7.0' ? [1024] : [64, 1024];
+  test.each(safeLimits)('nor a full server at %dMi', (mebibytes) =>
     withFullServer(engine, mebibytes, async (release, send) => {
       await runAttacks(release, 'redis', mebibytes);
       await expect(send('SRANDMEMBER', 'set', -1_000_000)).rejects.toThrow();
