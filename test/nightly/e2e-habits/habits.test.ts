@@ -80,9 +80,18 @@ describe.each(COLUMNS)('$name:', ({ name, props, pods, grows, hasShards, usesHel
     return deploy(grows ? ONE_SERVER : props);
   }
 
-  /** A rollout waits this long after each new pod. */
-  const pace = (seconds: number) =>
-    kubectl(`patch sts/redis -p {"spec":{"minReadySeconds":${seconds}}}`);
+  /** A rollout leaves the pods below this ordinal alone. Each deploy resets it to 0. */
+  function setPartition(partition: number): Promise<string> {
+    const patch = { spec: { updateStrategy: { rollingUpdate: { partition } } } };
+    return kubectl(`patch sts/redis -p ${JSON.stringify(patch)}`);
+  }
+
+  const holdOldPod = () => setPartition(1);
+  const resumeGrowth = () => setPartition(0);
+
+  /** From Kubernetes 1.37 on, a rollout at once deletes outdated pods that are only just ready. */
+  const waitUntilAvailable = (count: number) =>
+    kubectl(`wait sts --all --for=jsonpath={.status.availableReplicas}=${count} --timeout=300s`);
 
   async function expectProblem(): Promise<void> {
     expect((await attempt('status')).code).not.toBe(0);
@@ -110,8 +119,8 @@ describe.each(COLUMNS)('$name:', ({ name, props, pods, grows, hasShards, usesHel
 
   async function beginGrowth(): Promise<void> {
     await deploy();
-    await pace(3600);
-    await expectCount('readyReplicas', 3);
+    await holdOldPod();
+    await waitUntilAvailable(3);
     expect(await release.field('pod/redis-0', '.spec.containers[*].name')).not.toMatch('sentinel');
   }
 
@@ -128,10 +137,11 @@ describe.each(COLUMNS)('$name:', ({ name, props, pods, grows, hasShards, usesHel
     step(habit, async () => {
       await (grows ? reinstallOneServer() : deploy());
       const loads = await startClients();
+      await waitUntilAvailable(grows ? 1 : pods);
       if (grows) await beginGrowth();
       for (const load of loads) await load.acknowledged(5);
       await act();
-      if (grows) await pace(10);
+      if (grows) await resumeGrowth();
       await expectNothingLost(habit, loads);
     });
   }
@@ -148,7 +158,7 @@ describe.each(COLUMNS)('$name:', ({ name, props, pods, grows, hasShards, usesHel
   });
 
   row('revert afterward', async () => {
-    await (grows ? pace(10) : change());
+    await (grows ? resumeGrowth() : change());
     await release.rolledOut();
     await revert();
     if (!grows) return;
@@ -170,6 +180,8 @@ describe.each(COLUMNS)('$name:', ({ name, props, pods, grows, hasShards, usesHel
   for (const count of pods === 1 ? [0] : [1, 0])
     row(`scale to ${count} and back`, async () => {
       await scale(count);
+      // Users have no partition, which would keep pod 0 at the old revision, or bring it back so.
+      if (grows) await resumeGrowth();
       await expectCount('replicas', count);
       await expectProblem();
       await scale(pods);
