@@ -28,6 +28,7 @@ import {
   releaseSelector,
 } from '../../release';
 import { readStatus, replacesPods } from '../../topology';
+import { findAvailabilityRisks } from './availability';
 import { findClientRisks, readClientRisks } from './client-risks';
 import { dryRun, dryRunOthers, filterUnapplied, readInstalled } from './cluster';
 import type { Manifests } from './manifest-file';
@@ -95,6 +96,7 @@ export async function diffCluster(
     const lockouts = await findLockoutRisks(kubectl, plan);
     const clientRisks = await readClientRisks(kubectl, plan.change, input);
     findings.push(...toFindings('warning', [...lockouts, ...clientRisks], plan));
+    findings.push(...findAvailabilityRisks(plan, before));
   }
   const unapplied = await filterUnapplied(kubectl, input.others);
   return { changes, applications, unapplied, findings };

@@ -98,7 +98,7 @@ function formatVerdict(plan: Plan, report: Report): string {
   if (plan.verdict === 'impossible') return formatObstacles(plan);
   const findings = report.findings.filter((finding) => !finding.plan || finding.plan === plan);
   return section(formatHeadline(plan.change.before.title, findings), [
-    ...describeCost(plan),
+    ...describeCost(plan, undefined, withoutDuplicates(listTexts(findings, 'dataRisk'))),
     item('Clients:  ', describeClients(plan, report)),
     ...formatLosses(findings),
     ...formatWarnings(findings, plan),

@@ -61,8 +61,13 @@ export const RESTART_SECONDS = 20;
  *
  * @param volumes what `apply` has learned from the StorageClass, which `diff` does not read. With
  *   `handovers`, it replaces the volumes, and the master changes that often.
+ * @param dataRisks those of the plan, and any that follow from the state of the cluster
  */
-export function describeCost(plan: Plan, volumes?: { readonly handovers?: number }): string[] {
+export function describeCost(
+  plan: Plan,
+  volumes?: { readonly handovers?: number },
+  dataRisks = listDataRisks(plan),
+): string[] {
   const handovers = volumes?.handovers;
   const mayReplaceVolumes = volumes === undefined && enlargesVolumes(plan.change);
   const condition = mayReplaceVolumes ? ', if the StorageClass can expand volumes' : '';
@@ -74,7 +79,7 @@ export function describeCost(plan: Plan, volumes?: { readonly handovers?: number
   return [
     `Downtime: ${describeDowntime(plan, handovers ?? keptMembers)}${condition}`,
     `Restarts: ${describeRestarts(plan, restartingGroups.length * keptMembers)}${condition}`,
-    `Data:     ${describeDataRisk(plan)}`,
+    `Data:     ${describeDataRisk(plan, dataRisks)}`,
   ];
 }
 
@@ -111,8 +116,7 @@ function describeRestarts(plan: Plan, memberCount: number): string {
   return [`${counted(memberCount, 'member')}, ${pace}`, ...others].join('; ');
 }
 
-function describeDataRisk(plan: Plan): string {
-  const risks = listDataRisks(plan);
+function describeDataRisk(plan: Plan, risks: readonly string[]): string {
   if (risks.length > 0) return risks.join('; ');
   return plan.verdict === 'steps' ? 'no risk, if the steps are followed' : 'no risk';
 }

@@ -319,6 +319,20 @@ describe('an interruption, and then another file:', () => {
     expect(output).toMatch(/Stop using the databases.*Stop using the commands/s);
   });
 
+  test('unavailable members speak against another update, but not against a rollback', async () => {
+    await install();
+    const previous = join(folder, 'previous.k8s.yaml');
+    await run(['synth', file, '--output', previous]);
+    await interrupt({ redisConfig: { hz: 20 } }, /^apply/);
+    cluster.tick();
+    const frozen = jest.spyOn(cluster, 'tick').mockImplementation();
+    Object.assign(cluster.find('StatefulSet', 'redis').status, { availableReplicas: 1 });
+    expect((await run(['diff', await rendered()])).code).toBe(2);
+    expect((await run(['diff', previous])).code).toBe(0);
+    frozen.mockRestore();
+    await succeed();
+  });
+
   test('an abandoned scale-down gets its min-replicas-to-write back', async () => {
     await install({ members: 5 });
     await interrupt({}, /redis-2 .*min-replicas-to-write/);

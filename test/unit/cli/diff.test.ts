@@ -438,6 +438,46 @@ describe('with the cluster', () => {
     );
   });
 
+  describe('with unavailable members', () => {
+    const RESTART = 'redisConfig: { hz: 20 }';
+    const EMPTY_DIR = 'storage: { emptyDir: {} }';
+    const render = (text: string) => manifests(`${files++}`, `namespace: shop\n${text}`);
+
+    /** All members are ready, but only `available[n]` of StatefulSet n for long enough. */
+    function diffWith(available: number[], edit: string, base = '') {
+      const objects = readObjects(render(base));
+      for (const [index, set] of objects.filter(isSet).entries())
+        Object.assign(set, { status: { readyReplicas: 3, availableReplicas: available[index] } });
+      cluster(objects, {
+        '^get statefulsets(?!.*--selector)': JSON.stringify({ items: objects.filter(isSet) }),
+        '^get (?!statefulsets|--ignore)': forbidden('list', 'pods'),
+      });
+      return run(['diff', render(`${base}\n${edit}`)]);
+    }
+
+    test.each([
+      { available: [0], edit: RESTART, code: 2 },
+      { available: [1], edit: RESTART, code: 2 },
+      { available: [2], edit: RESTART, code: 0 },
+      { available: [0], edit: 'verification: {}', code: 0 },
+      { available: [1, 1, 1], edit: RESTART, base: 'kind: RedisCluster', code: 0 },
+      { available: [2, 2, 0], edit: RESTART, base: 'kind: RedisCluster', code: 2 },
+    ])(
+      '$available available and $edit exit with $code',
+      async ({ available, edit, base, code }) => {
+        const result = await diffWith(available, edit, base);
+        expect(result).toEqual({ code, output: expect.any(String) });
+        expect(/^.* is enough/.test(result.output ?? '')).toBe(code === 0);
+      },
+    );
+
+    test.each(['', EMPTY_DIR])('only data that is not durable is at risk (%j)', async (base) => {
+      const { output } = await diffWith([0], RESTART, base);
+      expect(output?.includes('emptyDir')).toBe(base === EMPTY_DIR);
+      expect(output?.includes('no risk')).toBe(base !== EMPTY_DIR);
+    });
+  });
+
   test('the steps install a second release, also over the Service of a chart', async () => {
     const both = manifests('both', 'namespace: shop\n---\nname: cache\nnamespace: shop');
     const listApplies = async (...foreign: Fixture[]) => {
