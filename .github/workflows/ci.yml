@@ -56,4 +56,4 @@ jobs:
   jobs:
     name: Integration and e2e
     uses: ./.github/workflows/jobs.yml
-    with: { schedule: commit }
+    with: { schedule: commit, kubernetes: '1.37' }

@@ -9,6 +9,14 @@ on:
         description: commit or nightly
         type: string
         required: true
+      kubernetes:
+        description: the version of the cluster, 1.29 or 1.37
+        type: string
+        required: true
+      only:
+        description: runs only the folders whose path starts with this
+        type: string
+        default: test/
 
 permissions:
   contents: read
@@ -32,10 +40,12 @@ jobs:
         with: { persist-credentials: false }
       - id: list
         run: |
-          folders=$(tools/testing/jobs.sh list "$SCHEDULE" |
+          folders=$(tools/testing/jobs.sh list "$SCHEDULE" | grep "^$ONLY" |
             jq --compact-output --raw-input --null-input \
               '[inputs | capture("(?<folder>[^ ]+) +(?<needs>[^ ]+)")]')
           echo "folders=$folders" >> "$GITHUB_OUTPUT"
+        env:
+          ONLY: ${{ inputs.only }}
 
   test:
     name: ${{ matrix.folder }}
@@ -69,12 +79,31 @@ jobs:
             redis:{7.0,8.0,8.2,8.6} valkey/valkey:{8.1,9.1} haproxy:3.2)
           echo "TEST_ENGINES=$engines" >> "$GITHUB_ENV"
           echo "TEST_HAPROXY=$RUNNER_TEMP/engines/haproxy-3.2/bin/haproxy" >> "$GITHUB_ENV"
-      - name: Create the cluster
+      # A node image is only sure to work with the kind release whose notes list its digest.
+      - name: Create a cluster of Kubernetes ${{ inputs.kubernetes }}
         if: matrix.needs == 'cluster'
         run: |
-          go install sigs.k8s.io/kind@v0.33.0
-          tools/testing/kind.sh up
+          case $KUBERNETES in
+            1.29)
+              kind=v0.27.0
+              node=v1.29.14@sha256:8703bd94ee24e51b778d5556ae310c6c0fa67d761fae6379c8e0bb480e6fea29
+              ;;
+            1.37)
+              kind=v0.33.0
+              node=v1.37.0@sha256:a1ed56cfb0e7b93589bdf97c8cd566405a265939e3620fc4f5de89adff580ae5
+              ;;
+            *) echo "no node image for Kubernetes $KUBERNETES" >&2 && exit 1 ;;
+          esac
+          # The runner has its own kind and kubectl, so ours go in the first folder of PATH.
+          programs=$RUNNER_TEMP/programs/bin
+          go install "sigs.k8s.io/kind@$kind"
+          sudo cp "$(go env GOPATH)/bin/kind" "$programs"
+          tools/testing/kind.sh up "kindest/node:$node"
+          # kubectl supports only servers within one minor version of its own.
+          sudo docker cp --follow-link redis-ha-control-plane:/usr/bin/kubectl "$programs/kubectl"
           echo 'CLUSTER_EXEC=tools/testing/kind.sh run' >> "$GITHUB_ENV"
+        env:
+          KUBERNETES: ${{ inputs.kubernetes }}
       # As root, for namespaces. The values files of other projects are not in this repository.
       - name: Run the tests
         run: sudo -E env "PATH=$PATH" tools/testing/jobs.sh run "$FOLDER"

@@ -13,4 +13,14 @@ jobs:
   nightly:
     name: Nightly
     uses: ./.github/workflows/jobs.yml
-    with: { schedule: nightly }
+    with: { schedule: nightly, kubernetes: '1.37' }
+
+  # The oldest and the newest version that we test. They roll a StatefulSet by different rules.
+  versions:
+    name: Kubernetes ${{ matrix.kubernetes }}
+    strategy:
+      fail-fast: false
+      matrix:
+        kubernetes: ['1.29', '1.37']
+    uses: ./.github/workflows/jobs.yml
+    with: { schedule: commit, only: test/e2e, kubernetes: '${{ matrix.kubernetes }}' }

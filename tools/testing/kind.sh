@@ -2,12 +2,13 @@
 # kind.sh: a cluster for the cluster tier on this machine, of one control plane and three workers,
 # made by kind.
 #
-#   tools/testing/kind.sh up           creates it, and pulls the images onto its nodes
+#   tools/testing/kind.sh up [IMAGE]   creates it, and pulls the images onto its nodes
 #   tools/testing/kind.sh run COMMAND  runs a command in the cluster's network, with TEST_KUBECONFIG
 #   tools/testing/kind.sh cut NODE     disconnects a node from the network
 #   tools/testing/kind.sh join NODE    reconnects it
 #   tools/testing/kind.sh down
 #
+# IMAGE is a kindest/node image, which sets the version of Kubernetes. The default is kind's own.
 # It needs Linux, docker, kind, kubectl, a build, and root or sudo.
 set -euo pipefail
 name=redis-ha
@@ -18,10 +19,10 @@ as_root() {
 }
 
 up() {
-  local images node pulls=()
+  local node_image=$1 images node pulls=()
   images=$(cd "$(dirname "$self")" && npx tsx images.ts)
   images="$images $(grep /library/redis: <<< "$images")-alpine"
-  kind create cluster --name "$name" --wait 5m --config=- << 'YAML'
+  kind create cluster --name "$name" --image "$node_image" --wait 5m --config=- << 'YAML'
 kind: Cluster
 apiVersion: kind.x-k8s.io/v1alpha4
 nodes:
@@ -78,7 +79,7 @@ link() {
 on_this_machine() { as_root nsenter "--net=${KIND_MACHINE:-/proc/$$/ns/net}" "$@"; }
 
 case ${1:-} in
-  up) up ;;
+  up) up "${2:-}" ;;
   run) shift && run "$@" ;;
   cut) link "$2" down ;;
   join) link "$2" up ;;
