@@ -208,7 +208,8 @@ const dataLossError = (cause: string) =>
   );
 
 /** Checks that a copy of the data outlives the pods that this change stops. */
-async function checkDataSurvives({ context, pods, claims }: Group, change: Change): Promise<void> {
+async function checkDataSurvives(group: Group, change: Change): Promise<void> {
+  const { context, claims } = group;
   const { before, after } = change;
   if (stopsAll(change)) {
     const terminating = claims.find(({ metadata }) => metadata.deletionTimestamp);
@@ -217,15 +218,23 @@ async function checkDataSurvives({ context, pods, claims }: Group, change: Chang
   }
   if (before.members === 1 || !replacesPods(change)) return;
 
-  // The rollout replaces the last member first, even if no other member is up. A replica that has
-  // lost its master is not ready, but is treated as up, because it still has the data.
-  const lastMember = after.memberNames.at(-1);
-  const podsUp = pods.filter((pod) => isReady(pod) || hasStartedServer(pod));
-  const isOnlyLastUp = podsUp.length === 1 && podsUp[0].metadata.name === lastMember;
-  if (!isOnlyLastUp) return;
-  if (!before.isDurable)
-    throw dataLossError(`only ${lastMember} is up, and its data does not outlive its pod`);
+  const reason = findLastCopyAtRisk(group, after.memberNames.at(-1));
+  if (reason === undefined) return;
+  if (!before.isDurable) throw dataLossError(`${reason}, and data does not outlive its pod`);
   return checkSnapshots(context, change);
+}
+
+/** Why a rollout could begin by stopping every member that has the data. */
+function findLastCopyAtRisk({ set, pods }: Group, lastMember?: string): string | undefined {
+  // A replica that has lost its master is not ready, but it still has the data.
+  const podsUp = pods.filter((pod) => isReady(pod) || hasStartedServer(pod));
+  if (podsUp.length === 0) return undefined;
+  // Before Kubernetes 1.37, the last member goes first, even if no other member is up.
+  if (podsUp.every((pod) => pod.metadata.name === lastMember)) return `only ${lastMember} is up`;
+  // From 1.37 on, all unready pods go at once. One of an earlier revision awaits a rollback.
+  const goesAtOnce = (pod: Pod) =>
+    !isReady(pod) && podRevision(pod) === set?.status?.updateRevision;
+  return podsUp.every(goesAtOnce) ? 'no member is ready' : undefined;
 }
 
 /** Checks that the members can save their data, when it is about to exist only on their volumes. */

@@ -751,6 +751,16 @@ describe('stops with its reason, before it changes anything:', () => {
       { redisConfig: { ...CACHE.redisConfig, hz: 20 } },
     ],
     [
+      /no member is ready/,
+      async () => {
+        await install(CACHE);
+        const containerStatuses = [{ name: 'redis', started: true }];
+        for (const pod of cluster.all('Pod'))
+          Object.assign(pod.status, { conditions: [], containerStatuses });
+      },
+      { redisConfig: { ...CACHE.redisConfig, hz: 20 } },
+    ],
+    [
       /redis-1 cannot save/,
       () => install(SNAPSHOTS).then(() => Object.assign(cluster, { fullPod: 'redis-1' })),
       { ...SNAPSHOTS, ...USERS },
