@@ -23,4 +23,4 @@ annotations:
     - name: haproxy
       image: docker.io/library/haproxy:3.2.27
     - name: rclone
-      image: docker.io/rclone/rclone:1.76.1
+      image: docker.io/rclone/rclone:1.76.0

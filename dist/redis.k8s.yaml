@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-4bbf4ffe
+  name: redis-config-5c714996
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -38,7 +38,7 @@ data:
     MOVE THE MASTER by deleting its pod. SENTINEL FAILOVER by hand can lose writes.
     As it stops, it logs "took the shortcut" (~0.2 s), or why it left the failover to Sentinel (~1 s).
     A PVC'S DISK GONE FOR GOOD? Give its pod a new one: kubectl delete pvc/data-NAME-N pod/NAME-N
-    CHANGE A PASSWORD, if there is one, with all pods Ready. For its KEY in the Secret:
+    CHANGE A PASSWORD, if there is one, with all pods Ready for 10 s. For its KEY in the Secret:
     1. Add NEW as KEY-other. 2. Swap the two values. 3. Move clients, remove KEY-other.
     After EACH step: kubectl rollout restart sts/NAME && kubectl rollout status sts/NAME
     CLIENTS ask all Sentinels NAME-N:26379 for MASTER_NAME (release.env). NAME:6379 is often a replica.
@@ -897,12 +897,14 @@ data:
   sentinel.sh: |
     #!/bin/sh
     # Called by: Kubernetes, as the command of the container "sentinel".
+    # Usage:     sentinel.sh [ENTRYPOINT]   the container's command, if that is another script
     # Changes:   rewrites Sentinel's file on the volume, keeping the last master and the epochs. Like
     #            any Sentinel's file, it contains the password. Runs Sentinel and the
     #            SENTINEL_HELPERS of release.env, and stays PID 1 to hold SIGTERM back: see
-    #            exit_after_failover.
+    #            exit_after_failover. A SHUTDOWN restarts Sentinel; a crash ends the container.
     . /etc/redis/startup.sh
 
+    ENTRYPOINT=${1:-$0}
     NEW_CONF=/run/redis/sentinel.conf
 
     # Recreated Services have new addresses. The comment "# members", which Sentinel preserves when it
@@ -967,8 +969,33 @@ data:
       exit 0
     }
 
+    # kill_tree PID: kills a process and its descendants.
+    kill_tree() {
+      local child
+      kill -STOP "$1" 2> /dev/null || return # so that it starts no more of them
+      for child in $(list_children "$1"); do
+        kill_tree "$child"
+      done
+      kill -KILL "$1"
+    }
+
+    list_children() {
+      grep -lsx "PPid:.$1" /proc/[0-9]*/status | cut -d / -f 3
+    }
+
+    # A container that restarts makes its pod unready, and from Kubernetes 1.37 on, a rollout deletes
+    # all such pods at once. The helpers start over too, because they set up and trust one Sentinel.
+    restart_in_place() {
+      local pid
+      log 'Sentinel was shut down; starting over'
+      for pid in $helper_pids; do
+        kill_tree "$pid"
+      done
+      exec sh "$ENTRYPOINT"
+    }
+
     main() {
-      conf="$SAVED_CONF"
+      conf="$SAVED_CONF" helper_pids=''
       prepare_container /data/sentinel
       check_volume
       master=$(initial_master)
@@ -981,10 +1008,12 @@ data:
       log "starting Sentinel; the master is $master"
       trap exit_after_failover TERM
       for helper in $SENTINEL_HELPERS; do
-        sh "/etc/redis/$helper" &
+        sh "/etc/redis/$helper" 9>&- &
+        helper_pids="$helper_pids $!"
       done
-      "$SERVER" "$conf" --sentinel &
-      wait $!
+      "$SERVER" "$conf" --sentinel 9>&- & # step-down.sh may outlive it, and must not keep the lock
+      wait $! || exit
+      restart_in_place
     }
 
     main
@@ -2109,7 +2138,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-4bbf4ffe
+            name: redis-config-5c714996
           name: config
         - emptyDir:
             medium: Memory

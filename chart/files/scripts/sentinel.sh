@@ -1,11 +1,13 @@
 #!/bin/sh
 # Called by: Kubernetes, as the command of the container "sentinel".
+# Usage:     sentinel.sh [ENTRYPOINT]   the container's command, if that is another script
 # Changes:   rewrites Sentinel's file on the volume, keeping the last master and the epochs. Like
 #            any Sentinel's file, it contains the password. Runs Sentinel and the
 #            SENTINEL_HELPERS of release.env, and stays PID 1 to hold SIGTERM back: see
-#            exit_after_failover.
+#            exit_after_failover. A SHUTDOWN restarts Sentinel; a crash ends the container.
 . /etc/redis/startup.sh
 
+ENTRYPOINT=${1:-$0}
 NEW_CONF=/run/redis/sentinel.conf
 
 # Recreated Services have new addresses. The comment "# members", which Sentinel preserves when it
@@ -70,8 +72,33 @@ exit_after_failover() {
   exit 0
 }
 
+# kill_tree PID: kills a process and its descendants.
+kill_tree() {
+  local child
+  kill -STOP "$1" 2> /dev/null || return # so that it starts no more of them
+  for child in $(list_children "$1"); do
+    kill_tree "$child"
+  done
+  kill -KILL "$1"
+}
+
+list_children() {
+  grep -lsx "PPid:.$1" /proc/[0-9]*/status | cut -d / -f 3
+}
+
+# A container that restarts makes its pod unready, and from Kubernetes 1.37 on, a rollout deletes
+# all such pods at once. The helpers start over too, because they set up and trust one Sentinel.
+restart_in_place() {
+  local pid
+  log 'Sentinel was shut down; starting over'
+  for pid in $helper_pids; do
+    kill_tree "$pid"
+  done
+  exec sh "$ENTRYPOINT"
+}
+
 main() {
-  conf="$SAVED_CONF"
+  conf="$SAVED_CONF" helper_pids=''
   prepare_container /data/sentinel
   check_volume
   master=$(initial_master)
@@ -84,10 +111,12 @@ main() {
   log "starting Sentinel; the master is $master"
   trap exit_after_failover TERM
   for helper in $SENTINEL_HELPERS; do
-    sh "/etc/redis/$helper" &
+    sh "/etc/redis/$helper" 9>&- &
+    helper_pids="$helper_pids $!"
   done
-  "$SERVER" "$conf" --sentinel &
-  wait $!
+  "$SERVER" "$conf" --sentinel 9>&- & # step-down.sh may outlive it, and must not keep the lock
+  wait $! || exit
+  restart_in_place
 }
 
 main

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
-# Changes:   when the certificate is renewed, has Redis reload it and restarts Sentinel's container,
-#            because Sentinel reads a certificate only at its start.
+# Changes:   when the certificate is renewed, has Redis reload it and shuts down Sentinel, which
+#            reads a certificate only at its start. sentinel.sh restarts it in the same container.
 . /etc/redis/library.sh
 
 checksum() {
@@ -16,7 +16,7 @@ reload_redis() {
 
 at_start=$(checksum)
 
-# The certificate may have been renewed while this container was down.
+# The certificate may have been renewed while this script was not running.
 until reload_redis; do
   sleep "$IDLE_SECONDS"
 done
@@ -25,7 +25,7 @@ until [ "$(checksum)" != "$at_start" ] && reload_redis; do
   sleep "$IDLE_SECONDS"
 done
 log 'Redis has loaded the renewed certificate; restarting Sentinel'
-while true; do # ends with the container
+while true; do # until sentinel.sh kills this script
   redis "$LOCALHOST" -p 26379 SHUTDOWN
   sleep "$IDLE_SECONDS"
 done
