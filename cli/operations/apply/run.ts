@@ -209,7 +209,7 @@ async function runTasks(
   } catch (error) {
     if (!(error instanceof StuckError)) throw error;
     throw new CommandError(
-      `${error.message}\n${wayBack}\nTo continue, fix the cause and run this command again.`,
+      `${error.message}\nOnce the cause is fixed, you can run this command again.\n${wayBack}`,
     );
   }
 }

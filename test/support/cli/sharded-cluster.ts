@@ -119,11 +119,11 @@ master_repl_offset:100\nused_memory:10\nmaxmemory:100\ndb0:keys=${self.keys},exp
       fake.add('StatefulSet', name, statefulSet('shop', { replicas: 2 }, descriptor));
     }
     fake.add('Service', 'redis', { spec: {} });
-    for (const { name, address, node, heldBack } of this.members) {
+    for (const { name, address, node } of this.members) {
       fake.add('Service', name, { spec: { clusterIP: address } });
       fake.add('Pod', name, {
         spec: { nodeName: node, containers: [{ name: 'redis' }] },
-        status: status(!heldBack, 'redis'),
+        status: status(true, 'redis'),
       });
     }
     const metadata = { labels: { 'app.kubernetes.io/component': 'manager' } };

@@ -119,7 +119,8 @@ export abstract class TestRelease<Props = object> {
   async deletePods(pods: readonly string[], ...options: string[]): Promise<void> {
     await this.kubectl(['delete', 'pod', ...pods, ...options]);
     const names = pods.map((pod) => `pod/${pod}`);
-    await this.kubectl(['wait', '--for=create', ...names, '--timeout=300s']);
+    // Not `wait --for=create`, which needs kubectl 1.31.
+    await until('the new pods', 300, () => this.kubectl(['get', ...names]), undefined, 500);
     await this.kubectl(['wait', '--for=condition=Ready', ...names, '--timeout=300s']);
   }
 

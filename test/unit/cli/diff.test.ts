@@ -233,7 +233,7 @@ test.each<[string, object, object?]>([
   [
     'pause.*3 members.*no risk',
     { engine: Engine.redis('8.2.11') },
-    { engine: Engine.redis('8.2.10') },
+    { engine: Engine.redis('8.2.12') },
   ],
   [ROLLS, { labels: { team: 'shop' } }],
   [ROLLS, { metrics: { enabled: false } }],

@@ -101,7 +101,7 @@ test('shows a user who gets all keys', () => {
 });
 
 test('a patch version changes at most 10 lines, none in the proxy or the application', () => {
-  const [before, after] = ['8.2.10', '8.2.11'].map((version) =>
+  const [before, after] = ['8.2.11', '8.2.12'].map((version) =>
     review({ engine: Engine.redis(version), proxy: {} }, { style: EnvStyle.HOST }),
   );
   expect(listChangedLines(before, after).length).toBeLessThanOrEqual(10);

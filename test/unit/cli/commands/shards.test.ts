@@ -66,6 +66,11 @@ SHARD  SLOTS  KEYS  MEMORY         MASTER          NODE  REPLICAS        LAG
     expect(slotsToMove).toBe(shards[10].slots);
   });
 
+  it('does not call a shard healthy while a restore holds back its master', async () => {
+    new ShardedCluster().member(1, 0).heldBack = true;
+    expect((await readStatus()).unhealthy).toContain('redis-shard1-0');
+  });
+
   it('shows a move as unfinished work, not as a problem', async () => {
     growing();
     expect(await readStatus()).toMatchObject({ problems: [], slotsToMove: 4096, code: 2 });

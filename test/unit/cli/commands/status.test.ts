@@ -564,7 +564,7 @@ test.each<[string, Faults, object]>([
       first: { '^logs redis-1': "1:M 26 Dec 2026 08:00:00.000 # Can't handle RDB\u001b\n" },
     },
     {
-      what: 'the update is stuck at redis-1: CrashLoopBackOff',
+      what: expect.stringMatching(/stuck at redis-1: CrashLoopBackOff. Roll back now/),
       logTail: ["Can't handle RDB\\u001b"],
     },
   ],
