@@ -11,7 +11,10 @@ import { findCode } from '../../support/markdown';
 const fromGuide = (words: string) =>
   findCode('docs/how-to/bring-your-own-certificates.md', 'sh', words);
 
-describe.each(['emptyDir', 'persistentVolumeClaim'])('on %s', (storage) => {
+describe.each([
+  ['emptyDir', { emptyDir: {} }],
+  ['PVCs', { persistentVolumeClaim: { size: '8Gi' } }],
+])('on %s', (volumes, storage) => {
   const { release, folder, edit, command, step } = cliSession();
   const paste = (script: string) =>
     shell(folder, script.replaceAll('-n shop', `-n ${release.namespace}`));
@@ -28,7 +31,7 @@ describe.each(['emptyDir', 'persistentVolumeClaim'])('on %s', (storage) => {
     await load.steady({ deadlineMilliseconds: 120_000 });
     await release.settled();
     const report = await load.finish();
-    process.stderr.write(`figure: ${describeReport(`${name}, on ${storage}`, report)}\n`);
+    process.stderr.write(`figure: ${describeReport(`${name}, on ${volumes}`, report)}\n`);
     expect(report.lost).toBe(0);
     expect(outages).toEqual({ mostOut: 1, restarted: [] });
   }
@@ -41,7 +44,7 @@ describe.each(['emptyDir', 'persistentVolumeClaim'])('on %s', (storage) => {
   step('"Rotate the CA" stops one member at a time, right after the install', async () => {
     await paste(fromGuide('cat > extensions'));
     await release.kubectl('create secret generic redis --from-literal=redis-password=first');
-    const file = edit({ tls: { fromSecret: 'redis-tls' }, storage: { [storage]: {} } });
+    const file = edit({ tls: { fromSecret: 'redis-tls' }, storage });
     await paste(`node ${PROGRAM} synth ${file} | kubectl -n shop apply -f -`);
     await release.rolledOut();
     await trust('ca.crt');
