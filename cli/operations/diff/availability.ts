@@ -20,7 +20,9 @@ export function findAvailabilityRisks(plan: Plan, installed: readonly KubeObject
   return rolling.flatMap(({ before }): Finding[] => {
     const live = pairObjects(liveSets, [before.statefulSet]).at(0)?.before;
     const unavailable = live ? countUnavailable(live) : 0;
-    if (unavailable < 2) return [];
+    // One server rolls only when it grows, and must then stay until the new members have its data.
+    const mayBeUnavailable = before.members === 1 ? 0 : 1;
+    if (unavailable <= mayBeUnavailable) return [];
     const warning: Finding = { kind: 'warning', plan, text: describeRisk(before, unavailable) };
     if (before.isDurable) return [warning];
     const storage = before.claimTemplate ? 'without persistence' : 'on emptyDir';
@@ -35,6 +37,6 @@ function countUnavailable({ spec: { replicas = 1 }, status }: StatefulSet): numb
 }
 
 const describeRisk = ({ group, replicas }: RenderedRelease, unavailable: number) =>
-  `${unavailable} of the ${replicas} members of ${group} are unready, or only just ready. From ` +
-  'Kubernetes 1.37 on, this change restarts them all at once. Wait until they are available, and ' +
+  `${group} has members that are unready, or only just ready (${unavailable} of ${replicas}). From ` +
+  'Kubernetes 1.37 on, this change restarts those at once. Wait until they are available, and ' +
   'run diff again. If they need this change to recover, as with a rollback, apply it now.';

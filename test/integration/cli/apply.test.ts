@@ -53,7 +53,6 @@ describe('from Kubernetes 1.37 on, a rollout deletes all pods that are only just
   test.each([
     ['an install', async () => {}],
     ['an update', () => succeed(TUNED)],
-    ['replacing the volumes', () => succeed(DOUBLED)],
     ['a password rotation', () => run(['rotate-password', '--yes'])],
   ])('so %s ends when they are available', async (_, command) => {
     await install();

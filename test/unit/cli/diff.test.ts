@@ -444,8 +444,8 @@ describe('with the cluster', () => {
     const render = (text: string) => manifests(`${files++}`, `namespace: shop\n${text}`);
 
     /** All members are ready, but only `available[n]` of StatefulSet n for long enough. */
-    function diffWith(available: number[], edit: string, base = '') {
-      const objects = readObjects(render(base));
+    function diffWith(available: number[], edit: string, base = '', installed = base) {
+      const objects = readObjects(render(installed));
       for (const [index, set] of objects.filter(isSet).entries())
         Object.assign(set, { status: { readyReplicas: 3, availableReplicas: available[index] } });
       cluster(objects, {
@@ -470,6 +470,15 @@ describe('with the cluster', () => {
         expect(/^.* is enough/.test(result.output ?? '')).toBe(code === 0);
       },
     );
+
+    test.each([
+      { available: 0, edit: 'proxy: {}', warns: true },
+      { available: 1, edit: 'proxy: {}', warns: false },
+      { available: 0, edit: `members: 1\n${RESTART}`, warns: false },
+    ])('one server must be available to grow: %j', async ({ available, edit, warns }) => {
+      const { output } = await diffWith([available], edit, '', 'members: 1');
+      expect(output?.includes('1.37')).toBe(warns);
+    });
 
     test.each(['', EMPTY_DIR])('only data that is not durable is at risk (%j)', async (base) => {
       const { output } = await diffWith([0], RESTART, base);
