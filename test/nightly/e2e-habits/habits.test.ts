@@ -210,7 +210,9 @@ describe.each(COLUMNS)('$name:', ({ name, props, pods, grows, hasShards, usesHel
     await deploy();
     if (pods === 1) return;
     await expectProblem();
+    await kubectl('delete sts -l cdk8s-redis-ha/release=redis --cascade=orphan');
     await kubectl('delete pod -l cdk8s-redis-ha/release=redis');
+    await deploy();
   });
 
   if (hasShards)
