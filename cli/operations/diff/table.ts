@@ -150,7 +150,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     reason:
       'If the first new pod cannot be scheduled or does not start, the rollout stops there. ' +
       'Revert the change right away: from Kubernetes 1.37 on, it spreads to any other member ' +
-      'whose container restarts. With `members: 1`, Redis is down meanwhile.',
+      'that becomes unready. With `members: 1`, Redis is down meanwhile.',
   },
   {
     id: 'objects',

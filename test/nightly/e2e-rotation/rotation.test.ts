@@ -41,6 +41,13 @@ describe.each([
     return expectOneOutAtATime(`step ${number} of "Rotate the CA"`, () => paste(script));
   }
 
+  async function expectRefusal(files: string): Promise<void> {
+    const readVersion = () => release.field('secret/redis-tls', '.metadata.resourceVersion');
+    const version = await readVersion();
+    await expect(paste(`${fromGuide('certificates() {')}certificates ${files}`)).rejects.toThrow();
+    expect(await readVersion()).toBe(version);
+  }
+
   step('"Rotate the CA" stops one member at a time, right after the install', async () => {
     await paste(fromGuide('cat > extensions'));
     await release.kubectl('create secret generic redis --from-literal=redis-password=first');
@@ -50,6 +57,9 @@ describe.each([
     await trust('ca.crt');
     await followStep(1, '> both-ca.crt');
     await trust('both-ca.crt');
+    await expectRefusal('tls.crt ca.key both-ca.crt'); // the wrong key
+    await expectRefusal('new-ca.crt new-ca.key ca.crt'); // the wrong CA
+    await expectRefusal('new-ca.crt new-ca.key new-ca.crt'); // as step 3 without step 2
     await followStep(2, '-out new-tls.crt');
     await trust('new-ca.crt');
     await followStep(3, 'mv new-ca.key');
