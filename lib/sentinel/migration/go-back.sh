@@ -96,6 +96,16 @@ detach_member() {
     redis "$1" > /dev/null
 }
 
+# address_to_follow SOURCE: as at a member's start, and as take-over.sh expects. Without Sentinels
+# that is the configured host, which may be a name that outlasts the server's IP address.
+address_to_follow() {
+  if [ -z "$SOURCE_MASTER_NAME" ]; then
+    source_address
+  else
+    echo "$1"
+  fi
+}
+
 main() {
   local source sentinels reason
   is_master "$(redis_info "$LOCALHOST")" || refuse "$POD_NAME is not the master"
@@ -118,7 +128,7 @@ main() {
   fi
 
   in_parallel "$sentinels" redirect_back "$source" &
-  in_parallel "$MEMBERS" detach_member "$source"
+  in_parallel "$MEMBERS" detach_member "$(address_to_follow "$source")"
   ask_source $source CONFIG SET replica-priority 100 > /dev/null
   wait
   disconnect_clients "$SELF 6379"

@@ -298,6 +298,18 @@ describe('migration:', () => {
       'one of our Sentinels stays active': when('peer:26379 SENTINEL REMOVE', null),
       'it cannot list the old Sentinels': when('self CLIENT LIST', null),
     });
+
+  // Otherwise, a second takeover says "redis-0 is not in sync with source 6379".
+  stage(filesWith({ migration: { from } }), 'go-back.sh', {
+    replies: {
+      'self CLIENT LIST': 'id=1 addr=self:1',
+      'self INFO': handsOver('self', masterOf('10.0.0.9')),
+      '* INFO': replica(HELD_BACK),
+    },
+  }).does("returns to the source's host name", [
+    'self FAILOVER TO 10.0.0.9',
+    'peer REPLICAOF source 6379',
+  ]);
 });
 
 describe('adopt:', () => {
