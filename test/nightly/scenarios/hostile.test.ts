@@ -20,13 +20,19 @@ interface Attack {
 }
 
 /** Before the login, a command may have ten arguments of 16 kB, or one line of 64 kB. */
-const WITHOUT_LOGIN: Record<string, Attack> = {
+const FLOODS: Record<string, Attack> = {
   'unfinished commands': {
     connections: 9000,
     first: `*10\r\n${bulk('x'.repeat(16_000)).repeat(9)}`,
   },
   'unfinished lines': { connections: 9000, first: 'x'.repeat(60_000) },
   'idle connections': { connections: 11_000, first: '' },
+};
+
+/** The limits in MiB for which docs/explanation/security.md promises that a flood does no harm. */
+const SURVIVES_FLOODS = { redis: 1024, sentinel: 256 };
+
+const WITHOUT_LOGIN: Record<string, Attack> = {
   'unread errors': { connections: 20, first: '', rest: ['PING\r\n'.repeat(10_000), 2] },
 };
 
@@ -71,7 +77,9 @@ const PATIENT = { connectTimeout: 60_000, commandTimeout: 60_000 };
 
 async function runAttacks(release: LocalRelease, victim: keyof typeof PORTS, mebibytes: number) {
   const container = release.pod(0).container(victim);
-  for (const [name, each] of Object.entries({ ...WITHOUT_LOGIN, ...withLogin(mebibytes) })) {
+  const floods = mebibytes >= SURVIVES_FLOODS[victim] ? FLOODS : {};
+  const attacks = { ...floods, ...WITHOUT_LOGIN, ...withLogin(mebibytes) };
+  for (const [name, each] of Object.entries(attacks)) {
     const close = await attack(release.network.address(0), PORTS[victim], each);
     close();
     expect({ name, restarts: container.restarts }).toEqual({ name, restarts: 0 });
@@ -105,7 +113,7 @@ function withFullServer(
 }
 
 describe.each(ENGINES)('%s', (engine) => {
-  test.each([64, 1024])('clients do not kill a Sentinel at %dMi', (mebibytes) => {
+  test.each([64, 256, 1024])('clients do not kill a Sentinel at %dMi', (mebibytes) => {
     const resources = { sentinel: { memoryLimit: `${mebibytes}Mi` } };
     return withMemoryLimits(engine, { redis: { resources } }, async (release) => {
       await runAttacks(release, 'sentinel', mebibytes);
@@ -113,10 +121,7 @@ describe.each(ENGINES)('%s', (engine) => {
     });
   });
 
-  // For Redis 7.0, docs/explanation/security.md promises only 1Gi: at 128Mi, thousands of
-  // connections can kill it.
-  const safeLimits = engine === 'redis-7.0' ? [1024] : [64, 1024];
-  test.each(safeLimits)('nor a full server at %dMi', (mebibytes) =>
+  test.each([engine === 'redis-7.0' ? 128 : 64, 1024])('nor a full server at %dMi', (mebibytes) =>
     withFullServer(engine, mebibytes, async (release, send) => {
       await runAttacks(release, 'redis', mebibytes);
       await expect(send('SRANDMEMBER', 'set', -1_000_000)).rejects.toThrow();
