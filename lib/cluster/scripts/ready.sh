@@ -6,5 +6,5 @@
 . /etc/redis/library.sh
 
 state=$(read_state "$LOCALHOST") || die 'no answer, or loading its data'
-[ -e "$WAS_RELEASED" ] || die 'held back: joining, or catching up'
+has "$state" released:1 || [ -e "$WAS_RELEASED" ] || die 'held back: joining, or catching up'
 is_master "$state" || is_linked "$state" || die 'not connected to its master'

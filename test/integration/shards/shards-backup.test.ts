@@ -199,7 +199,8 @@ test('a Redis 8.2 file replaces the data of Valkey shards, whose users are block
     }
     expect(await distribute('replace', variables)).toMatchObject({ code: 0 });
     // The manager leaves a cluster alone while a member is held back.
-    expect(await release.probe(masters[0])).toBe(false);
+    expect((await release.self(masters[0])).flags).toContain('nofailover');
+    expect(await release.probe(masters[0])).toBe(true);
   });
   await release.settled();
   expect(await readSettings()).toEqual(settings);

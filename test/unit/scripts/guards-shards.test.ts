@@ -106,17 +106,17 @@ describe('members:', () => {
     { 'it has a task': when('* CLUSTER INFO', tasks(1)) },
   );
 
-  stage(files, 'ready.sh', { env, replies: following, before: 'touch /run/redis/was-released' })
+  const heldBack = cluster(owner('peer'), follower('self', 'peer', ',nofailover'));
+  stage(files, 'ready.sh', { env, replies: following })
     .unless('lets a rollout go on', ['exit 0'], {
-      'the member has never been released': { before: '' },
+      'the member has never been released': heldBack,
       'it is loading': when('self INFO', own({ loading: 1 })),
       'it has no link': when('self INFO', unlinked()),
     })
-    .does(
-      'keeps a member ready while its shard receives slots',
-      ['exit 0'],
-      cluster(owner('peer'), follower('self', 'peer', ',nofailover')),
-    );
+    .does('keeps a member ready while its shard receives slots', ['exit 0'], {
+      ...heldBack,
+      before: 'touch /run/redis/was-released',
+    });
 
   const clients = 'id=7 fd=1 flags=b cmd=blpop\nid=8 fd=2 flags=b cmd=set';
   stage(filesFor(Engine.redis('8.12')), 'stop.sh', {
