@@ -20,7 +20,7 @@ import {
   type Run,
   renderJson,
   renderPage,
-  summarizeResults,
+  updateResults,
 } from './page';
 import { atRest } from './rest';
 import { SHARD_NAMES, SHARDS } from './shards';
@@ -32,7 +32,8 @@ const HELP = `npm run faults -- [options]
 Injects faults into a release on the cluster that TEST_KUBECONFIG names, while four clients write as
 fast as they can. Writes docs/explanation/measurements.md and measurements.json from the runs in
 faults-report/, which must all be from one commit and one machine. Run nothing else on that machine.
-The same command resumes after an interruption.
+The same command resumes after an interruption. Rows without new runs keep their published figures,
+and the page names the commit of each.
 
 "rest" measures an idle pod. "large" times a rolling update with up to 2 GB, once, on the first
 engine; it needs 10 GiB of memory and 25 GiB of disk. "compressed" repeats the largest with
@@ -57,7 +58,7 @@ const ROOT = join(__dirname, '..', '..');
 
 const SENTINEL: Suite = {
   page: 'measurements',
-  scripts: 'lib/sentinel/scripts',
+  scripts: ['lib/sentinel/scripts', 'lib/sentinel/proxy/haproxy.cfg'],
   engines: 'redis-8.8,valkey-9.1',
   names: NAMES,
   firstEngineOnly: [...CLIENT_SETTINGS, 'large', 'compressed'],
@@ -69,7 +70,7 @@ const SENTINEL: Suite = {
 /** The last commit of what runs in the pods. */
 function runtimeVersion({ scripts }: Suite): string {
   const git = (...words: string[]) =>
-    execFileSync('git', [...words, '--', 'lib/server/scripts', scripts], {
+    execFileSync('git', [...words, '--', 'lib/server/scripts', ...scripts], {
       cwd: ROOT,
       encoding: 'utf8',
     }).trim();
@@ -127,8 +128,8 @@ async function main(): Promise<void> {
   const onEveryEngine = names.filter((name) => !firstEngineOnly.includes(name));
   for (const engine of engines) await measureMissing(engine, onEveryEngine);
   for (const engine of engines.slice(0, 1)) await measureMissing(engine, firstEngineOnly);
-  const updated = summarizeResults(results());
-  if (updated.length === 0) throw new Error(`${file} has no runs`);
+  const earlier = JSON.parse(readFileSync(`${published}.json`, 'utf8'));
+  const updated = updateResults(earlier, results());
   writeFileSync(`${published}.md`, suite.renderPage(updated));
   writeFileSync(`${published}.json`, renderJson(updated));
 }
@@ -183,15 +184,15 @@ async function* inject(release: ClusterRelease, fault: string, runs: number) {
   } else if (fault === 'defaults' || fault === 'advice') {
     yield* measureClients(release, fault, runs);
   } else {
-    const clients = fault === 'proxy' ? await throughProxy(release) : {};
+    const clients = fault.startsWith('proxy') ? await throughProxy(release) : {};
     for (let run = 0; run < runs; run++)
       yield measureFault(release, FAULTS[fault as keyof typeof FAULTS], clients);
   }
 }
 
 async function prepare(release: ClusterRelease, fault: string): Promise<void> {
-  if (fault.startsWith('all') || fault === 'proxy') await fill(release);
-  if (fault === 'proxy') await release.apply({ proxy: {} });
+  if (fault.startsWith('all') || fault.startsWith('proxy')) await fill(release);
+  if (fault.startsWith('proxy')) await release.apply({ proxy: {} });
 }
 
 /** Data besides that of the clients, to load and to copy. */

@@ -38,7 +38,7 @@ export interface Figures {
 
 export type Run = Figures & Setup;
 
-/** What all runs on a page have in common. */
+/** What all runs of a result have in common. */
 interface Setup {
   /** The last commit of the scripts in the pods. */
   readonly version: string;
@@ -67,12 +67,42 @@ export function demandSetup(runs: readonly Run[], { version, cluster }: Setup): 
   );
 }
 
-export function summarizeResults(runs: readonly Run[]): Result[] {
+/** The published results, in which each that has new runs is replaced by their summary. */
+export function updateResults(published: readonly Result[], runs: readonly Run[]): Result[] {
   const key = ({ engine, fault, client, gigabytes, shards }: Figures) =>
     `${engine} ${fault} ${client} ${gigabytes} ${shards}`;
-  return [...new Set(runs.map(key))].map((name) =>
-    summarizeRuns(runs.filter((run) => key(run) === name)),
+  const results = new Map(published.map((result) => [key(result), result]));
+  for (const name of new Set(runs.map(key)))
+    results.set(name, summarizeRuns(runs.filter((run) => key(run) === name)));
+  return [...results.values()];
+}
+
+/** List items that name the commit and the machine of each result, the most common ones last. */
+export function describeSetups(
+  results: readonly Result[],
+  faults: Record<string, { event: string }>,
+): string {
+  const setupOf = ({ version, cluster }: Setup) =>
+    `the scripts of commit ${version}, on one idle machine:\n  ${cluster}.`;
+  const resultsOf = (setup: string) => results.filter((result) => setupOf(result) === setup);
+  const [usual, ...others] = [...new Set(results.map(setupOf))].sort(
+    (one, other) => resultsOf(other).length - resultsOf(one).length,
   );
+  const items = others.map((setup) => {
+    const rows = listRows(resultsOf(setup), faults);
+    return `- The following figures are from ${setup}\n${rows}`;
+  });
+  const rest = others.length === 0 ? 'All figures' : 'All other figures';
+  return [...items, `- ${rest} are from ${usual}`].join('\n');
+}
+
+function listRows(results: readonly Result[], faults: Record<string, { event: string }>): string {
+  const rows = [...new Set(results.map(({ fault }) => fault))].map((name) => {
+    const engines = results.filter(({ fault }) => fault === name).map(({ engine }) => engine);
+    const titles = [...new Set(engines)].map(engineTitle).join(', ');
+    return `  - ${capitalized(faults[name]?.event ?? name)}: ${titles}`;
+  });
+  return rows.join('\n');
 }
 
 function summarizeRuns(runs: readonly Run[]): Result {
@@ -117,7 +147,6 @@ export function renderPage(results: readonly Result[]): string {
     millicores.toFixed(1),
     processes.toFixed(1),
   ]);
-  const [{ version, cluster }] = results;
   const servers = results.flatMap(({ engine, server }) =>
     server ? [engineTitle(engine.replace(/[\d.]+$/, server))] : [],
   );
@@ -179,8 +208,7 @@ ${table(['Engine', 'CPU, millicores', 'New processes per second'], idle)}
   [tested versions](../how-to/connect-an-app.md#your-framework). Their programs kept running from
   one run to the next.
 - In the runs that delete all pods or use the proxy, Redis held ${KEYS.toLocaleString('en')} other keys.
-- All figures are from the scripts of commit ${version}, on one idle machine:
-  ${cluster}.
+${describeSetups(results, FAULTS)}
 `;
 }
 

@@ -1,5 +1,13 @@
 import { FAULTS } from '../support/e2e/faults';
-import { capitalized, downtimeCells, engineTitle, KEYS, type Result, table } from './page';
+import {
+  capitalized,
+  describeSetups,
+  downtimeCells,
+  engineTitle,
+  KEYS,
+  type Result,
+  table,
+} from './page';
 import { THROUGHPUT_CPU } from './scale';
 
 /** The events that are measured under load, in the order of the page. */
@@ -43,10 +51,10 @@ export function renderShardsPage(results: readonly Result[]): string {
   ]);
   const rounds = rows('round', ({ shards, seconds = 0 }) => [shards, `${seconds.toFixed(2)} s`]);
   const idle = rows('rest', ({ millicores = 0 }) => [millicores.toFixed(1)]);
-  const conditions = results.flatMap(({ engine, server, version, cluster }) => [
-    `- The scripts of commit ${version}, on ${cluster}.`,
-    ...(server ? [`- Server binary: ${engineTitle(engine.replace(/[\d.]+$/, server))}.`] : []),
-  ]);
+  const binaries = results.flatMap(({ engine, server }) =>
+    server ? [`- Server binary: ${engineTitle(engine.replace(/[\d.]+$/, server))}.`] : [],
+  );
+  const conditions = [describeSetups(results, FAULTS), ...binaries];
   const section = (head: string[], body: unknown[][]) =>
     body.length > 0 ? table(head, body) : 'Not measured yet.';
   return `# Measurements of shards

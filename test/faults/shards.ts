@@ -27,7 +27,7 @@ const PROPS: RedisClusterProps = {
 
 export const SHARDS: Suite = {
   page: 'shard-measurements',
-  scripts: 'lib/cluster/scripts',
+  scripts: ['lib/cluster/scripts'],
   engines: 'valkey-9.1,redis-8.6',
   names: SHARD_NAMES,
   firstEngineOnly: SIZES,

@@ -9,8 +9,8 @@ import type { Figures, Result } from './page';
 export interface Suite {
   /** The name of its page and its data in docs/explanation/. */
   readonly page: string;
-  /** The folder with the scripts that it measures. */
-  readonly scripts: string;
+  /** The paths of the scripts and configuration that it measures. */
+  readonly scripts: readonly string[];
   /** The default of `--engine`. */
   readonly engines: string;
   readonly names: readonly string[];

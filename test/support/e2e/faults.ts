@@ -97,6 +97,7 @@ export const FAULTS = {
     outcome: RECOVERY,
   },
   proxy: { ...deleted, event: `${deleted.event} (clients use the proxy)` },
+  'proxy-killed': { ...killed, event: `${killed.event} (clients use the proxy)` },
   tls: { ...deleted, event: `${deleted.event} (with TLS)` },
   throttled: { ...deleted, event: `${deleted.event} (with a CPU limit of 200m)` },
   single: { ...rollout, event: 'one server restarts (with `members: 1`)' },

@@ -1,4 +1,4 @@
-import { demandSetup, type Run, renderPage, summarizeResults } from '../../../faults/page';
+import { demandSetup, type Run, renderPage, updateResults } from '../../../faults/page';
 
 const run = (engine: string, fault: string, stall: number, lost = 0): Run => ({
   version: 'abc',
@@ -25,7 +25,7 @@ test('the table has the stalls and the lost writes of each event, side by side',
     millicores: 12.04,
     processes: 1.5,
   };
-  const page = renderPage(summarizeResults([...runs, rest]));
+  const page = renderPage(updateResults([], [...runs, rest]));
   expect(page).toContain(
     "| The master's Redis is killed | 1200 / 1250 / 1300 | 3 | 4 (1) | 1100 / 1100 / " +
       '1100 | 1 | 0 |',
@@ -48,7 +48,7 @@ test('the plot gets the run with the median stall', () => {
     ...run('redis-8.2', 'deleted', stall),
     timeline: [stall],
   }));
-  expect(summarizeResults(runs)).toMatchObject([
+  expect(updateResults([], runs)).toMatchObject([
     { engine: 'redis-8.2', fault: 'deleted', stall: 700, writesPer100Ms: [700] },
   ]);
 });
@@ -60,7 +60,16 @@ test('each client library has a row of its own, with its defaults beside our adv
     { ...run('redis-8.2', 'defaults', 300), client: 'ioredis', errors: 0 },
     { ...run('redis-8.2', 'advice', 120), client: 'ioredis', errors: 0 },
   ];
-  const page = renderPage(summarizeResults(runs));
+  const page = renderPage(updateResults([], runs));
   expect(page).toContain('| redis-py | 90 / 100 / 110 | 2 | 0 | 2 | not measured |');
   expect(page).toContain('| ioredis | 300 / 300 / 300 | 1 | 0 | 0 | 120 / 120 / 120 | 1 | 0 | 0 |');
+});
+
+test('replaces only the rows that were measured again, and names their commit', () => {
+  const setup = { engine: 'redis-8.8', cluster: 'three nodes', version: 'old', stall: 100 };
+  const earlier = ['deleted', 'killed', 'forced'].map((fault) => ({ ...setup, fault }));
+  const again = { ...setup, fault: 'killed', version: 'new', stall: 500 };
+  const results = updateResults(updateResults([], earlier), [again]);
+  expect(results.map(({ stall }) => stall)).toEqual([100, 500, 100]);
+  expect(renderPage(results)).toMatch(/commit new,.*\n.*\n.*is killed.*\n.*other.*commit old,/);
 });
