@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-5c714996
+  name: redis-config-9f84238e
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -365,27 +365,105 @@ data:
     . /etc/redis/library.sh
     . /etc/redis/announce.sh
 
-    # spread_epoch REPLICA: prints its role. The Sentinels listen there, and then don't reuse the epoch.
-    spread_epoch() {
+    # Logs nothing if another member is the master.
+    no_order() {
+      has "$OTHERS" "$(master_named_by "$LOCALHOST")" || log "leaving the failover to an election: $*"
+      return 1
+    }
+
+    no_announcement() {
+      log "leaving the rest of the failover to Sentinel: $*"
+      return 1
+    }
+
+    # A replica reports its link to this pod as down only when it has applied all that it received.
+    sentinel_has_final_offsets() {
+      local replicas
+      replicas=$(sentinel_info REPLICAS | grep -E '^(flags|master-link-status|master-host):' |
+        paste -d ' ' - - -)
+      [ -n "$replicas" ] || return
+      ! echo "$replicas" | grep -qxF "flags:slave master-link-status:ok master-host:$SELF"
+    }
+
+    wait_for_final_offsets() {
+      for _ in $(seq "$OFFSET_POLLS"); do
+        sleep "$OFFSET_POLL_SECONDS"
+        sentinel_has_final_offsets && return
+      done
+      log 'Sentinel lacks the final offset of a replica'
+    }
+
+    # Sentinel promotes the replica with the highest offset, but its figures are up to a second old.
+    refresh_offsets() {
+      tune_sentinel "$REFRESH_PERIOD_MS"
+      wait_for_final_offsets
+      tune_sentinel "$INFO_PERIOD_MS"
+    }
+
+    # Sets epoch.
+    order_failover() {
+      local reply
+      hears_majority || no_order 'too few Sentinels are up' || return
+      was_master_until_now || no_order 'Redis was silent before it exited' || return
+      epoch=$(($(saved_epoch) + 1))
+      reply=$(sentinel FAILOVER "$MASTER_NAME")
+      log "master exited; failover: $reply"
+      [ "$reply" = OK ] || no_announcement 'it has not accepted the order'
+    }
+
+    # poll HOST [OPTION...] COMMAND...: the CLI repeats it, until its reader exits or it times out.
+    poll() {
+      local host="$1"
+      shift
+      redis "$host" -r -1 -i "$POLL_SECONDS" "$@"
+    }
+
+    # Prints the last ip before the flag "promoted".
+    wait_for_choice() {
+      poll "$LOCALHOST" -p 26379 SENTINEL REPLICAS "$MASTER_NAME" |
+        sed -n '/^ip$/ { n; h; }; /,promoted/ { g; p; q; }'
+    }
+
+    # wait_for_promotion REPLICA
+    wait_for_promotion() {
+      poll "$1" ROLE | grep -qx master # also ends when the promotion disconnects it
+      is_master "$(redis_info "$1")"
+    }
+
+    # publish_epoch REPLICA: prints its role.
+    publish_epoch() {
       printf '%s\n' "$HELLO $FROM_SELF,$epoch,$MASTER_NAME,$SELF,6379,0" ROLE | redis "$1"
+    }
+
+    # spread_epoch REPLICAS: the Sentinels listen on the replicas, and then don't reuse the epoch.
+    spread_epoch() {
+      [ "$(in_parallel "$1" publish_epoch | grep -cx slave)" = $((MEMBER_COUNT - 2)) ]
+    }
+
+    # redirect REPLICA MASTER
+    redirect() {
+      # shellcheck disable=SC2034 # for `redis`
+      local REPLY_SECONDS="$ANNOUNCE_SECONDS"
+      has "$(join "$1" "$2")" OK || log "$1 has not confirmed that it follows $2"
     }
 
     # Sentinel chooses and promotes a replica, but notices that up to a second later. Our hello ends its
     # failover, so the rest must be ready to join. On any doubt before it, Sentinel is left to finish.
     announce_promotion() {
-      local master rest poll="-r -1 -i $POLL_SECONDS" # the CLI repeats until a match or its timeout
-      sentinel_sees_members || return
-      master=$(redis "$LOCALHOST" -p 26379 $poll SENTINEL REPLICAS "$MASTER_NAME" |
-        sed -n '/^ip$/ { n; h; }; /,promoted/ { g; p; q; }') # the last ip before that flag
-      has "$OTHERS" "$master" || return
+      local master rest
+      sentinel_sees_members || no_announcement 'its healthy replicas are not the members' || return
+      master=$(wait_for_choice)
+      has "$OTHERS" "$master" || no_announcement 'it has not chosen a member yet' || return
       rest=$(list_members | grep -vxF -e "$SELF" -e "$master")
-      [ "$(in_parallel "$rest" spread_epoch | grep -cx slave)" = $((MEMBER_COUNT - 2)) ] || return
-      was_master_until_now || return               # otherwise, an election may have the same epoch
-      redis "$master" $poll ROLE | grep -qx master # also ends when the promotion disconnects it
-      is_master "$(redis_info "$master")" || return
-      [ "$(saved_epoch)" = "$epoch" ] || return # otherwise, the choice may be another failover's
-      majority_switches "$master" "$epoch,$MASTER_NAME,$master,6379,$epoch" || return
-      in_parallel "$rest" join "$master" > /dev/null
+      spread_epoch "$rest" || no_announcement 'another member is silent or not a replica' || return
+      was_master_until_now || no_announcement 'it was faster, or an election may have begun' || return
+      wait_for_promotion "$master" || no_announcement "$master is not promoted yet" || return
+      # Otherwise, the choice may be another failover's.
+      [ "$(saved_epoch)" = "$epoch" ] || no_announcement "its saved epoch is not $epoch" || return
+      # Repeated, because with one long timeout, a Sentinel that hangs would hold up the majority.
+      retry "$ANNOUNCE_SECONDS" majority_switches "$master" "$epoch,$MASTER_NAME,$master,6379,$epoch" ||
+        no_announcement 'too few Sentinels have switched' || return
+      in_parallel "$rest" redirect "$master"
       log "announced $master in epoch $epoch"
     }
 
@@ -398,11 +476,9 @@ data:
       flock 8 # sentinel.sh does not exit before the failover is ordered
       if ! wait_for_redis_exit; then
         log "can't lock $REDIS_LOCK: a failover has to wait for the Sentinels' vote"
-      elif hears_majority && was_master_until_now; then
-        epoch=$(($(saved_epoch) + 1))
-        reply=$(sentinel FAILOVER "$MASTER_NAME")
-        log "master exited; failover: $reply"
-        [ "$reply" != OK ] || announce_promotion
+      else
+        [ -e "$CAUGHT_UP" ] || refresh_offsets
+        order_failover && announce_promotion
       fi
       flock -u 8
     done
@@ -1218,6 +1294,7 @@ data:
     # Changes:   creates STOPPING and holds back this member. A master also stops taking writes, and
     #            promotes a replica (shortcut.sh). On any doubt it holds back the replicas that lack
     #            writes instead, and failover.sh has Sentinel promote one when Redis has exited.
+    #            Creates CAUGHT_UP if none lacks any.
     # A forced deletion cuts this hook short after a second; confirm_writes in topology.sh then takes
     # its place.
     . /etc/redis/library.sh
@@ -1341,6 +1418,8 @@ data:
         classify_replicas
         catch_up
       fi
+      # Speed: failover.sh then has no offsets to compare, and keeps the head start. See timing.sh.
+      ! can_hand_over || touch "$CAUGHT_UP"
       configure shutdown-timeout 0 # do not wait for the replicas again
     }
 
@@ -1390,6 +1469,13 @@ data:
     # failover, which usually takes less than 1.3 s, before another Sentinel can start one.
     # Requires: MAX_SILENCE_MS + 2000 <= DOWN_AFTER_MS
     MAX_SILENCE_MS=2000
+
+    # After a crash, failover.sh gives Sentinel this long to read the replicas' final offsets. The last
+    # PING may be 1.1 s old by the crash, so a longer wait would end in an election.
+    # Requires: OFFSET_POLLS * OFFSET_POLL_SECONDS * 1000 > REFRESH_PERIOD_MS + 100
+    # Requires: OFFSET_POLLS * OFFSET_POLL_SECONDS * 1000 + 1100 < MAX_SILENCE_MS
+    OFFSET_POLLS=8
+    OFFSET_POLL_SECONDS=0.05
 
     # Sentinels announce the master to each other every 2 s. One that hears nothing may be out of date.
     # Requires: MAX_HELLO_AGE_MS > 2000 && MAX_HELLO_AGE_MS < DOWN_AFTER_MS
@@ -1444,6 +1530,10 @@ data:
     # Requires: JOIN_MS < REPLY_SECONDS * 1000
     JOIN_MS=300
 
+    # After its hello, only failover.sh redirects the replicas, until Sentinel's routine repair. So it
+    # waits this long for Sentinels that save to a slow disk, and then for a replica that stalls.
+    ANNOUNCE_SECONDS=4
+
     # After Redis has exited, Sentinel stays up this long for an ordered failover to end.
     FAILOVER_END_SECONDS=3
   topology.sh: |
@@ -1479,6 +1569,7 @@ data:
     SAVED_CONF=/data/sentinel/sentinel.conf
     REDIS_LOCK=/data/lock            # locked for as long as the redis container runs
     ORDER_LOCK=/run/redis/order.lock # locked while failover.sh may still order a failover
+    CAUGHT_UP=/data/caught-up        # in a planned stop: each promotable replica has every write
 
     # A shared lock, because BusyBox opens the file read-only, and NFS then refuses an exclusive one.
     wait_for_redis_exit() {
@@ -1605,6 +1696,7 @@ data:
     # would not reap the orphans that BusyBox's `timeout` leaves behind.
     run_redis() {
       touch "$HAD_MEMBERS" # keeps a release of one server from starting on this volume
+      rm -f "$CAUGHT_UP"
       for helper in $HELPERS; do
         sh "/etc/redis/$helper" 9>&- &
       done
@@ -2138,7 +2230,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-5c714996
+            name: redis-config-9f84238e
           name: config
         - emptyDir:
             medium: Memory

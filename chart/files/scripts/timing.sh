@@ -28,6 +28,13 @@ PROMOTION_SECONDS=$((32 + DOWN_AFTER_MS / 500))
 # Requires: MAX_SILENCE_MS + 2000 <= DOWN_AFTER_MS
 MAX_SILENCE_MS=2000
 
+# After a crash, failover.sh gives Sentinel this long to read the replicas' final offsets. The last
+# PING may be 1.1 s old by the crash, so a longer wait would end in an election.
+# Requires: OFFSET_POLLS * OFFSET_POLL_SECONDS * 1000 > REFRESH_PERIOD_MS + 100
+# Requires: OFFSET_POLLS * OFFSET_POLL_SECONDS * 1000 + 1100 < MAX_SILENCE_MS
+OFFSET_POLLS=8
+OFFSET_POLL_SECONDS=0.05
+
 # Sentinels announce the master to each other every 2 s. One that hears nothing may be out of date.
 # Requires: MAX_HELLO_AGE_MS > 2000 && MAX_HELLO_AGE_MS < DOWN_AFTER_MS
 MAX_HELLO_AGE_MS=3000
@@ -80,6 +87,10 @@ HEAD_START_SECONDS=0.4
 # A new master gets this long for its replicas to join, before the shortcut sends clients to it.
 # Requires: JOIN_MS < REPLY_SECONDS * 1000
 JOIN_MS=300
+
+# After its hello, only failover.sh redirects the replicas, until Sentinel's routine repair. So it
+# waits this long for Sentinels that save to a slow disk, and then for a replica that stalls.
+ANNOUNCE_SECONDS=4
 
 # After Redis has exited, Sentinel stays up this long for an ordered failover to end.
 FAILOVER_END_SECONDS=3

@@ -3,6 +3,7 @@
 # Changes:   creates STOPPING and holds back this member. A master also stops taking writes, and
 #            promotes a replica (shortcut.sh). On any doubt it holds back the replicas that lack
 #            writes instead, and failover.sh has Sentinel promote one when Redis has exited.
+#            Creates CAUGHT_UP if none lacks any.
 # A forced deletion cuts this hook short after a second; confirm_writes in topology.sh then takes
 # its place.
 . /etc/redis/library.sh
@@ -126,6 +127,8 @@ hand_over() {
     classify_replicas
     catch_up
   fi
+  # Speed: failover.sh then has no offsets to compare, and keeps the head start. See timing.sh.
+  ! can_hand_over || touch "$CAUGHT_UP"
   configure shutdown-timeout 0 # do not wait for the replicas again
 }
 

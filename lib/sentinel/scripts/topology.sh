@@ -30,6 +30,7 @@
 SAVED_CONF=/data/sentinel/sentinel.conf
 REDIS_LOCK=/data/lock            # locked for as long as the redis container runs
 ORDER_LOCK=/run/redis/order.lock # locked while failover.sh may still order a failover
+CAUGHT_UP=/data/caught-up        # in a planned stop: each promotable replica has every write
 
 # A shared lock, because BusyBox opens the file read-only, and NFS then refuses an exclusive one.
 wait_for_redis_exit() {
@@ -156,6 +157,7 @@ confirm_writes() {
 # would not reap the orphans that BusyBox's `timeout` leaves behind.
 run_redis() {
   touch "$HAD_MEMBERS" # keeps a release of one server from starting on this volume
+  rm -f "$CAUGHT_UP"
   for helper in $HELPERS; do
     sh "/etc/redis/$helper" 9>&- &
   done

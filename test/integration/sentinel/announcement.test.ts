@@ -1,8 +1,58 @@
-// The two ways in which a late announcement of a crash could do lasting harm.
+// Which replica a crash promotes, and the two ways in which a late announcement could do harm.
 // test/nightly/scenarios/announcement-*.test.ts have the other faults.
 
-import { awaitMasterBesides, withCrash } from '../../support/servers/announcement';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { awaitMasterBesides, type Crash, withCrash } from '../../support/servers/announcement';
 import { until } from '../../support/servers/poll';
+import { fieldValue } from '../../support/servers/release';
+
+/**
+ * Waits until Sentinel has just read the offsets, which it then keeps for a second. Returns its
+ * first choice: the highest offset, then the lowest run ID.
+ */
+async function findFavorite({ release, master, replicas }: Crash): Promise<number> {
+  const setInfoPeriod = (period: string) =>
+    release.askSentinel(master, 'DEBUG', 'info-period', period);
+  await setInfoPeriod('1');
+  await sleep(200);
+  await setInfoPeriod('1000');
+  const listed = (await release.askSentinel(master, 'REPLICAS', 'redis')) as string[][];
+  const offset = (fields: string[]) => Number(fieldValue(fields, 'slave-repl-offset'));
+  const runId = (fields: string[]) => fieldValue(fields, 'runid');
+  const [first] = listed.sort((a, b) => offset(b) - offset(a) || runId(a).localeCompare(runId(b)));
+  return replicas.filter((each) => release.network.address(each) === fieldValue(first, 'ip'))[0];
+}
+
+async function crashWithLaggingReplica(crash: Crash): Promise<boolean> {
+  const { release, master } = crash;
+  const lagging = await findFavorite(crash);
+  const container = release.pod(lagging).container('redis');
+  container.signal('STOP');
+  const confirmations = await release.ask(master, async (redis) => {
+    // Otherwise, it would find the writes in its socket.
+    const links = String(await redis.client('LIST', 'TYPE', 'REPLICA'));
+    const [link] = new RegExp(`${release.network.address(lagging)}:\\d+`).exec(links) ?? [''];
+    await redis.client('KILL', link);
+    await redis.set('confirmed', 'yes');
+    return redis.wait(1, 2000);
+  });
+  const crashing = crash.run();
+  await sleep(30);
+  container.signal('CONT');
+  await crashing;
+  if (confirmations !== 1 || !crash.log.includes('failover: OK')) return false;
+
+  const successor = await awaitMasterBesides(release, master, master);
+  expect(successor).not.toBe(lagging);
+  await release.settled();
+  expect(await release.ask(successor, (redis) => redis.get('confirmed'))).toBe('yes');
+  return true;
+}
+
+test.each(['redis-8.2', 'valkey-9.1'])(
+  '%s does not promote a replica that fell behind just before the crash',
+  (engine) => withCrash(crashWithLaggingReplica, {}, engine),
+);
 
 test('a REPLICAOF that comes after a second failover does not demote the new master', () =>
   withCrash(async (crash) => {

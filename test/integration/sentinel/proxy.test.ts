@@ -1,17 +1,16 @@
 import { mkdtempSync, rmSync } from 'node:fs';
-import { request as plainRequest } from 'node:http';
-import { request as encryptedRequest } from 'node:https';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis as Client } from 'ioredis';
 import { Auth, ClientAuthentication, ProxyTls, Tls } from '../../../lib';
 import { describeReport, openPlainWriter, type TlsOptions } from '../../support/load';
 import { notRun } from '../../support/not-run';
 import { Authority } from '../../support/servers/certificates';
-import { programFolder, requireEngine } from '../../support/servers/engines';
+import { requireEngine } from '../../support/servers/engines';
 import { expectHandover } from '../../support/servers/events';
 import { until } from '../../support/servers/poll';
+import { fetchFromProxy, HAPROXY, WITHOUT_HAPROXY } from '../../support/servers/proxy';
 import {
   LocalRelease,
   type LocalReleaseProps,
@@ -76,11 +75,8 @@ const VARIANTS: Variant[] = [
   },
 ];
 
-const programs = process.env.TEST_HAPROXY
-  ? dirname(process.env.TEST_HAPROXY)
-  : programFolder('haproxy');
-if (programs === undefined)
-  notRun('the proxy: install haproxy 3.2, or name the program by TEST_HAPROXY=/folder/haproxy');
+const programs = HAPROXY;
+if (programs === undefined) notRun(WITHOUT_HAPROXY);
 else {
   test.each(VARIANTS)(
     'proxy clients lose nothing when the master stops: $engine $name',
@@ -94,9 +90,9 @@ else {
         await until(
           'the proxy is ready',
           60,
-          async () => (await status(host, '/ready', props.client?.tls)) === 200,
+          async () => (await fetchFromProxy(release, '/ready')).status === 200,
         );
-        expect(await status(host, '/alive', props.client?.tls)).toBe(200);
+        expect((await fetchFromProxy(release, '/alive')).status).toBe(200);
         const connect = () =>
           openPlainWriter({ host, port: 6379 }, { ...release.connection, tls: clientTls });
         const load = await release.load({ writers: 2, connect });
@@ -176,25 +172,10 @@ else {
     });
     release.runProxy();
     try {
-      const asked = () =>
-        status(release.proxyAddress, '/alive', { ...tls, rejectUnauthorized: false });
-      expect(await until('an answer', 60, asked)).toBe(503);
+      const asked = () => fetchFromProxy(release, '/alive', { ...tls, rejectUnauthorized: false });
+      expect((await until('an answer', 60, asked)).status).toBe(503);
     } finally {
       await release.close();
     }
-  });
-}
-
-/** What a probe gets, with the port for metrics encrypted or not. */
-function status(
-  host: string,
-  path: string,
-  tls?: TlsOptions & { rejectUnauthorized?: boolean },
-): Promise<number | undefined> {
-  const options = { host, port: 8405, path };
-  return new Promise((resolve, reject) => {
-    const request = tls ? encryptedRequest({ ...options, ...tls }) : plainRequest(options);
-    request.once('response', ({ statusCode }) => resolve(statusCode)).once('error', reject);
-    request.end();
   });
 }

@@ -3,6 +3,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import {
   awaitMasterBesides,
   type Call,
@@ -106,6 +107,34 @@ test('the other replica stalls, and Sentinel tells it of the new master', () =>
     expect(crash.hasSentHello).toBe(false);
     await until("Sentinel's REPLICAOF", 60, () => crash.log.includes('+slave-reconf-sent'));
     return true;
+  }));
+
+/** After the hello, Sentinel would leave the other replica to its routine repair, seconds later. */
+async function expectRedirect(crash: Crash, stalled: number[], name: string): Promise<boolean> {
+  const { release, replicas, chosen } = crash;
+  const containers = stalled.map((ordinal) => release.pod(ordinal).container(name));
+  for (const container of containers) container.signal('STOP');
+  const resuming = crash.resume();
+  await sleep(1500);
+  for (const container of containers) container.signal('CONT');
+  await resuming;
+  const [other] = replicas.filter((ordinal) => ordinal !== chosen);
+  const [, followed] = await until('ROLE', 60, () => release.ask(other, (redis) => redis.role()));
+  expect(followed).toBe(release.network.address(chosen));
+  return crash.wasFirst;
+}
+
+test('the other Sentinels answer the hello late, as on slow disks', () =>
+  withCrash(async (crash) => {
+    if (!(await crash.runUntil('hello'))) return false;
+    return expectRedirect(crash, crash.replicas, 'sentinel');
+  }));
+
+test('the other replica stalls after the hello', () =>
+  withCrash(async (crash) => {
+    if (!(await crash.runUntil('REPLICAOF'))) return false;
+    const others = crash.replicas.filter((ordinal) => ordinal !== crash.chosen);
+    return expectRedirect(crash, others, 'redis');
   }));
 
 test('the old master is back before the hello', () =>

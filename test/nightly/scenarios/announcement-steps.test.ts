@@ -1,4 +1,4 @@
-// After its order, failover.sh can end or stall at any step.
+// Before and after its order, failover.sh can end or stall at any step.
 
 import {
   awaitMasterBesides,
@@ -7,9 +7,9 @@ import {
   withCrash,
 } from '../../support/servers/announcement';
 
-const AFTER_ORDER = Object.keys(CALLS).slice(1) as Call[];
+const STEPS = Object.keys(CALLS).filter((call) => call !== 'order') as Call[];
 
-describe.each(AFTER_ORDER)('before the %s', (call) => {
+describe.each(STEPS)('before the %s', (call) => {
   test('the script is killed', () =>
     withCrash(async (crash) => {
       if (!(await crash.runUntil(call))) return false;

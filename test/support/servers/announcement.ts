@@ -17,8 +17,9 @@ const MAX_CRASHES = 6;
 
 /** The script's calls of the CLI, in their order, as shell patterns. */
 export const CALLS = {
+  'check of the offsets': '*REPLICAS*',
   order: '*FAILOVER*',
-  'list of replicas': '*REPLICAS*',
+  'list of replicas': '*-i*REPLICAS*',
   'reservation of the epoch': '*,6379,0*',
   'check of the role': '*-i*ROLE*',
   hello: '*,6379,[1-9]*',

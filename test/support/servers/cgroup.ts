@@ -1,5 +1,6 @@
 import { existsSync, mkdtempSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { until } from './poll';
 
 const V1 = { root: '/sys/fs/cgroup/memory', limit: 'memory.limit_in_bytes' };
 const V2 = { root: '/sys/fs/cgroup', limit: 'memory.max' };
@@ -11,6 +12,14 @@ export function createCpuCgroup(millicores: number): string {
   // In microseconds of each period of 100 ms.
   writeFileSync(join(folder, isV1 ? 'cpu.cfs_quota_us' : 'cpu.max'), String(millicores * 100));
   return folder;
+}
+
+/** Removes a cgroup once its last process has ended. */
+export async function removeCgroup(folder: string): Promise<void> {
+  await until('an empty cgroup', 20, () => {
+    rmdirSync(folder);
+    return true;
+  });
 }
 
 /** A memory limit that the kernel enforces, as it does a container's. */
@@ -29,10 +38,5 @@ export class MemoryCgroup {
   get kills(): number {
     const file = existsSync(V1.root) ? 'memory.oom_control' : 'memory.events';
     return Number(/^oom_kill (\d+)/m.exec(readFileSync(join(this.folder, file), 'utf8'))?.[1]);
-  }
-
-  /** @throws if a process is left */
-  remove(): void {
-    rmdirSync(this.folder);
   }
 }

@@ -9,6 +9,7 @@ export class Namespace {
     ['--pdeathsig', 'KILL', 'unshare', '--net', 'sleep', 'infinity'],
     { stdio: 'ignore' },
   );
+  private readonly programs = [this.holder];
   readonly pid = String(this.holder.pid);
 
   constructor() {
@@ -24,12 +25,19 @@ export class Namespace {
     execFileSync('nsenter', ['--target', this.pid, '--net', ...command], { input, stdio: 'pipe' });
   }
 
+  /** Starts a program that ends with this namespace. */
+  start(command: string[]): void {
+    const enter = ['nsenter', '--target', this.pid, '--net'];
+    const words = ['--pdeathsig', 'KILL', ...enter, ...command];
+    this.programs.push(spawn('setpriv', words, { stdio: 'inherit' }));
+  }
+
   /** Runs `ip` commands in one process, because each new process briefly stalls the clients. */
   ip(...commands: string[]): void {
     this.run(['ip', '-batch', '-'], `${commands.join('\n')}\n`);
   }
 
   end(): void {
-    this.holder.kill('SIGKILL');
+    for (const program of this.programs) program.kill('SIGKILL');
   }
 }

@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
+import { join } from 'node:path';
 import { Namespace } from './namespace';
 
 /** The host number of the test process itself, with its clients and fake services. */
@@ -105,6 +106,21 @@ export class Network {
   /** Until `heal`, one connection hangs, as when a Service has sent it to a pod that is gone. */
   dropConnection(address: string, port: string): void {
     this.addRules([`from ${address} ipproto tcp sport ${port} blackhole`]);
+  }
+
+  /** Until `heal`, each packet from the host to the others is this late. Works once per network. */
+  delay(host: number, others: readonly number[], milliseconds: number): void {
+    this.router.ip(
+      'tuntap add delay mode tun',
+      `address add ${GATEWAY}/32 dev delay`,
+      'link set delay up',
+      'route add default dev delay table 10',
+    );
+    // The packets return on a device that is not their sender's.
+    this.router.run(['sh', '-c', 'echo 2 > /proc/sys/net/ipv4/conf/delay/rp_filter']);
+    this.router.start(['python3', join(__dirname, 'delay.py'), 'delay', String(milliseconds)]);
+    const rule = (other: number) => `iif ${routerDevice(host)} to ${this.address(other)} table 10`;
+    this.addRules(others.map(rule));
   }
 
   heal(): void {

@@ -1,7 +1,6 @@
 import { parseBytes } from '../../../lib/core';
-import { MemoryCgroup } from './cgroup';
+import { MemoryCgroup, removeCgroup } from './cgroup';
 import { requireEngine } from './engines';
-import { until } from './poll';
 import { LocalRelease, type LocalReleaseProps } from './release';
 
 type Props = Omit<LocalReleaseProps, 'engine'>;
@@ -26,11 +25,7 @@ export async function withMemoryLimits(engineName: string, props: Props, body: T
     await withRelease(engineName, { ...props, cgroup }, body);
     expect(Object.keys(cgroups).filter((container) => cgroups[container].kills > 0)).toEqual([]);
   } finally {
-    for (const each of Object.values(cgroups))
-      await until('an empty cgroup', 20, () => {
-        each.remove();
-        return true;
-      });
+    for (const { folder } of Object.values(cgroups)) await removeCgroup(folder);
   }
 }
 

@@ -44,6 +44,10 @@ stage(files, 'init.sh', {
     before: 'touch /run/redis/redis.conf',
   })
   .does('marks the volume, so that one server refuses it', ['file /data/had-members'])
+  .does('forgets that the replicas had caught up at its last stop', ['forgotten'], {
+    before: 'touch caught-up',
+    finally: '[ -e /data/caught-up ] || echo forgotten',
+  })
   .does('starts a master held back', ['replica-priority 0'], {
     finally: 'cat /run/redis/redis.conf',
   })
@@ -127,6 +131,9 @@ stage(files, 'stop-redis.sh', {
   stubs: 'SHORTCUT=no',
   replies: { 'self ROLE': 'master\n100', 'self INFO': master(), '* INFO': replica() },
 })
+  .unless('spares failover.sh the comparison of offsets', ['file /data/caught-up'], {
+    'a replica lags': when('peer INFO', lagging),
+  })
   .does('keeps reconcile.sh from releasing it', ['file /run/redis/stopping'])
   .does(
     'lets Sentinel see a replica held back',
@@ -177,16 +184,44 @@ stage(files, 'stop-redis.sh', {
 
 const seen = (host: string, age: number) => `ip\n${host}\nlast-ok-ping-reply\n${age}`;
 
+const linked = (status: string, flags = 'slave') =>
+  `flags\n${flags}\nmaster-link-status\n${status}\nmaster-host\nself`;
+const REPLICAS = 'self:26379 SENTINEL REPLICAS';
+const ORDER = '* SENTINEL FAILOVER';
+
 stage(files, 'failover.sh', {
   before: 'mkdir sentinel; touch sentinel/sentinel.conf',
   replies: {
     '* SENTINEL MASTER': seen('self', 10),
     '* SENTINEL SENTINELS': 'last-hello-message\n10',
+    [REPLICAS]: `${linked('err')}\n${linked('ok', 's_down,slave')}`,
   },
-  sleeps: 1,
+  sleeps: 2,
 })
+  .unless(
+    'has Sentinel read the final offsets first',
+    ['*info-period 50 ', REPLICAS, '*info-period 1000 ', '* SENTINEL MASTER', ORDER],
+    {
+      'they are known to be equal': {
+        before: 'mkdir sentinel; touch sentinel/sentinel.conf caught-up',
+      },
+    },
+  )
+  .does('gives up on a replica that stalls', ['*lacks the final offset', ORDER], {
+    ...when(REPLICAS, linked('ok')),
+    sleeps: 9,
+  })
+  .unless('orders without more waiting', [ORDER], {
+    'a replica has not seen the end of its link': when(REPLICAS, linked('ok')),
+    'Sentinel has not answered': when(REPLICAS, null),
+  })
+  .does(
+    'logs why it gives no order',
+    ['*leaving the failover to an election: Redis was silent'],
+    when('* SENTINEL MASTER', seen('self', 4000)),
+  )
   .does('has Sentinel read priorities every second', ['* SENTINEL DEBUG info-period 1000 '])
-  .unless('orders a failover', ['* SENTINEL FAILOVER'], {
+  .unless('orders a failover', [ORDER], {
     'another member is the master': when('* SENTINEL MASTER', seen('peer', 10)),
     'an election may have begun': when('* SENTINEL MASTER', seen('self', 4000)),
     'its Sentinel is cut off': when('* SENTINEL SENTINELS', 'last-hello-message\n4000'),

@@ -285,7 +285,7 @@ const chosen = (flags: string, host = 'peer') =>
 const CRASHED = {
   ...HEALTHY,
   stubs: savesOnOrder(8),
-  sleeps: 2,
+  sleeps: 3,
   replies: {
     'peer ROLE': 'Error: Server closed the connection',
     'peer INFO': master(),
@@ -295,27 +295,36 @@ const CRASHED = {
   },
 } satisfies Scene;
 
+const DOUBTS: Record<string, Scene> = {
+  'Sentinel refuses the order': when(ORDER, 'INPROG Failover already in progress'),
+  'the order times out': when(ORDER, null),
+  'Sentinel has chosen none': when('* SENTINEL REPLICAS', chosen('slave')),
+  'it is not promoted yet': when('peer INFO', replica()),
+  'it is silent': when('peer INFO', null),
+  'the other replica is silent': when(`third ${HELLO}`, null),
+  'that is a master too': when('third ROLE', 'master'),
+  'Sentinel has not saved the epoch': { stubs: '' },
+  'another election has begun': { stubs: savesOnOrder(9) },
+  'the epoch may have spread too late': when('* SENTINEL MASTER', {
+    first: seen(),
+    after: 'third ROLE',
+    later: seen({ silence: 4000 }),
+  }),
+  'Sentinel has another replica to tell': when(
+    '* SENTINEL REPLICAS',
+    `${listed('slave')}\n${chosen('slave,promoted')}`,
+  ),
+};
+
+for (const [doubt, scene] of Object.entries({ ...DOUBTS, 'few Sentinels switch': NOT_SWITCHED }))
+  stage(files, 'failover.sh', CRASHED).does(
+    `logs why it does not announce if ${doubt}`,
+    ['*leaving the rest of the failover to Sentinel: [a-z]'],
+    scene,
+  );
+
 stage(files, 'failover.sh', CRASHED)
-  .unless('announces a replica', [`* ${HELLO} *,6379,[1-9]`], {
-    'Sentinel refuses the order': when(ORDER, 'INPROG Failover already in progress'),
-    'the order times out': when(ORDER, null),
-    'Sentinel has chosen none': when('* SENTINEL REPLICAS', chosen('slave')),
-    'it is not promoted yet': when('peer INFO', replica()),
-    'it is silent': when('peer INFO', null),
-    'the other replica is silent': when(`third ${HELLO}`, null),
-    'that is a master too': when('third ROLE', 'master'),
-    'Sentinel has not saved the epoch': { stubs: '' },
-    'another election has begun': { stubs: savesOnOrder(9) },
-    'the epoch may have spread too late': when('* SENTINEL MASTER', {
-      first: seen(),
-      after: 'third ROLE',
-      later: seen({ silence: 4000 }),
-    }),
-    'Sentinel has another replica to tell': when(
-      '* SENTINEL REPLICAS',
-      `${listed('slave')}\n${chosen('slave,promoted')}`,
-    ),
-  })
+  .unless('announces a replica', [`* ${HELLO} *,6379,[1-9]`], DOUBTS)
   .unless(
     'points the others at it',
     [`third:26379 ${HELLO} *,8,redis,peer,6379,8$`, 'third REPLICAOF peer 6379'],

@@ -49,7 +49,7 @@ describe('haproxy.cfg', () => {
     [3, 'role:slave,master_link_status:up,connected_slaves:1,slave0:ip=', false],
   ])('with %d members, sends writes to a server that reports %s: %s', (members, info, expected) => {
     const [, check] =
-      /listen master.*?rstring "(.*?)"/s.exec(conf(rendered({}, { members }))) ?? [];
+      /defaults master-check.*?rstring "(.*?)"/s.exec(conf(rendered({}, { members }))) ?? [];
     const reply = info.replaceAll(',', '\r\n').replaceAll(';', ',');
     expect(new RegExp(check).test(reply)).toBe(expected);
   });

@@ -1,0 +1,125 @@
+// The proxy holds a new connection until there is a master. test/nightly/scenarios/proxy.test.ts
+// has TLS, CPU limits and latency.
+
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Auth } from '../../../lib';
+import { notRun } from '../../support/not-run';
+import { requireEngine } from '../../support/servers/engines';
+import { until } from '../../support/servers/poll';
+import {
+  awaitServers,
+  expectOneFailedCommand,
+  fetchFromProxy,
+  HAPROXY,
+  increment,
+  WITHOUT_HAPROXY,
+  whileRefusing,
+} from '../../support/servers/proxy';
+import { LocalRelease, PROXY } from '../../support/servers/release';
+import { replicasOf } from '../../support/servers/shortcut';
+
+let release: LocalRelease;
+let master: number;
+
+const encode = (...words: string[]) =>
+  `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
+
+/** Sends bytes without waiting for a handshake. `replies` resolves when the connection ends. */
+async function send(bytes: string, { port = 6379, idleMilliseconds = 0 } = {}) {
+  const socket = connect(port, release.proxyAddress);
+  let received = '';
+  socket.on('error', () => undefined).on('data', (data) => (received += data));
+  const replies = new Promise<string>((resolve) => socket.on('close', () => resolve(received)));
+  await once(socket, 'connect');
+  if (idleMilliseconds > 0) await sleep(idleMilliseconds);
+  socket.write(bytes);
+  return { socket, replies };
+}
+
+const read = (key: string) => release.ask(master, (redis) => redis.get(key));
+
+if (HAPROXY === undefined) notRun(WITHOUT_HAPROXY);
+else {
+  beforeAll(() => {
+    const redis = { proxy: {}, auth: Auth.none() };
+    release = new LocalRelease({ engine: requireEngine('redis-8.2'), programs: HAPROXY, redis });
+    release.start();
+    release.runProxy();
+  });
+  afterAll(() => release.close());
+  beforeEach(async () => {
+    master = await release.settled();
+    await awaitServers(release, 'master', 1);
+    await awaitServers(release, 'replicas', 2);
+  });
+
+  test.each([
+    ['still offers the old master', 1],
+    ['has no master', 0],
+  ])('while the proxy %s, a command waits, unless its client closes', async (key, masters) => {
+    const patient = await whileRefusing(release, master, async () => {
+      if (masters === 0) await awaitServers(release, 'master', 0);
+      const abandoned = encode('INCR', 'abandoned');
+      const closed = [
+        await send(abandoned),
+        await send(abandoned + encode('SET', 'large', 'x'.repeat(40_000))),
+        await send(abandoned, { idleMilliseconds: 70 }),
+      ];
+      const reset = await send(abandoned);
+      const waiting = await send(encode('INCR', key) + encode('QUIT'));
+      await sleep(100);
+      for (const { socket } of closed) socket.destroy();
+      reset.socket.resetAndDestroy();
+      return waiting;
+    });
+    expect(await patient.replies).toBe(':1\r\n+OK\r\n');
+    await sleep(500);
+    expect([await read(key), await read('abandoned')]).toEqual(['1', null]);
+  });
+
+  test('a command that ran, but got no reply, is not sent again', async () => {
+    const { replies } = await send(encode('CLIENT', 'REPLY', 'OFF') + encode('INCR', 'once'));
+    await until('the command', 60, () => read('once'));
+    await release.ask(master, async (redis) => {
+      const [, id] = /^id=(\d+) .* cmd=incr /m.exec(String(await redis.client('LIST'))) ?? [];
+      await redis.client('KILL', 'ID', id);
+    });
+    expect(await replies).toBe('');
+    expect(await read('once')).toBe('1');
+  });
+
+  test('`echo PING | nc` gets its reply, although it closes its side at once', async () => {
+    for (let count = 0; count < 20; count++) {
+      const socket = connect(6379, release.proxyAddress).end('PING\n');
+      expect(String(await socket.toArray())).toBe('+PONG\r\n');
+    }
+  });
+
+  test("the replicas' port tries another replica", () =>
+    whileRefusing(release, replicasOf(release, master)[0], async () => {
+      const clients = await Promise.all(
+        [1, 2, 3, 4].map(() => send(encode('QUIT'), { port: 6380 })),
+      );
+      for (const { replies } of clients) expect(await replies).toBe('+OK\r\n');
+    }));
+
+  test('without any member, the wait ends, and the probe and the metrics say so', async () => {
+    release.network.cut(PROXY, release.numbers);
+    try {
+      await awaitServers(release, 'master', 0);
+      await awaitServers(release, 'replicas', 0);
+      expect((await fetchFromProxy(release, '/ready')).status).toBe(503);
+      expect(await increment(release, 'late')).toBe(false);
+    } finally {
+      release.network.heal();
+    }
+  });
+
+  test('a planned stop costs a client at most one command', () =>
+    expectOneFailedCommand(release, (ordinal) => release.restart(ordinal)));
+
+  test('a crash costs a client at most one command', () =>
+    expectOneFailedCommand(release, (ordinal) => release.killRedis(ordinal)));
+}

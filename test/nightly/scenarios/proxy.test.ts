@@ -1,0 +1,76 @@
+// The proxy's wait for a master, where connecting is slow.
+
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { ClientAuthentication, ProxyTls, type RedisProps, Tls } from '../../../lib';
+import { notRun } from '../../support/not-run';
+import { Authority } from '../../support/servers/certificates';
+import { createCpuCgroup, removeCgroup } from '../../support/servers/cgroup';
+import {
+  awaitServers,
+  expectOneFailedCommand,
+  HAPROXY,
+  increment,
+  WITHOUT_HAPROXY,
+  whileRefusing,
+} from '../../support/servers/proxy';
+import { PASSWORD, PROXY } from '../../support/servers/release';
+import { withRelease } from '../../support/servers/with-release';
+
+const folder = mkdtempSync(join(tmpdir(), 'proxy-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+const serverName = 'redis.shop.svc';
+const authority = new Authority(folder);
+const secrets = {
+  redis: { 'redis-password': PASSWORD },
+  'redis-tls': { ...authority.sign({ name: serverName, serial: 1 }) },
+};
+
+const tls = Tls.fromSecret('redis-tls');
+const mutual = Tls.fromSecret('redis-tls', { clientAuthentication: ClientAuthentication.REQUIRED });
+
+const KINDS: Record<string, RedisProps> = {
+  'no TLS': { proxy: {} },
+  'TLS from the client': { proxy: {}, tls },
+  'mutual TLS from the client': { proxy: {}, tls: mutual },
+  'mutual TLS from the proxy': { proxy: { tls: ProxyTls.ORIGINATE }, tls: mutual },
+};
+
+if (HAPROXY === undefined) notRun(WITHOUT_HAPROXY);
+else
+  describe.each(Object.entries(KINDS))('with %s', (_, redis) => {
+    const client = { password: PASSWORD, tls: redis.tls && authority.client(serverName) };
+    const props = { programs: HAPROXY, redis, secrets, client };
+    const proxyTls = redis.proxy?.tls === ProxyTls.ORIGINATE ? undefined : client.tls;
+
+    test('a failover costs one command, with the proxy at 200m', async () => {
+      const limit = createCpuCgroup(200);
+      const cgroup = (pod: string) => (pod === 'redis-proxy' ? limit : undefined);
+      try {
+        await withRelease('valkey-9.1', { ...props, cgroup }, async (release) => {
+          release.runProxy();
+          await expectOneFailedCommand(release, (master) => release.restart(master), proxyTls);
+          await expectOneFailedCommand(release, (master) => release.killRedis(master), proxyTls);
+        });
+      } finally {
+        await removeCgroup(limit);
+      }
+    });
+
+    test('100 ms of latency fail no connection, and one waits for the master', () =>
+      withRelease('valkey-9.1', props, async (release) => {
+        release.network.delay(PROXY, release.numbers, 100);
+        release.runProxy();
+        await awaitServers(release, 'master', 1);
+        await awaitServers(release, 'replicas', 2);
+        for (let count = 0; count < 10; count++)
+          expect(await increment(release, 'slow', proxyTls)).toBe(true);
+
+        const { waiting } = await whileRefusing(release, await release.settled(), async () => {
+          await awaitServers(release, 'master', 0);
+          return { waiting: increment(release, 'held', proxyTls) };
+        });
+        expect(await waiting).toBe(true);
+      }));
+  });
