@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-9f84238e
+  name: redis-config-563e1469
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -386,8 +386,9 @@ data:
     }
 
     wait_for_final_offsets() {
-      for _ in $(seq "$OFFSET_POLLS"); do
-        sleep "$OFFSET_POLL_SECONDS"
+      local deadline=$(($(uptime_ms) + OFFSETS_MS))
+      while [ "$(uptime_ms)" -lt "$deadline" ]; do
+        sleep "$OFFSETS_POLL_SECONDS"
         sentinel_has_final_offsets && return
       done
       log 'Sentinel lacks the final offset of a replica'
@@ -404,7 +405,7 @@ data:
     order_failover() {
       local reply
       hears_majority || no_order 'too few Sentinels are up' || return
-      was_master_until_now || no_order 'Redis was silent before it exited' || return
+      was_master_until_now || no_order 'the last reply from Redis is too old' || return
       epoch=$(($(saved_epoch) + 1))
       reply=$(sentinel FAILOVER "$MASTER_NAME")
       log "master exited; failover: $reply"
@@ -1471,11 +1472,10 @@ data:
     MAX_SILENCE_MS=2000
 
     # After a crash, failover.sh gives Sentinel this long to read the replicas' final offsets. The last
-    # PING may be 1.1 s old by the crash, so a longer wait would end in an election.
-    # Requires: OFFSET_POLLS * OFFSET_POLL_SECONDS * 1000 > REFRESH_PERIOD_MS + 100
-    # Requires: OFFSET_POLLS * OFFSET_POLL_SECONDS * 1000 + 1100 < MAX_SILENCE_MS
-    OFFSET_POLLS=8
-    OFFSET_POLL_SECONDS=0.05
+    # PING may be 1.1 s old by the crash, and the other steps take up to 0.5 s with a CPU limit.
+    # Requires: OFFSETS_MS > REFRESH_PERIOD_MS + 100 && OFFSETS_MS + 1100 + 500 <= MAX_SILENCE_MS
+    OFFSETS_MS=400
+    OFFSETS_POLL_SECONDS=0.05
 
     # Sentinels announce the master to each other every 2 s. One that hears nothing may be out of date.
     # Requires: MAX_HELLO_AGE_MS > 2000 && MAX_HELLO_AGE_MS < DOWN_AFTER_MS
@@ -1579,6 +1579,13 @@ data:
     # send COMMAND...: sends several commands to this pod's Redis, on one connection.
     send() {
       printf '%s\n' "$@" | redis "$LOCALHOST" > /dev/null
+    }
+
+    # A clock in steps of 10 ms. BusyBox's `date` has only whole seconds.
+    uptime_ms() {
+      local seconds
+      read -r seconds _ < /proc/uptime
+      echo "${seconds%.*}${seconds#*.}0"
     }
 
     list_members() {
@@ -2230,7 +2237,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-9f84238e
+            name: redis-config-563e1469
           name: config
         - emptyDir:
             medium: Memory

@@ -17,7 +17,7 @@ export function findUnmetTimings(
   const evaluate = (expression: string) =>
     new Function(...Object.keys(values), `return ${expression}`)(...Object.values(values));
   const assignments = shellCode(`${files['release.env']}${files['timing.sh']}`).matchAll(
-    /^(\w+_(?:MS|SECONDS|POLLS))=\$?(.*)$/gm,
+    /^(\w+_(?:MS|SECONDS))=\$?(.*)$/gm,
   );
   for (const [, name, value] of assignments) values[name] = evaluate(value);
   const requirements = [...files['timing.sh'].matchAll(/^# Requires: (.*)$/gm)];

@@ -29,11 +29,10 @@ PROMOTION_SECONDS=$((32 + DOWN_AFTER_MS / 500))
 MAX_SILENCE_MS=2000
 
 # After a crash, failover.sh gives Sentinel this long to read the replicas' final offsets. The last
-# PING may be 1.1 s old by the crash, so a longer wait would end in an election.
-# Requires: OFFSET_POLLS * OFFSET_POLL_SECONDS * 1000 > REFRESH_PERIOD_MS + 100
-# Requires: OFFSET_POLLS * OFFSET_POLL_SECONDS * 1000 + 1100 < MAX_SILENCE_MS
-OFFSET_POLLS=8
-OFFSET_POLL_SECONDS=0.05
+# PING may be 1.1 s old by the crash, and the other steps take up to 0.5 s with a CPU limit.
+# Requires: OFFSETS_MS > REFRESH_PERIOD_MS + 100 && OFFSETS_MS + 1100 + 500 <= MAX_SILENCE_MS
+OFFSETS_MS=400
+OFFSETS_POLL_SECONDS=0.05
 
 # Sentinels announce the master to each other every 2 s. One that hears nothing may be out of date.
 # Requires: MAX_HELLO_AGE_MS > 2000 && MAX_HELLO_AGE_MS < DOWN_AFTER_MS

@@ -42,6 +42,13 @@ send() {
   printf '%s\n' "$@" | redis "$LOCALHOST" > /dev/null
 }
 
+# A clock in steps of 10 ms. BusyBox's `date` has only whole seconds.
+uptime_ms() {
+  local seconds
+  read -r seconds _ < /proc/uptime
+  echo "${seconds%.*}${seconds#*.}0"
+}
+
 list_members() {
   printf '%s\n' $MEMBERS
 }

@@ -28,8 +28,9 @@ sentinel_has_final_offsets() {
 }
 
 wait_for_final_offsets() {
-  for _ in $(seq "$OFFSET_POLLS"); do
-    sleep "$OFFSET_POLL_SECONDS"
+  local deadline=$(($(uptime_ms) + OFFSETS_MS))
+  while [ "$(uptime_ms)" -lt "$deadline" ]; do
+    sleep "$OFFSETS_POLL_SECONDS"
     sentinel_has_final_offsets && return
   done
   log 'Sentinel lacks the final offset of a replica'
@@ -46,7 +47,7 @@ refresh_offsets() {
 order_failover() {
   local reply
   hears_majority || no_order 'too few Sentinels are up' || return
-  was_master_until_now || no_order 'Redis was silent before it exited' || return
+  was_master_until_now || no_order 'the last reply from Redis is too old' || return
   epoch=$(($(saved_epoch) + 1))
   reply=$(sentinel FAILOVER "$MASTER_NAME")
   log "master exited; failover: $reply"

@@ -49,6 +49,7 @@ else {
     release.runProxy();
   });
   afterAll(() => release.close());
+  afterEach(() => release.network.heal());
   beforeEach(async () => {
     master = await release.settled();
     await awaitServers(release, 'master', 1);
@@ -91,10 +92,18 @@ else {
   });
 
   test('`echo PING | nc` gets its reply, although it closes its side at once', async () => {
+    release.network.delay(PROXY, release.numbers, 10);
     for (let count = 0; count < 20; count++) {
       const socket = connect(6379, release.proxyAddress).end('PING\n');
       expect(String(await socket.toArray())).toBe('+PONG\r\n');
     }
+  });
+
+  test('the end of the wait does not apply to an idle or a blocked client', async () => {
+    const blocked = await send(encode('BLPOP', 'empty', '3') + encode('QUIT'));
+    const inline = await send('BLPOP empty 3\nQUIT\n');
+    const idle = await send(encode('QUIT'), { idleMilliseconds: 3000 });
+    for (const { replies } of [blocked, inline, idle]) expect(await replies).toContain('+OK');
   });
 
   test("the replicas' port tries another replica", () =>
@@ -107,14 +116,10 @@ else {
 
   test('without any member, the wait ends, and the probe and the metrics say so', async () => {
     release.network.cut(PROXY, release.numbers);
-    try {
-      await awaitServers(release, 'master', 0);
-      await awaitServers(release, 'replicas', 0);
-      expect((await fetchFromProxy(release, '/ready')).status).toBe(503);
-      expect(await increment(release, 'late')).toBe(false);
-    } finally {
-      release.network.heal();
-    }
+    await awaitServers(release, 'master', 0);
+    await awaitServers(release, 'replicas', 0);
+    expect((await fetchFromProxy(release, '/ready')).status).toBe(503);
+    expect(await increment(release, 'late')).toBe(false);
   });
 
   test('a planned stop costs a client at most one command', () =>

@@ -1,4 +1,4 @@
-// Before and after its order, failover.sh can end or stall at any step.
+// failover.sh can end at any step, or stall at any step after its order.
 
 import {
   awaitMasterBesides,
@@ -7,16 +7,18 @@ import {
   withCrash,
 } from '../../support/servers/announcement';
 
-const STEPS = Object.keys(CALLS).filter((call) => call !== 'order') as Call[];
+const STEPS = Object.keys(CALLS) as Call[];
+const AFTER_ORDER = STEPS.slice(STEPS.indexOf('order') + 1);
 
-describe.each(STEPS)('before the %s', (call) => {
-  test('the script is killed', () =>
-    withCrash(async (crash) => {
-      if (!(await crash.runUntil(call))) return false;
-      await crash.killScript();
-      return true;
-    }));
+test.each(STEPS)('before the %s the script is killed', (call) =>
+  withCrash(async (crash) => {
+    if (!(await crash.runUntil(call))) return false;
+    await crash.killScript();
+    return true;
+  }),
+);
 
+describe.each(AFTER_ORDER)('before the %s', (call) => {
   test('the script stalls until after a second failover', () =>
     withCrash(async (crash) => {
       if (!(await crash.runUntil(call))) return false;

@@ -119,6 +119,8 @@ export class Network {
     // The packets return on a device that is not their sender's.
     this.router.run(['sh', '-c', 'echo 2 > /proc/sys/net/ipv4/conf/delay/rp_filter']);
     this.router.start(['python3', join(__dirname, 'delay.py'), 'delay', String(milliseconds)]);
+    const awaitCarrier = 'until ip link show delay | grep -q LOWER_UP; do sleep 0.05; done';
+    this.router.run(['timeout', '60', 'sh', '-c', awaitCarrier]);
     const rule = (other: number) => `iif ${routerDevice(host)} to ${this.address(other)} table 10`;
     this.addRules(others.map(rule));
   }

@@ -20,8 +20,8 @@ export const HAPROXY = process.env.TEST_HAPROXY
 export const WITHOUT_HAPROXY =
   'the proxy: install haproxy 3.2, or name the program by TEST_HAPROXY=/folder/haproxy';
 
-/** On a starved machine, a failover can outlast the proxy's wait. */
-const MAX_FAILOVERS = 4;
+/** A command that fails this late was held. On a starved machine, a failover outlasts the wait. */
+const HELD_MILLISECONDS = 1500;
 
 /** What a probe or Prometheus gets, with the port for metrics encrypted or not. */
 export async function fetchFromProxy(
@@ -75,11 +75,10 @@ export async function expectOneFailedCommand(
   event: (master: number) => Promise<unknown>,
   tls?: TlsOptions,
 ): Promise<void> {
-  const counts: number[] = [];
-  while (counts.length < MAX_FAILOVERS && !counts.some((count) => count <= 1))
-    counts.push(await countFailedCommands(release, event, tls));
-  process.stderr.write(`figure: ${expect.getState().currentTestName}: ${counts} failed\n`);
-  assert(Math.min(...counts) <= 1, `failed commands in each failover: ${counts}`);
+  let failed = await countFailedCommands(release, event, tls);
+  // Rarely, the next connection is on its way to the old master just as HAProxy drops that.
+  if (failed === 2) failed = await countFailedCommands(release, event, tls);
+  assert(failed <= 1, `${failed} commands failed`);
 }
 
 async function countFailedCommands(
@@ -90,11 +89,13 @@ async function countFailedCommands(
   const master = await release.settled();
   await Promise.all([release.warmedUp(master), awaitServers(release, 'master', 1)]);
   const prefix = await release.runId(master);
-  const results: boolean[] = [];
+  const results: ('done' | 'failed' | 'expired')[] = [];
   let isOver = false;
   const write = async () => {
     while (!isOver) {
-      results.push(await increment(release, `${prefix}:${results.length}`, tls));
+      const start = Date.now();
+      if (await increment(release, `${prefix}:${results.length}`, tls)) results.push('done');
+      else results.push(Date.now() - start < HELD_MILLISECONDS ? 'failed' : 'expired');
       await sleep(10);
     }
   };
@@ -106,9 +107,9 @@ async function countFailedCommands(
     isOver = true;
     await writing;
   }
-  assert(results.at(-1), 'the last command failed');
+  assert.equal(results.at(-1), 'done', 'the last command failed');
   const keys = results.map((_, index) => `${prefix}:${index}`);
   const values = await release.ask(await release.settled(), (redis) => redis.mget(keys));
   assert(Math.max(...values.map(Number)) === 1, 'a command ran twice');
-  return results.filter((hasSucceeded) => !hasSucceeded).length;
+  return results.filter((result) => result === 'failed').length;
 }

@@ -19,6 +19,7 @@ sh() { record sh "$@"; }
 kill() { wait; }
 timeout() { shift; "$@"; }
 now() { local count; read -r count < /run/sleeps; echo $((${NOW} + 10 * count)); }
+uptime_ms() { local count; read -r count < /run/sleeps; echo $((100 * count)); }
 sleep() {
   local count
   record sleep "$1"

@@ -209,7 +209,7 @@ stage(files, 'failover.sh', {
   )
   .does('gives up on a replica that stalls', ['*lacks the final offset', ORDER], {
     ...when(REPLICAS, linked('ok')),
-    sleeps: 9,
+    sleeps: 5,
   })
   .unless('orders without more waiting', [ORDER], {
     'a replica has not seen the end of its link': when(REPLICAS, linked('ok')),
@@ -217,7 +217,7 @@ stage(files, 'failover.sh', {
   })
   .does(
     'logs why it gives no order',
-    ['*leaving the failover to an election: Redis was silent'],
+    ['*leaving the failover to an election: the last reply'],
     when('* SENTINEL MASTER', seen('self', 4000)),
   )
   .does('has Sentinel read priorities every second', ['* SENTINEL DEBUG info-period 1000 '])
