@@ -24,6 +24,7 @@ const TITLES = {
   added: 'A shard is added',
   removed: 'A shard is removed',
   proxy: "The master's pod is deleted (via the proxy)",
+  'proxy-killed': "The master's Redis is killed (via the proxy)",
   tls: "The master's pod is deleted (with TLS)",
   throttled: "The master's pod is deleted (200m CPU)",
   single: 'One server restarts',

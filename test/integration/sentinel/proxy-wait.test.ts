@@ -13,7 +13,6 @@ import {
   expectOneFailedCommand,
   fetchFromProxy,
   HAPROXY,
-  increment,
   WITHOUT_HAPROXY,
   whileRefusing,
 } from '../../support/servers/proxy';
@@ -39,6 +38,12 @@ async function send(bytes: string, { port = 6379, idleMilliseconds = 0 } = {}) {
 }
 
 const read = (key: string) => release.ask(master, (redis) => redis.get(key));
+
+/** How often a connection has waited 50 ms. A busy machine can only lower this. */
+async function countPauses(): Promise<number> {
+  const { body } = await fetchFromProxy(release, '/metrics');
+  return Number(/^haproxy_frontend_connections_total\{proxy="pause"\} (\d+)/m.exec(body)?.[1]);
+}
 
 if (HAPROXY === undefined) notRun(WITHOUT_HAPROXY);
 else {
@@ -119,7 +124,10 @@ else {
     await awaitServers(release, 'master', 0);
     await awaitServers(release, 'replicas', 0);
     expect((await fetchFromProxy(release, '/ready')).status).toBe(503);
-    expect(await increment(release, 'late')).toBe(false);
+    const pauses = await countPauses();
+    const { replies } = await send(encode('PING'));
+    expect(await replies).toBe('');
+    expect((await countPauses()) - pauses).toBeLessThan(45);
   });
 
   test('a planned stop costs a client at most one command', () =>

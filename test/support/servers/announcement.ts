@@ -132,6 +132,7 @@ export function withCrash(
 
 /** It ends with one master, loses nothing that `WAIT` confirmed, and no epoch has two masters. */
 export async function expectSafeCrash(release: LocalRelease, attack: Attack): Promise<void> {
+  const outcomes: string[] = [];
   for (let count = 0; count < MAX_CRASHES; count++) {
     const crash = new Crash(release, await release.settled());
     let hasHappened = false;
@@ -142,10 +143,11 @@ export async function expectSafeCrash(release: LocalRelease, attack: Attack): Pr
     );
     const name = String(expect.getState().currentTestName);
     if (hasHappened) return void process.stderr.write(`figure: ${describeReport(name, report)}\n`);
+    outcomes.push(...(crash.log.match(/^.*(failover\.sh:|\+promoted-slave).*/gm) ?? []));
     await release.forceStop(crash.master);
     release.start(crash.master);
   }
-  assert.fail(`the fault happened in none of ${MAX_CRASHES} crashes`);
+  assert.fail(`the fault happened in none of ${MAX_CRASHES} crashes:\n${outcomes.join('\n')}`);
 }
 
 /** The master that a Sentinel gives to clients, and its epoch. A pipeline reads both at once. */
