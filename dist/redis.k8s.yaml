@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-563e1469
+  name: redis-config-210a9be3
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -1569,7 +1569,7 @@ data:
     SAVED_CONF=/data/sentinel/sentinel.conf
     REDIS_LOCK=/data/lock            # locked for as long as the redis container runs
     ORDER_LOCK=/run/redis/order.lock # locked while failover.sh may still order a failover
-    CAUGHT_UP=/data/caught-up        # in a planned stop: each promotable replica has every write
+    CAUGHT_UP=/data/caught-up        # as the master stops, each promotable replica has every write
 
     # A shared lock, because BusyBox opens the file read-only, and NFS then refuses an exclusive one.
     wait_for_redis_exit() {
@@ -1691,12 +1691,15 @@ data:
     # replicas now. If one lags, the CLI times out before the last command, and Redis waits as usual.
     confirm_writes() {
       [ ! -s "$STOPPING" ] || return 0 # the preStop hook has reached its end
-      send \
+      set -- $(printf '%s\n' \
         'CONFIG SET min-replicas-to-write 99 hz 100' \
         'CLIENT UNPAUSE' \
         'PUBLISH stopping now' \
         "WAIT $((MEMBER_COUNT - 1)) 0" \
-        'CONFIG SET shutdown-timeout 0'
+        'CONFIG SET shutdown-timeout 0' | redis "$LOCALHOST")
+      if [ "${1-} ${4-}" = "OK $((MEMBER_COUNT - 1))" ]; then # the replies to CONFIG SET and WAIT
+        touch "$CAUGHT_UP"
+      fi
     }
 
     # Runs Redis with REDIS_CONF, and the HELPERS beside it. The shell stays PID 1, because Redis
@@ -2237,7 +2240,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-563e1469
+            name: redis-config-210a9be3
           name: config
         - emptyDir:
             medium: Memory

@@ -182,6 +182,14 @@ stage(files, 'stop-redis.sh', {
     when('self CLIENT PAUSE', 'BUSY'),
   );
 
+stage({ ...files, SIGTERM: '. /etc/redis/library.sh; confirm_writes' }, 'SIGTERM', {
+  replies: { 'self WAIT 2': '2' },
+}).unless('in a forced deletion spares the comparison of offsets', ['file /data/caught-up'], {
+  'a replica lags': when('self WAIT 2', null),
+  'it is a replica': when('self WAIT 2', 'ERR WAIT cannot be used with replica instances'),
+  'it still takes writes': when('self CONFIG SET min-replicas', 'BUSY'),
+});
+
 const seen = (host: string, age: number) => `ip\n${host}\nlast-ok-ping-reply\n${age}`;
 
 const linked = (status: string, flags = 'slave') =>
