@@ -169,7 +169,8 @@ acknowledged write. *Lost* is the number of acknowledged writes lost, summed ove
 number in parentheses is the most that a single client lost in a single run.
 
 Cutting a node off for only 5 s still triggers a failover, so the downtime is similar to that of a
-longer outage.
+longer outage. Compare rows only if they are from [the same machine](#conditions): one can be twice
+as fast as another.
 
 ${table(['Event', ...eventColumns], events)}
 
