@@ -32,7 +32,10 @@ main() {
   local shard="${POD_NAME##*shard}"
   command exec 2>> /proc/1/fd/2 # log to the container: Kubernetes discards a hook's output
   touch "$STOPPING"
-  retry "$REPLY_SECONDS" hold_back "$LOCALHOST" || return 0
+  if ! retry "$ELECTION_SECONDS" hold_back "$LOCALHOST"; then
+    log "the server did not answer for $ELECTION_SECONDS s: stopping without a handover"
+    return
+  fi
   sleep "$NOTICE_SECONDS"
   hold_back "$LOCALHOST" # again, in case reconcile.sh had already looked for STOPPING
   is_replica && return

@@ -143,6 +143,20 @@ describe('members:', () => {
       'the replica follows another': when('peer INFO', replica({ master_host: 'other' })),
     });
 
+  // Each command and each sleep takes a second, as a timeout does.
+  const slowClock = 'now() { wc -l < /run/trace; }';
+  stage(files, 'stop.sh', { env, replies: leading, stubs: slowClock })
+    .does(
+      'hands over although its first command timed out',
+      ['peer CLUSTER FAILOVER$'],
+      when(`self ${HOLD_BACK}`, { first: null, after: 'sleep', later: 'OK' }),
+    )
+    .does(
+      'logs that it gives up on a silent server',
+      ['*without a handover', 'exit 0'],
+      when(`self ${HOLD_BACK}`, null),
+    );
+
   const identity = `echo '${view('self', owner('self'))}' > nodes.conf`;
   const stale = when('peer INFO', unlinked({ master_link_down_since_seconds: 600 }));
   const start = { env, before: `${WITH_DATA}; ${identity}`, stubs: 'kill() { wait; false; }' };
