@@ -35,6 +35,25 @@ export interface ExecOptions extends RunOptions {
 
 const DEFAULT_TIMEOUT_SECONDS = 60;
 
+/**
+ * The defaults of kubectl that our commands rely on, and that a user's kuberc can change. For
+ * example, an interactive `delete` without a terminal deletes nothing, and exits with 0.
+ * `KUBERC=off` would also turn off the user's policy for credential plugins.
+ */
+const STOCK_DEFAULTS: { readonly [command: string]: object | undefined } = {
+  apply: { 'server-side': false, 'force-conflicts': false, force: false, 'dry-run': 'none' },
+  delete: {
+    interactive: false,
+    wait: true,
+    cascade: 'background',
+    'dry-run': 'none',
+    // A master needs its pod's whole grace period to hand over.
+    'grace-period': -1,
+    now: false,
+    force: false,
+  },
+};
+
 /** The line break after a `}` that is not indented, which ends a pretty-printed JSON document. */
 const DOCUMENT_END = /(?<=^\})\n/m;
 
@@ -180,7 +199,8 @@ export class Kubectl {
   }
 
   private withFlags(args: readonly string[]): string[] {
-    return [...formatFlags(this.flags), ...args];
+    // The last value of a flag wins, so `args` can override a default.
+    return [...formatFlags({ ...this.flags, ...STOCK_DEFAULTS[args[0]] }), ...args];
   }
 }
 

@@ -11,8 +11,9 @@ Run the CLI as \`npx cdk8s-redis-ha\`, or as \`kubectl redis-ha\` after a global
 A *release* is one Redis installation, and a *member* is one of its pods. A *release file* holds a
 release's [settings](props.md) as YAML.
 
-Commands that talk to a cluster use your \`kubectl\` and your permissions. Before changing a
-release, a command asks for confirmation.`;
+Commands that talk to a cluster use your \`kubectl\`, 1.29 or later, and your permissions. They
+override the preferences in a kuberc that would change how they delete or apply, such as
+\`--interactive\` and \`--server-side\`. Before changing a release, a command asks for confirmation.`;
 
 /** Arguments and options that several commands have, by their line in the help. */
 const SHARED = [

@@ -11,7 +11,7 @@ const realSpawn = childProcess.spawn;
 afterEach(() => jest.restoreAllMocks());
 
 export interface Call {
-  /** The arguments without --context, --kubeconfig and --namespace. */
+  /** The arguments without the flags before the command, such as --namespace. */
   readonly args: readonly string[];
   /** The same, joined by spaces. */
   readonly line: string;
@@ -40,7 +40,7 @@ export async function answer(
   input: string,
   print: Call['print'],
 ): Promise<{ stdout: string | Buffer; stderr: string; code: number }> {
-  const start = words.findIndex((word) => !/^--(context|kubeconfig|namespace)=/.test(word));
+  const start = words.findIndex((word) => !word.startsWith('--'));
   const flags = Object.fromEntries(words.slice(0, start).map((word) => word.slice(2).split('=')));
   const args = words.slice(start);
   const reply =
