@@ -1,12 +1,12 @@
 // A CPU limit slows the preStop hook, so that step-down.sh often demotes the master first.
 
-import { readFileSync, rmdirSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { installPython, missingTools, python } from '../../support/clients/programs';
 import { Running } from '../../support/clients/running';
 import { notRun } from '../../support/not-run';
 import { runWith } from '../../support/run';
-import { createCpuCgroup } from '../../support/servers/cgroup';
+import { createCpuCgroup, removeCgroup } from '../../support/servers/cgroup';
 import { until } from '../../support/servers/poll';
 import { type LocalRelease, PASSWORD } from '../../support/servers/release';
 import { TOOK_SHORTCUT } from '../../support/servers/shortcut';
@@ -86,10 +86,6 @@ else
       const statistics = readFileSync(join(cgroups['redis-0'], 'cpu.stat'), 'utf8');
       expect(statistics).toMatch(/nr_throttled [1-9]/);
     } finally {
-      for (const each of Object.values(cgroups))
-        await until('an empty cgroup', 20, () => {
-          rmdirSync(each);
-          return true;
-        });
+      for (const each of Object.values(cgroups)) await removeCgroup(each);
     }
   }, 1_200_000);

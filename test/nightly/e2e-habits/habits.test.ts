@@ -89,10 +89,6 @@ describe.each(COLUMNS)('$name:', ({ name, props, pods, grows, hasShards, usesHel
   const holdOldPod = () => setPartition(1);
   const resumeGrowth = () => setPartition(0);
 
-  /** From Kubernetes 1.37 on, a rollout at once deletes outdated pods that are only just ready. */
-  const waitUntilAvailable = (count: number) =>
-    kubectl(`wait sts --all --for=jsonpath={.status.availableReplicas}=${count} --timeout=300s`);
-
   async function expectProblem(): Promise<void> {
     expect((await attempt('status')).code).not.toBe(0);
   }
@@ -120,7 +116,7 @@ describe.each(COLUMNS)('$name:', ({ name, props, pods, grows, hasShards, usesHel
   async function beginGrowth(): Promise<void> {
     await deploy();
     await holdOldPod();
-    await waitUntilAvailable(3);
+    await release.available();
     expect(await release.field('pod/redis-0', '.spec.containers[*].name')).not.toMatch('sentinel');
   }
 
@@ -137,7 +133,7 @@ describe.each(COLUMNS)('$name:', ({ name, props, pods, grows, hasShards, usesHel
     step(habit, async () => {
       await (grows ? reinstallOneServer() : deploy());
       const loads = await startClients();
-      await waitUntilAvailable(grows ? 1 : pods);
+      await release.available();
       if (grows) await beginGrowth();
       for (const load of loads) await load.acknowledged(5);
       await act();
