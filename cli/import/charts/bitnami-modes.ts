@@ -132,6 +132,7 @@ function sentinelMode(range: VersionRange, dialect: Dialect): Mode {
       [`${replica}.persistence.size`]: '8Gi',
       'sentinel.persistentVolumeClaimRetentionPolicy.enabled': false,
     },
+    hasHeadlessService: true,
     renamedSuffixes: { '-node-N': '-N', [dialect.masterSuffix]: '-master' },
   };
 }
@@ -166,6 +167,7 @@ function modeWithoutSentinel(range: VersionRange, dialect: Dialect, values: Tree
       podAntiAffinityPreset: 'soft',
     },
     defaults: defaultsWithoutSentinel(range, dialect),
+    hasHeadlessService: true,
   };
   const renamedSuffixes = { [`-${master}-N`]: '-N', [masterSuffix]: '-master' };
   const reason = 'the chart does not run these pods';

@@ -73,6 +73,8 @@ export interface Mode extends VersionRange {
    * none.
    */
   readonly masterSuffix?: string;
+  /** Whether the chart has the Service `<name>-headless`, which some clients use as their host. */
+  readonly hasHeadlessService?: boolean;
   /** Whether the chart's StatefulSet has no suffix, and so has the same name as a release's. */
   readonly hasSameStatefulSetName?: boolean;
 }

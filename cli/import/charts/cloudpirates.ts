@@ -122,7 +122,12 @@ const BOILERPLATE = {
 
 /** The chart runs a single server unless `architecture` asks for replicas. */
 function selectMode(range: VersionRange, values: Tree): Mode {
-  const shared = { ...range, boilerplate: BOILERPLATE, hasSameStatefulSetName: true };
+  const shared = {
+    ...range,
+    boilerplate: BOILERPLATE,
+    hasHeadlessService: true,
+    hasSameStatefulSetName: true,
+  };
   if (values.architecture !== 'replication') {
     const keys = keysWithoutSentinel(range, 'sentinel auth.sentinel replicaCount');
     return { ...shared, name: 'standalone', keys, renamedSuffixes: {} };

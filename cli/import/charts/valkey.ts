@@ -242,6 +242,7 @@ function sentinelMode(range: VersionRange, section: string, values: Tree): Mode 
       // this key is set, so `true` stands in for the password.
       [`${section}.password`]: true,
     },
+    hasHeadlessService: true,
     renamedSuffixes: {
       '-sentinel': '',
       '-haproxy': '-master',
@@ -265,6 +266,7 @@ function replicationMode(range: VersionRange): Mode {
       ),
     },
     defaults: { ...range.defaults, 'implied.proxy': true },
+    hasHeadlessService: true,
     // An empty suffix is the bare name: clients of `valkey` must now use `valkey-master`.
     renamedSuffixes: { '': '-master', '-read': '-replicas' },
   };

@@ -80,6 +80,8 @@ function listRenames(
 ): string[] {
   const renames: string[] = [];
   if (!keepNames) renames.push(describeNewHost(conversion.mode, oldName, name));
+  if (!keepNames && conversion.mode.hasHeadlessService)
+    renames.push(describeNewHeadlessHost(conversion.mode, oldName, name));
   // With several members, only the proxy has the Service <name>-master. With --adopt, that keeps
   // its old name.
   const isMasterServiceRenamed = conversion.get('proxy') !== undefined && !adopt;
@@ -98,6 +100,12 @@ function describeNewHost(mode: Mode, oldName: string, name: string): string {
   if (mode.name !== 'standalone') return `${oldName} -> ${name}`;
   const suffix = mode.masterSuffix ?? '';
   return `${oldName}${suffix} -> ${name}-master`;
+}
+
+/** A standalone server's headless host takes writes. Ours would lead to replicas after a growth. */
+function describeNewHeadlessHost(mode: Mode, oldName: string, name: string): string {
+  const suffix = mode.name === 'standalone' ? '-master' : '-headless';
+  return `${oldName}-headless -> ${name}${suffix}`;
 }
 
 /** Gives the master's Service the name that it has in the chart, if that is not <name>-master. */

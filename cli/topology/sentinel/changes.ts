@@ -145,8 +145,8 @@ export const changeRows: readonly Row[] = [
     title: 'Grow from one server to several members',
     props: ['members', 'proxy.enabled'],
     reason:
-      'The client Service, which has the name of the release, now also leads to read-only ' +
-      'replicas. If you have set `maxmemory`, a larger replication backlog takes a part of it.',
+      'The hosts `<name>` and `<name>-headless` now also lead to read-only replicas. ' +
+      'If you have set `maxmemory`, a larger replication backlog takes a part of it.',
     background:
       'The new members copy the data, then the old pod is replaced and the Sentinels elect a ' +
       'master. No acknowledged write is lost. ' +

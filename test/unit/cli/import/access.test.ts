@@ -186,7 +186,7 @@ test('a NetworkPolicy admits a peer to the server or the metrics only if the rul
         expect(found.file).toContain('not valid');
         return;
       }
-      const { ingress } = synthesize(found).find(({ kind }) => kind === 'NetworkPolicy').spec;
+      const { ingress = [] } = synthesize(found).find(({ kind }) => kind === 'NetworkPolicy').spec;
       for (const port of [6379, 9121]) {
         const admitted = (ingress as { from: Tree[]; ports: Tree[] }[])
           .filter((each) => each.ports.some((one) => one.port === port))

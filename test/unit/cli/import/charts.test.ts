@@ -48,9 +48,9 @@ test('replication with one pod becomes one server, which needs no proxy', () => 
 });
 
 test.each([
-  ['bitnami/redis', 'redis-master -> redis-ha-master'],
+  ['bitnami/redis', 'redis-master -> redis-ha-master, redis-headless -> redis-ha-master'],
   ['bitnami/valkey', 'valkey-primary -> valkey-ha-master'],
-  ['cloudpirates/redis', 'redis -> redis-ha-master'],
+  ['cloudpirates/redis', 'redis -> redis-ha-master, redis-headless -> redis-ha-master'],
 ])('with new names, the clients of a single server of %s move: %s', (chart, rename) => {
   const { steps } = imported('architecture: standalone', { chart, keepNames: false });
   expect(steps).toContainEqual(expect.stringContaining(`these names: ${rename}`));
