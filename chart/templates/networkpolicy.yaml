@@ -16,7 +16,11 @@ spec:
   podSelector:
     matchLabels: {{- toYaml .selectors.database | nindent 6 }}
   policyTypes: [Ingress, Egress]
-  ingress: {{- $ingress | default "[]" | indent 4 }}
-  egress: {{- include "redisha.ownRule" (dict "settings" . "direction" "to" "components" $peers "ports" .ports) | default "[]" | indent 4 }}
+  {{- with $ingress }}
+  ingress: {{- . | indent 4 }}
+  {{- end }}
+  {{- with include "redisha.ownRule" (dict "settings" . "direction" "to" "components" $peers "ports" .ports) }}
+  egress: {{- . | indent 4 }}
+  {{- end }}
 {{- end }}
 {{- end }}

@@ -67,9 +67,8 @@ function defaultScrapers({ serviceMonitor }: ScrapedMetrics): Peer[] {
 function toEgressRule(rule: EgressRule): k8s.NetworkPolicyEgressRule {
   const tcpPorts = portRules(rule.ports ?? []);
   const udpPorts = portRules(rule.udpPorts ?? [], ['UDP']);
-  const ports = [...tcpPorts, ...udpPorts];
   const to = rule.to.map((peer) => peer._toKube());
-  return { to, ports: ports.length > 0 ? ports : undefined };
+  return { to, ports: omitIfEmpty([...tcpPorts, ...udpPorts]) };
 }
 
 /** Pods of the release, and the ports on which they accept connections. */
@@ -138,7 +137,7 @@ export function jobNetworkPolicy(
   // A rule without peers and ports allows all egress. Allowing only the port of the store's URL
   // would not do: a Service may forward 443 to a pod's 9000, and a policy matches the pod's port.
   // The Job may also need to reach AWS STS, or the node's credentials service.
-  if (needsAllEgress) egress.push({ ports: [] });
+  if (needsAllEgress) egress.push({});
   const ingress = () => ingressFrom([podsWith(group.selectorLabels)], ports);
   return buildPolicy(network, metadata, labels, { ingress, egress });
 }
@@ -185,12 +184,20 @@ function buildPolicy(
     spec: {
       podSelector: { matchLabels },
       policyTypes: ['Ingress', 'Egress'],
-      egress: [...rules.egress, ...network.egress],
+      egress: omitIfEmpty([...rules.egress, ...network.egress]),
     },
   });
   // `manifest()` cannot convert a lazy value, so the ingress rules are converted and added here.
-  const ingress = lazy(() => rules.ingress().map(k8s.toJson_NetworkPolicyIngressRule));
+  const ingress = lazy(() => omitIfEmpty(rules.ingress().map(k8s.toJson_NetworkPolicyIngressRule)));
   return { ...manifest, spec: { ...manifest.spec, ingress } };
+}
+
+/**
+ * Kubernetes does not store a policy's empty list, so `kubectl diff` would always report it as a
+ * change. A direction that `policyTypes` names stays closed without its list.
+ */
+function omitIfEmpty<T>(list: T[]): T[] | undefined {
+  return list.length > 0 ? list : undefined;
 }
 
 function podsWith(matchLabels: StringMap): Peer {

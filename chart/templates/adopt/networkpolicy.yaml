@@ -8,7 +8,6 @@ spec:
   podSelector:
     matchLabels: {{- toYaml .adopt.labels | nindent 6 }}
   policyTypes: [Ingress, Egress]
-  ingress: []
   egress:
     {{- include "redisha.rule" (dict "direction" "to" "peers" (list (dict "podSelector" dict)) "ports" (list 6379)) | indent 4 }}
     - ports: # DNS, which OpenShift has on 5353

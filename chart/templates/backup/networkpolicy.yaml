@@ -8,10 +8,9 @@ spec:
   podSelector:
     matchLabels: {{- toYaml .selectors.backup | nindent 6 }}
   policyTypes: [Ingress, Egress]
-  ingress: []
   egress:
     {{- if .backup.to.bucket }}
-    - ports: []
+    - {}
     {{- else }}
     {{- include "redisha.ownRule" (dict "settings" . "direction" "to" "components" (list "database") "ports" .ports) | indent 4 }}
     {{- end }}

@@ -8,7 +8,9 @@ spec:
   podSelector:
     matchLabels: {{- toYaml .selectors.proxy | nindent 6 }}
   policyTypes: [Ingress, Egress]
-  ingress: {{- include "redisha.clientIngress" (dict "settings" . "ports" (list 6379 6380) "metricsPorts" (list 8405)) | default "[]" | indent 4 }}
+  {{- with include "redisha.clientIngress" (dict "settings" . "ports" (list 6379 6380) "metricsPorts" (list 8405)) }}
+  ingress: {{- . | indent 4 }}
+  {{- end }}
   egress: {{- include "redisha.ownRule" (dict "settings" . "direction" "to" "components" (list "database") "ports" (list 6379 26379)) | indent 4 }}
 {{- end }}
 {{- end }}

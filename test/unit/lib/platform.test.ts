@@ -111,9 +111,7 @@ test('only the container that talks to S3 gets the identity of the pod, and may 
   expect(metadata.annotations['eks.amazonaws.com/skip-containers'].split(',')).toEqual(
     containers.filter((each) => !isRclone(each)).map(({ name }) => name),
   );
-  expect(rendered.object('NetworkPolicy', 'redis-backup').spec.egress).toContainEqual({
-    ports: [],
-  });
+  expect(rendered.object('NetworkPolicy', 'redis-backup').spec.egress).toContainEqual({});
 });
 
 test('Jobs with a volume store reach only the members, unless they push metrics', () => {
@@ -125,7 +123,7 @@ test('Jobs with a volume store reach only the members, unless they push metrics'
   const toMembers = egress('redis').slice(0, 1);
   expect(egress('redis-backup')).toEqual(toMembers);
   expect(egress('redis-restore')).toEqual(toMembers);
-  expect(egress('redis-backup', { pushgateway: 'http://push:9091' })).toEqual([{ ports: [] }]);
+  expect(egress('redis-backup', { pushgateway: 'http://push:9091' })).toEqual([{}]);
 });
 
 test.each([

@@ -45,7 +45,7 @@ test('the Job has the internal password and the certificate, but no password of 
 
 test('its own NetworkPolicy opens nothing to it, and named clients do not shut it out', () => {
   const objects = verified({ networkPolicy: { allowFrom: [Peer.pods({ app: 'shop' })] } });
-  expect(find(objects, 'NetworkPolicy', 'redis-verification').spec.ingress).toEqual([]);
+  expect(find(objects, 'NetworkPolicy', 'redis-verification').spec.ingress).toBeUndefined();
   const selected = {
     podSelector: {
       matchLabels: expect.objectContaining({ 'app.kubernetes.io/component': 'verification' }),
