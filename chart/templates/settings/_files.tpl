@@ -144,6 +144,7 @@
   "ipv6" true
   "connections" .proxy.maxConnections
   "down-after" .failover.downAfter
+  "wait" (empty .tls | ternary 2000 .failover.downAfter)
   "min-replicas" .failover.minReplicas
   "tls" .tls
   "client-certificate" .tls.asksClients

@@ -21,6 +21,8 @@ export function renderHaproxyCfg(
     ipv6: !isIpv4Only,
     connections: proxy.maxConnections,
     'down-after': release.failover.downAfterMilliseconds,
+    // How many milliseconds a new connection waits for a master, including the proxy's handshake.
+    wait: proxy.encryption.enabled ? release.failover.downAfterMilliseconds : 2000,
     'min-replicas': release.failover.minReplicasToWrite,
     tls: proxy.encryption.enabled,
     'client-certificate': proxy.encryption.clientAuthentication !== ClientAuthentication.NONE,

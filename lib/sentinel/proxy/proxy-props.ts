@@ -9,7 +9,8 @@ export enum ProxyTls {
   /**
    * TLS origination. Clients connect to the proxy in plaintext, and the proxy connects to the
    * members over TLS. Passwords and data are unencrypted between client and proxy. The proxy
-   * authenticates to Redis with the release's certificate, so clients need no certificate.
+   * authenticates to Redis with the release's certificate, so clients need no certificate. Each
+   * proxy pod accepts 100 new connections a second for the master.
    */
   ORIGINATE = 'originate',
 }

@@ -10,7 +10,12 @@ import { Authority } from '../../support/servers/certificates';
 import { requireEngine } from '../../support/servers/engines';
 import { expectHandover } from '../../support/servers/events';
 import { until } from '../../support/servers/poll';
-import { fetchFromProxy, HAPROXY, WITHOUT_HAPROXY } from '../../support/servers/proxy';
+import {
+  awaitServers,
+  fetchFromProxy,
+  HAPROXY,
+  WITHOUT_HAPROXY,
+} from '../../support/servers/proxy';
 import {
   LocalRelease,
   type LocalReleaseProps,
@@ -98,7 +103,7 @@ else {
         const load = await release.load({ writers: 2, connect });
         await expectHandover(release);
         await load.steady();
-        // The promoted replica leaves this port after two health checks.
+        // The promoted replica leaves this port after the next health checks.
         await until('the replicas port leads to a replica', 60, async () => {
           const [role] = await release.askAt(host, 6380, (redis) => redis.role(), {
             tls: clientTls,
@@ -121,6 +126,38 @@ else {
       } finally {
         await release.close();
       }
+    },
+  );
+
+  // With TLS, a command of 1.5 s used to close all connections: "DOWN, reason: Layer6 timeout".
+  test.each([undefined, ProxyTls.PASSTHROUGH, ProxyTls.ORIGINATE])(
+    'a command that is shorter than downAfter closes no connection (TLS: %s)',
+    (mode) => {
+      const redis = {
+        proxy: { tls: mode },
+        auth: Auth.none(),
+        tls: mode && Tls.fromSecret('redis-tls'),
+        failover: { downAfter: '12s' },
+        redisConfig: { 'enable-debug-command': 'yes' },
+      };
+      const secrets = { 'redis-tls': { ...certificate } };
+      const props = { programs, redis, secrets, client: { tls: mode && tls } };
+      const clientTls = mode === ProxyTls.PASSTHROUGH ? tls : undefined;
+      return withRelease('valkey-9.1', props, async (release) => {
+        const haproxy = release.runProxy().container('haproxy');
+        await awaitServers(release, 'master', 1);
+        await awaitServers(release, 'replicas', 2);
+        const logLength = haproxy.log.length;
+        const options = { tls: clientTls, connectTimeout: 0, commandTimeout: undefined };
+        // Longer than the default downAfter.
+        const block = (client: Client) => client.call('DEBUG', 'SLEEP', 7);
+        const replies = [6379, 6380].map((port) =>
+          release.askAt(release.proxyAddress, port, block, options),
+        );
+        expect(await Promise.all(replies)).toEqual(['OK', 'OK']);
+        expect(haproxy.log.slice(logLength)).not.toMatch(/is DOWN.*timeout/);
+        expect(release.failovers).toBe(0);
+      });
     },
   );
 

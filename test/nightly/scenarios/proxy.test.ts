@@ -3,6 +3,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Redis as Client } from 'ioredis';
 import { ClientAuthentication, ProxyTls, type RedisProps, Tls } from '../../../lib';
 import { notRun } from '../../support/not-run';
 import { Authority } from '../../support/servers/certificates';
@@ -57,6 +58,22 @@ else
         await removeCgroup(limit);
       }
     });
+
+    test('the clients of a silent master are disconnected', () =>
+      withRelease('valkey-9.1', props, async (release) => {
+        release.runProxy();
+        await awaitServers(release, 'master', 1);
+        const master = await release.settled();
+        const waitForReply = async (client: Client) => {
+          await client.ping();
+          release.network.cut(PROXY, [master]);
+          await client.ping();
+        };
+        const options = { tls: proxyTls, connectTimeout: 0, commandTimeout: 60_000 };
+        await expect(
+          release.askAt(release.proxyAddress, 6379, waitForReply, options),
+        ).rejects.toThrow('closed');
+      }));
 
     test('100 ms of latency fail no connection, and one waits for the master', () =>
       withRelease('valkey-9.1', props, async (release) => {

@@ -149,10 +149,10 @@ export abstract class TestRelease<Props = object> {
   }
 
   /** A server gets a new replication ID when it is promoted, and when it starts as a master. */
-  async replicationId(pod: string): Promise<string | undefined> {
+  async replicationId(pod: string, name = 'master_replid'): Promise<string | undefined> {
     const address = { host: await this.address(pod), port: 6379 };
     const info = await askingAgain(address, this.connection, (redis) => redis.info('replication'));
-    return field(info, 'master_replid');
+    return field(info, name);
   }
 
   /** Breaks something while clients write, and returns what they saw once all is well again. */

@@ -11,6 +11,8 @@ export interface CertificateProps {
   readonly serial: number;
   /** @default 1 */
   readonly days?: number;
+  /** The size of an RSA key, which makes handshakes slower. @default - an ECDSA key */
+  readonly rsaBits?: number;
 }
 
 /** The three files of a Secret. */
@@ -43,7 +45,7 @@ export class Authority {
     writeFileSync(join(this.folder, 'ca.crt'), this.certificate);
   }
 
-  sign({ name, serial, days = 1 }: CertificateProps): CertificateFiles {
+  sign({ name, serial, days = 1, rsaBits }: CertificateProps): CertificateFiles {
     const names = [`${isIP(name) ? 'IP' : 'DNS'}:${name}`, 'DNS:localhost', 'IP:127.0.0.1'].join(
       ',',
     );
@@ -51,7 +53,7 @@ export class Authority {
       join(this.folder, 'extensions'),
       `subjectAltName=${names}\nextendedKeyUsage=serverAuth,clientAuth\n`,
     );
-    const key = this.key('tls.key');
+    const key = this.key('tls.key', rsaBits);
     writeFileSync(
       join(this.folder, 'request'),
       this.openssl('req', '-new', '-key', 'tls.key', '-subj', `/CN=${name}`),
@@ -81,8 +83,10 @@ export class Authority {
     return { ca: this.certificate, cert: own['tls.crt'], key: own['tls.key'], servername };
   }
 
-  private key(file: string): string {
-    const key = this.openssl('ecparam', '-name', 'prime256v1', '-genkey', '-noout');
+  private key(file: string, rsaBits?: number): string {
+    const key = rsaBits
+      ? this.openssl('genrsa', String(rsaBits))
+      : this.openssl('ecparam', '-name', 'prime256v1', '-genkey', '-noout');
     writeFileSync(join(this.folder, file), key);
     return key;
   }
