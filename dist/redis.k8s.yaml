@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-210a9be3
+  name: redis-config-664f13f5
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -26,7 +26,7 @@ data:
     EVENT                        WRITES STOP FOR                         ACKNOWLEDGED WRITES LOST
     master drained or deleted    0.1 to 1 s; 1 min if replicas lag       none
       and no replica catches up  until that pod is back                  none
-    master crash, force delete   0.3 to 2 s                              those not on every replica
+    master crash, force delete   0.5 to 3 s; ~7 s if OOM or CPU-starved  those not on every replica
     master's node dies           downAfter + ~3 s (by default, ~7 s)     those not on every replica
     master hangs or is cut off   downAfter + ~3 s                        those, and all it still accepts
     all pods restart, power cut  until a quorum with the master is up    those not on disk
@@ -2240,7 +2240,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-210a9be3
+            name: redis-config-664f13f5
           name: config
         - emptyDir:
             medium: Memory

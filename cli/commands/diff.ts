@@ -9,8 +9,9 @@ export const diff: Command = {
   description:
     'Show what applying a file would change, beginning with the downtime, the restarts, the ' +
     'risk to the data, and what clients may lose. Exits with code 0 if kubectl apply is enough, ' +
-    'or 2 if the change is impossible, needs extra steps, has a warning, puts data at risk, or ' +
-    'may remove something that clients use.',
+    'or 2 if the change is impossible, needs extra steps, puts data at risk, may remove ' +
+    'something that clients use, or gets the verdict "read the warnings". Other warnings, such ' +
+    'as those of synth, do not change the exit code.',
   takesFiles: true,
   usage: '[options] [old] <new>',
   arguments: {
