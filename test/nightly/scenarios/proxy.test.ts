@@ -3,8 +3,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis as Client } from 'ioredis';
 import { ClientAuthentication, ProxyTls, type RedisProps, Tls } from '../../../lib';
+import { Crowd } from '../../support/e2e/crowd';
 import { notRun } from '../../support/not-run';
 import { Authority } from '../../support/servers/certificates';
 import { createCpuCgroup, removeCgroup } from '../../support/servers/cgroup';
@@ -74,6 +76,26 @@ else
           release.askAt(release.proxyAddress, 6379, waitForReply, options),
         ).rejects.toThrow('closed');
       }));
+
+    if (redis.proxy?.tls === ProxyTls.ORIGINATE)
+      test('clients with the recommended timeouts get through the rate limit after an outage', () =>
+        withRelease('valkey-9.1', props, async (release) => {
+          release.runProxy();
+          await awaitServers(release, 'master', 1);
+          const master = await release.settled();
+          const timeouts = { connectTimeout: 500, socketTimeout: 2000, retryStrategy: () => 50 };
+          const crowd = new Crowd();
+          try {
+            await crowd.connect(400, {
+              host: release.proxyAddress,
+              password: PASSWORD,
+              ...timeouts,
+            });
+            await crowd.watch(() => whileRefusing(release, master, () => sleep(6000)));
+          } finally {
+            crowd.disconnect();
+          }
+        }));
 
     test('100 ms of latency fail no connection, and one waits for the master', () =>
       withRelease('valkey-9.1', props, async (release) => {
