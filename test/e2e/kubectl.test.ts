@@ -1,15 +1,17 @@
 // Stock kubectl against a real API server. A quota keeps the pods of these releases from starting.
 
 import { randomBytes } from 'node:crypto';
-import { join } from 'node:path';
 import { BackupStore, Redis, type RedisProps } from '../../lib';
 import { createChart } from '../support';
 import { template } from '../support/chart/helm';
 import { kubectl } from '../support/e2e/command';
 import { type Manifest, ofKind, type Values } from '../support/manifests';
-import { all, root } from '../support/releases';
+import { all } from '../support/releases';
 
 jest.setTimeout(300_000);
+
+/** Left out, because installing their CRDs would change the cluster for all other tests. */
+const CUSTOM_KINDS = ['Certificate', 'PrometheusRule', 'ServiceMonitor'];
 
 const S3 = { bucket: 'backups', region: 'eu-west-1', secret: 'store' };
 const CLOSED = { allowFrom: [], allowMetricsFrom: [] };
@@ -32,7 +34,9 @@ async function renderChart(values: Values): Promise<Manifest[]> {
 
 /** Applies objects. `kubectl diff` must then exit with 0, and each policy be stored as written. */
 async function expectCleanApply(manifests: readonly Manifest[], isServerSide = false) {
-  const objects = manifests.map((each) => ({ ...each, metadata: { ...each.metadata, namespace } }));
+  const objects = manifests
+    .filter(({ kind }) => !CUSTOM_KINDS.includes(kind))
+    .map((each) => ({ ...each, metadata: { ...each.metadata, namespace } }));
   const flags = `--server-side=${isServerSide} -f -`;
   const output = JSON.parse(await inNamespace(`apply ${flags} -o json`, ...objects));
   await inNamespace(`diff ${flags}`, ...objects);
@@ -41,14 +45,6 @@ async function expectCleanApply(manifests: readonly Manifest[], isServerSide = f
 
 const listPolicySpecs = (objects: readonly Manifest[]) =>
   ofKind(objects, 'NetworkPolicy').map(({ spec }) => spec);
-
-beforeAll(async () => {
-  for (const name of ['certificate', 'monitoring']) {
-    const file = join(root, 'imports', `${name}.crd.yaml`);
-    await kubectl(['apply', '-f', file]);
-    await kubectl(['wait', '--for=condition=Established', '-f', file]);
-  }
-});
 
 beforeEach(async () => {
   namespace = `redis-test-${randomBytes(3).toString('hex')}`;
