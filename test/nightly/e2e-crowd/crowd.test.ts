@@ -3,11 +3,11 @@
 
 import { createSecureContext } from 'node:tls';
 import { Engine, ProxyTls, type RedisProps } from '../../../lib';
-import { Crowd } from '../../support/e2e/crowd';
 import { FAULTS } from '../../support/e2e/faults';
 import { installedSuite } from '../../support/e2e/suite';
 import { PASSWORD } from '../../support/e2e/test-release';
 import { createTlsSetup } from '../../support/e2e/tls';
+import { Crowd } from '../../support/load/crowd';
 
 const CLIENTS = 800;
 const RSA_BITS = 2048; // cert-manager's default

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis as Client } from 'ioredis';
 import { ClientAuthentication, ProxyTls, type RedisProps, Tls } from '../../../lib';
-import { Crowd } from '../../support/e2e/crowd';
+import { Crowd } from '../../support/load/crowd';
 import { notRun } from '../../support/not-run';
 import { Authority } from '../../support/servers/certificates';
 import { createCpuCgroup, removeCgroup } from '../../support/servers/cgroup';
