@@ -106,7 +106,13 @@ export class Controller {
 
   private async waitUntilAvailable({ number, name, statefulSet }: Member): Promise<void> {
     const { release } = this;
-    const readySince = await until(`${name} is ready`, 60, () => release.pod(number).readySince);
+    // A shard that returns on its old volumes must first outlast the 60 s ban of CLUSTER FORGET.
+    const seconds = release instanceof LocalRelease ? 60 : 120;
+    const readySince = await until(
+      `${name} is ready`,
+      seconds,
+      () => release.pod(number).readySince,
+    );
     // Going on as soon as the release has settled only makes the test harder.
     await release.settled(statefulSet.spec.minReadySeconds).catch(() => undefined);
     this.awaited[number] = readySince;
