@@ -87,7 +87,6 @@ class ScenarioRun implements ScenarioContext {
     const hasGrown = members === 1 && release.members > 1;
     if (reconnects || hasGrown) await this.write();
     await this.verify();
-    await change.check?.(this);
     const pauses = load.ledger.stalls(200).filter(({ from }) => from > begin);
     const figures = pauses.map((pause) => {
       const time = new Date(pause.from).toISOString().slice(11, 19);
@@ -101,6 +100,8 @@ class ScenarioRun implements ScenarioContext {
       this.neededElection.push(String(change.rows));
       process.stderr.write(`${release.logs()}\n`); // the next change replaces these pods
     }
+    // Last, because a check may restart all pods, and an election is allowed then.
+    await change.check?.(this);
   }
 
   private async performSteps(change: ScenarioChange, plan: Plan, apply: () => void): Promise<void> {
