@@ -16,12 +16,13 @@ needs() {
   esac
 }
 
-# Tests with servers mostly wait, so some folders can have more workers than there are cores.
+# Tests with servers often wait, so some folders can have more workers than there are cores. With
+# too many, failover.sh misses its deadline for lack of CPU, and planned stops end in elections.
 workers() {
   case $1 in
-    test/integration/sentinel) echo 6 ;;
     test/nightly/languages) echo 4 ;;
-    test/integration/shards | test/e2e | test/nightly/scenarios) echo 3 ;;
+    test/integration/sentinel | test/integration/shards) echo 3 ;;
+    test/e2e | test/nightly/scenarios) echo 3 ;;
     test/nightly/random) echo 2 ;;
     test/nightly/clients | test/nightly/e2e-*) echo 1 ;;
     *) echo 100% ;;
