@@ -17,7 +17,7 @@ annotations:
     - name: redis
       image: docker.io/library/redis:8.2.11
     - name: valkey
-      image: docker.io/valkey/valkey:9.1.4
+      image: docker.io/valkey/valkey:9.1.5
     - name: exporter
       image: docker.io/oliver006/redis_exporter:v1.99.0
     - name: haproxy

@@ -12,7 +12,7 @@ development: false
 
 # Either redis or valkey, with a version. The default is Redis, in the chart's appVersion.
 # engine:
-#   valkey: '9.1.4'
+#   valkey: '9.1.5'
 
 # For an image from another repository, write this in engine instead:
 # `fromImage: { image: 'example.com/redis:8.2.11', family: redis, version: '8.2.11' }`.

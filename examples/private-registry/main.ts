@@ -9,7 +9,7 @@ new Redis(chart, 'redis', {
   imageRegistry: 'registry.example.org/mirror',
   pod: { imagePullSecrets: ['registry'] },
   engine: Engine.valkey(
-    '9.1.4',
+    '9.1.5',
     'sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef',
   ),
   metrics: {

@@ -6,7 +6,7 @@ imageRegistry: registry.example.org/mirror
 pod: { imagePullSecrets: [registry] }
 engine:
   valkey:
-    version: 9.1.4
+    version: 9.1.5
     digest: sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
 metrics:
   image: oliver006/redis_exporter:v1.99.0@sha256:fedcba9876543210fedcba9876543210fedcba9876543210fedcba9876543210

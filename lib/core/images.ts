@@ -4,7 +4,7 @@
  */
 export const IMAGES = {
   redis: { repository: 'docker.io/library/redis', tag: '8.2.11' },
-  valkey: { repository: 'docker.io/valkey/valkey', tag: '9.1.4' },
+  valkey: { repository: 'docker.io/valkey/valkey', tag: '9.1.5' },
   exporter: { repository: 'docker.io/oliver006/redis_exporter', tag: 'v1.99.0' },
   haproxy: { repository: 'docker.io/library/haproxy', tag: '3.2.27' },
   rclone: { repository: 'docker.io/rclone/rclone', tag: '1.76.0' },

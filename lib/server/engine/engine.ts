@@ -79,7 +79,7 @@ export class Engine {
    * invalid or is used with a version that has no patch level
    * @see https://valkey.io/topics/releases/
    * @example
-   * new Redis(chart, 'redis', { engine: Engine.valkey('9.1.4') });
+   * new Redis(chart, 'redis', { engine: Engine.valkey('9.1.5') });
    */
   public static valkey(version: string, digest?: string): Engine {
     return new Engine({

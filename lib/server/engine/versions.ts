@@ -16,8 +16,8 @@
  *   redis#14747, and omits 7.0. Valkey: valkey.io/topics/releases. Dates that these sources do not
  *   give are omitted.
  * - Security patches: the Redis releases of 26 October 2026 (a heap overflow in cluster Pub/Sub,
- *   according to reports that quote the release notes), the Valkey releases of 18 November 2026
- *   (CVE-2026-130822), and Valkey 9.2.2 of 9 December 2026 (CVE-2026-125944).
+ *   according to reports that quote the release notes), and the Valkey releases of 9 December
+ *   2026 (CVE-2026-125944 and CVE-2026-125945, among others).
  * - Redis 8.12's data format is the one that users report for its official image.
  */
 
@@ -137,7 +137,7 @@ export const LINES: readonly EngineLine[] = [
     minor: 2,
     format: 'REDIS0011',
     fixedIn: 14,
-    securePatch: 16,
+    securePatch: 17,
     support: '2029-04-16',
   },
   {
@@ -146,7 +146,7 @@ export const LINES: readonly EngineLine[] = [
     minor: 0,
     format: 'REDIS0011',
     fixedIn: 10,
-    securePatch: 13,
+    securePatch: 14,
     support: '2027-09-15',
   },
   {
@@ -155,7 +155,7 @@ export const LINES: readonly EngineLine[] = [
     minor: 1,
     format: 'REDIS0011',
     fixedIn: 9,
-    securePatch: 12,
+    securePatch: 13,
     support: '2030-03-31',
   },
   {
@@ -164,10 +164,10 @@ export const LINES: readonly EngineLine[] = [
     minor: 0,
     format: 'VALKEY080',
     fixedIn: 5,
-    securePatch: 8,
+    securePatch: 9,
     support: '2028-10-21',
   },
-  { family: 'valkey', major: 9, minor: 1, format: 'VALKEY080', fixedIn: 1, securePatch: 4 },
+  { family: 'valkey', major: 9, minor: 1, format: 'VALKEY080', fixedIn: 1, securePatch: 5 },
   { family: 'valkey', major: 9, minor: 2, format: 'VALKEY081', fixedIn: 0, securePatch: 2 },
 ];
 

@@ -897,7 +897,7 @@ test.each<[object, RegExp | undefined]>([
   [{}, undefined],
   [{ engine: { redis: '8.6.2' }, ...sized('320Mi', '1Gi') }, undefined],
   [{ engine: { redis: '8.0.6' } }, /redis 8.2.11/],
-  [{ engine: { valkey: '9.1.4' } }, /redis 8.2.11/],
+  [{ engine: { valkey: '9.1.5' } }, /redis 8.2.11/],
   [sized('192Mi', '1Gi'), /maxmemory/],
   [SNAPSHOTS, /persistence: aof/],
   [{ redisConfig: { databases: 4 } }, /databases: 16/],

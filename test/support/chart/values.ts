@@ -142,7 +142,7 @@ const SETTINGS = {
     record({ redis: one('7.0.15', '7.2.16', '7.4', '8.4.6', '8.10.2-alpine', '9.0') }),
     record({
       valkey: one('7.2.14', '8.1', '9.0.5', {
-        version: '9.1.4',
+        version: '9.1.5',
         digest: `sha256:${'0'.repeat(64)}`,
       }),
     }),

@@ -99,9 +99,9 @@ test.each(['', 'imageRegistry: mirror.example.com\n'])(
   "a release's name says nothing about its engine (%j)",
   async (registry) => {
     const release = (engine: string) => `name: valkey-server\n${registry}engine: { ${engine} }`;
-    const { output, code } = await diff(release("redis: '8.2.11'"), release("valkey: '9.1.4'"));
+    const { output, code } = await diff(release("redis: '8.2.11'"), release("valkey: '9.1.5'"));
     expect(output).toContain('is not possible');
-    expect(output.replace(/\s+/g, ' ')).toContain('(redis 8.2.11 -> valkey 9.1.4)');
+    expect(output.replace(/\s+/g, ' ')).toContain('(redis 8.2.11 -> valkey 9.1.5)');
     expect(output).not.toContain('descriptor');
     expect(code).toBe(2);
   },

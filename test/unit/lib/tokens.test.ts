@@ -30,7 +30,7 @@ const VALID: Values = {
 /** The required fields of a struct or parameters of a factory, with valid values. */
 function required(owner: string, fields: Fields): Values {
   const valid = (name: string, type: string) => {
-    if (owner === 'valkey') return '9.1.4';
+    if (owner === 'valkey') return '9.1.5';
     const example = EXAMPLES[`${owner}.${name}`] ?? EXAMPLES[type];
     if (example) return evaluate(example);
     return VALID[name] ?? (STRUCTS[type] ? required(type, STRUCTS[type]) : 'valid');
