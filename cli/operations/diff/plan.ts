@@ -5,6 +5,7 @@
 import {
   filterDeclared,
   hasReleaseLabel,
+  isHashedConfigMap,
   isSameRelease,
   type KubeObject,
   objectReference,
@@ -92,7 +93,7 @@ export function compare(installed: readonly KubeObject[], after: readonly KubeOb
   const before = filterDeclared(installed);
   const managed = before.filter(hasReleaseLabel);
   const foreign = subtractObjects(before, managed);
-  const plans = planReleases(managed, after);
+  const plans = planReleases(withDeletedConfigMaps(managed, after), after);
   return {
     plans,
     effects: listEffects(pairObjects(managed, after)),
@@ -100,6 +101,15 @@ export function compare(installed: readonly KubeObject[], after: readonly KubeOb
     takenOver: pairObjects(foreign, after).map((pair) => pair.after),
     leftBehind: subtractObjects(managed, after).filter((object) => !isDeletedByStep(object, plans)),
   };
+}
+
+/**
+ * Without its ConfigMap, a running release would seem to have no settings, and the apply that
+ * brings it back would be refused. A ConfigMap with the same hash in its name has the same files.
+ */
+function withDeletedConfigMaps(before: readonly KubeObject[], after: readonly KubeObject[]) {
+  const absent = subtractObjects(after.filter(isHashedConfigMap), before);
+  return filterDeclared([...before, ...absent]);
 }
 
 function isDeletedByStep(object: KubeObject, plans: readonly Plan[]): boolean {

@@ -47,6 +47,25 @@ test('installs with a random password that is neither an argument nor printed', 
   expect(cluster.state.members.map(({ ready }) => ready)).toEqual([true, true, true]);
 });
 
+test.each([
+  ['all pods run', undefined],
+  ['a pod waits for it', 'redis-0'],
+])('brings back a deleted ConfigMap while %s, and restarts nothing', async (_, haltedPod) => {
+  await install();
+  const [configMap] = cluster.all('ConfigMap');
+  cluster.remove(configMap);
+  cluster.haltedPod = haltedPod;
+  cluster.tick();
+  sabotage.override = () => {
+    if (cluster.find('ConfigMap', configMap.metadata.name)) cluster.haltedPod = undefined;
+    return false;
+  };
+  cluster.created.length = 0;
+  await succeed();
+  expect(cluster.all('ConfigMap')).toMatchObject([{ data: configMap.data }]);
+  expect(cluster.created).toEqual([]);
+});
+
 describe('from Kubernetes 1.37 on, a rollout deletes all pods that are only just ready', () => {
   const countAvailable = () => cluster.all('Pod').filter(cluster.isAvailable).length;
 
