@@ -56,6 +56,8 @@ export interface Resources {
   'cronjobs.batch': CronJob;
   'networkpolicies.networking.k8s.io': Stored<networking.NetworkPolicy, 'spec'>;
   'poddisruptionbudgets.policy': Opaque<'PodDisruptionBudget'>;
+  'priorityclasses.scheduling.k8s.io': Opaque<'PriorityClass'>;
+  'runtimeclasses.node.k8s.io': Opaque<'RuntimeClass'>;
   'servicemonitors.monitoring.coreos.com': Opaque<'ServiceMonitor'>;
   'prometheusrules.monitoring.coreos.com': Opaque<'PrometheusRule'>;
   'certificates.cert-manager.io': Opaque<'Certificate', { secretName: string; issuerRef: object }>;

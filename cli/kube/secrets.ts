@@ -1,9 +1,9 @@
 import type { Container, KubeObject, PodSpec, Volume } from './objects';
 
-/** A Secret that a pod uses. */
-export interface SecretUse {
+/** A Secret or a ConfigMap that a pod uses. */
+export interface ObjectUse {
   readonly name: string;
-  /** The referenced keys. Empty if the pod uses the whole Secret. */
+  /** The referenced keys. Empty if the pod uses the whole object. */
   readonly keys: readonly string[];
   readonly optional: boolean;
   /** The volume that mounts it; undefined for environment variables. */
@@ -13,8 +13,9 @@ export interface SecretUse {
 /**
  * The fields of the various ways to refer to a Secret. A volume has `secretName` and `items`, a
  * projected volume `name` and `items`, `secretKeyRef` `name` and `key`, and `secretRef` `name`.
+ * The references to a ConfigMap have the same fields, but always `name`.
  */
-interface SecretSource {
+interface Source {
   readonly name?: string;
   readonly secretName?: string;
   readonly key?: string;
@@ -23,25 +24,41 @@ interface SecretSource {
 }
 
 /** The Secrets in the volumes and environment variables of a pod spec. */
-export function secretUses(spec: PodSpec | undefined): SecretUse[] {
+export function secretUses(spec: PodSpec | undefined): ObjectUse[] {
   const volumes = spec?.volumes ?? [];
-  return [...volumes.flatMap(usesInVolume), ...allContainers(spec).flatMap(usesInEnvironment)];
+  return [
+    ...volumes.flatMap(secretsInVolume),
+    ...allContainers(spec).flatMap(secretsInEnvironment),
+  ];
 }
 
-function usesInVolume({ name, secret, projected }: Volume): SecretUse[] {
+function secretsInVolume({ name, secret, projected }: Volume): ObjectUse[] {
   const projectedSecrets = (projected?.sources ?? []).map((source) => source.secret);
   return toUses([secret, ...projectedSecrets], name);
 }
 
-function usesInEnvironment({ env = [], envFrom = [] }: Container): SecretUse[] {
+function secretsInEnvironment({ env = [], envFrom = [] }: Container): ObjectUse[] {
   const singleKeys = env.map(({ valueFrom }) => valueFrom?.secretKeyRef);
   const wholeSecrets = envFrom.map(({ secretRef }) => secretRef);
   return toUses([...singleKeys, ...wholeSecrets]);
 }
 
-function toUses(sources: readonly (SecretSource | undefined)[], volume?: string): SecretUse[] {
+/** The ConfigMaps in the volumes and environment variables of a pod spec. */
+export function configMapUses(spec: PodSpec | undefined): ObjectUse[] {
+  const inVolumes = (spec?.volumes ?? []).flatMap(({ configMap, projected }) => [
+    configMap,
+    ...(projected?.sources ?? []).map((source) => source.configMap),
+  ]);
+  const inEnvironment = allContainers(spec).flatMap(({ env = [], envFrom = [] }) => [
+    ...env.map(({ valueFrom }) => valueFrom?.configMapKeyRef),
+    ...envFrom.map(({ configMapRef }) => configMapRef),
+  ]);
+  return toUses([...inVolumes, ...inEnvironment]);
+}
+
+function toUses(sources: readonly (Source | undefined)[], volume?: string): ObjectUse[] {
   return sources
-    .filter((source): source is SecretSource => Boolean(source))
+    .filter((source): source is Source => Boolean(source))
     .map(({ name, secretName, key, items = [], optional = false }) => ({
       name: secretName ?? name ?? '',
       keys: key === undefined ? items.map((item) => item.key) : [key],

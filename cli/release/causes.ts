@@ -1,4 +1,4 @@
-// Reads the root causes behind a release's symptoms: missing Secrets, logs, events and volumes.
+// Reads the root causes behind a release's symptoms: logs, events and volumes.
 
 import { Engine } from '../../lib';
 import { ENDPOINT_LABEL, engineWarning, findRefusal } from '../../lib/internal';
@@ -10,11 +10,9 @@ import {
   ignoreFailure,
   isReady,
   type Kubectl,
-  KubectlError,
   type Pod,
   parseQuantity,
   type Resources,
-  secretUses,
   selects,
   shortenMessage,
   stripLogPrefix,
@@ -38,45 +36,6 @@ const FAILURE_REASON = /BackOff|Err|Invalid/;
 
 /** The exit codes of a shell that can't run or find a program, and of a runtime's `StartError`. */
 const NOT_STARTED_CODES = [126, 127, 128];
-
-type MissingSecret = Observed['missingSecrets'][number];
-
-/** The Secrets and keys that a new pod would wait for. Empty without permission to read them. */
-export async function findMissingSecrets({
-  kubectl,
-  groups,
-}: InstalledRelease): Promise<MissingSecret[]> {
-  const required = groups
-    .flatMap(({ statefulSet }) => secretUses(statefulSet.spec.template.spec))
-    .filter(({ optional }) => !optional);
-  const names = new Set(required.map(({ name }) => name));
-  const lookups = [...names].map((secret) => {
-    const keys = required.filter(({ name }) => name === secret).flatMap((use) => use.keys);
-    return findMissingKeys(kubectl, secret, [...new Set(keys)]);
-  });
-  const results = await Promise.all(lookups);
-  return results.filter((missing) => missing !== undefined);
-}
-
-/**
- * The required keys that a Secret lacks, or only its name if it does not exist. Undefined if it has
- * all of them, or can't be read.
- */
-export async function findMissingKeys(
-  kubectl: Kubectl,
-  secret: string,
-  requiredKeys: readonly string[],
-): Promise<MissingSecret | undefined> {
-  try {
-    const present = await kubectl.secretKeys(secret);
-    if (present === undefined) return undefined;
-    const keys = requiredKeys.filter((key) => !present.includes(key));
-    return keys.length > 0 ? { secret, keys } : undefined;
-  } catch (error) {
-    if (!(error instanceof KubectlError)) throw error;
-    return error.failure === 'not found' ? { secret } : undefined;
-  }
-}
 
 const isUnready = (pod: Pod) => !pod.metadata.deletionTimestamp && !isReady(pod);
 

@@ -1,6 +1,6 @@
 export * from './availability';
 export * from './backups';
-export { findMissingKeys, readLogTail, readWarning } from './causes';
+export { readLogTail, readWarning } from './causes';
 export * from './conf';
 export * from './descriptor';
 export * from './discovery';
@@ -14,5 +14,6 @@ export * from './observation';
 export * from './preflight';
 export * from './probe';
 export * from './problems';
+export { findMissingKeys } from './references';
 export * from './rendered-release';
 export * from './status';

@@ -6,6 +6,7 @@ import { cliCommand, guide, nameOr } from '../command';
 import {
   type CronJob,
   containerStatuses,
+  type Deployment,
   findCondition,
   findPlacementConflict,
   hasStartedServer,
@@ -28,7 +29,6 @@ import {
   engineWarnings,
   findBrokenServices,
   findEditedGroup,
-  findMissingSecrets,
   findOutOfMemoryWarnings,
   findScaledGroups,
   findServerFailure,
@@ -41,6 +41,7 @@ import { findManagingTool, type InstalledRelease } from './discovery';
 import { jobResult, jobStatus, listNewestFirst } from './jobs';
 import { findLimitWarnings } from './limits';
 import { MemberProbe, type ProbeSections, probeCommand } from './probe';
+import { findMissingObjects } from './references';
 import type { BackupResult, JobStatus, MemberStatus, Observed, Usage } from './status';
 
 /** The fields of INFO that are 1 while a server is busy with its data, and may be unready. */
@@ -87,6 +88,8 @@ interface Observation {
   readonly pods: readonly Pod[];
   /** Empty if they could not be read. */
   readonly services: readonly Resources['services'][];
+  /** Empty if they could not be read. */
+  readonly deployments: readonly Deployment[];
 }
 
 /**
@@ -106,7 +109,7 @@ export async function observe(
   const { kubectl, selector, groups } = release;
   // Most users cannot read nodes. A release's health depends on neither nodes nor PVCs.
   const isOptional = true;
-  const [pods, nodes = [], claims = [], cronJobs = [], jobs = [], services, missingSecrets] =
+  const [pods, nodes = [], claims = [], cronJobs = [], jobs = [], services, deployments = []] =
     await Promise.all([
       kubectl.list('pods', selector),
       errors.attempt('the node zones', kubectl.list('nodes'), isOptional),
@@ -114,13 +117,16 @@ export async function observe(
       errors.attempt('the backups', kubectl.list('cronjobs.batch', selector)),
       errors.attempt('the Jobs', kubectl.list('jobs.batch', selector)),
       errors.attempt(SERVICES_SUBJECT, kubectl.list('services', selector)),
-      findMissingSecrets(release),
+      errors.attempt('the Deployments', kubectl.list('deployments.apps', selector)),
     ]);
 
   const context = { kubectl, errors, pods, nodes, sections, sidecar };
-  const readingsByGroup = await mapInBatches(groups, (group) =>
-    Promise.all(group.pods.map((pod) => readMember(pod, group.statefulSet, context))),
-  );
+  const [readingsByGroup, missingObjects] = await Promise.all([
+    mapInBatches(groups, (group) =>
+      Promise.all(group.pods.map((pod) => readMember(pod, group.statefulSet, context))),
+    ),
+    findMissingObjects(release, deployments, pods, errors),
+  ]);
   const members = readingsByGroup.flatMap((group) => groupStatus(group, services));
   const readings = readingsByGroup.flat();
   const probes = readings.map(({ probe }) => probe);
@@ -143,7 +149,7 @@ export async function observe(
     restore: newestJob('restore', jobs, pods),
     waitsForBackup: answered.some((probe) => probe.section('restore') === 'waits'),
     update,
-    missingSecrets,
+    missingObjects,
     volumeSize: claimTemplate?.spec?.resources?.requests?.storage,
     smallClaims: groups.flatMap((group) => findSmallClaims(group, claims)),
     deletedClaims: claims
@@ -159,7 +165,7 @@ export async function observe(
     ],
     readErrors: errors.list,
   };
-  return { observed, probes, pods, services: services ?? [] };
+  return { observed, probes, pods, services: services ?? [], deployments };
 }
 
 async function readMember(

@@ -7,7 +7,7 @@ import { counted } from '../terminal';
 import { parseBackupName } from './backups';
 import { REDEPLOY } from './discovery';
 import { printPasswordArguments, redisCliLine } from './member';
-import type { MemberStatus, Observed, Problem, Usage } from './status';
+import type { MemberStatus, MissingObject, Observed, Problem, Usage } from './status';
 
 const TWO_WEEKS_MS = 14 * 24 * 3_600_000;
 const RESTORE_JOB_PAGE = 'back-up/restore-into-a-new-release';
@@ -74,7 +74,7 @@ export function findProblems(status: Observed, topology: TopologyProblems): Prob
   const causes = [
     ...status.scaled.map((scaled) => describeScaledGroup(status, scaled)),
     ...findDeletedClaims(status),
-    ...findSecretProblems(status),
+    ...status.missingObjects.map((missing) => describeMissingObject(status, missing)),
     ...findReplacedPassword(status),
     ...findStuckUpdate(status),
     ...findClaimProblems(status),
@@ -110,11 +110,11 @@ function withFailoverRisk({ what, page, ...details }: Problem): Problem {
   return { what, page, risk: 'failover', ...details };
 }
 
-/** Whether a missing Secret or an update explains a member's symptoms, so that they are omitted. */
+/** Whether a missing object or an update explains a member's symptoms, so that they are omitted. */
 function isDownForKnownReason(member: MemberStatus, status: Observed): boolean {
-  const { members, update, missingSecrets } = status;
-  // A pod that lacks a Secret waits for it, and so stays in the state `starting`.
-  if (missingSecrets.length > 0) return member.state === 'starting';
+  const { members, update, missingObjects } = status;
+  // A pod that lacks an object waits for it, and so stays in the state `starting`.
+  if (missingObjects.some(isNeededByMembers)) return member.state === 'starting';
   if (update === undefined || !isDown(member) || member.state === 'node-lost') return false;
   if (member.name === update.stuckAt) return true;
   // An update takes down one pod of each group at a time, so it does not explain a second one.
@@ -166,18 +166,24 @@ export function findSeveralMasters(members: readonly MemberStatus[], page: strin
   return masters.length > 1 ? [{ what: `${masters.join(' and ')} are masters`, page }] : [];
 }
 
-function findSecretProblems({ members, missingSecrets }: Observed): Problem[] {
+const isNeededByMembers = ({ component }: MissingObject) => component === undefined;
+
+function describeMissingObject({ members }: Observed, missing: MissingObject): Problem {
+  const { kind, name, keys, component } = missing;
+  const fault = `the ${kind} ${name} ${keys ? `has no key ${keys.join(' or ')}` : 'does not exist'}`;
+  const page = 'troubleshooting/an-object-is-missing';
+  if (!isNeededByMembers(missing))
+    return { what: `${fault}, and a pod of the ${component} cannot restart without it`, page };
+  const what = `${fault}, and no pod can start without it`;
+  if (kind !== 'Secret') return { what, page, risk: 'object' };
   // A running member still has the passwords that it started with.
   const isRecoverable = members.some(({ role }) => role !== undefined);
-  return missingSecrets.map(({ secret, keys }) => {
-    const fault = keys ? `has no key ${keys.join(' or ')}` : 'does not exist';
-    return {
-      what: `the Secret ${secret} ${fault}, and no pod can start without it`,
-      page: isRecoverable ? RECOVER_PASSWORD_PAGE : 'gitops/create-the-secret',
-      risk: 'secret',
-      subject: secret,
-    };
-  });
+  return {
+    what,
+    page: isRecoverable ? RECOVER_PASSWORD_PAGE : 'gitops/create-the-secret',
+    risk: 'secret',
+    subject: name,
+  };
 }
 
 function findReplacedPassword({ namespace, members }: Observed): Problem[] {

@@ -7,13 +7,13 @@ import {
   firstStatefulSets,
   isSameRelease,
   type KubeObject,
+  type ObjectUse,
   type Pod,
   type PodSpec,
   podNames,
   podRevision,
   qualify,
   releaseName,
-  type SecretUse,
   type StatefulSet,
   secretUses,
 } from '../kube';
@@ -234,7 +234,7 @@ export class RenderedRelease {
   }
 }
 
-function toSecretKeys({ name: secret, keys }: SecretUse): SecretKey[] {
+function toSecretKeys({ name: secret, keys }: ObjectUse): SecretKey[] {
   if (keys.length === 0) return [{ secret }];
   return keys.map((key) => ({ secret, key }));
 }

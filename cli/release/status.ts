@@ -45,8 +45,7 @@ export interface Observed<Member = MemberStatus> {
     /** The old pods that hold up the update. None of them has started its server. */
     readonly blockedBy?: readonly string[];
   };
-  /** The required Secrets that do not exist or lack these keys. */
-  readonly missingSecrets: readonly { secret: string; keys?: readonly string[] }[];
+  readonly missingObjects: readonly MissingObject[];
   /** The storage that each member requests, as a Kubernetes quantity; absent with an emptyDir. */
   readonly volumeSize?: string;
   /** The PVCs that are smaller than `volumeSize`. */
@@ -56,6 +55,22 @@ export interface Observed<Member = MemberStatus> {
   /** Warnings about a working release, such as a vulnerable version. */
   readonly warnings: readonly string[];
   readonly readErrors: readonly ReadError[];
+}
+
+/** An object that a restarted pod would need, and that does not exist or lacks keys. */
+export interface MissingObject {
+  readonly kind:
+    | 'Secret'
+    | 'ConfigMap'
+    | 'PersistentVolumeClaim'
+    | 'ServiceAccount'
+    | 'PriorityClass'
+    | 'RuntimeClass';
+  readonly name: string;
+  /** The keys that it lacks. Undefined if it does not exist. */
+  readonly keys?: readonly string[];
+  /** Whose pods need it, such as `proxy`. Undefined if the members do. */
+  readonly component?: string;
 }
 
 /** What a topology concludes from its observations. */
@@ -165,7 +180,15 @@ export interface Problem {
   /** The command that usually solves it. */
   readonly next?: string;
   /** What is at fault, if the problem makes it unsafe to stop a pod. */
-  readonly risk?: 'secret' | 'password' | 'address' | 'node' | 'member' | 'disk' | 'failover';
+  readonly risk?:
+    | 'secret'
+    | 'object'
+    | 'password'
+    | 'address'
+    | 'node'
+    | 'member'
+    | 'disk'
+    | 'failover';
   /** The member or the Secret that it is about. */
   readonly subject?: string;
 }

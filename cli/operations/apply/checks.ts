@@ -160,6 +160,7 @@ function mayProceedDespite(
     }
     default:
       // A missing Secret is covered by `secretTasks`, and a failing disk by `checkDataSurvives`.
+      // Any other missing object may be one that this apply brings back.
       return true;
   }
 }

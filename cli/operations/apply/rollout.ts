@@ -160,8 +160,9 @@ class RolloutMonitor {
     const status = await readCurrentStatus(this.context);
     this.timers.restart('diagnosis');
     await this.checkRelease(rollout, status);
+    const lacksSecret = status.problems.some(({ risk }) => risk === 'secret');
     for (const pod of rollout.unreadyPods) {
-      if (hasTimedOut || status.missingSecrets.length > 0) throw stuckPodError(pod, status);
+      if (hasTimedOut || lacksSecret) throw stuckPodError(pod, status);
       this.rememberEvent(pod, status);
       this.checkHalted(pod, status);
     }

@@ -50,12 +50,10 @@ const FIRST_MEMBER: Election = { ordinal: 0, agreeingProbes: [] };
 
 export async function readStatus(release: InstalledRelease): Promise<SentinelStatus> {
   const errors = new ReadErrors();
-  const [{ observed, probes, pods, services }, deployments] = await Promise.all([
-    // While Redis is crash-looping, its Sentinel still has a vote.
-    observe(release, errors, SENTINEL_SECTIONS, 'sentinel'),
-    errors.attempt('the proxies', release.kubectl.list('deployments.apps', release.selector)),
-  ]);
-  const proxy = deployments?.at(0);
+  // While Redis is crash-looping, its Sentinel still has a vote.
+  const observation = await observe(release, errors, SENTINEL_SECTIONS, 'sentinel');
+  const { observed, probes, pods, services, deployments } = observation;
+  const proxy = deployments.at(0);
   const answered = probes.filter((probe) => probe !== undefined);
   // After a growth, `kubectl rollout undo` brings back the template of one server for all pods.
   const hasOtherSentinels = probes.slice(1).some((probe) => probe && !lacksSentinel(probe));

@@ -112,7 +112,7 @@ class ManagedCluster extends FakeCluster {
       straySlots: this.isHidden ? undefined : 0,
       manager: { state, text: state },
       scaled: [],
-      missingSecrets: [],
+      missingObjects: [],
       problems: [],
       unhealthy: state === 'moving' || members.some(({ ready }) => !ready) ? 'busy' : undefined,
     };

@@ -141,7 +141,7 @@ export class FakeCluster {
       members,
       scaled: [],
       brokenServices: [],
-      missingSecrets: [],
+      missingObjects: [],
       smallClaims: [],
       deletedClaims: [],
     };
