@@ -40,10 +40,10 @@ const NOT_STARTED_CODES = [126, 127, 128];
 const isUnready = (pod: Pod) => !pod.metadata.deletionTimestamp && !isReady(pod);
 
 /**
- * Why an unready pod does not start: its latest warning event, or the end of its log.
+ * Why an unready pod does not start: what it waits for now, and then how its last run failed.
  *
- * @param isWaiting whether its script still waits to start the server. Only the last line of the
- * log then says what it waits for; the lines before are out of date.
+ * @param isWaiting whether its script is running, and still waits to start the server. Only the
+ * last line of the log then says what it waits for; the lines before are out of date.
  */
 export async function readLogTail(
   kubectl: Kubectl,
@@ -52,26 +52,58 @@ export async function readLogTail(
 ): Promise<string[] | undefined> {
   if (!isUnready(pod)) return undefined;
   const container = findFailingContainer(pod);
-  if (container === undefined) {
-    // The events would only repeat what the pod's status says.
-    if (waitingMessage(pod)) return undefined;
-    const warning = await readWarning(kubectl, pod.metadata.uid);
-    return warning === undefined ? undefined : [warning];
-  }
+  if (container === undefined) return readPodWarning(kubectl, pod);
+
+  const failure = await readFailure(kubectl, pod, container);
+  const isScriptWaiting = isWaiting && container.name === 'redis';
+  let reason: string[] | undefined;
+  if (isScriptWaiting) reason = await readLog(kubectl, pod, container, 1);
+  else if (waitsForKubelet(container)) reason = await readPodWarning(kubectl, pod);
+
+  if (reason === undefined) return failure ?? readLog(kubectl, pod, container, LOG_TAIL_LINES);
+  return [...reason, ...(failure ?? []).map((line) => `previous run: ${line}`)];
+}
+
+/** Whether the kubelet is still preparing the container, such as its volumes after a reboot. */
+function waitsForKubelet({ state }: ContainerStatus): boolean {
+  return state?.waiting?.reason === 'ContainerCreating' || state?.terminated?.reason === 'Unknown';
+}
+
+async function readPodWarning(kubectl: Kubectl, pod: Pod): Promise<string[] | undefined> {
+  // The events would only repeat what the pod's status says.
+  if (waitingMessage(pod)) return undefined;
+  const warning = await readWarning(kubectl, pod.metadata.uid);
+  return warning === undefined ? undefined : [warning];
+}
+
+/** How a container's last run failed. Undefined if it did not, or if its log is empty. */
+async function readFailure(
+  kubectl: Kubectl,
+  pod: Pod,
+  container: ContainerStatus,
+): Promise<string[] | undefined> {
   const terminated = container.state?.terminated ?? container.lastState?.terminated;
   if (terminated?.reason === 'OOMKilled') return [`${container.name} exceeded its memory limit`];
   if (terminated?.reason === 'StartError') return [shortenMessage(String(terminated.message))];
-
-  const hasCrashed = Boolean(terminated?.exitCode);
-  const flags = ['--tail=20'];
+  if (!terminated?.exitCode) return undefined;
   // A container that runs again has a new log. The error is in the log of its previous run.
-  if (hasCrashed && container.state?.running) flags.push('--previous');
+  const flags = container.state?.running ? ['--previous'] : [];
+  return readLog(kubectl, pod, container, LOG_TAIL_LINES, ...flags);
+}
+
+/** The last lines that are not blank. */
+async function readLog(
+  kubectl: Kubectl,
+  pod: Pod,
+  { name }: ContainerStatus,
+  count: number,
+  ...flags: string[]
+): Promise<string[] | undefined> {
   const log = await kubectl
-    .logs(pod.metadata.name, container.name, ...flags)
+    .logs(pod.metadata.name, name, '--tail=20', ...flags)
     .catch(ignoreFailure());
   const nonBlankLines = log?.match(/.*\S.*/g);
-  const count = isWaiting && !hasCrashed ? 1 : LOG_TAIL_LINES;
-  const prefix = container.name === 'redis' ? '' : `${container.name}: `;
+  const prefix = name === 'redis' ? '' : `${name}: `;
   return nonBlankLines?.slice(-count).map((line) => prefix + printable(stripLogPrefix(line)));
 }
 

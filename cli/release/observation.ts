@@ -182,9 +182,18 @@ async function readMember(
   const node = findByName(context.nodes, pod.spec.nodeName);
   if (isNodeLost(node)) return { name, statefulSet, pod, node };
   const probe = await runProbe(pod, context);
-  const isWaiting = probe?.section('started') === 'no';
-  const logTail = await readLogTail(kubectl, pod, { isWaiting });
+  const logTail = await readLogTail(kubectl, pod, { isWaiting: isScriptWaiting(pod, probe) });
   return { name, statefulSet, pod, node, probe, logTail };
+}
+
+function isServerContainerDown(pod: Pod | undefined): boolean {
+  const server = containerStatuses(pod).find(({ name }) => name === 'redis');
+  return server !== undefined && !server.state?.running;
+}
+
+/** Whether the start script is running, and has not started the server yet. */
+function isScriptWaiting(pod: Pod | undefined, probe: MemberProbe | undefined): boolean {
+  return probe?.section('started') === 'no' && !isServerContainerDown(pod);
 }
 
 async function runProbe(
@@ -193,8 +202,7 @@ async function runProbe(
 ): Promise<MemberProbe | undefined> {
   if (pod.status.phase !== 'Running') return undefined;
   const containers = pod.status.containerStatuses ?? [];
-  const server = containers.find(({ name }) => name === 'redis');
-  const isServerDown = server !== undefined && !server.state?.running;
+  const isServerDown = isServerContainerDown(pod);
   const hasSidecar = containers.some(({ name }) => name === sidecar);
   if (isServerDown && !hasSidecar) return undefined;
   const options = { container: isServerDown ? sidecar : 'redis', seconds: 15 };
@@ -387,9 +395,7 @@ function memberStatus(reading: MemberReading, hasAddressChanged: boolean): Membe
 }
 
 function startupState({ pod, probe }: MemberReading): MemberStatus['startup'] {
-  const failure = findServerFailure(pod);
-  if (failure) return failure;
-  return probe?.section('started') === 'no' ? 'waiting' : undefined;
+  return isScriptWaiting(pod, probe) ? 'waiting' : findServerFailure(pod);
 }
 
 /** Parses a line of `df -Pk`, which counts in KiB: `/dev/sdb 8154588 1024 8137180 1% /data`. */

@@ -659,6 +659,38 @@ test.each([
   expect(output).not.toMatch(/restore|crashed/);
 });
 
+describe('a container that has restarted', () => {
+  const killed = { exitCode: 137, reason: 'Error' };
+  const restarted = (state: object, terminated: object = killed) =>
+    notReady({ restartCount: 1, started: false, state, lastState: { terminated } });
+  const silent = `${answer(0).replace(/# Server[\s\S]*(?==== sentinel)/, '')}=== started\nno\n`;
+  const first = {
+    '^logs .*--previous': 'Killed',
+    '^logs': 'an earlier reason\nwaiting: a running replica may have newer data',
+    '^get events': [{ message: 'failed to mount the volume' }],
+  };
+
+  test.each([
+    [killed, 'Killed'],
+    [{ exitCode: 137, reason: 'OOMKilled' }, 'memory limit'],
+  ])('after %j shows what its script waits for, and how it ended', async (terminated, end) => {
+    kubectl({ pods: [restarted({ running: {} }, terminated)], answers: [silent], first });
+    const { members, problems } = JSON.parse((await run(['status', '-o', 'json'])).output ?? '');
+    const logTail = [expect.stringContaining('may have newer data'), expect.stringContaining(end)];
+    expect(problems).toContainEqual(expect.objectContaining({ subject: 'redis-0', logTail }));
+    expect(members[0].startup).toBe('waiting');
+  });
+
+  test.each([
+    [{ waiting: { reason: 'CreateContainerConfigError', message: 'no such key' } }, 'no such key'],
+    [{ waiting: { reason: 'ContainerCreating' } }, 'failed to mount'],
+    [{ terminated: { exitCode: 255, reason: 'Unknown' } }, 'failed to mount'],
+  ])('in the state %j shows why Kubernetes does not start it', async (state, reason) => {
+    kubectl({ pods: [restarted(state)], first });
+    expect((await run(['status'])).output).toContain(reason);
+  });
+});
+
 test('after that way back, the advice is to delete the pod that is still stuck', async () => {
   kubectl({ ...CRASHED_SERVER, ...updating });
   const { output } = await run(['status']);
