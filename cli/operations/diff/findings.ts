@@ -16,27 +16,29 @@ const changedImmutablePaths = (change: Change, kind: KubeObject['kind']) =>
     .flatMap(immutableChanges)
     .map(({ path }) => path);
 
-const isInClaimTemplate = (path: string) => path.startsWith('volumeClaimTemplates');
+/** `storage` decides all of a PVC template but its labels and annotations. */
+const isSetByStorage = (path: string) =>
+  path.startsWith('volumeClaimTemplates') && !/\.metadata\.(labels|annotations)\b/.test(path);
 
 export const enlargesVolumes = ({ before, after }: Change) =>
   volumeGrowth(before.statefulSet, after.statefulSet) > 0;
 
-/** Whether the PVC template changes in any other way than to a larger size. */
+/** Whether the volumes change in any other way than to a larger size. */
 export function needsNewVolumes(change: Change): boolean {
   const isLargerSize = (path: string) =>
     path.endsWith('.requests.storage') && enlargesVolumes(change);
   return changedImmutablePaths(change, 'StatefulSet').some(
-    (path) => isInClaimTemplate(path) && !isLargerSize(path),
+    (path) => isSetByStorage(path) && !isLargerSize(path),
   );
 }
 
-/** Whether a workload's selector changes, or another immutable field outside its PVC template. */
+/** Whether a workload's selector changes, or another immutable field that no setting decides. */
 export function changesSelector(change: Change): boolean {
   const paths = [
     ...changedImmutablePaths(change, 'StatefulSet'),
     ...changedImmutablePaths(change, 'Deployment'),
   ];
-  return paths.some((path) => !isInClaimTemplate(path));
+  return paths.some((path) => !isSetByStorage(path));
 }
 
 /** The Jobs that must be recreated, because an immutable field changes. */
