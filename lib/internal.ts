@@ -31,6 +31,7 @@ export {
   RELEASE_LABEL,
   type Refusal,
   RUN_PATH,
+  recommendedLabels,
   refusalParts,
   refuse,
   SCRIPTS_PATH,

@@ -99,11 +99,13 @@ export class Conversion {
     this.set(prop, withoutDuplicates([...existing, ...elements]), source);
   }
 
-  /** Removes a prop that the chart would not have used. The keys that set it become harmless. */
-  public removeUnusedProp(prop: string, reason: string): void {
-    setValueAt(this.release, toPath(prop), undefined);
+  /** Removes a prop that has no effect. The keys that set it become harmless. */
+  public removeUnusedProp(prop: Path | string, reason: string): void {
+    const path = toPath(prop);
+    setValueAt(this.release, path, undefined);
     this.entries = this.entries.map((entry) => {
-      const isRemoved = entry.prop !== undefined && isInSection(entry.prop.join('.'), prop);
+      const isRemoved =
+        entry.prop !== undefined && isInSection(entry.prop.join('.'), path.join('.'));
       return isRemoved ? { ...entry, outcome: 'harmless', prop: undefined, reason } : entry;
     });
   }

@@ -29,6 +29,15 @@ export interface ObjectMetadata {
   readonly annotations?: StringMap;
 }
 
+/** The labels that Kubernetes recommends, with the values that a release's members have. */
+export function recommendedLabels(name: string): StringMap {
+  return {
+    'app.kubernetes.io/name': 'redis',
+    [INSTANCE_LABEL]: name,
+    [COMPONENT_LABEL]: 'database',
+  };
+}
+
 /** A release's validated name, namespace and labels, and the names of its shared objects. */
 export class ReleaseIdentity {
   public readonly name: string;
@@ -52,9 +61,7 @@ export class ReleaseIdentity {
     this.topology = inputs.topology;
     this.imageRegistry = inputs.imageRegistry;
     this.selectorLabels = {
-      'app.kubernetes.io/name': 'redis',
-      [INSTANCE_LABEL]: this.name,
-      [COMPONENT_LABEL]: 'database',
+      ...recommendedLabels(this.name),
       [RELEASE_LABEL]: this.name,
       [TOPOLOGY_LABEL]: this.topology,
     };

@@ -36,7 +36,8 @@ const KEYS: Keys = {
   ...pick(
     KEYS_SINCE_14,
     `global image tls networkPolicy metrics namespaceOverride kubeVersion common extraDeploy
-     diagnosticMode serviceBindings podSecurityPolicy rbac volumePermissions pdb`,
+     diagnosticMode serviceBindings podSecurityPolicy rbac volumePermissions pdb
+     commonAnnotations`,
   ),
   ...pick(
     KEYS_BEFORE_14,

@@ -165,7 +165,7 @@ const DEFAULTS = {
 };
 
 function selectMode(range: VersionRange, values: Tree): Mode {
-  const base = withImpliedPolicy(range, values);
+  const base = withoutUnreadUsers(withImpliedPolicy(range, values), values);
   if (!isEnabled(values, 'replica')) return standaloneMode(base);
   const replicated = withReplicas(base, values);
   // Before 1.0, Sentinel's section is `replica.sentinel` or `sentinel`. The first one wins.
@@ -190,6 +190,12 @@ function isEnabled(values: Tree, section: string): boolean {
 function ignoreUnread(range: VersionRange, sections: string): VersionRange {
   const reason = 'the chart does not read this key in this mode';
   return { ...range, keys: ignoreSections(range.keys, sections, reason) };
+}
+
+/** Unlike some other charts, this one loads no users while `auth.enabled` is off. */
+function withoutUnreadUsers(range: VersionRange, values: Tree): VersionRange {
+  if (isEnabled(values, 'auth')) return range;
+  return ignoreUnread(range, 'auth.aclUsers auth.aclConfig auth.usersExistingSecret');
 }
 
 /** Before 1.0, there is no `networkPolicy.enabled`: any key in that section creates the policy. */

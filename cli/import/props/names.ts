@@ -1,9 +1,11 @@
 // Chooses the release's name, and works out which names change for the chart's clients.
 
+import { recommendedLabels } from '../../../lib/internal';
 import { printable } from '../../text';
 import type { Chart, Mode } from '../charts';
 import type { Conversion } from '../conversion';
 import { shellWord } from '../shell';
+import { toPath } from '../tree';
 
 /** What decides the names, besides the values. */
 export interface NameOptions {
@@ -20,6 +22,17 @@ export interface NameOptions {
 
 /** The charts cut their names to the length of a DNS label. */
 const MAX_NAME_LENGTH = 63;
+
+/** The props that a chart's labels are copied to. */
+const LABEL_PROPS = [
+  'labels',
+  'pod.labels',
+  'services.client.labels',
+  'services.master.labels',
+  'services.replicas.labels',
+  'metrics.serviceMonitor.labels',
+  'metrics.alerts.labels',
+];
 
 /**
  * Sets the release's name and namespace, and tells the user which names change for clients.
@@ -41,6 +54,7 @@ export function convertNames(
   const name = options.keepNames ? oldName : chooseNewName(oldName);
   conversion.set('name', name, fullnameOverride, nameOverride);
   conversion.set('namespace', conversion.get('namespace') ?? options.namespace);
+  removeOwnLabels(conversion, name);
 
   const isOldNameGuessed = fullnameOverride === undefined && options.helmRelease === undefined;
   if (isOldNameGuessed)
@@ -55,6 +69,17 @@ export function convertNames(
   if (options.keepNames) keepMasterServiceName(conversion, options, oldName);
   else removeOldNames(conversion);
   return oldName;
+}
+
+/** Synth refuses a label that the release sets itself, even with the same value. */
+function removeOwnLabels(conversion: Conversion, name: string): void {
+  for (const prop of LABEL_PROPS) {
+    for (const [key, value] of Object.entries(recommendedLabels(name))) {
+      const path = [...toPath(prop), key];
+      if (conversion.get(path) === value)
+        conversion.removeUnusedProp(path, 'the release sets the same label');
+    }
+  }
 }
 
 /** Helm's usual name: `<release>-<chart>`, or `<release>` if that contains the chart's name. */

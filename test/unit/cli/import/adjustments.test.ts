@@ -114,3 +114,40 @@ describe('adopt', () => {
     expect(() => imported('{}', { ...options, adopt: true })).toThrow('--adopt');
   });
 });
+
+test.each(['0.9.0', '1.0.0'])('users of the Valkey chart %s count only with auth', (version) => {
+  const withAuth = (enabled: boolean) =>
+    imported(
+      `auth: { enabled: ${enabled}, aclUsers: { default: { permissions: '~* &* +@all' } } }`,
+      { chart: `valkey-io/valkey@${version}` },
+    );
+  expect(outcomes(withAuth(false), 'auth.aclUsers')).toEqual(['harmless']);
+  expect(withAuth(false).release).toHaveProperty('auth.none');
+  expect(withAuth(true).release).not.toHaveProperty('auth.none');
+});
+
+test.each([
+  ['commonLabels: LABELS', 'labels'],
+  ['replica: { podLabels: LABELS }', 'pod.labels'],
+])('%s leaves out a label that the release sets to the same value', (text, prop) => {
+  const withInstance = (instance: string) => {
+    const labels = `{ app.kubernetes.io/instance: ${instance}, team: web }`;
+    return imported([bitnami, 'fullnameOverride: shop', text.replace('LABELS', labels)]);
+  };
+  expect(valueAt(withInstance('shop').release, prop)).toEqual({ team: 'web' });
+  expect(withInstance('shop').refusals).toEqual([]);
+  expect(withInstance('other').refusals).toHaveLength(1);
+});
+
+test.each(['bitnami/redis', 'bitnami/valkey', 'bitnami/redis-cluster@11.0.0'])(
+  'the commonAnnotations of %s are reported, and do not reach the pods',
+  (chart) => {
+    const text = `commonAnnotations:
+  cluster-autoscaler.kubernetes.io/safe-to-evict: "false"
+  argocd.argoproj.io/sync-wave: "1"`;
+    const found = imported(text, { chart });
+    const templates = synthesize(found).map(({ spec }) => spec?.template);
+    expect(JSON.stringify(templates)).not.toContain('safe-to-evict');
+    expect(outcomes(found, 'commonAnnotations')).toEqual(['dangerous']);
+  },
+);
