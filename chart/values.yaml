@@ -112,7 +112,7 @@ pod:
 
 # When Sentinel replaces the master. The other timings adapt to the ones that you set.
 failover: {}
-  # downAfter: 10s
+  # downAfter: 20s
 
 # true lets clients ask Sentinel for the master without a password.
 passwordlessDiscovery: false

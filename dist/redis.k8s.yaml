@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-664f13f5
+  name: redis-config-90602a5b
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -26,9 +26,9 @@ data:
     EVENT                        WRITES STOP FOR                         ACKNOWLEDGED WRITES LOST
     master drained or deleted    0.1 to 1 s; 1 min if replicas lag       none
       and no replica catches up  until that pod is back                  none
-    master crash, force delete   0.5 to 3 s; ~7 s if OOM or CPU-starved  those not on every replica
-    master's node dies           downAfter + ~3 s (by default, ~7 s)     those not on every replica
-    master hangs or is cut off   downAfter + ~3 s                        those, and all it still accepts
+    master crash, force delete   0.5 to 3 s; next row if OOM or starved  those not on every replica
+    master's node dies           downAfter + ~3 s: ~7 s, ~13 s with TLS  those not on every replica
+    master hangs or is cut off   the same                                those, and all it still accepts
     all pods restart, power cut  until a quorum with the master is up    those not on disk
     This assumes healthy replicas. If no current one can be promoted, Sentinel may promote one that was
     unreachable or frozen, and all that it missed is lost. It also assumes persistence (DURABLE=yes in
@@ -1466,10 +1466,11 @@ data:
     # Requires: PROMOTION_SECONDS * 1000 > 2 * DOWN_AFTER_MS
     PROMOTION_SECONDS=$((32 + DOWN_AFTER_MS / 500))
 
-    # failover.sh and shortcut.sh act only if Redis answered this recently. That leaves 2 s for their
-    # failover, which usually takes less than 1.3 s, before another Sentinel can start one.
+    # failover.sh and shortcut.sh act only if Redis answered this recently. That leaves at least 2 s for
+    # their failover, which usually takes less than 1.3 s, before another Sentinel can start one. With
+    # TLS and a CPU limit, their checks alone can take 2 s.
     # Requires: MAX_SILENCE_MS + 2000 <= DOWN_AFTER_MS
-    MAX_SILENCE_MS=2000
+    MAX_SILENCE_MS=$((DOWN_AFTER_MS / 2))
 
     # After a crash, failover.sh gives Sentinel this long to read the replicas' final offsets. The last
     # PING may be 1.1 s old by the crash, and the other steps take up to 0.5 s with a CPU limit.
@@ -1616,9 +1617,11 @@ data:
       master_flags | grep -qv s_down
     }
 
+    # Sentinel counts its own start as a reply. It has no run ID until Redis has really answered.
     was_master_until_now() {
       local info
       info=$(sentinel_info MASTER)
+      ! has "$info" runid: || return
       has "$info" "ip:$SELF" && [ "$(field "$info" last-ok-ping-reply)" -lt "$MAX_SILENCE_MS" ]
     }
 
@@ -2240,7 +2243,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-664f13f5
+            name: redis-config-90602a5b
           name: config
         - emptyDir:
             medium: Memory

@@ -15,9 +15,11 @@ export interface FailoverProps {
 
   /**
    * How long the master may be unresponsive before a Sentinel considers it down. Sets
-   * `down-after-milliseconds`.
+   * `down-after-milliseconds`. With TLS, it must cover the handshakes of all clients with a new
+   * master.
    *
-   * @default - 4s. If you set `minReplicasMaxLag` above 3s, that value plus 1s.
+   * @default - 4s. With TLS, 10s, or your `timeout` if that is shorter. Always at least 1s more
+   * than `minReplicasMaxLag`.
    * @limit { minimum: 4s,
    *   reason: a second failover could start while the one requested by a stopping master is still
    *     running }

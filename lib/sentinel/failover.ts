@@ -4,6 +4,12 @@
 import { checkLimits, durationText, parseDuration, refuse } from '../core';
 import type { FailoverProps } from './failover-props';
 
+const DEFAULT_DOWN_AFTER = 4000;
+/** A new master must shake hands with all clients, and Sentinel waits in the same queue. */
+const DEFAULT_DOWN_AFTER_WITH_TLS = 10_000;
+/** The same with TLS, so that an isolated master stops accepting writes just as early. */
+const DEFAULT_MAX_LAG = 3000;
+
 /** The resolved `failover` prop. */
 export interface FailoverSettings {
   readonly quorum: number;
@@ -19,13 +25,17 @@ export interface FailoverSettings {
  * @throws if a number is out of range, or an isolated master could accept writes after a new master
  * is elected
  */
-export function resolveFailover(members: number, props: FailoverProps = {}): FailoverSettings {
+export function resolveFailover(
+  members: number,
+  props: FailoverProps = {},
+  hasTls = false,
+): FailoverSettings {
   const quorum = resolveQuorum(members, props);
-  const downAfter = resolveDownAfter(props);
+  const downAfter = resolveDownAfter(props, hasTls);
   const timeout = resolveTimeout(downAfter, props);
   checkTimeoutNotTooLong(timeout, downAfter);
   const minReplicasToWrite = resolveMinReplicasToWrite(members, props);
-  const maxLag = resolveMaxLag(downAfter, props);
+  const maxLag = resolveMaxLag(props);
   if (minReplicasToWrite > 0) checkLagBelowDownAfter(maxLag, downAfter, props);
   else if (props.minReplicasMaxLag !== undefined) refuseUnusedMaxLag(maxLag);
   return {
@@ -57,20 +67,27 @@ function resolveQuorum(members: number, props: FailoverProps): number {
   return quorum;
 }
 
-/** The default is 4 seconds, or one second more than the user's maximum lag if that is longer. */
-function resolveDownAfter({ downAfter, minReplicasMaxLag }: FailoverProps): number {
+/**
+ * The default adapts to the user's other timings. So TLS does not change which of them are valid,
+ * and `import` can check them without knowing of it.
+ */
+function resolveDownAfter(props: FailoverProps, hasTls: boolean): number {
+  const { downAfter, timeout } = props;
   if (downAfter !== undefined) return parseDuration(downAfter);
-  if (minReplicasMaxLag === undefined) return 4000;
-  return Math.max(4000, parseDuration(minReplicasMaxLag) + 1000);
+  const shortest = Math.max(DEFAULT_DOWN_AFTER, resolveMaxLag(props) + 1000);
+  if (!hasTls) return shortest;
+  const longest = timeout === undefined ? Infinity : parseDuration(timeout);
+  return Math.max(shortest, Math.min(DEFAULT_DOWN_AFTER_WITH_TLS, longest));
 }
 
 /**
- * The default is one second less than `downAfter` in whole seconds, and at least 2 seconds. A
- * `downAfter` of 4.5 seconds gives 3 seconds.
+ * If the user sets `downAfter`, the default is one second less in whole seconds, and at least 2
+ * seconds. A `downAfter` of 4.5 seconds gives 3 seconds.
  */
-function resolveMaxLag(downAfter: number, { minReplicasMaxLag }: FailoverProps): number {
+function resolveMaxLag({ downAfter, minReplicasMaxLag }: FailoverProps): number {
   if (minReplicasMaxLag !== undefined) return parseDuration(minReplicasMaxLag);
-  const seconds = Math.max(2, Math.floor(downAfter / 1000) - 1);
+  if (downAfter === undefined) return DEFAULT_MAX_LAG;
+  const seconds = Math.max(2, Math.floor(parseDuration(downAfter) / 1000) - 1);
   return seconds * 1000;
 }
 

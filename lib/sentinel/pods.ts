@@ -1,6 +1,7 @@
-import { type k8s, parseBytes, SCRIPTS_PATH } from '../core';
+import { type k8s, parseBytes, parseMillicores, SCRIPTS_PATH } from '../core';
 import {
   type ContainerInputs,
+  cpuText,
   type EncryptionSettings,
   effectiveMemoryLimit,
   pingProbe,
@@ -19,7 +20,8 @@ export interface SentinelResourcesProps extends ResourcesProps {
   /**
    * Resources for the `sentinel` container.
    *
-   * @default - a CPU request of 100m, a memory request of 32Mi, and a memory limit of 256Mi
+   * @default - a CPU request of 100m, a memory request of 32Mi, and a memory limit of 256Mi, or
+   * 1Gi with TLS
    * @constraint only with 3 or more members
    */
   readonly sentinel?: RedisContainerResources;
@@ -42,17 +44,44 @@ export const SENTINEL_RESOURCES: ResourceDefaults = {
   memoryLimit: '256Mi',
 };
 
+export const SENTINEL_RESOURCES_WITH_TLS: ResourceDefaults = {
+  ...SENTINEL_RESOURCES,
+  // OpenSSL takes about 45 kB for each of up to 10,000 connections, besides the clients' quarter.
+  memoryLimit: '1Gi',
+};
+
 /**
  * Resolves `resources.sentinel`.
  *
  * @throws if a quantity is invalid, or a request is larger than its limit
  */
-export function resolveSentinelResources(props: RedisContainerResources = {}): SentinelResources {
-  const limit = effectiveMemoryLimit(SENTINEL_RESOURCES, props);
+export function resolveSentinelResources(
+  release: SentinelRelease,
+  props: RedisContainerResources = {},
+): SentinelResources {
+  const defaults = release.hasSentinelWithTls ? SENTINEL_RESOURCES_WITH_TLS : SENTINEL_RESOURCES;
   return {
-    container: resourceRequirements('resources.sentinel', SENTINEL_RESOURCES, props),
-    memoryLimit: parseBytes(limit),
+    container: resourceRequirements('resources.sentinel', defaults, props),
+    memoryLimit: parseBytes(effectiveMemoryLimit(defaults, props)),
   };
+}
+
+/** Returns a warning for each container whose CPU limit is too low for the handshakes of TLS. */
+export function validateCpuLimits(
+  release: SentinelRelease,
+  props: SentinelResourcesProps = {},
+): string[] {
+  if (!release.hasSentinelWithTls) return [];
+  const warnings: string[] = [];
+  for (const container of ['redis', 'sentinel'] as const) {
+    const limit = cpuText(props[container]?.cpuLimit);
+    if (limit === undefined || parseMillicores(limit) >= 1000) continue;
+    warnings.push(
+      `resources.${container}.cpuLimit: with TLS, ${limit} slows the handshakes after a ` +
+        'failover, so clients may not get back in; set it to 1 or more, or leave it out',
+    );
+  }
+  return warnings;
 }
 
 /** Builds a member pod's `redis` container, and its `sentinel` container if it has one. */

@@ -47,7 +47,7 @@ export interface RedisProps extends CommonRedisProps {
   /**
    * Failover timing, and the conditions under which the master stops accepting writes.
    *
-   * @default - failover starts after 4 seconds without a response
+   * @default - failover starts after 4 seconds without a response, or 10 seconds with TLS
    * @constraint only with 3 or more members
    */
   readonly failover?: FailoverProps;

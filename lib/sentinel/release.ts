@@ -5,7 +5,7 @@ import {
   RELEASE_LABEL,
   type ReplicaGroup,
 } from '../core';
-import { Release, type ReleaseProps } from '../server';
+import { Release, type ReleaseProps, type Tls } from '../server';
 import { type FailoverSettings, resolveFailover } from './failover';
 import type { FailoverProps } from './failover-props';
 
@@ -17,6 +17,7 @@ export interface SentinelReleaseProps extends ReleaseProps {
   readonly development?: boolean;
   readonly masterName?: string;
   readonly failover?: FailoverProps;
+  readonly tls?: Tls;
   readonly passwordlessDiscovery?: boolean;
   readonly proxy?: { readonly enabled?: boolean };
   readonly services?: { readonly master?: { readonly name?: string } };
@@ -45,6 +46,8 @@ export class SentinelRelease extends Release {
   public readonly members: number;
   /** False with one member, which is a plain server. */
   public readonly hasSentinel: boolean;
+  /** Whether a failover makes all clients repeat their TLS handshakes at once. */
+  public readonly hasSentinelWithTls: boolean;
   /** The members' names in ordinal order. Each is also the name of a pod and a Service. */
   public readonly memberNames: string[];
   /** The master and its replicas. This is the only entry of `groups`. */
@@ -78,7 +81,8 @@ export class SentinelRelease extends Release {
     this.groups = [this.group];
     this.masterName = props.masterName ?? name;
     this.masterServiceName = props.services?.master?.name ?? `${name}-master`;
-    this.failover = resolveFailover(this.members, props.failover);
+    this.hasSentinelWithTls = this.hasSentinel && (props.tls?._isEnabled ?? false);
+    this.failover = resolveFailover(this.members, props.failover, this.hasSentinelWithTls);
     this.passwordlessDiscovery = props.passwordlessDiscovery ?? false;
     this.hasProxy = ifEnabled(props.proxy) !== undefined;
     this.hasMasterService = this.hasProxy || !this.hasSentinel;

@@ -9,7 +9,7 @@ import {
 } from '../server';
 import { parseSentinelConfig, RESERVED_IN_REDIS } from './configuration';
 import { resolveMetrics } from './monitoring';
-import { resolveSentinelResources } from './pods';
+import { resolveSentinelResources, validateCpuLimits } from './pods';
 import type { RedisProps } from './redis-props';
 import type { SentinelRelease } from './release';
 import { memberFiles } from './scripts';
@@ -53,7 +53,7 @@ export function resolveServers(release: SentinelRelease, props: RedisProps): Res
     { engine: release.engine, modules: [] },
     release.masterName,
   );
-  const sentinelResources = resolveSentinelResources(props.resources?.sentinel);
+  const sentinelResources = resolveSentinelResources(release, props.resources?.sentinel);
 
   const persistent = server.storage.claimTemplate !== undefined;
   const files = memberFiles(release, {
@@ -72,7 +72,11 @@ export function resolveServers(release: SentinelRelease, props: RedisProps): Res
     sentinelResources: sentinelResources.container,
     persistent,
     files,
-    warnings: [...server.warnings, ...sentinelConfig.warnings],
+    warnings: [
+      ...server.warnings,
+      ...sentinelConfig.warnings,
+      ...validateCpuLimits(release, props.resources),
+    ],
   };
 }
 

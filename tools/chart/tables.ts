@@ -24,7 +24,7 @@ import { listHints } from '../../lib/core/checks/unknown-fields';
 import { runbookUrl } from '../../lib/metrics/alerts/runbooks';
 import { OPTION_RULES, RESERVED_ENV } from '../../lib/metrics/exporter-options';
 import * as sentinel from '../../lib/sentinel/configuration';
-import { SENTINEL_RESOURCES } from '../../lib/sentinel/pods';
+import { SENTINEL_RESOURCES, SENTINEL_RESOURCES_WITH_TLS } from '../../lib/sentinel/pods';
 import * as proxy from '../../lib/sentinel/proxy/proxy';
 import { FIXED_FILES } from '../../lib/sentinel/scripts/files';
 import { SINGLE_SERVER_REFUSAL } from '../../lib/sentinel/single-server';
@@ -331,6 +331,7 @@ export const describeFacts = () => ({
   access: byName(Object.keys(TYPES.AclAccess), (name) => Object(AclAccess)[name]()._rights()),
   resources: {
     sentinel: SENTINEL_RESOURCES,
+    sentinelWithTls: SENTINEL_RESOURCES_WITH_TLS,
     exporter: EXPORTER_RESOURCES,
     proxy: proxy.PROXY_RESOURCES,
   },

@@ -23,10 +23,11 @@ RECONNECT_MS=1000
 # Requires: PROMOTION_SECONDS * 1000 > 2 * DOWN_AFTER_MS
 PROMOTION_SECONDS=$((32 + DOWN_AFTER_MS / 500))
 
-# failover.sh and shortcut.sh act only if Redis answered this recently. That leaves 2 s for their
-# failover, which usually takes less than 1.3 s, before another Sentinel can start one.
+# failover.sh and shortcut.sh act only if Redis answered this recently. That leaves at least 2 s for
+# their failover, which usually takes less than 1.3 s, before another Sentinel can start one. With
+# TLS and a CPU limit, their checks alone can take 2 s.
 # Requires: MAX_SILENCE_MS + 2000 <= DOWN_AFTER_MS
-MAX_SILENCE_MS=2000
+MAX_SILENCE_MS=$((DOWN_AFTER_MS / 2))
 
 # After a crash, failover.sh gives Sentinel this long to read the replicas' final offsets. The last
 # PING may be 1.1 s old by the crash, and the other steps take up to 0.5 s with a CPU limit.

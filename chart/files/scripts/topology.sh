@@ -77,9 +77,11 @@ is_master_up() {
   master_flags | grep -qv s_down
 }
 
+# Sentinel counts its own start as a reply. It has no run ID until Redis has really answered.
 was_master_until_now() {
   local info
   info=$(sentinel_info MASTER)
+  ! has "$info" runid: || return
   has "$info" "ip:$SELF" && [ "$(field "$info" last-ok-ping-reply)" -lt "$MAX_SILENCE_MS" ]
 }
 

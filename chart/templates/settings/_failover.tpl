@@ -2,6 +2,8 @@
 {{- define "redisha.resolve.failover" }}
 {{- $second := 1000 }}
 {{- $defaultDownAfter := mul 4 $second }}
+{{- $defaultDownAfterWithTls := mul 10 $second }}
+{{- $defaultLag := mul 3 $second }}
 {{- $defaultTimeout := mul 5 $second }}
 {{- $longestTimeout := mul 10 $second }}
 {{- $given := .values.failover | default dict }}
@@ -10,9 +12,18 @@
 {{- $quorum := $given.quorum | default (add1 $minority) | int }}
 {{- $minReplicas := dig "minReplicasToWrite" $minority $given | int }}
 {{- $lag := include "redisha.milliseconds" $given.minReplicasMaxLag | int64 }}
-{{- $downAfter := include "redisha.milliseconds" $given.downAfter | int64 | default (max $defaultDownAfter (add $lag $second)) }}
-{{- $timeout := include "redisha.milliseconds" $given.timeout | int64 | default (max $defaultTimeout $downAfter) }}
-{{- $lag = $lag | default (sub $downAfter $second) }}
+{{- $downAfter := include "redisha.milliseconds" $given.downAfter | int64 }}
+{{- $timeout := include "redisha.milliseconds" $given.timeout | int64 }}
+{{- if $downAfter }}
+  {{- $lag = $lag | default (sub $downAfter $second) }}
+{{- else }}
+  {{- $lag = $lag | default $defaultLag }}
+  {{- $downAfter = max $defaultDownAfter (add $lag $second) }}
+  {{- if .settings.hasSentinelWithTls }}
+    {{- $downAfter = max $downAfter (min $defaultDownAfterWithTls ($timeout | default $defaultDownAfterWithTls)) }}
+  {{- end }}
+{{- end }}
+{{- $timeout = $timeout | default (max $defaultTimeout $downAfter) }}
 
 {{- if or (le $quorum $minority) (gt $quorum (max 1 (sub $members 1))) }}
   {{- include "redisha.refuse" (dict

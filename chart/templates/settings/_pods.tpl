@@ -46,11 +46,18 @@
 {{- $resources := dict }}
 {{- range $container, $defaults := dict
   "redis" (dict "cpuRequest" (ternary "100m" "50m" $isProduction) "memoryLimit" (include "redisha.quantity" .settings.memory.limit))
-  "sentinel" .facts.resources.sentinel
+  "sentinel" (ternary .facts.resources.sentinelWithTls .facts.resources.sentinel .settings.hasSentinelWithTls)
   "exporter" .facts.resources.exporter
 }}
   {{- $given := get ($.values.resources | default dict) $container }}
   {{- $_ := set $resources $container (include "redisha.resources" (dict "path" (print "resources." $container) "given" $given "defaults" $defaults) | fromYaml) }}
+{{- end }}
+{{- $warnings := list }}
+{{- range $container := list "redis" "sentinel" }}
+  {{- $limit := dig $container "limits" "cpu" "" $resources }}
+  {{- if and $.settings.hasSentinelWithTls $limit (lt (include "redisha.millicores" $limit | int64) 1000) }}
+    {{- $warnings = append $warnings (printf "resources.%s.cpuLimit: with TLS, %s slows the handshakes after a failover, so clients may not get back in; set it to 1 or more, or leave it out" $container $limit) }}
+  {{- end }}
 {{- end }}
 {{- $placement := include "redisha.placement" (dict
   "path" "placement"
@@ -60,7 +67,7 @@
   "antiAffinity" (ternary "spread" "preferred" $isProduction)
 ) | fromYaml }}
 {{- include "redisha.checkExtras" . }}
-{{- dict "pod" $pod "resources" $resources "placement" $placement | toJson }}
+{{- dict "pod" $pod "resources" $resources "placement" $placement "warnings" $warnings | toJson }}
 {{- end }}
 
 {{/* Requests and limits. A default yields to what is given. Takes (dict path given defaults). */}}

@@ -44,7 +44,7 @@
     {{- include "redisha.checkRange" (dict "path" "tls.certManager.ipAddresses" "cidr" (print . "/32")) }}
   {{- end }}
 {{- end }}
-{{- dict "tls" $tls | toJson }}
+{{- dict "tls" $tls "hasSentinelWithTls" (and .settings.hasReplicas (not (empty $tls))) | toJson }}
 {{- end }}
 
 {{/*

@@ -222,7 +222,8 @@ export function resourceRequirements(
   };
 }
 
-function cpuText(cpu: ICpuAmount | string | undefined): string | undefined {
+/** An amount of CPU as a Kubernetes quantity. */
+export function cpuText(cpu: ICpuAmount | string | undefined): string | undefined {
   return typeof cpu === 'object' ? cpu.amount : cpu;
 }
 

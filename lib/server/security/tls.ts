@@ -146,6 +146,15 @@ export class Tls {
   ) {}
 
   /**
+   * False for `Tls.none()`.
+   *
+   * @internal
+   */
+  public get _isEnabled(): boolean {
+    return this.source !== undefined;
+  }
+
+  /**
    * The TLS settings for a release.
    *
    * @internal

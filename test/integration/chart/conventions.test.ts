@@ -209,15 +209,25 @@ const users = ['*:a', 'GET', 'gets', 'co*', 'shop:*', '*'].map((pattern, index) 
   keys: [pattern],
 }));
 
+const tls = { fromSecret: 'redis-tls' };
+const cpuLimits = (redis: string, sentinel: string) => ({
+  redis: { cpuLimit: redis },
+  sentinel: { cpuLimit: sentinel },
+});
+
 test.each<[string, Values]>([
   ['key patterns', { auth: { acl: { users } } }],
   ['a high maxmemory', { maxmemory: '150Mi', resources: { redis: { memoryLimit: '256Mi' } } }],
+  ['CPU limits with TLS', { tls, resources: cpuLimits('999m', '0.5') }],
+  ['nothing with a whole core', { tls, resources: cpuLimits('1', '1000m') }],
+  ['nothing without TLS', { resources: cpuLimits('200m', '200m') }],
+  ['nothing with one server', { members: 1, tls, resources: { redis: { cpuLimit: '200m' } } }],
 ])('the notes warn of %s as the library does', async (_, given) => {
   const values = JSON.stringify(given);
   const [{ redis }] = readReleases(values, 'values.yaml');
   const expected = redis.warnings.map((text) => `WARNING: ${text}`);
   const { stdout } = await helm(['install', 'redis', CHART, '--dry-run=client', '-f-'], values);
-  expect(stdout.match(/^WARNING: .*/gm)).toEqual(expected);
+  expect(stdout.match(/^WARNING: .*/gm) ?? []).toEqual(expected);
 });
 
 describe('values.yaml', () => {

@@ -69,6 +69,18 @@ test.concurrent.each<Values>([
   expect((await template(values)).refusal).toContain('members: 3');
 });
 
+test.concurrent.each<Values>([
+  {},
+  { members: 1, metrics: { alerts: {} } },
+  { failover: { downAfter: '4s' } },
+  { failover: { timeout: '6s' } },
+  { failover: { minReplicasMaxLag: '5s' } },
+  { failover: { minReplicasMaxLag: '15s' } },
+  { resources: { sentinel: { memoryRequest: '512Mi' } } },
+])('the defaults with TLS: %j', async (values) => {
+  expect(await expectSame({ tls: { fromSecret: 'redis-tls' }, ...values })).toBe('equal');
+});
+
 test.concurrent.each(HELMS)('%s: no values', async (program) => {
   expect(await expectSame({}, { program })).toBe('equal');
 });

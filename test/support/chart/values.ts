@@ -153,6 +153,7 @@ const SETTINGS = {
   failover: one(
     record({ downAfter: one('5s', '4500ms', '45s', '20m') }),
     record({ minReplicasMaxLag: one('2s', '10500ms') }),
+    record({ timeout: one('4s', '7s') }),
     { downAfter: '6s', timeout: '9s', minReplicasMaxLag: '5s' },
     { minReplicasToWrite: 0, allowMinorityWrites: true },
     record({ quorum: one(2, 3), minReplicasToWrite: 2 }),

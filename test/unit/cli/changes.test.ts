@@ -20,6 +20,7 @@ import {
   ProxyTls,
   type RedisProps,
   RedisStorage,
+  Tls,
 } from '../../../lib';
 import { find, type Manifest, render } from '../../support';
 import {
@@ -281,6 +282,12 @@ test.each<[number | undefined, string]>([
 });
 
 describe('growth from one server', () => {
+  test('with TLS stops writes for longer', () => {
+    const tls = Tls.fromSecret('redis-tls');
+    const growth = plan({ ...one, tls }, { ...grown, tls });
+    expect(describeCost(growth)[0]).toContain('about 13 s');
+  });
+
   test.each<[RedisProps, number]>([
     [{}, 7],
     [{ failover: { downAfter: '10s' } }, 13],

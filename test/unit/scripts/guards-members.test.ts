@@ -8,6 +8,7 @@ import {
   master,
   NOW,
   replica,
+  type Scene,
   stage,
   unlinked,
   WITH_DATA,
@@ -190,14 +191,15 @@ stage({ ...files, SIGTERM: '. /etc/redis/library.sh; confirm_writes' }, 'SIGTERM
   'it still takes writes': when('self CONFIG SET min-replicas', 'BUSY'),
 });
 
-const seen = (host: string, age: number) => `ip\n${host}\nlast-ok-ping-reply\n${age}`;
+const seen = (host: string, age: number, runId = 'abc') =>
+  `ip\n${host}\nrunid\n${runId}\nlast-ok-ping-reply\n${age}`;
 
 const linked = (status: string, flags = 'slave') =>
   `flags\n${flags}\nmaster-link-status\n${status}\nmaster-host\nself`;
 const REPLICAS = 'self:26379 SENTINEL REPLICAS';
 const ORDER = '* SENTINEL FAILOVER';
 
-stage(files, 'failover.sh', {
+const EXITED = {
   before: 'mkdir sentinel; touch sentinel/sentinel.conf',
   replies: {
     '* SENTINEL MASTER': seen('self', 10),
@@ -205,7 +207,23 @@ stage(files, 'failover.sh', {
     [REPLICAS]: `${linked('err')}\n${linked('ok', 's_down,slave')}`,
   },
   sleeps: 2,
-})
+} satisfies Scene;
+
+const SLOW_CHECKS = {
+  ...EXITED,
+  replies: { ...EXITED.replies, '* SENTINEL MASTER': seen('self', 4500) },
+};
+
+stage(render({ failover: { downAfter: '10s' } }).files, 'failover.sh', SLOW_CHECKS).unless(
+  'with a longer downAfter orders a failover after slow checks',
+  [ORDER],
+  {
+    'an election may be near': when('* SENTINEL MASTER', seen('self', 5000)),
+    'Redis has never answered its new Sentinel': when('* SENTINEL MASTER', seen('self', 4500, '')),
+  },
+);
+
+stage(files, 'failover.sh', EXITED)
   .unless(
     'has Sentinel read the final offsets first',
     ['*info-period 50 ', REPLICAS, '*info-period 1000 ', '* SENTINEL MASTER', ORDER],

@@ -1,5 +1,6 @@
 import { Duration } from 'cdk8s';
-import { Engine, EngineFamily, type FailoverProps } from '../../../../lib';
+import { catchRefusal } from '../../../../cli/release-file';
+import { Engine, EngineFamily, type FailoverProps, type RedisProps, Tls } from '../../../../lib';
 import { IMAGES } from '../../../../lib/core';
 import type { FailoverSettings } from '../../../../lib/sentinel/failover';
 import { createRelease, render } from '../../../support';
@@ -47,6 +48,70 @@ describe('explicit values replace derived ones', () => {
     [{ minReplicasMaxLag: '1s' }, { minReplicasMaxLagSeconds: 1 }],
   ])('%j', (failover, resolved) => {
     expect(createRelease({ failover }).failover).toMatchObject(resolved);
+  });
+});
+
+describe('with TLS', () => {
+  const tls = Tls.fromSecret('redis-tls');
+
+  it.each<[FailoverProps, number, number, number]>([
+    [{}, 10_000, 10_000, 3],
+    [{ downAfter: '4s' }, 4000, 5000, 3],
+    [{ downAfter: '20s' }, 20_000, 20_000, 19],
+    [{ minReplicasMaxLag: '5s' }, 10_000, 10_000, 5],
+    [{ minReplicasMaxLag: '15s' }, 16_000, 16_000, 15],
+    [{ timeout: '6s' }, 6000, 6000, 3],
+  ])('%j gives down-after %d, a timeout of %d and a lag of %d', (failover, ...expected) => {
+    const { downAfterMilliseconds, timeoutMilliseconds, minReplicasMaxLagSeconds } = createRelease({
+      tls,
+      failover,
+    }).failover;
+    expect([downAfterMilliseconds, timeoutMilliseconds, minReplicasMaxLagSeconds]).toEqual(
+      expected,
+    );
+  });
+
+  it('the same timings are valid as without it, which import relies on', () => {
+    const isValid = (props: RedisProps) => !catchRefusal(() => createRelease(props));
+    const durations = [undefined, '1s', '3s', '4s', '6s', '10s', '11s', '12s'];
+    for (const downAfter of durations)
+      for (const timeout of durations)
+        for (const minReplicasMaxLag of durations) {
+          const failover = { downAfter, timeout, minReplicasMaxLag };
+          expect([failover, isValid({ failover, tls })]).toEqual([failover, isValid({ failover })]);
+        }
+  });
+
+  it('Tls.none() and one server keep the timings', () => {
+    expect(createRelease({ tls: Tls.none() }).failover).toEqual(createRelease({}).failover);
+    expect(createRelease({ members: 1, tls }).failover).toEqual(
+      createRelease({ members: 1 }).failover,
+    );
+  });
+
+  it("Sentinel's memory limit rises, unless the user sets it, and its request does not", () => {
+    const resourcesOf = (props: RedisProps) => render(props).container('sentinel').resources;
+    expect(resourcesOf({ tls })).toEqual({ ...resourcesOf({}), limits: { memory: '1Gi' } });
+    const resources = { sentinel: { memoryLimit: '128Mi' } };
+    expect(resourcesOf({ tls, resources })).toEqual(resourcesOf({ resources }));
+  });
+
+  it.each(['redis', 'sentinel'])(
+    'a CPU limit below one core for %s gets a warning',
+    (container) => {
+      const warnings = (cpuLimit: string, props: RedisProps) =>
+        render({ ...props, resources: { [container]: { cpuLimit } } }).redis.warnings;
+      expect(warnings('999m', { tls })).toEqual([
+        expect.stringContaining(`resources.${container}.cpuLimit`),
+      ]);
+      expect(warnings('1', { tls })).toEqual([]);
+      expect(warnings('999m', {})).toEqual([]);
+    },
+  );
+
+  it('one server gets no such warning', () => {
+    const resources = { redis: { cpuLimit: '200m' } };
+    expect(render({ members: 1, tls, resources }).redis.warnings).toEqual([]);
   });
 });
 

@@ -40,10 +40,13 @@ it.each([1, 3])('a release of %i has every script that its pods refer to', (memb
 });
 
 describe('timing.sh', () => {
-  it.each(['4s', '30s'])('meets its own requirements with a downAfter of %s', (downAfter) => {
-    const { files, pod } = render({ failover: { downAfter } });
-    expect(findUnmetTimings(files, pod)).toEqual([]);
-  });
+  it.each(['4s', '10s', '60s'])(
+    'meets its own requirements with a downAfter of %s',
+    (downAfter) => {
+      const { files, pod } = render({ failover: { downAfter } });
+      expect(findUnmetTimings(files, pod)).toEqual([]);
+    },
+  );
 
   it('meets its own requirements with one server', () => {
     const { files, pod } = render({ members: 1 });
