@@ -1,11 +1,14 @@
-// What only the official images have: the four modules, and Alpine. A cluster without those images
-// names its stand-ins in TEST_MODULES and TEST_ALPINE_TAG, and the titles say what ran.
+// What only the official images have: the default patch releases, the four modules, and Alpine. A
+// cluster without those images names its stand-ins in TEST_MODULES and TEST_ALPINE_TAG, and the
+// titles say what ran.
 
 import { Engine } from '../../../lib';
 import { IMAGES } from '../../../lib/core';
 import { GENTLE, sessionWith } from '../../support/e2e/cli-session';
 import { FAULTS } from '../../support/e2e/faults';
 import { ClusterRelease } from '../../support/e2e/release';
+import { installedSuite } from '../../support/e2e/suite';
+import { MAX_STOPS, TOOK_SHORTCUT } from '../../support/servers/shortcut';
 
 /** For each kind of data: the commands that write it, one that reads it, and a part of its reply. */
 const DATA: Record<string, { write: string[]; read: string; reply: string }> = {
@@ -72,3 +75,22 @@ describe.each([
     await expectData();
   });
 });
+
+// The scripts send hello messages, which a patched Sentinel may refuse. That loses no write, so only
+// the log shows it.
+describe.each([Engine.redis(IMAGES.redis.tag), Engine.valkey(IMAGES.valkey.tag)])(
+  '$image',
+  (engine) => {
+    const { release, scenario } = installedSuite(engine, {});
+
+    scenario('a planned stop takes the shortcut', async () => {
+      const outcomes: string[] = [];
+      while (outcomes.length < MAX_STOPS) {
+        const log = await release.deleteAndReadLog(await release.readyForFault());
+        if (log.includes(TOOK_SHORTCUT)) return;
+        outcomes.push(log.match(/stop-redis\.sh: .*/g)?.join('\n') ?? 'the hook logged nothing');
+      }
+      throw new Error(`none of ${MAX_STOPS} stops took the shortcut:\n${outcomes.join('\n')}`);
+    });
+  },
+);

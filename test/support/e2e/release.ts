@@ -1,3 +1,7 @@
+import { execFile } from 'node:child_process';
+import { once } from 'node:events';
+import type { Readable } from 'node:stream';
+import { promisify } from 'node:util';
 import { Redis as Client } from 'ioredis';
 import { Redis, type RedisProps } from '../../../lib';
 import { createChart } from '..';
@@ -78,6 +82,16 @@ export class ClusterRelease extends TestRelease<RedisProps> {
     } finally {
       for (const listener of listeners) listener.disconnect();
     }
+  }
+
+  /** Deletes a pod, and returns what its container `redis` logged until the end. */
+  async deleteAndReadLog(pod: string): Promise<string> {
+    const words = ['-n', this.namespace, 'logs', pod, '-c', 'redis', '--follow'];
+    const reading = promisify(execFile)('kubectl', words);
+    // The log goes with the pod, so its stream must be open first.
+    await Promise.race([reading, once(reading.child.stdout as Readable, 'data')]);
+    const [{ stdout }] = await Promise.all([reading, this.deletePods([pod])]);
+    return stdout;
   }
 
   /** Deletes all objects of the release. The volumes stay. */

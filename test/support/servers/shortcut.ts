@@ -9,7 +9,7 @@ import { until } from './poll';
 import type { LocalRelease } from './release';
 
 /** On a starved machine, a reply can be late, and the hook then rightly declines the shortcut. */
-const MAX_STOPS = 5;
+export const MAX_STOPS = 5;
 
 export const TOOK_SHORTCUT = 'took the shortcut';
 
