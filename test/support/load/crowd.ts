@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis as Client, type RedisOptions } from 'ioredis';
 import { until } from '../servers/poll';
@@ -18,6 +19,7 @@ export class Crowd {
   private readonly timers: NodeJS.Timeout[] = [];
   private closeTimes: number[] = [];
   private lastReadyTime = 0;
+  private readonly acknowledged: string[] = [];
 
   /** Adds clients one by one, so that only an event makes them connect at once. */
   async connect(count: number, options: RedisOptions): Promise<void> {
@@ -26,7 +28,7 @@ export class Crowd {
         .on('error', () => undefined) // it connects again
         .on('close', () => this.closeTimes.push(Date.now()))
         .on('ready', () => (this.lastReadyTime = Date.now()));
-      const write = () => client.incr('crowd').catch(() => undefined);
+      const write = () => this.write(client).catch(() => undefined);
       this.clients.push(client);
       this.timers.push(setInterval(write, WRITE_MILLISECONDS));
       await sleep(10);
@@ -46,9 +48,22 @@ export class Crowd {
     };
   }
 
+  /** The number of acknowledged writes that the master lacks. */
+  async countLost(): Promise<number> {
+    const acknowledged = [...this.acknowledged];
+    const present = new Set(await this.clients[0].smembers('crowd'));
+    return acknowledged.filter((id) => !present.has(id)).length;
+  }
+
   disconnect(): void {
     for (const timer of this.timers) clearInterval(timer);
     for (const client of this.clients) client.disconnect();
+  }
+
+  private async write(client: Client): Promise<void> {
+    const id = randomUUID();
+    await client.sadd('crowd', id);
+    this.acknowledged.push(id);
   }
 
   private async awaitWrites(): Promise<void> {
@@ -57,6 +72,6 @@ export class Crowd {
       countReady() === this.clients.length && Date.now() - this.lastReadyTime > WRITE_MILLISECONDS;
     const describe = () => `${countReady()} are connected, after ${this.closeTimes.length} closes`;
     await until('all clients stay connected', 60, isSteady, describe);
-    await Promise.all(this.clients.map((client) => client.incr('crowd')));
+    await Promise.all(this.clients.map((client) => this.write(client)));
   }
 }
