@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-90602a5b
+  name: redis-config-f551ab32
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -468,6 +468,7 @@ data:
       log "announced $master in epoch $epoch"
     }
 
+    # While Redis stays down, each round tries again, until its last reply is too old.
     exec 8>> "$ORDER_LOCK"
     while true; do
       until retry "$IDLE_SECONDS" tune_sentinel "$INFO_PERIOD_MS"; do
@@ -2243,7 +2244,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-90602a5b
+            name: redis-config-f551ab32
           name: config
         - emptyDir:
             medium: Memory
