@@ -84,10 +84,12 @@ const SENTINEL: Keys = {
 /** The keys that all versions have. bitnami-modes.ts adds the sections of the two roles. */
 const SHARED: Keys = {
   ...common.RELEASE,
-  commonAnnotations: dangerous(
-    'annotations would also reach the pods, unlike in the chart: set annotations, or only those ' +
-      'of a Service in services',
-  ),
+  commonAnnotations: {
+    dangerous:
+      'annotations would also reach the pods, unlike in the chart: set annotations, or only ' +
+      'those of a Service in services',
+    isAlwaysOn: true,
+  },
   ...sameRule('kubeVersion global.security image.debug common', common.MANAGED),
   'image.digest': 'imageDigest',
   'global.redis.password': 'password',

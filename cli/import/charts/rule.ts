@@ -51,6 +51,8 @@ export interface Dangerous {
   readonly dangerous: string;
   /** Whether the key is dangerous when it is off, rather than when it is on. */
   readonly isDangerousWhenOff?: boolean;
+  /** Whether any value has an effect, even `"false"`, as in annotations. */
+  readonly isAlwaysOn?: boolean;
 }
 
 /**

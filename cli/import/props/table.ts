@@ -5,7 +5,7 @@ import { groupBy } from '../../lists';
 import type { Copied, Dangerous, Rule } from '../charts';
 import type { Conversion } from '../conversion';
 import type { Setting } from '../settings';
-import { isOn, isTree, type Tree, toList, toPath, valueAt } from '../tree';
+import { isEmpty, isOn, isTree, type Tree, toList, toPath, valueAt } from '../tree';
 import { toDuration, toEnumName, toNumber, toText } from './notation';
 
 /** A setting whose value is copied to a prop. */
@@ -98,6 +98,10 @@ function hasPlaceholder(value: unknown): boolean {
 /** Reports a key that import does not convert, unless its value has no effect. */
 function applyDangerousRule(conversion: Conversion, setting: Setting, rule: Dangerous): void {
   const { value } = setting;
+  if (rule.isAlwaysOn && !isEmpty(value)) {
+    conversion.reportDangerous(setting, rule.dangerous);
+    return;
+  }
   const hasEffect = rule.isDangerousWhenOff ? !isOn(value) : !isOffOrDefault(value);
   if (hasEffect)
     conversion.reportDangerous({ ...setting, part: describeUsedKeys(value) }, rule.dangerous);

@@ -143,8 +143,7 @@ test.each(['bitnami/redis', 'bitnami/valkey', 'bitnami/redis-cluster@11.0.0'])(
   'the commonAnnotations of %s are reported, and do not reach the pods',
   (chart) => {
     const text = `commonAnnotations:
-  cluster-autoscaler.kubernetes.io/safe-to-evict: "false"
-  argocd.argoproj.io/sync-wave: "1"`;
+  cluster-autoscaler.kubernetes.io/safe-to-evict: "false"`;
     const found = imported(text, { chart });
     const templates = synthesize(found).map(({ spec }) => spec?.template);
     expect(JSON.stringify(templates)).not.toContain('safe-to-evict');
