@@ -7,6 +7,7 @@ import { counted } from '../terminal';
 import { parseBackupName } from './backups';
 import { REDEPLOY } from './discovery';
 import { printPasswordArguments, redisCliLine } from './member';
+import { toSubject } from './references';
 import type { MemberStatus, MissingObject, Observed, Problem, Usage } from './status';
 
 const TWO_WEEKS_MS = 14 * 24 * 3_600_000;
@@ -175,7 +176,7 @@ function describeMissingObject({ members }: Observed, missing: MissingObject): P
   if (!isNeededByMembers(missing))
     return { what: `${fault}, and a pod of the ${component} cannot restart without it`, page };
   const what = `${fault}, and no pod can start without it`;
-  if (kind !== 'Secret') return { what, page, risk: 'object' };
+  if (kind !== 'Secret') return { what, page, risk: 'object', subject: toSubject(missing) };
   // A running member still has the passwords that it started with.
   const isRecoverable = members.some(({ role }) => role !== undefined);
   return {

@@ -8,7 +8,9 @@ import {
   findPodSpec,
   type Kubectl,
   KubectlError,
+  type KubeObject,
   mountedClaims,
+  objectReference,
   type Pod,
   type ReadErrors,
   type StatefulSet,
@@ -16,6 +18,7 @@ import {
 } from '../kube';
 import { groupBy } from '../lists';
 import type { InstalledRelease } from './discovery';
+import type { RenderedRelease } from './rendered-release';
 import type { MissingObject } from './status';
 
 /** An object that a pod can't start without, and the keys that it must have. */
@@ -48,7 +51,7 @@ export async function findMissingObjects(
       listReferences(object, object.metadata.labels?.[COMPONENT_LABEL] ?? object.metadata.name),
     ),
   ];
-  const referencesByObject = groupBy(references, ({ kind, name }) => `${kind}/${name}`);
+  const referencesByObject = groupBy(references, toSubject);
   const lookups = referencesByObject.map(([, uses]) => {
     // The members come first, so this has a component only if no member needs the object.
     const [first] = uses;
@@ -58,6 +61,24 @@ export async function findMissingObjects(
     return errors.attempt(`the ${first.kind} ${first.name}`, lookup, isOptional);
   });
   return (await Promise.all(lookups)).filter((missing) => missing !== undefined);
+}
+
+/** How a problem names a missing object: `serviceaccount/redis`. */
+export const toSubject = ({ kind, name }: MissingObject) => `${kind.toLowerCase()}/${name}`;
+
+/**
+ * Whether the members of a new revision would also need a missing object, and not get it.
+ *
+ * @param others the user's objects that are deployed together with the release
+ */
+export function stillLacks(
+  { statefulSet, objects }: RenderedRelease,
+  subject: string | undefined,
+  others: readonly KubeObject[] = [],
+): boolean {
+  const isNeeded = listReferences(statefulSet).some((needed) => toSubject(needed) === subject);
+  const isDeployed = [...objects, ...others].some((object) => objectReference(object) === subject);
+  return isNeeded && !isDeployed;
 }
 
 function listReferences(owner: StatefulSet | Deployment | Pod, component?: string): Reference[] {

@@ -189,6 +189,6 @@ export interface Problem {
     | 'member'
     | 'disk'
     | 'failover';
-  /** The member or the Secret that it is about. */
+  /** The member, the Secret or the missing object that it is about. */
   readonly subject?: string;
 }

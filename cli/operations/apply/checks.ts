@@ -17,6 +17,7 @@ import {
   type Problem,
   type ReleaseStatus,
   releaseSelector,
+  stillLacks,
   waitForPreflight,
 } from '../../release';
 import { type Change, replacesPods } from '../../topology';
@@ -144,6 +145,8 @@ function mayProceedDespite(
     case 'node':
       // No change to the release brings back a node.
       return false;
+    case 'object':
+      return !stillLacks(plan.change.after, subject);
     case 'password':
     case 'address':
       // The running pods have an outdated password or address. Only restarting them all fixes that.
@@ -160,7 +163,6 @@ function mayProceedDespite(
     }
     default:
       // A missing Secret is covered by `secretTasks`, and a failing disk by `checkDataSurvives`.
-      // Any other missing object may be one that this apply brings back.
       return true;
   }
 }

@@ -26,6 +26,7 @@ import {
   type Problem,
   RenderedRelease,
   releaseSelector,
+  stillLacks,
 } from '../../release';
 import { readStatus, replacesPods } from '../../topology';
 import { findAvailabilityRisks } from './availability';
@@ -93,7 +94,7 @@ export async function diffCluster(
   ]);
   findings.push(...changes.plans.flatMap((plan) => listFindings(plan, applications)));
   for (const plan of listPossiblePlans(changes)) {
-    const lockouts = await findLockoutRisks(kubectl, plan);
+    const lockouts = await findLockoutRisks(kubectl, plan, input);
     const clientRisks = await readClientRisks(kubectl, plan.change, input);
     findings.push(...toFindings('warning', [...lockouts, ...clientRisks], plan));
     findings.push(...findAvailabilityRisks(plan, before));
@@ -145,7 +146,7 @@ function isRolledOut({ status }: StatefulSet): boolean {
 }
 
 /** The problems of a running release that would keep the first new pod from joining it. */
-async function findLockoutRisks(kubectl: Kubectl, plan: Plan): Promise<string[]> {
+async function findLockoutRisks(kubectl: Kubectl, plan: Plan, input: Manifests): Promise<string[]> {
   const { before } = plan.change;
   // `before` may be a stand-in for a missing StatefulSet. Only the API server sets `status`.
   const isOnCluster = before.statefulSet.status !== undefined;
@@ -153,15 +154,17 @@ async function findLockoutRisks(kubectl: Kubectl, plan: Plan): Promise<string[]>
   const installed = await findRelease(kubectl.in(before.namespace), before.name);
   const status = await readStatus(installed).catch(ignoreFailure('forbidden'));
   return (status?.problems ?? [])
-    .filter((problem) => locksOutNewPods(problem, plan))
+    .filter((problem) => locksOutNewPods(problem, plan, input))
     .map(({ what, page }) => `The rollout would not finish, because ${what}. See ${guide(page)}.`);
 }
 
-function locksOutNewPods({ risk, subject }: Problem, plan: Plan): boolean {
+function locksOutNewPods({ risk, subject }: Problem, plan: Plan, input: Manifests): boolean {
   switch (risk) {
     case 'secret':
       // A pod cannot start without a Secret that it uses.
       return plan.change.after.secrets.some(({ secret }) => secret === subject);
+    case 'object':
+      return stillLacks(plan.change.after, subject, input.others);
     case 'password':
     case 'address':
       // The old pods have an outdated password or address, which a new pod would not share. That
