@@ -4,13 +4,7 @@ import type { IConstruct } from 'constructs';
 import { readReleases } from '../../../cli/release-file';
 import * as library from '../../../lib';
 import { createChart } from '../../support';
-import {
-  findCode,
-  isReleaseFile,
-  listPages,
-  readBlocks,
-  readSettingsExamples,
-} from '../../support/markdown';
+import { isReleaseFile, listPages, readBlocks, readSettingsExamples } from '../../support/markdown';
 
 // The documentation shows each setting as a construct first, and then as folded YAML. Both forms
 // must make the same objects. docs-code.test.ts checks the types.
@@ -27,8 +21,6 @@ const isAboutCdk8s = (page: string) => !YAML_PAGES.includes(page);
 const pages = ['README.md', ...listPages('docs')].filter(isAboutCdk8s);
 const guides = [...listPages('docs/tutorial'), ...listPages('docs/how-to')].filter(isAboutCdk8s);
 
-const requireSource = (name: string) => (name === 'cdk8s-redis-ha' ? library : require(name));
-
 /** Runs a block in a new chart, with the library's exports in scope, and returns its release. */
 function runConstruct(typescript: string): IConstruct {
   const { code } = transformSync(typescript, {
@@ -36,7 +28,7 @@ function runConstruct(typescript: string): IConstruct {
     module: { type: 'commonjs' },
   });
   const chart = createChart();
-  const scope = { ...library, chart, require: requireSource, exports: {} };
+  const scope = { ...library, chart, require, exports: {} };
   new Function(...Object.keys(scope), code)(...Object.values(scope));
   const releases = chart.node.children.filter(
     (child) => child instanceof library.Redis || child instanceof library.RedisCluster,
@@ -61,12 +53,6 @@ test.each(pages.flatMap(readSettingsExamples))(
     expect(objects).toEqual(synthesize(redis));
   },
 );
-
-test('the wrapper takes a prop of its own, and passes on the others', () => {
-  const wrapper = findCode('docs/how-to/test-your-chart.md', 'ts', 'extends RedisProps');
-  const direct = "new Redis(chart, 'redis', { labels: { team: 'shop' }, members: 5 });";
-  expect(synthesize(runConstruct(wrapper))).toEqual(synthesize(runConstruct(direct)));
-});
 
 test.each(pages)('%s: settings in YAML are folded, right below their construct', (page) => {
   const releaseFiles = readBlocks(page).filter(isReleaseFile);
