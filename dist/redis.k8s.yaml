@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-f551ab32
+  name: redis-config-87501d42
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -26,9 +26,9 @@ data:
     EVENT                        WRITES STOP FOR                         ACKNOWLEDGED WRITES LOST
     master drained or deleted    0.1 to 1 s; 1 min if replicas lag       none
       and no replica catches up  until that pod is back                  none
-    master crash, force delete   0.5 to 3 s; next row if OOM or starved  those not on every replica
+    master crash, force delete   0.5 to 3 s; 7-13 s if OOM, CPU-starved  those not on every replica
     master's node dies           downAfter + ~3 s: ~7 s, ~13 s with TLS  those not on every replica
-    master hangs or is cut off   the same                                those, and all it still accepts
+    master hangs or is cut off   downAfter + ~3 s: ~7 s, ~13 s with TLS  those, and all it still accepts
     all pods restart, power cut  until a quorum with the master is up    those not on disk
     This assumes healthy replicas. If no current one can be promoted, Sentinel may promote one that was
     unreachable or frozen, and all that it missed is lost. It also assumes persistence (DURABLE=yes in
@@ -468,7 +468,7 @@ data:
       log "announced $master in epoch $epoch"
     }
 
-    # While Redis stays down, each round tries again, until its last reply is too old.
+    # While Redis stays down, this loop repeats a refused order, until MAX_SILENCE_MS has passed.
     exec 8>> "$ORDER_LOCK"
     while true; do
       until retry "$IDLE_SECONDS" tune_sentinel "$INFO_PERIOD_MS"; do
@@ -2244,7 +2244,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-f551ab32
+            name: redis-config-87501d42
           name: config
         - emptyDir:
             medium: Memory

@@ -110,7 +110,7 @@ announce_promotion() {
   log "announced $master in epoch $epoch"
 }
 
-# While Redis stays down, each round tries again, until its last reply is too old.
+# While Redis stays down, this loop repeats a refused order, until MAX_SILENCE_MS has passed.
 exec 8>> "$ORDER_LOCK"
 while true; do
   until retry "$IDLE_SECONDS" tune_sentinel "$INFO_PERIOD_MS"; do

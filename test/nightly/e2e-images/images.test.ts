@@ -1,6 +1,6 @@
 // What only the official images have: the default patch releases, the four modules, and Alpine. A
 // cluster without those images names its stand-ins in TEST_MODULES and TEST_ALPINE_TAG, and the
-// titles say what ran.
+// titles say what ran. It may also give the default tags to older builds, which no title shows.
 
 import { Engine } from '../../../lib';
 import { IMAGES } from '../../../lib/core';
