@@ -84,7 +84,7 @@ function resolveDownAfter(props: FailoverProps, hasTls: boolean): number {
  * If the user sets `downAfter`, the default is one second less in whole seconds, and at least 2
  * seconds. A `downAfter` of 4.5 seconds gives 3 seconds.
  */
-function resolveMaxLag({ downAfter, minReplicasMaxLag }: FailoverProps): number {
+export function resolveMaxLag({ downAfter, minReplicasMaxLag }: FailoverProps): number {
   if (minReplicasMaxLag !== undefined) return parseDuration(minReplicasMaxLag);
   if (downAfter === undefined) return DEFAULT_MAX_LAG;
   const seconds = Math.max(2, Math.floor(parseDuration(downAfter) / 1000) - 1);

@@ -1,6 +1,7 @@
 // For a few directives, a release's default differs from the server's. These functions keep the
 // behavior that the chart had, even if the values do not mention the directive.
 
+import { resolveMaxLag } from '../../../lib/internal';
 import type { Conversion } from '../conversion';
 import type { Line } from './lines';
 import { toScalar, unquote } from './notation';
@@ -9,7 +10,6 @@ import { toScalar, unquote } from './notation';
 const SERVER_DEFAULT_SAVE = '3600 1 300 100 60 10000';
 const SERVER_DEFAULT_MAX_LAG_SECONDS = 10;
 
-const RELEASE_DEFAULT_DOWN_AFTER = '4s';
 const MAX_LAG_PROP = 'failover.minReplicasMaxLag';
 
 /** A release has an append-only file by default, whereas a server by itself takes snapshots. */
@@ -79,12 +79,10 @@ export function keepMaxLag(conversion: Conversion, lines: readonly Line[]): void
   else conversion.removeUnusedProp(MAX_LAG_PROP, "the release's own limit is stricter");
 }
 
-/** By default, a release allows a lag of one second less than `downAfter`. */
+/** The lag that the release allows by default. */
 function releaseMaxLagSeconds(conversion: Conversion): number {
-  const downAfter = String(conversion.get('failover.downAfter') ?? RELEASE_DEFAULT_DOWN_AFTER);
-  const amount = Number.parseInt(downAfter, 10);
-  const downAfterSeconds = downAfter.endsWith('ms') ? amount / 1000 : amount;
-  return downAfterSeconds - 1;
+  const downAfter = conversion.get('failover.downAfter')?.toString();
+  return resolveMaxLag({ downAfter }) / 1000;
 }
 
 /** The line that decides a directive: the server uses the last one. */

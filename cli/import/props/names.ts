@@ -23,17 +23,6 @@ export interface NameOptions {
 /** The charts cut their names to the length of a DNS label. */
 const MAX_NAME_LENGTH = 63;
 
-/** The props that a chart's labels are copied to. */
-const LABEL_PROPS = [
-  'labels',
-  'pod.labels',
-  'services.client.labels',
-  'services.master.labels',
-  'services.replicas.labels',
-  'metrics.serviceMonitor.labels',
-  'metrics.alerts.labels',
-];
-
 /**
  * Sets the release's name and namespace, and tells the user which names change for clients.
  *
@@ -73,13 +62,21 @@ export function convertNames(
 
 /** Synth refuses a label that the release sets itself, even with the same value. */
 function removeOwnLabels(conversion: Conversion, name: string): void {
-  for (const prop of LABEL_PROPS) {
+  for (const prop of listLabelProps(conversion)) {
     for (const [key, value] of Object.entries(recommendedLabels(name))) {
       const path = [...toPath(prop), key];
       if (conversion.get(path) === value)
         conversion.removeUnusedProp(path, 'the release sets the same label');
     }
   }
+}
+
+/** The props that the chart's labels are copied to, such as `pod.labels`. */
+function listLabelProps({ settings }: Conversion): string[] {
+  const props = settings.flatMap(({ rule }) =>
+    typeof rule !== 'string' && 'prop' in rule ? [rule.prop] : [],
+  );
+  return props.filter((prop) => toPath(prop).at(-1) === 'labels');
 }
 
 /** Helm's usual name: `<release>-<chart>`, or `<release>` if that contains the chart's name. */

@@ -38,6 +38,30 @@ test('timings that the user chose stay if they are in range', () => {
   expect(imported([bitnami, text]).release.failover).toEqual({ downAfter: '20s', timeout: '20s' });
 });
 
+test.each([
+  ['{}', 10_000, 3],
+  ['{ downAfterMilliseconds: 60000, failoverTimeout: 180000 }', 10_000, 3],
+  ['{ failoverTimeout: 6000 }', 6000, 3],
+  ['{ downAfterMilliseconds: 4000 }', 4000, 3],
+  ['{ downAfterMilliseconds: 8000 }', 8000, 7],
+  // The server's own limit of 10 seconds is the stricter one.
+  ['{ downAfterMilliseconds: 30000 }', 30_000, 10],
+])(
+  'with TLS, sentinel: %s gives a downAfter of %d ms and a lag of %d s',
+  (timings, downAfter, lag) => {
+    const found = imported([
+      bitnami,
+      'tls: { enabled: true, existingSecret: redis-tls, authClients: false }',
+      'commonConfiguration: min-replicas-to-write 1',
+      `sentinel: ${timings}`,
+    ]);
+    const { data } = synthesize(found).find(({ kind }) => kind === 'ConfigMap');
+    const files = Object.values(data).join('\n');
+    expect(files).toMatch(new RegExp(`^DOWN_AFTER_MS=${downAfter}\\b`, 'm'));
+    expect(files).toContain(`min-replicas-max-lag ${lag}\n`);
+  },
+);
+
 test("the chart's defaults are left out, restated or not", () => {
   const restated = imported([
     bitnami,
@@ -129,6 +153,10 @@ test.each(['0.9.0', '1.0.0'])('users of the Valkey chart %s count only with auth
 test.each([
   ['commonLabels: LABELS', 'labels'],
   ['replica: { podLabels: LABELS }', 'pod.labels'],
+  [
+    'metrics: { enabled: true, serviceMonitor: { enabled: true, additionalLabels: LABELS } }',
+    'metrics.serviceMonitor.labels',
+  ],
 ])('%s leaves out a label that the release sets to the same value', (text, prop) => {
   const withInstance = (instance: string) => {
     const labels = `{ app.kubernetes.io/instance: ${instance}, team: web }`;
