@@ -4,7 +4,7 @@ export * from './kubectl-error';
 export * from './manifest';
 export * from './objects';
 export { isAllowed } from './permissions';
+export * from './pod-spec';
 export * from './pods';
-export * from './secrets';
 export * from './selector';
 export * from './write';

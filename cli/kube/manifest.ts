@@ -24,7 +24,7 @@ export const qualify = (name: string | undefined, { metadata: { namespace } }: K
 export const qualifiedTitle = (object: KubeObject) => qualify(objectTitle(object), object);
 
 /** For example `statefulset/redis`, as kubectl takes it. */
-export const objectReference = ({ kind, metadata }: KubeObject) =>
+export const objectReference = ({ kind, metadata }: { kind: string; metadata: { name: string } }) =>
   `${kind.toLowerCase()}/${metadata.name}`;
 
 /** For example `redis-0, redis-1`. */

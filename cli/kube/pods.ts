@@ -8,7 +8,7 @@ import {
   type Node,
   type Pod,
 } from './objects';
-import { findPodSpec } from './secrets';
+import { findPodSpec } from './pod-spec';
 
 /** The statuses of all containers of a pod, the init containers first. */
 export const containerStatuses = (pod: Pod | undefined): ContainerStatus[] => [

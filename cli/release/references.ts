@@ -64,7 +64,8 @@ export async function findMissingObjects(
 }
 
 /** How a problem names a missing object: `serviceaccount/redis`. */
-export const toSubject = ({ kind, name }: MissingObject) => `${kind.toLowerCase()}/${name}`;
+export const toSubject = ({ kind, name }: MissingObject) =>
+  objectReference({ kind, metadata: { name } });
 
 /**
  * Whether the members of a new revision would also need a missing object, and not get it.

@@ -179,7 +179,10 @@ export interface Problem {
   readonly page: string;
   /** The command that usually solves it. */
   readonly next?: string;
-  /** What is at fault, if the problem makes it unsafe to stop a pod. */
+  /**
+   * What is at fault, if the problem makes it unsafe to stop a pod. A missing Secret is not an
+   * `object`, because `apply` can create passwords.
+   */
   readonly risk?:
     | 'secret'
     | 'object'

@@ -3,7 +3,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { run } from '../../../../cli';
-import { allContainers, findPodSpec } from '../../../../cli/kube/secrets';
+import { allContainers, findPodSpec } from '../../../../cli/kube/pod-spec';
 import { isLibraryContainer } from '../../../../cli/operations/report';
 import { sentinel } from '../../../../cli/topology/sentinel';
 import { BackupStore } from '../../../../lib';

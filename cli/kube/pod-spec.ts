@@ -1,3 +1,5 @@
+// Reads a pod spec: its containers, and the Secrets and ConfigMaps that it uses.
+
 import type { Container, KubeObject, PodSpec, Volume } from './objects';
 
 /** A Secret or a ConfigMap that a pod uses. */
