@@ -197,8 +197,15 @@ describe.each(COLUMNS)('$name:', ({ name, props, pods, grows, hasShards, usesHel
   });
 
   row('delete the StatefulSet', async () => {
+    const oldUid = await release.field(`sts/${statefulSet}`, '.metadata.uid');
     await kubectl(`delete sts/${statefulSet}`);
     await deploy();
+    await eventually('the end of the old pods', async () => {
+      const owners = await release.field('pods', '.items[*].metadata.ownerReferences[*].uid');
+      return !owners.includes(oldUid);
+    });
+    // Kubernetes backs off while an old pod still has the name, and does not notice its end.
+    await kubectl(`annotate sts/${statefulSet} retry=1`);
   });
 
   row('delete the Services', async () => {
