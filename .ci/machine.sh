@@ -61,6 +61,14 @@ unpack_program() {
   chmod 755 "$programs/bin/$3"
 }
 
+# The default images, and those of the baseline, which the test of an upgrade installs first.
+list_pinned_images() {
+  {
+    npx tsx tools/testing/images.ts
+    gzip -dc api/baseline.manifests.gz | grep -oE 'docker\.io/[^":]+:v?[0-9]+\.[0-9]+\.[0-9]+'
+  } | sort -u
+}
+
 # A cluster that somebody left running is not a new one.
 start_cluster() {
   local image
@@ -69,7 +77,7 @@ start_cluster() {
   "$cluster" up || return
   # The cluster has one build of each line, which stands in for the pinned patch release.
   # Its newest exporter is 1.86 and its rclone is 1.75, which stand in for the default ones.
-  for image in $(npx tsx tools/testing/images.ts); do
+  for image in $(list_pinned_images); do
     case $image in
       */redis_exporter:*) "$cluster" alias "${image%:*}:v1.86.0" "$image" || return ;;
       */rclone:*) "$cluster" alias "${image%:*}:1.75" "$image" || return ;;
