@@ -90,19 +90,20 @@ export function isOn(value: unknown): boolean {
 }
 
 /**
- * Modifies `tree` so that it has a value at a path. An undefined value removes the key, and any
- * parent map that this leaves empty. Nested maps are copied, because they may belong to the input.
+ * Modifies `tree` so that it has a value at a path. An undefined value removes only that key: its
+ * map stays even if empty, because `serviceMonitor: {}` turns a feature on. Nested maps are copied,
+ * because they may belong to the input.
  */
 export function setValueAt(tree: { [key: string]: unknown }, path: Path, value: unknown): void {
+  if (valueAt(tree, path) === value) return;
   const [key, ...rest] = path;
-  const isRemoval = value === undefined;
-  if (rest.length === 0) {
-    if (isRemoval) delete tree[key];
-    else tree[key] = value;
-    return;
+  if (rest.length > 0) {
+    const child = { ...toTree(tree[key]) };
+    setValueAt(child, rest, value);
+    tree[key] = child;
+  } else if (value === undefined) {
+    delete tree[key];
+  } else {
+    tree[key] = value;
   }
-  const child = { ...toTree(tree[key]) };
-  setValueAt(child, rest, value);
-  if (isRemoval && isEmpty(child)) delete tree[key];
-  else tree[key] = child;
 }

@@ -153,5 +153,5 @@ function findOldMasterSuffix({ renamedSuffixes }: Mode): string | undefined {
 function removeOldNames(conversion: Conversion): void {
   conversion.removeUnusedProp('masterName', 'with new names, the master name is the release name');
   if (conversion.get('auth.fromSecret.secret') === undefined)
-    conversion.removeUnusedProp('auth.fromSecret.key', 'the release uses a new Secret');
+    conversion.removeUnusedProp('auth', 'the release uses a new Secret');
 }

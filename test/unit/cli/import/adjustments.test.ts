@@ -167,6 +167,16 @@ test.each([
   expect(withInstance('other').refusals).toHaveLength(1);
 });
 
+test.each([
+  ['serviceMonitor', 'ServiceMonitor'],
+  ['prometheusRule', 'PrometheusRule'],
+])('metrics.%s stays on if its only label is left out', (key, kind) => {
+  const section = '{ enabled: true, additionalLabels: { app.kubernetes.io/name: redis } }';
+  const text = `metrics: { enabled: true, ${key}: ${section} }`;
+  const found = imported([bitnami, text], { namespace: 'shop' });
+  expect(synthesize(found).map((object) => object.kind)).toContain(kind);
+});
+
 test.each(['bitnami/redis', 'bitnami/valkey', 'bitnami/redis-cluster@11.0.0'])(
   'the commonAnnotations of %s are reported, and do not reach the pods',
   (chart) => {
