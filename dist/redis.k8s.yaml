@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-87501d42
+  name: redis-config-6e55ec6a
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -818,9 +818,13 @@ data:
   reconcile.sh: |
     #!/bin/sh
     # Called by: init.sh. Runs beside Redis for as long as that runs.
-    # Changes:   the priority of this pod's Redis; deletes LAST_WRITE; calls reconcile_disk.
+    # Changes:   the priority of this pod's Redis; deletes LAST_WRITE; calls reconcile_disk. Once in
+    #            the pod's life, closes the Sentinels' connections to this pod: see renew_links.
     . /etc/redis/library.sh
     . /etc/redis/disk.sh
+
+    LINKS_RENEWED=/run/redis/links-renewed        # outlives the container, but not the pod
+    LINK_NAME='sentinel-[0-9a-f]{8}-(cmd|pubsub)' # what Sentinel calls its connections
 
     # is_in_sync INFO: this replica has all that its master had a moment ago, and is not rewriting.
     is_in_sync() {
@@ -853,6 +857,35 @@ data:
         is_in_sync "$1" && is_master_up && [ ! -e "$STOPPING" ] && release "$1"
       fi
     }
+
+    # close_links PORT: in one go, because Sentinel reconnects to a server only once a second.
+    close_links() {
+      local commands replies
+      commands=$(redis "$LOCALHOST" -p "$1" CLIENT LIST |
+        sed -nE "s/^id=([0-9]+) .* name=$LINK_NAME .*/CLIENT KILL ID \1/p")
+      [ -n "$commands" ] || return
+      replies=$(echo "$commands" | redis "$LOCALHOST" -p "$1" | grep -cx '[01]')
+      [ "$replies" -eq "$(echo "$commands" | wc -l)" ]
+    }
+
+    # While a Service has no pod, kube-proxy rejects connections to it. If the new pod accepts one on
+    # a later attempt, the error stays on its socket, and keeps that Sentinel in a busy loop for as long
+    # as the connection lasts (redis/redis#9956). The next connection is clean.
+    renew_links() {
+      local port
+      sleep "$RENEW_LINKS_SECONDS"
+      for port in 6379 26379; do
+        until close_links "$port"; do
+          sleep "$IDLE_SECONDS"
+        done
+      done
+      touch "$LINKS_RENEWED"
+      log "closed the Sentinels' first connections to this pod; they reconnect"
+    }
+
+    if [ ! -e "$LINKS_RENEWED" ]; then
+      renew_links &
+    fi
 
     previous=''
     while true; do
@@ -1513,6 +1546,11 @@ data:
     BUSY_SECONDS=0.5
     IDLE_SECONDS=5
 
+    # When Redis starts, its own node knows the pod. Other nodes learn of it about a second later, and
+    # Linux repeats a connection attempt after 1 and 3 s. reconcile.sh closes the Sentinels' links after
+    # that, but before a rollout stops the next pod, which is 10 s after this one is ready.
+    RENEW_LINKS_SECONDS=5
+
     # Sentinels that stand for election at the same moment can all lose, so each waits a bit longer.
     STAGGER_MS=200
 
@@ -1558,6 +1596,7 @@ data:
     #   CONTAINER  SCRIPT          WHEN             WHAT
     #   redis      init.sh         start            waits until it is safe to start, runs Redis
     #              reconcile.sh    always           releases a replica in sync, holds back a new master
+    #                              once             has the Sentinels reconnect to a new pod
     #              ready.sh        probe            only reads
     #              stop-redis.sh   preStop          a master hands over to a replica with every write
     #   sentinel   sentinel.sh     start            runs Sentinel
@@ -2219,6 +2258,7 @@ spec:
         runAsUser: 999
         seccompProfile:
           type: RuntimeDefault
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       topologySpreadConstraints:
         - labelSelector:
@@ -2244,7 +2284,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-87501d42
+            name: redis-config-6e55ec6a
           name: config
         - emptyDir:
             medium: Memory

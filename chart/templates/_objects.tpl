@@ -65,7 +65,9 @@ argocd.argoproj.io/compare-options: IgnoreExtraneous
 {{- define "redisha.podDefaults" -}}
 automountServiceAccountToken: false
 enableServiceLinks: true
-{{- with .pod.specFields }}
+{{- /* Always set: Kubernetes keeps a name that an apply removes, and with it a cloud identity. */}}
+serviceAccountName: {{ .pod.specFields.serviceAccountName | default "default" | quote }}
+{{- with omit .pod.specFields "serviceAccountName" }}
 {{ toYaml . }}
 {{- end }}
 {{- with .pod.imagePullSecrets }}

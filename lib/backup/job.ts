@@ -205,7 +205,7 @@ function jobPodSpec(
     nodeSelector,
     tolerations,
     priorityClassName,
-    serviceAccountName: job.props.serviceAccountName ?? shared.pod.specFields.serviceAccountName,
+    serviceAccountName: job.props.serviceAccountName,
     // All steps but the last are init containers, so that they run one after another.
     initContainers: steps.length > 1 ? steps.slice(0, -1) : undefined,
     containers: steps.slice(-1),

@@ -77,3 +77,18 @@ describe('right after an apply, `kubectl diff` finds nothing', () => {
     },
   );
 });
+
+describe.each([
+  ['the library', async (props: object) => synth(props)],
+  ['the chart', (values: object) => renderChart({ auth: { fromSecret: 'redis' }, ...values })],
+])('with %s, the previous file takes a ServiceAccount away', (_, render) => {
+  test.each([false, true])('server-side: %s', async (isServerSide) => {
+    const pod = { serviceAccountName: 'cloud-identity' };
+    await expectCleanApply(await render({ proxy: {}, pod }), isServerSide);
+    await expectCleanApply(await render({ proxy: {} }), isServerSide);
+    const path = '{.items[*].spec.template.spec.serviceAccountName}';
+    expect(await inNamespace(`get statefulsets,deployments -o jsonpath=${path}`)).toBe(
+      'default default',
+    );
+  });
+});

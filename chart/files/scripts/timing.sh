@@ -69,6 +69,11 @@ RETRY_SECONDS=0.1
 BUSY_SECONDS=0.5
 IDLE_SECONDS=5
 
+# When Redis starts, its own node knows the pod. Other nodes learn of it about a second later, and
+# Linux repeats a connection attempt after 1 and 3 s. reconcile.sh closes the Sentinels' links after
+# that, but before a rollout stops the next pod, which is 10 s after this one is ready.
+RENEW_LINKS_SECONDS=5
+
 # Sentinels that stand for election at the same moment can all lose, so each waits a bit longer.
 STAGGER_MS=200
 

@@ -17,6 +17,7 @@
 #   CONTAINER  SCRIPT          WHEN             WHAT
 #   redis      init.sh         start            waits until it is safe to start, runs Redis
 #              reconcile.sh    always           releases a replica in sync, holds back a new master
+#                              once             has the Sentinels reconnect to a new pod
 #              ready.sh        probe            only reads
 #              stop-redis.sh   preStop          a master hands over to a replica with every write
 #   sentinel   sentinel.sh     start            runs Sentinel

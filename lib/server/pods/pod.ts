@@ -47,5 +47,7 @@ export function podSpec(
     imagePullSecrets:
       imagePullSecrets.length > 0 ? imagePullSecrets.map((name) => ({ name })) : undefined,
     ...spec,
+    // Always set: Kubernetes keeps a name that an apply removes, and with it a cloud identity.
+    serviceAccountName: spec.serviceAccountName ?? specFields.serviceAccountName ?? 'default',
   };
 }

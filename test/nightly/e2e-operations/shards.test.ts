@@ -115,6 +115,8 @@ step('switchover moves the master of one shard, and loses nothing', async () => 
   await expectNothingLost(report);
 });
 
+step('the release returns to rest', () => release.atRest());
+
 step('uninstall keeps the data for the next apply, until --delete-data', async () => {
   await command('uninstall', '--yes');
   await apply({});

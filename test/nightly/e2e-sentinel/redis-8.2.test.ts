@@ -163,3 +163,5 @@ scenario('a backup disturbs no client, and a Job restores it into a new release'
   expect(await onMaster(picture)).toMatchObject(before);
   expect((await readStatus()).restore.result).toBe(`${keys} keys from ${file}`);
 });
+
+scenario('the release returns to rest', () => release.atRest());

@@ -28,3 +28,5 @@ scenario(
     ).toBe(0);
   },
 );
+
+scenario('the release returns to rest', () => release.atRest());

@@ -8,6 +8,7 @@ import { createChart } from '..';
 import { type ConnectionOptions, field, settled } from '../load';
 import { asking } from '../load/topology';
 import { until } from '../servers/poll';
+import { waitForRest } from './rest';
 import { PASSWORD, TestRelease } from './test-release';
 
 export const MEMBERS = ['redis-0', 'redis-1', 'redis-2'];
@@ -56,6 +57,17 @@ export class ClusterRelease extends TestRelease<RedisProps> {
       return Number(field(info, 'uptime_in_seconds')) > 5;
     });
     return master;
+  }
+
+  /** Waits until the release has settled, and neither a Redis nor a Sentinel is in a busy loop. */
+  async atRest(): Promise<void> {
+    await this.settled();
+    await waitForRest(
+      this.connection.sentinels.flatMap((address) => [
+        { address, credentials: this.sentinelLogin },
+        { address: { ...address, port: 6379 }, credentials: this.connection },
+      ]),
+    );
   }
 
   private get sentinelLogin() {

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { RedisCluster, type RedisClusterProps } from '../../../lib';
 import { createChart } from '..';
 import { type Address, type ShardsConnection, shardsSettled } from '../load';
+import { waitForRest } from './rest';
 import { PASSWORD, TestRelease } from './test-release';
 
 /** A release with shards on the cluster that TEST_KUBECONFIG names. */
@@ -38,6 +39,13 @@ export class ShardedRelease extends TestRelease<RedisClusterProps> {
     await this.kubectl(`rollout status deployment/redis-manager --timeout=${seconds}s`);
     const [{ master }] = await shardsSettled(this.connection, seconds * 1000);
     return this.members[this.connection.nodes.findIndex(({ host }) => host === master.host)];
+  }
+
+  /** Waits until the release has settled, and no server is in a busy loop. */
+  async atRest(): Promise<void> {
+    await this.settled();
+    const credentials = this.connection;
+    await waitForRest(this.connection.nodes.map((address) => ({ address, credentials })));
   }
 
   /** The masters, once the manager has spread them: it moves one after every quiet period. */

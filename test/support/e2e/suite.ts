@@ -35,6 +35,7 @@ export function installedSuite(engine: Engine, props: RedisProps, ...needed: obj
       const clients = name === 'proxy' ? await throughProxy(release) : { witness, workers };
       const report = await release.underLoad(event, (master) => inject(release, master), clients);
       expect(report).toMatchObject(outcome);
+      await release.atRest();
     });
   }
 

@@ -47,6 +47,11 @@ test("all pods have the service account or their Job's own, and no API token", (
   ]);
 });
 
+test('without a service account, all pods name `default`, so that a rollback removes one', () => {
+  const accounts = pods(everything({}, {})).map((pod) => pod.serviceAccountName);
+  expect(accounts).toEqual(Array(6).fill('default'));
+});
+
 test('every container can have the limits that a ResourceQuota demands', () => {
   const resources = { cpuLimit: '1', ephemeralStorageLimit: '2Gi' };
   const objects = everything(

@@ -85,7 +85,11 @@ stage(files, 'init.sh', {
 const follower = (changes: Fields = {}) =>
   replica({ ...HELD_BACK, master_host: 'peer', ...changes });
 
+/** As in a pod that is not new. Otherwise the wait before the closing would end these scenes. */
+const LINKS_RENEWED = 'touch /run/redis/links-renewed';
+
 stage(files, 'reconcile.sh', {
+  stubs: LINKS_RENEWED,
   replies: { ...MASTER_UP.replies, 'self INFO': follower(), '* INFO': master() },
   sleeps: 0,
 })
@@ -111,6 +115,7 @@ stage(files, 'reconcile.sh', {
 
 stage(render({ redisConfig: { appendonly: false, save: '900 1' } }).files, 'reconcile.sh', {
   before: WITH_DATA,
+  stubs: LINKS_RENEWED,
   sleeps: 0,
 }).does(
   'keeps a former AOF until it has synced',
