@@ -63,6 +63,9 @@ done`,
 /** The line that begins a section, such as `=== info`. */
 const SECTION_HEADER = /^=== (\w+)\r?\n/m;
 
+/** The first sentence of an error reply, such as `ERR max number of clients reached`. */
+const ERROR_REPLY = /\b(ERR|BUSY|WRONGPASS) [^.\n]*/;
+
 const PEM_CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 
 /** The command that runs a probe. */
@@ -96,6 +99,11 @@ export class MemberProbe {
   /** Empty for a section that the output does not have. */
   public section(name: string): string {
     return this.sections.get(name) ?? '';
+  }
+
+  /** The error that a server has replied with in a section. */
+  public findError(section: string): string | undefined {
+    return ERROR_REPLY.exec(this.section(section))?.[0];
   }
 
   /**

@@ -1,6 +1,6 @@
 // What `status` reports about a release with Sentinel, besides what all topologies have in common.
 
-import type { MemberStatus, Observed, Usage } from '../../release';
+import { isUnseen, type MemberStatus, type Observed, type Usage } from '../../release';
 
 export interface SentinelMember extends MemberStatus {
   /** A replica's `replica-priority`. Sentinel prefers 10 to 100, and never promotes 0. */
@@ -13,7 +13,13 @@ export interface SentinelMember extends MemberStatus {
   readonly disk?: string;
   /** Whether its Sentinel reports the same master as the majority, and takes it for down. */
   readonly seesMasterDown?: boolean;
+  /** The error that its Sentinel returns instead of naming a master. */
+  readonly sentinelError?: string;
 }
+
+/** Whether its Sentinel may be running, but did not say which member is the master. */
+export const isVoteUnknown = (member: SentinelMember) =>
+  isUnseen(member) || member.sentinelError !== undefined;
 
 /** The connections to a proxy's busiest port. Those beyond the limit are waiting. */
 export interface ProxyConnections extends Usage {

@@ -14,7 +14,7 @@ import {
   redisCliLine,
   SERVICES_SUBJECT,
 } from '../../release';
-import type { SentinelMember, SentinelObserved } from './observed';
+import { isVoteUnknown, type SentinelMember, type SentinelObserved } from './observed';
 
 const SEVERAL_MASTERS_PAGE = 'alerts/RedisSeveralMasters';
 
@@ -44,6 +44,7 @@ export function findSentinelProblems(status: SentinelObserved): Problem[] {
     replication: (expectedMembers) => {
       if (areMostMembersUnprobed(status)) return [];
       return [
+        ...findSentinelErrors(status),
         ...findMissingMaster(status),
         ...findSeveralMasters(status.members, SEVERAL_MASTERS_PAGE),
         ...findUnreachableMaster(status),
@@ -154,12 +155,23 @@ function findMissingHost(status: SentinelObserved): Problem[] {
   return [describeBrokenService('for writes')];
 }
 
+function findSentinelErrors({ members }: SentinelObserved): Problem[] {
+  return members.flatMap(({ name, sentinelError }) => {
+    if (sentinelError === undefined) return [];
+    const isFull = sentinelError.includes('clients');
+    return {
+      what: `the Sentinel in ${name} returns ${sentinelError}`,
+      page: isFull ? 'alerts/RedisConnectionsRejected' : 'alerts/RedisSentinelMissing',
+    };
+  });
+}
+
 function findMissingMaster({ members, master }: SentinelObserved): Problem[] {
   const page = 'alerts/RedisNoMaster';
   const elected = members.find(({ name }) => name === master);
   if (elected === undefined) {
-    // A Sentinel that was not seen may complete a majority.
-    if (members.some(isUnseen)) return [];
+    // A Sentinel that could not be asked may complete a majority.
+    if (members.some(isVoteUnknown)) return [];
     return [{ what: 'the Sentinels have no majority for any master', page }];
   }
   if (elected.role === 'master' || isUnseen(elected)) return [];
@@ -189,21 +201,21 @@ function findFailoverProblems(
   expectedMembers: number,
 ): Problem[] {
   const problems: Problem[] = [];
-  const unseen = members.filter(isUnseen).length;
-  if (sentinels.canFailOver + unseen <= members.length / 2) {
+  const unknownVotes = members.filter(isVoteUnknown).length;
+  if (sentinels.canFailOver + unknownVotes <= members.length / 2) {
     problems.push({
       what: 'the Sentinels cannot fail over right now',
       page: 'alerts/RedisQuorumUnreachable',
     });
   }
   const hasActingMaster = members.some(({ role }) => role === 'master');
-  if (hasActingMaster && unseen === 0 && !members.some(({ promotable }) => promotable)) {
+  if (hasActingMaster && !members.some(isUnseen) && !members.some(({ promotable }) => promotable)) {
     problems.push({
       what: 'no replica can be promoted right now',
       page: 'alerts/RedisReplicaDown',
     });
   }
-  if (master !== undefined && sentinels.agree + unseen < expectedMembers) {
+  if (master !== undefined && sentinels.agree + unknownVotes < expectedMembers) {
     problems.push({
       what: `${sentinels.agree} of ${members.length} Sentinels agree on the master`,
       page: 'alerts/RedisSentinelMissing',

@@ -71,7 +71,8 @@ export async function readStatus(release: InstalledRelease): Promise<SentinelSta
     const probe = probes[ordinal];
     const agrees = probe !== undefined && agreeingProbes.includes(probe);
     const seesMasterDown = agrees ? isMasterDown(probe) : undefined;
-    return { ...toSentinelMember(member, probe, link?.lag), seesMasterDown };
+    const sentinelError = probe?.findError('sentinel');
+    return { ...toSentinelMember(member, probe, link?.lag), seesMasterDown, sentinelError };
   });
   const status: SentinelObserved = {
     ...observed,
@@ -152,6 +153,8 @@ export function runningMaster({ master, members }: SentinelObserved): SentinelMe
 /** Why the Sentinels could not replace the master right now. Undefined if they could. */
 function findFailoverObstacle(status: SentinelObserved): string | undefined {
   const { members, sentinels } = status;
+  const failing = members.find(({ sentinelError }) => sentinelError);
+  if (failing) return `the Sentinel in ${failing.name} returns an error`;
   const master = runningMaster(status);
   if (master === undefined) return 'there is no master';
   if (status.isOneServer) return undefined;

@@ -1,9 +1,9 @@
 // The lines at the top of `status` for a release with Sentinel.
 
-import { describeRisk, isUnseen } from '../../release';
+import { describeRisk } from '../../release';
 import { counted, duration } from '../../terminal';
 import type { Summary, SummaryLine } from '../topology';
-import type { SentinelMember } from './observed';
+import { isVoteUnknown, type SentinelMember } from './observed';
 import { HOW_TO_GROW } from './shape';
 import type { SentinelStatus } from './status';
 
@@ -60,7 +60,7 @@ function describeProxies({ proxies }: SentinelStatus): string | undefined {
 }
 
 const noneOrUnseen = ({ members }: SentinelStatus) =>
-  members.some(isUnseen) ? 'not seen' : 'none';
+  members.some(isVoteUnknown) ? 'not seen' : 'none';
 
 function describeMissingMaster(status: SentinelStatus): string {
   if (status.master === undefined) return noneOrUnseen(status);

@@ -732,3 +732,21 @@ test('-A has a line for each release', async () => {
     calls.filter(({ args, flags }) => args[0] === 'exec' && flags.namespace === 'cart'),
   ).toHaveLength(3);
 });
+
+test('quotes the error of full Sentinels, and does not conclude "master none"', async () => {
+  const error = 'ERR max number of clients reached';
+  const full = (ordinal: number) =>
+    answer(ordinal).replace(
+      /=== sentinel.*(?==== volume)/s,
+      `=== sentinel\nAUTH failed: ${error}\n=== quorum\nAUTH failed: ${error}\n`,
+    );
+  kubectl({ answers: [full(0), full(1)] });
+  const { output = '', code } = await run(['status']);
+  expect(code).toBe(2);
+  expect(output).not.toMatch(/master +none|no master|no majority/);
+  const { problems } = JSON.parse((await run(['status', '-o', 'json'])).output ?? '');
+  expect(problems).toMatchObject([
+    { what: expect.stringMatching(`Sentinel in redis-0 .*${error}`) },
+    { what: expect.stringMatching(`Sentinel in redis-1 .*${error}`) },
+  ]);
+});
