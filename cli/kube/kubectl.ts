@@ -107,14 +107,14 @@ export class Kubectl {
     return (await this.list(kind, name, '--ignore-not-found', ...flags)).at(0);
   }
 
-  /** The names of a Secret's keys. Its values never leave kubectl. */
+  /** The names of a Secret's keys, or undefined if it does not exist. Its values stay in kubectl. */
   public async secretKeys(name: string): Promise<string[] | undefined> {
     checkName(name);
     const template = '--output=go-template=keys:{{range $key, $_ := .data}} {{$key}}{{end}}';
+    const reading = this.run(['get', 'secret', name, template]);
     // The output is `keys: password user`.
-    const output = await this.run(['get', 'secret', name, template]);
-    const [label, ...keys] = output.split(' ');
-    return label === 'keys:' ? keys : undefined;
+    const output = await reading.catch(ignoreFailure('not found'));
+    return output?.split(' ').slice(1);
   }
 
   /** Applies objects, and returns them as the API server stored them. */

@@ -4,6 +4,7 @@ import { printable } from '../text';
 import {
   type ContainerStatus,
   findCondition,
+  type Job,
   type KubeObject,
   type Node,
   type Pod,
@@ -19,6 +20,17 @@ export const containerStatuses = (pod: Pod | undefined): ContainerStatus[] => [
 /** Whether a pod is ready, and not terminating. */
 export const isReady = (pod: Pod | undefined) =>
   findCondition(pod, 'Ready')?.status === 'True' && !pod?.metadata.deletionTimestamp;
+
+/** Whether a pod or a Job has ended for good. An evicted pod stays until someone deletes it. */
+export function isFinished(object: Pod | Job): boolean {
+  if (object.kind === 'Pod')
+    return object.status.phase === 'Succeeded' || object.status.phase === 'Failed';
+  return Boolean(findCondition(object, 'Complete') ?? findCondition(object, 'Failed'));
+}
+
+/** Whether a pod or a Job is neither finished nor terminating. */
+export const isActive = (object: Pod | Job) =>
+  !isFinished(object) && !object.metadata.deletionTimestamp;
 
 export const hasStartedServer = (pod: Pod) =>
   containerStatuses(pod).some(({ name, started }) => name === 'redis' && started);

@@ -42,30 +42,39 @@ const isUnready = (pod: Pod) => !pod.metadata.deletionTimestamp && !isReady(pod)
 /**
  * Why an unready pod does not start: what it waits for now, and then how its last run failed.
  *
- * @param isWaiting whether its script is running, and still waits to start the server. Only the
- * last line of the log then says what it waits for; the lines before are out of date.
+ * @param isScriptWaiting whether its start script is running, and has not started the server yet
  */
 export async function readLogTail(
   kubectl: Kubectl,
   pod: Pod,
-  { isWaiting }: { isWaiting: boolean },
+  { isScriptWaiting }: { isScriptWaiting: boolean },
 ): Promise<string[] | undefined> {
   if (!isUnready(pod)) return undefined;
   const container = findFailingContainer(pod);
   if (container === undefined) return readPodWarning(kubectl, pod);
 
-  const failure = await readFailure(kubectl, pod, container);
-  const isScriptWaiting = isWaiting && container.name === 'redis';
-  let reason: string[] | undefined;
-  if (isScriptWaiting) reason = await readLog(kubectl, pod, container, 1);
-  else if (waitsForKubelet(container)) reason = await readPodWarning(kubectl, pod);
+  const lastFailure = await readFailure(kubectl, pod, container);
+  const obstacle = await readObstacle(kubectl, pod, container, isScriptWaiting);
+  if (obstacle === undefined)
+    return lastFailure ?? readLog(kubectl, pod, container, LOG_TAIL_LINES);
+  return [...obstacle, ...(lastFailure ?? []).map((line) => `previous run: ${line}`)];
+}
 
-  if (reason === undefined) return failure ?? readLog(kubectl, pod, container, LOG_TAIL_LINES);
-  return [...reason, ...(failure ?? []).map((line) => `previous run: ${line}`)];
+/** What keeps a container from starting its program now, if the script or the kubelet says so. */
+async function readObstacle(
+  kubectl: Kubectl,
+  pod: Pod,
+  container: ContainerStatus,
+  isScriptWaiting: boolean,
+): Promise<string[] | undefined> {
+  // The script logs each new reason to wait, so all lines but the last are out of date.
+  if (isScriptWaiting && container.name === 'redis') return readLog(kubectl, pod, container, 1);
+  if (isBeingPrepared(container)) return readPodWarning(kubectl, pod);
+  return undefined;
 }
 
 /** Whether the kubelet is still preparing the container, such as its volumes after a reboot. */
-function waitsForKubelet({ state }: ContainerStatus): boolean {
+function isBeingPrepared({ state }: ContainerStatus): boolean {
   return state?.waiting?.reason === 'ContainerCreating' || state?.terminated?.reason === 'Unknown';
 }
 

@@ -41,7 +41,7 @@ import { findManagingTool, type InstalledRelease } from './discovery';
 import { jobResult, jobStatus, listNewestFirst } from './jobs';
 import { findLimitWarnings } from './limits';
 import { MemberProbe, type ProbeSections, probeCommand } from './probe';
-import { findMissingObjects } from './references';
+import { findMissingForRestart } from './references';
 import type { BackupResult, JobStatus, MemberStatus, Observed, Usage } from './status';
 
 /** The fields of INFO that are 1 while a server is busy with its data, and may be unready. */
@@ -53,9 +53,7 @@ const WRITE_STATUS_FIELDS = [
   'rdb_last_bgsave_status',
 ];
 
-/** The first sentence of an error reply, such as `ERR max number of clients reached`. */
-const ERROR_REPLY = /\b(ERR|BUSY|WRONGPASS) [^.\n]*/;
-/** The same for the errors that only a write gets. The probe prints TIMEOUT for no reply. */
+/** The first sentence of an error that only a write gets. The probe prints TIMEOUT for no reply. */
 const WRITE_ERROR_REPLY = /^(OOM|MISCONF|NOREPLICAS|LOADING|TIMEOUT)[^.\n]*/m;
 
 /** The subject of the read error if the Services can't be listed. */
@@ -125,7 +123,7 @@ export async function observe(
     mapInBatches(groups, (group) =>
       Promise.all(group.pods.map((pod) => readMember(pod, group.statefulSet, context))),
     ),
-    findMissingObjects(release, deployments, pods, errors),
+    findMissingForRestart(release, deployments, pods, errors),
   ]);
   const members = readingsByGroup.flatMap((group) => groupStatus(group, services));
   const readings = readingsByGroup.flat();
@@ -182,7 +180,7 @@ async function readMember(
   const node = findByName(context.nodes, pod.spec.nodeName);
   if (isNodeLost(node)) return { name, statefulSet, pod, node };
   const probe = await runProbe(pod, context);
-  const logTail = await readLogTail(kubectl, pod, { isWaiting: isScriptWaiting(pod, probe) });
+  const logTail = await readLogTail(kubectl, pod, { isScriptWaiting: isScriptWaiting(pod, probe) });
   return { name, statefulSet, pod, node, probe, logTail };
 }
 
@@ -418,8 +416,7 @@ function serverStatus(probe: MemberProbe, pod: Pod | undefined): Partial<MemberS
     hasOldPassword: probe.section('password') === 'changed',
     volume: parseDiskUsage(probe.section('volume')),
   };
-  if (info.role === undefined)
-    return { ...fromFiles, error: ERROR_REPLY.exec(probe.section('info'))?.[0] };
+  if (info.role === undefined) return { ...fromFiles, error: probe.findError('info') };
   return {
     ...fromFiles,
     role: info.role,

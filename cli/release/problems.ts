@@ -7,7 +7,7 @@ import { counted } from '../terminal';
 import { parseBackupName } from './backups';
 import { REDEPLOY } from './discovery';
 import { printPasswordArguments, redisCliLine } from './member';
-import { toSubject } from './references';
+import { describeMissingObject, isNeededByMembers } from './references';
 import type { MemberStatus, MissingObject, Observed, Problem, Usage } from './status';
 
 const TWO_WEEKS_MS = 14 * 24 * 3_600_000;
@@ -75,7 +75,7 @@ export function findProblems(status: Observed, topology: TopologyProblems): Prob
   const causes = [
     ...status.scaled.map((scaled) => describeScaledGroup(status, scaled)),
     ...findDeletedClaims(status),
-    ...status.missingObjects.map((missing) => describeMissingObject(status, missing)),
+    ...status.missingObjects.map((missing) => toMissingObjectProblem(status, missing)),
     ...findReplacedPassword(status),
     ...findStuckUpdate(status),
     ...findClaimProblems(status),
@@ -167,24 +167,15 @@ export function findSeveralMasters(members: readonly MemberStatus[], page: strin
   return masters.length > 1 ? [{ what: `${masters.join(' and ')} are masters`, page }] : [];
 }
 
-const isNeededByMembers = ({ component }: MissingObject) => component === undefined;
-
-function describeMissingObject({ members }: Observed, missing: MissingObject): Problem {
-  const { kind, name, keys, component } = missing;
-  const fault = `the ${kind} ${name} ${keys ? `has no key ${keys.join(' or ')}` : 'does not exist'}`;
+function toMissingObjectProblem({ members }: Observed, missing: MissingObject): Problem {
+  const what = describeMissingObject(missing);
   const page = 'troubleshooting/an-object-is-missing';
-  if (!isNeededByMembers(missing))
-    return { what: `${fault}, and a pod of the ${component} cannot restart without it`, page };
-  const what = `${fault}, and no pod can start without it`;
-  if (kind !== 'Secret') return { what, page, risk: 'object', subject: toSubject(missing) };
+  if (!isNeededByMembers(missing)) return { what, page };
+  if (missing.kind !== 'Secret') return { what, page, risk: 'object' };
   // A running member still has the passwords that it started with.
   const isRecoverable = members.some(({ role }) => role !== undefined);
-  return {
-    what,
-    page: isRecoverable ? RECOVER_PASSWORD_PAGE : 'gitops/create-the-secret',
-    risk: 'secret',
-    subject: name,
-  };
+  const secretPage = isRecoverable ? RECOVER_PASSWORD_PAGE : 'gitops/create-the-secret';
+  return { what, page: secretPage, risk: 'object' };
 }
 
 function findReplacedPassword({ namespace, members }: Observed): Problem[] {

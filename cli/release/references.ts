@@ -1,28 +1,37 @@
-// Finds the objects that a restarted pod would need, and that do not exist.
+// Finds the objects that a pod needs to start, and that do not exist or lack a key.
 
-import { COMPONENT_LABEL } from '../../lib/internal';
+import { COMPONENT_LABEL, MEMBER_COMPONENT } from '../../lib/internal';
 import {
   belongsToDeployment,
   configMapUses,
   type Deployment,
   findPodSpec,
+  ignoreFailure,
+  isActive,
   type Kubectl,
-  KubectlError,
   type KubeObject,
   mountedClaims,
-  objectReference,
   type Pod,
   type ReadErrors,
-  type StatefulSet,
   secretUses,
 } from '../kube';
 import { groupBy } from '../lists';
 import type { InstalledRelease } from './discovery';
-import type { RenderedRelease } from './rendered-release';
+import { isSameKey, type SecretKey } from './rendered-release';
 import type { MissingObject } from './status';
 
-/** An object that a pod can't start without, and the keys that it must have. */
-type Reference = MissingObject & { readonly keys: readonly string[] };
+/** An object that a pod can't start without. */
+interface Reference extends Omit<MissingObject, 'missingKeys'> {
+  /** Empty if the object only has to exist. */
+  readonly requiredKeys: readonly string[];
+}
+
+/** What is deployed together with a pod template, and so need not be on the cluster yet. */
+export interface Deployed {
+  readonly objects: readonly KubeObject[];
+  /** The keys that are created apart from the objects, such as new passwords. */
+  readonly secretKeys: readonly SecretKey[];
+}
 
 /** The name that kubectl has for each kind that has no keys. */
 const RESOURCES = {
@@ -32,8 +41,16 @@ const RESOURCES = {
   RuntimeClass: 'runtimeclasses.node.k8s.io',
 } as const;
 
-/** An object that could not be read does not count as missing. */
-export async function findMissingObjects(
+/** Kubernetes creates these with each namespace, and again if they are deleted. */
+const BUILT_IN_OBJECTS = ['ServiceAccount/default', 'ConfigMap/kube-root-ca.crt'];
+
+const CLUSTER_SCOPED_KINDS = ['PriorityClass', 'RuntimeClass'];
+
+/**
+ * What the pods of a running release would lack if they restarted. An object that could not be read
+ * does not count as missing.
+ */
+export async function findMissingForRestart(
   { kubectl, groups }: InstalledRelease,
   deployments: readonly Deployment[],
   pods: readonly Pod[],
@@ -42,50 +59,70 @@ export async function findMissingObjects(
   // A member is always recreated from the current template, so an old pod's own spec does not
   // count: Helm deletes its ConfigMap in every upgrade. But until a Deployment's rollout has
   // finished, its old pods are recreated as they were.
-  const deploymentPods = pods.filter(
-    (pod) => belongsToDeployment(pod) && !pod.metadata.deletionTimestamp,
-  );
-  const references = [
-    ...groups.flatMap(({ statefulSet }) => listReferences(statefulSet)),
-    ...[...deployments, ...deploymentPods].flatMap((object) =>
-      listReferences(object, object.metadata.labels?.[COMPONENT_LABEL] ?? object.metadata.name),
-    ),
-  ];
-  const referencesByObject = groupBy(references, toSubject);
-  const lookups = referencesByObject.map(([, uses]) => {
-    // The members come first, so this has a component only if no member needs the object.
-    const [first] = uses;
-    const keys = [...new Set(uses.flatMap((use) => use.keys))];
-    const lookup = lookUp(kubectl, { ...first, keys });
-    const isOptional = true;
-    return errors.attempt(`the ${first.kind} ${first.name}`, lookup, isOptional);
+  const deploymentPods = pods.filter(belongsToDeployment).filter(isActive);
+  const sets = groups.map(({ statefulSet }) => statefulSet);
+  const references = [...sets, ...deployments, ...deploymentPods].flatMap(listReferences);
+  const isOptional = true;
+  const lookups = mergeReferences(references).map((reference) => {
+    const subject = `the ${reference.kind} ${reference.name}`;
+    return errors.attempt(subject, lookUp(kubectl, reference), isOptional);
   });
   return (await Promise.all(lookups)).filter((missing) => missing !== undefined);
 }
 
-/** How a problem names a missing object: `serviceaccount/redis`. */
-export const toSubject = ({ kind, name }: MissingObject) =>
-  objectReference({ kind, metadata: { name } });
-
 /**
- * Whether the members of a new revision would also need a missing object, and not get it.
+ * What the pods of new or changed workloads would lack. An object that the user may not read does
+ * not count as missing.
  *
- * @param others the user's objects that are deployed together with the release
+ * @param kubectl scoped to the workloads' namespace
+ * @throws KubectlError if a lookup fails for another reason
  */
-export function stillLacks(
-  { statefulSet, objects }: RenderedRelease,
-  subject: string | undefined,
-  others: readonly KubeObject[] = [],
-): boolean {
-  const isNeeded = listReferences(statefulSet).some((needed) => toSubject(needed) === subject);
-  const isDeployed = [...objects, ...others].some((object) => objectReference(object) === subject);
-  return isNeeded && !isDeployed;
+export async function findMissingForChange(
+  kubectl: Kubectl,
+  workloads: readonly KubeObject[],
+  deployed: Deployed,
+): Promise<MissingObject[]> {
+  const objects = deployed.objects.filter((object) => isVisibleIn(kubectl.flags.namespace, object));
+  const references = workloads
+    .flatMap(listReferences)
+    .filter((reference) => !isIssued(reference, objects))
+    .filter((reference) => !isCreated(reference, deployed.secretKeys));
+  const lookups = mergeReferences(references).map((reference) => {
+    const manifest = objects.find(
+      ({ kind, metadata }) => kind === reference.kind && metadata.name === reference.name,
+    );
+    if (manifest) return compareKeys(reference, listKeys(manifest));
+    return lookUp(kubectl, reference).catch(ignoreFailure('forbidden'));
+  });
+  return (await Promise.all(lookups)).filter((missing) => missing !== undefined);
 }
 
-function listReferences(owner: StatefulSet | Deployment | Pod, component?: string): Reference[] {
+function isVisibleIn(namespace: string | undefined, { kind, metadata }: KubeObject): boolean {
+  return CLUSTER_SCOPED_KINDS.includes(kind) || (metadata.namespace ?? namespace) === namespace;
+}
+
+/** Whether cert-manager creates this Secret for one of the objects. */
+function isIssued({ kind, name }: Reference, objects: readonly KubeObject[]): boolean {
+  if (kind !== 'Secret') return false;
+  return objects.some((object) => object.kind === 'Certificate' && object.spec.secretName === name);
+}
+
+/** @param reference as from `listReferences`, so with at most one key */
+function isCreated(reference: Reference, secretKeys: readonly SecretKey[]): boolean {
+  if (reference.kind !== 'Secret') return false;
+  const wanted = { secret: reference.name, key: reference.requiredKeys.at(0) };
+  return secretKeys.some((key) => isSameKey(key, wanted));
+}
+
+/** One reference for each key that a workload or a pod needs, or for an object that has none. */
+function listReferences(owner: KubeObject): Reference[] {
   const spec = findPodSpec(owner);
-  const refer = (kind: Reference['kind'], name?: string, keys: readonly string[] = []) =>
-    name ? [{ kind, name, keys, component }] : [];
+  const components = [findComponent(owner)];
+  const refer = (kind: Reference['kind'], name?: string, keys: readonly string[] = []) => {
+    if (!name || BUILT_IN_OBJECTS.includes(`${kind}/${name}`)) return [];
+    if (keys.length === 0) return [{ kind, name, components, requiredKeys: [] }];
+    return keys.map((key) => ({ kind, name, components, requiredKeys: [key] }));
+  };
   const isRequired = ({ optional }: { optional: boolean }) => !optional;
   const secrets = secretUses(spec).filter(isRequired);
   const configMaps = configMapUses(spec).filter(isRequired);
@@ -99,38 +136,56 @@ function listReferences(owner: StatefulSet | Deployment | Pod, component?: strin
   ];
 }
 
-/** Undefined if the object exists, and has all the keys. */
-async function lookUp(kubectl: Kubectl, reference: Reference): Promise<MissingObject | undefined> {
-  const { keys: requiredKeys, ...object } = reference;
-  const { kind, name } = object;
-  if (kind === 'Secret') {
-    const missing = await findMissingKeys(kubectl, name, requiredKeys);
-    return missing && { ...object, keys: missing.keys };
-  }
-  if (kind !== 'ConfigMap') return (await kubectl.get(RESOURCES[kind], name)) ? undefined : object;
-  const configMap = await kubectl.get('configmaps', name);
-  if (configMap === undefined) return object;
-  const present = Object.keys({ ...configMap.data, ...configMap.binaryData });
-  const keys = requiredKeys.filter((key) => !present.includes(key));
-  return keys.length > 0 ? { ...object, keys } : undefined;
+function findComponent({ kind, metadata }: KubeObject): string {
+  if (kind === 'StatefulSet') return MEMBER_COMPONENT;
+  return metadata.labels?.[COMPONENT_LABEL] ?? metadata.name;
 }
 
-/**
- * The required keys that a Secret lacks, or only its name if it does not exist. Undefined if it has
- * all of them, or can't be read.
- */
-export async function findMissingKeys(
-  kubectl: Kubectl,
-  secret: string,
-  requiredKeys: readonly string[],
-): Promise<{ secret: string; keys?: readonly string[] } | undefined> {
-  try {
-    const present = await kubectl.secretKeys(secret);
-    if (present === undefined) return undefined;
-    const keys = requiredKeys.filter((key) => !present.includes(key));
-    return keys.length > 0 ? { secret, keys } : undefined;
-  } catch (error) {
-    if (!(error instanceof KubectlError)) throw error;
-    return error.failure === 'not found' ? { secret } : undefined;
-  }
+/** One reference for each object, with the keys and the components of all. */
+function mergeReferences(references: readonly Reference[]): Reference[] {
+  return groupBy(references, ({ kind, name }) => `${kind}/${name}`).map(([, group]) => ({
+    kind: group[0].kind,
+    name: group[0].name,
+    components: [...new Set(group.flatMap(({ components }) => components))],
+    requiredKeys: [...new Set(group.flatMap(({ requiredKeys }) => requiredKeys))],
+  }));
+}
+
+/** Undefined if the object exists, and has all the keys. */
+async function lookUp(kubectl: Kubectl, reference: Reference): Promise<MissingObject | undefined> {
+  return compareKeys(reference, await readKeys(kubectl, reference));
+}
+
+/** @param presentKeys undefined if the object does not exist */
+function compareKeys(
+  { requiredKeys, ...object }: Reference,
+  presentKeys: readonly string[] | undefined,
+): MissingObject | undefined {
+  if (presentKeys === undefined) return object;
+  const missingKeys = requiredKeys.filter((key) => !presentKeys.includes(key));
+  return missingKeys.length > 0 ? { ...object, missingKeys } : undefined;
+}
+
+/** The keys of an object on the cluster. Undefined if it does not exist. */
+async function readKeys(kubectl: Kubectl, { kind, name }: Reference) {
+  if (kind === 'Secret') return kubectl.secretKeys(name);
+  const object = await kubectl.get(kind === 'ConfigMap' ? 'configmaps' : RESOURCES[kind], name);
+  return object && listKeys(object);
+}
+
+function listKeys(object: KubeObject): string[] {
+  if (object.kind === 'Secret') return Object.keys({ ...object.data, ...object.stringData });
+  if (object.kind === 'ConfigMap') return Object.keys({ ...object.data, ...object.binaryData });
+  return [];
+}
+
+export const isNeededByMembers = ({ components }: MissingObject) =>
+  components.includes(MEMBER_COMPONENT);
+
+/** Such as `the ConfigMap mine has no key zone, and no pod can start without it`. */
+export function describeMissingObject(missing: MissingObject): string {
+  const { kind, name, missingKeys, components } = missing;
+  const fault = missingKeys ? `has no key ${missingKeys.join(' or ')}` : 'does not exist';
+  const pod = isNeededByMembers(missing) ? 'pod' : `pod of the ${components.join(' or ')}`;
+  return `the ${kind} ${name} ${fault}, and no ${pod} can start without it`;
 }

@@ -57,7 +57,7 @@ export interface Observed<Member = MemberStatus> {
   readonly readErrors: readonly ReadError[];
 }
 
-/** An object that a restarted pod would need, and that does not exist or lacks keys. */
+/** An object that a pod needs to start, and that does not exist or lacks keys. */
 export interface MissingObject {
   readonly kind:
     | 'Secret'
@@ -67,10 +67,10 @@ export interface MissingObject {
     | 'PriorityClass'
     | 'RuntimeClass';
   readonly name: string;
-  /** The keys that it lacks. Undefined if it does not exist. */
-  readonly keys?: readonly string[];
-  /** Whose pods need it, such as `proxy`. Undefined if the members do. */
-  readonly component?: string;
+  /** Undefined if the object does not exist. */
+  readonly missingKeys?: readonly string[];
+  /** Whose pods need it, such as `database` for the members, or `proxy`. */
+  readonly components: readonly string[];
 }
 
 /** What a topology concludes from its observations. */
@@ -179,19 +179,8 @@ export interface Problem {
   readonly page: string;
   /** The command that usually solves it. */
   readonly next?: string;
-  /**
-   * What is at fault, if the problem makes it unsafe to stop a pod. A missing Secret is not an
-   * `object`, because `apply` can create passwords.
-   */
-  readonly risk?:
-    | 'secret'
-    | 'object'
-    | 'password'
-    | 'address'
-    | 'node'
-    | 'member'
-    | 'disk'
-    | 'failover';
-  /** The member, the Secret or the missing object that it is about. */
+  /** What is at fault, if the problem makes it unsafe to stop a pod. */
+  readonly risk?: 'object' | 'password' | 'address' | 'node' | 'member' | 'disk' | 'failover';
+  /** The member that it is about. */
   readonly subject?: string;
 }

@@ -3,6 +3,7 @@ import {
   applyMirror,
   COMPONENT_LABEL,
   INSTANCE_LABEL,
+  MEMBER_COMPONENT,
   nameFromId,
   RELEASE_LABEL,
   type StringMap,
@@ -34,7 +35,7 @@ export function recommendedLabels(name: string): StringMap {
   return {
     'app.kubernetes.io/name': 'redis',
     [INSTANCE_LABEL]: name,
-    [COMPONENT_LABEL]: 'database',
+    [COMPONENT_LABEL]: MEMBER_COMPONENT,
   };
 }
 

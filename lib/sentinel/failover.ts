@@ -68,16 +68,17 @@ function resolveQuorum(members: number, props: FailoverProps): number {
 }
 
 /**
- * The default adapts to the user's other timings. So TLS does not change which of them are valid,
- * and `import` can check them without knowing of it.
+ * The default is 4 s, or a second more than the maximum lag if that is longer. TLS raises it to
+ * 10 s, but not beyond the user's `timeout`, so the same timings are valid with and without TLS.
  */
 function resolveDownAfter(props: FailoverProps, hasTls: boolean): number {
   const { downAfter, timeout } = props;
   if (downAfter !== undefined) return parseDuration(downAfter);
-  const shortest = Math.max(DEFAULT_DOWN_AFTER, resolveMaxLag(props) + 1000);
-  if (!hasTls) return shortest;
-  const longest = timeout === undefined ? Infinity : parseDuration(timeout);
-  return Math.max(shortest, Math.min(DEFAULT_DOWN_AFTER_WITH_TLS, longest));
+  const withoutTls = Math.max(DEFAULT_DOWN_AFTER, resolveMaxLag(props) + 1000);
+  if (!hasTls) return withoutTls;
+  const limit = timeout === undefined ? Infinity : parseDuration(timeout);
+  const raised = Math.min(DEFAULT_DOWN_AFTER_WITH_TLS, limit);
+  return Math.max(withoutTls, raised);
 }
 
 /**

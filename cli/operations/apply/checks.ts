@@ -17,7 +17,6 @@ import {
   type Problem,
   type ReleaseStatus,
   releaseSelector,
-  stillLacks,
   waitForPreflight,
 } from '../../release';
 import { type Change, replacesPods } from '../../topology';
@@ -145,8 +144,6 @@ function mayProceedDespite(
     case 'node':
       // No change to the release brings back a node.
       return false;
-    case 'object':
-      return !stillLacks(plan.change.after, subject);
     case 'password':
     case 'address':
       // The running pods have an outdated password or address. Only restarting them all fixes that.
@@ -162,7 +159,7 @@ function mayProceedDespite(
       return hasMemberDown || isMigrating || isStateUnknown;
     }
     default:
-      // A missing Secret is covered by `secretTasks`, and a failing disk by `checkDataSurvives`.
+      // `referenceTasks` covers a missing object, and `checkDataSurvives` a failing disk.
       return true;
   }
 }

@@ -1,21 +1,14 @@
 // Deletes the objects that a release no longer has, which `kubectl apply` would leave behind.
 
 import {
-  findCondition,
+  isActive,
+  isFinished,
   isHashedConfigMap,
-  type Job,
   type KubeObject,
   objectReference,
-  type Pod,
 } from '../../kube';
 import { releaseSelector } from '../../release';
 import type { Context, Task } from './task';
-
-function isFinished(object: Pod | Job): boolean {
-  if (object.kind === 'Pod')
-    return object.status.phase === 'Succeeded' || object.status.phase === 'Failed';
-  return Boolean(findCondition(object, 'Complete') ?? findCondition(object, 'Failed'));
-}
 
 /**
  * The tasks that prune objects no longer in the file, once the rollout has finished.
@@ -78,9 +71,7 @@ async function deleteUnlessInUse(
   configMaps: readonly KubeObject[],
 ): Promise<void> {
   const podsAndJobs = await kubectl.list(['pods', 'jobs.batch'], releaseSelector(release.name));
-  const active = podsAndJobs.filter(
-    (object) => !isFinished(object) && !object.metadata.deletionTimestamp,
-  );
+  const active = podsAndJobs.filter(isActive);
   // Searching the JSON finds every kind of reference to a ConfigMap.
   const activeSpecs = JSON.stringify(active.map(({ spec }) => spec));
   const unused = configMaps.filter(({ metadata }) => !activeSpecs.includes(`"${metadata.name}"`));

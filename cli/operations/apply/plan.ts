@@ -71,7 +71,7 @@ export async function planApply(
   const pods = groups.flatMap((group) => group.pods);
   const [createSecrets, createBackupClaims, volumes, restoreMinReplicas] = await Promise.all([
     secretTasks(context, plan?.steps ?? [], pods),
-    referenceTasks(context),
+    referenceTasks(context, changes),
     volumeTasks(groups),
     Promise.all(groups.map(minReplicasTasks)),
   ]);

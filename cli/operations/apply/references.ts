@@ -1,30 +1,27 @@
-// The objects that a release refers to but does not define: its namespace, PVCs and Secrets.
+// The objects that a release refers to but does not define, such as its namespace and PVCs.
 
+import { guide } from '../../command';
 import { CommandError } from '../../errors';
-import { findPodSpec, KubectlError, mountedClaims, type Resource, secretUses } from '../../kube';
-import { filterAsync } from '../../lists';
-import { type RenderedRelease, requestedSize } from '../../release';
+import { ignoreFailure, mountedClaims } from '../../kube';
+import {
+  describeMissingObject,
+  findMissingForChange,
+  type MissingObject,
+  type RenderedRelease,
+  requestedSize,
+} from '../../release';
+import { type Changes, listChangedWorkloads, listGeneratedKeys } from '../diff';
 import type { Context, Task } from './task';
-
-/** If the user may not read the object, this assumes that it exists. */
-async function isMissing({ kubectl }: Context, kind: Resource, name: string): Promise<boolean> {
-  try {
-    return (await kubectl.get(kind, name)) === undefined;
-  } catch (error) {
-    if (error instanceof KubectlError && error.failure === 'forbidden') return false;
-    throw error;
-  }
-}
-
-async function filterMissing(context: Context, kind: Resource, names: readonly string[]) {
-  return filterAsync([...new Set(names)], (name) => isMissing(context, kind, name));
-}
 
 /** The task that creates the release's namespace, if that is missing. */
 export async function namespaceTasks(context: Context, mayCreate: boolean): Promise<Task[]> {
   const { kubectl, release } = context;
   const name = String(release.namespace);
-  if (!(await isMissing(context, 'namespaces', name))) return [];
+  // If the user may not read the namespace, this assumes that it exists.
+  const isMissing = await kubectl
+    .get('namespaces', name)
+    .then((namespace) => namespace === undefined, ignoreFailure('forbidden'));
+  if (!isMissing) return [];
   if (!mayCreate) {
     const cluster = (await kubectl.target()).context;
     throw new CommandError(
@@ -36,40 +33,26 @@ export async function namespaceTasks(context: Context, mayCreate: boolean): Prom
 }
 
 /**
- * Checks the PVCs and Secrets that the release uses but does not define. Without them a backup
- * stays pending, which no rollout would show. Returns the task that creates a PVC for backups.
+ * Checks that the pods which this change starts have all that they need, before any pod is stopped.
+ * Returns the task that creates a PVC for backups.
  *
  * @throws CommandError if anything else is missing
  */
-export async function referenceTasks(context: Context): Promise<Task[]> {
-  const { release, force } = context;
-  const [missingClaims, missingSecrets] = await Promise.all([
-    filterMissing(context, 'persistentvolumeclaims', release.objects.flatMap(mountedClaims)),
-    filterMissing(context, 'secrets', nonMemberSecrets(release)),
-  ]);
-  const backupClaims = missingClaims.filter((name) => canCreateClaim(release, name));
-  const otherClaims = missingClaims.filter((name) => !canCreateClaim(release, name));
-
-  const refusal = (object: string) =>
-    new CommandError(
-      `${object} does not exist in the namespace ${release.namespace}; create it first, or use ` +
-        '--force',
+export async function referenceTasks(context: Context, changes: Changes): Promise<Task[]> {
+  const { kubectl, release, force } = context;
+  const missing = await findMissingForChange(kubectl, listChangedWorkloads(changes, release), {
+    objects: release.objects,
+    secretKeys: listGeneratedKeys(release),
+  });
+  const backupClaims = missing.filter((object) => canCreateClaim(release, object));
+  const others = missing.filter((object) => !canCreateClaim(release, object));
+  if (others.length > 0 && !force)
+    throw new CommandError(
+      `nothing was changed in the namespace ${release.namespace}, because ` +
+        `${others.map(describeMissingObject).join('; ')}.\nCorrect the name, create it first, or ` +
+        `use --force. Help: ${guide('troubleshooting/an-object-is-missing')}`,
     );
-  if (missingSecrets.length > 0 && !force) throw refusal(`the Secret ${missingSecrets[0]}`);
-  if (otherClaims.length > 0 && !force) throw refusal(`the PVC ${otherClaims[0]}`);
-  return backupClaims.map((name) => backupClaimTask(context, name));
-}
-
-/**
- * The Secrets that no member uses but another pod requires, such as a backup's credentials for its
- * bucket. `secretTasks` checks those of the members.
- */
-function nonMemberSecrets({ pod, objects }: RenderedRelease): string[] {
-  const memberSecrets = secretUses(pod).map(({ name }) => name);
-  return objects
-    .flatMap((object) => secretUses(findPodSpec(object)))
-    .filter(({ name, optional }) => !optional && !memberSecrets.includes(name))
-    .map(({ name }) => name);
+  return backupClaims.map(({ name }) => backupClaimTask(context, name));
 }
 
 /**
@@ -77,9 +60,10 @@ function nonMemberSecrets({ pod, objects }: RenderedRelease): string[] {
  * restore or a module must read from it. The members must also have a PVC template, because the new
  * PVC copies its size and StorageClass.
  */
-function canCreateClaim({ claimTemplate, objects }: RenderedRelease, name: string): boolean {
-  const workloads = objects.filter((object) => mountedClaims(object).includes(name));
-  return claimTemplate !== undefined && workloads.every(({ kind }) => kind === 'CronJob');
+function canCreateClaim({ claimTemplate, objects }: RenderedRelease, missing: MissingObject) {
+  if (missing.kind !== 'PersistentVolumeClaim' || claimTemplate === undefined) return false;
+  const workloads = objects.filter((object) => mountedClaims(object).includes(missing.name));
+  return workloads.every(({ kind }) => kind === 'CronJob');
 }
 
 /** The PVC is as large as a member's volume, which has room for several RDB files. */

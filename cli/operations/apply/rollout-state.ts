@@ -4,6 +4,7 @@ import { CommandError } from '../../errors';
 import {
   belongsToDeployment,
   filterKind,
+  isFinished,
   isReady,
   type KubeObject,
   type Pod,
@@ -56,7 +57,7 @@ export function inspectRollout(
       isObserved(deployment) && deployment.status.replicas === deployment.status.updatedReplicas,
   );
   const unreadyPods = filterKind(objects, 'Pod').filter(
-    (pod) => belongsToDeployment(pod) && !isReady(pod),
+    (pod) => belongsToDeployment(pod) && !isReady(pod) && !isFinished(pod),
   );
   // A Deployment's pods only have to start: they may not be ready until there is a master.
   const haveStarted = unreadyPods.every(({ status }) => status.phase !== 'Pending');

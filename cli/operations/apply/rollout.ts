@@ -160,9 +160,9 @@ class RolloutMonitor {
     const status = await readCurrentStatus(this.context);
     this.timers.restart('diagnosis');
     await this.checkRelease(rollout, status);
-    const lacksSecret = status.problems.some(({ risk }) => risk === 'secret');
+    const lacksObject = status.problems.some(({ risk }) => risk === 'object');
     for (const pod of rollout.unreadyPods) {
-      if (hasTimedOut || lacksSecret) throw stuckPodError(pod, status);
+      if (hasTimedOut || lacksObject) throw stuckPodError(pod, status);
       this.rememberEvent(pod, status);
       this.checkHalted(pod, status);
     }
@@ -229,8 +229,8 @@ function stuckPodError(pod: Pod, { members, problems }: ReleaseStatus): StuckErr
   const logTail = members.find((member) => member.name === name)?.logTail ?? [];
   const { state, pod: reason } = podState(pod);
   const symptom = state === 'running' ? 'it is not becoming ready' : reason;
-  const loginProblem = problems.find(({ risk }) => risk === 'secret' || risk === 'password');
-  const cause = loginProblem?.what ?? symptom;
+  const rootProblem = problems.find(({ risk }) => risk === 'object' || risk === 'password');
+  const cause = rootProblem?.what ?? symptom;
   return new StuckError([`the rollout is stuck at ${name}: ${cause}`, ...logTail].join('\n  '));
 }
 

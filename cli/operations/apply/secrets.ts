@@ -1,4 +1,4 @@
-// Checks the Secrets that the members use, and creates the passwords that are missing.
+// Checks the members' passwords, and creates those that are missing.
 
 import { RELEASE_LABEL, secondPasswordKey } from '../../../lib/internal';
 import { guide, kubectlLine } from '../../command';
@@ -12,7 +12,7 @@ import {
   randomPassword,
   type SecretKey,
 } from '../../release';
-import { canGenerate, formatKey, type Step } from '../diff';
+import { formatKey, listGeneratedKeys, type Step } from '../diff';
 import type { Context, Task } from './task';
 
 /** The Secrets on the cluster, by name. One that does not exist is undefined. */
@@ -27,8 +27,7 @@ interface PasswordCopy {
 /**
  * The tasks that create missing passwords. Existing keys are never changed.
  *
- * @throws CommandError if something is missing that cannot be generated, such as a certificate,
- * a password that running pods use is gone, or two users have the same password
+ * @throws CommandError if a password that running pods use is gone, or two users have the same one
  */
 export async function secretTasks(
   context: Context,
@@ -37,7 +36,7 @@ export async function secretTasks(
 ): Promise<Task[]> {
   const { kubectl, release } = context;
   const copies = listCopies(steps);
-  const keys = [...release.secrets, ...copies.flatMap(({ from, to }) => [to, from])];
+  const keys = [...release.passwords.values(), ...copies.flatMap(({ from, to }) => [to, from])];
   const reading = readSecrets(kubectl, keys);
   // Many deployers cannot read Secrets. Unless a password must be copied, the apply goes ahead, and
   // a missing Secret surfaces during the rollout.
@@ -47,12 +46,9 @@ export async function secretTasks(
 
   for (const copy of copies) checkCopy(copy, secrets);
   if (!context.force) checkPasswordsDiffer(release, secrets);
-  const missing = release.secrets.filter((key) => !exists(key, secrets));
-  const ownKey = missing.find((key) => !canGenerate(release, key));
-  if (ownKey)
-    throw new CommandError(
-      `${formatKey(ownKey)} does not exist in the namespace ${release.namespace}; create it first`,
-    );
+  const missing = listGeneratedKeys(release).filter(
+    (key) => storedValue(key, secrets) === undefined,
+  );
   for (const key of missing) checkNotInUse(release, key, pods, secrets);
 
   return secretNames(missing).map((name) => {
@@ -84,12 +80,6 @@ async function readSecrets(kubectl: Kubectl, keys: readonly SecretKey[]): Promis
 /** The value of a key on the cluster, in Base64. */
 const storedValue = ({ secret, key = '' }: SecretKey, secrets: Secrets) =>
   secrets.get(secret)?.data?.[key];
-
-function exists(key: SecretKey, secrets: Secrets): boolean {
-  const isWholeSecret = key.key === undefined;
-  if (isWholeSecret) return secrets.get(key.secret) !== undefined;
-  return storedValue(key, secrets) !== undefined;
-}
 
 /** The old key must exist, and the new one must not hold another password. */
 function checkCopy({ from, to }: PasswordCopy, secrets: Secrets): void {

@@ -13,7 +13,7 @@ export interface Context {
   readonly release: RenderedRelease;
   /** How long to wait without any progress. */
   readonly timeoutSeconds: number;
-  /** Skips the node, StorageClass, password and member checks, and accepts a slow switchover. */
+  /** Skips the checks of nodes, objects, passwords and members, and accepts a slow switchover. */
   readonly force: boolean;
 }
 

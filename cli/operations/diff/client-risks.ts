@@ -12,7 +12,7 @@ import {
   subtractObjects,
 } from '../../kube';
 import { withoutDuplicates } from '../../lists';
-import { findMissingKeys, type RenderedRelease } from '../../release';
+import type { RenderedRelease } from '../../release';
 import type { Change } from '../../topology';
 import type { Manifests } from './manifest-file';
 import { isConnected } from './workloads';
@@ -43,8 +43,11 @@ export async function readClientRisks(
   const release = change.after;
   const risks = findIngressRisks(change, input);
   for (const copy of listSecretCopies(release, input)) {
-    const missing = await findMissingKeys(kubectl.in(copy.namespace), copy.secret, [copy.key]);
-    if (missing) risks.push(describeSecretRisk(copy));
+    const isMissing = await kubectl
+      .in(copy.namespace)
+      .secretKeys(copy.secret)
+      .then((keys = []) => !keys.includes(copy.key), ignoreFailure());
+    if (isMissing) risks.push(describeSecretRisk(copy));
   }
   const namespaces = listClients(release, input).map(({ metadata }) => metadata.namespace);
   for (const namespace of new Set(namespaces)) {

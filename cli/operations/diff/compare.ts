@@ -23,10 +23,9 @@ import {
   findRelease,
   findStatefulSets,
   findSyncUnit,
-  type Problem,
+  listReleases,
   RenderedRelease,
   releaseSelector,
-  stillLacks,
 } from '../../release';
 import { readStatus, replacesPods } from '../../topology';
 import { findAvailabilityRisks } from './availability';
@@ -34,6 +33,7 @@ import { findClientRisks, readClientRisks } from './client-risks';
 import { dryRun, dryRunOthers, filterUnapplied, readInstalled } from './cluster';
 import type { Manifests } from './manifest-file';
 import { type Changes, compare, type Plan, restartsAll } from './plan';
+import { findMissingObjectRisks } from './references';
 import { compareWithRunning, type GroupOnCluster } from './running';
 import { findKeptServiceSettings } from './takeover';
 import { type Finding, listFindings, toFindings } from './verdict';
@@ -93,11 +93,13 @@ export async function diffCluster(
     ...(allowsNew ? [] : await findRenameRisks(kubectl, newReleases, after)),
   ]);
   findings.push(...changes.plans.flatMap((plan) => listFindings(plan, applications)));
+  for (const release of listReleases(after))
+    findings.push(...(await findMissingObjectRisks(kubectl, release, changes, input.others)));
   for (const plan of listPossiblePlans(changes)) {
-    const lockouts = await findLockoutRisks(kubectl, plan, input);
+    const lockouts = await findLockoutRisks(kubectl, plan);
     const clientRisks = await readClientRisks(kubectl, plan.change, input);
     findings.push(...toFindings('warning', [...lockouts, ...clientRisks], plan));
-    findings.push(...findAvailabilityRisks(plan, before));
+    findings.push(...(await findAvailabilityRisks(kubectl, plan, before)));
   }
   const unapplied = await filterUnapplied(kubectl, input.others);
   return { changes, applications, unapplied, findings };
@@ -145,34 +147,17 @@ function isRolledOut({ status }: StatefulSet): boolean {
   return currentRevision === updateRevision && replicas === updatedReplicas;
 }
 
-/** The problems of a running release that would keep the first new pod from joining it. */
-async function findLockoutRisks(kubectl: Kubectl, plan: Plan, input: Manifests): Promise<string[]> {
+/** Running pods may have an outdated password or address, which a new pod would not share. */
+async function findLockoutRisks(kubectl: Kubectl, plan: Plan): Promise<string[]> {
   const { before } = plan.change;
   // `before` may be a stand-in for a missing StatefulSet. Only the API server sets `status`.
   const isOnCluster = before.statefulSet.status !== undefined;
-  if (!replacesPods(plan.change) || !isOnCluster) return [];
+  if (!replacesPods(plan.change) || restartsAll(plan) || !isOnCluster) return [];
   const installed = await findRelease(kubectl.in(before.namespace), before.name);
   const status = await readStatus(installed).catch(ignoreFailure('forbidden'));
   return (status?.problems ?? [])
-    .filter((problem) => locksOutNewPods(problem, plan, input))
+    .filter(({ risk }) => risk === 'password' || risk === 'address')
     .map(({ what, page }) => `The rollout would not finish, because ${what}. See ${guide(page)}.`);
-}
-
-function locksOutNewPods({ risk, subject }: Problem, plan: Plan, input: Manifests): boolean {
-  switch (risk) {
-    case 'secret':
-      // A pod cannot start without a Secret that it uses.
-      return plan.change.after.secrets.some(({ secret }) => secret === subject);
-    case 'object':
-      return stillLacks(plan.change.after, subject, input.others);
-    case 'password':
-    case 'address':
-      // The old pods have an outdated password or address, which a new pod would not share. That
-      // does not matter if all pods restart at once.
-      return !restartsAll(plan);
-    default:
-      return false;
-  }
 }
 
 /** One StatefulSet for each release in `objects` that is not also in `excluded`. */

@@ -114,6 +114,10 @@ export function missingSecrets(change: Change): SecretKey[] {
 export const canGenerate = ({ passwords, descriptor }: RenderedRelease, key: SecretKey) =>
   includesKey([...passwords.values()], key) && descriptor.migratesFrom === undefined;
 
+/** The keys that `apply` generates if they are missing. */
+export const listGeneratedKeys = (release: RenderedRelease) =>
+  release.secrets.filter((key) => canGenerate(release, key));
+
 const includesKey = (keys: readonly SecretKey[], wanted: SecretKey) =>
   keys.some((key) => isSameKey(key, wanted));
 

@@ -1,6 +1,6 @@
 export * from './cluster';
 export * from './compare';
-export { canGenerate } from './findings';
+export { listGeneratedKeys } from './findings';
 export { volumeGrowth } from './immutable';
 export * from './manifest-file';
 export * from './plan';

@@ -4,6 +4,7 @@
 
 import {
   filterDeclared,
+  findPodSpec,
   hasReleaseLabel,
   isHashedConfigMap,
   isSameRelease,
@@ -79,6 +80,15 @@ export interface Changes {
   readonly takenOver: readonly KubeObject[];
   /** Objects that are no longer in the manifests, but that no step deletes. */
   readonly leftBehind: readonly KubeObject[];
+}
+
+/** A release's workloads that are new or changed, and so may start pods. */
+export function listChangedWorkloads(
+  { added, effects }: Changes,
+  release: RenderedRelease,
+): KubeObject[] {
+  const changed = [...added, ...effects.map(({ object }) => object)];
+  return changed.filter((object) => release.owns(object) && findPodSpec(object) !== undefined);
 }
 
 /**

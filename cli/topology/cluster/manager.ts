@@ -2,7 +2,7 @@
 // This file reads its state.
 
 import { COMPONENT_LABEL, MANAGER_REPORT_FILE } from '../../../lib/internal';
-import { type Deployment, filterKind, podState, type ReadErrors } from '../../kube';
+import { type Deployment, filterKind, isActive, podState, type ReadErrors } from '../../kube';
 import { type InstalledRelease, readLogTail } from '../../release';
 import { printable } from '../../text';
 
@@ -75,13 +75,13 @@ export async function readManager(
   if (!deployment.spec.replicas) return { state: 'down', text: 'its Deployment is scaled to 0' };
 
   const shardCount = readShardCount(deployment);
-  const pod = filterKind(objects, 'Pod').find(({ metadata }) => !metadata.deletionTimestamp);
+  const pod = filterKind(objects, 'Pod').find(isActive);
   // The field `pod` is the state in words, such as `CrashLoopBackOff`.
   const { state, pod: reason } = podState(pod);
   if (pod === undefined || state === 'starting' || !runsCurrentRevision(deployment))
     return { state: 'starting', text: 'the manager is starting', shardCount };
   if (state !== 'running') {
-    const logTail = await readLogTail(kubectl, pod, { isWaiting: false });
+    const logTail = await readLogTail(kubectl, pod, { isScriptWaiting: false });
     return { state: 'down', text: reason, logTail, shardCount };
   }
 

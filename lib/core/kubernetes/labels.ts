@@ -23,6 +23,8 @@ export const TOPOLOGY_LABEL = 'cdk8s-redis-ha/topology';
 export const HOST_LABEL = 'kubernetes.io/hostname';
 export const ZONE_LABEL = 'topology.kubernetes.io/zone';
 export const COMPONENT_LABEL = 'app.kubernetes.io/component';
+/** The value of that label on the members. */
+export const MEMBER_COMPONENT = 'database';
 export const INSTANCE_LABEL = 'app.kubernetes.io/instance';
 export const VERSION_LABEL = 'app.kubernetes.io/version';
 

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { ApiObject, Chart, Testing, YamlOutputType } from 'cdk8s';
 import { stringify } from 'yaml';
 import { run } from '../../../cli';
-import { toSubject } from '../../../cli/release/references';
 import { Session } from '../../../cli/session';
 import { Terminal } from '../../../cli/terminal';
 import { Auth, BackupStore, Redis } from '../../../lib';
@@ -65,27 +64,6 @@ test.each([
   await succeed();
   expect(cluster.all('ConfigMap')).toMatchObject([{ data: configMap.data }]);
   expect(cluster.created).toEqual([]);
-});
-
-test('diff and apply hold back a restart whose new pods would lack an object too', async () => {
-  const pod = { serviceAccountName: 'own' };
-  await install({ pod });
-  const subject = toSubject({ kind: 'ServiceAccount', name: 'own' });
-  const problem = {
-    what: 'own is missing',
-    page: 'troubleshooting',
-    risk: 'object',
-    subject,
-  } as const;
-  const state = { ...cluster.state, problems: [problem] };
-  jest.spyOn(cluster, 'state', 'get').mockReturnValue(state);
-
-  expect(flat((await apply({ pod, ...TUNED })).stderr)).toContain(problem.what);
-  expect(cluster.writes).toEqual([]);
-  expect(flat((await run(['diff', file])).output)).toContain(problem.what);
-
-  writeFileSync(file, stringify({ ...BASE, ...TUNED }));
-  expect(await run(['diff', file])).toMatchObject({ code: 0 });
 });
 
 describe('from Kubernetes 1.37 on, a rollout deletes all pods that are only just ready', () => {
@@ -712,7 +690,11 @@ describe('stops with its reason, before it changes anything:', () => {
     [/no default StorageClass/, () => without('StorageClass'), {}],
     [/no CRD for Certificate/, () => {}, { tls: { certManager: { issuerRef: { name: 'ca' } } } }],
     [/Secret certs does not exist/, () => {}, { tls: { fromSecret: { secret: 'certs' } } }],
-    [/PVC backups does not exist/, () => {}, { ...BACKUPS, storage: { emptyDir: {} } }],
+    [
+      /PersistentVolumeClaim backups does not exist/,
+      () => {},
+      { ...BACKUPS, storage: { emptyDir: {} } },
+    ],
     [/Secret s3 does not exist/, () => {}, { backup: { ...BACKUPS.backup, to: S3 } }],
     ...['redis-password', 'exporter-password-other'].map((key): [RegExp, () => unknown, object] => [
       new RegExp(`key ${key} .* same password as the key internal-password `),

@@ -387,9 +387,17 @@ export class FakeCluster {
     const { words, given } = request;
     if (given)
       return given.items.flatMap(({ kind, metadata }) => this.find(kind, metadata.name) ?? []);
+    if (words[0] === 'secret') return this.printKeys(words[1]);
     if (words[1]) return this.named(words[0], words[1]);
     if (flagValue(request, '--selector=job-name=')) return [this.backupPod()];
     return this.ofKinds(words[0]).filter((object) => isSelected(request, object));
+  }
+
+  private printKeys(name: string): Answer {
+    const secret = this.find('Secret', name);
+    if (secret === undefined)
+      return failed(`Error from server (NotFound): secrets "${name}" not found`);
+    return ['keys:', ...Object.keys(secret.data ?? {})].join(' ');
   }
 
   private handleExec({ args, line, words: [podName] }: KubectlRequest): Answer {

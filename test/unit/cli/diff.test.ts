@@ -284,7 +284,7 @@ describe('with the cluster', () => {
         '^(apply|replace) --dry-run=server': withDefaults(input),
       };
       const [, answer] = Object.entries(all).find(([each]) => line.match(each)) ?? [];
-      return answer ?? failed('Forbidden');
+      return answer ?? forbidden('get', 'anything else');
     });
   }
 
@@ -350,8 +350,8 @@ describe('with the cluster', () => {
   );
 
   test.each([
-    ['keys: internal-password proxy-password', 0],
-    ['keys: internal-password', 2],
+    ['keys: redis-password internal-password exporter-password proxy-password', 0],
+    ['keys: redis-password internal-password exporter-password', 2],
   ])('a new Secret key is looked up (%s)', async (keys, code) => {
     const [before, after] = ['', 'proxy: {}'].map((text, index) =>
       manifests(`acl-${index}`, `auth: { acl: {} }\n${text}`),

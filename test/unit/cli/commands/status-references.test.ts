@@ -29,7 +29,9 @@ function simulate(base: Script, objects: Manifest[], name: string, reply?: Answe
     const [, , wanted = ''] = call.args;
     const isLookup = LOOKUP.test(call.line) || call.line.startsWith('get secret ');
     if (isLookup && wanted.startsWith(name)) return reply;
-    if (LOOKUP.test(call.line)) return { metadata: { name: wanted }, data: { key: '' } };
+    if (LOOKUP.test(call.line))
+      return { kind: 'ConfigMap', metadata: { name: wanted }, data: { key: '' } };
+    if (call.line.startsWith('get secret ')) return 'keys: redis-password';
     return withTemplates(await base(call), objects);
   });
 }
@@ -129,10 +131,11 @@ test('a member that waits for the ConfigMap is no second problem', async () => {
 });
 
 test.each([
-  ['a proxy is recreated with its old spec', 'redis-proxy', {}, naming('old')],
-  ['a terminating proxy is not', 'redis-proxy', { deletionTimestamp: 'now' }, WELL],
-  ['a member is recreated from the template', 'redis-0', {}, WELL],
-])('during an update, %s', async (_, name, metadata, expected) => {
+  ['a proxy is recreated with its old spec', 'redis-proxy', {}, {}, naming('old')],
+  ['a terminating proxy is not', 'redis-proxy', { deletionTimestamp: 'now' }, {}, WELL],
+  ['an evicted proxy is not', 'redis-proxy', {}, { phase: 'Failed' }, WELL],
+  ['a member is recreated from the template', 'redis-0', {}, {}, WELL],
+])('during an update, %s', async (_, name, metadata, status, expected) => {
   const base = cluster(WITH_PROXY);
   const kind = name === 'redis-proxy' ? 'ReplicaSet' : 'StatefulSet';
   const withOldPod: Script = async (call) => {
@@ -140,6 +143,7 @@ test.each([
     if (!call.line.startsWith('get pods')) return answer;
     const pod = (answer as Manifest<'Pod'>[]).find((each) => each.metadata.name === name);
     Object.assign(pod?.metadata ?? {}, metadata, { ownerReferences: [{ kind }] });
+    Object.assign(pod?.status ?? {}, status);
     Object.assign(pod?.spec ?? {}, { volumes: [{ name: 'config', configMap: { name: 'old' } }] });
     return answer;
   };

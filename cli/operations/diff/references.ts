@@ -1,0 +1,45 @@
+// Warns of the objects that the new pods would lack. Another tool may be about to create them, so
+// the change is not refused.
+
+import { guide } from '../../command';
+import type { Kubectl, KubeObject } from '../../kube';
+import {
+  describeMissingObject,
+  findMissingForChange,
+  type RenderedRelease,
+  type SecretKey,
+} from '../../release';
+import { listGeneratedKeys } from './findings';
+import { type Changes, listChangedWorkloads, type Plan } from './plan';
+import { type Finding, toFindings } from './verdict';
+
+/** @param others the user's objects in the same input */
+export async function findMissingObjectRisks(
+  kubectl: Kubectl,
+  release: RenderedRelease,
+  changes: Changes,
+  others: readonly KubeObject[],
+): Promise<Finding[]> {
+  const plan = changes.plans.find(({ change }) => release.owns(change.after.statefulSet));
+  if (plan?.verdict === 'impossible') return [];
+  const missing = await findMissingForChange(
+    kubectl.in(release.namespace),
+    listChangedWorkloads(changes, release),
+    {
+      objects: [...release.objects, ...others],
+      secretKeys: plan ? listKeysInSteps(plan) : listGeneratedKeys(release),
+    },
+  );
+  const texts = missing.map(
+    (object) =>
+      `For ${release.title}, ${describeMissingObject(object)}. Correct the name, or create it ` +
+      `first: see ${guide('troubleshooting/an-object-is-missing')}.`,
+  );
+  return toFindings('warning', texts, plan);
+}
+
+/** The Secret keys that a plan's own steps create. */
+function listKeysInSteps({ steps }: Plan): SecretKey[] {
+  const actions = steps.flatMap((step) => step.actions);
+  return actions.filter((action) => action.kind === 'secret').map(({ key }) => key);
+}

@@ -1,0 +1,163 @@
+// `diff` and `apply` look up what the pods of the new templates need.
+
+import '../../support/cli/apply'; // first, because it mocks modules of the command line
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { stringify } from 'yaml';
+import { run } from '../../../cli';
+import {
+  apply,
+  BASE,
+  cluster,
+  file,
+  folder,
+  install,
+  sabotage,
+  succeed,
+} from '../../support/cli/apply';
+import { failed, forbidden } from '../../support/cli/kubectl';
+import type { Kind } from '../../support/manifests';
+
+const TUNED = { redisConfig: { hz: 20 } };
+const ACCOUNT = { pod: { serviceAccountName: 'mine' } };
+const flat = (text = '') => text.replace(/\s+/g, ' ');
+
+const withVariable = (valueFrom: object) => ({ pod: { env: [{ name: 'TZ', valueFrom }] } });
+const fromConfigMap = (key: string) => withVariable({ configMapKeyRef: { name: 'mine', key } });
+const fromSecret = (key: string) => withVariable({ secretKeyRef: { name: 'mine', key } });
+const withClaim = {
+  pod: { volumes: [{ name: 'extra', persistentVolumeClaim: { claimName: 'mine' } }] },
+};
+const backupAccount = {
+  backup: { schedule: '@daily', to: { volume: 'backups' }, serviceAccountName: 'mine' },
+};
+
+/** Adds an object of the user's, which has the key `zone` if it has any. */
+function addMine(kind: string) {
+  const object = cluster.add(kind as Kind, 'mine', { data: { zone: btoa('UTC') } } as never);
+  object.metadata.labels = {};
+  return object;
+}
+
+/** @param others the user's objects in the same file */
+async function diff(settings: object, ...others: object[]) {
+  writeFileSync(file, stringify({ ...BASE, namespace: 'shop', ...settings }));
+  const { output: release } = await run(['synth', file]);
+  const path = join(folder, 'all.yaml');
+  writeFileSync(path, [release, ...others.map((object) => stringify(object))].join('---\n'));
+  const { output, code } = await run(['diff', path, '-n', 'shop']);
+  return { output: flat(output), code };
+}
+
+/** Expects that `diff` names an object and does not approve, and that `apply` changes nothing. */
+async function expectHeldBack(settings: object, object: string, fault = 'does not exist') {
+  expect(await diff(settings)).toEqual({ output: expect.stringContaining(object), code: 2 });
+  const { stderr, code } = await apply(settings);
+  expect(flat(stderr)).toContain(`${object} ${fault}`);
+  expect(code).toBe(1);
+  expect(cluster.writes).toEqual([]);
+}
+
+test.each<[string, object]>([
+  ['ServiceAccount', ACCOUNT],
+  ['ServiceAccount', backupAccount],
+  ['PriorityClass', { placement: { priorityClassName: 'mine' } }],
+  ['RuntimeClass', { pod: { runtimeClassName: 'mine' } }],
+  ['PersistentVolumeClaim', withClaim],
+  ['ConfigMap', fromConfigMap('zone')],
+  ['Secret', fromSecret('zone')],
+])('a change that adds a %s waits until that exists: %j', async (kind, settings) => {
+  await install();
+  await expectHeldBack(settings, `${kind} mine`);
+  addMine(kind);
+  await succeed(settings);
+});
+
+test.each([
+  ['ConfigMap', fromConfigMap],
+  ['Secret', fromSecret],
+])('a mistyped key of a %s does not stop the only server', async (kind, withKey) => {
+  addMine(kind);
+  await install({ members: 1, ...withKey('zone') });
+  await expectHeldBack({ members: 1, ...withKey('zoen') }, `${kind} mine`, 'has no key zoen');
+});
+
+test('the rollback is not refused "because the ConfigMap mine has no key zoen"', async () => {
+  addMine('ConfigMap');
+  await install(fromConfigMap('zone'));
+  await succeed(fromConfigMap('zoen'), ['--yes', '--force']);
+  const problem = { what: 'no key zoen', page: 'troubleshooting', risk: 'object' } as const;
+  const state = { ...cluster.state, problems: [problem] };
+  jest.spyOn(cluster, 'state', 'get').mockReturnValue(state);
+  expect((await diff(fromConfigMap('zone'))).code).toBe(0);
+  await apply(fromConfigMap('zone'));
+  expect(JSON.stringify(cluster.all('Pod'))).not.toContain('zoen');
+});
+
+test('a deleted object holds back only a change that starts pods which need it', async () => {
+  const account = addMine('ServiceAccount');
+  await install(ACCOUNT);
+  cluster.remove(account);
+  await expectHeldBack({ ...ACCOUNT, ...TUNED }, 'ServiceAccount mine');
+  expect((await diff(ACCOUNT)).code).toBe(0);
+  expect((await diff({})).code).toBe(0);
+  await succeed({ ...ACCOUNT, networkPolicy: { allowFrom: [{ pods: { app: 'web' } }] } }, [
+    '--yes',
+    '--checked',
+  ]);
+  await succeed();
+});
+
+test('diff warns of a restart without the password', async () => {
+  await install();
+  cluster.remove(cluster.find('Secret', 'redis'));
+  expect((await diff(TUNED)).output).toContain('the Secret redis does not exist');
+});
+
+test('diff counts what the same file brings, with its keys and in its namespace', async () => {
+  await install();
+  const configMap = (namespace: string) => ({
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name: 'mine', namespace },
+    data: { zone: 'UTC' },
+  });
+  expect((await diff(fromConfigMap('zone'), configMap('shop'))).code).toBe(0);
+  expect((await diff(fromConfigMap('zoen'), configMap('shop'))).output).toContain('no key zoen');
+  expect((await diff(fromConfigMap('zone'), configMap('web'))).output).toContain('not exist');
+});
+
+test("an install needs neither a password nor the Secret of the file's Certificate", async () => {
+  const certificate = { tls: { certManager: { issuerRef: { name: 'ca' } } } };
+  expect((await diff(certificate)).code).toBe(0);
+  expect((await diff({ tls: { fromSecret: 'mine' } })).output).toContain('mine does not exist');
+});
+
+test('an object that the user may not read does not count as missing', async () => {
+  await install();
+  sabotage.override = ({ line }) =>
+    line.startsWith('get serviceaccounts') && forbidden('get', 'serviceaccounts');
+  expect((await diff(ACCOUNT)).code).toBe(0);
+  await succeed(ACCOUNT);
+});
+
+test('a lookup that times out stops no pod, and calls nothing missing', async () => {
+  await install();
+  sabotage.override = ({ line }) => line.startsWith('get serviceaccounts') && failed('timed out');
+  expect(await apply(ACCOUNT)).toMatchObject({ stderr: expect.stringMatching(/timed out/) });
+  expect(cluster.writes).toEqual([]);
+});
+
+test.each([
+  ['redis-0', true],
+  ['redis-1', true],
+  ['redis-2', false],
+])('with %s down, diff warns exactly if apply refuses', async (pod, isRefused) => {
+  await install();
+  cluster.haltedPod = pod;
+  cluster.tick();
+  const { output, code } = await diff(TUNED);
+  expect(output.includes(`${pod} is not ready`)).toBe(isRefused);
+  expect(code).toBe(isRefused ? 2 : 0);
+  expect((await apply(TUNED, ['--dry-run'])).code ?? 0).toBe(code);
+});
