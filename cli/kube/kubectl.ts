@@ -107,7 +107,7 @@ export class Kubectl {
     return (await this.list(kind, name, '--ignore-not-found', ...flags)).at(0);
   }
 
-  /** The names of a Secret's keys, or undefined if it does not exist. Its values stay in kubectl. */
+  /** The names of a Secret's keys; undefined if it does not exist. Its values stay in kubectl. */
   public async secretKeys(name: string): Promise<string[] | undefined> {
     checkName(name);
     const template = '--output=go-template=keys:{{range $key, $_ := .data}} {{$key}}{{end}}';

@@ -134,6 +134,8 @@ master_repl_offset:100\nused_memory:10\nmaxmemory:100\ndb0:keys=${self.keys},exp
       spec: { replicas: 1, template: { spec } },
       status: { updatedReplicas: 1 },
     });
+    // An evicted pod stays until someone deletes it, and says nothing about the manager.
+    fake.add('Pod', 'redis-manager-evicted', { metadata, spec, status: { phase: 'Failed' } });
     fake.add('Pod', 'redis-manager-x', { metadata, spec, status: status(true, 'manager') });
     return fake;
   }
