@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-6e55ec6a
+  name: redis-config-810aa82c
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -858,7 +858,8 @@ data:
       fi
     }
 
-    # close_links PORT: in one go, because Sentinel reconnects to a server only once a second.
+    # close_links PORT: fails unless that server has links, and answers each CLIENT KILL with a count.
+    # It closes them in one go, because Sentinel reconnects to a server only once a second.
     close_links() {
       local commands replies
       commands=$(redis "$LOCALHOST" -p "$1" CLIENT LIST |
@@ -1548,7 +1549,8 @@ data:
 
     # When Redis starts, its own node knows the pod. Other nodes learn of it about a second later, and
     # Linux repeats a connection attempt after 1 and 3 s. reconcile.sh closes the Sentinels' links after
-    # that, but before a rollout stops the next pod, which is 10 s after this one is ready.
+    # that. A rollout stops the next pod later still. A drain may not: Sentinel can't choose this member
+    # until it has reconnected, within 0.1 s.
     RENEW_LINKS_SECONDS=5
 
     # Sentinels that stand for election at the same moment can all lose, so each waits a bit longer.
@@ -2284,7 +2286,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-6e55ec6a
+            name: redis-config-810aa82c
           name: config
         - emptyDir:
             medium: Memory

@@ -71,7 +71,8 @@ IDLE_SECONDS=5
 
 # When Redis starts, its own node knows the pod. Other nodes learn of it about a second later, and
 # Linux repeats a connection attempt after 1 and 3 s. reconcile.sh closes the Sentinels' links after
-# that, but before a rollout stops the next pod, which is 10 s after this one is ready.
+# that. A rollout stops the next pod later still. A drain may not: Sentinel can't choose this member
+# until it has reconnected, within 0.1 s.
 RENEW_LINKS_SECONDS=5
 
 # Sentinels that stand for election at the same moment can all lose, so each waits a bit longer.

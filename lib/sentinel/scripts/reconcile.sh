@@ -40,7 +40,8 @@ reconcile() {
   fi
 }
 
-# close_links PORT: in one go, because Sentinel reconnects to a server only once a second.
+# close_links PORT: fails unless that server has links, and answers each CLIENT KILL with a count.
+# It closes them in one go, because Sentinel reconnects to a server only once a second.
 close_links() {
   local commands replies
   commands=$(redis "$LOCALHOST" -p "$1" CLIENT LIST |
