@@ -1,5 +1,6 @@
 import type { Chart } from '../charts';
 import type { Conversion } from '../conversion';
+import { isEmpty } from '../tree';
 import { convertAuth } from './auth';
 import { convertDirectives, readDirectives } from './directives';
 import { convertEngine } from './engine';
@@ -32,6 +33,8 @@ export function convertProps(conversion: Conversion, chart: Chart, names: NameOp
   convertDirectives(conversion, directives);
   convertShards(conversion);
   adjustRanges(conversion);
+  // Unlike `proxy: {}`, this empty map turns nothing on.
+  if (isEmpty(conversion.get('failover'))) conversion.set('failover', undefined);
   adjustSizes(conversion);
   const { secretSuffix = '', secretKey } = chart;
   const chartSecret = { name: oldName + secretSuffix, key: secretKey, isAdopted: names.adopt };
