@@ -144,7 +144,7 @@ async function chooseMember(release: InstalledRelease, { group, wantsReplica }: 
     if (wantsReplica)
       throw new CommandError(`no replica of ${name} is ready; run status to see why`);
     const alternative = candidates.length > 1 ? ', or use --replica' : '';
-    throw new CommandError(`${name} has no ready master; run status to see why${alternative}`);
+    throw new CommandError(`found no ready master in ${name}; run status to see why${alternative}`);
   } finally {
     abort.abort();
   }

@@ -37,7 +37,7 @@ test.each<{ name: string; words: string[]; broken: Faults; message: string }>([
     name: 'without a ready master',
     words: [],
     broken: { first: { has_master: '' } },
-    message: 'redis has no ready master',
+    message: 'found no ready master in redis',
   },
   {
     name: 'without the permission to exec',
