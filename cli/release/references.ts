@@ -26,8 +26,8 @@ interface Reference extends Omit<MissingObject, 'missingKeys'> {
   readonly requiredKeys: readonly string[];
 }
 
-/** What is deployed together with a pod template, and so need not be on the cluster yet. */
-export interface Deployed {
+/** What a change brings along, and so need not be on the cluster yet. */
+interface Provided {
   readonly objects: readonly KubeObject[];
   /** The keys that are created apart from the objects, such as new passwords. */
   readonly secretKeys: readonly SecretKey[];
@@ -80,13 +80,13 @@ export async function findMissingForRestart(
 export async function findMissingForChange(
   kubectl: Kubectl,
   workloads: readonly KubeObject[],
-  deployed: Deployed,
+  provided: Provided,
 ): Promise<MissingObject[]> {
-  const objects = deployed.objects.filter((object) => isVisibleIn(kubectl.flags.namespace, object));
+  const objects = provided.objects.filter((object) => isVisibleIn(kubectl.flags.namespace, object));
   const references = workloads
     .flatMap(listReferences)
     .filter((reference) => !isIssued(reference, objects))
-    .filter((reference) => !isCreated(reference, deployed.secretKeys));
+    .filter((reference) => !isCreated(reference, provided.secretKeys));
   const lookups = mergeReferences(references).map((reference) => {
     const manifest = objects.find(
       ({ kind, metadata }) => kind === reference.kind && metadata.name === reference.name,

@@ -1,8 +1,8 @@
 // The objects that a release refers to but does not define, such as its namespace and PVCs.
 
 import { guide } from '../../command';
-import { CommandError } from '../../errors';
-import { ignoreFailure, mountedClaims } from '../../kube';
+import { CommandError, ExitCode } from '../../errors';
+import { filterKind, ignoreFailure, mountedClaims } from '../../kube';
 import {
   describeMissingObject,
   findMissingForChange,
@@ -40,18 +40,21 @@ export async function namespaceTasks(context: Context, mayCreate: boolean): Prom
  */
 export async function referenceTasks(context: Context, changes: Changes): Promise<Task[]> {
   const { kubectl, release, force } = context;
-  const missing = await findMissingForChange(kubectl, listChangedWorkloads(changes, release), {
-    objects: release.objects,
-    secretKeys: listGeneratedKeys(release),
-  });
-  const backupClaims = missing.filter((object) => canCreateClaim(release, object));
-  const others = missing.filter((object) => !canCreateClaim(release, object));
-  if (others.length > 0 && !force)
+  const provided = { objects: release.objects, secretKeys: listGeneratedKeys(release) };
+  const [missing, missingForBackups] = await Promise.all([
+    findMissingForChange(kubectl, listChangedWorkloads(changes, release), provided),
+    // Even if the CronJob is unchanged, so that a deleted PVC comes back.
+    findMissingForChange(kubectl, filterKind(release.objects, 'CronJob'), provided),
+  ]);
+  const obstacles = missing.filter((object) => !canCreateClaim(release, object));
+  if (obstacles.length > 0 && !force)
     throw new CommandError(
       `nothing was changed in the namespace ${release.namespace}, because ` +
-        `${others.map(describeMissingObject).join('; ')}.\nCorrect the name, create it first, or ` +
+        `${obstacles.map(describeMissingObject).join('; ')}.\nCorrect the name, create it first, or ` +
         `use --force. Help: ${guide('troubleshooting/an-object-is-missing')}`,
+      ExitCode.NEEDS_ATTENTION,
     );
+  const backupClaims = missingForBackups.filter((object) => canCreateClaim(release, object));
   return backupClaims.map(({ name }) => backupClaimTask(context, name));
 }
 

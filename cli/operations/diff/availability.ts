@@ -34,7 +34,7 @@ export async function findAvailabilityRisks(
   const findings: Finding[] = [];
   for (const { before } of rolling) {
     const live = pairObjects(liveSets, [before.statefulSet]).at(0)?.before;
-    const warning = await describeRisk(kubectl, before, live ? countUnavailable(live) : 0);
+    const warning = await findWarning(kubectl, before, live ? countUnavailable(live) : 0);
     if (warning === undefined) continue;
     findings.push({ kind: 'warning', plan, text: warning });
     if (before.isDurable) continue;
@@ -45,7 +45,7 @@ export async function findAvailabilityRisks(
   return findings;
 }
 
-async function describeRisk(kubectl: Kubectl, group: RenderedRelease, unavailable: number) {
+async function findWarning(kubectl: Kubectl, group: RenderedRelease, unavailable: number) {
   if (unavailable === 0) return undefined;
   // One server rolls only when it grows, and must then stay until the new members have its data.
   if (unavailable > 1 || group.members === 1) return describeUnavailable(group, unavailable);
@@ -76,4 +76,5 @@ const describeUnavailable = ({ group, replicas }: RenderedRelease, unavailable: 
 
 const describeSecondStop = (member: string) =>
   `${member} is not ready. Before Kubernetes 1.37, this change stops a second member anyway, ` +
-  'which can stop writes until one is back. Wait until it is ready, and run diff again.';
+  'which can stop writes until one is back. Wait until it is ready, and run diff again. If it ' +
+  'needs this change to recover, apply it now, with kubectl or --force.';

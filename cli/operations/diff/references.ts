@@ -22,13 +22,12 @@ export async function findMissingObjectRisks(
 ): Promise<Finding[]> {
   const plan = changes.plans.find(({ change }) => release.owns(change.after.statefulSet));
   if (plan?.verdict === 'impossible') return [];
+  // A deleted password is missing, because a new one would lock out the next pod.
+  const newKeys = plan ? listKeysInSteps(plan) : listGeneratedKeys(release);
   const missing = await findMissingForChange(
     kubectl.in(release.namespace),
     listChangedWorkloads(changes, release),
-    {
-      objects: [...release.objects, ...others],
-      secretKeys: plan ? listKeysInSteps(plan) : listGeneratedKeys(release),
-    },
+    { objects: [...release.objects, ...others], secretKeys: newKeys },
   );
   const texts = missing.map(
     (object) =>

@@ -54,7 +54,7 @@ async function expectHeldBack(settings: object, object: string, fault = 'does no
   expect(await diff(settings)).toEqual({ output: expect.stringContaining(object), code: 2 });
   const { stderr, code } = await apply(settings);
   expect(flat(stderr)).toContain(`${object} ${fault}`);
-  expect(code).toBe(1);
+  expect(code).toBe(2);
   expect(cluster.writes).toEqual([]);
 }
 
@@ -106,6 +106,14 @@ test('a deleted object holds back only a change that starts pods which need it',
     '--checked',
   ]);
   await succeed();
+});
+
+test('an unchanged file brings back a deleted PVC for backups', async () => {
+  const backup = { schedule: '@daily', to: { volume: 'backups' } };
+  await install({ backup });
+  cluster.remove(cluster.find('PersistentVolumeClaim', 'backups'));
+  await succeed({ backup });
+  expect(cluster.find('PersistentVolumeClaim', 'backups')).toBeDefined();
 });
 
 test('diff warns of a restart without the password', async () => {
