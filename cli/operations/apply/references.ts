@@ -50,8 +50,9 @@ export async function referenceTasks(context: Context, changes: Changes): Promis
   if (obstacles.length > 0 && !force)
     throw new CommandError(
       `nothing was changed in the namespace ${release.namespace}, because ` +
-        `${obstacles.map(describeMissingObject).join('; ')}.\nCorrect the name, create it first, or ` +
-        `use --force. Help: ${guide('troubleshooting/an-object-is-missing')}`,
+        `${obstacles.map(describeMissingObject).join('; ')}.\n` +
+        'Correct the name, create the object first, or use --force. ' +
+        `Help: ${guide('troubleshooting/an-object-is-missing')}`,
       ExitCode.NEEDS_ATTENTION,
     );
   const backupClaims = missingForBackups.filter((object) => canCreateClaim(release, object));
