@@ -36,10 +36,11 @@ function withNodeDown(): void {
       '--selector=app.kubernetes.io/component=backup',
       '--output=jsonpath={.items[0].spec.nodeName}',
     ]);
-    const nodeOfMaster = async () =>
-      release.field(`pod/${await release.settled()}`, '.spec.nodeName');
-    if ((await nodeOfMaster()) === ofStore) await command('switchover', '--yes');
-    node = await nodeOfMaster();
+    // Not the last member: a rollout begins with that one, so `diff` would have no warning.
+    const findNode = (pod: string) => release.field(`pod/${pod}`, '.spec.nodeName');
+    const victim = (await findNode('redis-0')) === ofStore ? 'redis-1' : 'redis-0';
+    if ((await release.settled()) !== victim) await command('switchover', '--to', victim, '--yes');
+    node = await findNode(await release.settled());
   });
 
   step('every command ends and changes nothing before Kubernetes notices the failure', async () => {

@@ -39,7 +39,8 @@ const VERBS: Record<string, Row> = {
   'diff changed.k8s.yaml --allow-new': {
     noRelease: [0, /^New:/m],
     readOnly: denied('(create|patch)'),
-    nodeDown: [0, /slowlog-max-len/],
+    nodeDown: [2, /redis-[01] is not ready[\s\S]*slowlog-max-len/],
+    unnoticed: [0, /slowlog-max-len/],
   },
   status: {
     readOnly: [2, /not\s+allowed\s+to\s+\w+\s+pods\/exec/],
