@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { CHARTS, type Chart, type Rule, type VersionRange } from '../../../cli/import/charts';
 import { Conversion } from '../../../cli/import/conversion';
 import { convertProps } from '../../../cli/import/props';
@@ -25,7 +26,7 @@ function translate(chart: Chart, range: VersionRange, settings: object) {
   const selected = chart.selectMode(range, values);
   const conversion = new Conversion(selected, values);
   convertProps(conversion, chart, { keepNames: true, adopt: false });
-  return { keys: selected.keys, release: JSON.stringify(conversion.release) };
+  return { keys: selected.keys, release: conversion.release };
 }
 
 /** Whether a toggle such as `metrics.enabled` must switch off this key. */
@@ -45,7 +46,10 @@ function findLeaks(chart: Chart, range: VersionRange, mode: object): string[] {
     const off = { ...mode, ...othersOn, [toggle]: false };
     const { release } = translate(chart, range, off);
     const hasEffect = (key: string) =>
-      translate(chart, range, { ...off, [key]: sample(keys[key]) }).release !== release;
+      !isDeepStrictEqual(
+        translate(chart, range, { ...off, [key]: sample(keys[key]) }).release,
+        release,
+      );
     return Object.keys(keys).filter(
       (key) => isSwitchedBy(toggle, key, keys[key]) && hasEffect(key),
     );
