@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-810aa82c
+  name: redis-config-3d48b8c1
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -858,13 +858,21 @@ data:
       fi
     }
 
-    # close_links PORT: fails unless that server has links, and answers each CLIENT KILL with a count.
-    # It closes them in one go, because Sentinel reconnects to a server only once a second.
+    # Sentinel passes over a replica that it is not connected to, even the one with the most data.
+    may_be_chosen_now() {
+      local info
+      info=$(local_info) || return 0
+      ! has_priority_zero "$info" && ! is_master "$info" && ! is_linked "$info"
+    }
+
+    # close_links PORT: in one go, because Sentinel reconnects to a server only once a second. Fails in
+    # a failover, without links, and unless the server answers each CLIENT KILL with a count.
     close_links() {
       local commands replies
       commands=$(redis "$LOCALHOST" -p "$1" CLIENT LIST |
         sed -nE "s/^id=([0-9]+) .* name=$LINK_NAME .*/CLIENT KILL ID \1/p")
       [ -n "$commands" ] || return
+      ! may_be_chosen_now || return
       replies=$(echo "$commands" | redis "$LOCALHOST" -p "$1" | grep -cx '[01]')
       [ "$replies" -eq "$(echo "$commands" | wc -l)" ]
     }
@@ -2286,7 +2294,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-810aa82c
+            name: redis-config-3d48b8c1
           name: config
         - emptyDir:
             medium: Memory

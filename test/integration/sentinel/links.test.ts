@@ -13,13 +13,6 @@ const PORTS = [6379, 26379];
 /** Longer than the wait before the closing, and one more attempt. */
 const QUIET_MILLISECONDS = 11_000;
 
-function hasClosedLinks(release: LocalRelease, ordinal: number) {
-  const container = release.pod(ordinal).container('redis');
-  const exists = async () =>
-    (await container.exec(['test', '-e', '/run/redis/links-renewed'])).code === 0;
-  return until('the closing', 60, exists, undefined, 500);
-}
-
 /** The IDs of a server's clients whose line in CLIENT LIST matches. */
 async function listClients(release: LocalRelease, ordinal: number, port: number, pattern: RegExp) {
   const { output } = await release.script(ordinal, 'cli.sh', '-p', `${port}`, 'CLIENT', 'LIST');
@@ -47,7 +40,7 @@ test.each<[string, RedisProps]>([
 ])('with %s, it closes their links, and no other connection', async (engine, props) => {
   await withRelease(engine, props, async (release) => {
     const master = await release.settled();
-    await hasClosedLinks(release, master);
+    await release.renewedLinks(master);
     const links = await waitForAllLinks(release, master);
     const listOthers = async () => {
       const pattern = / (name=sentinel-app|flags=S)/;
@@ -66,7 +59,7 @@ test.each<[string, RedisProps]>([
       const container = release.pod(master).container('redis');
       const again = 'rm /run/redis/links-renewed; sh /etc/redis/reconcile.sh > /dev/null 2>&1 &';
       await container.exec(['sh', '-c', again]);
-      await hasClosedLinks(release, master);
+      await release.renewedLinks(master);
 
       const renewed = await waitForAllLinks(release, master);
       expect(renewed.filter((link) => links.includes(link))).toEqual([]);
@@ -81,7 +74,7 @@ test.each<[string, RedisProps]>([
 test('a container that restarts closes nothing', async () => {
   await withRelease('redis-8.2', {}, async (release) => {
     const replica = ((await release.settled()) + 1) % 3;
-    await hasClosedLinks(release, replica);
+    await release.renewedLinks(replica);
     await release.killRedis(replica);
     await release.settled();
     const links = await waitForAllLinks(release, replica);

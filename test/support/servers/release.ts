@@ -38,7 +38,18 @@ export class LocalRelease extends LocalWorkloads<RedisProps> {
     return this.logsOf('sentinel').join('').split(' +try-failover ').length - 1;
   }
 
-  /** Waits until a member's failover.sh trusts its new Sentinel, and would order a failover. */
+  /** Waits until a new pod has closed the Sentinels' connections to it. */
+  async renewedLinks(ordinal: number): Promise<void> {
+    const container = this.pod(ordinal).container('redis');
+    const hasRenewed = async () =>
+      (await container.exec(['test', '-e', '/run/redis/links-renewed'])).code === 0;
+    await until('the closing of the links', 60, hasRenewed, undefined, 500);
+  }
+
+  /**
+   * Waits until a member's failover.sh trusts its new Sentinel, and would order a failover. At about
+   * that time, new pods have the Sentinels reconnect, which would now and then meet a test's fault.
+   */
   async warmedUp(ordinal: number): Promise<void> {
     const isLocked = ['sh', '-c', '. /etc/redis/library.sh; ! flock -n "$ORDER_LOCK" true'];
     const sentinel = this.pod(ordinal).container('sentinel');
@@ -49,6 +60,7 @@ export class LocalRelease extends LocalWorkloads<RedisProps> {
       undefined,
       500,
     );
+    await Promise.all(this.running.map((member) => this.renewedLinks(member)));
   }
 
   /** Starts one proxy. Its program is HAProxy, from `props.programs`. */

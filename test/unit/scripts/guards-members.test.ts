@@ -361,3 +361,16 @@ stage({ ...files, 'tls.sh': textFile('sentinel/scripts', 'tls.sh') }, 'tls.sh', 
     later: 'ERR',
   }),
 });
+
+stage(files, 'reconcile.sh', {
+  // The wait before the closing passes at once. Any other ends the script, after the closing.
+  stubs: 'RENEW_LINKS_SECONDS=0; sleep() { [ "$1" = 0 ] || { wait; exit; }; }',
+  replies: {
+    '* CLIENT LIST': 'id=7 addr=peer:1 name=sentinel-0123abcd-cmd age=5',
+    '* CLIENT KILL': '1',
+    'self INFO': replica(),
+  },
+}).unless("closes a Sentinel's link", ['self CLIENT KILL ID 7'], {
+  'this replica has just lost its master': when('self INFO', unlinked()),
+  'Redis is silent': when('self INFO', null),
+});
