@@ -342,6 +342,9 @@ const isSilent = ({ probed, role }: MemberStatus) => probed && role === undefine
 /** `connected` is undefined for a master, and for a server that does not respond. */
 const isDisconnectedReplica = ({ connected }: MemberStatus) => connected === false;
 
+/** Whether an error reply says that a server or a Sentinel has reached `maxclients`. */
+export const hasTooManyClients = (error: string) => error.includes('clients');
+
 function findErrorReply({ name, role, error, state }: MemberStatus, namespace: string): Problem[] {
   if (error === undefined || state !== 'running') return [];
   const [code] = error.split(' ');
@@ -349,11 +352,10 @@ function findErrorReply({ name, role, error, state }: MemberStatus, namespace: s
   const symptom = role
     ? `${name} rejects all writes: ${error}`
     : `Redis in ${name} returns ${error}`;
-  const hasTooManyClients = error.includes('clients');
   return [
     {
       what: advice ? `${symptom}. ${advice}` : symptom,
-      page: hasTooManyClients ? 'alerts/RedisConnectionsRejected' : page,
+      page: hasTooManyClients(error) ? 'alerts/RedisConnectionsRejected' : page,
       next: command && redisCliLine(namespace, name, ...command),
       risk: role ? risk : 'member',
       subject: name,

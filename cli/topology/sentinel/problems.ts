@@ -8,6 +8,7 @@ import {
   describeBrokenService,
   findProblems,
   findSeveralMasters,
+  hasTooManyClients,
   isUnseen,
   type Observed,
   type Problem,
@@ -158,7 +159,7 @@ function findMissingHost(status: SentinelObserved): Problem[] {
 function findSentinelErrors({ members }: SentinelObserved): Problem[] {
   return members.flatMap(({ name, sentinelError }) => {
     if (sentinelError === undefined) return [];
-    const isFull = sentinelError.includes('clients');
+    const isFull = hasTooManyClients(sentinelError);
     return {
       what: `the Sentinel in ${name} returns ${sentinelError}`,
       page: isFull ? 'alerts/RedisConnectionsRejected' : 'alerts/RedisSentinelMissing',

@@ -16,7 +16,7 @@ import {
   succeed,
 } from '../../support/cli/apply';
 import { failed, forbidden } from '../../support/cli/kubectl';
-import type { Kind } from '../../support/manifests';
+import { fixture, type Kind } from '../../support/manifests';
 
 const TUNED = { redisConfig: { hz: 20 } };
 const ACCOUNT = { pod: { serviceAccountName: 'mine' } };
@@ -168,4 +168,24 @@ test.each([
   expect(output.includes(`${pod} is not ready`)).toBe(isRefused);
   expect(code).toBe(isRefused ? 2 : 0);
   expect((await apply(TUNED, ['--dry-run'])).code ?? 0).toBe(code);
+});
+
+test('a stuck rollout blames the proxy that cannot start, and not an evicted one', async () => {
+  await install({ proxy: {} });
+  const proxy = (name: string, phase: string) =>
+    fixture('Pod', name, {
+      metadata: { ownerReferences: [{ kind: 'ReplicaSet' }] },
+      spec: { containers: [] },
+      status: { phase },
+    });
+  cluster.first = {
+    '^get statefulsets.apps,deployments.apps,pods': () => [
+      ...cluster.objects,
+      proxy('proxy-evicted', 'Failed'),
+      proxy('proxy-new', 'Pending'),
+    ],
+  };
+  const { stderr } = await apply({ proxy: {}, ...TUNED });
+  expect(stderr).toContain('proxy-new');
+  expect(stderr).not.toContain('proxy-evicted');
 });
