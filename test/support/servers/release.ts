@@ -38,11 +38,12 @@ export class LocalRelease extends LocalWorkloads<RedisProps> {
     return this.logsOf('sentinel').join('').split(' +try-failover ').length - 1;
   }
 
-  /** Waits until a new pod has closed the Sentinels' connections to it. */
+  /** Waits until a new pod has closed the Sentinels' connections to it, if its scripts do that. */
   async renewedLinks(ordinal: number): Promise<void> {
     const container = this.pod(ordinal).container('redis');
-    const hasRenewed = async () =>
-      (await container.exec(['test', '-e', '/run/redis/links-renewed'])).code === 0;
+    const isOlder = '! grep -q renew_links /etc/redis/reconcile.sh';
+    const isDone = ['sh', '-c', `[ -e /run/redis/links-renewed ] || ${isOlder}`];
+    const hasRenewed = async () => (await container.exec(isDone)).code === 0;
     await until('the closing of the links', 60, hasRenewed, undefined, 500);
   }
 
