@@ -342,7 +342,7 @@ const isSilent = ({ probed, role }: MemberStatus) => probed && role === undefine
 /** `connected` is undefined for a master, and for a server that does not respond. */
 const isDisconnectedReplica = ({ connected }: MemberStatus) => connected === false;
 
-/** Whether an error reply says that a server or a Sentinel has reached `maxclients`. */
+/** Whether an error reply says that its server has reached `maxclients`. */
 export const hasTooManyClients = (error: string) => error.includes('clients');
 
 function findErrorReply({ name, role, error, state }: MemberStatus, namespace: string): Problem[] {
