@@ -40,10 +40,9 @@ test('Sentinel aborts the failover', () =>
     if (isStopped) await until('the abort', 60, () => crash.log.includes('-failover-abort'));
     await setRule('+slaveof');
     await awaitMasterBesides(crash.release, crash.master, crash.master);
-    if (!isStopped) return false;
-    await crash.resume();
+    if (isStopped) await crash.resume();
     expect(crash.hasSentHello).toBe(false);
-    return true;
+    return isStopped;
   }));
 
 test.each<Call>(['order', 'check of the role'])('another election begins before the %s', (call) =>

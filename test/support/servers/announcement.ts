@@ -100,7 +100,7 @@ export class Crash {
     return until(call, 10, isStopped, undefined, 5).catch(() => false);
   }
 
-  /** Only for a script that was stopped. Any other now waits for the next crash, without end. */
+  /** Call this only if `runUntil` returned true. Otherwise, it can wait forever for the lock. */
   async resume(): Promise<void> {
     amendFile(this.release, this.master, 'resume', '');
     await this.awaitScript();
