@@ -14,6 +14,6 @@ export * from './observation';
 export * from './preflight';
 export * from './probe';
 export * from './problems';
-export { describeMissingObject, findMissingForChange } from './references';
+export { describeMissingObject, findMissingForChange, isNeededByMembers } from './references';
 export * from './rendered-release';
 export * from './status';

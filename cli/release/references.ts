@@ -15,15 +15,21 @@ import {
   type ReadErrors,
   secretUses,
 } from '../kube';
-import { groupBy } from '../lists';
+import { groupBy, withoutDuplicates } from '../lists';
 import type { InstalledRelease } from './discovery';
 import { isSameKey, type SecretKey } from './rendered-release';
 import type { MissingObject } from './status';
 
-/** An object that a pod can't start without. */
-interface Reference extends Omit<MissingObject, 'missingKeys'> {
-  /** Empty if the object only has to exist. */
-  readonly requiredKeys: readonly string[];
+/** An object, or one of its keys, that the pods of one component can't start without. */
+interface Reference extends Pick<MissingObject, 'kind' | 'name'> {
+  /** Undefined if the object only has to exist. */
+  readonly key?: string;
+  readonly component: string;
+}
+
+/** An object with all the references to it, so that it is looked up only once. */
+interface NeededObject extends Pick<MissingObject, 'kind' | 'name'> {
+  readonly references: readonly Reference[];
 }
 
 /** What a change brings along, and so need not be on the cluster yet. */
@@ -63,9 +69,9 @@ export async function findMissingForRestart(
   const sets = groups.map(({ statefulSet }) => statefulSet);
   const references = [...sets, ...deployments, ...deploymentPods].flatMap(listReferences);
   const isOptional = true;
-  const lookups = mergeReferences(references).map((reference) => {
-    const subject = `the ${reference.kind} ${reference.name}`;
-    return errors.attempt(subject, lookUp(kubectl, reference), isOptional);
+  const lookups = groupByObject(references).map((needed) => {
+    const subject = `the ${needed.kind} ${needed.name}`;
+    return errors.attempt(subject, lookUp(kubectl, needed), isOptional);
   });
   return (await Promise.all(lookups)).filter((missing) => missing !== undefined);
 }
@@ -87,14 +93,20 @@ export async function findMissingForChange(
     .flatMap(listReferences)
     .filter((reference) => !isIssued(reference, objects))
     .filter((reference) => !isCreated(reference, provided.secretKeys));
-  const lookups = mergeReferences(references).map((reference) => {
+  const lookups = groupByObject(references).map((needed) => {
     const manifest = objects.find(
-      ({ kind, metadata }) => kind === reference.kind && metadata.name === reference.name,
+      ({ kind, metadata }) => kind === needed.kind && metadata.name === needed.name,
     );
-    if (manifest) return compareKeys(reference, listKeys(manifest));
-    return lookUp(kubectl, reference).catch(ignoreFailure('forbidden'));
+    if (manifest && !isStub(manifest, needed)) return compareKeys(needed, listKeys(manifest));
+    return lookUp(kubectl, needed).catch(ignoreFailure('forbidden'));
   });
   return (await Promise.all(lookups)).filter((missing) => missing !== undefined);
+}
+
+/** Whether a manifest leaves its keys to a controller, so that only the cluster shows them. */
+function isStub(manifest: KubeObject, { references }: NeededObject): boolean {
+  const needsKeys = references.some(({ key }) => key !== undefined);
+  return needsKeys && listKeys(manifest).length === 0;
 }
 
 function isVisibleIn(namespace: string | undefined, { kind, metadata }: KubeObject): boolean {
@@ -107,21 +119,19 @@ function isIssued({ kind, name }: Reference, objects: readonly KubeObject[]): bo
   return objects.some((object) => object.kind === 'Certificate' && object.spec.secretName === name);
 }
 
-/** @param reference as from `listReferences`, so with at most one key */
-function isCreated(reference: Reference, secretKeys: readonly SecretKey[]): boolean {
-  if (reference.kind !== 'Secret') return false;
-  const wanted = { secret: reference.name, key: reference.requiredKeys.at(0) };
-  return secretKeys.some((key) => isSameKey(key, wanted));
+function isCreated({ kind, name, key }: Reference, secretKeys: readonly SecretKey[]): boolean {
+  if (kind !== 'Secret') return false;
+  return secretKeys.some((created) => isSameKey(created, { secret: name, key }));
 }
 
 /** One reference for each key that a workload or a pod needs, or for an object that has none. */
 function listReferences(owner: KubeObject): Reference[] {
   const spec = findPodSpec(owner);
-  const components = [findComponent(owner)];
+  const component = findComponent(owner);
   const refer = (kind: Reference['kind'], name?: string, keys: readonly string[] = []) => {
     if (!name || BUILT_IN_OBJECTS.includes(`${kind}/${name}`)) return [];
-    if (keys.length === 0) return [{ kind, name, components, requiredKeys: [] }];
-    return keys.map((key) => ({ kind, name, components, requiredKeys: [key] }));
+    if (keys.length === 0) return [{ kind, name, component }];
+    return keys.map((key) => ({ kind, name, component, key }));
   };
   const isRequired = ({ optional }: { optional: boolean }) => !optional;
   const secrets = secretUses(spec).filter(isRequired);
@@ -141,33 +151,36 @@ function findComponent({ kind, metadata }: KubeObject): string {
   return metadata.labels?.[COMPONENT_LABEL] ?? metadata.name;
 }
 
-/** One reference for each object, with the keys and the components of all. */
-function mergeReferences(references: readonly Reference[]): Reference[] {
+function groupByObject(references: readonly Reference[]): NeededObject[] {
   return groupBy(references, ({ kind, name }) => `${kind}/${name}`).map(([, group]) => ({
     kind: group[0].kind,
     name: group[0].name,
-    components: [...new Set(group.flatMap(({ components }) => components))],
-    requiredKeys: [...new Set(group.flatMap(({ requiredKeys }) => requiredKeys))],
+    references: group,
   }));
 }
 
 /** Undefined if the object exists, and has all the keys. */
-async function lookUp(kubectl: Kubectl, reference: Reference): Promise<MissingObject | undefined> {
-  return compareKeys(reference, await readKeys(kubectl, reference));
+async function lookUp(kubectl: Kubectl, needed: NeededObject): Promise<MissingObject | undefined> {
+  return compareKeys(needed, await readKeys(kubectl, needed));
 }
 
 /** @param presentKeys undefined if the object does not exist */
 function compareKeys(
-  { requiredKeys, ...object }: Reference,
+  { kind, name, references }: NeededObject,
   presentKeys: readonly string[] | undefined,
 ): MissingObject | undefined {
-  if (presentKeys === undefined) return object;
-  const missingKeys = requiredKeys.filter((key) => !presentKeys.includes(key));
-  return missingKeys.length > 0 ? { ...object, missingKeys } : undefined;
+  if (presentKeys === undefined) return { kind, name, components: listComponents(references) };
+  const unmet = references.filter(({ key }) => key !== undefined && !presentKeys.includes(key));
+  if (unmet.length === 0) return undefined;
+  const missingKeys = withoutDuplicates(unmet.flatMap(({ key }) => key ?? []));
+  return { kind, name, components: listComponents(unmet), missingKeys };
 }
 
+const listComponents = (references: readonly Reference[]) =>
+  withoutDuplicates(references.map(({ component }) => component));
+
 /** The keys of an object on the cluster. Undefined if it does not exist. */
-async function readKeys(kubectl: Kubectl, { kind, name }: Reference) {
+async function readKeys(kubectl: Kubectl, { kind, name }: NeededObject) {
   if (kind === 'Secret') return kubectl.secretKeys(name);
   const object = await kubectl.get(kind === 'ConfigMap' ? 'configmaps' : RESOURCES[kind], name);
   return object && listKeys(object);

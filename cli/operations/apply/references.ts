@@ -6,6 +6,7 @@ import { filterKind, ignoreFailure, mountedClaims } from '../../kube';
 import {
   describeMissingObject,
   findMissingForChange,
+  isNeededByMembers,
   type MissingObject,
   type RenderedRelease,
   requestedSize,
@@ -39,7 +40,7 @@ export async function namespaceTasks(context: Context, mayCreate: boolean): Prom
  * @throws CommandError if anything else is missing
  */
 export async function referenceTasks(context: Context, changes: Changes): Promise<Task[]> {
-  const { kubectl, release, force } = context;
+  const { kubectl, release } = context;
   const provided = { objects: release.objects, secretKeys: listGeneratedKeys(release) };
   const [missing, missingForBackups] = await Promise.all([
     findMissingForChange(kubectl, listChangedWorkloads(changes, release), provided),
@@ -47,17 +48,29 @@ export async function referenceTasks(context: Context, changes: Changes): Promis
     findMissingForChange(kubectl, filterKind(release.objects, 'CronJob'), provided),
   ]);
   const obstacles = missing.filter((object) => !canCreateClaim(release, object));
-  if (obstacles.length > 0 && !force)
-    throw new CommandError(
-      `nothing was changed in the namespace ${release.namespace}, because ` +
-        `${obstacles.map(describeMissingObject).join('; ')}.\n` +
-        'Correct the name, create the object first, or use --force. ' +
-        `Help: ${guide('troubleshooting/an-object-is-missing')}`,
-      ExitCode.NEEDS_ATTENTION,
-    );
+  checkNoObstacles(context, obstacles);
   const backupClaims = missingForBackups.filter((object) => canCreateClaim(release, object));
   return backupClaims.map(({ name }) => backupClaimTask(context, name));
 }
+
+function checkNoObstacles({ release, force }: Context, obstacles: readonly MissingObject[]): void {
+  if (obstacles.length === 0) return;
+  // A change of auth or TLS stops all members at once, and none would return without its Secret.
+  const canForce = !obstacles.some(isSecretOfMembers);
+  if (force && canForce) return;
+  const fix = canForce
+    ? 'Correct the name, create the object first, or use --force.'
+    : 'Correct the name, or create the object first.';
+  throw new CommandError(
+    `nothing was changed in the namespace ${release.namespace}, because ` +
+      `${obstacles.map(describeMissingObject).join('; ')}.\n` +
+      `${fix} Help: ${guide('troubleshooting/an-object-is-missing')}`,
+    ExitCode.NEEDS_ATTENTION,
+  );
+}
+
+const isSecretOfMembers = (missing: MissingObject) =>
+  missing.kind === 'Secret' && isNeededByMembers(missing);
 
 /**
  * Whether a new, empty PVC would do. It does if only the backup CronJob mounts it, but not if a

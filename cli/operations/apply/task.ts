@@ -13,7 +13,10 @@ export interface Context {
   readonly release: RenderedRelease;
   /** How long to wait without any progress. */
   readonly timeoutSeconds: number;
-  /** Skips the checks of nodes, objects, passwords and members, and accepts a slow switchover. */
+  /**
+   * Skips the checks of nodes, objects, passwords and members, and accepts a slow switchover. The
+   * members' Secrets must still exist.
+   */
   readonly force: boolean;
 }
 

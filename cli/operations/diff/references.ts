@@ -22,8 +22,10 @@ export async function findMissingObjectRisks(
 ): Promise<Finding[]> {
   const plan = changes.plans.find(({ change }) => release.owns(change.after.statefulSet));
   if (plan?.verdict === 'impossible') return [];
-  // A deleted password is missing, because a new one would lock out the next pod.
-  const newKeys = plan ? listKeysInSteps(plan) : listGeneratedKeys(release);
+  // Only an install may count on generated passwords. In a running release, a new password in place
+  // of a deleted one would lock out the next pod, so only the keys that the steps create count.
+  const isInstall = plan === undefined;
+  const newKeys = isInstall ? listGeneratedKeys(release) : listKeysInSteps(plan);
   const missing = await findMissingForChange(
     kubectl.in(release.namespace),
     listChangedWorkloads(changes, release),

@@ -135,6 +135,62 @@ test('diff counts what the same file brings, with its keys and in its namespace'
   expect((await diff(fromConfigMap('zone'), configMap('web'))).output).toContain('not exist');
 });
 
+test.each([
+  ['ConfigMap', fromConfigMap],
+  ['Secret', fromSecret],
+])('diff does not say "has no key" of a %s that a controller has filled', async (kind, withKey) => {
+  const stub = { apiVersion: 'v1', kind, metadata: { name: 'mine', namespace: 'shop' } };
+  const changed = { ...withKey('zone'), ...TUNED };
+  const live = addMine(kind);
+  await install(withKey('zone'));
+  expect((await diff(changed, stub)).code).toBe(0);
+  Object.assign(live, { data: {} });
+  expect((await diff(changed, stub)).output).toContain('no key zone');
+});
+
+test('an empty ConfigMap in the same file is enough only if no key is needed', async () => {
+  const metadata = { name: 'mine', namespace: 'shop' };
+  const stub = { apiVersion: 'v1', kind: 'ConfigMap', metadata };
+  const withVolume = { pod: { volumes: [{ name: 'extra', configMap: { name: 'mine' } }] } };
+  await install();
+  expect((await diff(withVolume, stub)).code).toBe(0);
+  expect((await diff(fromConfigMap('zone'), stub)).code).toBe(2);
+});
+
+test.each<[string, object]>([
+  ['Secret redis-tsl', { tls: { fromSecret: 'redis-tsl' } }],
+  ['Secret redis-tsl', { tls: { fromSecret: 'redis-tsl' }, ...ACCOUNT }],
+  ['no key zoen', fromSecret('zoen')],
+])('--force is not advised, and stops no member, for "%s": %j', async (fault, settings) => {
+  addMine('Secret');
+  await install();
+  for (const flags of [['--force'], []]) {
+    const { stderr, code } = await apply(settings, ['--yes', '--checked', ...flags]);
+    expect(cluster.writes).toEqual([]);
+    expect(code).toBe(2);
+    expect(flat(stderr)).toContain(fault);
+    expect(stderr).not.toContain('--force');
+  }
+});
+
+test('the previous file applies while the running one lacks its Secret', async () => {
+  const secret = addMine('Secret');
+  await install();
+  await succeed(fromSecret('zone'));
+  cluster.remove(secret);
+  await succeed();
+  expect(JSON.stringify(cluster.all('Pod'))).not.toContain('"mine"');
+});
+
+test("--force covers the keys that only backups need, even in the members' Secret", async () => {
+  const s3 = { bucket: 'backups', region: 'eu-west-1', secret: 'mine' };
+  const settings = { ...fromSecret('zone'), backup: { schedule: '@daily', to: { s3 } } };
+  addMine('Secret');
+  await install();
+  expect((await apply(settings)).stderr).toContain('--force');
+  await succeed(settings, ['--dry-run', '--force']);
+});
+
 test("an install needs neither a password nor the Secret of the file's Certificate", async () => {
   const certificate = { tls: { certManager: { issuerRef: { name: 'ca' } } } };
   expect((await diff(certificate)).code).toBe(0);
