@@ -1,6 +1,7 @@
 // Converts the directives of redis.conf and sentinel.conf. Some have a prop of their own, some are
 // set by the release, and the rest go to `redisConfig` and `sentinelConfig`.
 
+import { SERVERS } from '../../../data/servers';
 import type { Conversion } from '../conversion';
 import type { Setting } from '../settings';
 import { keepEviction, keepMaxLag, keepPersistence } from './directive-defaults';
@@ -124,7 +125,7 @@ function convertLine(conversion: Conversion, line: Line, configProp: string, key
     conversion.reportAdjusted(line, 'left out, because the release sets this directive itself');
   } else if (dedicated) {
     conversion.set(dedicated.prop, dedicated.convert(unquote(line.args)), line);
-  } else if (!isValidKey(key) || hasShellExpansion(line.args)) {
+  } else if (!isValidKey(key) || hasShellExpansion(line)) {
     conversion.reportDangerous(
       line,
       'import cannot read this directive: write it without variables',
@@ -144,8 +145,21 @@ function isValidKey(key: string): boolean {
   return /^[a-z]/.test(key) && !(key in Object.prototype);
 }
 
-function hasShellExpansion(args: string): boolean {
-  return args.includes('$') || args.includes('`');
+function hasShellExpansion(line: Line): boolean {
+  if (hasOnlyFlags(line)) return false;
+  return line.args.includes('$') || line.args.includes('`');
+}
+
+/**
+ * Whether some server takes each character as a flag. In `notify-keyspace-events K$x`, the `$`
+ * selects string commands. Synth then checks the flags against the release's own engine.
+ */
+function hasOnlyFlags({ name, args }: Line): boolean {
+  return SERVERS.some(({ directives }) => {
+    // A recorded type looks like `flags $AEKdeghlmnstxz`.
+    const [type, flags] = String(directives?.[name]).split(' ');
+    return type === 'flags' && [...unquote(args)].every((flag) => flags.includes(flag));
+  });
 }
 
 /**

@@ -138,6 +138,28 @@ describe('a value is written as given', () => {
     expect(outcomes(flags('--appendfsync $FSYNC'), 'replica.extraFlags')).toEqual(['dangerous']);
   });
 
+  const withEvents = (flags: string) =>
+    imported(`valkeyConfig: notify-keyspace-events ${flags}`, { chart: 'valkey-io/valkey@0.11.0' });
+
+  test.each(['K$x', '"Eg$x"', "'$KE'", 'KE$'])(
+    'the keyspace flags %s are not left out with "write it without variables"',
+    (flags) => {
+      const found = withEvents(flags);
+      expect(found.release).toMatchObject({ redisConfig: { 'notify-keyspace-events': flags } });
+      expect(outcomes(found, 'valkeyConfig')).toEqual(['converted']);
+      expect(found.refusals).toEqual([]);
+    },
+  );
+
+  test.each(['$EVENTS', 'K$flags', `\${KEA}`, '$(KEA)', '`cat`'])(
+    'the variable %s is not taken for keyspace flags',
+    (variable) => {
+      const found = withEvents(variable);
+      expect(found.file).not.toContain('notify-keyspace-events');
+      expect(outcomes(found, 'valkeyConfig')).toEqual(['dangerous']);
+    },
+  );
+
   test("a chart's own spread over the nodes replaces that of the release", () => {
     const spread = {
       maxSkew: 2,
