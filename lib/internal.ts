@@ -7,6 +7,7 @@ export {
   SLOT_COUNT,
 } from './cluster';
 export {
+  applyMirror,
   COMPONENT_LABEL,
   checkType,
   checkValue,

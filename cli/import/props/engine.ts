@@ -43,7 +43,7 @@ const REPOSITORY_AND_TAG = /^(.*?)(?::([^/:]+))?$/s;
 /** Up to three numbers at the start of a tag: `8.2.1` in `v8.2.1-debian-12`. */
 const VERSION_IN_TAG = /^v?(\d+(?:\.\d+){0,2})/;
 
-const DOCKER_HUB = ['docker.io', 'registry-1.docker.io'];
+export const DOCKER_HUB = ['docker.io', 'registry-1.docker.io'];
 
 /**
  * Converts the server's image. The engine must read the chart's data, so a tag without a full
@@ -102,6 +102,7 @@ function replaceWithOfficialImage(
       repository,
       'the release runs the official image: see engine.fromImage',
     );
+    conversion.reportHarmless(registry, 'the release runs the official image');
   } else if (isMirror) {
     // If the values have `global.imageRegistry`, that has set the prop, and takes precedence.
     conversion.set('imageRegistry', conversion.get('imageRegistry') ?? registry.value, registry);

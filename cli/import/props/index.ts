@@ -5,6 +5,7 @@ import { convertAuth } from './auth';
 import { convertDirectives, readDirectives } from './directives';
 import { convertEngine } from './engine';
 import { convertExporter } from './exporter';
+import { warnAboutMirrors } from './mirrors';
 import { convertNames, type NameOptions } from './names';
 import { convertNetwork } from './network';
 import { convertPlacement } from './placement';
@@ -29,6 +30,7 @@ export function convertProps(conversion: Conversion, chart: Chart, names: NameOp
   convertTls(conversion, oldName);
   convertNetwork(conversion, chart, oldName);
   warnAboutScraping(conversion, chart);
+  warnAboutMirrors(conversion);
   const directives = readDirectives(conversion);
   convertDirectives(conversion, directives);
   convertShards(conversion);
