@@ -27,14 +27,29 @@ jobs:
       - name: No page says that the package is not published
         run: test -z "$(git grep --files-with-matches 'not published yet' README.md docs)"
 
+  images:
+    name: The default images are up to date
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
+        with:
+          node-version: 24
+          package-manager-cache: false
+      - run: npm ci
+      - run: npx tsx tools/testing/images.ts --behind
+
   ci:
     name: CI
-    needs: tag
+    needs: [tag, images]
     uses: ./.github/workflows/ci.yml
 
   nightly:
     name: Nightly
-    needs: tag
+    needs: [tag, images]
     uses: ./.github/workflows/nightly.yml
 
   pack:
