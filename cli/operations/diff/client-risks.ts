@@ -92,8 +92,9 @@ function findIngressRisks({ before, after }: Change, { others }: Manifests): str
   const dropped = subtractObjects(filterKind(before.objects, 'NetworkPolicy'), others);
   if (dropped.length === 0) return [];
   return [
-    `After you apply, delete the ${dropped.map(qualifiedTitle).join(', ')}, or sync with pruning. ` +
-      'Until then, new clients stay blocked.',
+    `After you apply, delete the ${dropped.map(qualifiedTitle).join(', ')}, unless Argo CD or ` +
+      'Flux has done so. By default, kubectl apply --prune does not. Until then, new clients stay ' +
+      'blocked.',
   ];
 }
 

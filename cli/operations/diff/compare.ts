@@ -182,7 +182,7 @@ function findTakeoverRisks({ takenOver }: Changes): string[] {
   return [
     `This takes ${takenOver.map(qualifiedTitle).join(', ')} from another owner. Apply with ` +
       '--server-side --force-conflicts, then again without these flags. A client-side apply ' +
-      "alone would keep the old owner's selector labels; a server-side apply alone would keep " +
+      "alone may keep the old owner's selector labels; a server-side apply alone would keep " +
       'later applies from removing fields.',
   ];
 }

@@ -47,7 +47,7 @@ export function findKeptServiceSettings(
     const kept = listKeptSettings(before.spec ?? {}, after.spec);
     if (kept.length === 0) return [];
     return (
-      `The ${qualifiedTitle(after)} would keep settings that are not in the file ` +
+      `The ${qualifiedTitle(after)} may keep settings that are not in the file ` +
       `(${kept.join(', ')}). They can expose the new pods, or send clients to the wrong ones. ` +
       'Remove them with kubectl edit, unless you need them.'
     );

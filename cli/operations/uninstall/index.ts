@@ -108,7 +108,7 @@ function checkMayUninstall(name: string, set: StatefulSet): void {
   if (manager)
     throw new CommandError(
       `${manager} manages ${name}; remove the release there. For what remains, see ` +
-        guide('gitops/what-is-never-pruned'),
+        guide('gitops/what-argo-cd-and-flux-never-prune'),
     );
   // Called only because it throws for a release that is newer than this program. Such a release may
   // keep its data in objects that this program does not know.
