@@ -103,10 +103,14 @@ export async function findMissingForChange(
   return (await Promise.all(lookups)).filter((missing) => missing !== undefined);
 }
 
-/** Whether a manifest leaves its keys to a controller, so that only the cluster shows them. */
-function isStub(manifest: KubeObject, { references }: NeededObject): boolean {
-  const needsKeys = references.some(({ key }) => key !== undefined);
-  return needsKeys && listKeys(manifest).length === 0;
+/**
+ * Whether a manifest leaves needed keys to a controller, so that only the cluster shows them. A stub
+ * may have empty keys: Kubernetes requires two in a Secret of the type `kubernetes.io/tls`.
+ */
+function isStub(manifest: KubeObject, needed: NeededObject): boolean {
+  const lacksKeys = compareKeys(needed, listKeys(manifest)) !== undefined;
+  const hasValues = Object.values(collectData(manifest)).some((value) => Boolean(value));
+  return lacksKeys && !hasValues;
 }
 
 function isVisibleIn(namespace: string | undefined, { kind, metadata }: KubeObject): boolean {
@@ -186,10 +190,12 @@ async function readKeys(kubectl: Kubectl, { kind, name }: NeededObject) {
   return object && listKeys(object);
 }
 
-function listKeys(object: KubeObject): string[] {
-  if (object.kind === 'Secret') return Object.keys({ ...object.data, ...object.stringData });
-  if (object.kind === 'ConfigMap') return Object.keys({ ...object.data, ...object.binaryData });
-  return [];
+const listKeys = (object: KubeObject) => Object.keys(collectData(object));
+
+function collectData(object: KubeObject): { readonly [key: string]: string } {
+  if (object.kind === 'Secret') return { ...object.data, ...object.stringData };
+  if (object.kind === 'ConfigMap') return { ...object.data, ...object.binaryData };
+  return {};
 }
 
 export const isNeededByMembers = ({ components }: MissingObject) =>

@@ -148,6 +148,20 @@ test.each([
   expect((await diff(changed, stub)).output).toContain('no key zone');
 });
 
+test('diff does not say "has no key ca.crt" of a TLS Secret that a controller has filled', async () => {
+  // Kubernetes requires these two keys in a Secret of this type, so its stub has them, but empty.
+  const data = { 'tls.crt': '', 'tls.key': '' };
+  const metadata = { name: 'mine', namespace: 'shop' };
+  const stub = { apiVersion: 'v1', kind: 'Secret', type: 'kubernetes.io/tls', metadata, data };
+  const filled = { 'tls.crt': btoa('certificate'), 'tls.key': btoa('key') };
+  const tls = { tls: { fromSecret: 'mine' } };
+  Object.assign(addMine('Secret'), { data: { ...filled, 'ca.crt': btoa('authority') } });
+  await install(tls);
+  expect((await diff({ ...tls, ...TUNED }, stub)).code).toBe(0);
+  const withoutAuthority = { ...stub, data: filled };
+  expect((await diff({ ...tls, ...TUNED }, withoutAuthority)).output).toContain('no key ca.crt');
+});
+
 test('an empty ConfigMap in the same file is enough only if no key is needed', async () => {
   const metadata = { name: 'mine', namespace: 'shop' };
   const stub = { apiVersion: 'v1', kind: 'ConfigMap', metadata };
