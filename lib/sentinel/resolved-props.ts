@@ -18,6 +18,7 @@ import {
 import { exportersPodPart, type MetricsSettings, type MonitoringManifests } from '../metrics';
 import { findOpenServiceWarnings, type NetworkSettings, resolveNetwork } from '../network';
 import {
+  checkEphemeralStorageLimits,
   checkMounts,
   describeGroup,
   isDurable,
@@ -119,6 +120,7 @@ export function resolveProps(
     jobs.restore?.podPart ?? {},
   ];
   const members = resolveMembers(release, props, { servers, pods, parts });
+  checkEphemeralStorageLimits(members, servers.settings.defaultVolume);
 
   return {
     release,

@@ -22,7 +22,8 @@ The data gets half the limit minus 8 MiB. lib/server/configuration/memory.ts exp
 {{- /* An emptyDir on disk is ephemeral storage, so that limit applies to it too. */}}
 {{- $volumePath := "storage" }}
 {{- $diskLimit := include "redisha.bytes" $given.ephemeralStorageLimit | int64 }}
-{{- if and $diskLimit (eq $storage.choice "emptyDir") (not $inMemory) (or (not $volume) (lt $diskLimit $volume)) }}
+{{- $isEmptyDirOnDisk := and (eq $storage.choice "emptyDir") (not $inMemory) }}
+{{- if and $diskLimit $isEmptyDirOnDisk (or (not $volume) (lt $diskLimit $volume)) }}
   {{- $volume = $diskLimit }}
   {{- $volumePath = "resources.redis.ephemeralStorageLimit" }}
 {{- end }}
@@ -113,6 +114,21 @@ The data gets half the limit minus 8 MiB. lib/server/configuration/memory.ts exp
 
 {{- $defaultVolume := mul $Mi (empty .values.development | ternary 8192 1024) }}
 {{- range until 20 }}{{ if lt $defaultVolume $onDisk }}{{ $defaultVolume = mul $defaultVolume 2 }}{{ end }}{{ end }}
+{{- /* Kubernetes limits a pod to the sum of its containers' limits, so Redis must add its share. */}}
+{{- $limited := list }}
+{{- range $container := list "sentinel" "exporter" }}
+  {{- if dig $container "ephemeralStorageLimit" "" ($.values.resources | default dict) }}
+    {{- $limited = append $limited $container }}
+  {{- end }}
+{{- end }}
+{{- if and $isEmptyDirOnDisk $limited (not $diskLimit) }}
+  {{- $names := join " and " $limited }}
+  {{- include "redisha.refuse" (dict
+    "path" "resources.redis.ephemeralStorageLimit"
+    "reason" (printf "Kubernetes would count the data in the emptyDir against the ephemeral storage limit of %s, and evict every member once the data outgrows it" $names)
+    "fix" (printf "set it to %s, or remove the limit of %s" (include "redisha.quantity" ($volume | default $defaultVolume)) $names)
+  ) }}
+{{- end }}
 {{- $claim := merge (deepCopy $storage) (dict "size" (include "redisha.quantity" $defaultVolume) "accessModes" (list "ReadWriteOnce")) }}
 {{- $sharedClass := (.root.Values.global).storageClass | default (.root.Values.global).defaultStorageClass }}
 {{- if and $sharedClass (not (hasKey $claim "storageClassName")) }}

@@ -19,16 +19,15 @@ import {
   volumeNeeded,
 } from '../../../lib/internal';
 import type { Conversion } from '../conversion';
-import { type Tree, toTree } from '../tree';
+import { isEmpty, type Tree, toTree, treesIn, valueAt } from '../tree';
 import { toQuantity } from './notation';
 
 const LIMIT_PROP = 'resources.redis.memoryLimit';
 const REQUEST_PROP = 'resources.redis.memoryRequest';
 const CLAIM_SIZE_PROPS = ['storage.persistentVolumeClaim.size'];
-const EMPTY_DIR_SIZE_PROPS = [
-  'storage.emptyDir.sizeLimit',
-  'resources.redis.ephemeralStorageLimit',
-];
+const DISK_LIMIT_PROP = 'resources.redis.ephemeralStorageLimit';
+const DISK_REQUEST_PROP = 'resources.redis.ephemeralStorageRequest';
+const EMPTY_DIR_SIZE_PROPS = ['storage.emptyDir.sizeLimit', DISK_LIMIT_PROP];
 
 const DEFAULT_ROOM = roomForData(DEFAULT_MEMORY_LIMIT, {});
 
@@ -71,7 +70,9 @@ export function adjustSizes(conversion: Conversion): void {
   if (memory.maxmemory !== undefined && maxmemory > memory.maxmemory) {
     conversion.adjustProp('maxmemory', formatBytes(maxmemory), 'it includes a larger backlog');
   }
-  raiseVolume(conversion, volumeNeeded(maxmemory, readDataFiles(config, hasReplicas)), reason);
+  const volume = volumeNeeded(maxmemory, readDataFiles(config, hasReplicas));
+  raiseVolume(conversion, volume, reason);
+  if (needsDiskLimit(conversion)) addDiskLimit(conversion, volume);
   const volumeInMemory = memoryVolumeSize(conversion);
   if (room > acceptedRoom(memory, volumeInMemory, buffers)) {
     raiseMemoryLimit(conversion, memory, needed + volumeInMemory, reason);
@@ -105,6 +106,31 @@ function raiseVolume(conversion: Conversion, needed: number, reason: string): vo
     if (size !== undefined && size < needed)
       conversion.adjustProp(prop, formatBytes(roundUp(needed, GIBIBYTE)), reason);
   }
+}
+
+/** Whether the data would count against the ephemeral storage limits of other containers alone. */
+function needsDiskLimit(conversion: Conversion): boolean {
+  const emptyDir = conversion.get('storage.emptyDir');
+  const isOnDisk = emptyDir !== undefined && valueAt(emptyDir, 'medium') !== 'MEMORY';
+  if (!isOnDisk || conversion.get(DISK_LIMIT_PROP) !== undefined) return false;
+  const ownContainers = ['pod.sidecars', 'pod.initContainers'].flatMap((prop) =>
+    treesIn(conversion.get(prop)),
+  );
+  const otherLimits = [
+    conversion.get('resources.sentinel.ephemeralStorageLimit'),
+    conversion.get('resources.exporter.ephemeralStorageLimit'),
+    ...ownContainers.map((container) => valueAt(container, 'resources.limits.ephemeral-storage')),
+  ];
+  return !otherLimits.every(isEmpty);
+}
+
+function addDiskLimit(conversion: Conversion, volume: number): void {
+  const request = toBytes(conversion.get(DISK_REQUEST_PROP));
+  // One server without persistence needs no volume, but a limit cannot be zero.
+  const limit = roundUp(Math.max(volume, request || 0, GIBIBYTE), GIBIBYTE);
+  const reason = "the data would otherwise count against another container's limit alone";
+  const caveat = request === undefined ? '; each pod now also requests that much disk' : '';
+  conversion.adjustProp(DISK_LIMIT_PROP, formatBytes(limit), reason + caveat);
 }
 
 function raiseMemoryLimit(

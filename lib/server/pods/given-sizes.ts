@@ -2,7 +2,7 @@ import type { Size } from 'cdk8s';
 import { parseBytes } from '../../core';
 import type { GivenSizes, GivenVolume } from '../configuration';
 import type { RedisContainerResources } from './resources';
-import type { RedisStorage } from './storage';
+import { isEmptyDirOnDisk, type RedisStorage } from './storage';
 
 /** The sizes that the user has set in `storage` and `resources.redis`. */
 export function givenSizes(
@@ -24,10 +24,11 @@ function givenVolume(
   storage: RedisStorage,
   redis: RedisContainerResources,
 ): GivenVolume | undefined {
-  const { size, inMemory, claimTemplate } = storage._volume();
-  // An emptyDir volume on disk counts as ephemeral storage, so `ephemeralStorageLimit` applies too.
-  const isEmptyDirOnDisk = claimTemplate === undefined && !inMemory;
-  const ephemeralLimit = isEmptyDirOnDisk ? optionalBytes(redis.ephemeralStorageLimit) : undefined;
+  const volume = storage._volume();
+  const { size, inMemory } = volume;
+  const ephemeralLimit = isEmptyDirOnDisk(volume)
+    ? optionalBytes(redis.ephemeralStorageLimit)
+    : undefined;
   const volumeLimit = size ?? Number.POSITIVE_INFINITY;
   if (ephemeralLimit !== undefined && ephemeralLimit < volumeLimit) {
     return { prop: 'resources.redis.ephemeralStorageLimit', size: ephemeralLimit, inMemory };

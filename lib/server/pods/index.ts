@@ -1,5 +1,6 @@
 export * from './containers';
 export * from './disruption';
+export { checkEphemeralStorageLimits } from './ephemeral-storage';
 export * from './extras';
 export { givenSizes } from './given-sizes';
 export { checkMounts } from './mounts';

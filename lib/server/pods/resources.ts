@@ -71,7 +71,8 @@ export interface RedisContainerResources {
    * The ephemeral storage limit. Kubernetes evicts a pod that exceeds it.
    *
    * @default - no limit
-   * @constraint if Redis stores its data in an emptyDir on disk, large enough for that volume
+   * @constraint if the data is in an emptyDir on disk and any container of the pod has a limit,
+   * Redis needs one that is large enough for that volume
    * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
    */
   readonly ephemeralStorageLimit?: Size | string;

@@ -210,6 +210,11 @@ export interface StorageSettings {
   readonly retention?: k8s.StatefulSetPersistentVolumeClaimRetentionPolicy;
 }
 
+/** Whether the data counts toward the pod's ephemeral storage. */
+export function isEmptyDirOnDisk({ claimTemplate, inMemory }: StorageSettings): boolean {
+  return claimTemplate === undefined && !inMemory;
+}
+
 /**
  * Resolves the `storage` prop.
  *

@@ -81,6 +81,29 @@ test.concurrent.each<Values>([
   expect(await expectSame({ tls: { fromSecret: 'redis-tls' }, ...values })).toBe('equal');
 });
 
+describe.each(['sentinel', 'exporter'])('an ephemeral storage limit for %s', (container) => {
+  const resources = { [container]: { ephemeralStorageLimit: '50Mi' } };
+  const storage = { emptyDir: {} };
+
+  test.concurrent.each<Values>([
+    { resources },
+    { resources, storage: { emptyDir: { medium: 'Memory', sizeLimit: '1Gi' } } },
+    { resources: { [container]: { ephemeralStorageRequest: '50Mi' } }, storage },
+    { resources: { ...resources, redis: { ephemeralStorageLimit: '4Gi' } }, storage },
+  ])('is accepted with %j', async (values) => {
+    expect(await expectSame(values)).toBe('equal');
+  });
+
+  test.concurrent.each<Values>([{}, { sizeLimit: '1500M' }])(
+    'needs one for Redis with the emptyDir %j, and both suggest the same',
+    async (emptyDir) => {
+      const values = { resources, storage: { emptyDir } };
+      const [fix] = /set it to \w+/.exec(String(synth(values).refusal)) ?? ['a refusal by synth'];
+      expect((await template(values)).refusal).toContain(fix);
+    },
+  );
+});
+
 test.concurrent.each(HELMS)('%s: no values', async (program) => {
   expect(await expectSame({}, { program })).toBe('equal');
 });

@@ -1,5 +1,6 @@
+import assert from 'node:assert';
 import { parse } from 'yaml';
-import { formatReport, needsDecision } from '../../../../cli/import';
+import { formatReport, type ImportedRelease, needsDecision } from '../../../../cli/import';
 import { valueAt } from '../../../../cli/import/tree';
 import { bitnami, imported, outcomes, synthesize } from './support';
 
@@ -103,6 +104,57 @@ test.each<[string, number]>([
   const manifests = JSON.stringify(synthesize(imported(`${bitnami}replica: ${replica}`)));
   const read = (name: string) => Number(new RegExp(`n${name} (\\d+)mb`).exec(manifests)?.[1]);
   expect(read('maxmemory') - read('repl-backlog-size')).toBeGreaterThanOrEqual(mebibytes);
+});
+
+const LIMITED = '{ limits: { ephemeral-storage: 50Mi } }';
+const AGENT = `[{ name: agent, image: "agent:1", resources: ${LIMITED} }]`;
+const NO_PVC = 'replica: { persistence: { enabled: false } }';
+const REDIS_LIMIT = 'resources.redis.ephemeralStorageLimit';
+
+function findRoom({ steps }: ImportedRelease): string {
+  const [room] = /used_memory must fit in \d+\w+/.exec(steps.join()) ?? assert.fail('no room');
+  return room;
+}
+
+describe.each([
+  `sentinel: { resources: ${LIMITED} }`,
+  `metrics: { enabled: true, resources: ${LIMITED} }`,
+  `replica: { sidecars: ${AGENT} }`,
+  `replica: { initContainers: ${AGENT} }`,
+])('the ephemeral storage limit in %s', (text) => {
+  test.each([
+    '{}',
+    'replica: { resourcesPreset: none }',
+    'replica: { resources: { limits: { memory: 4Gi } } }',
+    'replica: { resources: { requests: { ephemeral-storage: 50Mi } } }',
+    'replica: { resources: { requests: { ephemeral-storage: 50Gi } } }',
+    'replica: { persistence: { sizeLimit: 100Mi } }',
+  ])('gives Redis one that holds as much data as before, with %s', (other) => {
+    const found = imported([bitnami, NO_PVC, text, other]);
+    const withoutLimit = imported([bitnami, NO_PVC, other]);
+    expect(needsDecision(found)).toBe(false);
+    expect(outcomes(found, REDIS_LIMIT)).toEqual(['adjusted']);
+    expect(findRoom(found)).toBe(findRoom(withoutLimit));
+  });
+
+  test.each([
+    '{}',
+    'replica: { persistence: { enabled: false, medium: Memory, sizeLimit: 1Gi } }',
+    'replica: { persistence: { enabled: false }, resources: { limits: { ephemeral-storage: 9Gi } } }',
+  ])('changes nothing with %s', (other) => {
+    const found = imported([bitnami, text, other]);
+    expect(needsDecision(found)).toBe(false);
+    expect(outcomes(found, REDIS_LIMIT)).toEqual([]);
+  });
+});
+
+test('one server without data files gets an ephemeral storage limit that synth accepts', () => {
+  const found = imported(`architecture: standalone
+commonConfiguration: "appendonly no\\nsave \\"\\""
+master: { persistence: { enabled: false } }
+metrics: { enabled: true, resources: ${LIMITED} }`);
+  expect(found.refusals).toEqual([]);
+  expect(outcomes(found, REDIS_LIMIT)).toEqual(['adjusted']);
 });
 
 test('the report names a setting that our chart lacks, and offers a swap only without one', () => {
