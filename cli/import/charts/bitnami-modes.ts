@@ -182,6 +182,7 @@ function modeWithoutSentinel(range: VersionRange, dialect: Dialect, values: Tree
   return {
     ...shared,
     name: 'replication',
+    roleSections: { master, replica },
     keys: ignoreSections(keys, 'sentinel auth.sentinel', reason),
     renamedSuffixes: { ...renamedSuffixes, [replicasSuffix]: '-replicas' },
   };

@@ -73,6 +73,8 @@ export interface Mode extends VersionRange {
    * none.
    */
   readonly masterSuffix?: string;
+  /** The sections for the master's pod and for the replicas' pods, if the chart reads both. */
+  readonly roleSections?: { readonly master: string; readonly replica: string };
   /** Whether the chart has the Service `<name>-headless`, which some clients use as their host. */
   readonly hasHeadlessService?: boolean;
   /** Whether the chart's StatefulSet has no suffix, and so has the same name as a release's. */

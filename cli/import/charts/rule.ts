@@ -134,7 +134,8 @@ export type InputName =
  * A chart's rules by key. A key also covers any keys under it that have no rule of their own. If a
  * key ends in `.enabled` and is false, the other keys of its section have no effect.
  *
- * If two keys set the same single value, the first in the table wins. Lists and maps are merged.
+ * If two keys set the same single value, the first in the table wins. Lists and maps are merged,
+ * except for the entries in which a master and its replicas differ: see props/roles.ts.
  */
 export interface Keys {
   readonly [key: string]: Rule;

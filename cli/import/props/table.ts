@@ -7,6 +7,7 @@ import type { Conversion } from '../conversion';
 import type { Setting } from '../settings';
 import { isEmpty, isOn, isTree, type Tree, toList, toPath, valueAt } from '../tree';
 import { toDuration, toEnumName, toNumber, toText } from './notation';
+import { findConflictingKey, reportUnsharedSelectors } from './roles';
 
 /** A setting whose value is copied to a prop. */
 interface CopiedSetting extends Setting {
@@ -50,6 +51,7 @@ export function applyTable(conversion: Conversion): void {
   }
   for (const [, settings] of groupBy(toCopy, ({ rule }) => rule.prop))
     copyToProp(conversion, settings);
+  reportUnsharedSelectors(conversion);
 }
 
 /** Reports a value that Helm, or a tool before it, reads differently than import does. */
@@ -182,7 +184,14 @@ function copyMap(conversion: Conversion, setting: Setting, prop: string, map: Tr
       conversion.reportPassword(setting, name);
       continue;
     }
-    conversion.set([...toPath(prop), name], toText(value), { ...setting, part: name });
+    const path = [...toPath(prop), name];
+    const subject = { ...setting, part: name };
+    const masterKey = findConflictingKey(conversion, setting, path, toText(value));
+    if (masterKey !== undefined) {
+      conversion.reportDangerous(subject, `all members get the value of ${masterKey}`);
+      continue;
+    }
+    conversion.set(path, toText(value), subject);
     if (excludesDataFromVelero(name, value))
       conversion.reportDangerous(
         setting,
