@@ -28,6 +28,7 @@ export {
   INSTANCE_LABEL,
   MEBIBYTE,
   MEMBER_COMPONENT,
+  maskPasswords,
   parseBytes,
   QUIET_CONTEXT,
   RELEASE_LABEL,

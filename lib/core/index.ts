@@ -6,6 +6,7 @@ export * from './images';
 export * from './ip';
 export * from './kubernetes';
 export * from './paths';
+export { maskPasswords } from './redaction';
 export * from './refusal';
 export * from './replica-group';
 export * from './template';

@@ -106,7 +106,8 @@ function redactText(text: string): string {
   return truncate(maskPasswords(text));
 }
 
-function maskPasswords(text: string): string {
+/** Replaces whatever may be a password in a text with `***`. */
+export function maskPasswords(text: string): string {
   let masked = text.slice(0, MAX_SEARCHED_LENGTH);
   for (const { pattern, replacement } of PASSWORD_MASKS) {
     masked = masked.replace(pattern, replacement);

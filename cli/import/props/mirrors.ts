@@ -1,12 +1,13 @@
 // A release has its own images in place of most of a chart's. If the values name a mirror for one
 // of those, the nodes may reach no other registry, so the report tells the user.
 
-import { applyMirror, IMAGES } from '../../../lib/internal';
+import { applyMirror, IMAGES, maskPasswords } from '../../../lib/internal';
 import { guide } from '../../command';
 import { groupBy } from '../../lists';
 import { printable } from '../../text';
+import type { Chart } from '../charts';
 import type { Conversion } from '../conversion';
-import { isTree, merge, nest, type Path, type Tree, toPath, valueAt } from '../tree';
+import { isOn, isTree, merge, nest, type Path, type Tree, toPath, valueAt } from '../tree';
 import { DOCKER_HUB } from './engine';
 
 /** An image in a chart's values. */
@@ -50,6 +51,7 @@ const PROXY: Replacement = {
 /** What the charts call an image, in any section. */
 const IMAGE_KEYS = ['image', 'sysctlImage', 'redis_image'];
 const EXPORTER_SECTION = /^(metrics|exporter)\./;
+const SENTINEL_SECTION = /^(replica\.)?sentinel\./;
 const PROXY_SECTION = /^(haproxy|sentinel\.masterProxy|sentinel\.masterService)\./;
 
 /** The part of a name that a mirror leaves as it is: `/haproxy`, `/oliver006/redis_exporter`. */
@@ -57,18 +59,43 @@ const UPSTREAM_NAME = /(\/(library|valkey|bitnami\w*|oliver006|alpine|koalaman))
 /** A name without a host, such as `redis:8.2` or `bitnami/redis`. */
 const NAME_WITHOUT_HOST = /^[^/]*$|^(?!localhost\/)[\w-]+\//;
 
+const GLOBAL_KEY = 'global.imageRegistry';
+/** CloudPirates' Redis chart does not apply the global registry to this image. */
+const KEY_WITHOUT_GLOBAL = 'sentinel.masterService.image';
+
+/** Bitnami published its own images there. The official ones are not under the same names. */
+const PUBLIC_REGISTRY = /^public\.ecr\.aws(\/bitnami)?\/?$/;
+const NO_MIRROR = 'public.ecr.aws is not a mirror';
+const FROM_DOCKER_HUB =
+  `${NO_MIRROR}, so the release's default images come from Docker Hub. If your nodes ` +
+  `cannot reach it, set imageRegistry: see ${guide('use-your-own-registry')}.`;
+
+/** Gives a release the default images, if Bitnami's came from the public registry. */
+export function removePublicRegistry(conversion: Conversion, adopt: boolean): void {
+  if (!PUBLIC_REGISTRY.test(String(conversion.get('imageRegistry')))) return;
+  conversion.removeUnusedProp('imageRegistry', NO_MIRROR);
+  // Our Helm chart would otherwise fall back to the global registry, which a parent chart keeps.
+  if (adopt && findGlobalRegistry(conversion) !== undefined)
+    conversion.set('imageRegistry', DOCKER_HUB[0]);
+}
+
 /** Adds a step for each mirror that an image of the chart has, and its replacement does not. */
-export function warnAboutMirrors(conversion: Conversion): void {
-  // The settings leave out the sections that are disabled.
+export function warnAboutMirrors(conversion: Conversion, { hasCustomImages }: Chart): void {
   const values = merge(...conversion.settings.map(({ key, value }) => nest(toPath(key), value)));
-  const globalRegistry = conversion.settings.find(({ key }) => key === 'global.imageRegistry');
+  const globalRegistry = findGlobalRegistry(conversion);
+  const isPublic = (registry: unknown) => hasCustomImages && PUBLIC_REGISTRY.test(String(registry));
   const losses: { key: string; text: string }[] = [];
+  if (isPublic(globalRegistry)) losses.push({ key: GLOBAL_KEY, text: FROM_DOCKER_HUB });
   for (const image of listImages(values)) {
-    const mirror = findMirror(resolveName(image, globalRegistry?.value));
+    const mirror = findMirror(resolveName(image, globalRegistry));
     const replacement = findReplacement(conversion, image);
     if (mirror === undefined || replacement === undefined) continue;
-    if (isPulledFrom(conversion, replacement, mirror)) continue;
-    losses.push({ key: image.key, text: describeLoss(replacement, mirror) });
+    if (isPublic(mirror)) {
+      const usesDockerHub = isPulledFrom(conversion, replacement, DOCKER_HUB[0]);
+      if (usesDockerHub) losses.push({ key: image.key, text: FROM_DOCKER_HUB });
+    } else if (!isPulledFrom(conversion, replacement, mirror)) {
+      losses.push({ key: image.key, text: describeLoss(replacement, mirror) });
+    }
   }
   for (const [text, group] of groupBy(losses, (loss) => loss.text)) {
     const keys = group.map(({ key }) => key).join(', ');
@@ -76,8 +103,14 @@ export function warnAboutMirrors(conversion: Conversion): void {
   }
 }
 
+function findGlobalRegistry({ settings }: Conversion): unknown {
+  return settings.find(({ key }) => key === GLOBAL_KEY)?.value;
+}
+
+/** Leaves out the sections that have `enabled: false`. */
 function listImages(section: Tree, sectionPath: Path = []): ChartImage[] {
   return Object.entries(section).flatMap(([name, value]) => {
+    if (!isOn(valueAt(value, 'enabled') ?? true)) return [];
     const path = [...sectionPath, name];
     if (IMAGE_KEYS.includes(name)) return [parseImage(path.join('.'), value)];
     return isTree(value) ? listImages(value, path) : [];
@@ -91,11 +124,10 @@ function parseImage(key: string, value: unknown): ChartImage {
   return { key, registry: String(registry ?? ''), repository: String(repository ?? '') };
 }
 
-/** The name that the chart pulls. In every chart that has a global registry, that one wins. */
-function resolveName({ registry, repository }: ChartImage, globalRegistry: unknown): string {
-  const isComplete = registry === '' && findMirror(repository) !== undefined;
-  if (isComplete) return repository;
-  const prefix = globalRegistry ?? registry;
+/** The name that the chart pulls. Where the global registry applies, it wins over the image's. */
+function resolveName({ key, registry, repository }: ChartImage, globalRegistry: unknown): string {
+  const usesGlobal = globalRegistry !== undefined && key !== KEY_WITHOUT_GLOBAL;
+  const prefix = usesGlobal ? globalRegistry : registry;
   return prefix === '' ? repository : `${prefix}/${repository}`;
 }
 
@@ -109,6 +141,7 @@ function findMirror(name: string): string | undefined {
 /** Undefined if the release runs nothing in the image's place. */
 function findReplacement(conversion: Conversion, { key }: ChartImage): Replacement | undefined {
   if (EXPORTER_SECTION.test(key)) return EXPORTER;
+  if (SENTINEL_SECTION.test(key) && conversion.mode.name !== 'Sentinel') return undefined;
   if (PROXY_SECTION.test(key)) return conversion.get('proxy') ? PROXY : undefined;
   // Sentinel and the release's helpers run the server's image too.
   return SERVER;
@@ -122,7 +155,7 @@ function isPulledFrom(conversion: Conversion, replacement: Replacement, mirror: 
 
 function describeLoss({ title, fix }: Replacement, mirror: string): string {
   return (
-    `the release does not pull ${title}'s image from ${mirror}. If your nodes need that ` +
-    `registry, set ${fix}: see ${guide('use-your-own-registry')}.`
+    `the release does not pull ${title}'s image from ${maskPasswords(mirror)}. If your nodes ` +
+    `need that registry, set ${fix}: see ${guide('use-your-own-registry')}.`
   );
 }

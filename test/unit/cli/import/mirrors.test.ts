@@ -126,3 +126,79 @@ test('a registry cannot add a command to the report', () => {
   const [item] = findItems(MIRROR, 'valkey-io/valkey', values);
   expect(item).not.toMatch(/^\s*rm/m);
 });
+
+test.each([
+  at('metrics.image.registry', 'https://robot:TOKEN@mirror.example'),
+  at('metrics.image.registry', 'https://TOKEN@mirror.example'),
+  at('sentinel.image.registry', 'robot:TOKEN@mirror.example'),
+  at('sentinel.image.repository', 'robot:TOKEN@mirror.example/bitnami/redis-sentinel'),
+])('the report names the mirror of %j without its credentials', (values) => {
+  expect(findItems('mirror.example', 'bitnami/redis', values)).toHaveLength(1);
+  expect(findItems('TOKEN', 'bitnami/redis', values)).toEqual([]);
+});
+
+const MIRRORED = { image: { registry: MIRROR } };
+
+test.each([
+  ['bitnami/redis', { volumePermissions: { enabled: false, ...MIRRORED } }],
+  ['bitnami/redis', { sysctl: { enabled: false, ...MIRRORED } }],
+  ['bitnami/redis', { sentinel: { enabled: false, ...MIRRORED } }],
+  ['bitnami/redis', { architecture: 'standalone', sentinel: MIRRORED }],
+  ['bitnami/redis@12.0.0', { sysctlImage: { enabled: false, registry: MIRROR } }],
+  ['redis-ha', { sysctlImage: { enabled: false, registry: MIRROR } }],
+  ['cloudpirates/redis', { sentinel: { enabled: false, ...MIRRORED } }],
+])('%s pulls nothing from the mirror in %j', (chart, values) => {
+  expect(findItems(MIRROR, chart, values)).toEqual([]);
+});
+
+test('the global registry goes before a repository that has a host', () => {
+  const values = at('metrics.image.repository', 'quay.io/oliver006/redis_exporter');
+  const items = findItems('quay.io', 'cloudpirates/redis', GLOBAL, values);
+  expect(items).toEqual([expect.stringContaining(`${MIRROR}/quay.io`)]);
+});
+
+describe("Bitnami's images on public.ecr.aws", () => {
+  const ECR = 'public.ecr.aws';
+  const listImages = (chart: string, ...values: unknown[]) =>
+    JSON.stringify(synthesize(importWith(chart, ...values))).match(/"image":"[^"]+/g);
+
+  describe.each(['bitnami/redis', 'bitnami/valkey', 'bitnami/redis-cluster@10.0.0'])(
+    '%s',
+    (chart) => {
+      test.each([
+        at('global.imageRegistry', ECR),
+        at('image.registry', ECR),
+        at('metrics.image.registry', ECR),
+        { image: { registry: ECR, repository: `${chart.split('@')[0]}` } },
+        { image: { registry: '', repository: `${ECR}/${chart.split('@')[0]}` } },
+        { global: { imageRegistry: `${ECR}/bitnami` }, image: { repository: 'redis' } },
+        { global: { imageRegistry: ECR }, image: { registry: MIRROR } },
+      ])('%j gets images from Docker Hub, and the report says so', (values) => {
+        const registries = listImages(chart, values)?.map((image) => image.split('/')[0]);
+        expect(new Set(registries)).toEqual(new Set(['"image":"docker.io']));
+        expect(findItems(ECR, chart, values)).toEqual([expect.stringMatching(/Docker\s+Hub/)]);
+      });
+    },
+  );
+
+  test.each([
+    [GLOBAL, at('image.registry', ECR)],
+    [at('image.registry', MIRROR), at('metrics.image.registry', ECR)],
+  ])('%j is still a mirror beside %j', (...values) => {
+    const images = listImages('bitnami/redis', ...values);
+    expect(images?.filter((image) => !image.includes(MIRROR))).toEqual([]);
+    expect(findItems(ECR, 'bitnami/redis', ...values)).toEqual([]);
+  });
+
+  test("our chart does not inherit it from a parent chart's global section", () => {
+    const text = `{ global: { imageRegistry: ${ECR} }, redis: {} }`;
+    const found = imported(text, { at: 'redis', adopt: true });
+    expect(found.release.imageRegistry).toBe('docker.io');
+    expect(formatReport(found)).toMatch(/Docker\s+Hub/);
+  });
+
+  test("Valkey's own image there is kept", () => {
+    const values = { image: { registry: ECR, repository: 'valkey/valkey', tag: '9.1.5' } };
+    expect(listImages('valkey-io/valkey', values)).toContain(`"image":"${ECR}/valkey/valkey:9.1.5`);
+  });
+});
