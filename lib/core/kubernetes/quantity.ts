@@ -1,4 +1,4 @@
-import type { Size } from 'cdk8s';
+import { type Size, SizeRoundingBehavior } from 'cdk8s';
 import { k8s } from './k8s';
 
 /** One mebibyte in bytes. */
@@ -45,9 +45,18 @@ export function parseMillicores(text: string): number {
 /** Formats a size as a Kubernetes quantity. */
 export function sizeText(given: Size | string): string {
   if (typeof given === 'string') return given;
-  const kibibytes = given.toKibibytes();
+  const kibibytes = given.toKibibytes({ rounding: SizeRoundingBehavior.NONE });
+  if (!Number.isInteger(kibibytes)) return shortestText(kibibytes * 1024);
   const isWholeMebibytes = kibibytes % 1024 === 0;
   return isWholeMebibytes ? formatBytes(kibibytes * 1024) : `${kibibytes}Ki`;
+}
+
+/** A `Size` does not tell its unit, but the shortest text has it: `1.2Gi`, not `1228.8Mi`. */
+function shortestText(bytes: number): string {
+  const units = ['Ki', 'Mi', 'Gi', 'Ti', 'Pi'] as const;
+  const texts = units.map((unit) => `${bytes / SIZE_UNITS[unit]}${unit}`);
+  const [shortest] = texts.sort((one, other) => one.length - other.length);
+  return shortest;
 }
 
 /** Converts a size, or any quantity as text, to the type that the Kubernetes schema expects. */

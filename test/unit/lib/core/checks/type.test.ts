@@ -146,3 +146,17 @@ test('a Size of cdk8s is written as Kubernetes has it', () => {
   expect(size(Size.gibibytes(20)).resources.requests.storage).toBe('20Gi');
   expect(size(Size.mebibytes(10_000)).resources.requests.storage).toBe('10000Mi');
 });
+
+test.each([
+  ['1.2Gi', Size.gibibytes(1.2)],
+  ['1500.3Mi', Size.mebibytes(1500.3)],
+  ['0.1Ti', Size.tebibytes(0.1)],
+  ['1500000.5Ki', Size.kibibytes(1_500_000.5)],
+])('a Size of %s works like that text, without "cannot be converted"', (text, size) => {
+  const withSize = (given: Size | string) => [
+    render({ resources: { redis: { memoryLimit: given } } }).statefulSet,
+    render({ storage: RedisStorage.persistentVolumeClaim({ size: given }) }).statefulSet,
+    render({ maxmemory: given }).statefulSet,
+  ];
+  expect(withSize(size)).toEqual(withSize(text));
+});
