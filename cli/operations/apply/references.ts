@@ -55,8 +55,8 @@ export async function referenceTasks(context: Context, changes: Changes): Promis
 
 function checkNoObstacles({ release, force }: Context, obstacles: readonly MissingObject[]): void {
   if (obstacles.length === 0) return;
-  // A change of auth or TLS stops all members at once, and none would return without its Secret.
-  const canForce = !obstacles.some(isSecretOfMembers);
+  // A change of auth or TLS stops all members at once, and none would return without the object.
+  const canForce = !obstacles.some(isNeededByMembers);
   if (force && canForce) return;
   const fix = canForce
     ? 'Correct the name, create the object first, or use --force.'
@@ -68,9 +68,6 @@ function checkNoObstacles({ release, force }: Context, obstacles: readonly Missi
     ExitCode.NEEDS_ATTENTION,
   );
 }
-
-const isSecretOfMembers = (missing: MissingObject) =>
-  missing.kind === 'Secret' && isNeededByMembers(missing);
 
 /**
  * Whether a new, empty PVC would do. It does if only the backup CronJob mounts it, but not if a

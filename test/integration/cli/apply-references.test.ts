@@ -58,20 +58,24 @@ async function expectHeldBack(settings: object, object: string, fault = 'does no
   expect(cluster.writes).toEqual([]);
 }
 
-test.each<[string, object]>([
+const NEEDED_BY_MEMBERS: [kind: string, settings: object][] = [
   ['ServiceAccount', ACCOUNT],
-  ['ServiceAccount', backupAccount],
   ['PriorityClass', { placement: { priorityClassName: 'mine' } }],
   ['RuntimeClass', { pod: { runtimeClassName: 'mine' } }],
   ['PersistentVolumeClaim', withClaim],
   ['ConfigMap', fromConfigMap('zone')],
   ['Secret', fromSecret('zone')],
-])('a change that adds a %s waits until that exists: %j', async (kind, settings) => {
-  await install();
-  await expectHeldBack(settings, `${kind} mine`);
-  addMine(kind);
-  await succeed(settings);
-});
+];
+
+test.each<[string, object]>([...NEEDED_BY_MEMBERS, ['ServiceAccount', backupAccount]])(
+  'a change that adds a %s waits until that exists: %j',
+  async (kind, settings) => {
+    await install();
+    await expectHeldBack(settings, `${kind} mine`);
+    addMine(kind);
+    await succeed(settings);
+  },
+);
 
 test.each([
   ['ConfigMap', fromConfigMap],
@@ -83,9 +87,10 @@ test.each([
 });
 
 test('the rollback is not refused "because the ConfigMap mine has no key zoen"', async () => {
-  addMine('ConfigMap');
+  const configMap = Object.assign(addMine('ConfigMap'), { data: { zone: 'UTC', zoen: 'UTC' } });
   await install(fromConfigMap('zone'));
-  await succeed(fromConfigMap('zoen'), ['--yes', '--force']);
+  await succeed(fromConfigMap('zoen'));
+  Object.assign(configMap, { data: { zone: 'UTC' } });
   const problem = { what: 'no key zoen', page: 'troubleshooting', risk: 'object' } as const;
   const state = { ...cluster.state, problems: [problem] };
   jest.spyOn(cluster, 'state', 'get').mockReturnValue(state);
@@ -175,8 +180,11 @@ test.each<[string, object]>([
   ['Secret redis-tsl', { tls: { fromSecret: 'redis-tsl' } }],
   ['Secret redis-tsl', { tls: { fromSecret: 'redis-tsl' }, ...ACCOUNT }],
   ['no key zoen', fromSecret('zoen')],
+  ['ServiceAccount mine', { tls: { fromSecret: 'mine' }, ...ACCOUNT }],
+  ...NEEDED_BY_MEMBERS.filter(([kind]) => kind !== 'Secret'),
 ])('--force is not advised, and stops no member, for "%s": %j', async (fault, settings) => {
-  addMine('Secret');
+  const data = { 'tls.crt': btoa('certificate'), 'tls.key': btoa('key'), 'ca.crt': btoa('ca') };
+  Object.assign(addMine('Secret'), { data });
   await install();
   for (const flags of [['--force'], []]) {
     const { stderr, code } = await apply(settings, ['--yes', '--checked', ...flags]);
@@ -187,14 +195,17 @@ test.each<[string, object]>([
   }
 });
 
-test('the previous file applies while the running one lacks its Secret', async () => {
-  const secret = addMine('Secret');
-  await install();
-  await succeed(fromSecret('zone'));
-  cluster.remove(secret);
-  await succeed();
-  expect(JSON.stringify(cluster.all('Pod'))).not.toContain('"mine"');
-});
+test.each(NEEDED_BY_MEMBERS)(
+  'the previous file applies while the running one lacks its %s',
+  async (kind, settings) => {
+    const object = addMine(kind);
+    await install();
+    await succeed(settings);
+    cluster.remove(object);
+    await succeed();
+    expect(JSON.stringify(cluster.all('Pod'))).not.toContain('"mine"');
+  },
+);
 
 test("--force covers the keys that only backups need, even in the members' Secret", async () => {
   const s3 = { bucket: 'backups', region: 'eu-west-1', secret: 'mine' };
