@@ -126,7 +126,7 @@ The data gets half the limit minus 8 MiB. lib/server/configuration/memory.ts exp
   {{- include "redisha.refuse" (dict
     "path" "resources.redis.ephemeralStorageLimit"
     "reason" (printf "Kubernetes would count the data in the emptyDir against the ephemeral storage limit of %s, and evict every member once the data outgrows it" $names)
-    "fix" (printf "set it to %s, or remove the limit of %s" (include "redisha.quantity" ($volume | default $defaultVolume)) $names)
+    "fix" (printf "set resources.redis.ephemeralStorageLimit to %s, or remove the limit of %s" (include "redisha.quantity" ($volume | default $defaultVolume)) $names)
   ) }}
 {{- end }}
 {{- $claim := merge (deepCopy $storage) (dict "size" (include "redisha.quantity" $defaultVolume) "accessModes" (list "ReadWriteOnce")) }}

@@ -24,13 +24,16 @@ export function checkEphemeralStorageLimits(
   const limited = [...others, ...added].filter(hasLimit);
   if (limited.length === 0) return;
   const names = limited.map(({ name }) => name).join(' and ');
+  const prop = 'resources.redis.ephemeralStorageLimit';
+  const size = formatBytes(storage.size ?? defaultVolume);
   refuse({
-    prop: 'resources.redis.ephemeralStorageLimit',
+    prop,
     reason:
       'Kubernetes would count the data in the emptyDir against the ephemeral storage limit of ' +
       `${names}, and evict every member once the data outgrows it`,
     allowed: 'a size that holds the data files',
-    fix: `set it to ${formatBytes(storage.size ?? defaultVolume)}, or remove the limit of ${names}`,
+    // For a release file, the subject of the message ends at the first key that the file lacks.
+    fix: `set ${prop} to ${size}, or remove the limit of ${names}`,
   });
 }
 

@@ -98,7 +98,7 @@ describe.each(['sentinel', 'exporter'])('an ephemeral storage limit for %s', (co
     'needs one for Redis with the emptyDir %j, and both suggest the same',
     async (emptyDir) => {
       const values = { resources, storage: { emptyDir } };
-      const [fix] = /set it to \w+/.exec(String(synth(values).refusal)) ?? ['a refusal by synth'];
+      const [fix] = /set \S+ to \w+/.exec(String(synth(values).refusal)) ?? ['a refusal by synth'];
       expect((await template(values)).refusal).toContain(fix);
     },
   );

@@ -268,3 +268,12 @@ describe('kind', () => {
     expect(() => build(text)).toThrow(message);
   });
 });
+
+test('a file without resources.redis is told which storage limit to set', () => {
+  const text = `name: redis
+storage: { emptyDir: {} }
+resources: { exporter: { ephemeralStorageLimit: 50Mi } }`;
+  expect(problems(text)).toEqual([
+    expect.stringContaining('resources.redis.ephemeralStorageLimit'),
+  ]);
+});

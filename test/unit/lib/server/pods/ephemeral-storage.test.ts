@@ -59,7 +59,7 @@ test.each<RedisProps>([
 ])('the limit that the refusal suggests is accepted, and keeps maxmemory: %j', (given) => {
   const unlimited = { storage: RedisStorage.emptyDir(), ...given };
   const limited = { ...unlimited, resources: { exporter: builtIn('Limit') } };
-  const [, suggested] = /set it to (\w+)/.exec(refusal(() => render(limited))) ?? [];
+  const [, suggested] = /set \S+ to (\w+)/.exec(refusal(() => render(limited))) ?? [];
   const fixed = render(withRedisLimit(limited, suggested));
   expect(fixed.files['redis.conf']).toBe(render(unlimited).files['redis.conf']);
 });
