@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-2f595fb4
+  name: redis-config-3575879a
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -28,7 +28,7 @@ data:
       and no replica catches up  until that pod is back                  none
     master crash                 0.5 to 3 s; 7-13 s if OOM, CPU-starved  those not on every replica
     master force-deleted         0.5 to 3 s; 5-15 s on Calico, Cilium    those, and 0.5 s more on Cilium
-    master hung or unreachable   downAfter + ~3 s: ~7 s, ~13 s with TLS  those, and all it still accepts
+    master hangs, or node fails  downAfter + ~3 s: ~7 s, ~13 s with TLS  those, and all it still accepts
     all pods restart, power cut  until a quorum with the master is up    those not on disk
     This assumes healthy replicas. If no current one can be promoted, Sentinel may promote one that was
     unreachable or frozen, and all that it missed is lost. It also assumes persistence (DURABLE=yes in
@@ -2294,7 +2294,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-2f595fb4
+            name: redis-config-3575879a
           name: config
         - emptyDir:
             medium: Memory
