@@ -9,6 +9,7 @@ export {
 export {
   applyMirror,
   COMPONENT_LABEL,
+  checkLimits,
   checkType,
   checkValue,
   closestMatch,

@@ -3,8 +3,10 @@
 
 import {
   type Buffers,
+  checkLimits,
   type DataFiles,
   DEFAULT_MEMORY_LIMIT,
+  findRefusal,
   formatBytes,
   GIBIBYTE,
   largestRoom,
@@ -30,9 +32,6 @@ const DISK_REQUEST_PROP = 'resources.redis.ephemeralStorageRequest';
 const EMPTY_DIR_SIZE_PROPS = ['storage.emptyDir.sizeLimit', DISK_LIMIT_PROP];
 
 const DEFAULT_ROOM = roomForData(DEFAULT_MEMORY_LIMIT, {});
-
-/** A size with a unit: `512Mi`, `1.5G`. */
-const QUANTITY = /^\d{1,6}(\.\d+)?(k|Ki|[MG]i?)$/;
 
 /** The chart's memory settings, in bytes. */
 interface ChartMemory {
@@ -185,8 +184,14 @@ export function parseDirectiveSize(args: unknown): number | undefined {
   return toBytes(toQuantity(size)) || undefined;
 }
 
-/** Parses a size such as `512Mi`. Returns undefined if it is unset, and NaN if it is malformed. */
+/** Parses a size such as `512Mi`. Returns undefined if it is unset, and NaN if synth refuses it. */
 function toBytes(size: unknown): number | undefined {
   if (size === undefined) return undefined;
-  return QUANTITY.test(String(size)) ? parseBytes(String(size)) : Number.NaN;
+  try {
+    checkLimits('Size', 'size', String(size));
+  } catch (error) {
+    if (!findRefusal(error)) throw error;
+    return Number.NaN;
+  }
+  return parseBytes(String(size));
 }

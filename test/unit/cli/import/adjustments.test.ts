@@ -97,6 +97,8 @@ test.each<[string, number]>([
   ['{}', 192],
   ['{ resourcesPreset: 2xlarge }', 12288],
   ['{ resources: { limits: { memory: 32Mi } } }', 32],
+  ['{ resources: { limits: { memory: 1073741824 } } }', 1024],
+  ['{ resources: { limits: { memory: 1048576Ki } } }', 1024],
   ['{ resources: { requests: { memory: 2Gi } } }', 2048],
   ['{ resourcesPreset: small, configuration: maxmemory 700mb }', 700],
   ['{ persistence: { enabled: false, medium: Memory, sizeLimit: 100Mi } }', 192],
@@ -104,6 +106,12 @@ test.each<[string, number]>([
   const manifests = JSON.stringify(synthesize(imported(`${bitnami}replica: ${replica}`)));
   const read = (name: string) => Number(new RegExp(`n${name} (\\d+)mb`).exec(manifests)?.[1]);
   expect(read('maxmemory') - read('repl-backlog-size')).toBeGreaterThanOrEqual(mebibytes);
+});
+
+test.each(['512', '512m', '512MB'])('a memory limit of %s is refused, and not guessed', (size) => {
+  const found = imported(`${bitnami}replica: { resources: { limits: { memory: ${size} } } }`);
+  expect(valueAt(found.release, 'resources.redis.memoryLimit')).toBe(size);
+  expect(found.refusals).not.toEqual([]);
 });
 
 const LIMITED = '{ limits: { ephemeral-storage: 50Mi } }';
@@ -126,6 +134,8 @@ describe.each([
     '{}',
     'replica: { resourcesPreset: none }',
     'replica: { resources: { limits: { memory: 4Gi } } }',
+    'replica: { resources: { limits: { memory: 1073741824 } } }',
+    'replica: { resources: { requests: { ephemeral-storage: 1Ti } } }',
     'replica: { resources: { requests: { ephemeral-storage: 50Mi } } }',
     'replica: { resources: { requests: { ephemeral-storage: 50Gi } } }',
     'replica: { persistence: { sizeLimit: 100Mi } }',
