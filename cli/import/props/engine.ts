@@ -58,7 +58,7 @@ export function convertEngine(conversion: Conversion, chart: Chart): void {
   };
   const image = parseImage(settings, chart);
   const fullName = [settings.registry?.value, image.repository].filter(Boolean).join('/');
-  if (chart.hasCustomImages) replaceWithOfficialImage(conversion, settings, image);
+  if (chart.hasCustomImages) replaceWithOfficialImage(conversion, settings, image, chart);
   else if (OFFICIAL_IMAGE.test(fullName)) keepOfficialImage(conversion, settings, image);
   else keepOtherImage(conversion, settings, image, fullName);
 }
@@ -94,6 +94,7 @@ function replaceWithOfficialImage(
   conversion: Conversion,
   { registry, repository, tag, digest }: ImageSettings,
   image: Image,
+  chart: Chart,
 ): void {
   const isCustomRepository = repository !== undefined && !BITNAMI_REPOSITORY.test(image.repository);
   const isMirror = registry !== undefined && !DOCKER_HUB.includes(String(registry.value));
@@ -109,7 +110,9 @@ function replaceWithOfficialImage(
   }
   conversion.reportHarmless(digest, 'the release runs the official image');
 
-  const isDefaultImage = !repository && !tag && !digest;
+  // Without a tag, the chart pulls its default version, from any of Bitnami's repositories.
+  const isDefaultRepository = !isCustomRepository && image.family === chart.family;
+  const isDefaultImage = isDefaultRepository && image.tag === undefined && digest === undefined;
   const canUseDefaultEngine = isDefaultImage && conversion.mode.defaultEngineReadsData;
   if (!canUseDefaultEngine) conversion.set(`engine.${image.family}`, image.version, tag);
 }

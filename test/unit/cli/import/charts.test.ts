@@ -165,3 +165,28 @@ test.each([
   expect(collides(true)).toEqual(is);
   expect(collides(false)).toBe(false);
 });
+
+describe("Bitnami's own repository without a tag", () => {
+  const engineOf = (chart: string, repository?: string) =>
+    imported(JSON.stringify({ image: { repository } }), { chart }).release.engine;
+
+  describe.each(['bitnami', 'bitnamilegacy', 'bitnamisecure'])('%s', (owner) => {
+    test.each([
+      ['bitnami/redis@12.0.0', 'redis'],
+      ['bitnami/redis@19.5.5', 'redis'],
+      ['bitnami/redis@23.0.1', 'redis'],
+      ['bitnami/redis-cluster@11.0.0', 'redis-cluster'],
+      ['bitnami/valkey@3.0.0', 'valkey'],
+    ])('selects the same engine as no image in %s', (chart, name) => {
+      expect(engineOf(chart, `${owner}/${name}`)).toEqual(engineOf(chart));
+    });
+
+    test("stays Valkey if it is Valkey's, in the Redis chart", () => {
+      expect(engineOf('bitnami/redis@19.5.5', `${owner}/valkey`)).toHaveProperty('valkey');
+    });
+
+    test('keeps a version that follows its name', () => {
+      expect(engineOf('bitnami/redis@19.5.5', `${owner}/redis:8.6.2`)).toEqual({ redis: '8.6.2' });
+    });
+  });
+});
