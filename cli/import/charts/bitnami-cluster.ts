@@ -118,8 +118,6 @@ export const BITNAMI_REDIS_CLUSTER: Chart = {
     ...range,
     name: 'cluster',
     boilerplate: BOILERPLATE,
-    hasHeadlessService: true,
-    // The chart numbers all pods in one series. A release has the shard S and its member M.
-    renamedSuffixes: { '-N': '-shardS-M' },
+    hosts: { '': 'discovery', '-headless': 'headless', '-N': 'shardMember' },
   }),
 };

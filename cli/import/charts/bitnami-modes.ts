@@ -3,7 +3,7 @@
 
 import { isEmpty, isOn, type Tree, valueAt } from '../tree';
 import { BOILERPLATE, POD, WORKLOAD } from './bitnami-keys';
-import type { Mode, VersionRange } from './chart';
+import type { Hosts, Mode, VersionRange } from './chart';
 import * as common from './common';
 import {
   dangerous,
@@ -56,10 +56,11 @@ export const REDIS_BEFORE_14: Dialect = {
   replicasSuffix: '-slave',
 };
 
+export const VALKEY_BEFORE_2: Dialect = { ...REDIS, masterCountKeys: 'count replicaCount' };
+
 export const VALKEY: Dialect = {
-  ...REDIS,
+  ...VALKEY_BEFORE_2,
   master: 'primary',
-  masterCountKeys: 'count replicaCount',
   masterSuffix: '-primary',
 };
 
@@ -103,7 +104,7 @@ function isReplicationOff(values: Tree): boolean {
 
 /** With Sentinel, the replicas' section configures all pods. */
 function sentinelMode(range: VersionRange, dialect: Dialect): Mode {
-  const { master, replica, replicaCountKey, configKey } = dialect;
+  const { master, replica, replicaCountKey, configKey, masterSuffix } = dialect;
   const unreadWithSentinel = harmless(
     `with Sentinel, the chart reads this under sentinel or ${replica}`,
   );
@@ -132,8 +133,13 @@ function sentinelMode(range: VersionRange, dialect: Dialect): Mode {
       [`${replica}.persistence.size`]: '8Gi',
       'sentinel.persistentVolumeClaimRetentionPolicy.enabled': false,
     },
-    hasHeadlessService: true,
-    renamedSuffixes: { '-node-N': '-N', [dialect.masterSuffix]: '-master' },
+    masterSuffix,
+    hosts: {
+      '': 'discovery',
+      '-headless': 'headless',
+      '-node-N': 'member',
+      [masterSuffix]: 'optionalMaster',
+    },
   };
 }
 
@@ -167,24 +173,23 @@ function modeWithoutSentinel(range: VersionRange, dialect: Dialect, values: Tree
       podAntiAffinityPreset: 'soft',
     },
     defaults: defaultsWithoutSentinel(range, dialect),
-    hasHeadlessService: true,
+    masterSuffix,
   };
-  const renamedSuffixes = { [`-${master}-N`]: '-N', [masterSuffix]: '-master' };
+  const podHosts: Hosts = { '-headless': 'anyServer', [`${masterSuffix}-0`]: 'masterPod' };
   const reason = 'the chart does not run these pods';
   if (isStandalone)
     return {
       ...shared,
       name: 'standalone',
       keys: ignoreSections(keys, `sentinel auth.sentinel ${replica} ${replicaCountKey}`, reason),
-      masterSuffix,
-      renamedSuffixes,
+      hosts: { [masterSuffix]: 'master', ...podHosts },
     };
   return {
     ...shared,
     name: 'replication',
     roleSections: { master, replica },
     keys: ignoreSections(keys, 'sentinel auth.sentinel', reason),
-    renamedSuffixes: { ...renamedSuffixes, [replicasSuffix]: '-replicas' },
+    hosts: { [masterSuffix]: 'master', [replicasSuffix]: 'reads', ...podHosts },
   };
 }
 

@@ -1,7 +1,7 @@
 // Bitnami's Redis and Valkey charts: their versions, and the defaults of each.
 
 import { KEYS_BEFORE_14, KEYS_SINCE_14 } from './bitnami-keys';
-import { REDIS, REDIS_BEFORE_14, selectMode, VALKEY } from './bitnami-modes';
+import { REDIS, REDIS_BEFORE_14, selectMode, VALKEY, VALKEY_BEFORE_2 } from './bitnami-modes';
 import type { Chart } from './chart';
 import { harmless, type Keys } from './rule';
 
@@ -60,7 +60,13 @@ export const BITNAMI_REDIS: Chart = {
   },
 };
 
-/** The Valkey chart says "primary" where the Redis chart says "master". */
+const VALKEY_KEYS: Keys = { ...KEYS_SINCE_14, 'global.valkey.password': 'password' };
+const VALKEY_DEFAULTS = {
+  ...DEFAULTS_SINCE_19,
+  'auth.existingSecretPasswordKey': 'valkey-password',
+};
+
+/** Since version 2, the Valkey chart says "primary" where the Redis chart says "master". */
 function renameMasterToPrimary(keys: Keys): Keys {
   const rename = (key: string) => key.replace('Master', 'Primary').replace('master', 'primary');
   return Object.fromEntries(Object.entries(keys).map(([key, rule]) => [rename(key), rule]));
@@ -77,19 +83,19 @@ export const BITNAMI_VALKEY: Chart = {
   hasScrapeAnnotations: true,
   ranges: [
     {
-      since: '0',
+      since: '2',
       keys: {
-        ...KEYS_SINCE_14,
+        ...VALKEY_KEYS,
         ...renameMasterToPrimary(KEYS_SINCE_14),
-        'global.valkey.password': 'password',
         'sentinel.masterSet': harmless('the chart reads sentinel.primarySet'),
       },
-      defaults: {
-        ...DEFAULTS_SINCE_19,
-        'sentinel.primarySet': 'myprimary',
-        'auth.existingSecretPasswordKey': 'valkey-password',
-      },
+      defaults: { ...VALKEY_DEFAULTS, 'sentinel.primarySet': 'myprimary' },
     },
+    { since: '0', keys: VALKEY_KEYS, defaults: VALKEY_DEFAULTS },
   ],
-  selectMode: (range, values) => selectMode(range, VALKEY, values),
+  selectMode(range, values) {
+    const isBefore2 = range.since === '0';
+    const dialect = isBefore2 ? VALKEY_BEFORE_2 : VALKEY;
+    return selectMode(range, dialect, values);
+  },
 };

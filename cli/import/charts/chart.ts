@@ -53,14 +53,37 @@ export interface VersionRange {
   readonly defaultEngineReadsData?: boolean;
 }
 
+/** What clients use one of a chart's hosts for. */
+export type HostRole =
+  /** A Service for writes. */
+  | 'master'
+  /** A Service for writes that exists only if the values ask for it. */
+  | 'optionalMaster'
+  /** The pod that is always the master. Its host is in the domain of the headless Service. */
+  | 'masterPod'
+  /** A Service for reads. */
+  | 'reads'
+  /** Without Sentinel, `<name>` or `<name>-headless`, if it leads to every server of the chart. */
+  | 'anyServer'
+  /** With Sentinel or shards, a Service that leads to any pod. Writers only ask it for a master. */
+  | 'discovery'
+  /** With Sentinel or shards, the headless Service. */
+  | 'headless'
+  /** Each pod with Sentinel, or its own Service. */
+  | 'member'
+  /** Each pod of a cluster. */
+  | 'shardMember';
+
+export type Hosts = { readonly [suffix: string]: HostRole };
+
 /** What a chart reads and creates in one of its modes. */
 export interface Mode extends VersionRange {
   readonly name: 'standalone' | 'replication' | 'Sentinel' | 'cluster';
   /**
-   * The names that change for clients, as a map from the chart's suffix to the release's. With
-   * `{ '-haproxy': '-master' }`, redis-haproxy becomes redis-master. `N` stands for a pod's number.
+   * The hosts that clients use, by their suffix: `-haproxy` stands for redis-haproxy, the empty
+   * suffix for redis, and `N` for a pod's number.
    */
-  readonly renamedSuffixes: { readonly [suffix: string]: string };
+  readonly hosts: Hosts;
   /**
    * Defaults of the chart that import ignores if the values repeat them. Such values are rarely a
    * choice: users copy the chart's values.yaml, and Helm stores a subchart's defaults together with
@@ -68,15 +91,10 @@ export interface Mode extends VersionRange {
    * matches `containerSecurityContext.runAsUser`.
    */
   readonly boilerplate?: Tree;
-  /**
-   * In standalone mode, the suffix of the server's Service, such as `-primary`; undefined if it has
-   * none.
-   */
+  /** The suffix of the Service for writes, such as `-primary`, if a release may keep that name. */
   readonly masterSuffix?: string;
   /** The sections for the master's pod and for the replicas' pods, if the chart reads both. */
   readonly roleSections?: { readonly master: string; readonly replica: string };
-  /** Whether the chart has the Service `<name>-headless`, which some clients use as their host. */
-  readonly hasHeadlessService?: boolean;
   /** Whether the chart's StatefulSet has no suffix, and so has the same name as a release's. */
   readonly hasSameStatefulSetName?: boolean;
 }

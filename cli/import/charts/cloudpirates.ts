@@ -1,7 +1,7 @@
 // The Redis and Valkey charts of CloudPirates, which have almost the same keys.
 
 import { isOn, type Tree, valueAt } from '../tree';
-import type { Chart, Mode, VersionRange } from './chart';
+import type { Chart, Hosts, Mode, VersionRange } from './chart';
 import * as common from './common';
 import { METRICS, MONITOR_LABELS } from './metrics';
 import {
@@ -120,26 +120,32 @@ const BOILERPLATE = {
   failoverTimeout: 15000,
 };
 
+const STANDALONE_HOSTS: Hosts = { '': 'anyServer', '-headless': 'anyServer' };
+const SENTINEL_HOSTS: Hosts = {
+  '': 'discovery',
+  '-headless': 'headless',
+  '-sentinel': 'discovery',
+  '-master': 'optionalMaster',
+};
+
 /** The chart runs a single server unless `architecture` asks for replicas. */
 function selectMode(range: VersionRange, values: Tree): Mode {
-  const shared = {
-    ...range,
-    boilerplate: BOILERPLATE,
-    hasHeadlessService: true,
-    hasSameStatefulSetName: true,
-  };
+  const shared = { ...range, boilerplate: BOILERPLATE, hasSameStatefulSetName: true };
   if (values.architecture !== 'replication') {
     const keys = keysWithoutSentinel(range, 'sentinel auth.sentinel replicaCount');
-    return { ...shared, name: 'standalone', keys, renamedSuffixes: {} };
+    return { ...shared, name: 'standalone', keys, hosts: STANDALONE_HOSTS };
   }
   if (isOn(valueAt(values, 'sentinel.enabled')))
-    return { ...shared, name: 'Sentinel', renamedSuffixes: { '-sentinel': '' } };
+    return { ...shared, name: 'Sentinel', hosts: SENTINEL_HOSTS };
   // The chart's clients do not know Sentinel, so they need the proxy to find the master.
   const keys = {
     ...keysWithoutSentinel(range, 'sentinel auth.sentinel'),
     'implied.proxy': common.PROXY,
   };
-  return { ...shared, name: 'replication', keys, renamedSuffixes: {} };
+  // The oldest range of each chart predates the Service <name>-master.
+  const masterService: Hosts = range.since === '0' ? {} : { '-master': 'master' };
+  const hosts: Hosts = { ...masterService, ...STANDALONE_HOSTS, '-0': 'masterPod' };
+  return { ...shared, name: 'replication', keys, hosts };
 }
 
 /**
@@ -161,8 +167,25 @@ export const CLOUDPIRATES_REDIS: Chart = {
   family: 'redis',
   secretKey: 'redis-password',
   policy: { admitsNamespace: true },
-  ranges: [{ since: '0', keys: KEYS, defaults: DEFAULTS }],
+  ranges: [
+    { since: '0.11', keys: KEYS, defaults: DEFAULTS },
+    { since: '0', keys: KEYS, defaults: DEFAULTS },
+  ],
   selectMode,
+};
+
+const VALKEY_KEYS: Keys = {
+  ...KEYS,
+  'config.maxMemory': directive('maxmemory'),
+  'config.maxMemoryPolicy': directive('maxmemory-policy'),
+  'config.save': directive('save'),
+};
+
+const VALKEY_DEFAULTS = {
+  ...DEFAULTS,
+  'auth.existingSecretPasswordKey': 'password',
+  'config.maxMemoryPolicy': 'allkeys-lru',
+  'config.save': '900 1 300 10 60 10000',
 };
 
 export const CLOUDPIRATES_VALKEY: Chart = {
@@ -172,21 +195,8 @@ export const CLOUDPIRATES_VALKEY: Chart = {
   family: 'valkey',
   secretKey: 'password',
   ranges: [
-    {
-      since: '0',
-      keys: {
-        ...KEYS,
-        'config.maxMemory': directive('maxmemory'),
-        'config.maxMemoryPolicy': directive('maxmemory-policy'),
-        'config.save': directive('save'),
-      },
-      defaults: {
-        ...DEFAULTS,
-        'auth.existingSecretPasswordKey': 'password',
-        'config.maxMemoryPolicy': 'allkeys-lru',
-        'config.save': '900 1 300 10 60 10000',
-      },
-    },
+    { since: '0.9', keys: VALKEY_KEYS, defaults: VALKEY_DEFAULTS },
+    { since: '0', keys: VALKEY_KEYS, defaults: VALKEY_DEFAULTS },
   ],
   selectMode(range, values) {
     if (valueAt(values, 'config.maxMemory')) return selectMode(range, values);

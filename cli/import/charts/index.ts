@@ -5,7 +5,7 @@ import { CLOUDPIRATES_REDIS, CLOUDPIRATES_VALKEY } from './cloudpirates';
 import { REDIS_HA } from './redis-ha';
 import { VALKEY } from './valkey';
 
-export type { Chart, Mode, PolicyTraits, VersionRange } from './chart';
+export type { Chart, HostRole, Mode, PolicyTraits, VersionRange } from './chart';
 export type { Copied, Dangerous, InputName, Keys, Rule } from './rule';
 export { isHarmless } from './rule';
 export { BITNAMI_REDIS_CLUSTER };

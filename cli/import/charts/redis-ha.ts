@@ -1,7 +1,7 @@
 // The redis-ha chart of DandyDeveloper, formerly stable/redis-ha. It always runs Sentinel.
 
 import { valueAt } from '../tree';
-import type { Chart } from './chart';
+import type { Chart, Hosts } from './chart';
 import * as common from './common';
 import { ALERTS, ENDPOINT, MONITOR, MONITOR_LABELS } from './metrics';
 import {
@@ -196,6 +196,13 @@ const BOILERPLATE = {
   'preStop.exec.command': ['/bin/sh', '/readonly-config/trigger-failover-if-master.sh'],
 };
 
+const HOSTS: Hosts = { '': 'discovery', '-announce-N': 'member', '-haproxy': 'optionalMaster' };
+const HOSTS_BEFORE_3: Hosts = {
+  '-master-svc': 'master',
+  '-slave-svc': 'reads',
+  '-sentinel': 'discovery',
+};
+
 export const REDIS_HA: Chart = {
   name: 'redis-ha',
   helmName: 'redis-ha',
@@ -212,7 +219,7 @@ export const REDIS_HA: Chart = {
     const keys = valueAt(values, 'redis.customConfig')
       ? { ...range.keys, 'redis.config': harmless('redis.customConfig replaces it') }
       : range.keys;
-    const renamedSuffixes = { '-announce-N': '-N', '-haproxy': '-master' };
-    return { ...range, name: 'Sentinel', boilerplate: BOILERPLATE, keys, renamedSuffixes };
+    const hosts = range.since === '0' ? HOSTS_BEFORE_3 : HOSTS;
+    return { ...range, name: 'Sentinel', boilerplate: BOILERPLATE, keys, hosts };
   },
 };

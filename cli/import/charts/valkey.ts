@@ -1,7 +1,7 @@
 // The official Valkey chart, valkey-io/valkey-helm. Its UPGRADE.md lists what 1.0 renamed.
 
 import { isEmpty, isOn, isTree, type Tree, valueAt } from '../tree';
-import type { Chart, Mode, VersionRange } from './chart';
+import type { Chart, Hosts, Mode, VersionRange } from './chart';
 import * as common from './common';
 import { EXPORTER, METRICS, MONITOR_LABELS } from './metrics';
 import {
@@ -171,7 +171,7 @@ function selectMode(range: VersionRange, values: Tree): Mode {
   // Before 1.0, Sentinel's section is `replica.sentinel` or `sentinel`. The first one wins.
   if (isBefore1(range) && isEnabled(values, 'replica.sentinel'))
     return sentinelMode(ignoreUnread(replicated, 'sentinel'), 'replica.sentinel', values);
-  if (!isEnabled(values, 'sentinel')) return replicationMode(replicated);
+  if (!isEnabled(values, 'sentinel')) return replicationMode(replicated, values);
   if (isBefore1(range))
     return sentinelMode(ignoreUnread(replicated, 'replica.sentinel'), 'sentinel', values);
   return sentinelMode(replicated, 'sentinel', values);
@@ -230,7 +230,7 @@ function standaloneMode(range: VersionRange): Mode {
       ...common.serviceKeys('service', 'master'),
     },
     defaults: { ...range.defaults, 'dataStorage.enabled': false, 'persistence.enabled': false },
-    renamedSuffixes: {},
+    hosts: { '': 'anyServer' },
   };
 }
 
@@ -248,17 +248,18 @@ function sentinelMode(range: VersionRange, section: string, values: Tree): Mode 
       // this key is set, so `true` stands in for the password.
       [`${section}.password`]: true,
     },
-    hasHeadlessService: true,
-    renamedSuffixes: {
-      '-sentinel': '',
-      '-haproxy': '-master',
-      '-read': isEnabled(values, 'haproxy') ? '-replicas' : '',
+    hosts: {
+      '': 'discovery',
+      '-headless': 'headless',
+      ...unlessDisabled(values, `${section}.service`, { '-sentinel': 'discovery' }),
+      '-haproxy': 'optionalMaster',
+      ...unlessDisabled(values, 'replica.service', { '-read': 'reads' }),
     },
   };
 }
 
 /** The chart's clients do not know Sentinel, so they need the proxy to find the master. */
-function replicationMode(range: VersionRange): Mode {
+function replicationMode(range: VersionRange, values: Tree): Mode {
   return {
     ...range,
     name: 'replication',
@@ -272,10 +273,18 @@ function replicationMode(range: VersionRange): Mode {
       ),
     },
     defaults: { ...range.defaults, 'implied.proxy': true },
-    hasHeadlessService: true,
-    // An empty suffix is the bare name: clients of `valkey` must now use `valkey-master`.
-    renamedSuffixes: { '': '-master', '-read': '-replicas' },
+    hosts: {
+      '': 'master',
+      ...unlessDisabled(values, 'replica.service', { '-read': 'reads' }),
+      '-headless': 'anyServer',
+      '-0': 'masterPod',
+    },
   };
+}
+
+/** The host of a Service that is on by default; none if the values turn its section off. */
+function unlessDisabled(values: Tree, section: string, host: Hosts): Hosts {
+  return isOn(valueAt(values, `${section}.enabled`) ?? true) ? host : {};
 }
 
 export const VALKEY: Chart = {

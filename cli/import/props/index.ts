@@ -5,6 +5,7 @@ import { convertAuth } from './auth';
 import { convertDirectives, readDirectives } from './directives';
 import { convertEngine } from './engine';
 import { convertExporter } from './exporter';
+import { convertHosts } from './hosts';
 import { removePublicRegistry, warnAboutMirrors } from './mirrors';
 import { convertNames, type NameOptions } from './names';
 import { convertNetwork } from './network';
@@ -26,6 +27,7 @@ export function convertProps(conversion: Conversion, chart: Chart, names: NameOp
   convertEngine(conversion, chart);
   if (chart.hasCustomImages) removePublicRegistry(conversion, names.adopt);
   convertPods(conversion);
+  convertHosts(conversion, oldName, names);
   convertExporter(conversion);
   convertPlacement(conversion);
   convertTls(conversion, oldName);

@@ -1,0 +1,87 @@
+// Finds the release's host for each host of the chart, and tells the user which ones change.
+
+import { printable } from '../../text';
+import type { HostRole } from '../charts';
+import type { Conversion } from '../conversion';
+import type { NameOptions } from './names';
+
+/**
+ * Keeps the name of the Service for writes where a release can, and lists what clients must change.
+ * The release's Services depend on its members and its proxy, so those props must be final.
+ *
+ * @param oldName the prefix of the chart's object names
+ */
+export function convertHosts(conversion: Conversion, oldName: string, options: NameOptions): void {
+  const { keepNames, adopt } = options;
+  if (keepNames) keepMasterServiceName(conversion, oldName, adopt);
+  const renames = listRenamedHosts(conversion, oldName, keepNames);
+
+  const masterName = conversion.get('masterName');
+  if (!keepNames && masterName !== undefined) {
+    renames.push(`master name ${masterName} -> ${conversion.get('name')}`);
+    conversion.removeUnusedProp(
+      'masterName',
+      'with new names, the master name is the release name',
+    );
+  }
+  if (renames.length > 0)
+    conversion.steps.push(printable(`Update clients that use these names: ${renames.join(', ')}.`));
+}
+
+/** A standalone server and an adopted proxy keep a name such as valkey-primary. */
+function keepMasterServiceName(conversion: Conversion, oldName: string, adopt: boolean): void {
+  const { name: modeName, masterSuffix = '-master' } = conversion.mode;
+  const keepsName = modeName === 'standalone' || (adopt && hasProxy(conversion));
+  if (keepsName && masterSuffix !== '-master')
+    conversion.set('services.master.name', oldName + masterSuffix);
+}
+
+/** The hosts that change, each as `old -> new`. */
+function listRenamedHosts(conversion: Conversion, oldName: string, keepNames: boolean): string[] {
+  const renames: string[] = [];
+  for (const [suffix, role] of Object.entries(conversion.mode.hosts)) {
+    // The key that creates this Service in the chart also turns on the release's proxy.
+    if (role === 'optionalMaster' && !hasProxy(conversion)) continue;
+    // The release has a Service of the same name, which also leads to any server.
+    if (role === 'anyServer' && keepNames) continue;
+    const oldHost =
+      role === 'masterPod' ? `${oldName}${suffix}.${oldName}-headless` : oldName + suffix;
+    const newHost = findNewHost(conversion, role);
+    if (newHost !== oldHost) renames.push(`${oldHost} -> ${newHost}`);
+  }
+  return renames;
+}
+
+function findNewHost(conversion: Conversion, role: HostRole): string {
+  const name = String(conversion.get('name'));
+  switch (role) {
+    // The clients of `anyServer` may be writers. The master serves readers too.
+    case 'anyServer':
+    case 'master':
+    case 'masterPod':
+    case 'optionalMaster':
+      return findMasterHost(conversion, name);
+    case 'reads':
+      return hasProxy(conversion) ? `${name}-replicas` : name;
+    case 'discovery':
+      return name;
+    case 'headless':
+      return `${name}-headless`;
+    case 'member':
+      return `${name}-N`;
+    // The chart numbers all pods in one series. A release has the shard S and its member M.
+    case 'shardMember':
+      return `${name}-shardS-M`;
+  }
+}
+
+/** With several members, only the proxy has a Service that never leads to a replica. */
+function findMasterHost(conversion: Conversion, name: string): string {
+  const host = String(conversion.get('services.master.name') ?? `${name}-master`);
+  const hasMasterService = hasProxy(conversion) || conversion.get('members') === 1;
+  return hasMasterService ? host : `${host} (needs proxy: {})`;
+}
+
+function hasProxy(conversion: Conversion): boolean {
+  return conversion.get('proxy') !== undefined;
+}
