@@ -42,21 +42,15 @@ export function parseMillicores(text: string): number {
   return Math.round(toBaseUnit(text, CPU_UNITS));
 }
 
-/** Formats a size as a Kubernetes quantity. */
+/**
+ * Formats a size as a Kubernetes quantity. A `Size` is rounded up to whole kibibytes, because the
+ * API server warns of a fraction of a byte, and stores another value in its place.
+ */
 export function sizeText(given: Size | string): string {
   if (typeof given === 'string') return given;
-  const kibibytes = given.toKibibytes({ rounding: SizeRoundingBehavior.NONE });
-  if (!Number.isInteger(kibibytes)) return shortestText(kibibytes * 1024);
+  const kibibytes = Math.ceil(given.toKibibytes({ rounding: SizeRoundingBehavior.NONE }));
   const isWholeMebibytes = kibibytes % 1024 === 0;
   return isWholeMebibytes ? formatBytes(kibibytes * 1024) : `${kibibytes}Ki`;
-}
-
-/** A `Size` does not tell its unit, but the shortest text has it: `1.2Gi`, not `1228.8Mi`. */
-function shortestText(bytes: number): string {
-  const units = ['Ki', 'Mi', 'Gi', 'Ti', 'Pi'] as const;
-  const texts = units.map((unit) => `${bytes / SIZE_UNITS[unit]}${unit}`);
-  const [shortest] = texts.sort((one, other) => one.length - other.length);
-  return shortest;
 }
 
 /** Converts a size, or any quantity as text, to the type that the Kubernetes schema expects. */

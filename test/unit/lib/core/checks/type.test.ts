@@ -148,11 +148,14 @@ test('a Size of cdk8s is written as Kubernetes has it', () => {
 });
 
 test.each([
-  ['1.2Gi', Size.gibibytes(1.2)],
-  ['1500.3Mi', Size.mebibytes(1500.3)],
-  ['0.1Ti', Size.tebibytes(0.1)],
-  ['1500000.5Ki', Size.kibibytes(1_500_000.5)],
-])('a Size of %s works like that text, without "cannot be converted"', (text, size) => {
+  ['1258292Ki', Size.gibibytes(1.2)],
+  ['1536308Ki', Size.mebibytes(1500.3)],
+  ['107374183Ki', Size.tebibytes(0.1)],
+  ['1500001Ki', Size.kibibytes(1_500_000.5)],
+  // The API server stored 7549747.199999999Ki as 7730941132800m, which diff took for more.
+  ['7549748Ki', Size.gibibytes(6 * 1.2)],
+  ['2Gi', Size.kibibytes(2 * 1024 * 1024 - 0.5)],
+])('a Size is rounded up to %s, without "cannot be converted"', (text, size) => {
   const withSize = (given: Size | string) => [
     render({ resources: { redis: { memoryLimit: given } } }).statefulSet,
     render({ storage: RedisStorage.persistentVolumeClaim({ size: given }) }).statefulSet,
