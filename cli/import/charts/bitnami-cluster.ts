@@ -101,7 +101,7 @@ export const BITNAMI_REDIS_CLUSTER: Chart = {
   publisher: /bitnami/i,
   family: 'redis',
   secretKey: 'redis-password',
-  hasCustomImages: true,
+  hasBitnamiImages: true,
   hasScrapeAnnotations: true,
   ranges: [
     {

@@ -149,6 +149,7 @@ function modeWithoutSentinel(range: VersionRange, dialect: Dialect, values: Tree
   const isStandalone = isReplicationOff(values) || String(valueAt(values, replicaCountKey)) === '0';
   const keys: Keys = {
     'global.storageClass': 'storageClass',
+    // The master's section comes before the replicas', so that its values win: see props/roles.ts.
     ...underKey(master, {
       'service.enabled': isStandalone
         ? harmless('one server always has this Service')

@@ -32,7 +32,7 @@ export const BITNAMI_REDIS: Chart = {
   family: 'redis',
   secretKey: 'redis-password',
   isAdoptable: true,
-  hasCustomImages: true,
+  hasBitnamiImages: true,
   hasScrapeAnnotations: true,
   ranges: [
     // Since version 23, the default image is Redis 8.2 or later, whose data Valkey cannot read.
@@ -79,7 +79,7 @@ export const BITNAMI_VALKEY: Chart = {
   family: 'valkey',
   secretKey: 'valkey-password',
   isAdoptable: true,
-  hasCustomImages: true,
+  hasBitnamiImages: true,
   hasScrapeAnnotations: true,
   ranges: [
     {

@@ -19,8 +19,8 @@ export interface Chart {
   readonly secretSuffix?: string;
   /** The password's key in that Secret. */
   readonly secretKey: string;
-  /** Whether the chart has its own images, which work only with its scripts. */
-  readonly hasCustomImages?: boolean;
+  /** Whether the chart runs Bitnami's images, which work only with its scripts. */
+  readonly hasBitnamiImages?: boolean;
   /** Whether its pods get the annotation `prometheus.io/scrape` by default, with an exporter. */
   readonly hasScrapeAnnotations?: boolean;
   /** Whether our Helm chart can take its place, and its data, with `adopt`. */

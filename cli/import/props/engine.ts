@@ -58,7 +58,7 @@ export function convertEngine(conversion: Conversion, chart: Chart): void {
   };
   const image = parseImage(settings, chart);
   const fullName = [settings.registry?.value, image.repository].filter(Boolean).join('/');
-  if (chart.hasCustomImages) replaceWithOfficialImage(conversion, settings, image, chart);
+  if (chart.hasBitnamiImages) replaceWithOfficialImage(conversion, settings, image, chart);
   else if (OFFICIAL_IMAGE.test(fullName)) keepOfficialImage(conversion, settings, image);
   else keepOtherImage(conversion, settings, image, fullName);
 }

@@ -9,6 +9,12 @@ import type { Chart } from '../charts';
 import type { Conversion } from '../conversion';
 import { isOn, isTree, merge, nest, type Path, type Tree, toPath, valueAt } from '../tree';
 import { DOCKER_HUB } from './engine';
+import {
+  FROM_DOCKER_HUB,
+  findGlobalRegistry,
+  GLOBAL_REGISTRY_KEY,
+  isPublicRegistry,
+} from './public-registry';
 
 /** An image in a chart's values. */
 interface ChartImage {
@@ -59,52 +65,37 @@ const UPSTREAM_NAME = /(\/(library|valkey|bitnami\w*|oliver006|alpine|koalaman))
 /** A name without a host, such as `redis:8.2` or `bitnami/redis`. */
 const NAME_WITHOUT_HOST = /^[^/]*$|^(?!localhost\/)[\w-]+\//;
 
-const GLOBAL_KEY = 'global.imageRegistry';
 /** CloudPirates' Redis chart does not apply the global registry to this image. */
 const KEY_WITHOUT_GLOBAL = 'sentinel.masterService.image';
 
-/** Bitnami published its own images there. The official ones are not under the same names. */
-const PUBLIC_REGISTRY = /^public\.ecr\.aws(\/bitnami)?\/?$/;
-const NO_MIRROR = 'public.ecr.aws is not a mirror';
-const FROM_DOCKER_HUB =
-  `${NO_MIRROR}, so the release's default images come from Docker Hub. If your nodes ` +
-  `cannot reach it, set imageRegistry: see ${guide('use-your-own-registry')}.`;
-
-/** Gives a release the default images, if Bitnami's came from the public registry. */
-export function removePublicRegistry(conversion: Conversion, adopt: boolean): void {
-  if (!PUBLIC_REGISTRY.test(String(conversion.get('imageRegistry')))) return;
-  conversion.removeUnusedProp('imageRegistry', NO_MIRROR);
-  // Our Helm chart would otherwise fall back to the global registry, which a parent chart keeps.
-  if (adopt && findGlobalRegistry(conversion) !== undefined)
-    conversion.set('imageRegistry', DOCKER_HUB[0]);
-}
-
 /** Adds a step for each mirror that an image of the chart has, and its replacement does not. */
-export function warnAboutMirrors(conversion: Conversion, { hasCustomImages }: Chart): void {
+export function warnAboutMirrors(conversion: Conversion, chart: Chart): void {
   const values = merge(...conversion.settings.map(({ key, value }) => nest(toPath(key), value)));
-  const globalRegistry = findGlobalRegistry(conversion);
-  const isPublic = (registry: unknown) => hasCustomImages && PUBLIC_REGISTRY.test(String(registry));
-  const losses: { key: string; text: string }[] = [];
-  if (isPublic(globalRegistry)) losses.push({ key: GLOBAL_KEY, text: FROM_DOCKER_HUB });
+  const warnings: { key: string; text: string }[] = [];
+  // The global registry also applies to the images that the values do not mention.
+  if (isPublicRegistry(chart, findGlobalRegistry(conversion)))
+    warnings.push({ key: GLOBAL_REGISTRY_KEY, text: FROM_DOCKER_HUB });
   for (const image of listImages(values)) {
-    const mirror = findMirror(resolveName(image, globalRegistry));
-    const replacement = findReplacement(conversion, image);
-    if (mirror === undefined || replacement === undefined) continue;
-    if (isPublic(mirror)) {
-      const usesDockerHub = isPulledFrom(conversion, replacement, DOCKER_HUB[0]);
-      if (usesDockerHub) losses.push({ key: image.key, text: FROM_DOCKER_HUB });
-    } else if (!isPulledFrom(conversion, replacement, mirror)) {
-      losses.push({ key: image.key, text: describeLoss(replacement, mirror) });
-    }
+    const text = findWarning(conversion, chart, image);
+    if (text !== undefined) warnings.push({ key: image.key, text });
   }
-  for (const [text, group] of groupBy(losses, (loss) => loss.text)) {
+  for (const [text, group] of groupBy(warnings, (warning) => warning.text)) {
     const keys = group.map(({ key }) => key).join(', ');
     conversion.steps.push(printable(`${keys}: ${text}`));
   }
 }
 
-function findGlobalRegistry({ settings }: Conversion): unknown {
-  return settings.find(({ key }) => key === GLOBAL_KEY)?.value;
+/** Undefined if the release needs no registry for this image that the chart did not need. */
+function findWarning(conversion: Conversion, chart: Chart, image: ChartImage): string | undefined {
+  const mirror = findMirror(resolveName(image, findGlobalRegistry(conversion)));
+  const replacement = findReplacement(conversion, image);
+  if (mirror === undefined || replacement === undefined) return undefined;
+  if (isPublicRegistry(chart, mirror)) {
+    const usesDockerHub = isPulledFrom(conversion, replacement, DOCKER_HUB[0]);
+    return usesDockerHub ? FROM_DOCKER_HUB : undefined;
+  }
+  const keepsMirror = isPulledFrom(conversion, replacement, mirror);
+  return keepsMirror ? undefined : describeLoss(replacement, mirror);
 }
 
 /** Leaves out the sections that have `enabled: false`. */

@@ -6,10 +6,13 @@ import type { Setting } from '../settings';
 import { isInSection, type Path, valueAt } from '../tree';
 
 /**
- * The master's key, if that has set an entry of a map to another value than this setting of the
- * replicas would. The master's keys come first in a chart's table.
+ * Checks one entry of a replicas' map against the master's. For example, if `master.podLabels` has
+ * `tier: gold` and `replica.podLabels` has `tier: silver`, it returns `master.podLabels`.
+ *
+ * @param entry where the entry goes in the release, such as `['pod', 'labels', 'tier']`
+ * @returns undefined if the setting is not the replicas', or the master has no other value
  */
-export function findConflictingKey(
+export function findConflictingMasterKey(
   conversion: Conversion,
   { key }: Setting,
   entry: Path,
@@ -17,6 +20,8 @@ export function findConflictingKey(
 ): string | undefined {
   const { roleSections } = conversion.mode;
   if (roleSections === undefined || !isInSection(key, roleSections.replica)) return undefined;
+  // Settings are copied in the order of the chart's table, where the master's section precedes the
+  // replicas'. So if the release already has this entry, it came from the master.
   const masterValue = conversion.get(entry);
   if (masterValue === undefined || masterValue === value) return undefined;
   return key.replace(roleSections.replica, roleSections.master);

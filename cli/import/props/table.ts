@@ -7,7 +7,7 @@ import type { Conversion } from '../conversion';
 import type { Setting } from '../settings';
 import { isEmpty, isOn, isTree, type Tree, toList, toPath, valueAt } from '../tree';
 import { toDuration, toEnumName, toNumber, toText } from './notation';
-import { findConflictingKey, reportUnsharedSelectors } from './roles';
+import { findConflictingMasterKey, reportUnsharedSelectors } from './roles';
 
 /** A setting whose value is copied to a prop. */
 interface CopiedSetting extends Setting {
@@ -186,7 +186,7 @@ function copyMap(conversion: Conversion, setting: Setting, prop: string, map: Tr
     }
     const path = [...toPath(prop), name];
     const subject = { ...setting, part: name };
-    const masterKey = findConflictingKey(conversion, setting, path, toText(value));
+    const masterKey = findConflictingMasterKey(conversion, setting, path, toText(value));
     if (masterKey !== undefined) {
       conversion.reportDangerous(subject, `all members get the value of ${masterKey}`);
       continue;
