@@ -78,7 +78,7 @@ where a side is a descriptor together with its state.
   {{- $line := regexFind `^\d+\.\d+` $engine.version }}
   {{- $id := print $engine.family "-" $line }}
   {{- $_ := set $lines $side (dict
-    "id" (hasKey $.facts.engines $id | ternary $id (print $engine.family "-" $.facts.newer))
+    "id" (hasKey $.facts.engines $id | ternary $id (print $engine.family "-" $.facts.newerLine))
     "version" (print $line ".0")
     "isRedis8" (and (eq $engine.family "redis") (semverCompare ">=8" $line))
   ) }}

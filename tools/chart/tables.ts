@@ -324,7 +324,7 @@ function describeModules() {
 export const describeFacts = () => ({
   images: core.IMAGES,
   engines: describeEngines(),
-  newer: NEWER,
+  newerLine: NEWER,
   adoptTimeoutSeconds: ADOPT_TIMEOUT_SECONDS,
   vulnerabilities: VULNERABILITIES,
   descriptorVersion: core.DESCRIPTOR_VERSION,

@@ -5,30 +5,43 @@ the name of the type, and is needed only for a value with a unit.
 */}}
 {{- define "redisha.checkFormat" }}
 {{- $units := get .types.units (.type | default "") }}
-{{- range get .types.formats .format }}
-  {{- include "redisha.checkLimit" (dict "limit" . "units" $units "path" $.path "value" $.value) }}
+{{- range $limit := get .types.formats .format }}
+  {{- include "redisha.checkLimit" (dict "limit" $limit "units" $units "path" $.path "value" $.value) }}
 {{- end }}
 {{- end }}
 
-{{/* Takes (dict limit units path value). */}}
+{{/*
+Applies a limit to a single value, or to everything in a list, a struct or a map.
+Takes (dict limit units path value).
+*/}}
 {{- define "redisha.checkLimit" }}
-{{- if or (not (has (kindOf .value) (list "map" "slice"))) (and .limit.nonEmpty (not .limit.field)) }}
-  {{- if include "redisha.breaks" . }}
-    {{- include "redisha.refuseValue" (dict "hint" .limit "path" .path "value" .value) }}
+{{- $limit := .limit }}
+{{- $units := .units }}
+{{- $path := .path }}
+{{- $value := .value }}
+{{- $isCollection := has (kindOf $value) (list "map" "slice") }}
+{{- /* `nonEmpty` is about a list or map as a whole. All other limits are about what is in it. */}}
+{{- $appliesToCollection := and $limit.nonEmpty (not $limit.field) }}
+{{- if or (not $isCollection) $appliesToCollection }}
+  {{- if include "redisha.breaks" (dict "limit" $limit "units" $units "value" $value) }}
+    {{- include "redisha.refuseValue" (dict "hint" $limit "path" $path "value" $value) }}
   {{- end }}
-{{- else if kindIs "slice" .value }}
-  {{- range $index, $each := .value }}
-    {{- include "redisha.checkLimit" (dict "limit" $.limit "units" $.units "path" (printf "%s[%d]" $.path $index) "value" $each) }}
+{{- else if kindIs "slice" $value }}
+  {{- range $index, $element := $value }}
+    {{- include "redisha.checkLimit" (dict "limit" $limit "units" $units "path" (printf "%s[%d]" $path $index) "value" $element) }}
   {{- end }}
-{{- else if .limit.field }}
-  {{- $names := splitList "." .limit.field }}
-  {{- $inner := set (deepCopy .limit) "field" (rest $names | join ".") }}
-  {{- range $name, $each := pick .value (first $names) }}
-    {{- include "redisha.checkLimit" (dict "limit" $inner "units" $.units "path" (print $.path "." $name) "value" $each) }}
+{{- else if $limit.field }}
+  {{- /* Go one step down a field path such as `ports.containerPort`. */}}
+  {{- $names := splitList "." $limit.field }}
+  {{- $name := first $names }}
+  {{- $innerLimit := set (deepCopy $limit) "field" (rest $names | join ".") }}
+  {{- if hasKey $value $name }}
+    {{- include "redisha.checkLimit" (dict "limit" $innerLimit "units" $units "path" (print $path "." $name) "value" (get $value $name)) }}
   {{- end }}
 {{- else }}
-  {{- range $key, $each := .value }}
-    {{- include "redisha.checkLimit" (dict "limit" $.limit "units" $.units "path" (printf "%s['%s']" $.path $key) "value" (empty $.limit.keys | ternary $each $key)) }}
+  {{- range $key, $entry := $value }}
+    {{- $checked := empty $limit.keys | ternary $entry $key }}
+    {{- include "redisha.checkLimit" (dict "limit" $limit "units" $units "path" (printf "%s['%s']" $path $key) "value" $checked) }}
   {{- end }}
 {{- end }}
 {{- end }}
@@ -47,16 +60,21 @@ the name of the type, and is needed only for a value with a unit.
 {{- include "a value is refused: see above" . }}
 {{- end }}
 
-{{/* Whether one value breaks a limit. Takes (dict limit units path value). */}}
+{{/* Whether one value breaks a limit. Takes (dict limit units value). */}}
 {{- define "redisha.breaks" }}
 {{- $text := include "redisha.text" .value }}
+{{- $units := .units }}
+{{- /* The value and its bounds, as numbers in the base unit: 2Ki becomes 2048. */}}
 {{- $numbers := dict }}
-{{- with $bounds := pick .limit "minimum" "maximum" }}
-  {{- range $name, $each := merge (dict "value" $.value) $bounds }}
-    {{- with $.units }}
-      {{- $each = mulf (regexFind "^[0-9.]+" (toString $each)) (get . (regexFind "[a-zA-Z]*$" (toString $each))) }}
+{{- $bounds := pick .limit "minimum" "maximum" }}
+{{- if $bounds }}
+  {{- range $name, $amount := merge (dict "value" .value) $bounds }}
+    {{- if $units }}
+      {{- $digits := regexFind "^[0-9.]+" (toString $amount) }}
+      {{- $suffix := regexFind "[a-zA-Z]*$" (toString $amount) }}
+      {{- $amount = mulf $digits (get $units $suffix) }}
     {{- end }}
-    {{- $_ := set $numbers $name (float64 $each) }}
+    {{- $_ := set $numbers $name (float64 $amount) }}
   {{- end }}
 {{- end }}
 {{- if or
