@@ -55,6 +55,8 @@ export {
   SENTINEL_PORT,
 } from './sentinel';
 export {
+  allowsAllByDefault,
+  allowsOnlyReads,
   type Buffers,
   DATA_VOLUME,
   type DataFiles,

@@ -14,14 +14,24 @@ function narrowType(declared: Type, schema: Schema): Type {
   return type === 'integer' ? { ...declared, name: 'integer' } : { ...declared, oneOf };
 }
 
+/**
+ * A field's JSON schema; undefined if only the API server writes the field.
+ *
+ * In imports/k8s.ts, each field's docstring ends with a tag that says where it came from, such as
+ * `@schema io.k8s.api.core.v1.Container#image`. jsii passes on such tags in `docs.custom`.
+ */
+function findSchema(field: spec.Property): Schema | undefined {
+  const schemaTag = field.docs?.custom?.schema;
+  const [definitionName, propertyName] = schemaTag?.split('#') ?? [];
+  return definitions[definitionName].properties?.[propertyName];
+}
+
 /** The type of each field that a manifest may set. */
 function describeFields(struct: spec.InterfaceType): Fields {
   const fields: Record<string, Type> = {};
   for (const field of allProps(struct)) {
-    const [definition, key] = field.docs?.custom?.schema.split('#') ?? [];
-    const schema = definitions[definition].properties?.[key];
-    if (schema === undefined) continue; // only the API server writes it
-    fields[field.name] = narrowType(describeType(field), schema);
+    const schema = findSchema(field);
+    if (schema !== undefined) fields[field.name] = narrowType(describeType(field), schema);
   }
   return fields;
 }

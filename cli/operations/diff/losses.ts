@@ -2,7 +2,12 @@
 // evaluates neither ACL rules nor address ranges, so a wider rule can look like a loss.
 
 import type { NetworkPolicyPeer } from 'kubernetes-types/networking/v1';
-import { CLIENT_LABEL, globCovers } from '../../../lib/internal';
+import {
+  allowsAllByDefault,
+  allowsOnlyReads,
+  CLIENT_LABEL,
+  globCovers,
+} from '../../../lib/internal';
 import {
   allContainers,
   type Container,
@@ -130,16 +135,17 @@ function findLostRights(before: readonly string[] = [], after: readonly string[]
   const revoked = before.filter(
     (rule) => !isDenial(rule) && !after.some((wider) => grants(wider, rule)),
   );
-  // `readOnly()` lists what it allows, and the wider presets what they deny, so these rules differ
-  // without a loss. Only the patterns can be compared.
-  const patterns = revoked.filter((rule) => !rule.startsWith('+'));
-  if (onlyReads(before) && after.includes('+@all')) return patterns;
-  if (before.includes('+@all') && onlyReads(after)) return ['all writes', ...patterns];
-  return [...revoked, ...subtract(after, before).filter(isDenial)];
-}
+  // `readOnly()` lists the commands that it allows, and the wider presets those that they deny.
+  // Between the two kinds, every command rule differs, so only keys and channels are compared.
+  const revokedPatterns = revoked.filter((rule) => !rule.startsWith('+'));
+  const gainsWrites = allowsOnlyReads(before) && allowsAllByDefault(after);
+  if (gainsWrites) return revokedPatterns;
+  const losesWrites = allowsAllByDefault(before) && allowsOnlyReads(after);
+  if (losesWrites) return ['all writes', ...revokedPatterns];
 
-const onlyReads = (rules: readonly string[]) =>
-  rules.includes('+@read') && !rules.some((rule) => rule.startsWith('~'));
+  const newDenials = subtract(after, before).filter(isDenial);
+  return [...revoked, ...newDenials];
+}
 
 /** `~order:*` grants `~order:old:*`, and the read-only `%R~order:*`. */
 function grants(wider: string, rule: string): boolean {

@@ -1,4 +1,5 @@
 import { checkArguments } from '../../core';
+import { isReadWriteRule } from './acl-syntax';
 
 /** Maps each command to its ACL categories, such as `@write @slow`. */
 export interface CommandCategories {
@@ -172,4 +173,20 @@ export class AclAccess {
   public _rights(): AclRights {
     return this.rights;
   }
+}
+
+/**
+ * Whether a user's rules in an ACL file allow every command that they do not deny, as those of
+ * `AclAccess.readWrite()` and `AclAccess.unrestricted()` do.
+ */
+export function allowsAllByDefault(rules: readonly string[]): boolean {
+  return rules.includes('+@all');
+}
+
+/**
+ * Whether a user's rules in an ACL file allow all read commands and no writable key, as those of
+ * `AclAccess.readOnly()` do.
+ */
+export function allowsOnlyReads(rules: readonly string[]): boolean {
+  return rules.includes('+@read') && !rules.some(isReadWriteRule);
 }
