@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-3575879a
+  name: redis-config-939561e4
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -27,14 +27,14 @@ data:
     master drained or deleted    0.1 to 1 s; 1 min if replicas lag       none
       and no replica catches up  until that pod is back                  none
     master crash                 0.5 to 3 s; 7-13 s if OOM, CPU-starved  those not on every replica
-    master force-deleted         0.5 to 3 s; 5-15 s on Calico, Cilium    those, and 0.5 s more on Cilium
-    master hangs, or node fails  downAfter + ~3 s: ~7 s, ~13 s with TLS  those, and all it still accepts
+    master force-deleted         0.5-3 s; up to 15 s on some networks    those, and can lose more
+    master hangs or is cut off   downAfter + ~3 s: ~7 s, ~13 s with TLS  those, and all it still accepts
     all pods restart, power cut  until a quorum with the master is up    those not on disk
     This assumes healthy replicas. If no current one can be promoted, Sentinel may promote one that was
     unreachable or frozen, and all that it missed is lost. It also assumes persistence (DURABLE=yes in
     release.env). WITHOUT IT, a deleted pod's data is gone, and a restart of all pods loses ALL data.
 
-    A dead node's pod stays down until the node returns, is deleted, or is tainted out-of-service.
+    A dead node is cut off too. Its pod waits until the node is back, deleted or tainted out-of-service.
     MOVE THE MASTER by deleting its pod, without --force. SENTINEL FAILOVER by hand can lose writes.
     As it stops, it logs "took the shortcut" (~0.2 s), or why it left the failover to Sentinel (~1 s).
     A PVC'S DISK GONE FOR GOOD? Give its pod a new one: kubectl delete pvc/data-NAME-N pod/NAME-N
@@ -2294,7 +2294,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-3575879a
+            name: redis-config-939561e4
           name: config
         - emptyDir:
             medium: Memory
