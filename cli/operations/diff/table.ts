@@ -633,7 +633,10 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     ],
     reason: 'The API server rejects these changes to a StatefulSet and to its PVCs.',
     background: DEFAULT_SIZE_NOTE,
-    alternative: `Set the old value in \`storage\`, or ${dataTransfer}`,
+    alternative:
+      `Set the old value in \`storage\`, or ${dataTransfer} ` +
+      'If all PVCs are still `Pending`, as after a wrong StorageClass, they have no data: ' +
+      'uninstall the release, delete those PVCs, and install it again.',
     when: needsNewVolumes,
   },
   {
