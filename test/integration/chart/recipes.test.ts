@@ -183,3 +183,23 @@ test.each(['169.254.7.127', 'fd16:9254:7127:1337:ffff:ffff:ffff:ffff'])(
     expect(allowed([...own, mesh])).toEqual(probed);
   },
 );
+
+test.each([
+  { mesh: 'Istio ambient', port: 15008 },
+  { mesh: 'Linkerd', port: 4143 },
+])('the policy for $mesh admits the namespace, and no meshed pod of another', ({ port }) => {
+  const { redis } = render({ proxy: {} }, 'redis', 'shop');
+  const network = new Network(App.of(redis));
+  const mesh = parse(recipe('restrict-the-network.md', 'yaml', `port: ${port}`));
+  const policies = [...ofKind(network.objects, 'NetworkPolicy'), mesh];
+  const [member, proxy] = [network.pod('redis'), network.pod('redis-proxy')];
+  const client = { name: 'client', namespace: 'shop' };
+  const stranger = { ...member, name: 'stranger', namespace: 'other' };
+
+  expect(reaches(policies, proxy, member, port)).toBe(true);
+  for (const pod of [member, proxy]) {
+    expect(reaches(policies, client, pod, port)).toBe(true);
+    expect(reaches(policies, stranger, pod, port)).toBe(false);
+    expect(reaches(policies, pod, stranger, port)).toBe(false);
+  }
+});
