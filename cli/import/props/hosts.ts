@@ -4,6 +4,7 @@ import { printable } from '../../text';
 import type { HostRole } from '../charts';
 import type { Conversion } from '../conversion';
 import type { NameOptions } from './names';
+import { toNumber } from './notation';
 
 /**
  * Keeps the name of the Service for writes where a release can, and lists what clients must change.
@@ -26,6 +27,20 @@ export function convertHosts(conversion: Conversion, oldName: string, options: N
   }
   if (renames.length > 0)
     conversion.steps.push(printable(`Update clients that use these names: ${renames.join(', ')}.`));
+  if (hadOnePodWithSentinel(conversion)) conversion.steps.push(describeDirectWriters(conversion));
+}
+
+/** Such a chart becomes three members, so the hosts that took its writes now lead to replicas. */
+function hadOnePodWithSentinel({ mode, settings }: Conversion): boolean {
+  const hasOnePod = settings.some(({ rule, value }) => rule === 'members' && toNumber(value) === 1);
+  return mode.name === 'Sentinel' && hasOnePod;
+}
+
+function describeDirectWriters(conversion: Conversion): string {
+  return printable(
+    "The chart's only pod was always the master. Clients that write without Sentinel must use " +
+      `this host instead: ${findMasterHost(conversion)}.`,
+  );
 }
 
 /** A standalone server and an adopted proxy keep a name such as valkey-primary. */
@@ -60,7 +75,7 @@ function findNewHost(conversion: Conversion, role: HostRole): string {
     case 'master':
     case 'masterPod':
     case 'optionalMaster':
-      return findMasterHost(conversion, name);
+      return findMasterHost(conversion);
     case 'reads':
       return hasProxy(conversion) ? `${name}-replicas` : name;
     case 'discovery':
@@ -76,7 +91,8 @@ function findNewHost(conversion: Conversion, role: HostRole): string {
 }
 
 /** With several members, only the proxy has a Service that never leads to a replica. */
-function findMasterHost(conversion: Conversion, name: string): string {
+function findMasterHost(conversion: Conversion): string {
+  const name = conversion.get('name');
   const host = String(conversion.get('services.master.name') ?? `${name}-master`);
   const hasMasterService = hasProxy(conversion) || conversion.get('members') === 1;
   return hasMasterService ? host : `${host} (needs proxy: {})`;

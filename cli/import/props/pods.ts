@@ -16,10 +16,6 @@ const PRESET_LIMITS = new Map([
 
 const CLAIM_PROP = 'storage.persistentVolumeClaim';
 
-const WRITERS_NEED_PROXY =
-  "The chart's only pod was always the master. Clients that write without Sentinel now need " +
-  '`proxy: {}` and its host, <name>-master.';
-
 /** Converts the number of members, their server containers and their volumes. */
 export function convertPods(conversion: Conversion): void {
   convertMembers(conversion);
@@ -42,7 +38,6 @@ function convertMembers(conversion: Conversion): void {
   if (conversion.mode.name === 'Sentinel') {
     const reason = "one member has no Sentinel, which the chart's clients may use";
     conversion.adjustProp('members', 3, reason);
-    conversion.steps.push(WRITERS_NEED_PROXY);
     return;
   }
   conversion.removeUnusedProp('proxy', 'one server has the Service <name>-master without a proxy');

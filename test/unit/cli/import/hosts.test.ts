@@ -228,8 +228,15 @@ test("the writers of Bitnami's default mode get no READONLY under new names", ()
   });
 });
 
-test('the clients that wrote to the only pod of a chart with Sentinel are sent to the proxy', () => {
-  const { release, steps } = imported(`${SENTINEL}\nreplica: { replicaCount: 1 }`);
-  expect(release.members).toBe(3);
-  expect(steps).toContainEqual(expect.stringMatching(/without Sentinel.*proxy: \{\}.*-master/));
-});
+test.each(CASES.filter(({ hosts }) => 'old-node-N' in hosts))(
+  'the clients that wrote to the only pod get a host for writes: $chart $values, with $naming',
+  ({ chart, values, options }) => {
+    const onePod = chart.endsWith('@12.0.0')
+      ? 'cluster: { slaveCount: 1 }'
+      : 'replica: { replicaCount: 1 }';
+    const found = imported(`${values}\n${onePod}\nfullnameOverride: old`, { chart, ...options });
+    const [, host = ''] = /this host instead: (.*)\./.exec(found.steps.join('\n')) ?? [];
+    expect(found.release.members).toBe(3);
+    expect(listTargets(found, host)).toContain('master');
+  },
+);
