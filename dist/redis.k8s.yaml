@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-939561e4
+  name: redis-config-53cea066
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -27,7 +27,7 @@ data:
     master drained or deleted    0.1 to 1 s; 1 min if replicas lag       none
       and no replica catches up  until that pod is back                  none
     master crash                 0.5 to 3 s; 7-13 s if OOM, CPU-starved  those not on every replica
-    master force-deleted         0.5-3 s; up to 15 s on some networks    those, and can lose more
+    master force-deleted         0.5-3 s; up to 15 s on some networks    those, and possibly more
     master hangs or is cut off   downAfter + ~3 s: ~7 s, ~13 s with TLS  those, and all it still accepts
     all pods restart, power cut  until a quorum with the master is up    those not on disk
     This assumes healthy replicas. If no current one can be promoted, Sentinel may promote one that was
@@ -2294,7 +2294,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-939561e4
+            name: redis-config-53cea066
           name: config
         - emptyDir:
             medium: Memory
