@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-53cea066
+  name: redis-config-a68666fa
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -284,13 +284,15 @@ data:
     }
 
     # After a forced deletion the old pod may still use the volume. This waits for its lock.
-    # The kernel frees the lock however the container ends.
+    # The kernel frees the lock however the container ends. On SMB, a second flock after a successful
+    # one would conflict with it.
     lock_directory() {
       mkdir -p "$1"
       touch "$1/lock" || cannot_start "user $(id -u) can't write to the volume"
       cd "$1" || exit 1
       exec 9>> lock
-      flock -n 9 || log 'waiting: another pod uses the volume, or it has no locks'
+      flock -n 9 && return
+      log 'waiting: another pod uses the volume, or it has no locks'
       until flock -n 9; do
         sleep "$BUSY_SECONDS"
       done
@@ -1120,7 +1122,8 @@ data:
       check_volume
       master=$(initial_master)
       print_config "$master" > "$NEW_CONF"
-      if ! { cp "$NEW_CONF" "$conf.new" && mv "$conf.new" "$conf"; }; then
+      # Without the sync, a power cut can leave an empty file, and the master would be forgotten.
+      if ! { cp "$NEW_CONF" "$conf.new" && sync "$conf.new" && mv "$conf.new" "$conf"; }; then
         log 'the volume is full: Sentinel will not persist its state'
         conf=$NEW_CONF
       fi
@@ -2294,7 +2297,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-53cea066
+            name: redis-config-a68666fa
           name: config
         - emptyDir:
             medium: Memory

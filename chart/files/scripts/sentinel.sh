@@ -103,7 +103,8 @@ main() {
   check_volume
   master=$(initial_master)
   print_config "$master" > "$NEW_CONF"
-  if ! { cp "$NEW_CONF" "$conf.new" && mv "$conf.new" "$conf"; }; then
+  # Without the sync, a power cut can leave an empty file, and the master would be forgotten.
+  if ! { cp "$NEW_CONF" "$conf.new" && sync "$conf.new" && mv "$conf.new" "$conf"; }; then
     log 'the volume is full: Sentinel will not persist its state'
     conf=$NEW_CONF
   fi

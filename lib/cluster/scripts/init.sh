@@ -12,6 +12,39 @@ drop_identity_without_data() {
   fi
 }
 
+# snapshot_has_keys FILE: without keys, a snapshot is a header of about 100 bytes. Keys follow the
+# bytes fe 00 fb, which select database 0 and announce its size.
+snapshot_has_keys() {
+  [ -s "$1" ] || return 1
+  [ "$(stat -c %s "$1")" -gt 1024 ] && return
+  od -An -v -tx1 "$1" | tr -d '\n' | grep -q 'fe 00 fb'
+}
+
+# Even a new server writes a snapshot and an empty log, so it is not enough that they exist.
+has_data() {
+  local file
+  for file in appendonlydir/*.aof; do
+    [ -s "$file" ] && return
+  done
+  for file in appendonlydir/*.rdb dump.rdb; do
+    snapshot_has_keys "$file" && return
+  done
+  return 1
+}
+
+# The server would claim the slots of its keys as a cluster of its own, and take writes that the
+# real cluster never sees. The container keeps running, so that a person can reach the files.
+halt_without_identity() {
+  if [ -s nodes.conf ] || ! has_data; then
+    return
+  fi
+  log 'waiting: nodes.conf is empty or missing, as after a power cut, but the volume has data.' \
+    'Keep the volume, and see "Pods are running but not ready" in the runbooks'
+  while true; do
+    sleep "$BUSY_SECONDS"
+  done
+}
+
 # The target of a move saves its new slots and epoch, and then announces them. If it died in
 # between, the source has gone on taking writes. So if every node answers and none knows that epoch,
 # a released master keeps the slots that it claims. A silent node may know it, and would make the
@@ -23,6 +56,7 @@ undo_unannounced_move() {
   for host in $(sed -n 's/^[^ ]* \([^ ]*\):[0-9]*@.*/\1/p' nodes.conf); do
     redis "$host" CLUSTER NODES
   done | awk -f /etc/redis/undo-move.awk - nodes.conf > nodes.conf.new &&
+    sync nodes.conf.new &&
     mv nodes.conf.new nodes.conf &&
     log 'undid an unannounced move'
   rm -f nodes.conf.new
@@ -104,6 +138,7 @@ main() {
   yield_to_replica
   undo_unannounced_move
   prepare_disk
+  halt_without_identity
   rm -f "$LAST_WRITE" "$WAS_RELEASED"
   print_config > "$REDIS_CONF"
   run_server

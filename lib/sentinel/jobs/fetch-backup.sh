@@ -59,14 +59,15 @@ is_aof_finished() {
     { has "$info" aof_enabled:1 && ! is_writing_aof "$info"; }
 }
 
-# Writes the data in the format that this member loads at startup.
+# Writes the data in the format that this member loads at startup. It is flushed first, so that a
+# power cut leaves all of it or nothing.
 write_backup() {
   if [ "$PERSISTENCE" = aof ]; then
     [ "$(private_slow CONFIG SET appendonly yes)" = OK ] && wait_for is_aof_finished &&
       has "$(private INFO persistence)" aof_last_bgrewrite_status:ok &&
-      stop_server && mv appendonlydir /data
+      stop_server && sync appendonlydir/* appendonlydir && mv appendonlydir /data
   else
-    [ "$(private_slow SAVE)" = OK ] && stop_server && mv dump.rdb /data
+    [ "$(private_slow SAVE)" = OK ] && stop_server && sync dump.rdb && mv dump.rdb /data
   fi
 }
 

@@ -50,13 +50,15 @@ copy_passwords() {
 }
 
 # After a forced deletion the old pod may still use the volume. This waits for its lock.
-# The kernel frees the lock however the container ends.
+# The kernel frees the lock however the container ends. On SMB, a second flock after a successful
+# one would conflict with it.
 lock_directory() {
   mkdir -p "$1"
   touch "$1/lock" || cannot_start "user $(id -u) can't write to the volume"
   cd "$1" || exit 1
   exec 9>> lock
-  flock -n 9 || log 'waiting: another pod uses the volume, or it has no locks'
+  flock -n 9 && return
+  log 'waiting: another pod uses the volume, or it has no locks'
   until flock -n 9; do
     sleep "$BUSY_SECONDS"
   done

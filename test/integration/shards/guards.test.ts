@@ -1,5 +1,7 @@
+import { rmSync, truncateSync } from 'node:fs';
+import { join } from 'node:path';
 import { Auth } from '../../../lib';
-import { requireEngine } from '../../support/servers/engines';
+import { busybox, requireEngine } from '../../support/servers/engines';
 import { until } from '../../support/servers/poll';
 import { LocalShards } from '../../support/servers/shards';
 import { AS_STRANGER, wrapPrograms } from '../../support/servers/storage';
@@ -49,4 +51,50 @@ test('a member refuses a volume on which it cannot record the age of its data', 
   } finally {
     await release.close();
   }
+});
+
+describe.each([
+  { engine: 'valkey-9.1', hasBusyBox: false },
+  { engine: 'redis-8.6', hasBusyBox: true },
+])('$engine, without nodes.conf:', ({ engine, hasBusyBox }) => {
+  let release: LocalShards;
+  beforeEach(() => {
+    const programs = hasBusyBox ? busybox() : undefined;
+    release = new LocalShards({ engine: requireEngine(engine), programs });
+  });
+  afterEach(() => release.close());
+
+  const nodesConf = (number: number) => join(release.dataDirectory(number), 'nodes.conf');
+
+  test.each([
+    { place: 'log of writes', isRewritten: false, lose: truncateSync },
+    { place: 'snapshot', isRewritten: true, lose: rmSync },
+  ])('a member with one key in its $place does not start', async ({ isRewritten, lose }) => {
+    release.startManager = () => {};
+    release.start(0);
+    await release.awaitStartOrHalt(0);
+    await release.ask(0, (redis) => redis.cluster('ADDSLOTSRANGE', 0, 16_383));
+    await until('a write', 60, () => release.ask(0, (redis) => redis.set('a', 'b')));
+    if (isRewritten) {
+      await release.ask(0, (redis) => redis.bgrewriteaof());
+      const readInfo = () => release.ask(0, (redis) => redis.info('persistence'));
+      await until('the rewrite', 60, async () =>
+        /aof_rewrite_in_progress:0/.test(await readInfo()),
+      );
+    }
+    await release.crash(0);
+    lose(nodesConf(0));
+    release.start(0);
+    expect(await release.awaitStartOrHalt(0)).toBe('halted');
+    expect(release.pod(0).container('redis').log).toContain('nodes.conf is empty or missing');
+  });
+
+  test('an install that has no keys yet starts over', async () => {
+    release.start();
+    await release.settled();
+    await Promise.all(release.numbers.map((number) => release.crash(number)));
+    for (const number of release.numbers) truncateSync(nodesConf(number));
+    release.start();
+    await release.settled();
+  });
 });

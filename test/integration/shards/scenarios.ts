@@ -224,6 +224,20 @@ function defineStopsAndCrashes(scenario: DefineScenario): void {
     }),
   );
 
+  // It served alone, as a cluster of its own, and the writes that it took were lost.
+  scenario('a master with an empty nodes.conf takes no write', { essentialOn: [VALKEY] }, (run) =>
+    run.crash('nodes.conf lost', async ([master]) => {
+      const { release } = run;
+      const [replica] = release.shard(0).filter((number) => number !== master);
+      await release.crash(master);
+      editNodesConf(release, master, () => '');
+      release.start(master);
+      expect(await release.awaitStartOrHalt(master)).toBe('halted');
+      await until('its successor', 90, async () => (await release.slots(replica)) > 0);
+      await loseVolumes(release, master); // as the runbook says
+    }),
+  );
+
   // Until the node timeout, a Redis replica does not know that its master is gone. Valkey tells it.
   const patient = { redis: { failover: { nodeTimeout: '30s' } } };
   scenario('a replica does not follow the empty successor of its master', patient, async (run) => {

@@ -1,14 +1,17 @@
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
 import { Engine } from '../../../lib';
 import { sessionWith } from '../../support/e2e/cli-session';
 import { ShardedRelease } from '../../support/e2e/sharded-release';
 import { askingCluster } from '../../support/load';
+import { findCode } from '../../support/markdown';
 import { until } from '../../support/servers/poll';
 
 // Data moves from a Sentinel release into shards, and outlives the loss of one. Single members keep
 // this short; test/integration/shards/shards-backup.test.ts has replicas, and every type of key.
 
 const small = { development: true, metrics: { enabled: false } };
-const { release, edit, variant, command, attempt, step } = sessionWith(
+const { release, folder, edit, variant, command, attempt, step } = sessionWith(
   new ShardedRelease(Engine.valkey('9.1')),
   small,
 );
@@ -25,6 +28,10 @@ const countKeys = () =>
 async function loseShard(shard: number): Promise<void> {
   await release.kubectl(`delete pvc/data-redis-shard${shard}-0 --wait=false`);
   await release.kubectl(`delete pod/redis-shard${shard}-0`);
+  await awaitLostShard();
+}
+
+async function awaitLostShard(): Promise<void> {
   const readState = async () => JSON.parse((await attempt('status', 'redis', '-o', 'json')).stdout);
   await until('the loss', 120, async () => (await readState()).manager.state === 'lost-shard');
 }
@@ -57,6 +64,31 @@ step('a shard that has lost its volume comes back with one command', async () =>
   await command('backup', 'create', 'redis');
   await loseShard(1);
   await command('restore', 'latest', 'redis', '--shard', '1', '--yes');
+  await release.settled();
+  expect(await countKeys()).toBe(KEYS.length);
+});
+
+step('a shard that has lost nodes.conf gets its keys back by the steps of the guide', async () => {
+  const pod = 'redis-shard1-0';
+  // A server that stopped in the usual way would save the file again.
+  const loseFile = `
+    server=$(sh /etc/redis/cli.sh INFO server | grep ^process_id: | tr -cd 0-9)
+    kill -STOP "$server"
+    rm /data/nodes.conf
+    (sleep 1; kill -KILL "$server") > /dev/null 2>&1 &`;
+  await release.kubectl(['exec', pod, '-c', 'redis', '--', 'sh', '-ec', loseFile]);
+  await until('the message', 120, async () =>
+    /nodes\.conf is empty/.test((await attempt('status', 'redis')).stdout),
+  );
+  for (const text of ['keys.rdb', 'set --', 'kept.']) {
+    const code = findCode('docs/how-to/operate-shards.md', 'sh', text)
+      .replaceAll('-n shop', `-n ${release.namespace}`)
+      .replace('cache-shard1-0 cache-shard1-1', pod)
+      .replace('cache_', 'redis_');
+    await promisify(execFile)('sh', ['-ec', code], { cwd: folder });
+  }
+  await awaitLostShard();
+  await command('restore', 'data.tar', 'redis', '--shard', '1', '--yes');
   await release.settled();
   expect(await countKeys()).toBe(KEYS.length);
 });

@@ -59,6 +59,17 @@ export class LocalShards extends LocalWorkloads<RedisClusterProps> {
     return until(`the manager reports ${state}`, seconds, find, () => this.problem);
   }
 
+  /** Waits until a new pod's server answers, or its script says that it will not start one. */
+  awaitStartOrHalt(number: number): Promise<'started' | 'halted'> {
+    const container = this.pod(number).container('redis');
+    const read = async () => {
+      if (container.log.includes('waiting: ')) return 'halted';
+      await this.self(number);
+      return 'started';
+    };
+    return until('the start of a member', 60, read, () => container.log);
+  }
+
   /** The numbers of a shard's members. */
   shard(shard: number): number[] {
     return this.groups[shard].map(({ number }) => number);

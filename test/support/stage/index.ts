@@ -22,6 +22,10 @@ export { NOW, type Replies, type Reply, type Scene } from './scene';
 
 export const WITH_DATA = `mkdir appendonlydir; touch -d @${NOW} appendonlydir/a.incr.aof appendonlydir/a.manifest`;
 
+/** Stubs that add `sync` and `mv` to the trace. With `when('sync', null)`, a flush fails. */
+export const TRACED_DISK = `sync() { reply "sync $*" > /dev/null; }
+  mv() { record mv "$@"; command mv "$@"; }`;
+
 /** What a broken script prints, such as `sh: 3: is_mastr: not found`. */
 const SHELL_ERROR = /not found|parameter not set|unbound variable|syntax error|^sed: |^m?awk: /im;
 

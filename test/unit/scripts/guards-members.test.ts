@@ -10,6 +10,7 @@ import {
   replica,
   type Scene,
   stage,
+  TRACED_DISK,
   unlinked,
   WITH_DATA,
   when,
@@ -40,6 +41,12 @@ stage(files, 'init.sh', {
     'a Service is missing': { env: { MEMBERS: 'self peer $(REDIS_2_SERVICE_HOST)' } },
     'another pod has the volume': { before: 'exec 5> lock; flock 5' },
     'the AOF has stalled': { before: 'touch aof-stalled' },
+  })
+  .does('starts on SMB, where a second flock conflicts with the first', ['server'], {
+    stubs: 'flock() { ! is_traced flock && record flock; }',
+  })
+  .does('starts once the previous pod has left', ['*another pod uses the volume', 'server'], {
+    stubs: 'flock() { is_traced sleep; }',
   })
   .does('lets Sentinel forget a crashed process first', [NOTICE, 'server'], {
     before: 'touch /run/redis/redis.conf',
@@ -309,6 +316,19 @@ stage(files, 'sentinel.sh', ONE_START)
     ['sentinel monitor * peer '],
     when(`* ${NAMED}`, 'peer'),
   );
+
+// Unlike ext4, XFS does not flush a file that replaces another, so a power cut leaves it empty.
+stage(files, 'sentinel.sh', { stubs: `${TRACED_DISK}; server() { record server "$1"; false; }` })
+  .does('flushes its file before that replaces the old one', [
+    'sync /data/sentinel/sentinel.conf.new$',
+    'mv /data/sentinel/sentinel.conf.new',
+    'server /data/sentinel/sentinel.conf$',
+  ])
+  .does('starts, and keeps the old file, if the flush fails', ['server /run/redis/', 'old$'], {
+    ...when('sync', null),
+    before: 'mkdir sentinel; echo old > sentinel/sentinel.conf',
+    finally: 'cat sentinel/sentinel.conf',
+  });
 
 const saved = (address: string) => `mkdir sentinel
   printf '%s\\n' 'sentinel monitor redis ${address} 6379 2' 'sentinel config-epoch redis 7' \\

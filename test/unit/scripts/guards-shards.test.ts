@@ -10,6 +10,7 @@ import {
   type Scene,
   sentScript,
   stage,
+  TRACED_DISK,
   unlinked,
   WITH_DATA,
   when,
@@ -169,6 +170,11 @@ describe('members:', () => {
       ['peer CLUSTER FAILOVER', 'server'],
       when('peer INFO', { first: null, after: 'sleep', later: unlinked() }),
     )
+    .does(
+      'lets a replica take over before it halts without nodes.conf',
+      ['peer CLUSTER FAILOVER', '*nodes.conf is empty or missing'],
+      { before: `${WITH_DATA}; echo write > appendonlydir/a.incr.aof; touch -d @0 last-write` },
+    )
     .does('holds back a stale replica', [`peer ${HOLD_BACK}`, 'server'], stale)
     .does('prefers the replica with the most writes', ['third CLUSTER FAILOVER'], {
       env: { MEMBERS: 'self third peer' },
@@ -196,11 +202,22 @@ describe('members:', () => {
       'peer INFO': replica(),
       ...cluster(owner('self', '0-9'), source, bystander).replies,
     },
+    stubs: `${start.stubs}; ${TRACED_DISK}`,
     finally: 'cat nodes.conf',
-  }).unless('undoes a move', ['SOURCE * 10-19'], {
-    'a node is silent': when('third', null),
-    'a node knows of it': when('third CLUSTER NODES', view('third', target, source, bystander)),
-  });
+  })
+    .unless('undoes a move', ['SOURCE * 10-19'], {
+      'a node is silent': when('third', null),
+      'a node knows of it': when('third CLUSTER NODES', view('third', target, source, bystander)),
+    })
+    .does('flushes nodes.conf before that replaces the old one', [
+      'sync nodes.conf.new$',
+      'mv nodes.conf.new',
+    ])
+    .does(
+      'starts, and keeps the old nodes.conf, if the flush fails',
+      ['server', 'SOURCE * connected 15-19$'],
+      when('sync', null),
+    );
 });
 
 describe('manager:', () => {

@@ -10,6 +10,7 @@ import {
   replica,
   sentScript,
   stage,
+  TRACED_DISK,
   unlinked,
   WITH_DATA,
   when,
@@ -112,7 +113,7 @@ describe('backup and restore:', () => {
   const waiting = unlinked({ ...HELD_BACK, ...EMPTY });
   stage(files, 'init-from-backup.sh', {
     env: { RESTORE: 'job' },
-    stubs: 'server() { mkdir -p appendonlydir; }',
+    stubs: `${TRACED_DISK}; server() { mkdir -p appendonlydir; touch appendonlydir/base; }`,
     replies: { ...replies, '* INFO': waiting },
     sleeps: 0,
   })
@@ -127,7 +128,17 @@ describe('backup and restore:', () => {
     })
     .unless('installs the AOF', ['file /data/appendonlydir'], {
       'writing it failed': when('private INFO', replica({ aof_last_bgrewrite_status: 'err' })),
-    });
+      'flushing it failed': when('sync', null),
+    })
+    .does('flushes the AOF first', ['sync appendonlydir/base appendonlydir$', 'mv appendonlydir']);
+
+  const redisConfig = { appendonly: false, save: '60 1' };
+  stage(filesWith({ members: 1, restore: { from: to }, redisConfig }), 'init-from-backup.sh', {
+    env: { MEMBERS: 'self', RESTORE: 'job' },
+    stubs: `${TRACED_DISK}; server() { touch dump.rdb; }`,
+    replies,
+    sleeps: 0,
+  }).does('flushes a snapshot first', ['sync dump.rdb$', 'mv dump.rdb']);
 
   stage(filesWith({ members: 1, restore: { from: to } }), 'init-from-backup.sh', {
     env: { MEMBERS: 'self', RESTORE: 'job' },
