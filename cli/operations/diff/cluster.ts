@@ -14,6 +14,7 @@ import {
   writeManifests,
 } from '../../kube';
 import { listSupportedKinds, releaseSelector } from '../../release';
+import { checkHashedConfigMaps } from './config-files';
 import { differences } from './differences';
 import { volumeGrowth, withImmutableFields } from './immutable';
 
@@ -23,7 +24,8 @@ const SHOW_MANAGED_FIELDS = '--show-managed-fields';
  * Reads the live objects of the releases in the manifests, and any objects of other owners that
  * the manifests would overwrite.
  *
- * @throws CommandError if a manifest would replace an object that it must not take over
+ * @throws CommandError if a manifest would replace an object that it must not take over, or
+ *   the files of an immutable ConfigMap
  */
 export async function readInstalled(kubectl: Kubectl, manifests: readonly KubeObject[]) {
   const kinds = await listSupportedKinds(kubectl);
@@ -41,6 +43,7 @@ export async function readInstalled(kubectl: Kubectl, manifests: readonly KubeOb
     .send(subtractObjects(manifests, labeled), 'get', '--ignore-not-found', SHOW_MANAGED_FIELDS);
   const installed = [...labeled, ...named];
   for (const pair of pairObjects(installed, manifests)) checkOwner(pair);
+  checkHashedConfigMaps(installed, manifests);
   return installed;
 }
 

@@ -31,6 +31,7 @@ import { readStatus, replacesPods } from '../../topology';
 import { findAvailabilityRisks } from './availability';
 import { findClientRisks, readClientRisks } from './client-risks';
 import { dryRun, dryRunOthers, filterUnapplied, readInstalled } from './cluster';
+import { checkHashedConfigMaps } from './config-files';
 import type { Manifests } from './manifest-file';
 import { type Changes, compare, type Plan, restartsAll } from './plan';
 import { findMissingObjectRisks } from './references';
@@ -53,6 +54,7 @@ const listPossiblePlans = ({ plans }: Changes) =>
   plans.filter(({ verdict }) => verdict !== 'impossible');
 
 export function diffFiles(before: Manifests, after: Manifests): Comparison {
+  checkHashedConfigMaps(before.manifests, after.manifests);
   const changes = compare(before.manifests, after.manifests);
   const applications = pairObjects(before.applications, after.applications);
   const findings = [

@@ -70,6 +70,7 @@ function describeConfigMap({ before, after }: Pair): Detail[] {
 /** The labels and annotations that Kubernetes and deployment tools add to those of a manifest. */
 const TOOL_KEYS = [
   /^(kubectl|deployment)\.kubernetes\.io\//, // deployment.kubernetes.io/revision
+  /^applyset\.kubernetes\.io\//, // applyset.kubernetes.io/part-of
   /^argocd\.argoproj\.io\//, // argocd.argoproj.io/tracking-id
   /^meta\.helm\.sh\//, // meta.helm.sh/release-name
   /^\w+\.toolkit\.fluxcd\.io\//, // kustomize.toolkit.fluxcd.io/name

@@ -635,8 +635,9 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     background: DEFAULT_SIZE_NOTE,
     alternative:
       `Set the old value in \`storage\`, or ${dataTransfer} ` +
-      'If all PVCs are still `Pending`, as after a wrong StorageClass, they have no data: ' +
-      'uninstall the release, delete those PVCs, and install it again.',
+      'If the release has PVCs and all of them are still `Pending`, as after a wrong ' +
+      'StorageClass, they have no data: delete only its StatefulSets and those PVCs, and deploy ' +
+      'again.',
     when: needsNewVolumes,
   },
   {

@@ -107,11 +107,8 @@ function suggestString(value: unknown): string {
   // Such as a ServiceAccount or a Namespace of cdk8s-plus.
   const isNamedConstruct = 'node' in Object(value) && isStringOrHasString(value, 'name');
   if (isNamedConstruct) return 'write .name after the object';
-  const isScalar = typeof value === 'number' || typeof value === 'boolean';
-  // An unquoted 8.10 arrives as 8.1, so don't suggest a decimal number back to the user.
-  const canSuggestValue = isScalar && !String(value).includes('.');
-  if (!canSuggestValue) return 'write it in quotes';
-  return `write it in quotes: '${value}'`;
+  // Never suggest the value itself: an unquoted 8.10 arrives as 8.1, and 72225e2 as 7222500.
+  return 'write it in quotes';
 }
 
 function suggestSize(value: unknown): string {

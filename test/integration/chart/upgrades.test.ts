@@ -209,3 +209,11 @@ test('a change that is not possible cannot be confirmed', async () => {
   expect(refusal).toMatch(/other-volumes/);
   expect(refusal).not.toMatch(/confirmRevision/);
 });
+
+// As a subchart, the only Helm release is the application, with its own PVCs.
+test('the way out of a wrong StorageClass deletes only the StatefulSet and its PVCs', async () => {
+  const withClass = (storageClassName: string) => claim('8Gi', { storageClassName });
+  const refusal = await upgrade(withClass('typo'), withClass('local'));
+  expect(refusal).toMatch(/If the release has PVCs.*delete only its StatefulSet/);
+  expect(refusal).not.toMatch(/uninstall/i);
+});

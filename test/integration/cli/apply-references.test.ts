@@ -270,3 +270,18 @@ test('a stuck rollout blames the proxy that cannot start, and not an evicted one
   expect(stderr).toContain('proxy-new');
   expect(stderr).not.toContain('proxy-evicted');
 });
+
+test('apply refuses edited scripts, even with --force, until their ConfigMap is gone', async () => {
+  await install();
+  const [configMap] = cluster.all('ConfigMap');
+  configMap.data['init.sh'] = 'edited';
+  const { stderr, code } = await apply({}, ['--yes', '--force']);
+  expect({ message: flat(stderr), code, writes: cluster.writes }).toEqual({
+    message: expect.stringMatching(/init\.sh.*envsubst/),
+    code: 2,
+    writes: [],
+  });
+  cluster.remove(configMap);
+  await succeed();
+  expect(cluster.all('ConfigMap')[0].data['init.sh']).not.toBe('edited');
+});

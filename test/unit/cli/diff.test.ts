@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { App, Chart } from 'cdk8s';
+import { App, Chart, JsonPatch } from 'cdk8s';
 import { Deployment } from 'cdk8s-plus-34';
 import fc from 'fast-check';
 import { parseAllDocuments } from 'yaml';
@@ -190,6 +190,59 @@ test('compares the data of a ConfigMap that no pod mounts', async () => {
   );
 });
 
+/** The manifests after `envsubst`, in a pipeline that has none of the scripts' variables. */
+const substitute = (file: string) => written(readFileSync(file, 'utf8').replaceAll(/\$\w+/g, ''));
+
+const REFUSES_EDITED_FILES = {
+  stderr: expect.stringMatching(/redis-config-\w{8}.*init\.sh.*envsubst.*docs troubleshooting\//s),
+  code: 2,
+};
+
+describe('a ConfigMap that keeps its hashed name', () => {
+  test.each(['members: 1', 'members: 3', 'kind: RedisCluster'])(
+    'is refused if it has other files, and so is the way back (%s)',
+    async (settings) => {
+      const original = manifests(`${files++}`, settings);
+      expect(await run(['diff', original, substitute(original)])).toEqual(REFUSES_EDITED_FILES);
+      expect(await run(['diff', substitute(original), original])).toEqual(REFUSES_EDITED_FILES);
+    },
+  );
+
+  function withConfigMap(edit: (configMap: Manifest<'ConfigMap'>) => object): string {
+    const items = readObjects(plain).map((each) => (each.kind === 'ConfigMap' ? edit(each) : each));
+    return written(JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
+  }
+
+  test('is refused with only the names of the files that differ', async () => {
+    const edited = withConfigMap(({ data: { README, ...data }, ...configMap }) => ({
+      ...configMap,
+      data: { ...data, 'ready.sh': 'true', 'new\u001b.sh': README },
+    }));
+    const { stderr } = await run(['diff', plain, edited]);
+    expect(stderr).toMatch(/: README, ready\.sh, new\\u001b\.sh\. /);
+  });
+
+  test('is no change if a tool only reorders its files, or changes the line endings', async () => {
+    const reordered = withConfigMap(({ data, ...configMap }) => ({
+      ...configMap,
+      data: Object.fromEntries(Object.entries(data).reverse()),
+    }));
+    const fromWindows = written(readFileSync(plain, 'utf8').replaceAll('\n', '\r\n'));
+    for (const file of [reordered, fromWindows])
+      expect(await run(['diff', plain, file])).toMatchObject({ code: 0 });
+  });
+
+  test('does not come from a JSON patch, which rolls', async () => {
+    const app = new App();
+    const { configMap } = new Redis(new Chart(app, 'app', { namespace: 'shop' }), 'redis');
+    configMap.addJsonPatch(JsonPatch.add('/data/extra.sh', 'true\n'));
+    expect(await run(['diff', plain, written(app.synthYaml())])).toEqual({
+      output: expect.stringContaining('files.extra.sh: changed'),
+      code: 0,
+    });
+  });
+});
+
 test('warns once of an engine upgrade without rollback, also with a verification Job', async () => {
   const { output } = await diff('verification: {}', "verification: {}\nengine: { redis: '8.12' }");
   expect(output.match(/rollback/g)).toHaveLength(1);
@@ -294,6 +347,27 @@ describe('with the cluster', () => {
       output: 'No change for any release in the input.\n',
       code: 0,
     });
+  });
+
+  test('the label of an ApplySet is no change', async () => {
+    const withLabel = (object: Manifest) => {
+      const labels = { ...object.metadata.labels, 'applyset.kubernetes.io/part-of': 'applyset-1' };
+      return { ...object, metadata: { ...object.metadata, labels } };
+    };
+    cluster(readObjects(plain).map(withLabel));
+    expect((await run(['diff', plain])).output).toMatch(/^No change/);
+  });
+
+  test('refuses a ConfigMap that is there with other files, even if no pod uses it', async () => {
+    const edited = readObjects(substitute(plain));
+    const leftover = find(edited, 'ConfigMap');
+    const previous = readObjects(manifests('hz', 'namespace: shop\nredisConfig: { hz: 20 }'));
+    for (const installed of [edited, [...previous, leftover], [leftover]]) {
+      cluster(installed);
+      expect(await run(['diff', plain])).toEqual(REFUSES_EDITED_FILES);
+    }
+    cluster(readObjects(plain));
+    expect(await run(['diff', substitute(plain)])).toEqual(REFUSES_EDITED_FILES);
   });
 
   test('names a connected application that restarts, unless it cannot be read', async () => {

@@ -21,6 +21,9 @@ test('so do the messages about the props in refused.txt', () => {
 test.each([
   ['storage: { persistentVolumeClaim: { size: 8GB } }', /^storage.persistentVolumeClaim.size: /],
   ['engine: { valkey: 9.10 }', /^engine.valkey: must be a string .* in quotes$/],
+  // YAML reads these commits as 7222500 and 281170, which the fix must not suggest.
+  ['labels: { commit: 72225e2 }', /; write it in quotes$/],
+  ['labels: { commit: 0281170 }', /; write it in quotes$/],
   ['engine: redis:8', /^engine: .*; write it like \{ redis: '[\d.]+' \}$/],
   ['backups: {}', /allowed: kind, name, namespace, .*\bbackup, .*; write backup$/],
   ['nodeSelector: { pool: data }', /; write placement.nodeSelector$/],

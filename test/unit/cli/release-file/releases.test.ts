@@ -140,7 +140,7 @@ test('fails with each wrong field, in every document, as TypeScript does', () =>
     'release.yaml:1:1: members: must be a number (got "3", allowed: a number); ' +
       'write a number, without quotes',
     "release.yaml:3:3: labels['team']: must be a string (got 7, allowed: a string); " +
-      "write it in quotes: '7'",
+      'write it in quotes',
     expect.stringMatching(/^release.yaml:6:1: members: losing one of two members /),
   ]);
 });
