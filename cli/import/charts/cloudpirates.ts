@@ -149,7 +149,8 @@ function selectMode(range: VersionRange, values: Tree): Mode {
 }
 
 /**
- * Without Sentinel, the chart's Service leads to the master, so its keys go to `services.master`.
+ * Without Sentinel, the keys of the chart's Service go to `services.master`, because its clients
+ * expect a plain server. With replication, that Service selects all pods, not only the master.
  *
  * @param unreadSections the sections that the chart does not read, separated by spaces
  */
