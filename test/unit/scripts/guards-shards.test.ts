@@ -159,6 +159,7 @@ describe('members:', () => {
     );
 
   const identity = `echo '${view('self', owner('self'))}' > nodes.conf`;
+  const withWrite = `${WITH_DATA}; echo write > appendonlydir/a.incr.aof`;
   const stale = when('peer INFO', unlinked({ master_link_down_since_seconds: 600 }));
   const start = { env, before: `${WITH_DATA}; ${identity}`, stubs: 'kill() { wait; false; }' };
   stage(files, 'init.sh', { ...start, replies: { ...leading, 'peer INFO': unlinked() } })
@@ -173,8 +174,12 @@ describe('members:', () => {
     .does(
       'lets a replica take over before it halts without nodes.conf',
       ['peer CLUSTER FAILOVER', '*nodes.conf is empty or missing'],
-      { before: `${WITH_DATA}; echo write > appendonlydir/a.incr.aof; touch -d @0 last-write` },
+      { before: `${withWrite}; touch -d @0 last-write` },
     )
+    .unless('starts its server', ['server'], {
+      'it has data, but no nodes.conf': { before: withWrite },
+      'it has a large snapshot, but no nodes.conf': { before: 'seq 1000 > dump.rdb' },
+    })
     .does('holds back a stale replica', [`peer ${HOLD_BACK}`, 'server'], stale)
     .does('prefers the replica with the most writes', ['third CLUSTER FAILOVER'], {
       env: { MEMBERS: 'self third peer' },
