@@ -36,8 +36,8 @@ export function checkHashedConfigMaps(before: readonly KubeObject[], after: read
       `the ${qualifiedTitle(configMap)} keeps its name, but these files differ: ` +
         `${printable(files.join(', '))}. The name is a hash of the files, so a tool such as ` +
         'envsubst has probably edited the manifests after synth. Deploy them as synth wrote ' +
-        'them. If the edited ConfigMap is already on the cluster, delete it once no pod uses it: see ' +
-        guide('troubleshooting/a-tool-edited-the-scripts'),
+        'them. If the edited ConfigMap is already on the cluster, delete it once no pod uses ' +
+        `it: see ${guide('troubleshooting/a-tool-edited-the-scripts')}`,
       ExitCode.NEEDS_ATTENTION,
     );
   }
