@@ -19,7 +19,6 @@ import {
   folder,
   install,
   inventory,
-  rendered,
   sabotage,
   secret,
   sized,
@@ -325,7 +324,7 @@ describe('an interruption, and then another file:', () => {
     await install();
     await interrupt(DOUBLED, /--cascade=orphan/);
     await succeed({ redisConfig: { databases: 4 } }, ['--dry-run']);
-    expect((await run(['diff', await rendered()])).output).toContain('/rewrite-the-data-files');
+    expect((await run(['diff', file])).output).toContain('/rewrite-the-data-files');
   });
 
   test('the steps of every running revision count', async () => {
@@ -345,7 +344,7 @@ describe('an interruption, and then another file:', () => {
     cluster.tick();
     const frozen = jest.spyOn(cluster, 'tick').mockImplementation();
     Object.assign(cluster.find('StatefulSet', 'redis').status, { availableReplicas: 1 });
-    expect((await run(['diff', await rendered()])).code).toBe(2);
+    expect((await run(['diff', file])).code).toBe(2);
     expect((await run(['diff', previous])).code).toBe(0);
     frozen.mockRestore();
     await succeed();
@@ -471,7 +470,7 @@ describe('larger volumes after kubectl rollout restart', () => {
     expect((await succeed({ members: 1 })).output).toContain('up to date');
     const { output } = await succeed({ members: 1, ...LARGER }, ['--dry-run']);
     expect(output).toContain('Downtime: up to about');
-    expect((await run(['diff', await rendered()])).output).toContain('Restarts: 1 member');
+    expect((await run(['diff', file])).output).toContain('Restarts: 1 member');
   });
 });
 
