@@ -79,6 +79,13 @@ export function pairObjects<T extends KubeObject>(
   return pairs;
 }
 
+/** Finds the same object in a list. Unlike `pairObjects`, this compares a ConfigMap's hash too. */
+export function findByFullName<T extends KubeObject>(objects: readonly T[], wanted: T) {
+  return objects.find(
+    (object) => object.metadata.name === wanted.metadata.name && isSameObject(object, wanted),
+  );
+}
+
 /** The objects of the first list that are not in the second one. */
 export function subtractObjects<T extends KubeObject>(
   objects: readonly T[],

@@ -4,7 +4,7 @@
 
 import { RELEASE_LABEL } from '../../lib/internal';
 import type { Kubectl } from './kubectl';
-import { hasReleaseLabel, lastApplied, pairObjects } from './manifest';
+import { findByFullName, hasReleaseLabel, lastApplied } from './manifest';
 import type { KubeObject } from './objects';
 
 const APPLY = ['apply'];
@@ -42,7 +42,7 @@ export async function writeManifests(
   const plainApply: Batch = { command: APPLY, items: [] };
   const batches = [plainApply];
   for (const manifest of manifests) {
-    const existing = findLiveObject(live, manifest);
+    const existing = findByFullName(live, manifest);
     const command = chooseCommand(existing, replaced);
     const item = command === REPLACE ? withFinalizers(manifest, existing) : manifest;
     const batch = batches.find((candidate) => candidate.command.join() === command.join());
@@ -60,12 +60,6 @@ export async function writeManifests(
   const unrecorded = manifests.filter((manifest) => !plainApply.items.includes(manifest));
   if (!isDryRun && unrecorded.length > 0) await kubectl.apply(unrecorded);
   return stored;
-}
-
-function findLiveObject(live: readonly KubeObject[], manifest: KubeObject): KubeObject | undefined {
-  // `pairObjects` ignores the hash in a ConfigMap's name, so compare the full names first.
-  const sameName = live.filter(({ metadata }) => metadata.name === manifest.metadata.name);
-  return pairObjects(sameName, [manifest]).at(0)?.before;
 }
 
 function chooseCommand(

@@ -5,9 +5,9 @@ import { guide } from '../../command';
 import { CommandError, ExitCode } from '../../errors';
 import {
   filterKind,
+  findByFullName,
   isHashedConfigMap,
   type KubeObject,
-  pairObjects,
   qualifiedTitle,
 } from '../../kube';
 import { Conf, codeLines, settingName } from '../../release';
@@ -26,11 +26,9 @@ type Files = { readonly [name: string]: string | undefined };
 export function checkHashedConfigMaps(before: readonly KubeObject[], after: readonly KubeObject[]) {
   const earlier = filterKind(before, 'ConfigMap');
   for (const configMap of filterKind(after, 'ConfigMap').filter(isHashedConfigMap)) {
-    // `pairObjects` ignores the hash in a ConfigMap's name, so compare the full names first.
-    const sameName = earlier.filter(({ metadata }) => metadata.name === configMap.metadata.name);
-    const pair = pairObjects(sameName, [configMap]).at(0);
-    if (pair === undefined) continue;
-    const files = differences(pair.before.data ?? {}, configMap.data ?? {}).map(({ path }) => path);
+    const old = findByFullName(earlier, configMap);
+    if (old === undefined) continue;
+    const files = differences(old.data ?? {}, configMap.data ?? {}).map(({ path }) => path);
     if (files.length === 0) continue;
     throw new CommandError(
       `the ${qualifiedTitle(configMap)} keeps its name, but these files differ: ` +

@@ -20,8 +20,8 @@ snapshot_has_keys() {
   od -An -v -tx1 "$1" | tr -d '\n' | grep -q 'fe 00 fb'
 }
 
-# Even a new server writes a snapshot and an empty log, so it is not enough that they exist.
-has_data() {
+# Even a new server writes a snapshot and an empty AOF, so it is not enough that they exist.
+volume_has_keys() {
   local file
   for file in appendonlydir/*.aof; do
     [ -s "$file" ] && return
@@ -34,8 +34,9 @@ has_data() {
 
 # The server would claim the slots of its keys as a cluster of its own, and take writes that the
 # real cluster never sees. The container keeps running, so that a person can reach the files.
+# Their recovery needs the AOF that prepare_disk has repaired, and LAST_WRITE to compare copies.
 halt_without_identity() {
-  if [ -s nodes.conf ] || ! has_data; then
+  if [ -s nodes.conf ] || ! volume_has_keys; then
     return
   fi
   log 'waiting: nodes.conf is empty or missing, as after a power cut, but the volume has data.' \

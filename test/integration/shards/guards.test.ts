@@ -67,7 +67,7 @@ describe.each([
   const nodesConf = (number: number) => join(release.dataDirectory(number), 'nodes.conf');
 
   test.each([
-    { place: 'log of writes', isRewritten: false, lose: truncateSync },
+    { place: 'append-only file', isRewritten: false, lose: truncateSync },
     { place: 'snapshot', isRewritten: true, lose: rmSync },
   ])('a member with one key in its $place does not start', async ({ isRewritten, lose }) => {
     release.startManager = () => {};

@@ -176,6 +176,11 @@ describe('members:', () => {
       ['peer CLUSTER FAILOVER', '*nodes.conf is empty or missing'],
       { before: `${withWrite}; touch -d @0 last-write` },
     )
+    .does(
+      'halts with an AOF that loads, and the time of its last write',
+      ['*removing 2 zero bytes', '*nodes.conf is empty or missing', 'file /data/last-write'],
+      { before: `${withWrite}; head -c 2 /dev/zero >> appendonlydir/a.incr.aof` },
+    )
     .unless('starts its server', ['server'], {
       'it has data, but no nodes.conf': { before: withWrite },
       'it has a large snapshot, but no nodes.conf': { before: 'seq 1000 > dump.rdb' },
