@@ -26,9 +26,7 @@ function checkApi(): void {
 
 function checkRestartsAreAnnounced(): void {
   const restarts = APP_NAMES.flatMap((app) => listRestarts(app).map((name) => `${app}: ${name}`));
-  const [, newestEntry, previousEntry] = read('CHANGELOG.md').split(/^## /m);
-  // Nobody upgrades to the first release.
-  if (previousEntry === undefined) return;
+  const [, newestEntry] = read('CHANGELOG.md').split(/^## /m);
   if (restarts.length === 0 || newestEntry.includes(RESTARTS_HEADING)) return;
   fail(
     `An upgrade from the baseline restarts these pods:\n  ${restarts.join('\n  ')}\n` +
