@@ -51,7 +51,6 @@ export {
   ORIGINATES_TLS_ANNOTATION,
   PROXY_CONFIG_DIRECTORY,
   resolveFailover,
-  resolveMaxLag,
   SENTINEL_PORT,
 } from './sentinel';
 export {

@@ -15,8 +15,8 @@ export interface FailoverProps {
 
   /**
    * How long the master may be unresponsive before a Sentinel considers it down. Sets
-   * `down-after-milliseconds`. With TLS, it must cover the handshakes of all clients with a new
-   * master.
+   * `down-after-milliseconds` and `busy-reply-threshold`. It must cover your slowest script, and
+   * with TLS the handshakes of all clients with a new master.
    *
    * @default - 4s. With TLS, 10s, or your `timeout` if that is shorter. Always at least 1s more
    * than `minReplicasMaxLag`.
@@ -58,7 +58,7 @@ export interface FailoverProps {
    * `min-replicas-max-lag`. Replicas acknowledge once per second, so `1s` causes occasional
    * spurious write errors.
    *
-   * @default - 3s. If you set `downAfter`, that value minus 1s.
+   * @default - 3s
    * @limit { minimum: 1s, reason: the duration is too short }
    * @constraint whole seconds, below `downAfter`
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/replication/

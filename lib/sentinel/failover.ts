@@ -7,7 +7,7 @@ import type { FailoverProps } from './failover-props';
 const DEFAULT_DOWN_AFTER = 4000;
 /** A new master must shake hands with all clients, and Sentinel waits in the same queue. */
 const DEFAULT_DOWN_AFTER_WITH_TLS = 10_000;
-/** The same with TLS, so that an isolated master stops accepting writes just as early. */
+/** Whatever `downAfter` is: all that an isolated master accepts in this time is lost. */
 const DEFAULT_MAX_LAG = 3000;
 
 /** The resolved `failover` prop. */
@@ -36,7 +36,7 @@ export function resolveFailover(
   checkTimeoutNotTooLong(timeout, downAfter);
   const minReplicasToWrite = resolveMinReplicasToWrite(members, props);
   const maxLag = resolveMaxLag(props);
-  if (minReplicasToWrite > 0) checkLagBelowDownAfter(maxLag, downAfter, props);
+  if (minReplicasToWrite > 0) checkLagBelowDownAfter(maxLag, downAfter);
   else if (props.minReplicasMaxLag !== undefined) refuseUnusedMaxLag(maxLag);
   return {
     quorum,
@@ -81,15 +81,8 @@ function resolveDownAfter(props: FailoverProps, hasTls: boolean): number {
   return Math.max(withoutTls, raised);
 }
 
-/**
- * If the user sets `downAfter`, the default is one second less in whole seconds, and at least 2
- * seconds. A `downAfter` of 4.5 seconds gives 3 seconds.
- */
-export function resolveMaxLag({ downAfter, minReplicasMaxLag }: FailoverProps): number {
-  if (minReplicasMaxLag !== undefined) return parseDuration(minReplicasMaxLag);
-  if (downAfter === undefined) return DEFAULT_MAX_LAG;
-  const seconds = Math.max(2, Math.floor(parseDuration(downAfter) / 1000) - 1);
-  return seconds * 1000;
+function resolveMaxLag({ minReplicasMaxLag }: FailoverProps): number {
+  return minReplicasMaxLag === undefined ? DEFAULT_MAX_LAG : parseDuration(minReplicasMaxLag);
 }
 
 function resolveTimeout(downAfter: number, props: FailoverProps): number {
@@ -169,17 +162,16 @@ function refuseUnusedMaxLag(maxLag: number): never {
  * An isolated master must stop accepting writes before a new master is elected. It stops after the
  * maximum lag, and the election starts after `downAfter`, so the lag must be the shorter one.
  */
-function checkLagBelowDownAfter(lag: number, downAfter: number, props: FailoverProps): void {
+function checkLagBelowDownAfter(lag: number, downAfter: number): void {
   if (lag < downAfter) return;
-  const isLagSetByUser = props.minReplicasMaxLag !== undefined;
   const lagText = durationText(lag);
   const downAfterText = durationText(downAfter);
   refuse({
-    prop: isLagSetByUser ? 'failover.minReplicasMaxLag' : 'failover.downAfter',
+    prop: 'failover.minReplicasMaxLag',
     reason:
       'an isolated master would still accept writes after a new master is elected, and those ' +
       'writes would be lost',
-    got: isLagSetByUser ? lagText : downAfterText,
+    got: lagText,
     allowed: `minReplicasMaxLag (${lagText}) below downAfter (${downAfterText})`,
     fix: `raise downAfter to ${durationText(lag + 1000)} or more, or lower minReplicasMaxLag`,
   });

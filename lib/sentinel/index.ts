@@ -11,7 +11,7 @@ export {
   type ExternalSentinelProps,
   type ExternalServerProps,
 } from './external-redis';
-export { resolveFailover, resolveMaxLag } from './failover';
+export { resolveFailover } from './failover';
 export type { FailoverProps } from './failover-props';
 export type { CopyProps, VerificationProps } from './jobs';
 export type { MigrationProps } from './migration';

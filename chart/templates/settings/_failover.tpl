@@ -11,13 +11,10 @@
 {{- $minority := div $members 2 }}
 {{- $quorum := $given.quorum | default (add1 $minority) | int }}
 {{- $minReplicas := dig "minReplicasToWrite" $minority $given | int }}
-{{- $lag := include "redisha.milliseconds" $given.minReplicasMaxLag | int64 }}
+{{- $lag := include "redisha.milliseconds" $given.minReplicasMaxLag | int64 | default $defaultLag }}
 {{- $downAfter := include "redisha.milliseconds" $given.downAfter | int64 }}
 {{- $timeout := include "redisha.milliseconds" $given.timeout | int64 }}
-{{- if $downAfter }}
-  {{- $lag = $lag | default (sub $downAfter $second) }}
-{{- else }}
-  {{- $lag = $lag | default $defaultLag }}
+{{- if not $downAfter }}
   {{- $downAfter = max $defaultDownAfter (add $lag $second) }}
   {{- if .settings.hasSentinelWithTls }}
     {{- $downAfter = max $downAfter (min $defaultDownAfterWithTls ($timeout | default $defaultDownAfterWithTls)) }}

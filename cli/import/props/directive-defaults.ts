@@ -1,16 +1,12 @@
 // For a few directives, a release's default differs from the server's. These functions keep the
 // behavior that the chart had, even if the values do not mention the directive.
 
-import { resolveMaxLag } from '../../../lib/internal';
 import type { Conversion } from '../conversion';
 import type { Line } from './lines';
 import { toScalar, unquote } from './notation';
 
 /** What a server uses if its configuration does not have the directive. */
 const SERVER_DEFAULT_SAVE = '3600 1 300 100 60 10000';
-const SERVER_DEFAULT_MAX_LAG_SECONDS = 10;
-
-const MAX_LAG_PROP = 'failover.minReplicasMaxLag';
 
 /** A release has an append-only file by default, whereas a server by itself takes snapshots. */
 export function keepPersistence(conversion: Conversion, lines: readonly Line[]): void {
@@ -60,29 +56,12 @@ export function keepEviction(conversion: Conversion, lines: readonly Line[]): vo
     );
 }
 
-/**
- * Handles a `min-replicas-max-lag` that the user did not set. The default of the chart or the
- * server is kept only if writes need a replica, and that default is stricter than the release's.
- * For example, redis-ha's 5s is kept with `downAfter: 30s`, for which a release would allow 29s.
- */
-export function keepMaxLag(conversion: Conversion, lines: readonly Line[]): void {
+/** The defaults of the charts and the server for `min-replicas-max-lag` are 5s and more. */
+export function dropDefaultMaxLag(conversion: Conversion, lines: readonly Line[]): void {
   const maxLag = findLastLine(lines, 'min-replicas-max-lag');
   const isSetByUser = maxLag !== undefined && !maxLag.isChartDefault;
   if (isSetByUser) return;
-  // Only redis-ha has a default for the lag, and its default for min-replicas-to-write is 1.
-  const defaultMinReplicas = maxLag === undefined ? 0 : 1;
-  const minReplicas = conversion.get('failover.minReplicasToWrite') ?? defaultMinReplicas;
-  const writesNeedReplica = minReplicas !== 0 && conversion.get('members') !== 1;
-  const seconds = Number(maxLag?.args ?? SERVER_DEFAULT_MAX_LAG_SECONDS);
-  if (writesNeedReplica && seconds < releaseMaxLagSeconds(conversion))
-    conversion.setDefault(MAX_LAG_PROP, `${seconds}s`);
-  else conversion.removeUnusedProp(MAX_LAG_PROP, "the release's own limit is stricter");
-}
-
-/** The lag that the release allows by default. */
-function releaseMaxLagSeconds(conversion: Conversion): number {
-  const downAfter = conversion.get('failover.downAfter')?.toString();
-  return resolveMaxLag({ downAfter }) / 1000;
+  conversion.removeUnusedProp('failover.minReplicasMaxLag', "the release's own limit is stricter");
 }
 
 /** The line that decides a directive: the server uses the last one. */

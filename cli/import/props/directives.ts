@@ -4,7 +4,7 @@
 import { SERVERS } from '../../../data/servers';
 import type { Conversion } from '../conversion';
 import type { Setting } from '../settings';
-import { keepEviction, keepMaxLag, keepPersistence } from './directive-defaults';
+import { dropDefaultMaxLag, keepEviction, keepPersistence } from './directive-defaults';
 import { type Line, parseFlags, parseLine, parseLines } from './lines';
 import { toDuration, toNumber, toQuantity, toScalar, unquote } from './notation';
 
@@ -108,7 +108,7 @@ export function convertDirectives(conversion: Conversion, { redis, sentinel }: D
   }
   keepPersistence(conversion, redis);
   keepEviction(conversion, redis);
-  keepMaxLag(conversion, redis);
+  dropDefaultMaxLag(conversion, redis);
 }
 
 /**
