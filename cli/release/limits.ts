@@ -41,7 +41,7 @@ export function findLimitWarnings(pod: string, container: string, info: Info): s
     {
       count: info.countErrors('BUSY'),
       effect: 'rejected a command during a long script, which makes a master count as failed',
-      cure: 'Shorten the script, or raise both busy-reply-threshold and the time before a failover',
+      cure: 'Shorten the script, or raise the time before a failover, and any busy-reply-threshold',
       page: 'choose-sizes/limits-that-applications-can-meet',
     },
   ];

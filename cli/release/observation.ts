@@ -413,6 +413,7 @@ function serverStatus(probe: MemberProbe, pod: Pod | undefined): Partial<MemberS
   const { info } = probe;
   // These are known even if the server does not respond.
   const fromFiles = {
+    certificateError: probe.section('reload') || undefined,
     hasOldPassword: probe.section('password') === 'changed',
     volume: parseDiskUsage(probe.section('volume')),
   };

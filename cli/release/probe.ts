@@ -57,6 +57,8 @@ done`,
   restore: `[ ! -S ${RUN_PATH}/socket ] || echo waits`,
   volume: 'df -Pk /data | tail -n 1',
   certificate: `cat ${TLS_CERT_FILE} 2> /dev/null; echo`,
+  // Why the server has not loaded a renewed certificate, from reload-tls.sh.
+  reload: `cat ${RUN_PATH}/tls-error 2> /dev/null`,
   authorities: `cat ${TLS_CA_FILE} 2> /dev/null`,
 };
 

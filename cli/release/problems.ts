@@ -13,6 +13,7 @@ import type { MemberStatus, MissingObject, Observed, Problem, Usage } from './st
 const TWO_WEEKS_MS = 14 * 24 * 3_600_000;
 const RESTORE_JOB_PAGE = 'back-up/restore-into-a-new-release';
 const RECOVER_PASSWORD_PAGE = 'rotate-passwords/recover-a-password';
+const FAILED_RELOAD_PAGE = 'bring-your-own-certificates/troubleshooting';
 const FREE_NODE_PAGE = 'troubleshooting/a-pod-waits-for-a-free-node';
 const SHARE_A_NODE = 'apply placement.antiAffinity: PREFERRED, and run status again';
 const PLACEMENT_ADVICE: Record<PlacementConflict, string> = {
@@ -77,6 +78,7 @@ export function findProblems(status: Observed, topology: TopologyProblems): Prob
     ...findDeletedClaims(status),
     ...status.missingObjects.map((missing) => toMissingObjectProblem(status, missing)),
     ...findReplacedPassword(status),
+    ...findFailedReloads(status),
     ...findStuckUpdate(status),
     ...findClaimProblems(status),
     ...findRestoreProblems(status),
@@ -195,6 +197,15 @@ function findReplacedPassword({ namespace, members }: Observed): Problem[] {
       next: kubectlLine(namespace, ...printPasswordArguments(outdated.name, 'default')),
     },
   ];
+}
+
+function findFailedReloads({ members }: Observed): Problem[] {
+  return members
+    .filter(({ certificateError }) => certificateError !== undefined)
+    .map(({ name, certificateError }) => ({
+      what: `${name} has not loaded the renewed certificate: ${certificateError}`,
+      page: FAILED_RELOAD_PAGE,
+    }));
 }
 
 /** From Kubernetes 1.37 on, a rollout replaces any old pod that becomes unready. */

@@ -114,6 +114,8 @@ export interface MemberStatus extends PodState {
   readonly logTail?: readonly string[];
   /** Whether the Secret's password has changed so that a new pod could not replicate with it. */
   readonly hasOldPassword?: boolean;
+  /** Why its server has not loaded the certificate that the Secret has now. */
+  readonly certificateError?: string;
   readonly node?: string;
   readonly zone?: string;
   readonly restarts: number;

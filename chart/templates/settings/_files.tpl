@@ -14,7 +14,6 @@
   "append-only" $s.data.appendOnly
   "valkey" (eq $s.engine.family "valkey")
   "tls" $s.tls
-  "reload-tls" (and $s.tls (not $s.hasReplicas))
   "defrag" (and (ne $s.maxmemoryPolicy "noeviction") (not (hasKey $s.directives "activedefrag")))
 }}
 {{- $helpers := dict "redis" list "sentinel" list }}
@@ -61,6 +60,8 @@
   "rewrite-min-size" (include "redisha.confSize" (min .memory.maxmemory (mul 64 $Mi)))
   "min-replicas-to-write" .failover.minReplicas
   "min-replicas-max-lag" (and .failover.minReplicas .failover.maxLagSeconds)
+  "down-after" (and .hasReplicas .failover.downAfter)
+  "stale-reads" (and .hasReplicas "no")
   "backlog" (include "redisha.confSize" .memory.backlog)
   "replica-buffer" (include "redisha.confSize" .memory.replicaBuffer)
   "delete-copies" (and (not .data.appendOnly) (not .data.snapshots) "yes")
@@ -123,6 +124,9 @@
   "replicas" .hasReplicas
   "master-name" .masterName
   "down-after" .failover.downAfter
+  "failover-timeout" .failover.timeout
+  "stale-reads-held-back" (get .directives "replica-serve-stale-data" | default "no")
+  "stale-reads-released" (get .directives "replica-serve-stale-data" | default "yes")
   "replicas-for-handover" (min (add1 .failover.minReplicas) (sub .members 1))
   "shortcut" (ge (int .failover.minReplicas) (div .members 2))
   "helpers" (join " " $.helpers.redis)

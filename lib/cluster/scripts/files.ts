@@ -8,6 +8,7 @@ import {
   renderRedisConf,
   renderSharedEnv,
   SHARED_SCRIPTS,
+  staleReads,
 } from '../../server';
 import type { ClusterRelease } from '../release';
 
@@ -55,7 +56,7 @@ export function clusterFiles(
     replicas: true,
     redis: release.engine.family === 'redis',
     'append-only': settings.appendOnly,
-    'reload-tls': encryption.enabled,
+    tls: encryption.enabled,
     defrag: settings.enablesDefrag,
   });
   const helpers = ['reconcile.sh', ...helperNames(sharedFiles, 'redis')];
@@ -103,6 +104,7 @@ function renderReleaseEnv(
     name: release.name,
     'node-timeout': release.nodeTimeoutMilliseconds,
     appendfsync: appendFsync?.text ?? 'everysec',
+    'stale-reads-released': staleReads(runtime.settings).released,
     helpers: helpers.join(' '),
   });
   return sharedEnv + clusterEnv;

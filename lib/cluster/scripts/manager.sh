@@ -69,6 +69,16 @@ look() {
   [ -n "$seed" ] || report waiting 'no member answers'
 }
 
+# count_keys HOST: prints a number, or "unknown". A replica that was never in sync refuses DBSIZE.
+count_keys() {
+  local info
+  if info=$(redis_info "$1") && ! is_loading "$info"; then
+    key_count "$info"
+  else
+    echo unknown
+  fi
+}
+
 # Meeting also repairs addresses, after the Services were recreated. A stranger with slots or keys
 # is never met: when two clusters merge, the loser of each slot deletes its keys. An empty one first
 # forgets the cluster that it may have belonged to. A replica of a known node is no stranger: it was
@@ -82,7 +92,7 @@ introduce() {
       *"$id@$address:"*) continue ;;
       *"$id"* | *"$master@"*) ;;
       *)
-        [ "$slots$(redis "$address" DBSIZE)" = 00 ] ||
+        [ "$slots$(count_keys "$address")" = 00 ] ||
           report foreign "$pod has the data of another cluster than $seed_pod" || return
         order "$address" RESET SOFT
         ;;
@@ -104,7 +114,7 @@ find_conflict() {
 find_orphan() {
   local member keys
   for member in $(pick address "shard == $1 && master != \"-\" && !index(ids, master)"); do
-    keys=$(redis "$member" DBSIZE)
+    keys=$(count_keys "$member")
     [ "$keys" = 0 ] || echo "$keys $member"
   done | pick_highest
 }

@@ -47,7 +47,8 @@ release() {
   state=$(read_state "$LOCALHOST") && has_its_place "$state" &&
     redis_ok "$LOCALHOST" ACL SETUSER replica on && is_fit "$state" && [ ! -e "$STOPPING" ] &&
     flock -n "$RESTORE_LOCK" true &&
-    configure cluster-replica-no-failover no replica-priority 100 appendfsync "$APPENDFSYNC" &&
+    configure cluster-replica-no-failover no replica-priority 100 appendfsync "$APPENDFSYNC" \
+      replica-serve-stale-data "$STALE_READS_RELEASED" &&
     touch "$WAS_RELEASED" && log "released as $(field "$state" role)"
 }
 

@@ -13,6 +13,7 @@ import {
   renderRedisConf,
   renderSharedEnv,
   SHARED_SCRIPTS,
+  staleReads,
 } from '../../server';
 import type { SentinelRelease } from '../release';
 
@@ -38,6 +39,7 @@ const MEMBER_FILES: FixedFile[] = [
   { name: 'ready.sh' },
   { name: 'sentinel.sh' },
   { name: 'failover.sh', runsIn: 'sentinel' },
+  { name: 'fence.sh', runsIn: 'sentinel' },
   { name: 'report-disk.sh', runsIn: 'sentinel' },
   { name: 'valkey.sh', when: ['valkey'], runsIn: 'sentinel' },
   { name: 'tls.sh', when: ['tls'], runsIn: 'sentinel' },
@@ -78,19 +80,18 @@ export const FIXED_FILES: FixedFile[] = [
 export function memberFiles(release: SentinelRelease, runtime: SentinelRuntimeSettings): StringMap {
   const { settings } = runtime;
   const { encryption } = runtime.security;
-  const minReplicasSettings = release.hasSentinel ? release.failover : undefined;
+  const replication = release.hasSentinel ? release.failover : undefined;
   const features = {
     replicas: release.hasSentinel,
     'append-only': settings.appendOnly,
     valkey: release.engine.family === 'valkey',
     tls: encryption.enabled,
-    'reload-tls': encryption.enabled && !release.hasSentinel,
     defrag: settings.enablesDefrag,
   };
   const sharedFiles = selectEntries(SHARED_SCRIPTS, features);
   const ownFiles = selectEntries(FIXED_FILES, features);
   const renderedFiles = {
-    'redis.conf': renderRedisConf(release, settings, encryption, minReplicasSettings),
+    'redis.conf': renderRedisConf(release, settings, encryption, replication),
     ...(release.hasSentinel && { 'sentinel.conf': renderSentinelConf(release, runtime) }),
     'users.acl': runtime.usersAcl,
     'release.env': renderReleaseEnv(release, runtime, [...sharedFiles, ...ownFiles]),
@@ -128,8 +129,8 @@ function renderSentinelConf(
     'master-name': release.masterName,
     quorum: release.failover.quorum,
     'failover-timeout': release.failover.timeoutMilliseconds,
-    // Replicas keep serving their old data while they resync, so all may resync at once. With three
-    // members, a failover leaves one replica, for which Sentinel's default of 1 is enough.
+    // Released replicas serve their old data while they resync, so all may resync at once. With
+    // three members, a failover leaves one replica, for which Sentinel's default of 1 is enough.
     'parallel-syncs': release.members > 3 ? release.members - 1 : undefined,
   };
   return fillConf(textFile('sentinel/scripts', 'sentinel.conf'), values, {
@@ -161,6 +162,9 @@ function renderReleaseEnv(
     replicas: release.hasSentinel,
     'master-name': release.masterName,
     'down-after': failover.downAfterMilliseconds,
+    'failover-timeout': failover.timeoutMilliseconds,
+    'stale-reads-held-back': staleReads(runtime.settings).heldBack,
+    'stale-reads-released': staleReads(runtime.settings).released,
     // Before a stopping master hands over, it waits for one replica to become the master, plus the
     // replicas that the new master needs to accept writes. By default, that is 2 of three members,
     // and 3 of five.

@@ -33,10 +33,7 @@ export interface FixedFile extends Conditional {
   readonly runsIn?: string;
 }
 
-/**
- * The scripts that are the same for every topology. `reload-tls` is for a pod with TLS in which
- * nothing has to restart for a renewed certificate.
- */
+/** The scripts that are the same for every topology. */
 export const SHARED_SCRIPTS: FixedFile[] = [
   { name: 'library.sh' },
   { name: 'container.sh' },
@@ -46,7 +43,7 @@ export const SHARED_SCRIPTS: FixedFile[] = [
   { name: 'startup.sh', when: ['replicas'] },
   { name: 'aof.sh', when: ['replicas', 'append-only'] },
   { name: 'snapshots.sh', when: ['replicas'], unless: ['append-only'] },
-  { name: 'tls.sh', source: 'reload-tls.sh', when: ['reload-tls'], runsIn: 'redis' },
+  { name: 'reload-tls.sh', when: ['tls'], runsIn: 'redis' },
   { name: 'defrag.sh', when: ['defrag'], runsIn: 'redis' },
 ];
 

@@ -17,6 +17,8 @@ export interface ReplicationSettings {
   readonly minReplicasToWrite: number;
   /** How recently a replica must have answered to count toward `minReplicasToWrite`. */
   readonly minReplicasMaxLagSeconds: number;
+  /** How long a master may be silent, if the scripts stop one that is busy for longer. */
+  readonly downAfterMilliseconds?: number;
 }
 
 /**
@@ -49,6 +51,8 @@ export function renderRedisConf(
     'rewrite-percentage': rewrites.percentage,
     'rewrite-min-size': formatSize(rewrites.minSize),
     ...minReplicasValues(replication),
+    'down-after': replication?.downAfterMilliseconds,
+    'stale-reads': hasReplicas ? 'no' : undefined,
     backlog: formatSize(memory.backlog),
     'replica-buffer': formatSize(memory.replicaBuffer),
     // For `rdb-del-sync-files`. Without persistence, a replica must not keep the file of a full
@@ -68,6 +72,19 @@ function minReplicasValues(replication: ReplicationSettings | undefined): Templa
     'min-replicas-to-write': replication.minReplicasToWrite,
     'min-replicas-max-lag': replication.minReplicasMaxLagSeconds,
   };
+}
+
+/**
+ * The values that the scripts give `replica-serve-stale-data`, before and after a member was in
+ * sync. The user's own value holds for both.
+ */
+export function staleReads({ addedDirectives }: ServerSettings): {
+  heldBack: string;
+  released: string;
+} {
+  const directive = addedDirectives.find(({ name }) => name === 'replica-serve-stale-data');
+  const value = directive?.args[0].toLowerCase();
+  return { heldBack: value ?? 'no', released: value ?? 'yes' };
 }
 
 /** A server's listen directives. With TLS, the plaintext port is off and replication uses TLS. */

@@ -3,7 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from 'node:tls';
-import { RedisStorage, Tls } from '../../../lib';
+import { ClientAuthentication, RedisStorage, Tls } from '../../../lib';
+import { runAgainst } from '../../support/cli/real-pods';
 import { Authority } from '../../support/servers/certificates';
 import { Controller } from '../../support/servers/controller';
 import { requireEngine } from '../../support/servers/engines';
@@ -96,11 +97,63 @@ test('a renewed certificate reaches Redis and Sentinel, and clients do not notic
     await release.settled();
     // One that does not fit its key stops nothing.
     release.changeSecret('redis-tls', { ...certificate(3), 'tls.key': certificate(4)['tls.key'] });
-    await sleep(6000); // tls.sh has looked
+    const status = async () => String((await runAgainst(release, {}, ['status'])).output);
+    await until('a report', 60, async () => /redis-1 has not loaded/.test(await status()));
+    expect(release.pod(1).container('redis').log).toContain('has not loaded');
+    await sleep(5000); // tls.sh has looked too
     expect(await serial(release, 26379)).toBe('02');
     const report = await load.finish();
     expect(report.lost).toBe(0);
     expect(report.errorKinds).toEqual({});
+  });
+});
+
+/** A release whose certificate will be renewed by another CA. Its clients trust both. */
+function createNewCaSetup(clientAuthentication?: ClientAuthentication) {
+  const { props, serial } = createTlsSetup();
+  const authority = new Authority(mkdtempSync(join(tmpdir(), 'authority-')), 'new');
+  const renewed = { ...authority.sign({ name: 'redis.shop.svc', serial: 2 }) };
+  const { tls } = props.client;
+  Object.assign(tls, { ca: `${tls.ca}${authority.certificate}` });
+  props.redis.tls = Tls.fromSecret('redis-tls', { clientAuthentication });
+  return { props, serial, renewed };
+}
+
+test('a certificate from a new CA reaches the members one by one, and no write is lost', async () => {
+  const { props, serial, renewed } = createNewCaSetup();
+  const redis = { ...props.redis, failover: { downAfter: '4s' } };
+  await withRelease('valkey-9.1', { ...props, redis }, async (release) => {
+    const master = await release.settled();
+    const replicas = release.numbers.filter((number) => number !== master);
+    const awaitRenewal = async (numbers: number[], port: number) => {
+      for (const number of numbers)
+        await until('the renewal', 60, async () => (await serial(release, port, number)) === '02');
+    };
+    await release.warmedUp(master);
+    const { failovers } = release;
+    const load = await release.load({ isPatient: true });
+    const replicaPods = replicas.map((number) => release.pod(number));
+    release.changeSecret('redis-tls', renewed, replicaPods);
+    await awaitRenewal(replicas, 6379);
+    await sleep(12_000); // restarted Sentinels would have replaced the master by now
+    release.changeSecret('redis-tls', renewed);
+    await awaitRenewal(release.numbers, 6379);
+    await awaitRenewal(release.numbers, 26379);
+    expect(await release.settled()).toBe(master);
+    for (const number of release.numbers) expect(await release.probe(number)).toBe(true);
+    expect(release.failovers).toBe(failovers);
+    expect(await load.finish()).toMatchObject({ lost: 0, errors: 0 });
+  });
+});
+
+test('a server that requires client certificates loads one from a new CA', async () => {
+  const { props, renewed } = createNewCaSetup(ClientAuthentication.REQUIRED);
+  const redis = { ...props.redis, members: 1 };
+  await withRelease('valkey-9.1', { ...props, redis }, async (release) => {
+    release.changeSecret('redis-tls', renewed);
+    // The probe uses the new files, so it passes only once the server has them too.
+    await until('a ready server', 60, () => release.probe(0));
+    expect(release.pod(0).container('redis').restarts).toBe(0);
   });
 });
 

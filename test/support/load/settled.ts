@@ -49,7 +49,7 @@ async function inspect(options: ConnectionOptions): Promise<Address> {
       (fields) =>
         fieldValue(fields, 'flags') === 'slave' && fieldValue(fields, 'slave-priority') === '100',
     ).length;
-    // Valkey: valkey.sh is about to reset such a Sentinel, which then relearns the others.
+    // Valkey: valkey.sh is about to restart a Sentinel with stale votes.
     const peers = (await asking(sentinel, sentinelLogin(options), (redis) =>
       redis.call('SENTINEL', 'SENTINELS', options.masterName),
     )) as string[][];

@@ -134,12 +134,12 @@ export class LocalRelease extends LocalWorkloads<RedisProps> {
           ).length,
       );
       seen.push(`the sentinels could promote ${ready}`);
-      // Valkey: valkey.sh is about to reset such a Sentinel, which then relearns the others.
+      // Valkey: valkey.sh is about to restart a Sentinel with stale votes.
       const peers = await Promise.all(
         up.map((ordinal) => this.askSentinel(ordinal, 'SENTINELS', this.masterName)),
       );
       const isComplete = (list: unknown) => (list as unknown[]).length >= up.length - 1;
-      const hasStaleVotes = up.length === this.members && String(peers).includes('master_down');
+      const hasStaleVotes = String(peers).includes('master_down');
       seen.push(
         `their peers are ${peers.map((list) =>
           (list as string[][]).map((each) => fieldValue(each, 'flags')).join(' '),

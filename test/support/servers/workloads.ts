@@ -292,11 +292,11 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
     return join(this.props.volumes ?? this.folder, `data-${number}`);
   }
 
-  /** Changes the files of a Secret in the pods that run, as the kubelet does. */
-  changeSecret(name: string, keys: Record<string, string>): void {
+  /** Changes the files of a Secret in some or all of the pods that run, as their kubelets do. */
+  changeSecret(name: string, keys: Record<string, string>, pods = this.allPods): void {
     this.secrets[name] = keys;
     const { volumes } = this.member(0).statefulSet.spec.template.spec;
-    for (const pod of this.allPods)
+    for (const pod of pods)
       for (const volume of volumes)
         if (volume.secret?.secretName === name && pod.volume(volume.name))
           this.volume(volume, pod.volume(volume.name));

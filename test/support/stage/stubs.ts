@@ -34,7 +34,7 @@ cli() {
       -h) [ "$2" = 127.0.0.1 ] || host=$2; shift ;;
       -p) [ "$2" = 6379 ] || port=:$2; shift ;;
       -s) host=private; shift ;;
-      --user | -D | -r | -i) shift ;;
+      --user | --cert | --key | -D | -r | -i) shift ;;
       -X) cat > /dev/null; shift ;;
       -x) cat > /dev/null ;;
       *) break ;;

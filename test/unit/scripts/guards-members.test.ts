@@ -356,31 +356,32 @@ stage(files, 'sentinel.sh', {
     when('* SENTINEL MASTER', null),
   );
 
-const LINKED = 'flags\nslave\nmaster-link-status\nok';
+const TRACED_KILL = 'set -- 7; kill() { record kill "$@"; }';
 
 stage(files, 'valkey.sh', {
+  stubs: `${TRACED_KILL}; now() { echo "$ORDINAL"; }`,
   replies: {
     '* SENTINEL SENTINELS': 'flags\nsentinel,master_down',
-    '* SENTINEL REPLICAS': `${LINKED}\n${LINKED}`,
     '* SENTINEL MASTER': 'flags\nmaster',
   },
   sleeps: 1,
-}).unless('resets Sentinel', ['* SENTINEL RESET'], {
-  'it would forget a replica': when('* SENTINEL REPLICAS', LINKED),
+}).unless('restarts Sentinel', ['kill 7'], {
+  'it has no stale vote': when('* SENTINEL SENTINELS', 'flags\nsentinel'),
   'the master is down': MASTER_DOWN,
 });
 
 stage({ ...files, 'tls.sh': textFile('sentinel/scripts', 'tls.sh') }, 'tls.sh', {
+  stubs: TRACED_KILL,
   // The certificate changes with the clock.
   before: 'mkdir /run/tls; cd /run/tls; touch ca.crt tls.key; ln -s /run/sleeps tls.crt',
+  replies: { '* PING': 'PONG' },
   sleeps: 2,
-}).unless('restarts Sentinel', ['self:26379 SHUTDOWN'], {
-  'Redis rejects the new certificate': when('self CONFIG SET', {
-    first: 'OK',
-    after: 'sleep',
-    later: 'ERR',
-  }),
-});
+})
+  .unless('restarts Sentinel', ['kill 7'], {
+    'the key does not fit': when('* PING', 'Invalid private key'),
+    'a member has the old CA': when('peer PING', 'SSL_connect failed: certificate verify failed'),
+  })
+  .does('restarts Sentinel while a member is down', ['kill 7'], when('peer PING', null));
 
 stage(files, 'reconcile.sh', {
   // The wait before the closing passes at once. Any other ends the script, after the closing.

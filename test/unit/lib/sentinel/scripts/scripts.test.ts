@@ -22,12 +22,13 @@ it('each script begins with who calls it and what it changes', () => {
 });
 
 it.each<[string, RedisProps]>([
-  ['tls.sh', { tls: Tls.fromSecret('redis-tls') }],
+  ['reload-tls.sh tls.sh', { tls: Tls.fromSecret('redis-tls') }],
   ['valkey.sh', { engine: Engine.valkey('9.1') }],
   ['snapshots.sh', { redisConfig: { appendonly: false, save: '60 1' } }],
-])('only a release that needs %s carries it', (file, props) => {
+])('only a release that needs %s carries it', (files, props) => {
   const usual = new Set(renderScripts().map(([name]) => name));
-  expect(renderScripts(props).flatMap(([name]) => (usual.has(name) ? [] : [name]))).toEqual([file]);
+  const added = renderScripts(props).flatMap(([name]) => (usual.has(name) ? [] : [name]));
+  expect(added.sort().join(' ')).toBe(files);
 });
 
 it.each([1, 3])('a release of %i has every script that its pods refer to', (members) => {

@@ -1,0 +1,52 @@
+// A replica without a link to its master answers reads only if it has been in sync.
+
+import { until } from '../../support/servers/poll';
+import type { LocalRelease } from '../../support/servers/release';
+import { withRelease } from '../../support/servers/with-release';
+
+const read = (release: LocalRelease, number: number) =>
+  release.ask(number, (redis) => redis.get('balance')).catch(({ message }) => message);
+
+/** Ends the replicas' links, and keeps them from syncing again. */
+async function refuseSyncs(release: LocalRelease, master: number): Promise<void> {
+  await release.ask(master, (redis) => redis.acl('SETUSER', 'default', '-psync', '-sync'));
+  await release.ask(master, (redis) => redis.client('KILL', 'TYPE', 'replica'));
+}
+
+/** Restarts a replica that has missed a write and can't sync. Returns it, and the other replica. */
+async function restartOutdated(release: LocalRelease): Promise<number[]> {
+  const master = await release.settled();
+  const [restarted, synced] = release.numbers.filter((number) => number !== master);
+  await release.ask(master, (redis) => redis.set('balance', 'old'));
+  await until('the old value', 30, async () => (await read(release, restarted)) === 'old');
+  await release.stop(restarted);
+  await release.ask(master, (redis) => redis.set('balance', 'new'));
+  await until('the new value', 30, async () => (await read(release, synced)) === 'new');
+  await refuseSyncs(release, master);
+  release.start(restarted);
+  await until('its data', 60, async () =>
+    /loading:0[\s\S]*db0:keys=1/.test(await release.ask(restarted, (redis) => redis.info())),
+  );
+  return [restarted, synced];
+}
+
+test('a member that has just started answers no read with old data; a synced one goes on', () =>
+  withRelease('redis-8.2', {}, async (release) => {
+    const [restarted, synced] = await restartOutdated(release);
+    expect(await read(release, restarted)).toMatch(/^MASTERDOWN/);
+    expect(await read(release, synced)).toBe('new');
+    const { output } = await release.script(synced, 'status.sh');
+    expect(output).toMatch(new RegExp(`redis-${restarted} +replica +1 `));
+  }));
+
+test.each([
+  [true, /^old$/, /^new$/],
+  [false, /^MASTERDOWN/, /^MASTERDOWN/],
+])("the user's replica-serve-stale-data: %s holds for both", (value, ofRestarted, ofSynced) => {
+  const redis = { redisConfig: { 'replica-serve-stale-data': value } };
+  return withRelease('valkey-9.1', { redis }, async (release) => {
+    const [restarted, synced] = await restartOutdated(release);
+    expect(await read(release, restarted)).toMatch(ofRestarted);
+    expect(await read(release, synced)).toMatch(ofSynced);
+  });
+});

@@ -1,0 +1,175 @@
+// Sentinel replaces a master that still runs: on every engine, and under hard conditions.
+
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Redis as Client } from 'ioredis';
+import { Tls } from '../../../lib';
+import { Authority } from '../../support/servers/certificates';
+import { createCpuCgroup, removeCgroup } from '../../support/servers/cgroup';
+import { awaitSuccessor } from '../../support/servers/events';
+import { expectDrill, expectHonestScript, orderFailover } from '../../support/servers/fence';
+import { until } from '../../support/servers/poll';
+import { type LocalRelease, PASSWORD } from '../../support/servers/release';
+import { withRelease } from '../../support/servers/with-release';
+
+test.each(['redis-7.0', 'redis-8.6', 'valkey-8.1', 'valkey-9.1'])(
+  'SENTINEL FAILOVER loses nothing on any Sentinel of %s',
+  (engine) =>
+    withRelease(engine, {}, async (release) => {
+      for (const sentinel of release.numbers) await expectDrill(release, sentinel);
+    }),
+);
+
+test('SENTINEL FAILOVER loses nothing with TLS and 100m for Sentinel', async () => {
+  const name = 'redis.shop.svc';
+  const files = new Authority(mkdtempSync(join(tmpdir(), 'authority-'))).sign({ name, serial: 1 });
+  const cgroups: Record<string, string> = {};
+  const props = {
+    redis: { tls: Tls.fromSecret('redis-tls') },
+    secrets: { redis: { 'redis-password': PASSWORD }, 'redis-tls': { ...files } },
+    client: { password: PASSWORD, tls: { ca: files['ca.crt'], servername: name } },
+    cgroup: (pod: string, container: { name: string }) => {
+      if (container.name !== 'sentinel') return undefined;
+      cgroups[pod] ??= createCpuCgroup(100);
+      return cgroups[pod];
+    },
+  };
+  try {
+    await withRelease('valkey-9.1', props, async (release) => {
+      for (const sentinel of [0, 1, 2, 2, 1, 0]) await expectDrill(release, sentinel);
+      expect(release.logs(1000)).not.toContain('+tilt');
+    });
+  } finally {
+    for (const folder of Object.values(cgroups)) await removeCgroup(folder);
+  }
+});
+
+/** Counts in pipelines until the first error, or until it is told to stop. */
+function startCounting(release: LocalRelease, master: number, batch: number) {
+  const state = { acknowledged: 0, isOver: false };
+  const count = async (redis: Client) => {
+    while (!state.isOver) {
+      const pipeline = redis.pipeline();
+      for (let command = 0; command < batch; command++) pipeline.incr('counter');
+      for (const [error, value] of (await pipeline.exec()) ?? []) {
+        if (error) return;
+        state.acknowledged = Number(value);
+      }
+    }
+  };
+  const counting = release.ask(master, count, { commandTimeout: 30_000 });
+  const expectAllKept = async () => {
+    state.isOver = true;
+    await counting;
+    const kept = await release.ask(await release.settled(90), (redis) => redis.get('counter'));
+    expect(Number(kept)).toBeGreaterThanOrEqual(state.acknowledged);
+  };
+  return { state, expectAllKept };
+}
+
+test('SENTINEL FAILOVER waits for replicas that lag behind pipelined writes', () =>
+  withRelease('redis-8.2', {}, async (release) => {
+    const master = await release.settled();
+    const replicas = release.numbers.filter((number) => number !== master);
+    const { state, expectAllKept } = startCounting(release, master, 1000);
+    await until('writes', 30, () => state.acknowledged > 10_000);
+    for (const replica of replicas) release.network.throttle(replica, 8);
+    await sleep(500);
+    const failover = orderFailover(release, master);
+    await sleep(400);
+    for (const replica of replicas) release.network.unthrottle(replica);
+    expect(await failover).not.toBe(master);
+    await expectAllKept();
+  }));
+
+test('SENTINEL FAILOVER is canceled if the replicas lag too far', () =>
+  withRelease('redis-8.2', {}, async (release) => {
+    const master = await release.settled();
+    const replicas = release.numbers.filter((number) => number !== master);
+    for (const replica of replicas) release.network.throttle(replica, 2);
+    const { state, expectAllKept } = startCounting(release, master, 1000);
+    await until('writes', 30, () => state.acknowledged > 50_000);
+    await release.askSentinel(master, 'FAILOVER', 'redis');
+    const log = () => release.pod(master).container('sentinel').log;
+    await until('the end', 60, () => /canceling|\+switch-master/.test(log()));
+    for (const replica of replicas) release.network.unthrottle(replica);
+    await expectAllKept();
+    expect(await release.settled()).toBe(master);
+  }));
+
+test("Valkey's own coordinated failover still works", () =>
+  withRelease('valkey-9.1', {}, async (release) => {
+    const master = await release.settled();
+    const load = await release.load();
+    await release.askSentinel(1, 'FAILOVER', 'redis', 'COORDINATED');
+    await awaitSuccessor(release, master);
+    await release.settled();
+    await load.steady();
+    expect((await load.finish()).lost).toBe(0);
+  }));
+
+test('a release takes writes again by itself if the promotion fails', () =>
+  withRelease('redis-8.2', {}, async (release) => {
+    const master = await release.settled();
+    const replicas = release.numbers.filter((number) => number !== master);
+    const allowPromotion = async (rule: string) => {
+      for (const replica of replicas)
+        await release.ask(replica, (redis) => redis.acl('SETUSER', 'default', rule));
+    };
+    const load = await release.load();
+    await allowPromotion('-slaveof');
+    await release.askSentinel(replicas[0], 'FAILOVER', 'redis');
+    const log = () => release.pod(replicas[0]).container('sentinel').log;
+    await until('the abort', 60, () => log().includes('-failover-abort'));
+    await allowPromotion('+slaveof');
+    await load.steady();
+    await release.settled();
+    expect((await load.finish()).lost).toBe(0);
+  }));
+
+test.each([
+  ['redis-7.0', 8000],
+  ['redis-8.2', 4900],
+  ['redis-8.2', 5500],
+])('on %s, a script of %i ms keeps its write, or its client gets an error', (engine, duration) =>
+  withRelease(engine, {}, (release) => expectHonestScript(release, duration)),
+);
+
+test('an isolated master stops taking writes early, also with a long downAfter', () =>
+  withRelease('redis-8.2', { redis: { failover: { downAfter: '20s' } } }, async (release) => {
+    const master = await release.settled();
+    const others = release.numbers.filter((number) => number !== master);
+    release.network.cut(master, others);
+    const refusal = () => release.ask(master, (redis) => redis.set('a', 1)).catch(String);
+    await until('NOREPLICAS', 60, async () => (await refusal()).includes('NOREPLICAS'));
+    const info = await release.ask(master, (redis) => redis.info('replication'));
+    expect(Number(/,lag=(\d+)/.exec(info)?.[1])).toBeLessThan(10);
+  }));
+
+test("Valkey's Sentinel drops a stale vote while a member stays down", () =>
+  withRelease('valkey-9.1', {}, async (release) => {
+    const lost = await release.settled();
+    const others = release.numbers.filter((number) => number !== lost);
+    await release.warmedUp(lost);
+    release.network.cut(lost, others);
+    await release.crash(lost);
+    await awaitSuccessor(release, lost);
+    const hasStaleVote = async (number: number) =>
+      String(await release.askSentinel(number, 'SENTINELS', 'redis')).includes('master_down');
+    expect(await Promise.all(others.map(hasStaleVote))).toContain(true);
+    for (const number of others)
+      await until('no stale vote', 30, async () => !(await hasStaleVote(number)));
+
+    const master = await release.settled();
+    const [replica] = others.filter((number) => number !== master);
+    release.network.cut(replica, [master]);
+    await until('the doubt', 30, async () =>
+      String(await release.askSentinel(replica, 'MASTER', 'redis')).includes('s_down'),
+    );
+    await sleep(2000); // time for an election
+    release.network.heal();
+    release.start(lost);
+    expect(await release.settled()).toBe(master);
+  }));
