@@ -1,11 +1,12 @@
 import type { IConstruct } from 'constructs';
-import { COMPONENT_LABEL, refuse } from '../core';
+import { COMPONENT_LABEL, type k8s, refuse } from '../core';
 import type { Release } from '../server';
 import { isPlusIsolated, type PlusPeer, type PlusPods, toPlusPods } from './cdk8s-plus';
 import { type Clients, checkHasNamespace } from './clients';
 import { allowEgress } from './egress';
 import type { CommonConnectProps } from './iconnection';
 import type { Destination } from './network-policy';
+import { checkPasswordAtSynth } from './password-conflicts';
 import type { Peer } from './peer';
 import { invalidWorkloadRefusal, type PodAdditions, requireApiObject, Workload } from './workload';
 
@@ -49,6 +50,7 @@ export abstract class Access<R extends Release> {
     this.checkClient(construct);
     const workload = new Workload('connect', construct);
     workload.add(additions);
+    if (!props.sharedPassword) this.checkPasswords(workload, additions.env);
     const needsEgressPolicy = props.egress ?? isPlusIsolated(construct);
     if (needsEgressPolicy) allowEgress(workload, this.release, destinations);
     this.clients?.allowWorkload(this.release, workload);
@@ -105,6 +107,16 @@ export abstract class Access<R extends Release> {
       allowed: 'a release in this app with its NetworkPolicy enabled',
       fix: 'use redis.connect(), or pass { isolation: PodConnectionsIsolation.POD }',
     });
+  }
+
+  /** @throws at synth, if a Secret key of these variables also belongs to another release */
+  private checkPasswords({ object }: Workload, env: k8s.EnvVar[]): void {
+    const { release } = this;
+    const { namespace } = object.metadata;
+    for (const variable of env.filter(({ name }) => name.endsWith('_PASSWORD'))) {
+      const { name, key } = variable.valueFrom?.secretKeyRef ?? {};
+      if (name && key) checkPasswordAtSynth(object, { secret: { name, key }, namespace, release });
+    }
   }
 
   /** @throws if the workload is the release itself, or only one of the two has a namespace */

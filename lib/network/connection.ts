@@ -11,6 +11,7 @@ import {
 } from '../server';
 import { type ConnectionSecretKey, connectionSecret } from './connection-secret';
 import type { ICommonConnection } from './iconnection';
+import { checkPasswordAtSynth } from './password-conflicts';
 import { renderWaitScript } from './wait-script';
 
 /** What an application logs in with. Only ACL users have a name. */
@@ -30,17 +31,20 @@ export abstract class CommonConnection implements ICommonConnection {
   readonly #node: Node;
 
   protected constructor(
-    { node }: IConstruct,
+    scope: IConstruct,
     protected readonly release: Release,
     protected readonly security: SecuritySettings,
     private readonly userIds: UserIds,
   ) {
+    const { node } = scope;
     this.serviceName = release.name;
     this.port = release.redisPort;
     this.#node = node;
     const { authority } = security.encryption;
     this.caSecret = authority && connectionSecret(node, authority);
     this.tlsServerName = authority === undefined ? undefined : release.hostName(release.name);
+    for (const { secret } of security.credentials.passwords)
+      checkPasswordAtSynth(scope, { secret, namespace: release.namespace, release });
   }
 
   public get username(): string | undefined {

@@ -58,6 +58,15 @@ export interface CommonConnectProps extends CommonEnvProps {
   readonly egress?: boolean;
 
   /**
+   * Confirms that the release has the same password as a release in another namespace. A workload
+   * reads Secrets in its own namespace, so synth otherwise throws if one Secret key there would
+   * stand for both releases.
+   *
+   * @default false
+   */
+  readonly sharedPassword?: boolean;
+
+  /**
    * Whether to add an init container that delays the application's start until a master answers.
    * It runs the engine's image, so each new Redis version then restarts the application too.
    *

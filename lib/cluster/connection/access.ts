@@ -20,7 +20,7 @@ export class ClusterAccess extends Access<ClusterRelease> {
   public connect(workload: IConstruct, props: CommonConnectProps): void {
     refuseUnsupported(props);
     checkType('CommonConnectProps', 'connect', props);
-    const { certificate, containers, egress, waitForMaster, ...envProps } = props;
+    const { certificate, containers, egress, sharedPassword, waitForMaster, ...envProps } = props;
     const waitContainer = waitForMaster
       ? this.connection.waitForCluster({ user: props.user, certificate })
       : undefined;

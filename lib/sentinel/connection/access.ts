@@ -20,7 +20,7 @@ export class SentinelAccess extends Access<SentinelRelease> {
   public connect(workload: IConstruct, props: ConnectProps): void {
     checkType('ConnectProps', 'connect', props);
     const { release } = this;
-    const { certificate, containers, egress, waitForMaster, ...envProps } = props;
+    const { certificate, containers, egress, sharedPassword, waitForMaster, ...envProps } = props;
     const { style, user } = props;
     const waitContainer = waitForMaster
       ? this.connection.waitContainerFor(style, { user, certificate })
