@@ -38,6 +38,16 @@ annotations: {{- toYaml $annotations | nindent 2 }}
 {{- end }}
 
 {{/*
+The annotation that makes Velero's file backup skip the pod's copy of the passwords, besides the
+volumes that the user lists, as JSON. Takes the pod's other annotations.
+*/}}
+{{- define "redisha.veleroExclusion" }}
+{{- $key := "backup.velero.io/backup-volumes-excludes" }}
+{{- $volumes := append (get . $key | splitList ",") "run" }}
+{{- dict $key ($volumes | compact | uniq | join ",") | toJson }}
+{{- end }}
+
+{{/*
 Flux would replace the scripts' variables. It and Argo CD would also prune a ConfigMap or Secret
 that pods still need. The user's own options are kept.
 */}}

@@ -3,6 +3,8 @@
 {{- $version := dict "app.kubernetes.io/version" .engine.version }}
 {{- $own := dict "labels" $version "annotations" (dict "cdk8s-redis-ha/chart" (include "redisha.state" $)) }}
 {{- $podAnnotations := dict "kubectl.kubernetes.io/default-container" "redis" "cdk8s-redis-ha/descriptor" .descriptor }}
+{{- $givenAnnotations := mergeOverwrite dict .annotations (.pod.annotations | default dict) }}
+{{- $podAnnotations = merge $podAnnotations (include "redisha.veleroExclusion" $givenAnnotations | fromJson) }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {{- include "redisha.metadata" (dict "settings" . "name" .name "component" "database" "own" $own) | nindent 2 }}

@@ -26,6 +26,7 @@ import {
   type SecuritySettings,
   scriptMounts,
   scriptVolumes,
+  withVeleroExclusion,
 } from '../server';
 import type { RedisJobProps } from './job-props';
 
@@ -140,7 +141,10 @@ export function jobManifests(
     podLabels,
     job.traffic,
   );
-  const podAnnotations = { ...job.podAnnotations, ...shared.pod.annotations };
+  const givenAnnotations = { ...job.podAnnotations, ...shared.pod.annotations };
+  // A Job that runs once is unlikely to meet a Velero backup, but a scheduled one may each night.
+  const podAnnotations =
+    job.schedule === undefined ? givenAnnotations : withVeleroExclusion(givenAnnotations);
   const podTemplate = {
     metadata: {
       labels: { ...metadata.labels, ...shared.pod.labels },

@@ -13,6 +13,7 @@ import {
   scriptMounts,
   scriptVolumes,
   serviceAddress,
+  withVeleroExclusion,
 } from '../server';
 import type { ClusterRelease } from './release';
 
@@ -48,7 +49,7 @@ export function managerDeployment(manager: ManagerSettings, configMapName: strin
   const metadata = managerMetadata(release);
   // The members' pod anti-affinity does not apply to the manager.
   const nodeAffinity = affinity?.nodeAffinity;
-  const annotations = { ...release.annotations, ...pod.annotations };
+  const annotations = withVeleroExclusion({ ...release.annotations, ...pod.annotations });
   return k8s.KubeDeployment.manifest({
     metadata,
     spec: {
@@ -62,7 +63,7 @@ export function managerDeployment(manager: ManagerSettings, configMapName: strin
       template: {
         metadata: {
           labels: { ...metadata.labels, ...pod.labels },
-          annotations: Object.keys(annotations).length > 0 ? annotations : undefined,
+          annotations,
         },
         spec: podSpec(pod, {
           nodeSelector,

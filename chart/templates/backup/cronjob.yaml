@@ -6,6 +6,7 @@
 {{- /* Only the container that uploads gets the identity of the ServiceAccount. */}}
 {{- $annotations := and $store.bucket (not $store.secret) | empty | ternary dict (dict "eks.amazonaws.com/skip-containers" "backup") }}
 {{- $annotations = mergeOverwrite $annotations (.pod.annotations | default dict) }}
+{{- $annotations = mergeOverwrite $annotations (include "redisha.veleroExclusion" $annotations | fromJson) }}
 apiVersion: batch/v1
 kind: CronJob
 metadata: {{- include "redisha.metadata" (dict "settings" . "name" (print .name "-backup") "component" "backup") | nindent 2 }}
@@ -20,9 +21,7 @@ spec:
       template:
         metadata:
           labels: {{- include "redisha.labels" (dict "settings" . "component" "backup" "labels" .pod.labels) | nindent 12 }}
-          {{- with $annotations }}
-          annotations: {{- toYaml . | nindent 12 }}
-          {{- end }}
+          annotations: {{- toYaml $annotations | nindent 12 }}
         spec:
           {{- include "redisha.jobPodDefaults" . | nindent 10 }}
           initContainers:

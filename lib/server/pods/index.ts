@@ -13,3 +13,4 @@ export * from './script-volumes';
 export * from './security-context';
 export * from './stateful-set';
 export * from './storage';
+export { withVeleroExclusion } from './velero';

@@ -11,6 +11,7 @@ import type { ContainerInputs } from './containers';
 import type { PlacementSettings } from './placement';
 import { podSpec } from './pod';
 import type { StorageSettings } from './storage';
+import { withVeleroExclusion } from './velero';
 
 /** The settings of a replica group's pods. */
 export interface MemberSettings extends ContainerInputs {
@@ -74,8 +75,7 @@ function podTemplate(members: MemberSettings, configMapName: string): k8s.PodTem
     metadata: {
       labels: { ...labels(members), ...pod.labels, ...members.podLabels, ...group.selectorLabels },
       annotations: {
-        ...release.annotations,
-        ...pod.annotations,
+        ...withVeleroExclusion({ ...release.annotations, ...pod.annotations }),
         [DEFAULT_CONTAINER_ANNOTATION]: 'redis',
         [DESCRIPTOR_ANNOTATION]: JSON.stringify(members.descriptor),
       },
