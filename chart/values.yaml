@@ -82,9 +82,12 @@ networkPolicy:
   # allowFrom:
   #   - pods: { app: shop }
   #   - podsIn: billing
+  # Members may connect to private addresses on their own ports. This narrows that to your pods:
+  # podNetwork: [10.244.0.0/16]
 
 # For the Services client, master and replicas. The last two take a nodePort, and master a name.
 services: {}
+  # clientRedisPort: true # port 6379 on the Service <name>, for reads from any member
   # client:
   #   annotations:
   #     example.com/owner: shop

@@ -68,6 +68,23 @@ A subchart can't see which other subcharts stay. It replaces those whose alias o
 {{- end }}
 
 {{/*
+Whether the Service <name> keeps port 6379 beside Sentinel's although the values do not ask for it,
+because the old chart's Service had both. An annotation tells later upgrades. Takes (dict root settings).
+*/}}
+{{- define "redisha.inheritsRedisPort" }}
+{{- $service := lookup "v1" "Service" .settings.namespace .settings.name }}
+{{- $ports := include "redisha.servicePorts" $service | splitList " " }}
+{{- $isOld := and (include "redisha.owns" (dict "root" .root "object" $service)) (not (include "redisha.isOurs" $service)) }}
+{{- $hasInherited := dig "metadata" "annotations" "cdk8s-redis-ha/inherited-redis-port" "" $service }}
+{{- if or $hasInherited (and $isOld (has "6379" $ports) (has "26379" $ports)) }}true{{ end }}
+{{- end }}
+
+{{/* The ports of a Service, with spaces between them. */}}
+{{- define "redisha.servicePorts" }}
+{{- range dig "spec" "ports" list . }}{{ int .port }} {{ end }}
+{{- end }}
+
+{{/*
 Refuses a swap that would strand the clients or the data. Takes the chart's context.
 Each redisha.swap.* takes (dict root settings servers), and prints its objections, one in each line.
 */}}
@@ -116,7 +133,9 @@ The Service {{ $name }} would be deleted [service]. These values give {{ keys $r
     {{- else if $lost }}
 The Service {{ $name }} would lose the port {{ join ", " $lost }} [port]. Move its clients to 6379{{ if $s.hasReplicas }}, or to 26379 on {{ $s.name }} for Sentinel{{ end }}.
     {{- else if and $hasSentinel (not (has 26379 $ports)) }}
-The Service {{ $name }} would also lead to replicas, which reject writes [read-only]. Set another name, proxy: {} and services.master.name: {{ $name }}.
+The Service {{ $name }} would {{ if $s.clientRedisPort }}also lead to replicas, which reject writes [read-only]{{ else }}lead only to Sentinel [port]{{ end }}. Set another name, proxy: {} and services.master.name: {{ $name }}.
+    {{- else if and $hasSentinel (has 6379 $ports) (not $s.clientRedisPort) }}
+The Service {{ $name }} would lose the port 6379 [port]. Move its clients to Sentinel or the proxy, or set services.clientRedisPort: true.
     {{- end }}
   {{- end }}
 {{- end }}

@@ -103,11 +103,12 @@ where a side is a descriptor together with its state.
 {{- $scales := ne $old.group.members $new.group.members }}
 {{- $replays := and $old.isDurable (eq $old.persistence "aof") $differs.persistence (not $isSingle) (has true (values $history)) }}
 {{- $locksChange := or $restarts.password $restarts.tls $restarts.discovery (ne (eq $old.clientAuthentication "yes") (eq $new.clientAuthentication "yes")) }}
+{{- $gainsRedisPort := and $new.clientRedisPort (not $old.clientRedisPort) (not $isSingle) }}
 {{- $others := dict
   "name" (ne $old.group.name $new.group.name)
   "password-source" (and $moved (not $differs.auth))
   "password-reuse" (and $reused (not $differs.auth))
-  "exposure" (and $locksChange $differs.network)
+  "exposure" (and $locksChange (or $differs.network $gainsRedisPort))
   "proxy-exposure" (and $restarts.password (has "originate" (list $old.proxy $new.proxy)) (contains "yes" $clients))
   "certificate-source" (and $keepsTls $differs.certificate)
   "client-auth-required" (eq $clients "optional yes")
@@ -121,6 +122,7 @@ where a side is a descriptor together with its state.
   "remove-module" $unloads
   "fewer-members" (lt $new.group.members $old.group.members)
   "growth-without-proxy" (and $grows (not $new.proxy))
+  "client-redis-port" (and $old.clientRedisPort (not $new.clientRedisPort))
   "back-to-one" $goesBack
   "combined" (gt (list $scales $differs.persistence $restartsAll $replays | compact | len) 1)
   "larger-volumes" (and $old.size (gt $new.size $old.size))
@@ -135,7 +137,8 @@ where a side is a descriptor together with its state.
 {{- end }}
 
 {{/*
-Refuses a change to the installed release that a rolling update can't make. Takes (dict root installed).
+Refuses a change to the installed release that a rolling update can't make. Takes (dict root
+installed service): the installed StatefulSet, and the Service of the same name.
 `confirmRevision` lets it pass, unless the table of changes says that it is not possible.
 */}}
 {{- define "redisha.checkUpgrade" }}
@@ -149,6 +152,8 @@ Refuses a change to the installed release that a rolling update can't make. Take
 {{- $descriptor := get .installed.spec.template.metadata.annotations "cdk8s-redis-ha/descriptor" | fromJson }}
 {{- /* A merge into $old would mix the entries of nested maps, such as `passwords`. */}}
 {{- range $key, $value := mergeOverwrite $recorded $descriptor }}{{ $_ := set $old $key $value }}{{ end }}
+{{- $_ := set $old "clientRedisPort" (include "redisha.servicePorts" .service | splitList " " | has "6379") }}
+{{- $_ := set $new "clientRedisPort" $s.clientRedisPort }}
 {{- $facts := .root.Files.Get "files/facts.json" | fromJson }}
 {{- $table := .root.Files.Get "files/changes.json" | fromJson }}
 

@@ -19,8 +19,13 @@ spec:
   {{- with $ingress }}
   ingress: {{- . | indent 4 }}
   {{- end }}
-  {{- with include "redisha.ownRule" (dict "settings" . "direction" "to" "components" $peers "ports" .ports) }}
-  egress: {{- . | indent 4 }}
+  {{- if .hasReplicas }}
+  egress:
+    {{- include "redisha.ownRule" (dict "settings" . "direction" "to" "components" $peers "ports" .ports) | indent 4 }}
+    {{- /* A force-deleted master has no labels, but its replicas must still get its last writes. */}}
+    {{- $ranges := list }}
+    {{- range .podNetwork }}{{ $ranges = append $ranges (dict "ipBlock" (dict "cidr" .)) }}{{ end }}
+    {{- include "redisha.rule" (dict "direction" "to" "peers" $ranges "ports" .ports) | indent 4 }}
   {{- end }}
 {{- end }}
 {{- end }}

@@ -9,7 +9,8 @@
   {{- $hasOurName := eq $set.metadata.name $s.name }}
   {{- $hasDescriptor := dig "template" "metadata" "annotations" "cdk8s-redis-ha/descriptor" "" $set.spec }}
   {{- if and $hasDescriptor (or $hasOurName $isOurs) }}
-    {{- include "redisha.checkUpgrade" (dict "root" $ "installed" $set) }}
+    {{- $service := lookup "v1" "Service" $s.namespace $set.metadata.name }}
+    {{- include "redisha.checkUpgrade" (dict "root" $ "installed" $set "service" $service) }}
   {{- else if $hasOurName }}
     {{- /* No confirmation helps: Helm would change the Services, and then fail on the selector. */}}
     {{- $fix := print "set another name. To keep the clients' address, also set services.master.name: " $s.name }}

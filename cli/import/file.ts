@@ -20,8 +20,8 @@ const PROP_ORDER = [
 /** The comment above a prop that keeps a chart's default: what removing the prop would change. */
 const ADVICE_BY_PROP = {
   members:
-    'A single server has no failover. For that, set members: 3 and proxy: {}. The hosts <name> ' +
-    'and <name>-headless then also lead to read-only replicas.',
+    'A single server has no failover. For that, set members: 3 and proxy: {}. The host <name> ' +
+    'then loses port 6379, and <name>-headless also leads to read-only replicas.',
   'auth.none': 'Without this setting, clients need a password.',
   'storage.emptyDir': 'The data is lost with its pod. Without this setting, it is on a PVC.',
   requireFullCoverage: 'Without this setting, the other shards keep working while one is down.',
@@ -30,6 +30,9 @@ const ADVICE_BY_PROP = {
     'A crash may lose minutes of writes. Without appendonly and save, it loses one second.',
   'placement.antiAffinity': 'Without this setting, members share a node only in a small cluster.',
   proxy: 'Clients without Sentinel support find the master at <name>-master.',
+  'services.clientRedisPort':
+    'Port 6379 of <name> also leads to replicas, so use it only for reads. Without this setting, ' +
+    'it is closed.',
   networkPolicy: 'Without this setting, only pods in the namespace may connect.',
 };
 

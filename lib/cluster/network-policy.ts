@@ -2,7 +2,7 @@ import type { ApiObjectProps } from 'cdk8s';
 import { preventPruning } from '../core';
 import {
   type Destination,
-  egressTo,
+  egressBetweenMembers,
   jobNetworkPolicy,
   type NetworkSettings,
   serverNetworkPolicy,
@@ -31,7 +31,7 @@ export function memberNetworkPolicy(
     internalClients: [release.managerLabels],
     podToPodPorts,
     metricsPorts,
-    egress: [egressTo({ ...members, ports: podToPodPorts })],
+    egress: egressBetweenMembers(network, { ...members, ports: podToPodPorts }),
   });
 }
 

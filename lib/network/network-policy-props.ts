@@ -39,10 +39,24 @@ export interface RedisNetworkPolicyProps {
    * Additional egress rules for all of the release's pods, for example for a log-shipping sidecar.
    * Adding any rule also allows DNS queries (ports 53 and 5353, to any address).
    *
-   * @default - the release's pods connect only to members
+   * @default - the release's pods connect only to members, and members also to `podNetwork`
    * @constraint only with the policy enabled
    */
   readonly allowTo?: EgressRule[];
+
+  /**
+   * The CIDR ranges that contain the cluster's pod IPs. Members may connect to them on the
+   * release's own ports, so that replication continues while a force-deleted master still runs.
+   * An empty list removes the rule: with a CNI plugin such as Cilium, a forced deletion then loses
+   * acknowledged writes. A release with one server never has the rule.
+   *
+   * @default - the private ranges: 10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16, 100.64.0.0/10 and
+   * fc00::/7
+   * @limit cidr
+   * @constraint only with the policy enabled
+   * @example ['10.244.0.0/16']
+   */
+  readonly podNetwork?: string[];
 }
 
 /** Destinations that a release's pods may connect to. */

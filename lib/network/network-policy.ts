@@ -2,7 +2,16 @@ import type { ApiObjectProps } from 'cdk8s';
 import { k8s, lazy, type ReplicaGroup, refuse, type StringMap } from '../core';
 import { Clients } from './clients';
 import type { EgressRule, RedisNetworkPolicyProps } from './network-policy-props';
-import { Peer } from './peer';
+import { checkUnambiguousCidr, Peer } from './peer';
+
+/** The ranges from which clusters usually assign pod IPs: RFC 1918, RFC 6598 and RFC 4193. */
+export const PRIVATE_RANGES = [
+  '10.0.0.0/8',
+  '172.16.0.0/12',
+  '192.168.0.0/16',
+  '100.64.0.0/10',
+  'fc00::/7',
+];
 
 /** The resolved `networkPolicy` prop. */
 export interface NetworkSettings {
@@ -14,6 +23,8 @@ export interface NetworkSettings {
   readonly jobs: readonly Peer[];
   /** The rules from `networkPolicy.allowTo`, for all pods of the release. */
   readonly egress: readonly k8s.NetworkPolicyEgressRule[];
+  /** The CIDR ranges in which members may reach each other without being recognized as pods. */
+  readonly podNetwork: readonly string[];
 }
 
 /** The settings of the metrics that decide who may scrape them. */
@@ -26,7 +37,7 @@ interface ScrapedMetrics {
  * Resolves the `networkPolicy` prop.
  *
  * @param jobLabels the pod labels of each Job of the release
- * @throws if there are peers for metrics although metrics are disabled
+ * @throws if there are peers for metrics although metrics are disabled, or a range is ambiguous
  */
 export function resolveNetwork(
   metrics: ScrapedMetrics,
@@ -42,6 +53,10 @@ export function resolveNetwork(
       fix: 'enable metrics, or leave allowMetricsFrom out',
     });
   }
+  const { podNetwork = PRIVATE_RANGES } = props;
+  for (const [index, cidr] of podNetwork.entries()) {
+    checkUnambiguousCidr(`networkPolicy.podNetwork[${index}]`, cidr);
+  }
   const userEgress = (props.allowTo ?? []).map(toEgressRule);
   return {
     enabled: props.enabled ?? true,
@@ -50,6 +65,7 @@ export function resolveNetwork(
     jobs: jobLabels.map(podsWith),
     // The user's destinations are usually reached by name, so any rule also allows DNS.
     egress: userEgress.length > 0 ? [...userEgress, { ports: dnsPortRules() }] : [],
+    podNetwork: [...podNetwork],
   };
 }
 
@@ -145,6 +161,21 @@ export function jobNetworkPolicy(
 /** An egress rule to pods of the release. */
 export function egressTo({ labels, ports }: Destination): k8s.NetworkPolicyEgressRule {
   return { to: [{ podSelector: { matchLabels: labels } }], ports: portRules(ports) };
+}
+
+/**
+ * The egress rules with which members reach each other. A force-deleted pod loses its labels at
+ * once, but its master still acknowledges writes for a moment. Some CNI plugins, such as Cilium,
+ * then cut the open connections of its replicas, unless a rule also allows its address.
+ */
+export function egressBetweenMembers(
+  { podNetwork }: NetworkSettings,
+  members: Destination,
+): k8s.NetworkPolicyEgressRule[] {
+  // A rule with an empty `to` would allow every address.
+  if (podNetwork.length === 0) return [egressTo(members)];
+  const to = podNetwork.map((cidr) => ({ ipBlock: { cidr } }));
+  return [egressTo(members), { to, ports: portRules(members.ports) }];
 }
 
 /** A group's members, with all their ports. */

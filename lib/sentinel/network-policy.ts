@@ -1,6 +1,11 @@
 import type { ApiObjectProps } from 'cdk8s';
 import type { PodPart } from '../core';
-import { egressTo, groupDestination, type NetworkSettings, serverNetworkPolicy } from '../network';
+import {
+  egressBetweenMembers,
+  groupDestination,
+  type NetworkSettings,
+  serverNetworkPolicy,
+} from '../network';
 import type { SentinelRelease } from './release';
 
 /** Builds the members' NetworkPolicy, unless it is disabled. */
@@ -14,10 +19,11 @@ export function memberNetworkPolicy(
   const peers = release.hasSentinel ? [members] : [];
   const internalClients = peers.map(({ labels }) => labels);
   if (release.hasProxy) internalClients.push(release.proxyLabels);
+  const peerEgress = peers.flatMap((peer) => egressBetweenMembers(network, peer));
   const featureEgress = parts.flatMap((part) => part.egress ?? []);
   return serverNetworkPolicy(network, release.metadata(release.policyName), members, {
     internalClients,
     metricsPorts,
-    egress: [...peers.map(egressTo), ...featureEgress],
+    egress: [...peerEgress, ...featureEgress],
   });
 }

@@ -58,7 +58,10 @@ export class Redis extends Construct implements IRedis {
   public readonly headlessService?: ApiObject;
   /** The per-member Services (`<name>-0` and so on), in ordinal order. */
   public readonly memberServices: ApiObject[];
-  /** The `<name>` Service for clients. Undefined with `migration`. */
+  /**
+   * The `<name>` Service, through which clients reach Sentinel or the one server. Undefined with
+   * `migration`.
+   */
   public readonly clientService?: ApiObject;
   /**
    * The `<name>-master` Service of a release with one member. Undefined with more members; with a
@@ -157,7 +160,7 @@ export class Redis extends Construct implements IRedis {
     );
     this.clientService = addOptional(
       'ClientService',
-      client && clientService(release, release.group.ports, client),
+      client && clientService(release, release.clientPorts, client),
     );
     this.masterService = addOptional('MasterService', directMasterService(release, services));
 
@@ -222,7 +225,8 @@ export class Redis extends Construct implements IRedis {
    * or as an `ApiObject`
    * @throws if the construct has no pods, only one of the workload and the release has a namespace,
    * `connection.env()` throws (as without `style` in a release with a proxy), a required client
-   * certificate is missing, the release has `migration`, or the workload is part of a release
+   * certificate is missing, the release has `migration`, or the workload is part of a release.
+   * Synth throws if the password's Secret key also stands for a release in another namespace.
    * @example
    * redis.connect(deployment);
    */

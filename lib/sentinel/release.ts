@@ -20,7 +20,10 @@ export interface SentinelReleaseProps extends ReleaseProps {
   readonly tls?: Tls;
   readonly passwordlessDiscovery?: boolean;
   readonly proxy?: { readonly enabled?: boolean };
-  readonly services?: { readonly master?: { readonly name?: string } };
+  readonly services?: {
+    readonly master?: { readonly name?: string };
+    readonly clientRedisPort?: boolean;
+  };
   readonly migration?: object;
 }
 
@@ -31,6 +34,13 @@ export class SentinelRelease extends Release {
   public readonly proxyReplicasPort = 6380;
   /** The ports to which members and clients connect. */
   public readonly ports: number[];
+  /**
+   * Whether the `<name>` Service has the Redis port. With Sentinel, that is only on request: it
+   * leads to replicas too, which accept a `PUBLISH` that then reaches almost nobody.
+   */
+  public readonly hasClientRedisPort: boolean;
+  /** The ports of the `<name>` Service. */
+  public readonly clientPorts: ReplicaGroup['ports'];
   /** The proxy pods' selector labels. */
   public readonly proxyLabels = this.componentLabels('proxy');
 
@@ -77,6 +87,8 @@ export class SentinelRelease extends Release {
       ...(this.hasSentinel && { 'tcp-sentinel': this.sentinelPort }),
     };
     this.ports = Object.values(ports);
+    this.hasClientRedisPort = props.services?.clientRedisPort === true || !this.hasSentinel;
+    this.clientPorts = this.hasClientRedisPort ? ports : { 'tcp-sentinel': this.sentinelPort };
     this.group = { name, memberNames: this.memberNames, selectorLabels, ports };
     this.groups = [this.group];
     this.masterName = props.masterName ?? name;

@@ -40,6 +40,15 @@ export interface ServicesProps {
   readonly client?: RedisServiceProps;
 
   /**
+   * Whether the `<name>` Service has port 6379 besides Sentinel's. Use it only for reads. It leads
+   * to any member, and a replica rejects writes, and delivers a `PUBLISH` only to its own clients.
+   *
+   * @default - false with Sentinel; one server always has the port
+   * @constraint not false with one member
+   */
+  readonly clientRedisPort?: boolean;
+
+  /**
    * The `<name>-master` Service, for clients without Sentinel support. It selects the proxy pods,
    * or with `members: 1`, the server.
    *

@@ -30,6 +30,14 @@ export function resolveServices(
   props: ServicesProps = {},
 ): ServicesSettings {
   checkMasterServiceName(release);
+  if (props.clientRedisPort === false && !release.hasSentinel)
+    refuse({
+      prop: 'services.clientRedisPort',
+      reason: 'one server has no Sentinel, so the Service would have no port',
+      got: false,
+      allowed: 'true, or false with 3, 5, 7 or 9 members',
+      fix: 'leave it out',
+    });
   if (!release.hasProxy) {
     if (props.master && release.hasSentinel) refuseWithoutProxy('master', props.master);
     if (props.replicas) refuseWithoutProxy('replicas', props.replicas);
@@ -37,7 +45,7 @@ export function resolveServices(
   // The `master` and `replicas` Services expose only the Redis port.
   const portCount = 1;
   return {
-    ...resolveCommonServices(props, release.ports.length),
+    ...resolveCommonServices(props, Object.keys(release.clientPorts).length),
     master: resolveClientService(props, 'master', portCount, props.master),
     replicas: resolveClientService(props, 'replicas', portCount, props.replicas),
   };

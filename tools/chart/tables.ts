@@ -23,6 +23,7 @@ import { INVALID_CHOICE } from '../../lib/core/checks/type';
 import { listHints } from '../../lib/core/checks/unknown-fields';
 import { runbookUrl } from '../../lib/metrics/alerts/runbooks';
 import { OPTION_RULES, RESERVED_ENV } from '../../lib/metrics/exporter-options';
+import { PRIVATE_RANGES } from '../../lib/network';
 import * as sentinel from '../../lib/sentinel/configuration';
 import { SENTINEL_RESOURCES, SENTINEL_RESOURCES_WITH_TLS } from '../../lib/sentinel/pods';
 import * as proxy from '../../lib/sentinel/proxy/proxy';
@@ -326,6 +327,7 @@ export const describeFacts = () => ({
   engines: describeEngines(),
   newerLine: NEWER,
   adoptTimeoutSeconds: ADOPT_TIMEOUT_SECONDS,
+  privateRanges: PRIVATE_RANGES,
   vulnerabilities: VULNERABILITIES,
   descriptorVersion: core.DESCRIPTOR_VERSION,
   access: byName(Object.keys(TYPES.AclAccess), (name) => Object(AclAccess)[name]()._rights()),

@@ -1,8 +1,25 @@
-{{/* `services` has the Services for clients that exist. `policy` is empty if it is disabled. */}}
+{{/*
+`services` has the Services for clients that exist. `policy` is empty if it is disabled.
+`clientRedisPort` is whether the Service <name> has port 6379.
+*/}}
 {{- define "redisha.resolve.network" }}
 {{- $warnings := list }}
 {{- $s := .settings }}
 {{- $services := deepCopy (.values.services | default dict) }}
+{{- $inheritsRedisPort := false }}
+{{- if and $s.hasReplicas (not (hasKey $services "clientRedisPort")) }}
+  {{- $inheritsRedisPort = include "redisha.inheritsRedisPort" (dict "root" .root "settings" $s) | empty | not }}
+{{- end }}
+{{- $clientRedisPort := dig "clientRedisPort" (or $inheritsRedisPort (not $s.hasReplicas)) $services }}
+{{- if not (or $clientRedisPort $s.hasReplicas) }}
+  {{- include "redisha.refuse" (dict
+    "path" "services.clientRedisPort"
+    "got" false
+    "reason" "one server has no Sentinel, so the Service would have no port"
+    "fix" "leave it out"
+  ) }}
+{{- end }}
+{{- $services = omit $services "clientRedisPort" }}
 {{- range $name, $_ := omit $services "client" }}
   {{- if not $s.hasMasterService }}
     {{- include "redisha.refuse" (dict
@@ -19,7 +36,7 @@
   {{- $found := include "redisha.validateService" (dict "settings" $s "path" (print "services." $name) "service" $service) }}
   {{- $warnings = concat $warnings (splitList "\n" $found | compact) }}
 {{- end }}
-{{- with and $s.hasReplicas $services.client.nodePort }}
+{{- with and $s.hasReplicas $clientRedisPort $services.client.nodePort }}
   {{- include "redisha.refuse" (dict
     "path" "services.client.nodePort"
     "got" .
@@ -66,7 +83,18 @@
     {{- $_ := set $policy $field $peers }}
   {{- end }}
 {{- end }}
-{{- dict "services" $services "policy" $policy "warnings" $warnings | toJson }}
+{{- range $index, $cidr := $given.podNetwork }}
+  {{- include "redisha.checkRange" (dict "path" (printf "networkPolicy.podNetwork[%d]" $index) "cidr" $cidr) }}
+{{- end }}
+{{- $podNetwork := dig "podNetwork" .facts.privateRanges $given }}
+{{- dict
+  "services" $services
+  "clientRedisPort" $clientRedisPort
+  "inheritsRedisPort" $inheritsRedisPort
+  "policy" $policy
+  "podNetwork" $podNetwork
+  "warnings" $warnings
+| toJson }}
 {{- end }}
 
 {{/* Returns its warnings. Takes (dict settings path service). */}}

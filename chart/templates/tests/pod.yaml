@@ -18,6 +18,8 @@ spec:
         - { name: CLIENT_SERVICE, value: {{ include "redisha.address" .name }} }
         {{- if not .hasReplicas }}
         - { name: MASTER_SERVICE, value: {{ include "redisha.address" .services.master.name }} }
+        {{- else if .clientRedisPort }}
+        - { name: READ_SERVICE, value: {{ include "redisha.address" .name }} }
         {{- end }}
         {{- if .proxy }}
         - { name: WRITE_PROXY, value: {{ include "redisha.address" .services.master.name }} }

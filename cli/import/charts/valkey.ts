@@ -269,7 +269,7 @@ function replicationMode(range: VersionRange, values: Tree): Mode {
       ...common.serviceKeys('service', 'master'),
       'implied.proxy': common.PROXY,
       'replica.enabled': dangerous(
-        'the Service <name> now points to all members: send writes to <name>-master',
+        'the Service <name> now leads only to Sentinel: send writes to <name>-master',
       ),
     },
     defaults: { ...range.defaults, 'implied.proxy': true },

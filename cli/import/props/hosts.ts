@@ -15,6 +15,8 @@ import { toNumber } from './notation';
 export function convertHosts(conversion: Conversion, oldName: string, options: NameOptions): void {
   const { keepNames, adopt } = options;
   if (keepNames) keepMasterServiceName(conversion, oldName, adopt);
+  if (needsClientRedisPort(conversion, keepNames))
+    conversion.setDefault('services.clientRedisPort', true);
   const renames = listRenamedHosts(conversion, oldName, keepNames);
 
   const masterName = conversion.get('masterName');
@@ -28,6 +30,18 @@ export function convertHosts(conversion: Conversion, oldName: string, options: N
   if (renames.length > 0)
     conversion.steps.push(printable(`Update clients that use these names: ${renames.join(', ')}.`));
   if (hadOnePodWithSentinel(conversion)) conversion.steps.push(describeDirectWriters(conversion));
+}
+
+/**
+ * Whether `<name>` takes the place of a Service on which the chart's readers reached any server. A
+ * Service for writes does not count: its clients should fail, not publish to a replica.
+ */
+function needsClientRedisPort(conversion: Conversion, keepNames: boolean): boolean {
+  const { name, hosts } = conversion.mode;
+  if (name === 'cluster' || conversion.get('members') === 1) return false;
+  if (hosts[''] === 'discovery') return true;
+  if (hosts[''] === 'anyServer' && keepNames) return true;
+  return Object.values(hosts).includes('reads') && !hasProxy(conversion);
 }
 
 /** Such a chart becomes three members, so the hosts that took its writes now lead to replicas. */

@@ -69,11 +69,19 @@ function findStillOpen({ before, after, topology }: Change): KubeObject[] {
 /** Whether a Service or a NetworkPolicy may admit a client that the reference does not. */
 function admitsMore(object: KubeObject, reference: KubeObject, topology: Topology): boolean {
   if (isExternalService(object))
-    return !isDeepStrictEqual(accessSettings(object), accessSettings(reference));
+    return (
+      !isDeepStrictEqual(accessSettings(object), accessSettings(reference)) ||
+      listPorts(object).some((port) => !listPorts(reference).includes(port))
+    );
   const referencePeers = allowedPeers(reference, topology);
   const isCovered = (peer: NetworkPolicyPeer) =>
     referencePeers.some((outer) => covers(outer, peer));
   return !allowedPeers(object, topology).every(isCovered);
+}
+
+function listPorts(object: KubeObject): number[] {
+  if (object.kind !== 'Service') return [];
+  return (object.spec.ports ?? []).map(({ port }) => port);
 }
 
 function isExternalService(object: KubeObject): boolean {

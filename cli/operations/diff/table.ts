@@ -156,7 +156,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'objects',
     title: 'Change objects other than the members',
     props: [
-      'networkPolicy.{enabled,allowFrom,allowMetricsFrom}',
+      'networkPolicy.{enabled,allowFrom,allowMetricsFrom,podNetwork}',
       'networkPolicy.allowTo.{to,ports,udpPorts}',
       'services.ipFamilyPolicy',
       'services.master.name',

@@ -1,7 +1,7 @@
 // What Sentinel adds to the table of changes (operations/diff/table.ts, which explains the rows):
 // its own rows and steps, including those for the proxy and migrations.
 
-import { ORIGINATES_TLS_ANNOTATION, SENTINEL_PORT } from '../../../lib/internal';
+import { ORIGINATES_TLS_ANNOTATION, REDIS_PORT, SENTINEL_PORT } from '../../../lib/internal';
 import { guide } from '../../command';
 import { filterKind } from '../../kube';
 import {
@@ -53,6 +53,12 @@ const goesBackToOne = ({ before, after }: Change) => !isOneServer(before) && isO
 /** Whether clients can reach the master under one host name. */
 const hasMasterAddress = (release: RenderedRelease) =>
   isOneServer(release) || findProxy(release) !== undefined;
+
+/** Whether the Service `<name>` has the Redis port. Undefined if there is no such Service. */
+function hasClientRedisPort({ name, objects }: RenderedRelease): boolean | undefined {
+  const service = filterKind(objects, 'Service').find(({ metadata }) => metadata.name === name);
+  return service?.spec.ports?.some(({ port }) => port === REDIS_PORT);
+}
 
 /** How long the election and the proxy's health checks take once the master counts as down. */
 const ELECTION_SECONDS = 3;
@@ -117,6 +123,11 @@ export const conversion =
   `to a \`Redis\`: ${guide('operate-shards/go-back-to-sentinel')}.`;
 
 export const changeSteps: { readonly [id: string]: StepType } = {
+  'leave-client-redis-port': {
+    text:
+      'Move any client of port 6379 on the Service `<name>` to Sentinel or to `<name>-master`: ' +
+      `${guide('connect-an-app')}.`,
+  },
   'check-source': {
     text:
       'Check that the new source server has the right data. All data in this release is ' +
@@ -145,7 +156,8 @@ export const changeRows: readonly Row[] = [
     title: 'Grow from one server to several members',
     props: ['members', 'proxy.enabled'],
     reason:
-      'The hosts `<name>` and `<name>-headless` now also lead to read-only replicas. ' +
+      'The host `<name>-headless` now also leads to read-only replicas, as does `<name>` if it ' +
+      'keeps port 6379. ' +
       'If you have set `maxmemory`, a larger replication backlog takes a part of it.',
     background:
       'The new members copy the data, then the old pod is replaced and the Sentinels elect a ' +
@@ -164,6 +176,19 @@ export const changeRows: readonly Row[] = [
     steps: ['update-clients'],
     reason: 'Clients must ask Sentinel for the master. To keep `<name>-master`, add `proxy: {}`.',
     when: (change) => grows(change) && !hasMasterAddress(change.after),
+  },
+  {
+    id: 'client-redis-port',
+    title: 'Remove port 6379 from the client Service',
+    props: ['services.clientRedisPort', 'members'],
+    steps: ['leave-client-redis-port'],
+    reason:
+      'Connections to `<name>:6379` then fail. With Sentinel, that port leads to replicas too, so ' +
+      'it exists only with `services.clientRedisPort: true`, for clients that only read.',
+    background:
+      'The variables from `connect()` never use that port. To add it, a plain apply is enough.',
+    when: ({ before, after }) =>
+      hasClientRedisPort(before) === true && hasClientRedisPort(after) === false,
   },
   {
     id: 'back-to-one',

@@ -74,8 +74,8 @@ export interface ConnectProps extends EnvProps, CommonConnectProps {}
  */
 export interface IConnection extends ICommonConnection {
   /**
-   * One hostname for all Sentinels, for example `redis.shop.svc`. Use it only with `sentinelPort`:
-   * on `port`, it also leads to the read-only replicas.
+   * One hostname for all Sentinels, for example `redis.shop.svc`. Use it only with `sentinelPort`.
+   * It has `port` only with `services.clientRedisPort`, and that also leads to the replicas.
    *
    * @throws if the release has one member
    */

@@ -47,6 +47,8 @@ function addressEnv(
   const env = [{ name: 'CLIENT_SERVICE', value: serviceAddress(release.name) }];
   if (!release.hasSentinel)
     env.push({ name: 'MASTER_SERVICE', value: serviceAddress(release.masterServiceName) });
+  else if (release.hasClientRedisPort)
+    env.push({ name: 'READ_SERVICE', value: serviceAddress(release.name) });
   if (proxy) {
     env.push({ name: 'WRITE_PROXY', value: serviceAddress(release.masterServiceName) });
     env.push({ name: 'READ_PROXY', value: serviceAddress(release.replicasServiceName) });

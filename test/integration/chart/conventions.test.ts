@@ -178,8 +178,9 @@ const NAME_LABEL = 'kubernetes.io/metadata.name';
 const allowing = (...allowFrom: object[]) => ({ networkPolicy: { allowFrom } });
 
 test.each<[Values, RegExp]>([
-  [{}, /proxy\.enabled.*kv:6379.*READONLY.*namespace shop.*networkPolicy\.allowFrom/s],
-  [{ proxy: {} }, /writes.*kv-master\.shop\.svc:6379.*kv:6379.*READONLY/s],
+  [{}, /proxy\.enabled.*kv:6379.*clientRedisPort.*namespace shop.*networkPolicy\.allowFrom/s],
+  [{ proxy: {} }, /writes.*kv-master\.shop\.svc:6379/s],
+  [{ services: { clientRedisPort: true } }, /kv:6379.*READONLY/s],
   [{ members: 1 }, /^(?!.*(Sentinel|READONLY)).*writes.*kv-master\.shop\.svc:6379/s],
   [
     allowing({ podsIn: 'billing' }, { addresses: '192.0.2.0/24' }),

@@ -73,14 +73,23 @@ function findValuesThatNeed({ path, samples }: Key) {
   throw new Error('synth refuses or ignores this key: see test/support/samples.ts, and RELEASES');
 }
 
-test('services.client.nodePort is refused, because the Service has two ports', async () => {
+test('services.client.nodePort is refused if the Service has two ports', async () => {
   const client = { ...balanced, nodePort: 30379 };
-  expect(await expectSame({ services: { client } })).toBe('refused');
+  expect(await expectSame({ services: { client, clientRedisPort: true } })).toBe('refused');
 });
 
-const keys = listKeys('RedisProps')
-  .map((key) => [key.path.join('.'), key] as const)
-  .filter(([path]) => path !== 'services.client.nodePort');
+const EXCLUDES = 'backup.velero.io/backup-volumes-excludes';
+
+test.each<Values>([
+  { networkPolicy: { podNetwork: [] } },
+  { annotations: { [EXCLUDES]: 'data' } },
+  { annotations: { [EXCLUDES]: 'a' }, pod: { annotations: { [EXCLUDES]: 'run,data' } } },
+])('%j has the same effect as in synth', async (values) => {
+  const backup = { schedule: '@daily', to: { volume: 'backups' } };
+  expect(await expectSame({ ...values, backup, proxy: {} })).toBe('equal');
+});
+
+const keys = listKeys('RedisProps').map((key) => [key.path.join('.'), key] as const);
 
 test.concurrent.each(keys)('%s has the same effect as in synth', async (_, key) => {
   expect(await expectSame(findValuesThatNeed(key))).toBe('equal');

@@ -1,5 +1,5 @@
 import { templateOn } from '../../support/chart/api-server';
-import { HELMS, synth, withChart } from '../../support/chart/helm';
+import { HELMS, type Outcome, synth, withChart } from '../../support/chart/helm';
 import {
   bitnami,
   cloudPirates,
@@ -11,7 +11,7 @@ import {
   redisHa,
   secret,
 } from '../../support/chart/old-charts';
-import type { Manifest, Values } from '../../support/manifests';
+import { find, type Manifest, type Values } from '../../support/manifests';
 
 // An upgrade from another chart is refused for exactly the harm that it would do.
 
@@ -63,6 +63,12 @@ const TOP_LEVEL: Case[] = [
   ['Bitnami on another port', bitnami(name, { port: 7000 }), SAME, 'port empty'],
   ['Sentinel, with another master name', SENTINEL, { name }, 'master-name empty'],
   ['Sentinel, with its master name', SENTINEL, { name, masterName: 'mymaster' }, 'empty'],
+  [
+    'Sentinel, without its Redis port',
+    SENTINEL,
+    { name, masterName: 'mymaster', services: { clientRedisPort: false } },
+    'port empty',
+  ],
   ['a password that is removed', STANDALONE, { ...SAME, auth: { none: {} } }, 'password empty'],
   ['a password that needs a user', STANDALONE, { ...SAME, auth: { acl: {} } }, 'password empty'],
   ['a password that is added', bitnami(name, { auth: false }), SAME, 'password empty'],
@@ -97,7 +103,13 @@ const TOP_LEVEL: Case[] = [
   ],
   ['CloudPirates, even if confirmed', cloudPirates(name), { name, ...CONFIRMED }, 'name-taken'],
   ['redis-ha', redisHa(name), SAME, 'service master-name password empty'],
-  ['official Valkey', officialValkey(name), SAME, 'read-only password empty'],
+  ['official Valkey', officialValkey(name), SAME, 'port password empty'],
+  [
+    'official Valkey, with the Redis port',
+    officialValkey(name),
+    { ...SAME, services: { clientRedisPort: true } },
+    'read-only password empty',
+  ],
   [
     'official Valkey, as one member with its password',
     kept(officialValkey(name)),
@@ -180,5 +192,35 @@ describe.each(HELMS)('%s', (program) => {
     const auth = JSON.parse(/\[password\].* auth: (\{.*\})/.exec(first.refusal ?? '')?.[1] ?? '');
     const { refusal } = await templateOn(objects, { ...values, name, auth }, { program });
     expect(refusal?.match(/\[[a-z-]+\]/g)).toEqual(['[empty]']);
+  });
+});
+
+describe.each(HELMS)('port 6379 of the Service <name>, with %s,', (program) => {
+  const values = { name, masterName: 'mymaster' };
+  const render = (objects: Manifest[], more: Values = {}) =>
+    templateOn(objects, { ...values, ...more }, { program });
+  const listPorts = ({ objects = [] }: Outcome) =>
+    find(objects, 'Service', name).spec.ports.map(({ port }) => port);
+
+  test('stays where the old chart had it, until the values close it', async () => {
+    const swap = await render(SENTINEL, CONFIRMED);
+    expect(listPorts(swap)).toEqual([6379, 26379]);
+    const swapped = installed(swap.objects ?? []);
+    expect(listPorts(await render(swapped))).toEqual([6379, 26379]);
+
+    const closed = { services: { clientRedisPort: false } };
+    expect((await render(swapped, closed)).refusal).toContain('[client-redis-port]');
+    expect(listPorts(await render(swapped, { ...closed, ...CONFIRMED }))).toEqual([26379]);
+  });
+
+  test('is not added where the old chart had none', async () => {
+    expect(listPorts(await render(STANDALONE, CONFIRMED))).toEqual([26379]);
+  });
+
+  test('is not taken from an installed release without a confirmation', async () => {
+    const open = { services: { clientRedisPort: true } };
+    const running = installed(synth({ ...values, ...open }).objects ?? []);
+    expect((await render(running)).refusal).toContain('[client-redis-port]');
+    expect(listPorts(await render(running, open))).toEqual([6379, 26379]);
   });
 });

@@ -2,16 +2,16 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { compare } from '../../../cli/operations/diff';
 import { CHART, type Outcome, synth, template, withChart } from '../../support/chart/helm';
-import type { Values } from '../../support/manifests';
+import { find, type Values } from '../../support/manifests';
 
 // `helm upgrade` finds the same rows of the table of changes as `diff`. Here the installed
-// StatefulSet comes from a value, and lookup.test.ts has the real `lookup`.
+// objects come from values, and lookup.test.ts has the real `lookup`.
 
 const chart = withChart('.', {
   // These values are valid, and Helm is slow to compile the schema.
   'values.schema.json': '{}',
   'templates/probe.yaml': `{{- include "redisha.resolve" . }}
-{{- include "redisha.checkUpgrade" (dict "root" . "installed" .Values.global.installed) }}`,
+{{- include "redisha.checkUpgrade" (dict "root" . "installed" .Values.global.installed "service" .Values.global.service) }}`,
 });
 const { rows } = JSON.parse(readFileSync(join(CHART, 'files/changes.json'), 'utf8'));
 
@@ -26,8 +26,10 @@ function install(values: Values): Promise<Outcome> {
 }
 
 async function upgrade(before: Values, after: Values): Promise<string> {
-  const installed = (await install(before)).objects?.find(({ kind }) => kind === 'StatefulSet');
-  return (await template({ ...after, global: { installed } }, { chart })).refusal ?? '';
+  const { objects = [] } = await install(before);
+  const installed = find(objects, 'StatefulSet');
+  const service = find(objects, 'Service', installed.metadata.name);
+  return (await template({ ...after, global: { installed, service } }, { chart })).refusal ?? '';
 }
 
 const claim = (size: string, more = {}) => ({
@@ -45,6 +47,7 @@ const OPEN = { auth: { none: {} } };
 const CACHE = { storage: { emptyDir: {} } };
 const ONE = { members: 1 };
 const GROWN = { members: 3, proxy: {} };
+const READ_PORT = { services: { clientRedisPort: true } };
 const SINGLE = { ...CACHE, ...ONE };
 const SMALL = { resources: { redis: { memoryLimit: '128Mi' } } };
 const SNAPSHOTS = { appendonly: false, save: '60 1' };
@@ -61,6 +64,12 @@ const PAIRS: [Values, Values][] = [
     users({ name: 'a', passwordKey: 'two' }, { name: 'b', passwordKey: 'one' }),
   ],
   [OPEN, { services: { client: { type: 'NodePort' } } }],
+  [{}, READ_PORT],
+  [
+    { ...OPEN, services: { client: { type: 'NodePort' } } },
+    { services: { client: { type: 'NodePort' }, clientRedisPort: true } },
+  ],
+  [{}, { networkPolicy: { podNetwork: [] } }],
   [{}, tls('NONE')],
   [tls('NONE'), tls('NONE', 'other')],
   [tls('NONE'), tls('OPTIONAL')],
@@ -180,8 +189,14 @@ test('a change with steps passes only with the number of this revision', async (
 
 test.each<Values>([{}, { development: true }, CACHE, SMALL, { auth: { acl: {} }, ...tls('NONE') }])(
   'one server grows in one upgrade: %j',
-  async (both) => expect(await upgrade({ ...both, ...ONE }, { ...both, ...GROWN })).toBe(''),
+  async (both) =>
+    expect(await upgrade({ ...both, ...ONE }, { ...both, ...GROWN, ...READ_PORT })).toBe(''),
 );
+
+test('a growth that closes port 6379 of <name> needs a confirmation', async () => {
+  expect(await upgrade(ONE, GROWN)).toMatch(/\[client-redis-port\].*clientRedisPort/s);
+  expect(await upgrade(ONE, { ...GROWN, confirmRevision: 1 })).toBe('');
+});
 
 test('a growth that leaves less memory for the data is refused with its steps', async () => {
   const cache = { ...CACHE, ...SMALL };

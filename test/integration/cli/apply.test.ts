@@ -1067,7 +1067,8 @@ describe('one server', () => {
   test('grows in one rollout, which cannot be rolled back', async () => {
     await install({ members: 1 });
     cluster.created.length = 0;
-    expect((await succeed(grown)).output).toContain('writes stop once');
+    expect((await apply(grown)).code).toBe(2); // clients may still use port 6379 of <name>
+    expect((await succeed(grown, ['--yes', '--checked'])).output).toContain('writes stop once');
     expect(cluster.created).toEqual(['redis-1', 'redis-2', 'redis-0']);
 
     cluster.writes.length = 0;

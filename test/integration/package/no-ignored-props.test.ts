@@ -53,7 +53,7 @@ const CLUSTERS: Record<string, Values> = {
 const CONSENTS = /\.(allowMinorityWrites|acceptRemoteCodeExecution)$/;
 
 /** Props that their type shares with others, and that are refused in every release. */
-const REFUSED = /^(migration.*username$|services.client.nodePort)/;
+const REFUSED = /^migration.*username$/;
 
 interface Leaf {
   readonly path: string;

@@ -25,7 +25,8 @@ interface Column {
 
 const metrics = { enabled: false };
 const ONE_SERVER = { members: 1, metrics };
-const GROWN = { members: 3, proxy: { replicas: 1 }, metrics };
+/** Helm would ask for a confirmation to close port 6379 of the Service `redis`. */
+const GROWN = { members: 3, proxy: { replicas: 1 }, metrics, services: { clientRedisPort: true } };
 
 const COLUMNS: Column[] = [
   { name: 'one server', props: ONE_SERVER, pods: 1 },

@@ -28,6 +28,14 @@ scenario('a Job verifies every address of the release', async () => {
   await release.kubectl('wait --for=condition=Complete job/redis-verification --timeout=90s');
 });
 
+scenario('the Job also verifies port 6379 of the Service `redis`, if it is asked for', async () => {
+  await release.kubectl('delete job redis-verification');
+  await release.apply({ ...settings, services: { clientRedisPort: true }, verification: {} });
+  await release.kubectl('wait --for=condition=Complete job/redis-verification --timeout=90s');
+  await release.apply(settings);
+  expect(await release.field('service/redis', '.spec.ports[*].port')).toBe('26379');
+});
+
 scenario('a pod in another namespace cannot connect', async () => {
   const connects = (host: string, port: number) =>
     release.outside.run(

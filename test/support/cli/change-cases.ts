@@ -34,7 +34,8 @@ const restore = (props: object) => ({ restore: { from: BackupStore.volume('b'), 
 const from = ExternalRedis.server({ host: 'old.shop.svc' });
 export const ephemeral = { members: 1, storage: RedisStorage.emptyDir() };
 export const one = { members: 1 };
-export const grown = { members: 3, proxy: {} };
+/** Keeps every address of `one`. */
+export const grown = { members: 3, proxy: {}, services: { clientRedisPort: true } };
 const migration = { migration: { from } };
 export const snapshots = { redisConfig: { appendonly: 'no', save: '300 1' } };
 
@@ -135,7 +136,32 @@ export const ON_MANIFESTS: ChangeCase[] = [
     before: snapshots,
     after: { redisConfig: { ...snapshots.redisConfig, databases: 32 } },
   },
-  { name: 'growth without the proxy', rows: 'growth-without-proxy growth', before: one, after: {} },
+  {
+    name: 'growth without the proxy',
+    rows: 'growth-without-proxy client-redis-port growth',
+    before: one,
+    after: {},
+  },
+  {
+    name: 'growth that closes the Redis port of <name>',
+    rows: 'client-redis-port growth',
+    before: one,
+    after: { members: 3, proxy: {} },
+  },
+  {
+    name: 'no Redis port on <name>',
+    rows: 'client-redis-port',
+    before: { services: { clientRedisPort: true } },
+    after: {},
+  },
+  {
+    name: 'a first password, and the Redis port on a load balancer',
+    rows: 'exposure password new-secret',
+    before: { ...open, services: { client: { type: RedisServiceType.LOAD_BALANCER } } },
+    after: {
+      services: { client: { type: RedisServiceType.LOAD_BALANCER }, clientRedisPort: true },
+    },
+  },
   {
     name: 'three members to one',
     rows: 'back-to-one memory-unknown fewer-members',

@@ -182,7 +182,7 @@ export const SCENARIOS: readonly Scenario[] = [
     props: { members: 1 },
     changes: [
       { rows: ['password'], to: { auth: Auth.none() } },
-      { rows: ['growth-without-proxy'], to: { members: 5 } },
+      { rows: ['growth-without-proxy', 'client-redis-port'], to: { members: 5 } },
     ],
   },
   {

@@ -220,6 +220,7 @@ test.each(
     'check-ca': 'certificate-source',
     'client-certificates': 'client-auth-required',
     'update-clients': 'proxy-tls growth-without-proxy',
+    'leave-client-redis-port': 'client-redis-port',
     'check-source': 'other-source',
   }),
 )('the answer is %s for: %s', (answer, ids) => {

@@ -298,7 +298,7 @@ test.each<[string, object, object?]>([
   ],
   ['not enough.*pause.*3 members', users('a', 'b'), users('a')],
   ['not enough.*20 s.*at once.*new connection.*web', { tls: Tls.fromSecret('tls') }],
-  ['stop once.*1 member.*no risk.*none', { proxy: {} }, { members: 1 }],
+  ['not enough.*stop once.*1 member.*no risk.*none', { proxy: {} }, { members: 1 }],
   ['not enough.*stop once.*new connection.*web', {}, { members: 1 }],
   ['pause.*cannot read', {}, { engine: Engine.redis('7.2') }],
   ['Data: .*deletes older', { backup: { ...BACKUP, retention: 2 } }, { backup: BACKUP }],
@@ -308,19 +308,22 @@ test.each<[string, object, object?]>([
   ['pause.*evicted', EVICTS_ANY, EVICTS_VOLATILE],
   [ROLLS, EVICTS_VOLATILE, EVICTS_ANY],
   ['20 s.*1 member.*Data: +lost', { ...CACHE, redisConfig: { hz: 20 } }, CACHE],
-])('five lines give the verdict (%s), and 40 each change once', async (verdict, to, from = {}) => {
-  const { output = '' } = await run(['diff', withApplication(from), withApplication(to)]);
-  const lines = output.trimEnd().split('\n');
-  expect(lines.slice(0, 5).join()).toMatch(new RegExp(verdict));
-  expect(lines.length).toBeLessThanOrEqual(40);
-  const changes = lines.filter((line) => line.startsWith('  - '));
-  expect(changes).toEqual([...new Set(changes)]);
-  expect(output).not.toContain('ingress: changed');
-  // `apply` skips the application, so it is offered only for steps, and with what it leaves.
-  expect(output.includes('ha apply')).toBe(verdict.startsWith('not enough'));
-  expect(output).not.toMatch(/ha apply(?!.*Deployment shop-web)/s);
-  expect(/you: step 1, step 4/.test(output)).toBe('tls' in to);
-});
+])(
+  'five lines give the verdict (%s), and a page each change once',
+  async (verdict, to, from = {}) => {
+    const { output = '' } = await run(['diff', withApplication(from), withApplication(to)]);
+    const lines = output.trimEnd().split('\n');
+    expect(lines.slice(0, 5).join()).toMatch(new RegExp(verdict));
+    expect(lines.length).toBeLessThanOrEqual(verdict.includes('stop once') ? 50 : 40);
+    const changes = lines.filter((line) => line.startsWith('  - '));
+    expect(changes).toEqual([...new Set(changes)]);
+    expect(output).not.toContain('ingress: changed');
+    // `apply` skips the application, so it is offered only for steps, and with what it leaves.
+    expect(output.includes('ha apply')).toBe(verdict.startsWith('not enough'));
+    expect(output).not.toMatch(/ha apply(?!.*Deployment shop-web)/s);
+    expect(/you: step 1, step 4/.test(output)).toBe('tls' in to);
+  },
+);
 
 describe('with the cluster', () => {
   /** Stands in for kubectl on a cluster with these objects. An error is a kubectl that fails. */

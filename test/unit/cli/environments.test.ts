@@ -218,18 +218,28 @@ test.each(['cdk8s-plus', 'k8s'])('a renamed Job from %s is no loss', async (libr
   expect(result).toMatchObject({ code: 0, losses: [] });
 });
 
-test('the growth from one server raises no alarm', async () => {
-  const result = await diff((chart, isEdited) => {
-    const sizes = { maxmemory: '100Mi', resources: { redis: { memoryLimit: '256Mi' } } };
-    const shape = isEdited ? { members: 3, proxy: {} } : { members: 1 };
-    new Redis(chart, 'queue', { ...sizes, ...shape }).connect(addWeb(chart), {
-      style: EnvStyle.HOST,
+describe('the growth from one server', () => {
+  const grow = (services: object) =>
+    diff((chart, isEdited) => {
+      const sizes = { maxmemory: '100Mi', resources: { redis: { memoryLimit: '256Mi' } } };
+      const shape = isEdited ? { members: 3, proxy: {}, services } : { members: 1 };
+      new Redis(chart, 'queue', { ...sizes, ...shape }).connect(addWeb(chart), {
+        style: EnvStyle.HOST,
+      });
+    });
+
+  test('raises no alarm if it keeps every address', async () => {
+    expect(await grow({ clientRedisPort: true })).toEqual({
+      code: 0,
+      losses: [],
+      output: expect.not.stringContaining('default gets'),
     });
   });
-  expect(result).toEqual({
-    code: 0,
-    losses: [],
-    output: expect.not.stringContaining('default gets'),
+
+  test('is not approved if it closes port 6379 of <name>, and diff names the setting', async () => {
+    const { code, output } = await grow({});
+    expect(output).toMatch(/6379.*services\.clientRedisPort/s);
+    expect(code).toBe(2);
   });
 });
 

@@ -37,10 +37,10 @@ function listChangedLines(before: string, after: string): string[] {
   return [...removed, ...added.map((line) => `+ ${line.trim()}`)];
 }
 
-test('the default release has at most 700 lines', () => {
+test('the default release has at most 725 lines', () => {
   const chart = new Chart(new App(), 'shop', { namespace: 'shop' });
   new Redis(chart, 'redis');
-  expect(Review.yaml(chart).split('\n').length).toBeLessThanOrEqual(700);
+  expect(Review.yaml(chart).split('\n').length).toBeLessThanOrEqual(725);
 });
 
 test('has every configuration file, and none of our scripts', () => {

@@ -240,6 +240,14 @@ describe('verification:', () => {
     'wget * http://10.0.0.1:9121/metrics',
     'wget * http://\\[fd00::1]:9121/metrics',
   ]);
+
+  const env = { WAIT_SECONDS: '0', CLIENT_SERVICE: 'client' };
+  stage(filesWith({ verification: {} }), 'verify.sh', {
+    env: { ...env, READ_SERVICE: 'client' },
+    sleeps: 50,
+  }).unless('reads through the client Service', ['client GET'], {
+    'the Service has no Redis port': { env: { ...env, READ_SERVICE: '' } },
+  });
 });
 
 describe('migration:', () => {

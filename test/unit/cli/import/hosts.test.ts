@@ -192,7 +192,8 @@ function listTargets(found: ImportedRelease, host: string): Target[] {
   const leadsTo = (portName: string) =>
     service.spec.ports.some(({ targetPort }: { targetPort: unknown }) => targetPort === portName);
   const isForWrites = service.spec.selector['cdk8s-redis-ha/endpoint'] === 'master';
-  const targets: Target[] = ['server'];
+  const hasRedisPort = service.spec.ports.some(({ port }: { port: number }) => port === 6379);
+  const targets: Target[] = hasRedisPort ? ['server'] : [];
   if (isForWrites || found.release.members === 1) targets.push('master');
   if (leadsTo('tcp-sentinel')) targets.push('sentinel');
   return targets;
@@ -212,6 +213,22 @@ test.each(CASES)('$chart $values, with $naming', ({ chart, values, hosts, option
       targets: expect.arrayContaining([target]),
     });
   }
+});
+
+test.each(CASES.filter(({ hosts }) => hosts.old === 'sentinel'))(
+  "the readers of the chart's Sentinel Service keep port 6379: $chart $values, with $naming",
+  ({ chart, values, options }) => {
+    const found = imported(`${values}\nfullnameOverride: old`, { chart, ...options });
+    expect(listTargets(found, readRenames(found).get('old') ?? 'old')).toContain('server');
+  },
+);
+
+test.each([
+  ['bitnami/redis@20.1.0', 'architecture: replication'],
+  ['valkey-io/valkey@0.11.0', 'replica: { enabled: true }'],
+])('<name> leads to no replica if it did not in the chart: %s', (chart, values) => {
+  const found = imported(`${values}\nfullnameOverride: old`, { chart, keepNames: true });
+  expect(listTargets(found, 'old')).toEqual(['sentinel']);
 });
 
 test('the table has every chart', () => {

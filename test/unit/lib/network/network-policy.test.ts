@@ -32,7 +32,7 @@ describe('the policy', () => {
   });
 
   it('renders every prop', () => {
-    const allProps: Required<Omit<RedisNetworkPolicyProps, 'allowTo'>> = {
+    const allProps: Required<Omit<RedisNetworkPolicyProps, 'allowTo' | 'podNetwork'>> = {
       enabled: true,
       allowFrom: [shop, Peer.addresses('192.0.2.0/24')],
       allowMetricsFrom: [Peer.podsIn('monitoring')],

@@ -70,6 +70,18 @@ describe('services', () => {
   });
 });
 
+// Reported: two of three connections to redis:6379 reached a replica, where PUBLISH succeeds.
+test.each<[RedisProps, number[]]>([
+  [{}, [26379]],
+  [{ proxy: {} }, [26379]],
+  [{ services: { clientRedisPort: true } }, [6379, 26379]],
+  [{ members: 1 }, [6379]],
+  [{ members: 1, services: { clientRedisPort: true } }, [6379]],
+])('the Service <name> leads to a replica only on request: %j', (props, ports) => {
+  const { spec } = render(props).object('Service');
+  expect(spec.ports.map(({ port }) => port)).toEqual(ports);
+});
+
 test('a Service that exposes a release without authentication causes a warning', () => {
   const warns = (services: ServicesProps, props: RedisProps = {}) => {
     const { redis } = render({ auth: Auth.none(), proxy: {}, services, ...props });

@@ -57,3 +57,10 @@ test('its own NetworkPolicy opens nothing to it, and named clients do not shut i
   });
   expect(ofKind(verified({ networkPolicy: { enabled: false } }), 'NetworkPolicy')).toEqual([]);
 });
+
+test('the Job reads through the Service <name> only if that has the Redis port', () => {
+  const variables = (props: RedisProps) =>
+    find(verified(props), 'Job').spec.template.spec.containers[0].env.map(({ name }) => name);
+  expect(variables({})).not.toContain('READ_SERVICE');
+  expect(variables({ services: { clientRedisPort: true } })).toContain('READ_SERVICE');
+});
