@@ -1914,11 +1914,6 @@ metadata:
 spec:
   ports:
     - appProtocol: tcp
-      name: tcp-redis
-      port: 6379
-      protocol: TCP
-      targetPort: tcp-redis
-    - appProtocol: tcp
       name: tcp-sentinel
       port: 26379
       protocol: TCP
@@ -1981,6 +1976,22 @@ spec:
               app.kubernetes.io/name: redis
               cdk8s-redis-ha/release: redis
               cdk8s-redis-ha/topology: sentinel
+    - ports:
+        - port: 6379
+          protocol: TCP
+        - port: 26379
+          protocol: TCP
+      to:
+        - ipBlock:
+            cidr: 10.0.0.0/8
+        - ipBlock:
+            cidr: 172.16.0.0/12
+        - ipBlock:
+            cidr: 192.168.0.0/16
+        - ipBlock:
+            cidr: 100.64.0.0/10
+        - ipBlock:
+            cidr: fc00::/7
   ingress:
     - from:
         - podSelector:
@@ -2076,6 +2087,7 @@ spec:
   template:
     metadata:
       annotations:
+        backup.velero.io/backup-volumes-excludes: run
         cdk8s-redis-ha/descriptor: '{"version":1,"topology":"sentinel","group":{"name":"redis","members":3},"engine":{"family":"redis","version":"8.2.11"},"auth":"password","tls":false}'
         kubectl.kubernetes.io/default-container: redis
       labels:

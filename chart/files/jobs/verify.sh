@@ -2,7 +2,8 @@
 # Called by: Kubernetes, as the command of the verification Job. Fails if any check fails.
 # Changes:   writes KEY, which expires, and deletes it again.
 # The Job sets WAIT_SECONDS and the addresses of Services: CLIENT_SERVICE and, if the release has
-# them, WRITE_PROXY, READ_PROXY and METRICS (with ports). A single server has MASTER_SERVICE.
+# them, READ_SERVICE (the client Service, with the Redis port besides Sentinel's), WRITE_PROXY,
+# READ_PROXY and METRICS (with ports). A single server has MASTER_SERVICE.
 . /etc/redis/job.sh
 
 readonly KEY="verification:$POD_NAME"
@@ -81,8 +82,11 @@ check_replication() {
 
 check_services() {
   local endpoint
-  check 'read through the client Service' "$VALUE " read_key "$CLIENT_SERVICE"
+  if [ -n "${READ_SERVICE:-}" ]; then
+    check 'read through the client Service' "$VALUE " read_key "$READ_SERVICE"
+  fi
   if [ -n "${MASTER_SERVICE:-}" ]; then
+    check 'read through the client Service' "$VALUE " read_key "$CLIENT_SERVICE"
     check 'write through the master Service' 'OK ' write_key "$MASTER_SERVICE"
   fi
   if [ -n "${WRITE_PROXY:-}" ]; then
