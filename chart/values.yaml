@@ -82,8 +82,7 @@ networkPolicy:
   # allowFrom:
   #   - pods: { app: shop }
   #   - podsIn: billing
-  # Members may connect to private addresses on their own ports. This narrows that to your pods:
-  # podNetwork: [10.244.0.0/16]
+  # podNetwork: [10.244.0.0/16] # by default, members may reach all private ranges on their ports
 
 # For the Services client, master and replicas. The last two take a nodePort, and master a name.
 services: {}

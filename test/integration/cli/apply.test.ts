@@ -205,8 +205,9 @@ test.each<[object, string | undefined]>([
   [{ type: 'LoadBalancer' }, 'type: LoadBalancer'],
   [{ externalIPs: ['192.0.2.1'] }, 'externalIPs: 192.0.2.1'],
   [{ publishNotReadyAddresses: true }, 'publishNotReadyAddresses: true'],
-  [{ ports: [{ port: 6379 }, { port: 9121 }] }, '(port: 9121/TCP)'],
-  [{ type: 'ClusterIP', selector: { app: 'old' }, ports: [{ port: 6379 }] }, undefined],
+  [{ ports: [{ port: 26379 }, { port: 9121 }] }, '(port: 9121/TCP)'],
+  [{ ports: [{ port: 6379 }, { port: 26379 }] }, '(port: 6379/TCP)'],
+  [{ type: 'ClusterIP', selector: { app: 'old' }, ports: [{ port: 26379 }] }, undefined],
 ])("the end of a migration asks before it keeps a Service's %j", async (spec, kept) => {
   addForeign('Service', 'redis', spec);
   cluster.add('Secret', 'redis', { data: { 'redis-password': btoa('old') } });

@@ -485,7 +485,11 @@ export const SCENARIOS: readonly Scenario[] = [
     engine: 'redis-8.2',
     props: { storage: RedisStorage.emptyDir(), members: 1 },
     changes: [
-      { rows: ['growth'], to: { members: 3, proxy: {} }, live: true },
+      {
+        rows: ['growth'],
+        to: { members: 3, proxy: {}, services: { clientRedisPort: true } },
+        live: true,
+      },
       { rows: ['settings'], to: { storage: RedisStorage.emptyDir({ sizeLimit: '20Gi' }) } },
       {
         rows: ['volatile'],
