@@ -82,9 +82,11 @@ networkPolicy:
   # allowFrom:
   #   - pods: { app: shop }
   #   - podsIn: billing
+  # podNetwork: [10.244.0.0/16] # by default, members may reach all private ranges on their ports
 
 # For the Services client, master and replicas. The last two take a nodePort, and master a name.
 services: {}
+  # clientRedisPort: true # port 6379 on the Service <name>, for reads from any member
   # client:
   #   annotations:
   #     example.com/owner: shop
