@@ -6,8 +6,31 @@ import { Namespace } from './namespace';
 /** The host number of the test process itself, with its clients and fake services. */
 export const TEST_HOST = 253;
 
-/** The router's address. It is the same on every link, because the links do not see each other. */
-const GATEWAY = '169.254.1.1';
+/** What differs between the IP families. No real host has an address in these test ranges. */
+const FAMILIES = {
+  IPv4: {
+    /** The router's address. It is the same on every link, because links do not see each other. */
+    gateway: '169.254.1.1',
+    /** In 198.18.0.0/15. */
+    address: (subnet: number, last: number) =>
+      `198.${18 + Math.floor(subnet / 256)}.${subnet % 256}.${last}`,
+    subnetBits: 24,
+    /** What follows an address in `ip address add`. */
+    addressOptions: '/32',
+    forwarding: '/proc/sys/net/ipv4/ip_forward',
+  },
+  IPv6: {
+    gateway: 'fe80::1',
+    /** In 2001:2::/48, and in the short form that the servers print. */
+    address: (subnet: number, last: number) => `2001:2:0:${subnet + 1}::${last}`,
+    subnetBits: 64,
+    // With duplicate address detection, a new address is unusable for a second.
+    addressOptions: '/128 nodad',
+    forwarding: '/proc/sys/net/ipv6/conf/all/forwarding',
+  },
+};
+
+export type NetworkFamily = keyof typeof FAMILIES;
 
 const MAX_SUBNET_ATTEMPTS = 20;
 
@@ -29,21 +52,26 @@ export class Network {
   /** The newest pod of each host. */
   private readonly pods = new Map<number, Namespace>();
   private readonly hostsWithoutHairpin = new Set<number>();
+  private readonly family: (typeof FAMILIES)[NetworkFamily];
 
-  constructor() {
-    const { prefix, device } = this.subnet;
-    const testAddress = this.address(TEST_HOST);
-    machineIp(`address add ${testAddress}/32 dev ${device}`);
+  /** Faults can be simulated only with IPv4. */
+  constructor(family: NetworkFamily = 'IPv4') {
+    this.family = FAMILIES[family];
+    const { gateway, address, subnetBits, addressOptions, forwarding } = this.family;
+    const { number, device } = this.subnet;
+    const range = `${address(number, 0)}/${subnetBits}`;
     machineIp(`link set ${device} up`);
-    machineIp(`route add ${prefix}.0/24 via ${GATEWAY} dev ${device} onlink src ${testAddress}`);
-    this.router.run(['sh', '-c', 'echo 1 > /proc/sys/net/ipv4/ip_forward']);
+    machineIp(`address add ${this.address(TEST_HOST)}${addressOptions} dev ${device}`);
+    this.router.run(['sh', '-c', `echo 1 > ${forwarding}`]);
     this.router.ip('link set lo up');
     this.routeTo(TEST_HOST);
+    const source = this.address(TEST_HOST);
+    machineIp(`route add ${range} via ${gateway} dev ${device} onlink src ${source}`);
   }
 
   /** Host 0 has the address that ends in 1, because 0 names the subnet. */
   address(host: number): string {
-    return `${this.subnet.prefix}.${host + 1}`;
+    return this.family.address(this.subnet.number, host + 1);
   }
 
   /** Adds a pod. The host's previous pod loses the address, as after a forced deletion. */
@@ -58,9 +86,9 @@ export class Network {
     this.routeTo(host);
     pod.ip(
       'link set lo up',
-      `address add ${this.address(host)}/32 dev eth0`,
+      `address add ${this.address(host)}${this.family.addressOptions} dev eth0`,
       'link set eth0 up',
-      `route add default via ${GATEWAY} dev eth0 onlink`,
+      `route add default via ${this.family.gateway} dev eth0 onlink`,
     );
     this.pods.set(host, pod);
     if (this.hostsWithoutHairpin.has(host)) this.dropHairpin(host);
@@ -112,7 +140,7 @@ export class Network {
   delay(host: number, others: readonly number[], milliseconds: number): void {
     this.router.ip(
       'tuntap add delay mode tun',
-      `address add ${GATEWAY}/32 dev delay`,
+      `address add ${this.family.gateway}/32 dev delay`,
       'link set delay up',
       'route add default dev delay table 10',
     );
@@ -159,27 +187,25 @@ export class Network {
   private routeTo(host: number): void {
     const device = routerDevice(host);
     this.router.ip(
-      `address add ${GATEWAY}/32 dev ${device}`,
+      `address add ${this.family.gateway}${this.family.addressOptions} dev ${device}`,
       `link set ${device} up`,
-      `route add ${this.address(host)}/32 dev ${device}`,
+      `route add ${this.address(host)} dev ${device}`,
     );
   }
 }
 
 /**
- * Picks a free /24 subnet, and links the machine to the router. The machine's device is named after
+ * Picks a free subnet, and links the machine to the router. The machine's device is named after
  * the subnet, so it cannot be created while another test has that subnet.
  */
-function claimSubnet(router: Namespace): { prefix: string; device: string } {
+function claimSubnet(router: Namespace): { number: number; device: string } {
   const routerEnd = `name ${routerDevice(TEST_HOST)} netns ${router.pid}`;
   for (let attempt = 1; ; attempt++) {
-    // 198.18.0.0/15 is reserved for network tests, so no real host has such an address.
-    const subnet = randomInt(512);
-    const prefix = `198.${18 + Math.floor(subnet / 256)}.${subnet % 256}`;
-    const device = `redis-${subnet}`;
+    const number = randomInt(512);
+    const device = `redis-${number}`;
     try {
       machineIp(`link add ${device} type veth peer ${routerEnd}`);
-      return { prefix, device };
+      return { number, device };
     } catch (error) {
       if (attempt === MAX_SUBNET_ATTEMPTS) throw error;
     }

@@ -1,6 +1,7 @@
 import { ExternalRedis } from '../../../lib';
 import { type InstalledEngine, requireEngine } from './engines';
 import type { Pod } from './kubelet';
+import type { NetworkFamily } from './network';
 import { until } from './poll';
 import { LocalRelease, PASSWORD } from './release';
 
@@ -99,9 +100,10 @@ export function createWithSource(
   sourceName: string,
   sourceKind: SourceKind,
   programs?: string,
+  family?: NetworkFamily,
 ) {
   const [engine, sourceEngine] = [engineName, sourceName].map(requireEngine);
-  const release = new LocalRelease({ engine, programs });
+  const release = new LocalRelease({ engine, programs, family });
   return { release, servers: new SourceServers(release, sourceEngine, sourceKind) };
 }
 

@@ -10,7 +10,7 @@ import { field, Load, type LoadOptions, type ShardsLoadOptions, type TlsOptions 
 import { find, type Kind, type Manifest, ofKind } from '../manifests';
 import type { InstalledEngine } from './engines';
 import { type ContainerManifest, Pod, writeFiles } from './kubelet';
-import { Network, TEST_HOST } from './network';
+import { Network, type NetworkFamily, TEST_HOST } from './network';
 import { until } from './poll';
 
 /** Every character that a shell, a conf file or a protocol could read wrong. */
@@ -47,6 +47,8 @@ export interface WorkloadsProps<Props> {
   readonly name?: string;
   /** @default 'shop' */
   readonly namespace?: string;
+  /** The family of all addresses. @default 'IPv4' */
+  readonly family?: NetworkFamily;
   /** The program of the exporter's image. @default - the exporters do not run */
   readonly exporter?: string;
   /**
@@ -71,7 +73,7 @@ export interface WorkloadsProps<Props> {
 
 /** A release on this machine: the manifests of the library, unchanged, with real servers. */
 export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
-  readonly network = new Network();
+  readonly network: Network;
   readonly folder = mkdtempSync(join(tmpdir(), 'redis-release-'));
   readonly name: string;
   readonly secrets: Record<string, Record<string, string>>;
@@ -90,6 +92,7 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
   private readonly mounted = new Set<string>();
 
   constructor(private readonly props: WorkloadsProps<Props>) {
+    this.network = new Network(props.family);
     this.name = props.name ?? 'redis';
     const hasPassword = JSON.stringify(props.redis?.auth) !== JSON.stringify(Auth.none());
     this.secrets = props.secrets ?? { redis: { 'redis-password': `${PASSWORD}\n` } };
@@ -183,7 +186,11 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
         network: this.network.join(address),
         folder,
         volumes: { ...claims, ...volumes },
-        environment: { ...this.services(), 'FIELD spec.nodeName': `node-${nodeOf(address)}` },
+        environment: {
+          ...this.services(),
+          'FIELD spec.nodeName': `node-${nodeOf(address)}`,
+          'FIELD status.podIPs': this.network.address(address),
+        },
         path: [this.props.programs, this.engine.programs, '/usr/sbin:/usr/bin:/sbin:/bin']
           .filter(Boolean)
           .join(':'),
