@@ -80,12 +80,13 @@ ignore_interrupts() {
 }
 
 # list_old_sentinels ADDRESS: the Sentinels that monitor it, found by their connection names.
-# Fails without a list, which always has at least our own connection.
+# Fails without a list, which always has at least our own connection. The list has IPv6 addresses
+# in brackets, which the CLI does not accept.
 list_old_sentinels() {
   local clients
   clients=$(ask_source $1 CLIENT LIST | grep ' addr=') || return 1
   printf '%s\n' "$clients" |
-    sed -n 's/.* addr=\([^ ]*\):[0-9]* .* name=sentinel-[^ ]*-cmd .*/\1/p' | sort -u
+    sed -n 's/.* addr=\([^ ]*\):[0-9]* .* name=sentinel-[^ ]*-cmd .*/\1/p' | tr -d '[]' | sort -u
 }
 
 # old_settings SENTINEL: prints name:value lines.

@@ -51,7 +51,7 @@ source_address() {
   replies=$(in_parallel "$SOURCE_HOSTS" source_named_by | sort -u)
   if [ "$(echo "$replies" | grep -Ecx '[^ ]+ [0-9]+')" != 1 ]; then
     echo "the Sentinels do not agree on the master $SOURCE_MASTER_NAME:" \
-      "$(echo "$replies" | paste -s -d ';' -)"
+      "$(echo "${replies:-no answer}" | paste -s -d ';' -)"
     return 1
   fi
   echo "$replies" | grep -Ex '[^ ]+ [0-9]+'

@@ -9,6 +9,7 @@ import { Authority } from '../../support/servers/certificates';
 import { requireEngine } from '../../support/servers/engines';
 import type { Pod } from '../../support/servers/kubelet';
 import { writeFiles } from '../../support/servers/kubelet';
+import type { NetworkFamily } from '../../support/servers/network';
 import { until } from '../../support/servers/poll';
 import { LocalRelease, PASSWORD } from '../../support/servers/release';
 import {
@@ -23,8 +24,13 @@ import { withRelease } from '../../support/servers/with-release';
 let release: LocalRelease;
 let servers: SourceServers;
 
-async function start(engine: string, sourceEngine: string, sourceKind: SourceKind): Promise<void> {
-  ({ release, servers } = createWithSource(engine, sourceEngine, sourceKind));
+async function start(
+  engine: string,
+  sourceEngine: string,
+  sourceKind: SourceKind,
+  family?: NetworkFamily,
+): Promise<void> {
+  ({ release, servers } = createWithSource(engine, sourceEngine, sourceKind, undefined, family));
   await startMigration(release, servers);
 }
 
@@ -185,6 +191,48 @@ describe('redis 8.2 migrates from a master with three sentinels', () => {
     expect(release.elections).toBe(elections);
     expect(await masters()).toHaveLength(1);
     await canFailOver(release.network.address(1));
+  });
+});
+
+describe('redis 7.0 migrates from sentinels over IPv6', () => {
+  beforeAll(() => start('redis-7.0', 'redis-7.0', 'sentinel', 'IPv6'));
+  afterAll(end);
+
+  /** The hosts that the source's Sentinels report as the master. */
+  const namedBySource = () =>
+    Promise.all(
+      servers.hosts.map(async (host) => {
+        const reply = await release.askAt(host, 26379, (sentinel) =>
+          sentinel.call('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'redis'),
+        );
+        return (reply as string[])[0];
+      }),
+    );
+
+  // It used to refuse: "the Sentinel at [fd00::18] does not accept SENTINEL SET".
+  test('takes over', async () => {
+    await takeOver();
+    expect(await masters()).toEqual([0]);
+    expect(await namedBySource()).toEqual(servers.hosts.map(() => release.network.address(0)));
+  });
+
+  // A full master of Redis 7.0 refuses every command in a transaction.
+  test('goes back, even if all members are full', async () => {
+    const [source] = servers.hosts;
+    await release.ask(0, (redis) => redis.set('written', 'after the takeover'));
+    for (const number of release.numbers)
+      await release.ask(number, (redis) => redis.config('SET', 'maxmemory', '100kb'));
+    await expect(release.ask(0, (redis) => redis.set('more', 1))).rejects.toThrow('OOM');
+
+    await goBack();
+    expect(await masters()).toEqual([source]);
+    expect(await namedBySource()).toEqual(servers.hosts.map(() => source));
+    expect(await askSource(source, (redis) => redis.get('written'))).toBe('after the takeover');
+    for (const number of release.numbers) {
+      const info = await release.ask(number, (redis) => redis.info('replication'));
+      expect(info).toContain(`master_host:${source}\r`);
+      expect(info).toContain('slave_priority:0\r');
+    }
   });
 });
 
