@@ -143,6 +143,7 @@ replace() {
 
   # The replicas can't reconnect until the master has the new data, so they stay held back.
   # Clients are disconnected, or those in BLPOP would get the error UNBLOCKED.
+  # A full master of Redis 7.2 or older refuses transactions, but `freeze` has lifted maxmemory.
   echo state=replacing
   printf '%s\n' MULTI 'CLIENT KILL TYPE normal' "REPLICAOF $SOURCE 6379" \
     'CLIENT KILL TYPE replica' EXEC | redis "$LOCALHOST" > /dev/null

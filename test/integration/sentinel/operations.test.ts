@@ -219,3 +219,18 @@ it('a failed switchover resets its priority, but does not release a held-back re
     expect(await reset('10')).toEqual(['replica-priority', '100']);
     expect(await reset('0')).toEqual(['replica-priority', '0']);
   }));
+
+// A full master of Redis 7.0 refuses every command in a transaction.
+it('a restore replaces the data of a full Redis 7.0', () =>
+  withHelper('redis-7.0', { redis: { members: 1 } }, async (release) => {
+    await write(release, 0, 'restored');
+    expect(await (await helperWith(release, 0)).load()).toMatchObject({ code: 0 });
+    await release.ask(0, async (client) => {
+      await client.rename('restored', 'old');
+      await client.config('SET', 'maxmemory', '100kb');
+    });
+    expect(await write(release, 0, 'later')).toMatch(/OOM/);
+
+    expect(await replace(release, 0, 'printf r')).toMatchObject({ code: 0 });
+    expect(await release.ask(0, (client) => client.keys('*'))).toEqual(['restored']);
+  }));
