@@ -1,6 +1,7 @@
-import { rmSync, truncateSync } from 'node:fs';
+import { readdirSync, rmSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { Auth } from '../../../lib';
+import { findCode } from '../../support/markdown';
 import { busybox, requireEngine } from '../../support/servers/engines';
 import { until } from '../../support/servers/poll';
 import { LocalShards } from '../../support/servers/shards';
@@ -87,6 +88,40 @@ describe.each([
     release.start(0);
     expect(await release.awaitStartOrHalt(0)).toBe('halted');
     expect(release.pod(0).container('redis').log).toContain('nodes.conf is empty or missing');
+  });
+
+  /** Runs a step of "Recover a shard's keys" for the first member, without a cluster. */
+  async function runRecoveryStep(text: string): Promise<string> {
+    const kubectl = `kubectl() {
+      if [ "$3" = exec ]; then shift 7; "$@"; else echo "$3 $4"; fi
+    }`;
+    const step = findCode('docs/how-to/operate-shards.md', 'sh', text);
+    const forOnePod = step.replace('cache-shard1-0 cache-shard1-1', 'pod');
+    const script = `cd /run/redis\n${kubectl}\n${forOnePod}`;
+    return (await release.pod(0).container('redis').exec(['sh', '-c', script])).output;
+  }
+
+  test("the guide's recovery touches a member's files only once it has no identity", async () => {
+    const listFiles = () => readdirSync(release.dataDirectory(0));
+    release.startManager = () => {};
+    release.start(0);
+    await release.awaitStartOrHalt(0);
+    await release.ask(0, (redis) => redis.cluster('ADDSLOTSRANGE', 0, 16_383));
+    await until('a write', 60, () => release.ask(0, (redis) => redis.set('a', 'b')));
+
+    expect(await runRecoveryStep('kept.')).not.toContain('delete pod');
+    expect(listFiles()).toContain('appendonlydir');
+    await runRecoveryStep('keys.rdb');
+    expect(listFiles()).not.toContain('keys.rdb');
+
+    await release.crash(0);
+    truncateSync(nodesConf(0));
+    release.start(0);
+    expect(await release.awaitStartOrHalt(0)).toBe('halted');
+    await runRecoveryStep('keys.rdb');
+    expect(listFiles()).toContain('keys.rdb');
+    expect(await runRecoveryStep('kept.')).toContain('delete pod');
+    expect(listFiles()).not.toContain('appendonlydir');
   });
 
   test('an install that has no keys yet starts over', async () => {
