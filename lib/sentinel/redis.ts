@@ -127,7 +127,7 @@ export class Redis extends Construct implements IRedis {
     const resolved = resolveProps(id, Chart.of(scope).namespace, props);
     super(scope, id);
     const { release, members, security, network, services, metrics, monitoring } = resolved;
-    const { proxy, backup, restore, copy, verification } = resolved;
+    const { proxy, backup, restore, copy, verification, keepaliveSeconds } = resolved;
     const { pod } = members;
     const addOptional = (childId: string, manifest?: ApiObjectProps) =>
       createOptionalObject(this, childId, manifest);
@@ -177,7 +177,14 @@ export class Redis extends Construct implements IRedis {
     // exists when the container starts. So the restore Job and its Service come before the
     // StatefulSet, and the other Jobs come last.
     this.proxy =
-      proxy && RedisProxy._create(this, 'Proxy', proxy, { release, pod, network, services });
+      proxy &&
+      RedisProxy._create(this, 'Proxy', proxy, {
+        release,
+        pod,
+        network,
+        services,
+        keepaliveSeconds,
+      });
     this.restore = restore && RedisJob._create(this, 'Restore', restore);
     this.podDisruptionBudget = addOptional(
       'PodDisruptionBudget',

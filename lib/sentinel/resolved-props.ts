@@ -65,6 +65,8 @@ export interface ResolvedProps {
   readonly verification?: JobManifests;
   /** The number of logical databases. */
   readonly databases: number;
+  /** The members' `tcp-keepalive`. */
+  readonly keepaliveSeconds: number;
   /** The files of the members' ConfigMap. */
   readonly files: StringMap;
   readonly warnings: string[];
@@ -133,6 +135,7 @@ export function resolveProps(
     proxy,
     ...jobs,
     databases: servers.settings.databases,
+    keepaliveSeconds: servers.settings.keepaliveSeconds,
     files: requireLiteralFiles(withFilesOfParts(servers.files, parts)),
     warnings: [
       ...servers.warnings,

@@ -31,6 +31,7 @@ import { SINGLE_SERVER_REFUSAL } from '../../lib/sentinel/single-server';
 import { APPLICATION_CHANNELS, HELLO_CHANNEL } from '../../lib/sentinel/users';
 import { POD_SPEC_FIELDS, type Reservation } from '../../lib/server';
 import { OPTIONAL_COMMANDS } from '../../lib/server/configuration/disabled-commands';
+import { DEFAULT_KEEPALIVE_SECONDS } from '../../lib/server/configuration/settings';
 import { validateSafety } from '../../lib/server/configuration/unsafe';
 import { closestLines } from '../../lib/server/engine/capabilities';
 import { MODULE_PREFIXES, moduleFiles } from '../../lib/server/engine/modules';
@@ -335,7 +336,12 @@ export const describeFacts = () => ({
     exporter: EXPORTER_RESOURCES,
     proxy: proxy.PROXY_RESOURCES,
   },
-  proxy: { baseBytes: proxy.BASE_BYTES, connectionBytes: proxy.CONNECTION_BYTES },
+  proxy: {
+    baseBytes: proxy.BASE_BYTES,
+    connectionBytes: proxy.CONNECTION_BYTES,
+    maxConnections: proxy.MAX_CONNECTIONS,
+    keepaliveSeconds: DEFAULT_KEEPALIVE_SECONDS,
+  },
   fixedFiles: [...SHARED_SCRIPTS, ...FIXED_FILES],
   singleServerRefusal: SINGLE_SERVER_REFUSAL,
   connectRules: allowCommands(CONNECTION_COMMANDS),

@@ -26,9 +26,13 @@ spec:
           image: {{ .images.haproxy }}
           command: [haproxy, -f, /etc/haproxy/haproxy.cfg]
           {{- include "redisha.containerDefaults" . | nindent 10 }}
-          {{- with .auth.logins.proxy }}
-          env: {{- include "redisha.secretEnv" (dict "name" "REDIS_PASSWORD" "secret" .secret "key" .key) | nindent 12 }}
-          {{- end }}
+          env:
+            {{- with .auth.logins.proxy }}
+            {{- include "redisha.secretEnv" (dict "name" "REDIS_PASSWORD" "secret" .secret "key" .key) | nindent 12 }}
+            {{- end }}
+            - name: POD_IPS
+              valueFrom:
+                fieldRef: { apiVersion: v1, fieldPath: status.podIPs }
           ports:
             - { name: tcp-master, containerPort: 6379 }
             - { name: tcp-replicas, containerPort: 6380 }

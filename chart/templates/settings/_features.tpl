@@ -97,7 +97,7 @@
   {{- $originates := eq ($given.tls | default "") "originate" }}
   {{- $resources := include "redisha.resources" (dict "path" "proxy.resources" "given" $given.resources "defaults" .facts.resources.proxy) | fromYaml }}
   {{- $available := sub (include "redisha.bytes" $resources.limits.memory) .facts.proxy.baseBytes }}
-  {{- $connections := div $available (mul .facts.proxy.connectionBytes (ternary 4 2 $originates)) }}
+  {{- $connections := div $available (mul .facts.proxy.connectionBytes (ternary 4 2 $originates)) | min .facts.proxy.maxConnections }}
 
   {{- if and $originates (not $s.tls) }}
     {{- include "redisha.refuse" (dict
@@ -144,7 +144,8 @@
     "antiAffinity" "preferred"
     "matchLabelKeys" (list "pod-template-hash")
   ) | fromYaml }}
-  {{- $proxy = dict "replicas" $replicas "originatesTls" $originates "resources" $resources "maxConnections" $connections "placement" $placement }}
+  {{- $keepalive := get $s.directives "tcp-keepalive" | default .facts.proxy.keepaliveSeconds | int }}
+  {{- $proxy = dict "replicas" $replicas "keepalive" $keepalive "originatesTls" $originates "resources" $resources "maxConnections" $connections "placement" $placement }}
 {{- end }}
 {{- dict "proxy" $proxy | toJson }}
 {{- end }}

@@ -141,7 +141,8 @@
   "port" 6379
   "replicas-port" 6380
   "metrics-port" 8405
-  "ipv6" true
+  "keepalive" (int .proxy.keepalive)
+  "keepalive-interval" (div .proxy.keepalive 3 | max 1)
   "connections" .proxy.maxConnections
   "down-after" .failover.downAfter
   "wait" (empty .tls | ternary 2000 .failover.downAfter)

@@ -161,8 +161,8 @@ function findOmittedObjectsWarnings({ services, metrics }: MigratingReleaseProps
  * the old server may run in this namespace and still need its own `redis-headless` and
  * `redis-metrics`, and it has its own alerts.
  */
-function remainingServices({ members, ipFamilies }: ServicesSettings): ServicesSettings {
-  return { members, ipFamilies };
+function remainingServices({ members }: ServicesSettings): ServicesSettings {
+  return { members };
 }
 
 /** What the members need in order to replicate from the source. */

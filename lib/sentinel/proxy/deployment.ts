@@ -1,5 +1,11 @@
 import type { ApiObjectProps } from 'cdk8s';
-import { DEFAULT_CONTAINER_ANNOTATION, envFromSecret, k8s, type StringMap } from '../../core';
+import {
+  DEFAULT_CONTAINER_ANNOTATION,
+  envFromField,
+  envFromSecret,
+  k8s,
+  type StringMap,
+} from '../../core';
 import { containerSecurityContext, type PodSettings, podSpec } from '../../server';
 import type { SentinelRelease } from '../release';
 import { PROXY_CONFIG_DIRECTORY } from './haproxy-cfg';
@@ -82,8 +88,8 @@ function podAnnotations(
 }
 
 /** The password with which HAProxy asks each member for its role. None without authentication. */
-function passwordEnv({ login }: ProxySettings): k8s.EnvVar[] | undefined {
-  if (login === undefined) return undefined;
+function passwordEnv({ login }: ProxySettings): k8s.EnvVar[] {
+  if (login === undefined) return [];
   return [envFromSecret('REDIS_PASSWORD', login.secret.name, login.secret.key)];
 }
 
@@ -103,7 +109,7 @@ function haproxyContainer(
     image: proxy.image,
     imagePullPolicy: pod.imagePullPolicy,
     command: ['haproxy', '-f', `${PROXY_CONFIG_DIRECTORY}/haproxy.cfg`],
-    env: passwordEnv(proxy),
+    env: [...passwordEnv(proxy), envFromField('POD_IPS', 'status.podIPs')],
     ports: [
       { name: 'tcp-master', containerPort: release.redisPort },
       { name: 'tcp-replicas', containerPort: release.proxyReplicasPort },

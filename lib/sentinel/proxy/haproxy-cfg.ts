@@ -6,19 +6,23 @@ import { PROXY_METRICS_PORT, type ProxySettings } from './proxy';
 /** The directory in which `haproxy.cfg` is mounted. */
 export const PROXY_CONFIG_DIRECTORY = '/etc/haproxy';
 
-/** Renders `haproxy.cfg`. */
+/**
+ * Renders `haproxy.cfg`.
+ *
+ * @param keepaliveSeconds the members' `tcp-keepalive`
+ */
 export function renderHaproxyCfg(
   release: SentinelRelease,
   proxy: ProxySettings,
-  ipFamilies: string[] = [],
+  keepaliveSeconds: number,
 ): string {
-  const isIpv4Only = ipFamilies.length === 1 && ipFamilies[0] === 'IPv4';
   return fillTemplate(textFile('sentinel/proxy', 'haproxy.cfg'), {
     port: release.redisPort,
     'replicas-port': release.proxyReplicasPort,
     'metrics-port': PROXY_METRICS_PORT,
-    // In an IPv4-only cluster, the nodes may have no IPv6 for HAProxy to listen on.
-    ipv6: !isIpv4Only,
+    keepalive: keepaliveSeconds,
+    // The servers derive the time between two probes in this way.
+    'keepalive-interval': Math.max(Math.floor(keepaliveSeconds / 3), 1),
     connections: proxy.maxConnections,
     'down-after': release.failover.downAfterMilliseconds,
     // How many milliseconds a new connection waits for a master, including the proxy's handshake.

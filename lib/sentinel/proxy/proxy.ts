@@ -57,6 +57,8 @@ export const BASE_BYTES = 48 * MEBIBYTE;
 /** Memory per client connection: a stream and a 16 KiB buffer per direction. TLS doubles it. */
 export const CONNECTION_BYTES = 40 * 1024;
 const MIN_CONNECTIONS = 10;
+/** HAProxy fills a table for all possible sockets when it starts, so that must stay small. */
+export const MAX_CONNECTIONS = 100_000;
 
 /**
  * Resolves the `proxy` prop.
@@ -161,7 +163,7 @@ function resolveMaxConnections(props: ProxyProps, originatesTls: boolean): numbe
   const maxConnections = Math.floor(
     (parseBytes(memoryLimit) - BASE_BYTES) / bytesPerConnectionPair,
   );
-  if (maxConnections >= MIN_CONNECTIONS) return maxConnections;
+  if (maxConnections >= MIN_CONNECTIONS) return Math.min(maxConnections, MAX_CONNECTIONS);
   const minimum = formatBytes(BASE_BYTES + MIN_CONNECTIONS * bytesPerConnectionPair);
   return refuse({
     prop: 'proxy.resources.memoryLimit',

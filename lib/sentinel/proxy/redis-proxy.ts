@@ -21,6 +21,7 @@ interface SharedSettings {
   readonly pod: PodSettings;
   readonly network: NetworkSettings;
   readonly services: ServicesSettings;
+  readonly keepaliveSeconds: number;
 }
 
 /** The Kubernetes objects created by the `proxy` prop. */
@@ -52,10 +53,10 @@ export class RedisProxy extends Construct {
 
   private constructor(scope: Construct, id: string, proxy: ProxySettings, shared: SharedSettings) {
     super(scope, id);
-    const { release, pod, network } = shared;
-    const { master, replicas, metrics, ipFamilies } = shared.services;
+    const { release, pod, network, keepaliveSeconds } = shared;
+    const { master, replicas, metrics } = shared.services;
     const metadata = release.proxyMetadata(release.proxyName);
-    const files = { 'haproxy.cfg': renderHaproxyCfg(release, proxy, ipFamilies) };
+    const files = { 'haproxy.cfg': renderHaproxyCfg(release, proxy, keepaliveSeconds) };
     const policy = serverNetworkPolicy(network, metadata, proxyDestination(release), {
       internalClients: [],
       metricsPorts: [PROXY_METRICS_PORT],

@@ -9,6 +9,9 @@ import { type GivenSizes, planSizes, type Sizes } from './sizes';
 import { parseBufferSize, parseRedisSize } from './values';
 import { defaultRewriteThresholds, type RewriteThresholds } from './volume';
 
+/** The `tcp-keepalive` of redis.conf. */
+export const DEFAULT_KEEPALIVE_SECONDS = 60;
+
 /** The inputs to the server settings. */
 export interface ServerInputs extends Server {
   /** The directives that the topology does not let users set. */
@@ -30,6 +33,8 @@ export interface ServerSettings extends Sizes {
   readonly evicts: boolean;
   /** The number of logical databases. */
   readonly databases: number;
+  /** How long a client may be silent before the server probes it. 0 turns the probes off. */
+  readonly keepaliveSeconds: number;
   /** Whether defrag.sh turns on active defragmentation. The user's own `activedefrag` wins. */
   readonly enablesDefrag: boolean;
   /** Whether the append-only file is enabled. */
@@ -85,6 +90,9 @@ export function resolveSettings(inputs: ServerInputs): ServerSettings {
     maxmemoryPolicy: inputs.maxmemoryPolicy,
     evicts,
     databases: Number(firstArgument(directives, 'databases') ?? 16),
+    keepaliveSeconds: Number(
+      firstArgument(directives, 'tcp-keepalive') ?? DEFAULT_KEEPALIVE_SECONDS,
+    ),
     enablesDefrag: evicts && firstArgument(directives, 'activedefrag') === undefined,
     appendOnly,
     snapshots,

@@ -81,6 +81,17 @@ test.concurrent.each<Values>([
   expect(await expectSame({ tls: { fromSecret: 'redis-tls' }, ...values })).toBe('equal');
 });
 
+test.concurrent.each<Values>([
+  { redisConfig: { 'tcp-keepalive': 0 } },
+  { redisConfig: { 'tcp-keepalive': 2 } },
+  { redisConfig: { 'TCP-Keepalive': '300' } },
+  { redisConfig: { 'tcp-keepalive': 10_000_000 } },
+  { proxy: { resources: { memoryLimit: '1024Gi' } } },
+  { auth: { none: {} } },
+])('a proxy with %j', async (values) => {
+  expect(await expectSame({ proxy: {}, ...values })).toBe('equal');
+});
+
 describe.each(['sentinel', 'exporter'])('an ephemeral storage limit for %s', (container) => {
   const resources = { [container]: { ephemeralStorageLimit: '50Mi' } };
   const storage = { emptyDir: {} };

@@ -61,12 +61,30 @@ else {
     await awaitServers(release, 'replicas', 2);
   });
 
-  test.each([
-    ['still offers the old master', 1],
-    ['has no master', 0],
-  ])('while the proxy %s, a command waits, unless its client closes', async (key, masters) => {
+  test('while the proxy still offers the old master, a command waits', async () => {
     const patient = await whileRefusing(release, master, async () => {
-      if (masters === 0) await awaitServers(release, 'master', 0);
+      const waiting = await send(encode('INCR', 'on its way') + encode('QUIT'));
+      await sleep(100);
+      return waiting;
+    });
+    expect(await patient.replies).toBe(':1\r\n+OK\r\n');
+    expect(await read('on its way')).toBe('1');
+  });
+
+  test('a command whose client closed on its way does not outlast the wait', async () => {
+    await whileRefusing(release, master, async () => {
+      const { socket, replies } = await send(encode('INCR', 'too late'));
+      socket.end();
+      expect(await replies).toBe('');
+    });
+    await awaitServers(release, 'master', 1);
+    expect(await read('too late')).toBeNull();
+  });
+
+  test('while the proxy has no master, a command waits, unless its client closes', async () => {
+    const key = 'held';
+    const patient = await whileRefusing(release, master, async () => {
+      await awaitServers(release, 'master', 0);
       const abandoned = encode('INCR', 'abandoned');
       const closed = [
         await send(abandoned),
@@ -96,11 +114,19 @@ else {
     expect(await read('once')).toBe('1');
   });
 
-  test('`echo PING | nc` gets its reply, although it closes its side at once', async () => {
+  test('with a master, the commands of a client that closes at once are run', async () => {
+    // Without latency, the proxy would be connected before it sees the close.
     release.network.delay(PROXY, release.numbers, 10);
-    for (let count = 0; count < 20; count++) {
-      const socket = connect(6379, release.proxyAddress).end('PING\n');
-      expect(String(await socket.toArray())).toBe('+PONG\r\n');
+    const increment = encode('INCR', 'early');
+    const requests = [increment, 'INCR early\n', encode('SET', 'large', 'x'.repeat(40_000))];
+    for (let count = 0; count < 10; count++) {
+      for (const request of requests) {
+        // As `nc` does: it closes its side, and still reads.
+        const socket = connect(6379, release.proxyAddress).end(request);
+        expect(String(await socket.toArray())).toMatch(/^(:\d+|\+OK)\r\n$/);
+      }
+      (await send(increment)).socket.destroySoon();
+      await until('the command', 30, async () => Number(await read('early')) === 3 * (count + 1));
     }
   });
 

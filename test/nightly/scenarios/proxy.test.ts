@@ -13,6 +13,7 @@ import { createCpuCgroup, removeCgroup } from '../../support/servers/cgroup';
 import {
   awaitServers,
   expectOneFailedCommand,
+  expectOnlyDeadClientsDropped,
   HAPROXY,
   increment,
   WITHOUT_HAPROXY,
@@ -59,6 +60,14 @@ else
       } finally {
         await removeCgroup(limit);
       }
+    });
+
+    test('a dead client is dropped, and an idle one is kept', () => {
+      const impatient = { ...redis, redisConfig: { 'tcp-keepalive': 3 } };
+      return withRelease('valkey-9.1', { ...props, redis: impatient }, (release) => {
+        release.runProxy();
+        return expectOnlyDeadClientsDropped(release, proxyTls);
+      });
     });
 
     test('the clients of a silent master are disconnected', () =>

@@ -1,4 +1,4 @@
-// For tests of how the proxy holds a new connection until there is a master.
+// For tests of the proxy.
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -7,6 +7,7 @@ import { get as encryptedGet } from 'node:https';
 import { dirname } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { Redis as Client } from 'ioredis';
 import type { TlsOptions } from '../load';
 import { programFolder } from './engines';
 import { until } from './poll';
@@ -35,11 +36,22 @@ export async function fetchFromProxy(
   return { status: response.statusCode, body: await text(response) };
 }
 
-/** Waits for a value of the metric that the alert, the dashboard and the verification Job read. */
+/**
+ * Waits for a value of the metric that the alert, the dashboard and the verification Job read, and
+ * until the backends that carry the clients agree.
+ */
 export function awaitServers(release: LocalRelease, port: 'master' | 'replicas', count: number) {
-  const line = `haproxy_backend_active_servers{proxy="${port}"} ${count}\n`;
-  const hasLine = async () => (await fetchFromProxy(release, '/metrics')).body.includes(line);
-  return until(line, 60, hasLine, () => release.logs());
+  const line = (backend: string, servers: number) =>
+    `haproxy_backend_active_servers{proxy="${backend}"} ${servers}\n`;
+  const lines = [line(port, count)];
+  // These also have two servers that pass the time.
+  if (port === 'master')
+    lines.push(line('to-master', count + 2), line('wait-for-master', count + 2));
+  const hasLines = async () => {
+    const { body } = await fetchFromProxy(release, '/metrics');
+    return lines.every((each) => body.includes(each));
+  };
+  return until(lines.join(''), 60, hasLines, () => release.logs());
 }
 
 /** Meanwhile, a member refuses new connections. Sentinel keeps its own, and starts no failover. */
@@ -53,6 +65,45 @@ export function whileRefusing<T>(release: LocalRelease, member: number, body: ()
       await redis.config('SET', 'bind', addresses);
     }
   });
+}
+
+/**
+ * On both ports, the servers lose the clients whose packets have stopped, and keep those that are
+ * only idle. The release needs a short `tcp-keepalive`.
+ */
+export async function expectOnlyDeadClientsDropped(release: LocalRelease, tls?: TlsOptions) {
+  await awaitServers(release, 'master', 1);
+  await awaitServers(release, 'replicas', 2);
+  const clients: Client[] = [];
+  const subscribe = async (port: number, channel: string) => {
+    const options = { ...release.client, tls, retryStrategy: () => null };
+    const client = new Client(port, release.proxyAddress, options).on('error', () => undefined);
+    clients.push(client);
+    await client.subscribe(channel);
+    return client.stream;
+  };
+  const countSubscribers = async (channel: string) => {
+    let count = 0;
+    for (const number of release.numbers) {
+      const reply = await release.ask(number, (redis) => redis.pubsub('NUMSUB', channel));
+      count += Number(reply[1]);
+    }
+    return count;
+  };
+  try {
+    for (const port of [6379, 6380]) await subscribe(port, 'idle');
+    const doomed = [await subscribe(6379, 'dead'), await subscribe(6380, 'dead')];
+    // Keepalives start only once the client has acknowledged the last reply.
+    await sleep(1000);
+    assert.equal(await countSubscribers('dead'), 2);
+    for (const { localAddress, localPort } of doomed)
+      release.network.dropConnection(String(localAddress), String(localPort));
+    await until('the drop', 40, async () => (await countSubscribers('dead')) === 0);
+    assert.equal(await countSubscribers('idle'), 2);
+  } finally {
+    release.network.heal();
+    for (const client of clients) client.disconnect();
+  }
 }
 
 /** Increments a key on a new connection to the proxy, without a retry. False if that fails. */

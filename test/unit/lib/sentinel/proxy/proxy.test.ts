@@ -2,12 +2,12 @@ import {
   Auth,
   ClientAuthentication,
   Engine,
-  IpFamily,
   type ProxyProps,
   ProxyTls,
   type RedisProps,
   Tls,
 } from '../../../../../lib';
+import { textFile } from '../../../../../lib/core';
 import { type Rendered, render } from '../../../../support';
 
 const rendered = (proxy: ProxyProps = {}, props: RedisProps = {}) =>
@@ -20,9 +20,23 @@ const conf = (release: Rendered): string =>
   release.object('ConfigMap', configMap(release)).data['haproxy.cfg'];
 
 describe('haproxy.cfg', () => {
-  it('needs no IPv6 where the Services have none', () => {
-    expect(conf(rendered())).toContain('bind :::6379 v4v6');
-    expect(conf(rendered({}, { services: { ipFamilies: [IpFamily.IPV4] } }))).not.toContain(':::');
+  const readKeepalive = (release: Rendered) =>
+    [...conf(release).matchAll(/clitcpka-\w+ (\d+)/g)].map(([, value]) => Number(value));
+
+  it('probes idle clients when the members would', () => {
+    const release = rendered();
+    const [, seconds] =
+      /^tcp-keepalive (\d+)/m.exec(textFile('server/scripts', 'redis.conf')) ?? [];
+    expect(readKeepalive(release)[0]).toBe(Number(seconds));
+  });
+
+  it.each([
+    [300, [300, 100, 3]],
+    [2, [2, 1, 3]],
+    [0, []],
+  ])('follows a tcp-keepalive of %d', (seconds, expected) => {
+    const release = rendered({}, { redisConfig: { 'tcp-keepalive': seconds } });
+    expect(readKeepalive(release)).toEqual(expected);
   });
 
   const ONE_GOOD = 'role:master,connected_slaves:1,min_slaves_good_slaves:1';
@@ -89,7 +103,7 @@ describe('haproxy.cfg', () => {
     });
     const open = rendered({}, { auth: Auth.none() });
     expect(conf(open)).not.toContain('AUTH');
-    expect(container(open).env).toBeUndefined();
+    expect(JSON.stringify(container(open).env)).not.toContain('PASSWORD');
   });
 
   it('encrypts its questions, and what clients send only if it is told to', () => {
