@@ -49,6 +49,7 @@ order_failover() {
   hears_majority || no_order 'too few Sentinels are up' || return
   was_master_until_now || no_order 'the last reply from Redis is too old' || return
   epoch=$(($(saved_epoch) + 1))
+  : > "$ORDERED" # for fence.sh
   reply=$(sentinel FAILOVER "$MASTER_NAME")
   log "master exited; failover: $reply"
   [ "$reply" = OK ] || no_announcement 'it has not accepted the order'
@@ -117,6 +118,7 @@ while true; do
     log 'SENTINEL DEBUG fails; safe failovers rely on it'
   done
   sleep "$WARM_UP_SECONDS"
+  rm -f "$ORDERED"
   flock 8 # sentinel.sh does not exit before the failover is ordered
   if ! wait_for_redis_exit; then
     log "can't lock $REDIS_LOCK: a failover has to wait for the Sentinels' vote"

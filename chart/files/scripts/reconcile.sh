@@ -1,7 +1,7 @@
 #!/bin/sh
 # Called by: init.sh. Runs beside Redis for as long as that runs.
-# Changes:   the priority of this pod's Redis; deletes LAST_WRITE; calls reconcile_disk. Once in
-#            the pod's life, closes the Sentinels' connections to this pod: see renew_links.
+# Changes:   releases or holds back this pod's Redis; deletes LAST_WRITE; calls reconcile_disk. Once
+#            in the pod's life, closes the Sentinels' connections to this pod: see renew_links.
 . /etc/redis/library.sh
 . /etc/redis/disk.sh
 
@@ -20,8 +20,15 @@ is_in_sync() {
 release() {
   local priority=100
   has_priority_zero "$1" || priority=$(field "$1" slave_priority)
-  configure replica-priority "$priority" replica-announced yes &&
+  configure replica-priority "$priority" replica-announced yes \
+    replica-serve-stale-data "$STALE_READS_RELEASED" &&
     log 'in sync: released, Sentinel may promote this replica'
+}
+
+hold_back_master() {
+  configure replica-priority 0 replica-announced no \
+    replica-serve-stale-data "$STALE_READS_HELD_BACK" &&
+    log 'master: held back, in case it returns stale'
 }
 
 # reconcile INFO PREVIOUS_INFO: fails if something is left to do.
@@ -33,7 +40,7 @@ reconcile() {
     rm "$LAST_WRITE"
   fi
   if is_master "$1" && ! is_master "$2"; then
-    hold_back "$LOCALHOST" && log 'master: held back, in case it returns stale'
+    hold_back_master
   elif is_held_back "$1" && replicates_member "$1"; then
     # A Sentinel that still takes our master for down would replace it with this replica.
     is_in_sync "$1" && is_master_up && [ ! -e "$STOPPING" ] && release "$1"

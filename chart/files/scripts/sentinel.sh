@@ -4,7 +4,7 @@
 # Changes:   rewrites Sentinel's file on the volume, keeping the last master and the epochs. Like
 #            any Sentinel's file, it contains the password. Runs Sentinel and the
 #            SENTINEL_HELPERS of release.env, and stays PID 1 to hold SIGTERM back: see
-#            exit_after_failover. A SHUTDOWN restarts Sentinel; a crash ends the container.
+#            exit_after_failover. A clean exit restarts Sentinel; a crash ends the container.
 . /etc/redis/startup.sh
 
 ENTRYPOINT=${1:-$0}
@@ -111,12 +111,13 @@ main() {
 
   log "starting Sentinel; the master is $master"
   trap exit_after_failover TERM
+  "$SERVER" "$conf" --sentinel 9>&- & # step-down.sh may outlive it, and must not keep the lock
+  sentinel_pid=$!
   for helper in $SENTINEL_HELPERS; do
-    sh "/etc/redis/$helper" 9>&- &
+    sh "/etc/redis/$helper" "$sentinel_pid" 9>&- &
     helper_pids="$helper_pids $!"
   done
-  "$SERVER" "$conf" --sentinel 9>&- & # step-down.sh may outlive it, and must not keep the lock
-  wait $! || exit
+  wait "$sentinel_pid" || exit
   restart_in_place
 }
 

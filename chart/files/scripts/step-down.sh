@@ -26,5 +26,9 @@ if is_master "$info" && [ "$named" = "$NEW_MASTER" ]; then
   ! is_stopping || configure bind "$LOCALHOST"
   # As Sentinel does: clients reconnect, and ask for the master again. One transaction, or a
   # client in BLPOP would get the error UNBLOCKED, on which workers such as Celery's exit.
-  send MULTI 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub' "REPLICAOF $NEW_MASTER 6379" EXEC
+  set -- 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub' "REPLICAOF $NEW_MASTER 6379"
+  # The pause of fence.sh would also hold up replication.
+  send MULTI "$@" 'CLIENT UNPAUSE' EXEC
+  # Above maxmemory, Redis 7.0 and 7.2 refuse every transaction.
+  ! is_master "$(local_info)" || send "$@" 'CLIENT UNPAUSE'
 fi

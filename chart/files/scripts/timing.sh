@@ -2,8 +2,9 @@
 # Sourced by: library.sh.
 # Changes:    nothing. This is the table of the scripts' timing constants.
 #
-# Each "Requires" is checked by the generator's tests. It may refer to DOWN_AFTER_MS (release.env,
-# at least 4000) and to GRACE_SECONDS (the pod's terminationGracePeriodSeconds, at least 60).
+# Each "Requires" is checked by the generator's tests. It may refer to DOWN_AFTER_MS and
+# FAILOVER_TIMEOUT_MS (release.env, at least 4000), and to GRACE_SECONDS (the pod's
+# terminationGracePeriodSeconds, at least 60).
 
 # --- SAFETY. A wrong value here can lose data.
 
@@ -51,6 +52,20 @@ STOP_SECONDS=45
 # Requires: PAUSE_MS > GRACE_SECONDS * 1000
 PAUSE_MS=86400000
 
+# After SENTINEL FAILOVER, fence.sh suspends Sentinel while the replicas catch up. After 2 s without
+# a tick, Sentinel would rest for 30 s (TILT). It also passes over a replica whose INFO is three
+# periods old. DRAIN_MS is the write pause until Sentinel has chosen.
+# Requires: SUSPEND_MS + 500 <= 2000 && SUSPEND_MS + 500 <= 2 * INFO_PERIOD_MS
+# Requires: DRAIN_MS > SUSPEND_MS + REPLY_SECONDS * 1000
+SUSPEND_MS=1500
+DRAIN_MS=3000
+
+# The write pause from then on outlasts the promotion, and ends before Sentinel tries another.
+# A master that hangs gets it if it wakes up within FENCE_REPLY_SECONDS.
+# Requires: FENCE_MS > FAILOVER_TIMEOUT_MS + INFO_PERIOD_MS && FENCE_MS < 2 * FAILOVER_TIMEOUT_MS
+FENCE_MS=$((FAILOVER_TIMEOUT_MS + 2000))
+FENCE_REPLY_SECONDS=2
+
 # The period of a stopping master's PINGs to its replicas.
 NEVER_SECONDS=1000000
 
@@ -68,6 +83,7 @@ POLL_SECONDS=0.01
 RETRY_SECONDS=0.1
 BUSY_SECONDS=0.5
 IDLE_SECONDS=5
+REST_SECONDS=$IDLE_SECONDS # for reload-tls.sh
 
 # When Redis starts, its own node knows the pod. Other nodes learn of it about a second later, and
 # Linux repeats a connection attempt after 1 and 3 s. reconcile.sh closes the Sentinels' links after

@@ -1,31 +1,35 @@
 #!/bin/sh
 # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
-# Changes:   when the certificate is renewed, has Redis reload it and shuts down Sentinel, which
-#            reads a certificate only at its start. sentinel.sh restarts it in the same container.
+# Usage:     tls.sh SENTINEL_PID
+# Changes:   when the certificate is renewed, stops Sentinel, which reads a certificate only at its
+#            start. sentinel.sh starts it again at once.
+# If the CA is new too, a restarted Sentinel can't connect to a member that still has the old
+# certificate, and would replace a healthy master. So it keeps its connections until none is left.
 . /etc/redis/library.sh
 
 checksum() {
   cat /run/tls/ca.crt /run/tls/tls.crt /run/tls/tls.key | sha256sum
 }
 
-# Redis rejects a certificate that does not match its key, which would keep Sentinel from starting.
-reload_redis() {
-  configure tls-ca-cert-file /run/tls/ca.crt \
-    tls-cert-file /run/tls/tls.crt tls-key-file /run/tls/tls.key
+# try_certificate HOST: prints the CLI's error if it does not trust that Redis, or can't use the
+# files, which would keep Sentinel from starting. A member that is down is no obstacle.
+try_certificate() {
+  # shellcheck disable=SC2034 # for `redis`: with a CPU limit, handshakes are slow
+  local REPLY_SECONDS="$IDLE_SECONDS"
+  redis "$1" --cert /run/tls/tls.crt --key /run/tls/tls.key PING |
+    sed -nE "/verify failed|Invalid/ s/^/$1: /p"
 }
 
 at_start=$(checksum)
-
-# The certificate may have been renewed while this script was not running.
-until reload_redis; do
-  sleep "$IDLE_SECONDS"
-done
-
-until [ "$(checksum)" != "$at_start" ] && reload_redis; do
-  sleep "$IDLE_SECONDS"
-done
-log 'Redis has loaded the renewed certificate; restarting Sentinel'
-while true; do # until sentinel.sh kills this script
-  redis "$LOCALHOST" -p 26379 SHUTDOWN
-  sleep "$IDLE_SECONDS"
+logged=''
+while sleep "$IDLE_SECONDS"; do
+  [ "$(checksum)" != "$at_start" ] || continue
+  obstacle=$(in_parallel "$MEMBERS" try_certificate | sort | head -n 1)
+  if [ -z "$obstacle" ]; then
+    log 'restarting Sentinel with the renewed certificate'
+    kill "$1"
+  elif [ "$obstacle" != "$logged" ]; then
+    log "Sentinel keeps its certificate for now. $obstacle"
+    logged=$obstacle
+  fi
 done

@@ -4,15 +4,16 @@
 #
 # Sentinel promotes replicas. The scripts decide which replicas it may promote, and whether a
 # member that it names as master may start. They also make pod 0 the first master, ask for a
-# failover as soon as the master has exited, and demote a master that was replaced. Only in a
-# planned stop does a script promote a replica itself: see shortcut.sh.
+# failover as soon as the master has exited, and fence and demote a master that is replaced. Only in
+# a planned stop does a script promote a replica itself: see shortcut.sh.
 #
 #   held back   replica-priority 0,   replica-announced no    Sentinel won't promote or list it
 #   released    replica-priority 100, replica-announced yes
 #
-# Every Redis starts held back. An operator's priority 0 on a released replica looks different (it
-# is still announced), and lasts until that Redis restarts, becomes master, or fails to answer a
-# stopping master.
+# Every Redis starts held back. Until it is released, a replica answers reads only while it has a
+# link to a master. An operator's priority 0 on a released replica looks different (it is still
+# announced), and lasts until that Redis restarts, becomes master, or fails to answer a stopping
+# master.
 #
 #   CONTAINER  SCRIPT          WHEN             WHAT
 #   redis      init.sh         start            waits until it is safe to start, runs Redis
@@ -22,6 +23,7 @@
 #              stop-redis.sh   preStop          a master hands over to a replica with every write
 #   sentinel   sentinel.sh     start            runs Sentinel
 #              failover.sh     Redis exits      for a master, orders and announces a failover
+#              fence.sh        in a failover    stops the writes of a master that still runs
 #              step-down.sh    after failover   demotes this pod's Redis if it was replaced
 #              report-disk.sh  always           tells the other pods what is on this disk
 #
@@ -31,6 +33,7 @@
 SAVED_CONF=/data/sentinel/sentinel.conf
 REDIS_LOCK=/data/lock            # locked for as long as the redis container runs
 ORDER_LOCK=/run/redis/order.lock # locked while failover.sh may still order a failover
+ORDERED=/run/redis/ordered       # failover.sh has just ordered one
 CAUGHT_UP=/data/caught-up        # as the master stops, each promotable replica has every write
 
 # A shared lock, because BusyBox opens the file read-only, and NFS then refuses an exclusive one.

@@ -8,7 +8,6 @@ import {
   renderRedisConf,
   renderSharedEnv,
   SHARED_SCRIPTS,
-  staleReads,
 } from '../../server';
 import type { ClusterRelease } from '../release';
 
@@ -104,7 +103,7 @@ function renderReleaseEnv(
     name: release.name,
     'node-timeout': release.nodeTimeoutMilliseconds,
     appendfsync: appendFsync?.text ?? 'everysec',
-    'stale-reads-released': staleReads(runtime.settings).released,
+    'stale-reads-released': runtime.settings.staleReads.released,
     helpers: helpers.join(' '),
   });
   return sharedEnv + clusterEnv;

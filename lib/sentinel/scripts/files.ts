@@ -13,7 +13,6 @@ import {
   renderRedisConf,
   renderSharedEnv,
   SHARED_SCRIPTS,
-  staleReads,
 } from '../../server';
 import type { SentinelRelease } from '../release';
 
@@ -163,8 +162,8 @@ function renderReleaseEnv(
     'master-name': release.masterName,
     'down-after': failover.downAfterMilliseconds,
     'failover-timeout': failover.timeoutMilliseconds,
-    'stale-reads-held-back': staleReads(runtime.settings).heldBack,
-    'stale-reads-released': staleReads(runtime.settings).released,
+    'stale-reads-held-back': runtime.settings.staleReads.heldBack,
+    'stale-reads-released': runtime.settings.staleReads.released,
     // Before a stopping master hands over, it waits for one replica to become the master, plus the
     // replicas that the new master needs to accept writes. By default, that is 2 of three members,
     // and 3 of five.

@@ -10,8 +10,8 @@
 #   held back   replica-priority 0,   replica-announced no    Sentinel won't promote or list it
 #   released    replica-priority 100, replica-announced yes
 #
-# Every Redis starts held back. Until it is released, a replica answers reads only while it is linked
-# to a master. An operator's priority 0 on a released replica looks different (it is still
+# Every Redis starts held back. Until it is released, a replica answers reads only while it has a
+# link to a master. An operator's priority 0 on a released replica looks different (it is still
 # announced), and lasts until that Redis restarts, becomes master, or fails to answer a stopping
 # master.
 #

@@ -35,6 +35,8 @@ export interface ServerSettings extends Sizes {
   readonly databases: number;
   /** How long a client may be silent before the server probes it. 0 turns the probes off. */
   readonly keepaliveSeconds: number;
+  /** `replica-serve-stale-data` before and after a member was in sync. The user's holds for both. */
+  readonly staleReads: { readonly heldBack: string; readonly released: string };
   /** Whether defrag.sh turns on active defragmentation. The user's own `activedefrag` wins. */
   readonly enablesDefrag: boolean;
   /** Whether the append-only file is enabled. */
@@ -84,12 +86,14 @@ export function resolveSettings(inputs: ServerInputs): ServerSettings {
 
   const evicts = inputs.maxmemoryPolicy !== MaxmemoryPolicy.NOEVICTION;
   const moduleDirectives = inputs.modules.map((file) => ({ name: 'loadmodule', text: file }));
+  const staleReads = firstArgument(directives, 'replica-serve-stale-data');
   return {
     ...sizes,
     rewrites: defaultRewriteThresholds(sizes.memory.maxmemory),
     maxmemoryPolicy: inputs.maxmemoryPolicy,
     evicts,
     databases: Number(firstArgument(directives, 'databases') ?? 16),
+    staleReads: { heldBack: staleReads ?? 'no', released: staleReads ?? 'yes' },
     keepaliveSeconds: Number(
       firstArgument(directives, 'tcp-keepalive') ?? DEFAULT_KEEPALIVE_SECONDS,
     ),

@@ -9,4 +9,4 @@ export {
   renderSharedEnv,
   SHARED_SCRIPTS,
 } from './files';
-export { formatSize, listenDirectives, renderRedisConf, staleReads } from './redis-conf';
+export { formatSize, listenDirectives, renderRedisConf } from './redis-conf';

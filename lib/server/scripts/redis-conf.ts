@@ -74,19 +74,6 @@ function minReplicasValues(replication: ReplicationSettings | undefined): Templa
   };
 }
 
-/**
- * The values that the scripts give `replica-serve-stale-data`, before and after a member was in
- * sync. The user's own value holds for both.
- */
-export function staleReads({ addedDirectives }: ServerSettings): {
-  heldBack: string;
-  released: string;
-} {
-  const directive = addedDirectives.find(({ name }) => name === 'replica-serve-stale-data');
-  const value = directive?.args[0].toLowerCase();
-  return { heldBack: value ?? 'no', released: value ?? 'yes' };
-}
-
 /** A server's listen directives. With TLS, the plaintext port is off and replication uses TLS. */
 export function listenDirectives(
   port: number,

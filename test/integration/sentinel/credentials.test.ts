@@ -5,10 +5,17 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from 'node:tls';
 import { ClientAuthentication, RedisStorage, Tls } from '../../../lib';
 import { runAgainst } from '../../support/cli/real-pods';
+import { notRun } from '../../support/not-run';
 import { Authority } from '../../support/servers/certificates';
 import { Controller } from '../../support/servers/controller';
 import { requireEngine } from '../../support/servers/engines';
 import { until } from '../../support/servers/poll';
+import {
+  awaitServers,
+  fetchFromProxy,
+  HAPROXY,
+  WITHOUT_HAPROXY,
+} from '../../support/servers/proxy';
 import { LocalRelease, PASSWORD } from '../../support/servers/release';
 import { withLogs, withRelease } from '../../support/servers/with-release';
 
@@ -156,6 +163,24 @@ test('a server that requires client certificates loads one from a new CA', async
     expect(release.pod(0).container('redis').restarts).toBe(0);
   });
 });
+
+if (HAPROXY === undefined) notRun(WITHOUT_HAPROXY);
+else
+  test('the proxy has itself restarted once all members have a certificate from a new CA', () => {
+    const { props, renewed } = createNewCaSetup();
+    const redis = { ...props.redis, proxy: {} };
+    return withRelease('valkey-9.1', { ...props, redis, programs: HAPROXY }, async (release) => {
+      const haproxy = release.runProxy().container('haproxy');
+      const liveness = async () => (await fetchFromProxy(release, '/alive')).status;
+      await awaitServers(release, 'master', 1);
+      expect(await liveness()).toBe(200);
+      release.changeSecret('redis-tls', renewed);
+      await until('a failed probe', 60, async () => (await liveness()) === 503);
+      haproxy.end('KILL'); // as the kubelet does
+      await awaitServers(release, 'master', 1);
+      expect(await liveness()).toBe(200);
+    });
+  });
 
 test('a renewal during a rollout stops no second member', async () => {
   const { certificate, props, serial } = createTlsSetup();
