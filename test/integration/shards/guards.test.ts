@@ -133,3 +133,30 @@ describe.each([
     await release.settled();
   });
 });
+
+test('a replica that has just started answers no read with old data', async () => {
+  const release = new LocalShards({ engine: requireEngine('valkey-9.1') });
+  const key = 'b'; // in slot 3300, which the first shard has
+  const read = (number: number) =>
+    release
+      .ask(number, (redis) => redis.readonly().then(() => redis.get(key)))
+      .catch(({ message }) => message);
+  try {
+    release.start();
+    const [master] = await release.settled();
+    const [replica] = release.shard(0).filter((number) => number !== master);
+    await release.ask(master, (redis) => redis.set(key, 'old'));
+    await until('the old value', 30, async () => (await read(replica)) === 'old');
+    await release.ask(master, (redis) => redis.acl('SETUSER', 'replica', '-psync', '-sync'));
+    await release.ask(master, (redis) => redis.client('KILL', 'TYPE', 'replica'));
+    expect(await read(replica)).toBe('old'); // it has been in sync
+
+    await release.stop(replica);
+    await release.ask(master, (redis) => redis.set(key, 'new'));
+    release.start(replica);
+    await until('an answer', 60, async () => /^(old|MASTERDOWN)/.test(await read(replica)));
+    expect(await read(replica)).toMatch(/^MASTERDOWN/);
+  } finally {
+    await release.close();
+  }
+}, 180_000);

@@ -358,6 +358,54 @@ stage(files, 'sentinel.sh', {
 
 const TRACED_KILL = 'set -- 7; kill() { record kill "$@"; }';
 
+/** What the CLI prints for these events of Sentinel, which all concern the master "peer". */
+function events(...names: string[]): string {
+  const details = (name: string) => (name.endsWith('slave') ? 'slave third' : 'master redis peer');
+  return names.map((name) => `message\n${name}\n${details(name)} 6379`).join('\n');
+}
+
+const FENCE = {
+  stubs: TRACED_KILL,
+  replies: {
+    '* SUBSCRIBE': events('+elected-leader', '+selected-slave'),
+    'peer ROLE': 'master\n100\nthird\n6379\n90',
+    '* INFO': replica(),
+  },
+};
+const IS_DOWN = when('* SUBSCRIBE', events('+sdown', '+elected-leader', '+selected-slave'));
+
+stage(files, 'fence.sh', { ...FENCE, sleeps: 20 })
+  .does('lets Sentinel go on when a replica has all writes', [
+    'kill -STOP 7',
+    'peer CLIENT PAUSE',
+    'third INFO',
+    'kill -CONT 7',
+  ])
+  .does(
+    'cancels if a replica lags',
+    ['kill 7'],
+    when('third INFO', replica({ slave_repl_offset: 9 })),
+  )
+  .does('cancels if the master is silent', ['kill 7'], when('peer CLIENT PAUSE', null));
+
+stage(files, 'fence.sh', { ...FENCE, sleeps: 0 }).unless('suspends Sentinel', ['kill -STOP 7'], {
+  'the master is down': IS_DOWN,
+  'the master is outside the release': { env: { MEMBERS: 'self second third' } },
+  'failover.sh gave the order': {
+    env: { MEMBERS: 'peer second third' },
+    before: 'touch /run/redis/ordered',
+  },
+});
+
+stage(files, 'fence.sh', {
+  ...FENCE,
+  replies: { ...IS_DOWN.replies, 'peer CLIENT PAUSE': 'BUSY' },
+  sleeps: 0,
+}).unless('shuts down a master', ['peer SHUTDOWN NOSAVE'], {
+  'its script has ended': when('peer CLIENT PAUSE', 'OK'),
+  'no replica can be promoted': when('* SUBSCRIBE', events('+sdown', '+elected-leader')),
+});
+
 stage(files, 'valkey.sh', {
   stubs: `${TRACED_KILL}; now() { echo "$ORDINAL"; }`,
   replies: {

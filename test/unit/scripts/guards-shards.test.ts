@@ -2,6 +2,7 @@ import { Testing } from 'cdk8s';
 import { BackupStore, Engine, RedisCluster } from '../../../lib';
 import { createChart } from '../../support';
 import {
+  EMPTY,
   type Fields,
   filesOf,
   master,
@@ -245,7 +246,7 @@ describe('manager:', () => {
         ...replies,
         ...NO_MOVES,
         '* CONFIG GET': 'cluster-announce-human-nodename\npod/node/zone',
-        '* INFO': master(),
+        '* INFO': replies['* INFO'] ?? master(),
         '* CLUSTER SLOT-STATS': '16383\nkey-count\n1',
       },
       sleeps: 0,
@@ -278,19 +279,19 @@ describe('manager:', () => {
       ),
     });
 
-  manager({ ...cluster(...first).replies, ...cluster(second[0]).replies, '* DBSIZE': '0' }).unless(
-    'meets a stranger',
-    ['self CLUSTER MEET target'],
-    {
-      'it has keys': when('target DBSIZE', '5'),
-      'it has slots': cluster(owner('target', '0-9')),
-    },
-  );
+  manager({
+    ...cluster(...first).replies,
+    ...cluster(second[0]).replies,
+    '* INFO': master(EMPTY),
+  }).unless('meets a stranger', ['self CLUSTER MEET target'], {
+    'it has keys': when('target INFO', master()),
+    'it has slots': cluster(owner('target', '0-9')),
+  });
 
   const half = [owner('self', '0-8191'), first[1]];
   const orphaned = (flags: string) =>
     cluster(...half, second[0], follower('spare', 'gone'), owner('gone', '8192-16383', flags));
-  manager({ ...orphaned(',fail').replies, '* DBSIZE': '5' }).unless(
+  manager(orphaned(',fail').replies).unless(
     'promotes the last copy',
     ['spare CLUSTER FAILOVER TAKEOVER'],
     {
@@ -298,12 +299,12 @@ describe('manager:', () => {
       'a member of its shard is silent': when('target', null),
     },
   );
-  manager({ ...orphaned(',fail').replies, '* DBSIZE': '0' }).unless(
+  manager({ ...orphaned(',fail').replies, '* INFO': master(EMPTY) }).unless(
     'has a member follow another',
     ['spare CLUSTER REPLICATE'],
     {
-      'it has the last copy': when('spare DBSIZE', '5'),
-      'it may have the last copy': when('spare DBSIZE', 'LOADING'),
+      'it has the last copy': when('spare INFO', unlinked()),
+      'it may have the last copy': when('spare INFO', unlinked({ ...EMPTY, loading: 1 })),
       'both own slots': cluster(
         ...half,
         owner('target', '8192-9000'),

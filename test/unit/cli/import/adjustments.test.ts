@@ -44,9 +44,8 @@ test.each([
   ['{ downAfterMilliseconds: 60000, failoverTimeout: 180000 }', 10_000, 3],
   ['{ failoverTimeout: 6000 }', 6000, 3],
   ['{ downAfterMilliseconds: 4000 }', 4000, 3],
-  ['{ downAfterMilliseconds: 8000 }', 8000, 7],
-  // The server's own limit of 10 seconds is the stricter one.
-  ['{ downAfterMilliseconds: 30000 }', 30_000, 10],
+  ['{ downAfterMilliseconds: 8000 }', 8000, 3],
+  ['{ downAfterMilliseconds: 30000 }', 30_000, 3],
 ])(
   'with TLS, sentinel: %s gives a downAfter of %d ms and a lag of %d s',
   (timings, downAfter, lag) => {

@@ -19,16 +19,8 @@ describe('derived values', () => {
     });
   });
 
-  it.each([
-    [4999, 3],
-    [5000, 4],
-    [10_000, 9],
-  ])('for down-after %d: a lag of %d, always below it', (downAfterMilliseconds, lag) => {
-    expect(
-      createRelease({ failover: { downAfter: `${downAfterMilliseconds}ms` } }).failover
-        .minReplicasMaxLagSeconds,
-    ).toBe(lag);
-    expect(lag * 1000).toBeLessThan(downAfterMilliseconds);
+  it.each(['4s', '5s', '30s'])('for down-after %s: a lag of 3 s', (downAfter) => {
+    expect(createRelease({ failover: { downAfter } }).failover.minReplicasMaxLagSeconds).toBe(3);
   });
 
   it('failover-timeout follows a long down-after', () => {
@@ -57,7 +49,7 @@ describe('with TLS', () => {
   it.each<[FailoverProps, number, number, number]>([
     [{}, 10_000, 10_000, 3],
     [{ downAfter: '4s' }, 4000, 5000, 3],
-    [{ downAfter: '20s' }, 20_000, 20_000, 19],
+    [{ downAfter: '20s' }, 20_000, 20_000, 3],
     [{ minReplicasMaxLag: '5s' }, 10_000, 10_000, 5],
     [{ minReplicasMaxLag: '15s' }, 16_000, 16_000, 15],
     [{ timeout: '6s' }, 6000, 6000, 3],
