@@ -1,15 +1,18 @@
 // The proxy's wait for a master, where connecting is slow.
 
+import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
+import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Redis as Client } from 'ioredis';
+import { type Redis as Client, Command } from 'ioredis';
 import { ClientAuthentication, ProxyTls, type RedisProps, Tls } from '../../../lib';
 import { Crowd } from '../../support/load/crowd';
 import { notRun } from '../../support/not-run';
 import { Authority } from '../../support/servers/certificates';
 import { createCpuCgroup, removeCgroup } from '../../support/servers/cgroup';
+import { until } from '../../support/servers/poll';
 import {
   awaitServers,
   expectOneFailedCommand,
@@ -104,6 +107,24 @@ else
           } finally {
             crowd.disconnect();
           }
+        }));
+
+    if (redis.proxy?.tls === ProxyTls.ORIGINATE)
+      test('the commands of a client that closes during the handshake are run', () =>
+        withRelease('valkey-9.1', props, async (release) => {
+          release.network.delay(PROXY, release.numbers, 10);
+          release.runProxy();
+          await awaitServers(release, 'master', 1);
+          const master = await release.settled();
+          for (let count = 0; count < 20; count++) {
+            const socket = connect(6379, release.proxyAddress);
+            const commands = [new Command('auth', [PASSWORD]), new Command('incr', ['early'])];
+            socket.write(commands.map((command) => command.toWritable(socket)).join(''));
+            await once(socket, 'connect');
+            socket.destroySoon();
+          }
+          const read = () => release.ask(master, (client) => client.get('early'));
+          await until('all commands', 30, async () => (await read()) === '20');
         }));
 
     test('100 ms of latency fail no connection, and one waits for the master', () =>
