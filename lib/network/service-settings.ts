@@ -26,7 +26,6 @@ export interface CommonServicesSettings {
   readonly headless?: ServiceSettings;
   readonly members: ServiceSettings;
   readonly metrics?: ServiceSettings;
-  readonly ipFamilies?: string[];
 }
 
 /**
@@ -44,7 +43,6 @@ export function resolveCommonServices(
   // per-member Services use only one IP family.
   const firstFamily = firstFamilySpec(props);
   return {
-    ipFamilies: allFamilies.ipFamilies,
     client: resolveClientService(props, 'client', portCount, props.client),
     headless: { spec: firstFamily },
     members: { spec: firstFamily },

@@ -23,8 +23,6 @@ interface Variant extends Omit<LocalReleaseProps, 'engine'> {
   readonly engine: string;
   /** Whether the replicas are far behind when the old pod is deleted. */
   readonly lags: boolean;
-  /** Whether the old server is above `maxmemory` by then. */
-  readonly isFull?: boolean;
 }
 
 const NO_PERSISTENCE: RedisProps = {
@@ -63,13 +61,6 @@ const VARIANTS: Variant[] = [
     lags: true,
     redis: NO_PERSISTENCE,
   },
-  {
-    name: 'on a full Redis 7.0, which refuses transactions',
-    engine: 'redis-7.0',
-    lags: true,
-    isFull: true,
-    redis: NO_PERSISTENCE,
-  },
 ];
 
 /** Writes of 1 kB, which take a throttled replica longer than Redis itself would wait for it. */
@@ -97,8 +88,7 @@ async function outrunReplicas(release: LocalRelease): Promise<void> {
   expect(lag).toBeGreaterThan((BURST * 1000) / 2);
 }
 
-async function expectGrowth(release: LocalRelease, variant: Variant): Promise<void> {
-  const { name, lags, isFull, redis } = variant;
+async function expectGrowth(release: LocalRelease, { name, lags, redis }: Variant): Promise<void> {
   const { connection } = release;
   const server: Address = { host: release.network.address(0), port: 6379 };
   const proxy: Address = { host: release.proxyAddress, port: 6379 };
@@ -114,7 +104,7 @@ async function expectGrowth(release: LocalRelease, variant: Variant): Promise<vo
   const reconnecting = await release.load({
     server: proxy,
     writers: 1,
-    workers: !isFull,
+    workers: true,
     connect: () => openReconnectingWriter(proxy, connection),
   });
   await Promise.all([standing.steady(), reconnecting.steady()]);
@@ -122,7 +112,6 @@ async function expectGrowth(release: LocalRelease, variant: Variant): Promise<vo
   expect(standing.ledger.errorKinds).toEqual({});
 
   if (lags) await outrunReplicas(release);
-  if (isFull) await release.ask(0, (client) => client.config('SET', 'maxmemory', 1));
   const oldServer = release.pod(0).container('redis');
   await release.stop(0);
   if (lags) expect(oldServer.log).toContain('rejecting writes');

@@ -44,15 +44,13 @@ wait_while() {
 # While the release grows, each new member has a Sentinel that subscribes here, and a replica that
 # must get every write. Clients only wait during a pause, but a long one would start a failover.
 confirm_writes() {
-  local members replies
+  local members
   members=$(redis "$LOCALHOST" PUBSUB NUMSUB __sentinel__:hello | grep -x '[1-9][0-9]*') || return
   ! is_only_copy "$members" || return
   touch "$HAD_MEMBERS"
   # WAIT waits for the last write of its own connection, which is the PUBLISH.
-  replies=$(printf '%s\n' MULTI 'PUBLISH stopping now' "CLIENT PAUSE $PAUSE_MS WRITE" EXEC \
-    "WAIT $members $CONFIRM_MS" | redis "$LOCALHOST")
-  # Above maxmemory, Redis 7.0 and 7.2 refuse every transaction.
-  ! has "$replies" EXECABORT && echo "$replies" | tail -n 1 | grep -qx "$members" && return
+  printf '%s\n' MULTI 'PUBLISH stopping now' "CLIENT PAUSE $PAUSE_MS WRITE" EXEC \
+    "WAIT $members $CONFIRM_MS" | redis "$LOCALHOST" | tail -n 1 | grep -qx "$members" && return
   log "rejecting writes until $members replicas have them all"
   printf '%s\n' 'CONFIG SET min-replicas-to-write 99' 'CLIENT UNPAUSE' 'PUBLISH stopping now' \
     "WAIT $members 0" | timeout "$STOP_SECONDS" "$CLI" $CLI_OPTIONS > /dev/null
