@@ -65,7 +65,7 @@ const SAMPLES: Record<string, unknown[]> = {
   roleArn: each((name) => `arn:aws:iam::111122223333:role/${name}`),
   cidr: ['10.0.0.0/8', '192.0.2.0/24'],
   loadBalancerSourceRanges: [['10.0.0.0/8'], ['192.0.2.0/24']],
-  podNetwork: [['10.244.0.0/16'], []],
+  podNetwork: [['10.244.0.0/16', 'fd00:0:0:100::/56', 'fd00::1:0/112'], []],
   ipAddresses: [['10.0.0.1'], ['10.0.0.2']],
   rules: [['+get'], ['+set']],
   ports: numbers(80, 443),

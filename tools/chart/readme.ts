@@ -114,8 +114,8 @@ ${rows.join('\n')}
 
 ## Settings that the chart does not have
 
-The chart refuses these keys, \`kind: RedisCluster\`, escapes in directives, and IPv6
-ranges. To use them, install your values as a release file with \`cdk8s-redis-ha apply\`.
+The chart refuses these keys, \`kind: RedisCluster\`, and escapes in directives.
+To use them, install your values as a release file with \`cdk8s-redis-ha apply\`.
 
 ${leftOut.join('\n')}
 `;

@@ -190,25 +190,38 @@ All pods{{ with .peer.podSelector }} with {{ toJson . }}{{ end }} in {{ $where }
 {{- end }}
 {{- end }}
 
-{{/* Refuses all but the first address of an IPv4 range. Takes (dict path cidr). */}}
-{{- define "redisha.checkRange" }}
-{{- if contains ":" .cidr }}
-  {{- include "redisha.refuse" (dict
-    "path" .path
-    "got" .cidr
-    "reason" "the chart takes only IPv4"
-    "fix" (print "for IPv6, " (include "redisha.useReleaseFile" .))
-  ) }}
+{{/* The bits of an IP address, or of the part of one on either side of `::`. Takes that text. */}}
+{{- define "redisha.bits" }}
+{{- range splitList ":" . | compact }}
+  {{- if contains "." . }}
+    {{- range splitList "." . }}{{ printf "%08b" (atoi .) }}{{ end }}
+  {{- else }}
+    {{- printf "%016b" (print "0x" . | int) }}
+  {{- end }}
 {{- end }}
-{{- $numbers := regexFindAll `\d+` .cidr -1 }}
-{{- $bits := "" }}
-{{- range initial $numbers }}{{ $bits = printf "%s%08b" $bits (atoi .) }}{{ end }}
-{{- if contains "1" (substr (last $numbers | atoi) 32 $bits) }}
+{{- end }}
+
+{{/* Refuses all but the first address of a range, and IPv4-mapped ones. Takes (dict path cidr). */}}
+{{- define "redisha.checkRange" }}
+{{- $parts := splitList "/" .cidr }}
+{{- $sides := first $parts | splitList "::" }}
+{{- $bits := include "redisha.bits" (first $sides) }}
+{{- range rest $sides }}
+  {{- $end := include "redisha.bits" . }}
+  {{- $bits = print $bits (repeat (sub 128 (print $bits $end | len) | int) "0") $end }}
+{{- end }}
+{{- $reason := "" }}
+{{- if regexMatch "^0{80}1{16}" $bits }}
+  {{- $reason = "the address is IPv4-mapped" }}
+{{- else if contains "1" (substr (last $parts | atoi) (len $bits) $bits) }}
+  {{- $reason = "the address has bits set beyond the prefix length" }}
+{{- end }}
+{{- if $reason }}
   {{- include "redisha.refuse" (dict
     "path" .path
     "got" .cidr
-    "reason" "the address has bits set beyond the prefix length"
-    "fix" "write the first address of the range"
+    "reason" $reason
+    "fix" "write the first IPv4 or IPv6 address of the range"
   ) }}
 {{- end }}
 {{- end }}

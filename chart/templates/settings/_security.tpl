@@ -40,9 +40,6 @@
       "fix" "leave it out"
     ) }}
   {{- end }}
-  {{- range $tls.ipAddresses }}
-    {{- include "redisha.checkRange" (dict "path" "tls.certManager.ipAddresses" "cidr" (print . "/32")) }}
-  {{- end }}
 {{- end }}
 {{- dict "tls" $tls "hasSentinelWithTls" (and .settings.hasReplicas (not (empty $tls))) | toJson }}
 {{- end }}
