@@ -52,7 +52,7 @@ STOP_SECONDS=45
 # Requires: PAUSE_MS > GRACE_SECONDS * 1000
 PAUSE_MS=86400000
 
-# After SENTINEL FAILOVER, fence.sh suspends Sentinel while the replicas catch up. After 2 s without
+# Before a promotion, fence.sh suspends Sentinel while the replicas catch up. After 2 s without
 # a tick, Sentinel would rest for 30 s (TILT). It also passes over a replica whose INFO is three
 # periods old. DRAIN_MS is the write pause until Sentinel has chosen.
 # Requires: SUSPEND_MS + 500 <= 2000 && SUSPEND_MS + 500 <= 2 * INFO_PERIOD_MS

@@ -2,15 +2,15 @@
 # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
 # Usage:     fence.sh SENTINEL_PID
 # Changes:   when this pod's Sentinel leads a failover, pauses the writes of a master that still
-#            runs, or shuts it down if it runs a script. After SENTINEL FAILOVER, suspends Sentinel
-#            until the replicas have all writes, or else restarts it, which ends that failover.
+#            runs, or shuts it down if it runs a script. Suspends Sentinel until the replicas have
+#            all writes, or else restarts it, which ends that failover. Allows SENTINEL FAILOVER.
 # Sentinel promotes a replica without telling the master, which would go on acknowledging writes.
 # step-down.sh ends the pause. If the promotion fails, the pause ends by itself.
 . /etc/redis/library.sh
 
 SENTINEL_PID=$1
 
-# Prints three lines for each event: "message", its name, and its details.
+# Prints three lines for each subscription and event: "subscribe" or "message", a name, and details.
 subscribe() {
   "$CLI" $CLI_OPTIONS -p 26379 SUBSCRIBE \
     +sdown -sdown +switch-master +elected-leader +selected-slave 2> /dev/null
@@ -33,9 +33,9 @@ is_no_risk() {
   has_offset "$info" "$2" || has_priority_zero "$info"
 }
 
-# drain MASTER: pauses it, and succeeds if its replicas have all writes within SUSPEND_MS.
+# drain MASTER: pauses it, and succeeds if its replicas have all writes by the deadline.
 drain() {
-  local member deadline=$(($(uptime_ms) + SUSPEND_MS))
+  local member
   pause_writes "$1" "$DRAIN_MS"
   set -- $reply
   [ "${1-} ${2-}" = 'OK master' ] || return
@@ -46,56 +46,93 @@ drain() {
       sleep "$POLL_SECONDS"
     done
   done
-  [ "$(uptime_ms)" -lt "$deadline" ]
 }
 
-# Sentinel would promote a replica within 0.2 s, whatever that still lacks. No command delays or
-# cancels a failover, so signals do.
-drain_or_cancel() {
-  kill -STOP "$SENTINEL_PID"
-  if ! drain "$1"; then
-    log "canceling the failover, which could lose writes: $1 is slow, or a replica lags"
-    kill "$SENTINEL_PID"
+drain_unless_busy() {
+  drain "$1" || has "$reply" BUSY
+}
+
+# end_script MASTER: a script can't be paused, and must not end, or its client would get a reply.
+# If it has just ended, SUBSCRIBE succeeds, which blocks SHUTDOWN. --pipe sends both at once.
+end_script() {
+  reply=$(printf '%s\n' 'SUBSCRIBE fence' 'SHUTDOWN NOSAVE NOW' UNSUBSCRIBE | redis "$1" --pipe)
+  [ $? = 1 ] || return 1 # one of the two fails, so any other status is a time-out
+  if has "$reply" ERR; then
+    drain "$1"
+  else
+    log "shut down $1, which ran a script"
   fi
+}
+
+# suspend_for STEP MASTER: Sentinel would promote a replica within 0.2 s, whatever that still lacks.
+# No command delays or cancels a failover, so signals do. Fails if it has canceled the failover.
+suspend_for() {
+  local deadline
+  kill -STOP "$SENTINEL_PID"
+  deadline=$(($(uptime_ms) + SUSPEND_MS))
+  if "$@" && [ "$(uptime_ms)" -lt "$deadline" ]; then
+    kill -CONT "$SENTINEL_PID"
+    return
+  fi
+  log "canceling the failover, which could lose writes: $2 is slow, or a replica lags"
+  kill "$SENTINEL_PID"
   kill -CONT "$SENTINEL_PID"
+  return 1
+}
+
+# begin_failover MASTER: one that is silent may never answer, so Sentinel does not wait for it.
+begin_failover() {
+  if [ "$is_silent" = yes ]; then
+    pause_writes "$1" "$DRAIN_MS"
+  else
+    suspend_for drain_unless_busy "$1"
+  fi
+}
+
+pause_until_step_down() {
+  # shellcheck disable=SC2034 # for `redis`
+  local REPLY_SECONDS="$FENCE_REPLY_SECONDS"
+  pause_writes "$1" "$FENCE_MS"
+  ! has "$reply" OK || log "paused the writes of $1"
 }
 
 # fence MASTER: keeps it from acknowledging writes until it has stepped down.
 fence() {
-  # shellcheck disable=SC2034 # for `redis`
-  local REPLY_SECONDS="$FENCE_REPLY_SECONDS"
-  has "$reply" BUSY || pause_writes "$1" "$FENCE_MS"
+  has "$reply" BUSY || pause_until_step_down "$1"
   if has "$reply" BUSY; then
-    # A script can't be paused. It must not end, or its client would get a reply.
-    redis "$1" SHUTDOWN NOSAVE NOW > /dev/null
-    log "shut down $1, which ran a script"
-  elif has "$reply" OK; then
-    log "paused the writes of $1"
+    suspend_for end_script "$1" && pause_until_step_down "$1"
   fi
 }
 
-# begin_failover MASTER: one that is down may never answer, so Sentinel does not wait for it.
-begin_failover() {
-  if [ "$is_down" = yes ]; then
-    pause_writes "$1" "$DRAIN_MS"
-  else
-    drain_or_cancel "$1"
-  fi
+# answers MASTER: Sentinel also takes a master for down that answers BUSY, and that may soon go on.
+answers() {
+  reply=$(redis "$1" PING)
+  has "$reply" BUSY || has "$reply" PONG
+}
+
+# users.acl denies SENTINEL FAILOVER, so that no order comes before the subscription.
+allow_orders() {
+  local user
+  until user=$(redis "$LOCALHOST" -p 26379 ACL WHOAMI) &&
+    has "$(redis "$LOCALHOST" -p 26379 ACL SETUSER "$user" '+sentinel|failover')" OK; do
+    sleep "$BUSY_SECONDS"
+  done
 }
 
 # The details of most events are "KIND NAME ADDRESS ...". Only +selected-slave, a tick after
 # +elected-leader, shows that there is a replica to promote.
 follow_events() {
-  local event kind address master='' reply='' is_down=no
-  while read -r _ && read -r event && read -r kind _ address _; do
-    case "$event $kind" in
-      '+sdown master') is_down=yes ;;
-      '-sdown master' | +switch-master*) is_down=no ;;
-      '+elected-leader master')
+  local type event kind address master='' reply='' is_silent=no
+  while read -r type && read -r event && read -r kind _ address _; do
+    case "$type $event $kind" in
+      'subscribe +selected-slave'*) allow_orders ;;
+      'message +sdown master') answers "$address" || is_silent=yes ;;
+      'message -sdown master' | 'message +switch-master'*) is_silent=no ;;
+      'message +elected-leader master')
         master=$address
         ! may_be_running "$master" || begin_failover "$master"
         ;;
-      '+selected-slave slave') ! may_be_running "$master" || fence "$master" ;;
+      'message +selected-slave slave') ! may_be_running "$master" || fence "$master" ;;
     esac
   done
 }

@@ -10,7 +10,7 @@ const read = (release: LocalRelease, number: number) =>
 /** Ends the replicas' links, and keeps them from syncing again. */
 async function refuseSyncs(release: LocalRelease, master: number): Promise<void> {
   await release.ask(master, (redis) => redis.acl('SETUSER', 'default', '-psync', '-sync'));
-  await release.ask(master, (redis) => redis.client('KILL', 'TYPE', 'replica'));
+  await release.ask(master, (redis) => redis.call('CLIENT', 'KILL', 'TYPE', 'replica'));
 }
 
 /** Restarts a replica that has missed a write and can't sync. Returns it, and the other replica. */
@@ -37,6 +37,8 @@ test('a member that has just started answers no read with old data; a synced one
     expect(await read(release, synced)).toBe('new');
     const { output } = await release.script(synced, 'status.sh');
     expect(output).toMatch(new RegExp(`redis-${restarted} +replica +1 `));
+    await release.script(restarted, 'cli.sh', 'CONFIG', 'SET', 'replica-serve-stale-data', 'yes');
+    expect(await read(release, restarted)).toBe('old');
   }));
 
 test.each([

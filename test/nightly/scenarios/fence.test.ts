@@ -99,6 +99,52 @@ test('SENTINEL FAILOVER is canceled if the replicas lag too far', () =>
     expect(await release.settled()).toBe(master);
   }));
 
+test('an order that is repeated until it is accepted never gets past the fence', () =>
+  withRelease('redis-8.2', {}, async (release) => {
+    const master = await release.settled();
+    const replicas = release.numbers.filter((number) => number !== master);
+    for (const replica of replicas) release.network.throttle(replica, 2);
+    const { state, expectAllKept } = startCounting(release, master, 1000);
+    await until('writes', 30, () => state.acknowledged > 100_000);
+    const log = () => release.pod(replicas[0]).container('sentinel').log;
+    const orderAgain = async () => {
+      await release.askSentinel(replicas[0], 'FAILOVER', 'redis').catch(String);
+      return log().split('canceling').length > 8 || log().includes('+switch-master');
+    };
+    await until('eight cancellations', 120, orderAgain, undefined, 50);
+    for (const replica of replicas) release.network.unthrottle(replica);
+    await expectAllKept();
+  }));
+
+/** Its writes take the replicas a while. It runs for as many milliseconds as its argument says. */
+const HEAVY_SCRIPT = `redis.call('SET', 'bulk', string.rep('x', 2000000))
+redis.call('SET', KEYS[1], 1)
+local function now() local time = redis.call('TIME') return time[1] * 1000 + time[2] / 1000 end
+local deadline = now() + ARGV[1]
+while now() < deadline do end
+return 'done'`;
+
+test('a script that ends during the election keeps its writes, or its client gets an error', () =>
+  withRelease('redis-8.2', {}, async (release) => {
+    // The duration follows the outcome, and so stays near the moment of the promotion.
+    let milliseconds = 5000;
+    for (let round = 0; round < 12; round++) {
+      const master = await release.settled(90);
+      await release.warmedUp(master);
+      const replicas = release.numbers.filter((number) => number !== master);
+      for (const replica of replicas) release.network.throttle(replica, 20);
+      const key = `script:${round}`;
+      const script = (redis: Client) => redis.eval(HEAVY_SCRIPT, 1, key, milliseconds);
+      const reply = await release.ask(master, script, { commandTimeout: 60_000 }).catch(String);
+      await sleep(2000); // time for a promotion
+      for (const replica of replicas) release.network.unthrottle(replica);
+      const isKept = await release.ask(await release.settled(90), (redis) => redis.exists(key));
+      if (reply === 'done') expect(isKept).toBe(1);
+      milliseconds += reply === 'done' ? 120 : -240;
+    }
+    expect(release.elections).toBeGreaterThan(0);
+  }));
+
 test("Valkey's own coordinated failover still works", () =>
   withRelease('valkey-9.1', {}, async (release) => {
     const master = await release.settled();

@@ -28,7 +28,7 @@ sleep() {
   [ "$count" -lt "$SLEEPS" ] || { command kill -9 $$; exit; }
 }
 cli() {
-  local host=self port='' line
+  local host=self port='' line status=0
   while true; do
     case \${1-} in
       -h) [ "$2" = 127.0.0.1 ] || host=$2; shift ;;
@@ -37,12 +37,14 @@ cli() {
       --user | --cert | --key | -D | -r | -i) shift ;;
       -X) cat > /dev/null; shift ;;
       -x) cat > /dev/null ;;
+      --pipe) status=1 ;; # as after an error reply, or when the server exits
       *) break ;;
     esac
     shift
   done
   [ $# = 0 ] || { answer_command "$host$port" "$*"; return; }
   while read -r line; do answer_command "$host$port" "$line" || return; done
+  return "$status"
 }
 # answer_command ADDRESS COMMAND
 answer_command() {

@@ -367,12 +367,12 @@ function events(...names: string[]): string {
 const FENCE = {
   stubs: TRACED_KILL,
   replies: {
-    '* SUBSCRIBE': events('+elected-leader', '+selected-slave'),
+    'self* SUBSCRIBE': events('+elected-leader', '+selected-slave'),
     'peer ROLE': 'master\n100\nthird\n6379\n90',
     '* INFO': replica(),
   },
 };
-const IS_DOWN = when('* SUBSCRIBE', events('+sdown', '+elected-leader', '+selected-slave'));
+const IS_DOWN = when('self* SUBSCRIBE', events('+sdown', '+elected-leader', '+selected-slave'));
 
 stage(files, 'fence.sh', { ...FENCE, sleeps: 20 })
   .does('lets Sentinel go on when a replica has all writes', [
@@ -389,7 +389,7 @@ stage(files, 'fence.sh', { ...FENCE, sleeps: 20 })
   .does('cancels if the master is silent', ['kill 7'], when('peer CLIENT PAUSE', null));
 
 stage(files, 'fence.sh', { ...FENCE, sleeps: 0 }).unless('suspends Sentinel', ['kill -STOP 7'], {
-  'the master is down': IS_DOWN,
+  'the master is silent': { replies: { ...IS_DOWN.replies, 'peer PING': null } },
   'the master is outside the release': { env: { MEMBERS: 'self second third' } },
   'failover.sh gave the order': {
     env: { MEMBERS: 'peer second third' },
@@ -397,14 +397,33 @@ stage(files, 'fence.sh', { ...FENCE, sleeps: 0 }).unless('suspends Sentinel', ['
   },
 });
 
-stage(files, 'fence.sh', {
+const BUSY = {
   ...FENCE,
-  replies: { ...IS_DOWN.replies, 'peer CLIENT PAUSE': 'BUSY' },
+  replies: {
+    ...FENCE.replies,
+    ...IS_DOWN.replies,
+    'peer PING': 'BUSY',
+    'peer CLIENT PAUSE': 'BUSY',
+  },
   sleeps: 0,
-}).unless('shuts down a master', ['peer SHUTDOWN NOSAVE'], {
-  'its script has ended': when('peer CLIENT PAUSE', 'OK'),
-  'no replica can be promoted': when('* SUBSCRIBE', events('+sdown', '+elected-leader')),
-});
+};
+
+stage(files, 'fence.sh', BUSY)
+  .does('cancels if a shutdown gets no answer', ['kill 7'], when('peer SHUTDOWN', null))
+  .does(
+    'waits for the replicas if the script has just ended',
+    ['peer SHUTDOWN', 'third INFO', 'kill -CONT 7'],
+    {
+      replies: {
+        'peer SHUTDOWN': 'ERR',
+        'peer CLIENT PAUSE': { first: 'BUSY', after: 'peer SHUTDOWN', later: 'OK' },
+      },
+    },
+  )
+  .unless('shuts down a master', ['peer SHUTDOWN NOSAVE'], {
+    'its script has ended': when('peer CLIENT PAUSE', 'OK'),
+    'no replica can be promoted': when('self* SUBSCRIBE', events('+sdown', '+elected-leader')),
+  });
 
 stage(files, 'valkey.sh', {
   stubs: `${TRACED_KILL}; now() { echo "$ORDINAL"; }`,

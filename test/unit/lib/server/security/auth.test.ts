@@ -2,7 +2,9 @@ import { Auth, EnvStyle } from '../../../../../lib';
 import { named, render } from '../../../../support';
 
 const rules = (auth: Auth, passwordlessDiscovery?: boolean) =>
-  render({ auth, passwordlessDiscovery }).files['users.acl'].split('\n').slice(1);
+  render({ auth, passwordlessDiscovery })
+    .files['users.acl'].split('\n')
+    .filter((line) => !line.startsWith('#'));
 
 it('a password is a file in the containers of the servers, and nowhere in the ConfigMap', () => {
   const { pod, files } = render({ auth: Auth.fromSecret('passwords', { key: 'REDIS' }) });
@@ -24,7 +26,7 @@ it('without a password there is no trace of one', () => {
   expect(JSON.stringify(pod)).not.toMatch(/secret|password/i);
   expect(rules(Auth.none())).toEqual([
     'redis    default nopass ~* &* +@all',
-    'sentinel default nopass ~* &* +@all',
+    'sentinel default nopass ~* &* +@all -sentinel|failover',
     '',
   ]);
 });
