@@ -8,7 +8,9 @@ import { type MonitoringObjectProps, monitoringMetadata } from './monitoring-obj
 /** A Grafana dashboard of the members' roles, failovers, write stalls and replication lag. */
 export interface DashboardProps extends MonitoringObjectProps {
   /**
-   * The Grafana folder for the dashboard, set as the `grafana_folder` annotation.
+   * The Grafana folder for the dashboard, set as the `grafana_folder` annotation. In the values of
+   * Grafana's chart, `sidecar.dashboards` needs `folderAnnotation: grafana_folder` and
+   * `provider: { foldersFromFilesStructure: true }`.
    *
    * @default - the Grafana sidecar's default folder
    */
@@ -67,6 +69,7 @@ export function dashboardConfigMap(
     .digest('hex')
     .slice(0, 32);
   const dashboard = renderDashboard(model, uid, qualifiedName, { namespace, release: name });
+  // k8s-sidecar 2.10 reads the annotation that FOLDER_ANNOTATION names: see its README.md.
   const folderAnnotation = props.folder ? { grafana_folder: props.folder } : undefined;
   const fileName = `${qualifiedName.replace('/', '-')}.json`;
   return k8s.KubeConfigMap.manifest({

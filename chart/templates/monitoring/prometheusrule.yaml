@@ -27,7 +27,10 @@
   "master-service" (.services.master).name
 }}
 {{- $subject := print .namespace "/" .name }}
-{{- $labels := merge (dict "namespace" .namespace "release" .name) (.metrics.alerts.alertLabels | default dict) | toYaml | nindent 12 }}
+{{- $labels := dict "namespace" .namespace "release" .name }}
+{{- range $key, $value := .metrics.alerts.alertLabels }}
+  {{- $_ := set $labels $key (include "redisha.escapeTemplate" $value) }}
+{{- end }}
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata: {{- include "redisha.metadata" (dict "settings" . "name" .name "component" "database" "own" .metrics.alerts) | nindent 2 }}
@@ -47,7 +50,7 @@ spec:
           {{- with .seconds }}
           for: {{ . }}s
           {{- end }}
-          labels: {{- $labels }}
+          labels: {{- toYaml $labels | nindent 12 }}
             severity: {{ .severity }}
           annotations:
             summary: {{ print $subject ": " .summary | quote }}

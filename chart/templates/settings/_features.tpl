@@ -84,7 +84,12 @@
 {{- define "redisha.runbook" }}
 {{- $metrics := .settings.metrics }}
 {{- $default := replace "{anchor}" (lower .alert) $metrics.defaultRunbooks }}
-{{- dig "runbooks" $default $metrics.alerts | replace "{alert}" .alert }}
+{{- dig "runbooks" $default $metrics.alerts | replace "{alert}" .alert | include "redisha.escapeTemplate" }}
+{{- end }}
+
+{{/* Keeps a text as it is in a label or an annotation, which Prometheus expands as a template. */}}
+{{- define "redisha.escapeTemplate" }}
+{{- replace "{{" `{{ "{{" }}` . }}
 {{- end }}
 
 {{/* `proxy` is empty without a proxy. */}}

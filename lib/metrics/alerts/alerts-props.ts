@@ -22,7 +22,7 @@ export interface AlertsProps extends MonitoringObjectProps {
   readonly format?: AlertFormat;
 
   /**
-   * Labels added to every alert, for Alertmanager routing.
+   * Labels added to every alert, for Alertmanager routing. The values are text, not templates.
    *
    * @default - only `severity`, `namespace` and `release`
    * @limit { keys: true, pattern: '^[a-zA-Z_]\w*$', except: ^__,

@@ -14,9 +14,8 @@ function cronJobMetric(metric: string): string {
 const BACKUP_JOB_MATCHERS = `namespace="${NAMESPACE}",job_name=~"${CRON_JOB}-[0-9]+"`;
 const JOB_START_TIMES = `kube_job_status_start_time{${BACKUP_JOB_MATCHERS}}`;
 const FAILED_JOBS = `kube_job_failed{${BACKUP_JOB_MATCHERS},condition="true"} == 1`;
-const LAST_SUCCESS_TIME = cronJobMetric('status_last_successful_time');
-/** When the last backup succeeded or, if none has, when the CronJob was created. */
-const LAST_BACKUP_TIME = `(${LAST_SUCCESS_TIME} or ${cronJobMetric('created')})`;
+/** When the last backup succeeded, or 0 if none has. */
+const LAST_BACKUP_TIME = `(${cronJobMetric('status_last_successful_time')} or vector(0))`;
 const LAST_RUN_TIME = cronJobMetric('status_last_schedule_time');
 const LAST_RUN_HAS_NOT_SUCCEEDED = `${LAST_RUN_TIME} > ${LAST_BACKUP_TIME}`;
 const RUN_WAS_MISSED = `${cronJobMetric('next_schedule_time')} < time()`;

@@ -4,6 +4,12 @@ import { NAMESPACE, releaseValue } from './placeholders';
 const SECRET = releaseValue('certificate');
 const TWO_WEEKS_IN_SECONDS = 14 * 24 * 3600;
 
+/** Whether cert-manager planned to renew the certificate more than an hour ago. */
+function isRenewalOverdue(namespaceMatchers: string): string {
+  const selector = `{${namespaceMatchers},name="${SECRET}"}`;
+  return `time() - certmanager_certificate_renewal_timestamp_seconds${selector} > 3600`;
+}
+
 /** The fields shared by two alerts below: one for cert-manager, and one for other certificates. */
 const CERTIFICATE_EXPIRES = {
   name: 'RedisCertificateExpires',
@@ -16,17 +22,19 @@ export const CERTIFICATE_ALERTS: Alert[] = [
   {
     ...CERTIFICATE_EXPIRES,
     when: ['cert-manager'],
-    // cert-manager planned to renew the certificate more than an hour ago.
+    // Prometheus renames the certificate's namespace, unless it honors the target's labels. The
+    // monitors of cert-manager 1.21 don't: `honorLabels` in deploy/charts/cert-manager/values.yaml.
     expression:
-      'time() - certmanager_certificate_renewal_timestamp_seconds' +
-      `{namespace="${NAMESPACE}",name="${SECRET}"} > 3600`,
+      `${isRenewalOverdue(`exported_namespace="${NAMESPACE}"`)} or ` +
+      isRenewalOverdue(`exported_namespace="",namespace="${NAMESPACE}"`),
     summary: `the certificate in the Secret ${SECRET} was not renewed`,
   },
   {
     ...CERTIFICATE_EXPIRES,
     when: ['certificate'],
     unless: ['cert-manager'],
-    // This metric comes from x509-certificate-exporter.
+    // x509-certificate-exporter 4.1 has this metric only for Secrets of the type kubernetes.io/tls:
+    // `secretTypes` in its chart/values.yaml.
     expression:
       `x509_cert_not_after{secret_namespace="${NAMESPACE}",secret_name="${SECRET}"} ` +
       `- time() < ${TWO_WEEKS_IN_SECONDS}`,

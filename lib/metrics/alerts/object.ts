@@ -48,9 +48,13 @@ export function alertsObject(
     PROP,
     'the alerts would also fire for same-named releases in other namespaces',
   );
+  const ownLabels = Object.entries(props.alertLabels ?? {}).map(([key, value]) => [
+    key,
+    escapeTemplate(value),
+  ]);
   const settings: RuleSettings = {
     qualifiedName: `${namespace}/${release.name}`,
-    labels: { ...props.alertLabels, namespace, release: release.name },
+    labels: { ...Object.fromEntries(ownLabels), namespace, release: release.name },
     values: alertRules.values,
     runbooks: props.runbooks,
   };
@@ -90,7 +94,15 @@ function buildRule(alert: Alert, { qualifiedName, labels, values, runbooks }: Ru
     annotations: {
       summary: `${qualifiedName}: ${fill(alert.summary)}`,
       description: fill(alert.description),
-      runbook_url: runbookUrl(alert.name, runbooks),
+      runbook_url: escapeTemplate(runbookUrl(alert.name, runbooks)),
     },
   };
+}
+
+/**
+ * Keeps the user's text as it is. Prometheus 3.5 expands labels and annotations as Go templates:
+ * "Templating" in docs/configuration/alerting_rules.md.
+ */
+function escapeTemplate(text: string): string {
+  return text.replaceAll('{{', '{{ "{{" }}');
 }

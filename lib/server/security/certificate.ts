@@ -137,7 +137,8 @@ export function buildCertificate(
       },
       duration: durationText(props.duration ?? DEFAULT_DURATION),
       renewBefore: props.renewBefore && durationText(props.renewBefore),
-      // ECDSA signs fastest, and every probe and hook opens a new connection.
+      // ECDSA signs fastest, and every probe and hook opens a new connection. Changing the key or a
+      // name makes cert-manager reissue the certificate of every running release.
       privateKey: { algorithm: 'ECDSA', size: 256, rotationPolicy: 'Always' },
       // Members connect to each other as clients with the same certificate.
       usages: ['digital signature', 'key encipherment', 'server auth', 'client auth'],

@@ -109,7 +109,8 @@ export class Tls {
    * Creates the `<name>-tls` Certificate, which cert-manager issues into a Secret of the same name.
    * The certificate covers the hostnames that clients connect to, and the pods' hostnames under the
    * headless Service, such as `redis-0.redis-headless.shop.svc`. The issuer must add `ca.crt` to
-   * the Secret, as CA, self-signed and Vault issuers do.
+   * the Secret, as CA, self-signed and Vault issuers do. A Vault role needs `key_type=ec` and
+   * `require_cn=false`, and must allow short names.
    *
    * @throws if the issuer name, a duration, a DNS name or an IP address is invalid
    * @see https://cert-manager.io/docs/usage/certificate/

@@ -1,7 +1,7 @@
-import { type MaxmemoryPolicy, Tls } from '../../../lib';
+import { MaxmemoryPolicy, type RedisProps, Tls } from '../../../lib';
 import { render } from '../../support';
 import { type Named, type State, type Stretch, timeline } from './model';
-import { expectAlerts, promtool } from './promtool';
+import { expectAlerts, expectLabels, promtool } from './promtool';
 
 // The alerts of a release as it is written, evaluated by promtool over series that a release makes.
 
@@ -16,19 +16,16 @@ const props = {
   metrics: { alerts: { format: 'ConfigMap' as never } },
 };
 
-function renderRules(policy = 'noeviction'): string {
-  const rendered = render(
-    { ...props, maxmemoryPolicy: policy as MaxmemoryPolicy },
-    'redis',
-    'shop',
-  );
+function renderRules(more: RedisProps = {}): string {
+  const rendered = render({ ...props, ...more }, 'redis', 'shop');
   return rendered.object('ConfigMap', 'redis-alerts').data['shop-redis.rules.yaml'];
 }
 
 const rules = renderRules();
-const cache = renderRules('allkeys-lru');
+const cache = renderRules({ maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU });
 
 const well: State = {};
+const NOT_RENEWED = { certmanager_certificate_renewal_timestamp_seconds: -1e5 };
 const of = (endpoint: string) =>
   `{namespace="shop",job="redis-metrics",endpoint="http-${endpoint}"`;
 const always = (state: State): Stretch[] => [
@@ -95,7 +92,7 @@ describe('nothing fires in', () => {
   });
 
   test('a release whose neighbors, in the same namespace or of the same name, are down', () => {
-    const down: Stretch[] = always({ masters: [], gone: [0, 1, 2] });
+    const down: Stretch[] = always({ masters: [], gone: [0, 1, 2], differ: NOT_RENEWED });
     const series = [
       ...timeline(redis, [70 * MINUTE, well]),
       ...timeline({ ...redis, name: 'other' }, ...down),
@@ -156,7 +153,7 @@ const causes: [alerts: string[], what: string, state: State, rules?: string][] =
     {
       differ: {
         [`redis_connected_slave_lag_seconds${of('metrics')},pod="redis-0",` +
-          'instance="10.1.0.0:9121",slave_ip="10.0.0.1"']: 9,
+          'instance="10.1.0.0:9121",service="redis-metrics",slave_ip="10.0.0.1"']: 9,
       },
     },
   ],
@@ -241,10 +238,17 @@ const causes: [alerts: string[], what: string, state: State, rules?: string][] =
     { differ: { redis_acl_access_denied_auth_total: 3 } },
   ],
   [['RedisExporterDown'], 'an exporter does not answer', { unseen: [1] }],
+  [['RedisCertificateExpires'], 'a certificate is not renewed', { differ: NOT_RENEWED }],
   [
     ['RedisCertificateExpires'],
-    'a certificate is not renewed',
-    { differ: { certmanager_certificate_renewal_timestamp_seconds: -1e5 } },
+    'the same with honorLabels',
+    { differ: NOT_RENEWED, honorsLabels: true },
+  ],
+  [
+    ['RedisCertificateExpires'],
+    "the user's own certificate expires within two weeks",
+    { differ: { x509_cert_not_after: 1e6 } },
+    renderRules({ tls: Tls.fromSecret('redis-tls') }),
   ],
   [
     ['RedisProxyWithoutMaster'],
@@ -256,7 +260,8 @@ const causes: [alerts: string[], what: string, state: State, rules?: string][] =
     'writes fail because the memory is full',
     {
       differ: {
-        [`redis_errors_total${of('metrics')},pod="redis-0",instance="10.1.0.0:9121",err="OOM"`]: 2,
+        [`redis_errors_total${of('metrics')},pod="redis-0",` +
+          'instance="10.1.0.0:9121",service="redis-metrics",err="OOM"']: 2,
       },
     },
   ],
@@ -270,6 +275,17 @@ test.each<[string, State['differ']]>([
   expectAlerts(rules, SCRAPE_SECONDS, timeline(redis, [130 * MINUTE, { differ }]), [
     'RedisBackupTooOld',
   ]);
+});
+
+test('a backup that has never succeeded fails, and is overdue', () => {
+  const series = timeline(redis, [130 * MINUTE, { hasNoBackup: true }]);
+  expectAlerts(rules, SCRAPE_SECONDS, series, ['RedisBackupFails', 'RedisBackupTooOld']);
+});
+
+test.each(['a{{b', '{{ $value }}', '{{{}}}', '{{ "{{" }}'])('the label %s stays text', (team) => {
+  const alerts = { ...props.metrics.alerts, alertLabels: { team }, runbooks: `https://a/${team}` };
+  const series = timeline(redis, [MINUTE, { differ: { redis_backup_suspect: 1 } }]);
+  expectLabels(renderRules({ metrics: { alerts } }), series, 'RedisBackupSuspect', { team });
 });
 
 test.each(causes)('%j: %s', (alerts, _, state, of = rules) => {

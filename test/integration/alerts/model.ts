@@ -1,5 +1,6 @@
 // What Prometheus has about a release: the series of its exporters, the kubelets and cert-manager,
-// at each scrape.
+// at each scrape. The labels are those of kube-prometheus-stack 88 with its defaults, whose monitors
+// of the kubelets and kube-state-metrics keep a series' own namespace and pod.
 
 import type { Series } from './promtool';
 
@@ -15,6 +16,10 @@ export interface State {
   readonly unseen?: readonly number[];
   /** The node of each member, or '' for one that is not scheduled. @default - one for each */
   readonly nodes?: readonly string[];
+  /** Whether no backup has ever succeeded. */
+  readonly hasNoBackup?: boolean;
+  /** Whether cert-manager's monitor sets `honorLabels`. */
+  readonly honorsLabels?: boolean;
   /** The config epoch of the sentinels. @default 1 */
   readonly epoch?: number;
   /**
@@ -35,6 +40,38 @@ export interface Named {
 
 type Labels = Readonly<Record<string, string>>;
 type SetSample = (metric: string, value: number, labels: Labels) => void;
+
+/** Every series of kube-state-metrics has these labels, unless it has a `pod` of its own. */
+export const KUBE_STATE_METRICS: Labels = {
+  job: 'kube-state-metrics',
+  service: 'prometheus-kube-state-metrics',
+  endpoint: 'http',
+  container: 'kube-state-metrics',
+  pod: 'prometheus-kube-state-metrics-a',
+  instance: '10.1.9.1:8080',
+};
+
+const KUBELET: Labels = {
+  job: 'kubelet',
+  service: 'prometheus-kube-prometheus-kubelet',
+  endpoint: 'https-metrics',
+  metrics_path: '/metrics',
+};
+
+/** Unless its monitor sets `honorLabels`, a certificate's namespace is in `exported_namespace`. */
+const CERT_MANAGER: Labels = {
+  job: 'cert-manager',
+  service: 'cert-manager',
+  endpoint: 'http-metrics',
+  container: 'cert-manager-controller',
+  pod: 'cert-manager-a',
+  instance: '10.1.9.2:9402',
+};
+
+export const formatLabels = (labels: Labels) =>
+  Object.entries(labels)
+    .map(([label, text]) => `${label}="${text}"`)
+    .join(',');
 
 /** What the members know of their release at one scrape. The lists hold ordinals. */
 interface View extends Named {
@@ -65,15 +102,15 @@ function scrape(release: Named, state: State, number: number): Samples {
   };
   const samples: Samples = {};
   const set: SetSample = (metric, value, labels) => {
-    const pairs = Object.entries({ namespace: release.namespace, ...labels }).map(
-      ([label, text]) => `${label}="${text}"`,
-    );
-    samples[`${metric}{${pairs.join(',')}}`] = value;
+    samples[`${metric}{${formatLabels({ namespace: release.namespace, ...labels })}}`] = value;
   };
   for (const ordinal of running) scrapeMember(set, view, ordinal);
   scrapeOtherTargets(set, view, ordinals);
+  scrapeBackups(set, view, state);
+  scrapeCertificate(set, view, state);
   for (const ordinal of ordinals) {
     const pod = {
+      ...KUBE_STATE_METRICS,
       pod: `${release.name}-${ordinal}`,
       node: state.nodes?.[ordinal] ?? `n${ordinal}`,
     };
@@ -95,6 +132,7 @@ function scrapeMember(set: SetSample, view: View, ordinal: number): void {
     endpoint,
     pod: `${view.name}-${ordinal}`,
     instance: `10.1.0.${ordinal}:${port}`,
+    service: `${view.name}-metrics`,
   });
   const redis = targetLabels('http-metrics', 9121);
   const sentinel = targetLabels('http-sentinel', 9122);
@@ -164,10 +202,14 @@ function scrapeSentinel(set: SetSample, view: View, sentinel: Labels): void {
   set('redis_acl_access_denied_auth_total', 0, sentinel);
 }
 
-/** The kubelets, the proxies, cert-manager and kube-state-metrics. */
+/** The kubelets and the proxies. */
 function scrapeOtherTargets(set: SetSample, { name, masters }: View, ordinals: number[]): void {
   for (const ordinal of ordinals) {
-    const claim = { persistentvolumeclaim: `data-${name}-${ordinal}`, job: 'kubelet' };
+    const claim = {
+      ...KUBELET,
+      persistentvolumeclaim: `data-${name}-${ordinal}`,
+      node: `n${ordinal}`,
+    };
     set('kubelet_volume_stats_available_bytes', 6e9, claim);
     set('kubelet_volume_stats_capacity_bytes', 8e9, claim);
   }
@@ -177,22 +219,31 @@ function scrapeOtherTargets(set: SetSample, { name, masters }: View, ordinals: n
     set('haproxy_frontend_current_sessions', 900, proxy);
     set('haproxy_frontend_limit_sessions', 1024, proxy);
   }
+}
+
+function scrapeCertificate(set: SetSample, { name, namespace }: View, state: State): void {
+  const renamed = { namespace: 'cert-manager', exported_namespace: namespace };
   set('certmanager_certificate_renewal_timestamp_seconds', 1e6, {
+    ...CERT_MANAGER,
+    ...(state.honorsLabels ? {} : renamed),
     name: `${name}-tls`,
-    job: 'cert-manager',
   });
-  for (const [event, time] of Object.entries({
-    created: 1,
-    status_last_schedule_time: 2,
-    status_last_successful_time: 3,
-    next_schedule_time: 1e6,
-    spec_suspend: 0,
-  }))
-    set(`kube_cronjob_${event}`, time, { cronjob: `${name}-backup` });
+  const secret = { secret_namespace: namespace, secret_name: `${name}-tls`, secret_key: 'tls.crt' };
+  set('x509_cert_not_after', 1e7, { namespace: 'monitoring', job: 'x509-exporter', ...secret });
+}
+
+/** `kube_cronjob_created` is left out, because not every platform collects it. */
+function scrapeBackups(set: SetSample, { name }: View, state: State): void {
+  const cronJob = { ...KUBE_STATE_METRICS, cronjob: `${name}-backup` };
+  set('kube_cronjob_status_last_schedule_time', 2, cronJob);
+  if (!state.hasNoBackup) set('kube_cronjob_status_last_successful_time', 3, cronJob);
+  set('kube_cronjob_next_schedule_time', 1e6, cronJob);
+  set('kube_cronjob_spec_suspend', 0, cronJob);
   set('redis_backup_suspect', 0, { job: `${name}-backup` });
-  // A backup that failed before the last one that succeeded
-  set('kube_job_status_start_time', 1, { job_name: `${name}-backup-1` });
-  set('kube_job_failed', 1, { job_name: `${name}-backup-1`, condition: 'true' });
+  // The first backup failed.
+  const job = { ...KUBE_STATE_METRICS, job_name: `${name}-backup-1` };
+  set('kube_job_status_start_time', 1, job);
+  set('kube_job_failed', 1, { ...job, condition: 'true' });
 }
 
 /** Some scrapes in one state. */

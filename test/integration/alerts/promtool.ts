@@ -65,6 +65,21 @@ export function expectAlerts(
   );
 }
 
+/** Expects an alert to fire at the first scrape, with these labels among its own. */
+export function expectLabels(
+  rules: string,
+  series: readonly Series[],
+  alert: string,
+  labels: Readonly<Record<string, string>>,
+): void {
+  const matchers = Object.entries(labels).map(([name, text]) => `${name}=${JSON.stringify(text)}`);
+  const expr = `count(ALERTS{alertname="${alert}",${matchers.join(',')}})`;
+  const query = { expr, exp_samples: [{ labels: '{}', value: 1 }] };
+  const tests = [{ interval: '1m', input_series: series, promql_expr_test: [query] }];
+  const file = stringify({ rule_files: ['rules.yaml'], tests });
+  promtool({ 'rules.yaml': rules, 'test.yaml': file }, 'test', 'rules', 'test.yaml');
+}
+
 /** Expects the results of queries at the first scrape, as values by their labels. */
 export function expectValues(
   series: readonly Series[],

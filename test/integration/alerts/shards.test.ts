@@ -2,7 +2,7 @@ import { Testing } from 'cdk8s';
 import { AlertFormat, MaxmemoryPolicy, RedisCluster, type RedisClusterProps } from '../../../lib';
 import dashboard from '../../../lib/cluster/monitoring/dashboard.json';
 import { createChart } from '../../support';
-import { type Samples, type Stretch, toSeries } from './model';
+import { formatLabels, KUBE_STATE_METRICS, type Samples, type Stretch, toSeries } from './model';
 import { expectAlerts, expectValues } from './promtool';
 
 // The alerts and the dashboard of three shards. The series are as redis_exporter 1.86 reports them
@@ -40,9 +40,9 @@ interface State {
 }
 
 function scrape({ members = {}, all, isManagerReady = true }: State, number: number): Samples {
+  const manager = { ...KUBE_STATE_METRICS, namespace: 'shop', deployment: 'cache-manager' };
   const samples: Samples = {
-    'kube_deployment_status_replicas_available{namespace="shop",deployment="cache-manager"}':
-      isManagerReady ? 1 : 0,
+    [`kube_deployment_status_replicas_available{${formatLabels(manager)}}`]: isManagerReady ? 1 : 0,
   };
   for (const id of new Set(['0-0', '0-1', '1-0', '1-1', '2-0', '2-1', ...Object.keys(members)]))
     Object.assign(samples, scrapeMember(id, members[id] ?? {}, all, number));
@@ -78,7 +78,8 @@ function scrapeMember(id: string, member: Member, all: State['all'], number: num
     db_keys: ',db="db0"',
   };
   const samples: Samples = {};
-  samples[`kube_pod_info{${pod},node="${node}"}`] = 1;
+  const info = { ...KUBE_STATE_METRICS, namespace: 'shop', pod: `cache-shard${id}`, node };
+  samples[`kube_pod_info{${formatLabels(info)}}`] = 1;
   samples[`up{${target}}`] = 1;
   for (const [metric, value] of Object.entries(values.up ? values : { up: 0 }))
     samples[`redis_${metric}{${target}${labels[metric] ?? ''}}`] = /_total|resyncs/.test(metric)

@@ -65,7 +65,18 @@ describe.each([
     await followStep(3, 'mv new-ca.key');
   });
 
-  step('so does a password rotation', async () => {
+  step('the Secret has the type that an exporter watches, and an old one gets it', async () => {
+    const read = (path: string) => release.field('secret/redis-tls', path);
+    expect(await read('.type')).toBe('kubernetes.io/tls');
+    const data = await read('.data');
+    await paste(fromGuide('replace --force').replace('"kubernetes.io/tls"', '"Opaque"'));
+    expect(await read('.type')).toBe('Opaque');
+    await paste(fromGuide('replace --force'));
+    expect([await read('.type'), await read('.data')]).toEqual(['kubernetes.io/tls', data]);
+    await paste(fromGuide('openssl verify -CAfile ca.crt tls.crt &&'));
+  });
+
+  step('a password rotation stops one member at a time', async () => {
     await expectOneOutAtATime('a new password', () => command('rotate-password', '--yes'));
     await release.locate();
     expect(release.connection.password).not.toBe('first');

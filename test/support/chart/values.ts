@@ -270,9 +270,9 @@ const SETTINGS = {
         }),
         alerts: some({
           ...monitored,
-          alertLabels: { team: 'shop' },
+          alertLabels: { team: 'shop', note: 'a{{b' },
           scrapeInterval: '1500ms',
-          runbooks: "https://example.com/it's/{alert}",
+          runbooks: "https://example.com/it's/{{{alert}",
         }),
         dashboard: some({ ...monitored, folder: 'Data' }),
       }),
