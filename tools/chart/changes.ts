@@ -54,6 +54,15 @@ const DELETE_VOLUME = {
      ${KUBECTL} delete pod {{name}}-0 --ignore-not-found`,
 };
 
+/**
+ * `kubectl scale` becomes an owner of `spec.replicas`, so the next change of `members` would be a
+ * conflict for the server-side apply of Helm 4.2 (pkg/cmd/install.go). A new StatefulSet has no
+ * other owner.
+ */
+function withoutConflicts(steps: readonly string[] | undefined): readonly string[] | undefined {
+  return steps?.includes('scale-down') ? [...steps, 'orphan-pods'] : steps;
+}
+
 export function describeChanges() {
   const rows = listRows(sentinel).filter(
     ({ steps, alternative }) => steps !== undefined || alternative !== undefined,
@@ -67,7 +76,12 @@ export function describeChanges() {
   steps.splice(afterApply, 0, DELETE_VOLUME);
   const entries = rows.map(({ id, title, reason, steps: ids, alternative }) => [
     id,
-    { title, why: reason, steps: ids, instead: alternative && withPaths(alternative) },
+    {
+      title,
+      why: reason,
+      steps: withoutConflicts(ids),
+      instead: alternative && withPaths(alternative),
+    },
   ]);
   return { rows: Object.fromEntries(entries), steps };
 }

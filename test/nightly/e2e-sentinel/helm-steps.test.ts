@@ -19,6 +19,11 @@ step('fewer members', async () => {
   await expectData();
 });
 
+step('more members again, without a conflict over spec.replicas on Helm 4', async () => {
+  await upgrade({ members: 5 });
+  await expectData();
+});
+
 step('ACL users and another master name, which restart all pods', async () => {
   await followSteps({ auth: { acl: {} }, masterName: 'other' });
   await expectData();
