@@ -1,5 +1,5 @@
 import { CommandError } from './errors';
-import { Kubectl } from './kube';
+import { Kubectl, logIn } from './kube';
 import type { Terminal } from './terminal';
 
 const DRY_RUN_MESSAGE = 'This was a dry run. To go ahead, run the command without --dry-run.';
@@ -24,14 +24,26 @@ export class Session {
   public readonly kubectl: Kubectl;
   public readonly yes: boolean;
   public readonly dryRun: boolean;
+  private login?: Promise<void>;
 
   public constructor(
     public readonly terminal: Terminal,
     { context, kubeconfig, namespace, yes, dryRun }: Options,
   ) {
-    this.kubectl = new Kubectl({ context, kubeconfig, namespace } as Kubectl['flags']);
+    const flags = { context, kubeconfig, namespace } as Kubectl['flags'];
+    this.kubectl = new Kubectl(flags, () => this.logIn());
     this.yes = yes === true;
     this.dryRun = dryRun === true;
+  }
+
+  /**
+   * On a terminal, lets the user log in to the cluster, once. The first use of `kubectl` does that
+   * too, so call it only before a spinner or another program.
+   */
+  public async logIn(): Promise<void> {
+    const { stderr } = this.terminal.streams;
+    if (stderr.isTTY) this.login ??= logIn(new Kubectl(this.kubectl.flags), stderr);
+    await this.login;
   }
 
   /** Whether prompts are allowed: there is a terminal, and --yes was not given. */

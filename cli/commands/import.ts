@@ -56,9 +56,10 @@ export const importCommand: Command = {
     "Convert a subchart's values to a cdk8s app":
       'import app.yaml --at redis --chart redis-20.1.0 --as typescript',
   },
-  run: async (files, options) => {
+  run: async (files, options, session) => {
     if (options.adopt && options.as === 'typescript')
       throw new CommandError('--adopt writes values for the Helm chart: leave out --as');
+    if (options.helm !== undefined) await session.logIn();
     const imported = await convert(files, options);
     if (options.helm === undefined) checkNamespace(imported.release.namespace, options);
     const text = options.as === 'typescript' ? formatTypescript([imported.release]) : imported.file;

@@ -1,6 +1,7 @@
 export * from './helm';
 export * from './kubectl';
 export * from './kubectl-error';
+export * from './login';
 export * from './manifest';
 export * from './objects';
 export { isAllowed } from './permissions';

@@ -1,6 +1,7 @@
 // Turns what a failed kubectl prints into an error with a kind and a one-sentence message.
 
 import { CommandError, ExitCode } from '../errors';
+import { printable } from '../text';
 import { stripLogPrefix } from './pods';
 
 export type Failure =
@@ -24,6 +25,15 @@ const POD_EXIT_LINE = /^command terminated with exit code (\d+)/m;
 
 /** `StatefulSet "redis" is invalid: spec: Forbidden: …` */
 const INVALID_OBJECT = /\w+ "[^"]*" is invalid: .*/g;
+
+/**
+ * `admission webhook "check.example.com" denied the request: …`, with a reason of any number of
+ * lines: ToStatusErr in k8s.io/apiserver 0.37, pkg/admission/plugin/webhook/errors/statuserror.go.
+ */
+const WEBHOOK_DENIAL = /admission webhook "[^"]*" denied the request.*/s;
+
+/** The start of kubectl's error for the next object. */
+const NEXT_ERROR = /^(?=Error from server)/m;
 
 /** `User "ann" cannot list resource "pods" in API group "" in the namespace "shop"` */
 const ACCESS_DENIED = /User "([^"]*)" cannot (\w+) resource "([^"]*)"(?:.* namespace "([^"]*)")?/;
@@ -60,8 +70,7 @@ export function toKubectlError(stderr: string, stdout: string): KubectlError {
 }
 
 function classify(stderr: string): [Failure, message: string] {
-  // kubectl logs each retry before it prints its conclusion.
-  const lines = stderr.split('\n').filter((line) => line.trim() !== '' && !LOG_LINE.test(line));
+  const lines = listMessageLines(stderr);
   const lastLine = (lines.at(-1) ?? 'it failed without a message').trim();
 
   const exitCode = POD_EXIT_LINE.exec(lastLine)?.[1];
@@ -71,12 +80,16 @@ function classify(stderr: string): [Failure, message: string] {
     return ['command', stripLogPrefix(commandError)];
   }
 
+  // An error may begin with a patch, which can hold a password.
+  const denials = stderr.split(NEXT_ERROR).flatMap((error) => WEBHOOK_DENIAL.exec(error) ?? []);
+  if (denials.length > 0) {
+    const failure = stderr.includes('(Forbidden)') ? 'forbidden' : 'other';
+    return [failure, listRefusals([...new Set(denials.map((denial) => denial.trim()))])];
+  }
+
   // For rejected objects, kubectl prints the entire objects before the reason.
   const rejections = stderr.match(INVALID_OBJECT);
-  if (rejections) {
-    const list = rejections.map((rejection) => `  ${rejection}`).join('\n');
-    return ['invalid', `Kubernetes refuses:\n${list}`];
-  }
+  if (rejections) return ['invalid', listRefusals(rejections)];
 
   const denial = ACCESS_DENIED.exec(stderr);
   if (denial) {
@@ -85,6 +98,29 @@ function classify(stderr: string): [Failure, message: string] {
     return ['forbidden', `${user} is not allowed to ${verb} ${resource}${where}`];
   }
   return classifyLastLine(lastLine);
+}
+
+function listRefusals(refusals: readonly string[]): string {
+  const lines = refusals.flatMap((refusal) => refusal.split('\n'));
+  return ['Kubernetes refuses:', ...lines.map((line) => `  ${printable(line)}`)].join('\n');
+}
+
+/** The error for a kubectl that was stopped. A credential plugin may have asked for a login. */
+export function toTimeoutError(
+  command: string,
+  seconds: number,
+  { stderr, stdout }: { stderr: string; stdout: string },
+): KubectlError {
+  const message = `kubectl ${command} got no answer within ${seconds} seconds`;
+  const lines = listMessageLines(stderr).map((line) => `  ${printable(line)}`);
+  const fullMessage =
+    lines.length === 0 ? message : [`${message}. It printed:`, ...lines].join('\n');
+  return new KubectlError('timeout', fullMessage, stderr, stdout);
+}
+
+/** kubectl logs each retry before it prints its conclusion. */
+function listMessageLines(stderr: string): string[] {
+  return stderr.split('\n').filter((line) => line.trim() !== '' && !LOG_LINE.test(line));
 }
 
 function classifyLastLine(line: string): [Failure, message: string] {

@@ -1,14 +1,9 @@
-import {
-  type ChildProcess,
-  type ChildProcessWithoutNullStreams,
-  spawn,
-  spawnSync,
-} from 'node:child_process';
+import { type ChildProcess, type ChildProcessByStdio, spawn, spawnSync } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { isPlainName, printable } from '../text';
-import { ignoreFailure, KubectlError, toKubectlError } from './kubectl-error';
+import { ignoreFailure, KubectlError, toKubectlError, toTimeoutError } from './kubectl-error';
 import { releaseName } from './manifest';
 import type { KubeObject, Resource, Resources } from './objects';
 
@@ -26,6 +21,8 @@ export interface RunOptions {
   readonly seconds?: number;
   /** Stops kubectl. */
   readonly signal?: AbortSignal;
+  /** Lets the user answer kubectl: it gets our standard input, and its standard error goes here. */
+  readonly prompts?: Writable;
 }
 
 export interface ExecOptions extends RunOptions {
@@ -61,6 +58,8 @@ interface KubeConfig {
   readonly contexts?: { name?: string; context?: { namespace?: string } }[];
 }
 
+type KubectlProcess = ChildProcessByStdio<Writable | null, Readable, Readable>;
+
 const runningChildren = new Set<ChildProcess>();
 
 /** Stops every kubectl that this process has started. */
@@ -70,17 +69,19 @@ export function stopKubectl(): void {
 
 /** The user's kubectl, for one cluster and namespace. A failure is thrown as a KubectlError. */
 export class Kubectl {
+  /** @param logIn is awaited before each command */
   public constructor(
     public readonly flags: {
       readonly context?: string;
       readonly kubeconfig?: string;
       readonly namespace?: string;
     } = {},
+    private readonly logIn?: () => Promise<void>,
   ) {}
 
   /** The same cluster with another namespace; undefined for the context's default. */
   public in(namespace: string | undefined): Kubectl {
-    return new Kubectl({ ...this.flags, namespace });
+    return new Kubectl({ ...this.flags, namespace }, this.logIn);
   }
 
   /** The context and the namespace that commands target. */
@@ -170,10 +171,12 @@ export class Kubectl {
   /** Runs kubectl, and returns its standard output. */
   public async run(args: readonly string[], options: RunOptions = {}): Promise<string> {
     const { signal, seconds = DEFAULT_TIMEOUT_SECONDS } = options;
-    const child = spawn('kubectl', this.withFlags(args));
+    await this.logIn?.();
+    const stdin = options.prompts ? 'inherit' : 'pipe';
+    const child = spawn('kubectl', this.withFlags(args), { stdio: [stdin] }) as KubectlProcess;
     const finishStreams = connectStreams(child, options);
 
-    const stop = () => child.kill();
+    const stop = () => kill(child);
     let hasTimedOut = false;
     const onTimeout = () => {
       hasTimedOut = true;
@@ -188,9 +191,8 @@ export class Kubectl {
 
     const { stdout, stderr } = await finishStreams();
     if (code === 0) return stdout;
-    if (!hasTimedOut) throw toKubectlError(stderr, stdout);
-    const message = `kubectl ${args[0]} got no answer within ${seconds} seconds`;
-    throw new KubectlError('timeout', message, stderr, stdout);
+    if (hasTimedOut) throw toTimeoutError(args[0], seconds, { stderr, stdout });
+    throw toKubectlError(stderr, stdout);
   }
 
   /** Runs kubectl on the standard streams of this process, and returns its exit code. */
@@ -239,12 +241,13 @@ export function formatFlags(flags: object): string[] {
  * the error of the caller's `input` or `output` stream.
  */
 function connectStreams(
-  child: ChildProcessWithoutNullStreams,
-  { input, output, onLine }: RunOptions,
+  child: KubectlProcess,
+  { input, output, onLine, prompts }: RunOptions,
 ): () => Promise<{ stdout: string; stderr: string }> {
   const stdout: Buffer[] = [];
   const stderr: Buffer[] = [];
   child.stderr.on('data', (chunk) => stderr.push(chunk));
+  if (prompts) child.stderr.pipe(prompts, { end: false });
   if (output === undefined && onLine === undefined)
     child.stdout.on('data', (chunk) => stdout.push(chunk));
   if (onLine) createInterface({ input: child.stdout }).on('line', onLine);
@@ -253,13 +256,15 @@ function connectStreams(
   let streamError: unknown;
   const fail = (error: unknown) => {
     streamError = error;
-    child.kill();
+    kill(child);
   };
-  // Writing fails if kubectl has stopped reading. Its exit code then says why.
-  child.stdin.on('error', () => {});
-  const isStream = typeof input === 'object' && 'pipe' in input;
-  if (isStream) input.on('error', fail).pipe(child.stdin);
-  else child.stdin.end(input);
+  if (child.stdin) {
+    // Writing fails if kubectl has stopped reading. Its exit code then says why.
+    child.stdin.on('error', () => {});
+    const isStream = typeof input === 'object' && 'pipe' in input;
+    if (isStream) input.on('error', fail).pipe(child.stdin);
+    else child.stdin.end(input);
+  }
   const written = output && pipeline(child.stdout, output).catch(fail);
 
   return async () => {
@@ -275,6 +280,12 @@ function listItems<T>(output: (T & { items?: T[] }) | undefined): T[] {
   const items = output.items ?? [output];
   for (const item of items) checkIdentity(item as KubeObject);
   return items;
+}
+
+/** A credential plugin outlives kubectl, and would keep its standard error open. */
+function kill(child: KubectlProcess): void {
+  child.kill();
+  child.stderr.destroy();
 }
 
 function waitForExit(child: ChildProcess): Promise<number> {

@@ -13,7 +13,9 @@ release's [settings](props.md) as YAML.
 
 Commands that talk to a cluster use your \`kubectl\`, 1.29 or later, and your permissions. They
 override the preferences in a kuberc that would change how they delete or apply, such as
-\`--interactive\` and \`--server-side\`. Before changing a release, a command asks for confirmation.`;
+\`--interactive\` and \`--server-side\`. Before changing a release, a command asks for confirmation.
+On a terminal, a command first lets you answer the login prompt of a credential plugin. The plugin
+must cache its token, because a command runs kubectl many times.`;
 
 /** Arguments and options that several commands have, by their line in the help. */
 const SHARED = [

@@ -6,51 +6,18 @@ import {
   ignoreFailure,
   isAllowed,
   isReady,
-  type Kubectl,
   type KubeObject,
   objectNames,
   type Pod,
   podRevision,
 } from '../../kube';
-import {
-  listSupportedKinds,
-  type Problem,
-  type ReleaseStatus,
-  releaseSelector,
-  waitForPreflight,
-} from '../../release';
+import { type Problem, type ReleaseStatus, releaseSelector, waitForPreflight } from '../../release';
 import { type Change, replacesPods } from '../../topology';
 import { type Plan, restartsAll, stopsAll } from '../diff';
 import { hasMaster, readCurrentStatus } from './members';
 import { checkNodes } from './nodes';
 import type { Group } from './observation';
 import type { Context, Task } from './task';
-
-/** Who installs the CRDs of each API group. */
-const OPERATORS = {
-  'monitoring.coreos.com': 'the Prometheus Operator',
-  'cert-manager.io': 'cert-manager',
-};
-
-/** Checks that the cluster has the CRDs that the manifests need. */
-export async function checkCrds(kubectl: Kubectl, manifests: readonly KubeObject[]) {
-  for (const [group, operator] of Object.entries(OPERATORS)) {
-    const customResources = manifests.filter(({ apiVersion }) =>
-      apiVersion.startsWith(`${group}/`),
-    );
-    if (customResources.length === 0) continue;
-    const known: string[] = await listSupportedKinds(kubectl);
-    // The list has names such as `certificates.cert-manager.io`, for the kind `Certificate`.
-    const unknown = customResources.find(
-      ({ kind }) => !known.includes(`${kind.toLowerCase()}s.${group}`),
-    );
-    if (unknown)
-      throw new CommandError(
-        `the cluster has no CRD for ${unknown.kind}; install ${operator}, or remove the ` +
-          'setting that needs it',
-      );
-  }
-}
 
 /** Checks that the new members can start, and that the old ones can be stopped. */
 export async function checkGroups(

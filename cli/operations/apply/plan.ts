@@ -11,9 +11,9 @@ import {
 } from '../../kube';
 import { releaseSelector, waitUntilAvailable } from '../../release';
 import { removedGroups, selectTopology } from '../../topology';
-import { type Changes, findKeptServiceSettings } from '../diff';
+import { type Changes, checkCrds, findKeptServiceSettings } from '../diff';
 import { backupTasks } from './backups';
-import { checkCrds, checkGroups, checkPermissions } from './checks';
+import { checkGroups, checkPermissions } from './checks';
 import { existingClaimTasks } from './existing-claims';
 import { leftoverTasks } from './leftovers';
 import { minReplicasTasks } from './min-replicas';

@@ -60,6 +60,7 @@ export async function applyRelease(
   const mayCreateNamespace = settings.createsNamespace || session.mayAsk;
   const makePlan = () => planApply(context, manifests, mayCreateNamespace);
 
+  await session.logIn();
   const plan = await terminal.step(`Comparing ${release.title} with the cluster`, makePlan);
   const changePlan = plan.changes.plans.at(0);
   const isInstall = changePlan === undefined;

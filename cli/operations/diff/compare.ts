@@ -32,6 +32,7 @@ import { findAvailabilityRisks } from './availability';
 import { findClientRisks, readClientRisks } from './client-risks';
 import { dryRun, dryRunOthers, filterUnapplied, readInstalled } from './cluster';
 import { checkHashedConfigMaps } from './config-files';
+import { checkCrds } from './crds';
 import type { Manifests } from './manifest-file';
 import { type Changes, compare, type Plan, restartsAll } from './plan';
 import { findMissingObjectRisks } from './references';
@@ -77,6 +78,7 @@ export async function diffCluster(
   allowsNew: boolean,
 ): Promise<Comparison> {
   const { manifests } = input;
+  await checkCrds(kubectl, manifests);
   const before = await readInstalled(kubectl, manifests);
   const after = await dryRun(kubectl, before, manifests);
   const unsettled = await readUnsettledGroups(kubectl, before, after);

@@ -1,5 +1,6 @@
 export * from './cluster';
 export * from './compare';
+export * from './crds';
 export { listGeneratedKeys } from './findings';
 export { volumeGrowth } from './immutable';
 export * from './manifest-file';

@@ -607,6 +607,30 @@ describe('with the cluster', () => {
     });
   });
 
+  test("prints every webhook's whole reason, and not the patch before it", async () => {
+    const reasons = [
+      'admission webhook "a.example.com" denied the request: no\n\nneeds 500m\nuser: ann',
+      'admission webhook "b.example.com" denied the request: Pod "b" is invalid: no\n\u001b[2J',
+    ];
+    const patch = 'error when applying patch:\n{"data":"hunter2"}\nto:\nfor: "STDIN"';
+    const errors = reasons.map((reason) => `Error from server: ${patch}: ${reason}\n`);
+    cluster([], { '^apply': failed(errors.join('')) });
+    const { stderr, code } = await run(['diff', plain]);
+    for (const line of reasons.join('\n').split('\n').slice(0, -1)) expect(stderr).toContain(line);
+    expect(stderr).not.toContain('hunter2');
+    expect(stderr).not.toContain('\u001b');
+    expect(code).toBe(1);
+  });
+
+  test('names the operator of a missing CRD', async () => {
+    cluster([], { '^get --ig.*found --f': failed('no matches for kind "Certificate"') });
+    const file = manifests('tls', 'tls: { certManager: { issuerRef: { name: ca } } }');
+    expect(await run(['diff', file])).toEqual({
+      stderr: expect.stringContaining('install cert-manager'),
+      code: 1,
+    });
+  });
+
   test('fails with what kubectl says', async () => {
     cluster([], { '^api': failed('error: no context\n') });
     expect(await run(['diff', plain])).toEqual({
