@@ -9,6 +9,7 @@ import {
   type SecretKeyReference,
   secretName,
 } from '../core';
+import { checkS3Address, defaultProvider } from './s3-address';
 
 /** A PVC in the release's namespace. Compatible with a cdk8s-plus `PersistentVolumeClaim`. */
 export interface INamedClaim {
@@ -44,6 +45,26 @@ export interface S3Props {
    * @limit url
    */
   readonly endpoint?: string;
+
+  /**
+   * The name that rclone has for the service at `endpoint`, which selects its workarounds for that
+   * service: `Alibaba`.
+   *
+   * @default - `AWS` without an endpoint, `GCS` for `storage.googleapis.com`, and otherwise `Other`
+   * @limit s3Provider
+   * @constraint only with `endpoint`, which must use TLS for `AWS`, `Intercolo` and `Zata`
+   * @see https://rclone.org/s3/#s3-provider
+   */
+  readonly provider?: string;
+
+  /**
+   * Whether to address the bucket as `BUCKET.HOST`, even if rclone would use `HOST/BUCKET` for the
+   * provider, as it does for `Other`.
+   *
+   * @default false
+   * @constraint only with a bucket name without dots, and not with an IP address as `endpoint`
+   */
+  readonly forceVirtualHostedStyle?: boolean;
 
   /**
    * The bucket's region: `eu-west-1`.
@@ -109,17 +130,18 @@ export class BackupStore {
   /**
    * Stores backups in Amazon S3 or an S3-compatible store.
    *
-   * @throws if the bucket, the prefix, the endpoint, the Secret or the role is invalid
+   * @throws if the bucket, the prefix, the endpoint, the provider, the Secret or the role is invalid
    * @example
    * BackupStore.s3({ bucket: 'backups', endpoint: 'https://s3.example.com', secret: 'store' });
    */
   public static s3(props: S3Props): BackupStore {
     checkType('S3Props', 'store', props);
+    checkS3Address(props);
     const ca = s3CaCertificate(props);
     const login = s3Login(props);
     return new BackupStore(props, {
       usesPodIdentity: props.secret === undefined,
-      env: [...s3LocationEnv(props), ...login.env, ...ca.env],
+      env: [...s3LocationEnv(props), ...IGNORE_ETAGS, ...login.env, ...ca.env],
       volumes: [...login.volumes, ...ca.volumes],
       mounts: [...login.mounts, ...ca.mounts],
     });
@@ -168,15 +190,30 @@ function remoteSetting(name: string, value: string): k8s.EnvVar {
   return { name: `RCLONE_CONFIG_STORE_${name}`, value };
 }
 
+/**
+ * rclone compares a file's ETag with its MD5 hash, but in a bucket that is encrypted with KMS they
+ * differ (rclone 1.76.0, "Key Management System" in docs/content/s3.md). Its cure, the setting
+ * `server_side_encryption`, would also choose the key for each upload, instead of the bucket.
+ *
+ * Damage is still detected. The store checks each upload and part by its Content-MD5 header
+ * (`prepareUpload` and `WriteChunk` in backend/s3/s3.go), and a restore checks the RDB file's CRC.
+ */
+const IGNORE_ETAGS: k8s.EnvVar[] = [
+  { name: 'RCLONE_IGNORE_CHECKSUM', value: 'true' },
+  remoteSetting('USE_MULTIPART_ETAG', 'false'),
+];
+
 /** The environment variables that tell rclone where the backups are. */
-function s3LocationEnv({ bucket, prefix, endpoint, region }: S3Props): k8s.EnvVar[] {
+function s3LocationEnv(props: S3Props): k8s.EnvVar[] {
+  const { bucket, prefix, endpoint, region, provider = defaultProvider(endpoint) } = props;
   const path = prefix ? `${bucket}/${prefix}` : bucket;
   const env = [
     { name: 'STORE', value: `store:${path}` },
     remoteSetting('TYPE', 's3'),
-    remoteSetting('PROVIDER', endpoint === undefined ? 'AWS' : 'Other'),
+    remoteSetting('PROVIDER', provider),
   ];
   if (endpoint !== undefined) env.push(remoteSetting('ENDPOINT', endpoint));
+  if (props.forceVirtualHostedStyle) env.push(remoteSetting('FORCE_PATH_STYLE', 'false'));
   if (region !== undefined) env.push(remoteSetting('REGION', region));
   // Otherwise, rclone tries to create the bucket, which the credentials may not allow.
   env.push(remoteSetting('NO_CHECK_BUCKET', 'true'));

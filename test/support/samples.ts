@@ -60,6 +60,7 @@ const SAMPLES: Record<string, unknown[]> = {
   'CommonMetricsProps.image': exporters,
   imageRegistry: ['a.example.com', 'b.example.com'],
   endpoint: urls,
+  provider: ['Ceph', 'Minio'],
   pushgateway: urls,
   runbooks: urls,
   roleArn: each((name) => `arn:aws:iam::111122223333:role/${name}`),

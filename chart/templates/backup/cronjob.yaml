@@ -57,14 +57,19 @@ spec:
                 {{- if $store.bucket }}
                 - { name: STORE, value: "store:{{ $store.bucket }}{{ with $store.prefix }}/{{ . }}{{ end }}" }
                 - { name: RCLONE_CONFIG_STORE_TYPE, value: s3 }
-                - { name: RCLONE_CONFIG_STORE_PROVIDER, value: {{ if $store.endpoint }}Other{{ else }}AWS{{ end }} }
+                - { name: RCLONE_CONFIG_STORE_PROVIDER, value: {{ quote $store.provider }} }
                 {{- with $store.endpoint }}
                 - { name: RCLONE_CONFIG_STORE_ENDPOINT, value: {{ quote . }} }
+                {{- end }}
+                {{- if $store.forceVirtualHostedStyle }}
+                - { name: RCLONE_CONFIG_STORE_FORCE_PATH_STYLE, value: "false" }
                 {{- end }}
                 {{- with $store.region }}
                 - { name: RCLONE_CONFIG_STORE_REGION, value: {{ quote . }} }
                 {{- end }}
                 - { name: RCLONE_CONFIG_STORE_NO_CHECK_BUCKET, value: "true" }
+                - { name: RCLONE_IGNORE_CHECKSUM, value: "true" }
+                - { name: RCLONE_CONFIG_STORE_USE_MULTIPART_ETAG, value: "false" }
                 {{- with $store.secret }}
                 {{- include "redisha.secretEnv" (dict "name" "RCLONE_CONFIG_STORE_ACCESS_KEY_ID" "secret" . "key" "access-key-id") | nindent 16 }}
                 {{- include "redisha.secretEnv" (dict "name" "RCLONE_CONFIG_STORE_SECRET_ACCESS_KEY" "secret" . "key" "secret-access-key") | nindent 16 }}

@@ -167,6 +167,32 @@
       "reason" "the store has no Secret with access keys, so it needs a ServiceAccount identity"
       "fix" "set its secret, or pod.serviceAccountName"
     ) }}
+  {{- else if and .provider (not .endpoint) }}
+    {{- include "redisha.refuse" (dict
+      "path" "backup.to.s3.provider"
+      "got" .provider
+      "reason" "without an endpoint, the store is Amazon S3"
+      "fix" "set endpoint, or leave provider out"
+    ) }}
+  {{- else if and (has .provider (list "AWS" "Intercolo" "Zata")) (hasPrefix "http://" (.endpoint | default "")) }}
+    {{- include "redisha.refuse" (dict
+      "path" "backup.to.s3.provider"
+      "got" .provider
+      "reason" "with this provider, rclone can upload only over TLS"
+      "fix" "use https://, or leave provider out"
+    ) }}
+  {{- else if and .forceVirtualHostedStyle (or (contains "." .bucket) (regexMatch `^https?://(\[|[\d.:]+$)` (.endpoint | default ""))) }}
+    {{- include "redisha.refuse" (dict
+      "path" "backup.to.s3.forceVirtualHostedStyle"
+      "reason" "the bucket and the endpoint do not make a host name that rclone would use"
+      "fix" "use a bucket name without dots and an endpoint that is not an IP address, or leave forceVirtualHostedStyle out"
+    ) }}
+  {{- end }}
+  {{- if not .endpoint }}
+    {{- $_ := set . "provider" "AWS" }}
+  {{- else if not .provider }}
+    {{- $isGoogle := regexMatch `(?i)^https?://storage\.googleapis\.com(:\d+)?$` .endpoint }}
+    {{- $_ := set . "provider" (ternary "GCS" "Other" $isGoogle) }}
   {{- end }}
   {{- include "redisha.checkBackupModules" $.settings }}
   {{- $_ := set $backup "deadlineSeconds" (add 1800 (mul 120 (div $.settings.memory.limit 1073741824))) }}

@@ -21,6 +21,7 @@ import {
   SCHEDULE,
   TOPOLOGY_LABEL,
 } from '../kubernetes';
+import { S3_PROVIDERS } from './s3-providers';
 
 type Format = readonly Partial<Limit>[];
 
@@ -369,6 +370,14 @@ export const FORMATS: { readonly [name: string]: Format } = {
       reason: 'the Job would not find it',
       allowed: 'an http:// or https:// URL without a path',
       fix: "write it like 'https://host.example.com:9000'",
+    },
+  ],
+  s3Provider: [
+    {
+      pattern: `^(${S3_PROVIDERS.join('|')})$`,
+      reason: 'rclone does not know this provider, and would use Other',
+      allowed: S3_PROVIDERS.join(', '),
+      fix: "write it like 'Alibaba', or leave it out",
     },
   ],
   certificateName: [

@@ -23,6 +23,7 @@ const RELEASES: Values[] = [
     services: { client: balanced, master: balanced, replicas: balanced },
   },
   { engine: { redis: { version: '7.0' } }, storage: { emptyDir: { sizeLimit: '900Mi' } } },
+  { backup: { to: { s3: { secret: 'store', endpoint: 'https://storage.googleapis.com' } } } },
 ];
 
 interface Key {

@@ -291,6 +291,16 @@ const SETTINGS = {
             { prefix: 'a/b', region: 'eu-west-1', endpoint: 'https://s3.example.com' },
           ),
         }),
+        record({
+          s3: record(
+            {
+              bucket: 'backups',
+              secret: 's3',
+              endpoint: one('https://s3.example.com', 'https://storage.googleapis.com'),
+            },
+            { provider: 'Ceph', forceVirtualHostedStyle: one(true, false) },
+          ),
+        }),
       ),
     },
     { retention: 3, rcloneImage: image('1.75') },
