@@ -20,4 +20,5 @@ export const SCRIPTS = {
   // The library's functions that those call.
   'group.sh': read('lib/server/scripts/group.sh'),
   'server.sh': read('lib/backup/server.sh'),
+  'store.sh': read('lib/backup/store.sh'),
 };

@@ -20,6 +20,7 @@ import { rewordFailure } from '../../kube';
 import type { InstalledRelease } from '../../release';
 import { type Progress, size } from '../../terminal';
 import { type ArchivePart, type BackupSource, formatIndex } from '../../topology';
+import { execWhole } from './whole-output';
 
 const PROGRESS_INTERVAL_MS = 2000;
 
@@ -77,8 +78,8 @@ async function withTemporaryFile<T>(path: string, work: () => Promise<T>): Promi
 const randomSuffix = () => randomBytes(3).toString('hex');
 
 /**
- * Writes a backup to a stream, and returns its expected size, by which the copy is checked. For an
- * RDB file it may return undefined, because the file's last bytes show whether it is complete.
+ * Writes a whole backup to a stream, or fails. It returns the expected size, by which the copy is
+ * checked. For a member's RDB file it returns undefined, and the last bytes show where the file ends.
  */
 type Transfer = (output: Writable) => Promise<number | undefined>;
 
@@ -208,9 +209,9 @@ function saveMember(
   progress: Progress,
 ): Promise<number> {
   const transfer: Transfer = async (output) => {
-    await kubectl
-      .exec(pod, command, { output, seconds: Infinity })
-      .catch(rewordFailure((reason) => `${pod} did not send its data: ${reason}`));
+    await execWhole(kubectl, pod, command, { output, seconds: Infinity }).catch(
+      rewordFailure((reason) => `${pod} did not send its data: ${reason}`),
+    );
     return undefined;
   };
   return saveDump(file, transfer, progress);

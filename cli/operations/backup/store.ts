@@ -1,7 +1,8 @@
 // Lists and reads the backups in a release's store: the bucket or PVC that its CronJob uploads to.
 
-import type { Writable } from 'node:stream';
-import { SCRIPTS_PATH } from '../../../lib/internal';
+import { PassThrough, type Writable } from 'node:stream';
+import { text } from 'node:stream/consumers';
+import { SCRIPTS } from '../../../data/cli-scripts';
 import { CommandError, ExitCode } from '../../errors';
 import { rewordFailure } from '../../kube';
 import { type InstalledRelease, parseBackupName, rcloneCause } from '../../release';
@@ -10,6 +11,7 @@ import { counted, type Steps } from '../../terminal';
 import { isPlainName } from '../../text';
 import { selectTopology } from '../../topology';
 import type { Helper, Helpers } from './helper';
+import { execWhole } from './whole-output';
 
 /** A file in the store, as `backup list --output json` prints it. */
 export interface StoredBackup {
@@ -33,17 +35,11 @@ export interface StoredBackup {
 }
 
 /**
- * Prints the prefix of the names of this release's backups, and then a line for each file. It tries
- * for 15 seconds, because a NetworkPolicy may admit a new pod late. rclone's own retries would take
- * minutes to report a wrong address.
+ * Prints the prefix of the names of this release's backups, and then a line for each file. It brings
+ * its own store.sh, because the release may have that of another version.
  */
-export const LIST_SCRIPT = `. ${SCRIPTS_PATH}/store.sh
-list() { rclone lsf --files-only --format sp --contimeout 10s --low-level-retries 2 "$STORE"; }
-give_up_at=$(($(date +%s) + 15))
-until files=$(list); do
-  [ "$(date +%s)" -lt "$give_up_at" ] || exit 1
-  sleep 1
-done
+export const LIST_SCRIPT = `${SCRIPTS['store.sh']}
+files=$(list_store --format sp) || exit 1
 printf '%s\\n' "$NAMESPACE.$RELEASE.$(cluster_id)" "$files"`;
 
 /** A line in the output of LIST_SCRIPT with a backup's size and name: `1048576;dump.rdb`. */
@@ -88,9 +84,12 @@ export class Store {
       const { template } = cronJob.spec.jobTemplate.spec;
       const plan = { template, container: 'upload', scratch: 'backup' };
       const helper = await helpers.start(plan, progress);
-      const listing = await release.kubectl
-        .exec(helper.pod, ['sh', '-c', LIST_SCRIPT], { container: 'helper', seconds: 300 })
-        .catch(rewordFailure((reason) => `cannot list the store: ${rcloneCause(reason)}`));
+      const output = new PassThrough();
+      const options = { container: 'helper', output, seconds: 300 };
+      const [listing] = await Promise.all([
+        text(output),
+        execWhole(release.kubectl, helper.pod, ['sh', '-c', LIST_SCRIPT], options),
+      ]).catch(rewordFailure((reason) => `cannot list the store: ${rcloneCause(reason)}`));
       return new Store(release, helper, parseListing(release, listing));
     });
   }
@@ -98,11 +97,10 @@ export class Store {
   /** @param count how many bytes to read; -1 makes rclone read all of them */
   public async read({ file }: StoredBackup, output: Writable, signal?: AbortSignal, count = -1) {
     const command = ['sh', '-c', 'rclone cat --count "$2" "$STORE/$1"', 'sh', file, String(count)];
-    await this.release.kubectl
-      .exec(this.helper.pod, command, { container: 'helper', output, signal, seconds: Infinity })
-      .catch(
-        rewordFailure((reason) => `cannot read ${file} from the store: ${rcloneCause(reason)}`),
-      );
+    const options = { container: 'helper', output, signal, seconds: Infinity };
+    await execWhole(this.release.kubectl, this.helper.pod, command, options).catch(
+      rewordFailure((reason) => `cannot read ${file} from the store: ${rcloneCause(reason)}`),
+    );
   }
 }
 

@@ -27,6 +27,11 @@ export type Script = (call: Call) => Answer | Promise<Answer>;
 
 export const failed = (stderr: string) => new Error(stderr);
 
+/** An answer: a command in a pod prints this, the rest is lost, and kubectl exits with 0. */
+export class CutOff {
+  constructor(readonly stdout: string | Buffer) {}
+}
+
 export const forbidden = (verb: string, resource: string) =>
   failed(
     `Error from server (Forbidden): ${resource} is forbidden: User "jo" ` +
@@ -51,9 +56,17 @@ export async function answer(
         );
   if (reply instanceof Error)
     return { stdout: (reply as { stdout?: string }).stdout ?? '', stderr: reply.message, code: 1 };
+  if (reply instanceof CutOff) return { stdout: reply.stdout, stderr: '', code: 0 };
   const isText = reply === undefined || typeof reply === 'string' || Buffer.isBuffer(reply);
   const stdout = isText ? reply : JSON.stringify(Array.isArray(reply) ? { items: reply } : reply);
-  return { stdout: stdout ?? '', stderr: '', code: 0 };
+  return { stdout: withEndMark(args, stdout ?? ''), stderr: '', code: 0 };
+}
+
+/** Adds what the shell of `execWhole` prints after its command. */
+function withEndMark(args: readonly string[], stdout: string | Buffer): string | Buffer {
+  const endMark = args.find((word) => word.startsWith('end-of-output-'));
+  if (endMark === undefined) return stdout;
+  return Buffer.concat([Buffer.from(stdout), Buffer.from(endMark)]);
 }
 
 /** Lets the script answer every kubectl of this test, and returns the list of the calls. */
