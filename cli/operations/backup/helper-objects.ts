@@ -28,6 +28,8 @@ export interface HelperPlan {
   readonly scratch: string;
   /** Set if the helper runs a server like a member's. It then also runs the init containers. */
   readonly server?: HelperServer;
+  /** The ephemeral storage to request, as a Kubernetes quantity. It is also the limit. */
+  readonly disk?: string;
 }
 
 /** On a helper's pod: the name of its Job. */
@@ -76,7 +78,7 @@ function podMetadata(job: string, { template, server }: HelperPlan) {
   };
 }
 
-function podSpec({ template, container, scratch, server }: HelperPlan) {
+function podSpec({ template, container, scratch, server, disk }: HelperPlan) {
   const {
     containers,
     initContainers = [],
@@ -88,7 +90,7 @@ function podSpec({ template, container, scratch, server }: HelperPlan) {
     ...inherited
   } = template.spec;
   const templateContainer = containers.find(({ name }) => name === container) as Container;
-  const helper = idleContainer(templateContainer, server);
+  const helper = idleContainer(templateContainer, server, disk);
   // Init containers may provide modules. Sidecars, which have a restart policy, are left out.
   const keptInitContainers = server
     ? initContainers.filter(({ restartPolicy }) => !restartPolicy)
@@ -114,7 +116,7 @@ function podSpec({ template, container, scratch, server }: HelperPlan) {
 
 type Quantities = { readonly [resource: string]: string };
 
-function idleContainer(templateContainer: Container, server: HelperServer | undefined) {
+function idleContainer(templateContainer: Container, server?: HelperServer, disk?: string) {
   const {
     image,
     imagePullPolicy,
@@ -123,9 +125,10 @@ function idleContainer(templateContainer: Container, server: HelperServer | unde
     securityContext,
     resources = {},
   } = templateContainer;
-  const cpuAndMemory = ({ cpu, memory }: Quantities = {}) => ({
+  const toHelperQuantities = ({ cpu, memory }: Quantities = {}) => ({
     cpu,
     memory: server?.memory ?? memory,
+    'ephemeral-storage': disk,
   });
   return {
     name: 'helper',
@@ -136,8 +139,8 @@ function idleContainer(templateContainer: Container, server: HelperServer | unde
     securityContext,
     command: ['sh', '-c', IDLE_SCRIPT],
     resources: {
-      requests: cpuAndMemory(resources.requests),
-      limits: cpuAndMemory(resources.limits),
+      requests: toHelperQuantities(resources.requests),
+      limits: toHelperQuantities(resources.limits),
     },
     volumeMounts: [...(templateContainer.volumeMounts ?? []), LEASE_MOUNT],
   };

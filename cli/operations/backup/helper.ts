@@ -2,13 +2,16 @@
 // A helper has a lease that this program renews, and exits by itself once the renewals stop.
 
 import { randomBytes } from 'node:crypto';
+import { MEBIBYTE } from '../../../lib/internal';
 import { CommandError } from '../../errors';
 import {
+  type Container,
   findUnstartedPodNode,
   ignoreFailure,
   type Job,
   type Kubectl,
   type Pod,
+  parseQuantity,
   waitingMessage,
 } from '../../kube';
 import type { InstalledRelease } from '../../release';
@@ -26,8 +29,10 @@ import {
 export interface Helper {
   readonly pod: string;
   readonly address: string;
-  /** Deletes the pod now, instead of when the command ends. */
-  stop(): Promise<void>;
+  /** The bytes of ephemeral storage above which Kubernetes evicts the pod. */
+  readonly diskLimit: number;
+  /** Deletes the pod now, instead of when the command ends. With `wait`, it is gone afterward. */
+  stop(options?: { readonly wait: boolean }): Promise<void>;
   /** Lets the pod outlive an interrupted command by a few minutes, until its lease expires. */
   detach(): void;
 }
@@ -39,6 +44,8 @@ const START_TIMEOUT_SECONDS = 300;
  */
 const NODE_TIMEOUT_SECONDS = 30;
 const LEASE_RENEWAL_SECONDS = 60;
+/** The ephemeral storage for what a helper has besides a backup: logs, and any modules. */
+const DISK_HEADROOM_BYTES = 256 * MEBIBYTE;
 
 /** A command's helper pods. They are deleted however the command ends, even if its machine dies. */
 export class Helpers {
@@ -60,6 +67,25 @@ export class Helpers {
     }
   }
 
+  /**
+   * Starts a helper whose scratch volume can hold a file of this size.
+   *
+   * A platform may add an ephemeral storage limit to a pod that has none, as a LimitRange does, and
+   * GKE Autopilot with 1Gi ("Resource requests in Autopilot" in its docs). Only the pod shows that,
+   * so it is replaced if its limit is too low. Other clusters get no request, because a node that
+   * does not account for ephemeral storage could not meet one.
+   *
+   * @throws CommandError if the pod does not start
+   */
+  public async startWithRoom(plan: HelperPlan, bytes: number, progress: Progress): Promise<Helper> {
+    const helper = await this.start(plan, progress);
+    const needed = bytes + DISK_HEADROOM_BYTES;
+    if (helper.diskLimit >= needed) return helper;
+    // A quota may not have room for both pods.
+    await helper.stop({ wait: true });
+    return this.start({ ...plan, disk: `${Math.ceil(needed / MEBIBYTE)}Mi` }, progress);
+  }
+
   /** @throws CommandError if the pod does not start */
   public async start(plan: HelperPlan, progress: Progress): Promise<Helper> {
     const { release } = this;
@@ -77,11 +103,12 @@ export class Helpers {
       '--ignore-not-found',
       '--wait=false',
     );
-    const stop = async () => {
+    const stop: Helper['stop'] = async (options) => {
       this.stops.delete(stop);
       clearInterval(renewalTimer);
+      const flag = options?.wait ? '--cascade=foreground' : '--wait=false';
       // A failure is ignored, because the helper also exits once its lease expires.
-      await kubectl.delete([`job/${name}`], '--wait=false').catch(ignoreFailure());
+      await kubectl.delete([`job/${name}`], flag).catch(ignoreFailure());
       cancelExitCleanup();
     };
     this.stops.add(stop);
@@ -92,15 +119,32 @@ export class Helpers {
       await Promise.all(helperPolicies(release, job, plan.server, existing).map(create));
     }
 
-    const { metadata, status } = await waitUntilRunning(kubectl, name, progress);
+    const pod = await waitUntilRunning(kubectl, name, progress);
     // A failure is ignored, because the lease lasts for several renewals.
     const renewLease = () =>
       kubectl
-        .exec(metadata.name, ['touch', LEASE_FILE], { container: 'helper' })
+        .exec(pod.metadata.name, ['touch', LEASE_FILE], { container: 'helper' })
         .catch(ignoreFailure());
     renewalTimer = setInterval(renewLease, LEASE_RENEWAL_SECONDS * 1000).unref();
-    return { pod: metadata.name, address: String(status.podIP), stop, detach: cancelExitCleanup };
+    return {
+      pod: pod.metadata.name,
+      address: String(pod.status.podIP),
+      diskLimit: findDiskLimit(pod),
+      stop,
+      detach: cancelExitCleanup,
+    };
   }
+}
+
+/**
+ * The larger of its containers' limits together, and the highest limit of an init container
+ * (Kubernetes 1.37, `podEphemeralStorageLimitEviction` in pkg/kubelet/eviction). Infinity for none.
+ */
+function findDiskLimit({ spec: { containers, initContainers = [] } }: Pod): number {
+  const limitOf = ({ resources }: Container) =>
+    parseQuantity(resources?.limits?.['ephemeral-storage'] ?? '0');
+  const together = containers.map(limitOf).reduce((sum, limit) => sum + limit, 0);
+  return Math.max(together, ...initContainers.map(limitOf)) || Infinity;
 }
 
 const startError = (reason: string) => new CommandError(`the helper pod did not start: ${reason}`);

@@ -32,7 +32,7 @@ export async function testLoad(
   const { kubectl, groups } = helpers.release;
   const { template } = groups[0].statefulSet.spec;
   const plan = { template, container: 'redis', scratch: 'data', server };
-  const helper = await helpers.start(plan, progress);
+  const helper = await helpers.startWithRoom(plan, backup?.bytes ?? 0, progress);
   const prefix = backup ? `nothing was changed: cannot load ${backup.name}` : 'nothing was changed';
   const describeFailure = (reason: string) => `${prefix}: ${reason}`;
 

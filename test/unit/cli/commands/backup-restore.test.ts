@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { run } from '../../../../cli';
-import { Kubectl } from '../../../../cli/kube';
+import { Kubectl, parseQuantity } from '../../../../cli/kube';
 import { ofKind, render } from '../../../support';
 import {
   ADDRESSES,
@@ -24,6 +24,7 @@ import {
 import {
   type Answer,
   type Call,
+  CutOff,
   duringQuestion,
   failed,
   fakeKubectl,
@@ -90,6 +91,11 @@ describe('restore', () => {
     ],
     ['the save fails', { instead: when('dump.sh', exited(1, 'I/O error')) }, /I\/O error/],
     ['the save is cut short', { instead: when('dump.sh', RDB.subarray(0, 15)) }, /transfer failed/],
+    [
+      'the save is cut off where a file could end',
+      { instead: when('dump.sh', new CutOff(RDB)) },
+      /transfer failed/,
+    ],
     ['the test load says nothing', { instead: when('load.sh', '') }, /did not respond/],
     ['a replica is not in sync', unsynced, /redis-1 is not ready/],
     ['it is a migration', migration, /would overwrite/],
@@ -223,6 +229,54 @@ describe('restore', () => {
     ]);
   });
 
+  it.each([
+    ['rclone lsf', LISTING.replace(/.*suspect.*\n.*\n/, '')],
+    ['rclone cat', ''],
+  ])('tests no stored backup if the output of %s is cut off', async (command, output) => {
+    const instead = ({ line }: Call) => (line.includes(command) ? new CutOff(output) : undefined);
+    const calls = fakeKubectl(cluster({ instead }));
+    const { code } = await run([...restore('2026-12-24T02-00-10Z'), '--dry-run']);
+    expect(code).toBe(1);
+    expect(calls.filter(({ args }) => args.includes('load.sh'))).toEqual([]);
+  });
+
+  describe('with a file of 2 GiB', () => {
+    /** A dry run on a cluster that gives this limit to a container without one. */
+    async function dryRun(defaultLimit?: string) {
+      const listing = LISTING.replace(`${RDB.length};`, `${2 * 1024 ** 3};`);
+      const instead = async (call: Call): Promise<Answer> => {
+        if (call.line.includes('rclone lsf')) return listing;
+        if (!call.line.startsWith('get pods --selector=cdk8s-redis-ha/helper=')) return undefined;
+        const [pod] = (await cluster()(call)) as object[];
+        const [{ resources }] = created(calls, 'Job').at(-1)?.spec.template.spec.containers ?? [];
+        const limits = { 'ephemeral-storage': defaultLimit, ...resources.limits };
+        return [{ ...pod, spec: { containers: [{ name: 'helper', resources: { limits } }] } }];
+      };
+      const calls = fakeKubectl(cluster({ instead }));
+      const { code } = await run([...restore('2026-12-24T02-00-10Z'), '--dry-run']);
+      expect(code).toBeUndefined();
+      expectNoHelpers(calls);
+      const loadedIn = calls.find(({ args }) => args.includes('load.sh'))?.args[1];
+      const job = created(calls, 'Job').find(({ metadata }) => loadedIn?.startsWith(metadata.name));
+      return { calls, resources: job?.spec.template.spec.containers[0].resources };
+    }
+
+    it('loads it in a helper that has room, if the platform limits pods to 1Gi', async () => {
+      const { calls, resources } = await dryRun('1Gi');
+      const limit = resources.limits['ephemeral-storage'];
+      expect(parseQuantity(limit)).toBeGreaterThan(2 * 1024 ** 3);
+      expect(resources.requests['ephemeral-storage']).toBe(limit);
+      // A quota may have room for only one helper.
+      const deletion = calls.find(({ args }) => args[0] === 'delete');
+      expect(deletion?.args).toContain('--cascade=foreground');
+    });
+
+    it.each([undefined, '10Gi'])('requests no disk if the limit is %s', async (limit) => {
+      const { calls } = await dryRun(limit);
+      expect(JSON.stringify(created(calls, 'Job'))).not.toContain('ephemeral-storage');
+    });
+  });
+
   it('does not choose between the data before and after a loss', async () => {
     fakeKubectl(cluster());
     const { code, stderr } = await run([...restore('latest'), '--yes']);
@@ -331,6 +385,17 @@ describe('backup', () => {
 `);
     expectNoHelpers(calls);
   });
+
+  it.each([0, LISTING.indexOf('\n') + 1, LISTING.indexOf('90;')])(
+    'takes a listing that is cut off after %d bytes for no listing',
+    async (bytes) => {
+      const cut = new CutOff(LISTING.slice(0, bytes));
+      fakeKubectl(
+        cluster({ instead: ({ line }) => (line.includes('rclone lsf') ? cut : undefined) }),
+      );
+      expect((await run(['backup', 'list'])).code).toBe(1);
+    },
+  );
 
   it('never overwrites a file, and keeps no partial one', async () => {
     fakeKubectl(cluster());

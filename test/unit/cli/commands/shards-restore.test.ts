@@ -41,6 +41,7 @@ const GATE_MS = 50;
 
 const HELPER = {
   metadata: { name: 'helper' },
+  spec: { containers: [{ name: 'helper' }] },
   status: { podIP: '10.1.0.9', containerStatuses: [{ name: 'helper', state: { running: {} } }] },
 };
 
