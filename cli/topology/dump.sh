@@ -1,12 +1,21 @@
 #!/bin/sh
 # Called by: `cdk8s-redis-ha backup download` and `restore`, in a member, after library.sh.
 # Changes:   prints a snapshot of this pod's Redis. Valkey writes it to DUMP first, where it stays
-#            only if the release keeps snapshots.
+#            only if the release keeps snapshots. Otherwise, DUMP is afterward what it was before.
 
 DUMP=/data/dump.rdb
+# A second name for a user's DUMP. It is unique, because a pod that was killed may have left one.
+USERS_DUMP=$DUMP.before-download-$(date -u +%FT%H-%M-%SZ)
+DUMP_LOCK=/run/redis/dump.lock
 START_SECONDS=600
 # shellcheck disable=SC2034 # for `redis` and `retry`: a fork can be slow
 REPLY_SECONDS=30 RETRY_SECONDS=$BUSY_SECONDS
+
+wait_until_not_saving() {
+  until has "$(redis_info "$LOCALHOST")" rdb_bgsave_in_progress:0; do
+    sleep "$BUSY_SECONDS"
+  done
+}
 
 # BGSAVE is refused while another child process runs.
 start_saving() {
@@ -14,14 +23,54 @@ start_saving() {
   [ "$(redis "$LOCALHOST" BGSAVE)" = 'Background saving started' ]
 }
 
-save_and_print() {
+# The server never writes into DUMP, but renames a new file to it (Valkey 9.1, rdbSave in
+# src/rdb.c), so a hard link keeps the old one. A volume without hard links needs a copy.
+link_or_copy() {
+  ln "$1" "$2" 2> /dev/null || cp -p "$1" "$2"
+}
+
+keep_users_dump() {
+  wait_until_not_saving # a user's own BGSAVE
+  if [ -e "$DUMP" ] && ! link_or_copy "$DUMP" "$USERS_DUMP"; then
+    rm -f "$USERS_DUMP"
+    die "the volume has no room to keep $DUMP beside a new snapshot"
+  fi
+  trap put_back_users_dump EXIT
+}
+
+put_back_users_dump() {
+  trap - EXIT
+  if [ ! -e "$USERS_DUMP" ]; then
+    rm -f "$DUMP"
+  elif [ "$USERS_DUMP" -ef "$DUMP" ]; then
+    rm "$USERS_DUMP"
+  else
+    mv "$USERS_DUMP" "$DUMP"
+  fi
+}
+
+# Makes a new snapshot the standard input.
+open_snapshot() {
   retry "$START_SECONDS" start_saving || die 'the server did not start a snapshot'
-  until has "$(redis_info "$LOCALHOST")" rdb_bgsave_in_progress:0; do
-    sleep "$BUSY_SECONDS"
-  done
+  wait_until_not_saving
   [ "$(stat -c %i "$DUMP" 2> /dev/null)" != "$inode" ] || die 'the snapshot failed; see the log'
   exec < "$DUMP"
-  [ "$(redis "$LOCALHOST" CONFIG GET save)" != save ] || rm "$DUMP"
+}
+
+save_and_print() {
+  # Another download would take this one's snapshot for the user's file.
+  exec 9> "$DUMP_LOCK"
+  flock 9 || die "cannot lock $DUMP_LOCK"
+  case $(redis "$LOCALHOST" CONFIG GET save) in
+    save)
+      keep_users_dump
+      open_snapshot
+      put_back_users_dump
+      ;;
+    save*) open_snapshot ;;
+    *) die 'the server did not say whether it keeps snapshots' ;;
+  esac
+  exec 9>&-
   cat
 }
 

@@ -65,7 +65,10 @@ describe('backup and restore:', () => {
     },
   })
     .does("keeps the release's own snapshot", ['new', 'file /data/dump.rdb'])
-    .unless('prints a snapshot', ['exit 0'], { 'it is an old one': when('self INFO', master()) });
+    .unless('prints a snapshot', ['exit 0'], {
+      'it is an old one': when('self INFO', master()),
+      'it does not know whose file it would replace': when('self CONFIG GET save', null),
+    });
 
   const old = 'shop.redis.abcdef01.2026-01-01T00-00-00Z.100-keys.rdb';
   const store = `${files['store.sh']}
