@@ -19,6 +19,8 @@ print_inherited_config() {
   sed 's/@SELF@/backup.invalid/' /etc/redis/redis.conf
 }
 
+# The checksum reveals a file that was damaged in the store or on its way. A diskless sync needs no
+# room for a second copy of the file.
 print_private_config() {
   if grep -q '^tls-port' /etc/redis/redis.conf; then
     echo 'tls-port 0'
@@ -29,6 +31,8 @@ unixsocket $PRIVATE_SOCKET
 appendonly no
 save ""
 rdbcompression yes
+rdbchecksum yes
+repl-diskless-sync yes
 rdb-del-sync-files no
 maxmemory 0
 repl-timeout 60

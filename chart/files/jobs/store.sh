@@ -1,5 +1,6 @@
 # shellcheck disable=SC2034
-# Sourced by: upload.sh and download.sh, which run in the rclone image, without the Redis password.
+# Sourced by: upload.sh, download.sh and the command line's listing of the store. They run in the
+#             rclone image, without the Redis password.
 # Changes:    nothing.
 #
 # A backup's name identifies its owner, so any number of releases can share a store:
@@ -27,10 +28,15 @@ cluster_id() {
   [ -s "$CLUSTER_CA" ] && sha256sum "$CLUSTER_CA" | cut -c 1-8
 }
 
-# This is the first request to the store, and a NetworkPolicy may admit a new pod late.
+# list_store [OPTION...]: prints all files, or nothing and fails. It retries, because a
+# NetworkPolicy may admit a new pod late.
+#
+# The slash matters. Without it, rclone first asks whether the prefix is a file, which credentials
+# that are limited to the prefix may not. If that fails for any reason, it takes the prefix for a
+# file, and succeeds with an empty list (rclone 1.76.0, NewFs in backend/s3/s3.go).
 list_store() {
   local files give_up_at=$(($(date +%s) + NETWORK_SECONDS))
-  until files=$(rclone lsf --files-only "$STORE"); do
+  until files=$(rclone lsf --files-only "$@" "$STORE/"); do
     [ "$(date +%s)" -lt "$give_up_at" ] || return 1
     sleep 1
   done

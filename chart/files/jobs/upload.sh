@@ -91,15 +91,19 @@ main() {
     expired=$(expired_by_good "$earlier")
   fi
 
-  rclone copyto "$DUMP" "$STORE/$file" || fail 'the store did not accept the file'
+  # Asked about a file that does not exist, S3 may answer 403 if the credentials can't list the
+  # whole bucket (Amazon S3 API Reference, HeadObject). The name is new, so rclone need not ask.
+  rclone copyto --no-check-dest "$DUMP" "$STORE/$file" || fail 'the store did not accept the file'
   # rclone does not flush a file on a PVC, so a power failure could leave no backup at all.
   if [ -d "$STORE" ]; then
     sync "$STORE/$file" || fail 'the volume did not accept the file'
   fi
   # shellcheck disable=SC2046 # one name per word
   undeleted=$(delete $(echo "$expired" | grep -vxF "$file"))
-  log 'the backups of this release, newest first:'
-  backups_in "$(list_store)" "$cluster" >&2
+  if files=$(list_store); then
+    log 'the backups of this release, newest first:'
+    backups_in "$files" "$cluster" >&2
+  fi
   report "$file" "$keys" $(($(date +%s) - started_at)) "$undeleted" "$last_good"
 }
 
