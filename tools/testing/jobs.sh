@@ -9,7 +9,7 @@ set -eu
 needs() {
   case $1 in
     test/e2e | test/nightly/e2e-*) echo cluster ;;
-    test/integration/sentinel | test/integration/shards) echo servers ;;
+    test/integration/sentinel | test/integration/shards | test/integration/stores) echo servers ;;
     test/nightly/languages | test/nightly/programs | test/nightly/sweeps) echo nothing ;;
     test/nightly/*) echo servers ;;
     *) echo nothing ;;
@@ -22,7 +22,7 @@ workers() {
   case $1 in
     test/nightly/languages) echo 4 ;;
     test/integration/sentinel | test/integration/shards) echo 3 ;;
-    test/e2e | test/nightly/scenarios) echo 3 ;;
+    test/e2e | test/integration/stores | test/nightly/scenarios) echo 3 ;;
     test/nightly/random) echo 2 ;;
     test/nightly/clients | test/nightly/e2e-*) echo 1 ;;
     *) echo 100% ;;
@@ -42,6 +42,8 @@ list_commit() {
 list_nightly() {
   # Their generated tests run again, with the night's seed.
   describe test/unit test/integration/*/ | grep ' nothing$'
+  # These run again with the default version of rclone, which only the nightly jobs build.
+  describe test/integration/stores
   # A cluster takes CPU from other tests, so its jobs come last.
   describe test/nightly/*/ | grep -v ' cluster$'
   describe test/nightly/*/ | grep ' cluster$'

@@ -1,7 +1,7 @@
 #!/bin/sh
 # test-programs.sh FOLDER commit|nightly: installs the programs that those CI jobs need.
 # Put FOLDER/bin in PATH afterwards. It is meant for a CI machine: it needs root,
-# Debian or Ubuntu, and micromamba or conda.
+# Debian or Ubuntu, and micromamba or conda. For nightly, it also needs Go.
 set -eu
 folder=$1
 tools=$(dirname "$(realpath "$0")")
@@ -35,13 +35,24 @@ ln -sf ../prometheus/usr/bin/promtool bin
 
 # Pinned, so that a new version can't fail a commit that passed.
 create_environment main actionlint=1.7.12 go-shfmt=3.13.1 kubernetes-helm=4.2.0 kustomize=5.8.1 \
-  rclone=1.73.3 shellcheck=0.11.0
+  shellcheck=0.11.0
 create_environment helm3 kubernetes-helm=3.19.0
 create_environment node nodejs=22.22.3
 create_environment redis redis-server=8.6.2
-for program in actionlint helm kustomize rclone shellcheck shfmt; do
+for program in actionlint helm kustomize shellcheck shfmt; do
   ln -sf "../main/bin/$program" bin
 done
 ln -sf ../helm3/bin/helm bin/helm3
 # A current Redis that is built with TLS. Under this name, it hides no other redis-server in PATH.
 ln -sf ../redis/bin/redis-server bin/redis-server-tls
+
+# conda-forge lacks the rclone version of our default image, and building it takes minutes.
+if [ "$2" = nightly ]; then
+  version=$(sed -n "s/^  rclone: .* tag: '\(.*\)' },$/\1/p" "$tools/../../lib/core/images.ts")
+  CGO_ENABLED=0 GOBIN=$PWD/bin go install "github.com/rclone/rclone@v$version"
+  create_environment seaweedfs seaweedfs=4.18
+  ln -sf ../seaweedfs/bin/weed bin
+else
+  create_environment rclone rclone=1.73.3
+  ln -sf ../rclone/bin/rclone bin
+fi

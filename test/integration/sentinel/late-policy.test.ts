@@ -253,10 +253,9 @@ const SCENARIOS: Record<string, () => Promise<void>> = {
   async 'the helper that lists the store'() {
     const { release, store } = await createRelease();
     release.apply({ backup: { schedule: '@daily', to: store } });
-    const { template } = release.manifest('CronJob', 'redis-backup').spec.jobTemplate.spec;
-    template.spec.containers[0].command = ['sh', '-c', LIST_SCRIPT];
+    const command = ['sh', '-c', LIST_SCRIPT];
     await expectToOutlast(release, async () => {
-      const result = await runJob(release, 'backup', { only: ['upload'] });
+      const result = await runJob(release, 'backup', { only: ['upload'], command });
       expect(result.log).toMatch(/^shop\.redis\.\w{8}\n\d+;dump\.rdb$/m);
       return result;
     });

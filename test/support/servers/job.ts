@@ -23,6 +23,10 @@ export interface JobOptions {
   readonly only?: readonly string[];
   /** Replaces the values of environment variables that a container has. */
   readonly env?: Readonly<Record<string, string>>;
+  /** More environment variables for each container. */
+  readonly addedEnv?: Readonly<Record<string, string>>;
+  /** Replaces each container's command, as in a helper pod of the command line. */
+  readonly command?: readonly string[];
   /** Stands for the cluster's CA certificate, which tells clusters apart. @default 'east' */
   readonly cluster?: string;
   /** The name of the Job, as in `kubectl create job`. @default - that of the manifest */
@@ -132,16 +136,14 @@ function sharedFolders(
 function adapted(
   release: LocalWorkloads,
   container: JobContainer,
-  { env = {} }: JobOptions,
+  { env = {}, addedEnv = {}, command = container.command }: JobOptions,
 ): JobContainer {
   const path = container.image.includes('rclone') ? ['env', `PATH=${rcloneImage(release)}`] : [];
-  return {
-    ...container,
-    command: [...path, ...container.command],
-    env: container.env?.map(({ name, ...rest }) =>
-      name in env ? { name, value: env[name] } : { name, ...rest },
-    ),
-  };
+  const replaced = (container.env ?? []).map(({ name, ...rest }) =>
+    name in env ? { name, value: env[name] } : { name, ...rest },
+  );
+  const added = Object.entries(addedEnv).map(([name, value]) => ({ name, value }));
+  return { ...container, command: [...path, ...command], env: [...replaced, ...added] };
 }
 
 /** The programs of rclone's image, which is Alpine: BusyBox and rclone. */

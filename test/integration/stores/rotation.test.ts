@@ -1,13 +1,12 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { BackupStore } from '../../../lib';
 import { notRun } from '../../support/not-run';
-import { programFolder, requireEngine } from '../../support/servers/engines';
-import { type JobOptions, runJob } from '../../support/servers/job';
-import { writeFiles } from '../../support/servers/kubelet';
-import { LocalRelease } from '../../support/servers/release';
+import { programFolder } from '../../support/servers/engines';
+import type { JobOptions } from '../../support/servers/job';
+import { EARLIER_FOLDER, expectEarlierBackupsToWork } from '../../support/stores/earlier-backups';
+import { StoreClient } from '../../support/stores/store-client';
 
 // Which files a backup deletes, and which one a restore takes: the containers with rclone alone.
 // The content of a "backup" is a text that says whose it is.
@@ -21,63 +20,40 @@ interface Owner {
 const PROD: Owner = { namespace: 'prod', name: 'redis', cluster: 'east' };
 
 function stores(): void {
-  let release: LocalRelease;
+  let client: StoreClient;
   let store: string;
 
   beforeAll(() => {
-    const engine = requireEngine('redis-8.2');
-    const to = BackupStore.volume('backups');
-    release = new LocalRelease({
-      engine,
-      redis: { backup: { schedule: '@daily', to, retention: 2 }, restore: { from: to } },
-    });
+    client = new StoreClient();
   });
-  afterAll(() => release.close());
+  afterAll(() => client.release.close());
   beforeEach(() => {
-    store = mkdtempSync(join(release.folder, 'store-'));
+    store = client.newFolder();
+    client.use(BackupStore.volume('backups'), { claims: { backups: store } });
   });
 
   const files = () => readdirSync(store).sort();
   const contents = () => files().map((file) => readFileSync(join(store, file), 'utf8'));
-  const options = ({ namespace, name, cluster }: Owner, backup: string, env = {}): JobOptions => ({
-    claims: { backups: store },
-    volumes: { backup },
+  const options = ({ namespace, name, cluster }: Owner): JobOptions => ({
     cluster,
-    env: { NAMESPACE: namespace, RELEASE: name, ...env },
+    env: { NAMESPACE: namespace, RELEASE: name },
   });
 
-  let lastSecond = 0;
-  const second = () => Math.floor(Date.now() / 1000);
-
-  async function backUp(owner: Owner, keys: number, content: string, name?: string) {
-    // Names have whole seconds, and a real backup takes longer than one.
-    if (second() === lastSecond) await sleep(1010 - (Date.now() % 1000));
-    const folder = writeFiles(mkdtempSync(join(release.folder, 'dump-')), {
-      'dump.rdb': content,
-      loaded: `${keys} ${second()}\n`,
-    });
-    const job = await runJob(release, 'backup', {
-      ...options(owner, folder),
-      only: ['upload'],
-      name,
-    });
-    lastSecond = second();
-    expect(job).toMatchObject({ code: 0 });
-    return JSON.parse(String(job.message));
-  }
+  const backUp = (owner: Owner, keys: number, content: string, name?: string) =>
+    client.backUp(keys, content, { ...options(owner), name });
 
   /** The content of the file that a restore takes, or the last line of its refusal. */
-  async function restore(owner: Owner, BACKUP = 'latest'): Promise<string> {
-    const folder = mkdtempSync(join(release.folder, 'dump-'));
-    const { code, log } = await runJob(release, 'restore', {
-      ...options(owner, folder, { BACKUP }),
-      only: ['download'],
-    });
-    if (code === 0) return readFileSync(join(folder, 'dump.rdb'), 'utf8');
-    expect(code).toBe(3);
-    expect(readdirSync(folder)).toEqual([]);
-    return `refused: ${log.trim().split('\n').at(-2)}`;
+  async function restore(owner: Owner, backup = 'latest'): Promise<string> {
+    const download = await client.download(backup, options(owner));
+    if (download.code === 0) return String(download.content);
+    expect(download).toMatchObject({ code: 3, files: [] });
+    return `refused: ${download.log.trim().split('\n').at(-2)}`;
   }
+
+  test('the backups of an earlier version are listed, restored and rotated', async () => {
+    cpSync(EARLIER_FOLDER, store, { recursive: true });
+    await expectEarlierBackupsToWork(client);
+  });
 
   test('releases that share a store delete and restore only their own backups', async () => {
     const others: Owner[] = [
