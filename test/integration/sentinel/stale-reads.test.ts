@@ -10,7 +10,7 @@ const read = (release: LocalRelease, number: number) =>
 /** Ends the replicas' links, and keeps them from syncing again. */
 async function refuseSyncs(release: LocalRelease, master: number): Promise<void> {
   await release.ask(master, (redis) => redis.acl('SETUSER', 'default', '-psync', '-sync'));
-  await release.ask(master, (redis) => redis.client('KILL', 'TYPE', 'replica'));
+  await release.ask(master, (redis) => redis.call('CLIENT', 'KILL', 'TYPE', 'replica'));
 }
 
 /** Restarts a replica that has missed a write and can't sync. Returns it, and the other replica. */

@@ -148,7 +148,7 @@ test('a replica that has just started answers no read with old data', async () =
     await release.ask(master, (redis) => redis.set(key, 'old'));
     await until('the old value', 30, async () => (await read(replica)) === 'old');
     await release.ask(master, (redis) => redis.acl('SETUSER', 'replica', '-psync', '-sync'));
-    await release.ask(master, (redis) => redis.client('KILL', 'TYPE', 'replica'));
+    await release.ask(master, (redis) => redis.call('CLIENT', 'KILL', 'TYPE', 'replica'));
     expect(await read(replica)).toBe('old'); // it has been in sync
 
     await release.stop(replica);
