@@ -43,8 +43,8 @@ export function checkS3Address(address: S3Address): void {
       allowed: 'this provider with an https:// endpoint',
       fix: 'use https://, or leave provider out',
     });
-  // For these, rclone's AWS SDK puts the bucket in the path regardless (rclone 1.76.0, the
-  // endpoint rules in service/s3/endpoints.go of aws-sdk-go-v2).
+  // For these, the AWS SDK in rclone 1.76.0 can put the bucket in the path regardless
+  // (aws-sdk-go-v2/service/s3 1.114.3, the rules in endpoints.go).
   if (forceVirtualHostedStyle && (bucket.includes('.') || IP_ENDPOINT.test(endpoint ?? '')))
     refuse({
       prop: 'store.forceVirtualHostedStyle',

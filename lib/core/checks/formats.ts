@@ -375,9 +375,9 @@ export const FORMATS: { readonly [name: string]: Format } = {
   s3Provider: [
     {
       pattern: `^(${S3_PROVIDERS.join('|')})$`,
-      reason: 'rclone does not know this provider, and would use Other',
+      reason: 'rclone does not know it',
       allowed: S3_PROVIDERS.join(', '),
-      fix: "write it like 'Alibaba', or leave it out",
+      fix: "write it like 'Ceph'",
     },
   ],
   certificateName: [

@@ -8,7 +8,9 @@ import { findSamples } from '../../support/samples';
 // different outputs, or one of them is refused. The props come from the generated table of types.
 // A factory call is written as data here: { 'Auth.acl': { props: { ... } } }.
 
-const store = { 'BackupStore.s3': { props: { bucket: 'backups' } } };
+const store = {
+  'BackupStore.s3': { props: { bucket: 'backups', endpoint: 'https://s3.example.com' } },
+};
 const from = { 'ExternalRedis.server': { props: { host: 'old' } } };
 const balanced = { type: 'LoadBalancer' };
 const RELEASES: Record<string, Values> = {
@@ -34,6 +36,7 @@ const RELEASES: Record<string, Values> = {
       caSecret: { secret: 'old', key: 'ca.crt' },
     },
     backup: { schedule: '@daily', to: store },
+    restore: { from: store },
   },
   migrating: { masterName: 'mymaster', migration: { from } },
 };
@@ -46,6 +49,7 @@ const CLUSTERS: Record<string, Values> = {
     tls: RELEASES.largest.tls,
     pod: RELEASES.largest.pod,
     metrics: RELEASES.largest.metrics,
+    backup: RELEASES.largest.backup,
   },
 };
 
