@@ -128,7 +128,7 @@ function idleContainer(templateContainer: Container, server?: HelperServer, disk
   const toHelperQuantities = ({ cpu, memory }: Quantities = {}) => ({
     cpu,
     memory: server?.memory ?? memory,
-    'ephemeral-storage': disk,
+    ...(disk === undefined ? {} : { 'ephemeral-storage': disk }),
   });
   return {
     name: 'helper',

@@ -263,9 +263,9 @@ describe('restore', () => {
 
     it('loads it in a helper that has room, if the platform limits pods to 1Gi', async () => {
       const { calls, resources } = await dryRun('1Gi');
-      const limit = resources.limits['ephemeral-storage'];
+      const limit = resources?.limits['ephemeral-storage'];
       expect(parseQuantity(limit)).toBeGreaterThan(2 * 1024 ** 3);
-      expect(resources.requests['ephemeral-storage']).toBe(limit);
+      expect(resources?.requests['ephemeral-storage']).toBe(limit);
       // A quota may have room for only one helper.
       const deletion = calls.find(({ args }) => args[0] === 'delete');
       expect(deletion?.args).toContain('--cascade=foreground');
