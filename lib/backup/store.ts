@@ -130,7 +130,7 @@ export class BackupStore {
   /**
    * Stores backups in Amazon S3 or an S3-compatible store.
    *
-   * @throws if the bucket, the prefix, the endpoint, the provider, the Secret or the role is invalid
+   * @throws if the bucket, prefix, endpoint, provider, Secret or role is invalid
    * @example
    * BackupStore.s3({ bucket: 'backups', endpoint: 'https://s3.example.com', secret: 'store' });
    */

@@ -79,7 +79,7 @@ const randomSuffix = () => randomBytes(3).toString('hex');
 
 /**
  * Writes a whole backup to a stream, or fails. It returns the expected size, by which the copy is
- * checked. For a member's RDB file it returns undefined, and the last bytes show where the file ends.
+ * checked. For a member's RDB file it returns undefined, and its last bytes show where it ends.
  */
 type Transfer = (output: Writable) => Promise<number | undefined>;
 

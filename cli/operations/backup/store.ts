@@ -35,8 +35,8 @@ export interface StoredBackup {
 }
 
 /**
- * Prints the prefix of the names of this release's backups, and then a line for each file. It brings
- * its own store.sh, because the release may have that of another version.
+ * Prints the prefix of the names of this release's backups, and then a line for each file. It
+ * brings its own store.sh, because the release may have that of another version.
  */
 export const LIST_SCRIPT = `${SCRIPTS['store.sh']}
 files=$(list_store --format sp) || exit 1
