@@ -9,6 +9,7 @@
 . /etc/redis/library.sh
 
 SENTINEL_PID=$1
+ANSWERS=/run/redis/master-answers # although Sentinel takes it for down
 
 # Prints three lines for each subscription and event: "subscribe" or "message", a name, and details.
 subscribe() {
@@ -82,7 +83,7 @@ suspend_for() {
 
 # begin_failover MASTER: one that is silent may never answer, so Sentinel does not wait for it.
 begin_failover() {
-  if [ "$is_silent" = yes ]; then
+  if [ "$is_down" = yes ] && [ ! -e "$ANSWERS" ]; then
     pause_writes "$1" "$DRAIN_MS"
   else
     suspend_for drain_unless_busy "$1"
@@ -104,10 +105,13 @@ fence() {
   fi
 }
 
-# answers MASTER: Sentinel also takes a master for down that answers BUSY, and that may soon go on.
-answers() {
+# probe MASTER: Sentinel also takes a master for down that answers BUSY, and that may soon go on.
+probe() {
+  rm -f "$ANSWERS"
   reply=$(redis "$1" PING)
-  has "$reply" BUSY || has "$reply" PONG
+  if has "$reply" BUSY || has "$reply" PONG; then
+    touch "$ANSWERS"
+  fi
 }
 
 # users.acl denies SENTINEL FAILOVER, so that no order comes before the subscription.
@@ -122,12 +126,15 @@ allow_orders() {
 # The details of most events are "KIND NAME ADDRESS ...". Only +selected-slave, a tick after
 # +elected-leader, shows that there is a replica to promote.
 follow_events() {
-  local type event kind address master='' reply='' is_silent=no
+  local type event kind address master='' reply='' is_down=no
   while read -r type && read -r event && read -r kind _ address _; do
     case "$type $event $kind" in
       'subscribe +selected-slave'*) allow_orders ;;
-      'message +sdown master') answers "$address" || is_silent=yes ;;
-      'message -sdown master' | 'message +switch-master'*) is_silent=no ;;
+      'message +sdown master')
+        is_down=yes
+        probe "$address" & # the election does not wait for it
+        ;;
+      'message -sdown master' | 'message +switch-master'*) is_down=no ;;
       'message +elected-leader master')
         master=$address
         ! may_be_running "$master" || begin_failover "$master"
