@@ -54,6 +54,12 @@ delete() {
   echo "$remaining"
 }
 
+# has_other_backups FILE: rclone 1.76.0 takes any reply with status 200 for a listing, even a
+# maintenance page. FILE was then compared with no earlier backup, and might replace them all.
+has_other_backups() {
+  backups_in "$(list_store)" "$cluster" | grep -qvxF "$1"
+}
+
 # report FILE KEYS SECONDS UNDELETED LAST_GOOD: LAST_GOOD is empty unless the file is suspect.
 report() {
   bytes=$(stat -c %s "$DUMP")
@@ -97,6 +103,10 @@ main() {
   # rclone does not flush a file on a PVC, so a power failure could leave no backup at all.
   if [ -d "$STORE" ]; then
     sync "$STORE/$file" || fail 'the volume did not accept the file'
+  fi
+  if [ -z "$earlier" ] && has_other_backups "$file"; then
+    delete "$file" > /dev/null
+    fail 'the store was listed as empty, but is not'
   fi
   # shellcheck disable=SC2046 # one name per word
   undeleted=$(delete $(echo "$expired" | grep -vxF "$file"))

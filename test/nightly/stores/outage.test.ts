@@ -51,6 +51,16 @@ test.each<[string, Habits]>([
   }),
 );
 
+test('a maintenance page in place of a listing lets no small backup replace the good ones', () =>
+  withBackups(async (client, double, good) => {
+    let pages = 1;
+    double.habits = { intercept: ({ key }) => (key === '' && pages-- > 0 ? 200 : undefined) };
+    await client.upload(1, 'flushed 1');
+    expect(pages).toBeLessThan(1);
+    await client.backUp(1, 'flushed 2');
+    expect(await client.list()).toEqual(expect.arrayContaining(good));
+  }));
+
 test('a listing of several pages is complete', () =>
   withBackups(async (client, double, good) => {
     double.habits = { pageSize: 1 };

@@ -122,6 +122,7 @@ export class S3Double {
     const { isGoogle, allowedPrefix = '', intercept } = this.habits;
     const { method, headers, query } = request;
     const status = intercept?.(request);
+    if (status === 200) return { body: xml('html', 'Down for maintenance') };
     if (status !== undefined) return failure(status, 'Outage');
     if (isGoogle && headers.authorization?.includes('accept-encoding'))
       return failure(403, 'SignatureDoesNotMatch');
