@@ -41,8 +41,8 @@ export class Session {
    * too, so call it only before a spinner or another program.
    */
   public async logIn(): Promise<void> {
-    const { stderr } = this.terminal.streams;
-    if (stderr.isTTY) this.login ??= logIn(new Kubectl(this.kubectl.flags), stderr);
+    const { stdin, stderr } = this.terminal.streams;
+    if (stdin?.isTTY || stderr.isTTY) this.login ??= logIn(new Kubectl(this.kubectl.flags), stderr);
     await this.login;
   }
 

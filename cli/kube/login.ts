@@ -19,12 +19,14 @@ interface KubeConfig {
  * @throws KubectlError if the login fails, or the cluster does not answer
  */
 export async function logIn(kubectl: Kubectl, prompts: Writable): Promise<void> {
+  const options = { prompts, seconds: LOGIN_SECONDS };
+  // The kubectl of gcloud (1.32.4-dispatcher) already runs the plugin here.
   const config = await kubectl
-    .json<KubeConfig>(['config', 'view', '--minify'])
+    .json<KubeConfig>(['config', 'view', '--minify'], options)
     .catch(ignoreFailure());
   if (config?.users?.[0]?.user?.exec === undefined) return;
   // One request: a command with discovery would prompt again after each failure.
   await kubectl
-    .run(['auth', 'whoami'], { prompts, seconds: LOGIN_SECONDS })
+    .run(['auth', 'whoami'], options)
     .catch(ignoreFailure('forbidden', 'not found', 'other'));
 }

@@ -15,7 +15,8 @@ Commands that talk to a cluster use your \`kubectl\`, 1.29 or later, and your pe
 override the preferences in a kuberc that would change how they delete or apply, such as
 \`--interactive\` and \`--server-side\`. Before changing a release, a command asks for confirmation.
 On a terminal, a command first lets you answer the login prompt of a credential plugin. The plugin
-must cache its token, because a command runs kubectl many times.`;
+must cache its token, and must not have \`interactiveMode: Always\`, because a command then runs
+kubectl many times without a terminal.`;
 
 /** Arguments and options that several commands have, by their line in the help. */
 const SHARED = [

@@ -74,6 +74,11 @@ describe.each([
     await paste(fromGuide('replace --force'));
     expect([await read('.type'), await read('.data')]).toEqual(['kubernetes.io/tls', data]);
     await paste(fromGuide('openssl verify -CAfile ca.crt tls.crt &&'));
+
+    await release.kubectl('create secret generic other-keys --from-literal=cert.pem=a');
+    const command = fromGuide('replace --force').replace('secret redis-tls', 'secret other-keys');
+    await expect(paste(command)).rejects.toThrow();
+    await release.kubectl('get secret other-keys');
   });
 
   step('a password rotation stops one member at a time', async () => {
