@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-b0d102f0
+  name: redis-config-09cd7a33
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -540,8 +540,13 @@ data:
       done
     }
 
-    drain_unless_busy() {
-      drain "$1" || has "$reply" BUSY
+    # prepare_promotion MASTER: one that is silent may never answer, and a script is left to `fence`.
+    prepare_promotion() {
+      reply=''
+      wait # for the probe
+      if [ "$is_down" = no ] || [ -e "$ANSWERS" ]; then
+        drain "$1" || has "$reply" BUSY
+      fi
     }
 
     # end_script MASTER: a script can't be paused, and must not end, or its client would get a reply.
@@ -572,15 +577,6 @@ data:
       return 1
     }
 
-    # begin_failover MASTER: one that is silent may never answer, so Sentinel does not wait for it.
-    begin_failover() {
-      if [ "$is_down" = yes ] && [ ! -e "$ANSWERS" ]; then
-        pause_writes "$1" "$DRAIN_MS"
-      else
-        suspend_for drain_unless_busy "$1"
-      fi
-    }
-
     pause_until_step_down() {
       # shellcheck disable=SC2034 # for `redis`
       local REPLY_SECONDS="$FENCE_REPLY_SECONDS"
@@ -598,6 +594,8 @@ data:
 
     # probe MASTER: Sentinel also takes a master for down that answers BUSY, and that may soon go on.
     probe() {
+      # shellcheck disable=SC2034 # for `redis`
+      local REPLY_SECONDS="$PROBE_SECONDS"
       rm -f "$ANSWERS"
       reply=$(redis "$1" PING)
       if has "$reply" BUSY || has "$reply" PONG; then
@@ -623,12 +621,12 @@ data:
           'subscribe +selected-slave'*) allow_orders ;;
           'message +sdown master')
             is_down=yes
-            probe "$address" & # the election does not wait for it
+            probe "$address" &
             ;;
           'message -sdown master' | 'message +switch-master'*) is_down=no ;;
           'message +elected-leader master')
             master=$address
-            ! may_be_running "$master" || begin_failover "$master"
+            ! may_be_running "$master" || suspend_for prepare_promotion "$master"
             ;;
           'message +selected-slave slave') ! may_be_running "$master" || fence "$master" ;;
         esac
@@ -1725,6 +1723,10 @@ data:
     SUSPEND_MS=1500
     DRAIN_MS=3000
 
+    # A master that is down gets this long to answer, which can delay the failover by as much.
+    # Requires: PROBE_SECONDS * 1000 < SUSPEND_MS
+    PROBE_SECONDS=0.5
+
     # The write pause from then on outlasts the promotion, and ends before Sentinel tries another.
     # A master that hangs gets it if it wakes up within FENCE_REPLY_SECONDS.
     # Requires: FENCE_MS > FAILOVER_TIMEOUT_MS + INFO_PERIOD_MS && FENCE_MS < 2 * FAILOVER_TIMEOUT_MS
@@ -2505,7 +2507,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-b0d102f0
+            name: redis-config-09cd7a33
           name: config
         - emptyDir:
             medium: Memory

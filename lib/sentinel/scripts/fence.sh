@@ -49,8 +49,13 @@ drain() {
   done
 }
 
-drain_unless_busy() {
-  drain "$1" || has "$reply" BUSY
+# prepare_promotion MASTER: one that is silent may never answer, and a script is left to `fence`.
+prepare_promotion() {
+  reply=''
+  wait # for the probe
+  if [ "$is_down" = no ] || [ -e "$ANSWERS" ]; then
+    drain "$1" || has "$reply" BUSY
+  fi
 }
 
 # end_script MASTER: a script can't be paused, and must not end, or its client would get a reply.
@@ -81,15 +86,6 @@ suspend_for() {
   return 1
 }
 
-# begin_failover MASTER: one that is silent may never answer, so Sentinel does not wait for it.
-begin_failover() {
-  if [ "$is_down" = yes ] && [ ! -e "$ANSWERS" ]; then
-    pause_writes "$1" "$DRAIN_MS"
-  else
-    suspend_for drain_unless_busy "$1"
-  fi
-}
-
 pause_until_step_down() {
   # shellcheck disable=SC2034 # for `redis`
   local REPLY_SECONDS="$FENCE_REPLY_SECONDS"
@@ -107,6 +103,8 @@ fence() {
 
 # probe MASTER: Sentinel also takes a master for down that answers BUSY, and that may soon go on.
 probe() {
+  # shellcheck disable=SC2034 # for `redis`
+  local REPLY_SECONDS="$PROBE_SECONDS"
   rm -f "$ANSWERS"
   reply=$(redis "$1" PING)
   if has "$reply" BUSY || has "$reply" PONG; then
@@ -132,12 +130,12 @@ follow_events() {
       'subscribe +selected-slave'*) allow_orders ;;
       'message +sdown master')
         is_down=yes
-        probe "$address" & # the election does not wait for it
+        probe "$address" &
         ;;
       'message -sdown master' | 'message +switch-master'*) is_down=no ;;
       'message +elected-leader master')
         master=$address
-        ! may_be_running "$master" || begin_failover "$master"
+        ! may_be_running "$master" || suspend_for prepare_promotion "$master"
         ;;
       'message +selected-slave slave') ! may_be_running "$master" || fence "$master" ;;
     esac

@@ -60,6 +60,10 @@ PAUSE_MS=86400000
 SUSPEND_MS=1500
 DRAIN_MS=3000
 
+# A master that is down gets this long to answer, which can delay the failover by as much.
+# Requires: PROBE_SECONDS * 1000 < SUSPEND_MS
+PROBE_SECONDS=0.5
+
 # The write pause from then on outlasts the promotion, and ends before Sentinel tries another.
 # A master that hangs gets it if it wakes up within FENCE_REPLY_SECONDS.
 # Requires: FENCE_MS > FAILOVER_TIMEOUT_MS + INFO_PERIOD_MS && FENCE_MS < 2 * FAILOVER_TIMEOUT_MS

@@ -389,12 +389,19 @@ stage(files, 'fence.sh', { ...FENCE, sleeps: 20 })
   .does('cancels if the master is silent', ['kill 7'], when('peer CLIENT PAUSE', null));
 
 stage(files, 'fence.sh', { ...FENCE, sleeps: 0 }).unless('suspends Sentinel', ['kill -STOP 7'], {
-  'the master is silent': { replies: { ...IS_DOWN.replies, 'peer PING': null } },
   'the master is outside the release': { env: { MEMBERS: 'self second third' } },
   'failover.sh gave the order': {
     env: { MEMBERS: 'peer second third' },
     before: 'touch /run/redis/ordered',
   },
+});
+
+stage(files, 'fence.sh', {
+  ...FENCE,
+  replies: { ...FENCE.replies, ...IS_DOWN.replies, 'peer PING': 'BUSY', 'peer CLIENT PAUSE': null },
+  sleeps: 0,
+}).unless('cancels for a master that is down, and answered just now', ['kill 7'], {
+  'it has been silent all along': when('peer PING', null),
 });
 
 const BUSY = {
