@@ -1,6 +1,7 @@
 // Reads the input files of commands, and writes their output files without overwriting user data.
 
 import {
+  createReadStream,
   readFileSync,
   realpathSync,
   renameSync,
@@ -10,15 +11,41 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { buffer } from 'node:stream/consumers';
+import { TextDecoder } from 'node:util';
 import { CommandError } from './errors';
+import { describeLengthLimit } from './release-file';
 
-/** Reads a text file, or standard input for `-`. */
-export async function readInput(file: string): Promise<string> {
-  const bytes = file === '-' ? await buffer(process.stdin) : readFileSync(file);
-  // PowerShell writes `helm get values redis > values.yaml` in UTF-16, with a byte order mark.
-  const isUtf16 = bytes[0] === 0xff && bytes[1] === 0xfe;
-  return bytes.toString(isUtf16 ? 'utf16le' : 'utf8');
+/** PowerShell writes `helm get values redis > values.yaml` in UTF-16. */
+const ENCODINGS_BY_MARK: { readonly [hex: string]: string } = {
+  fffe: 'utf-16le',
+  feff: 'utf-16be',
+};
+
+/**
+ * Reads a text file, or standard input for `-`.
+ *
+ * @throws CommandError if it is not text, or as soon as it has more than `maxLength` characters
+ */
+export async function readInput(file: string, maxLength: number): Promise<string> {
+  const name = file === '-' ? 'standard input' : file;
+  const notText = new CommandError(`${name}: the file is not UTF-8 text; save it as UTF-8`);
+  let decoder: TextDecoder | undefined;
+  let text = '';
+  try {
+    for await (const bytes of file === '-' ? process.stdin : createReadStream(file)) {
+      const encoding = ENCODINGS_BY_MARK[bytes.toString('hex', 0, 2)] ?? 'utf-8';
+      decoder ??= new TextDecoder(encoding, { fatal: true });
+      text += decoder.decode(bytes, { stream: true });
+      if (text.length > maxLength)
+        throw new CommandError(`${name}: ${describeLengthLimit(maxLength)}`);
+    }
+    text += decoder?.decode() ?? '';
+  } catch (error) {
+    throw Object(error).code === 'ERR_ENCODING_INVALID_ENCODED_DATA' ? notText : error;
+  }
+  // YAML allows no NUL, of which UTF-16 without a byte order mark is full.
+  if (text.includes('\0')) throw notText;
+  return text;
 }
 
 export interface WriteOptions {

@@ -27,6 +27,7 @@ export {
   HOST_LABEL,
   IMAGES,
   INSTANCE_LABEL,
+  indexOfDuplicate,
   MEBIBYTE,
   MEMBER_COMPONENT,
   maskPasswords,

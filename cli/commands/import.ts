@@ -14,6 +14,7 @@ import {
   readFiles,
 } from '../import';
 import { type HelmFlags, readHelmRelease } from '../kube';
+import { VALUES_FILE } from '../release-file';
 import type { Options } from '../session';
 import { printable } from '../text';
 
@@ -99,7 +100,7 @@ async function readSource(files: readonly string[], options: Options): Promise<H
   if (options.helm === undefined && files.length > 0) {
     const inputs = files.map(async (file) => ({
       name: basename(file),
-      text: await readInput(file),
+      text: await readInput(file, VALUES_FILE.maxLength),
     }));
     return readFiles(await Promise.all(inputs));
   }

@@ -1,7 +1,7 @@
 // Reads a Helm release from files: plain values, a Flux HelmRelease or an Argo CD Application.
 
 import { refuse } from '../../lib/internal';
-import { parseDocuments, YamlFileError } from '../release-file';
+import { expandLists, parseDocuments, VALUES_FILE, YamlFileError } from '../release-file';
 import { isEmpty, isTree, merge, nest, type Tree, treesIn, valueAt } from './tree';
 
 /** A values file, a Flux HelmRelease or an Argo CD Application. */
@@ -46,9 +46,10 @@ export function readFiles(files: readonly ValuesFile[]): HelmRelease {
 }
 
 function readFile(file: ValuesFile): HelmRelease {
-  const documents = parseFile(file);
-  const isPlainValues = !documents.some(isManifest);
-  if (isPlainValues) return { values: merge(...documents) };
+  const parsed = parseFile(file);
+  const isPlainValues = !parsed.some(isManifest);
+  if (isPlainValues) return { values: merge(...parsed) };
+  const documents = treesIn(expandLists(parsed));
   const releases = documents.flatMap(readManifest);
   if (releases.length !== 1)
     refuse({
@@ -65,8 +66,12 @@ function readFile(file: ValuesFile): HelmRelease {
   return { ...release, unreadKeys: [...unreadKeys, ...policyKinds] };
 }
 
+/** The first line of `helm get values`. What follows it may be `null`. */
+const HELM_HEADING = /^(USER-SUPPLIED|COMPUTED) VALUES:/;
+
 function parseFile({ name, text }: ValuesFile): Tree[] {
-  return parseDocuments(text, { kind: 'a values file' }).map(({ content, fault, findPosition }) => {
+  const documents = parseDocuments(text.replace(HELM_HEADING, ''), VALUES_FILE);
+  return documents.map(({ content, fault, findPosition }) => {
     if (isTree(content)) return content;
     const problem = fault ?? {
       ...findPosition(''),
@@ -169,14 +174,16 @@ function readArgoValues(source: Tree): unknown {
 /** A dot without a backslash before it: only the first one in `podLabels.example\.com/team`. */
 const KEY_SEPARATOR = /(?<!\\)\./;
 
-/** Reads a parameter as Helm reads `--set`, for which the words true and false are booleans. */
+/** The values of `--set` that are not text. A number with a leading zero or a dot is text. */
+const TYPED_PARAMETER = /^(true|false|null|0|-?[1-9]\d{0,14})$/i;
+
+/** Reads a parameter as Helm reads `--set`. */
 function readParameter({ name, value, forceString }: Tree): unknown {
   const path = String(name)
     .split(KEY_SEPARATOR)
     .map((key) => key.replaceAll('\\.', '.'));
-  if (!forceString && value === 'true') return nest(path, true);
-  if (!forceString && value === 'false') return nest(path, false);
-  return nest(path, value);
+  const isTyped = !forceString && TYPED_PARAMETER.test(String(value));
+  return nest(path, isTyped ? JSON.parse(String(value).toLowerCase()) : value);
 }
 
 /** The string or number at a path, as a string; undefined for any other value. */

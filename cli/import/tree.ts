@@ -84,9 +84,14 @@ export function isEmpty(value: unknown): boolean {
   return typeof value === 'object' && Object.keys(value).length === 0;
 }
 
-/** Whether a toggle is on: anything but empty, false, no, off or 0. Even `$AUTH` is on. */
+/** Whether a toggle is on for a Helm template: anything but empty, false or 0. `"false"` is on. */
 export function isOn(value: unknown): boolean {
-  return !isEmpty(value) && !/^(false|no|off|0)$/i.test(String(value));
+  return !isEmpty(value) && value !== false && value !== 0;
+}
+
+/** Whether a port or a count is set. A chart prints it into a file, so `"0"` is 0 too. */
+export function isNonZero(value: unknown): boolean {
+  return isOn(value) && value !== '0';
 }
 
 /**

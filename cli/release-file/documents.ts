@@ -1,10 +1,17 @@
 // Parses YAML from an untrusted file. Errors have a position, and never quote the file's text,
 // which may contain a password.
 
-import type { Document, LineCounter } from 'yaml';
 import * as yaml from 'yaml';
-import { toPlainContent, YamlFault } from './plain';
+import { KUBERNETES_DIALECT, RELEASE_DIALECT } from './dialects';
+import { Guard, TOO_DEEP, YamlFault } from './guard';
+import {
+  describeLengthLimit,
+  MAX_DEPTH,
+  MAX_MANIFESTS_LENGTH,
+  MAX_SETTINGS_LENGTH,
+} from './limits';
 import { findOffset } from './positions';
+import { checkPastedText, describeParserError } from './syntax';
 
 /** A 1-based line and column. */
 export interface Position {
@@ -30,93 +37,104 @@ export interface YamlDocument {
   findPosition(path: string): Position;
 }
 
-/** What kind of file is parsed. */
-export interface FileOptions {
+/** A kind of file. */
+export interface Format {
   /** What the file is, for error messages: `a values file`. */
   readonly kind: string;
+  readonly dialect: yaml.SchemaOptions;
   /** The error message for an empty file; undefined if the file may be empty. */
   readonly emptyMessage?: string;
   /** The maximum length in characters. */
-  readonly maxLength?: number;
+  readonly maxLength: number;
 }
 
-const RELEASE_FILE: FileOptions = {
+export const RELEASE_FILE: Format = {
   kind: 'a release file',
+  dialect: RELEASE_DIALECT,
   emptyMessage: "the file has no release; the smallest one is 'name: redis'",
+  maxLength: MAX_SETTINGS_LENGTH,
 };
 
-/** Kubernetes stores no object above 1.5 MB, and the parser takes seconds for 10 MB. */
-const DEFAULT_MAX_LENGTH = 1_000_000;
-
-/** No custom tags. Merge keys and repeated keys are left to `toPlainContent`. */
-const PARSER_OPTIONS = {
-  schema: 'core',
-  resolveKnownTags: false,
-  merge: false,
-  uniqueKeys: false,
+export const VALUES_FILE: Format = {
+  kind: 'a values file',
+  dialect: KUBERNETES_DIALECT,
+  maxLength: MAX_SETTINGS_LENGTH,
 };
 
-/** The parser's errors whose messages are safe to show, because they do not quote the file. */
-const SAFE_ERROR_CODES: readonly yaml.ErrorCode[] = [
-  'TAB_AS_INDENT',
-  'BAD_INDENT',
-  'MISSING_CHAR',
-  'BLOCK_AS_IMPLICIT_KEY',
-  'MULTILINE_IMPLICIT_KEY',
-];
-/** The message for any other error of the parser. */
-const INVALID_YAML =
-  'not valid YAML; quote a value that begins with a character such as ! | > @ % or has a backslash';
+export const MANIFEST_FILE: Format = {
+  kind: 'a manifest file',
+  dialect: KUBERNETES_DIALECT,
+  maxLength: MAX_MANIFESTS_LENGTH,
+};
+
 const NO_TEMPLATES = 'has no templates: replace {{ }} with values, or render the file first';
-
-/** Far more levels than any manifest has, and far fewer than the call stack allows. */
-const MAX_NESTING = 200;
 
 /** What the documents of a file share. */
 interface Source {
-  readonly lines: LineCounter;
-  /** Whether the file has `{{`, and so may be a template that was not rendered. */
-  readonly mayBeTemplate: boolean;
-  /** The advice to give for such a template. */
-  readonly templateMessage: string;
+  readonly text: string;
+  readonly lines: yaml.LineCounter;
+  readonly guard: Guard;
+  /** What to add to a syntax error: advice, if the file may be a template that was not rendered. */
+  readonly advice: string;
 }
 
-/** Parses a YAML file's documents. Empty ones are skipped. */
-export function parseDocuments(text: string, options: FileOptions = RELEASE_FILE): YamlDocument[] {
-  const { kind, emptyMessage, maxLength = DEFAULT_MAX_LENGTH } = options;
-  if (text.length > maxLength) {
-    const limit = `${kind} is limited to ${maxLength} characters`;
-    return [unreadableDocument(`${limit}, but this one has ${text.length}`)];
-  }
-  const lines = new yaml.LineCounter();
-  const tokens = readTokens(text, lines);
-  if (tokens === undefined) return [unreadableDocument('the YAML is nested too deeply')];
+/** Parses a YAML file's documents, or a stream of JSON objects. Empty documents are skipped. */
+export function parseDocuments(given: string, format: Format = RELEASE_FILE): YamlDocument[] {
+  const { kind, dialect, emptyMessage, maxLength } = format;
+  if (given.length > maxLength) return [unreadableDocument(describeLengthLimit(maxLength))];
+  // A carriage return alone ends a line in YAML, but not for the package.
+  const text = given.replaceAll(/\r(?!\n)/g, '\n');
+  const templateMessage = `${kind} ${NO_TEMPLATES}`;
   const source: Source = {
-    lines,
-    mayBeTemplate: text.includes('{{'),
-    templateMessage: `${kind} ${NO_TEMPLATES}`,
+    text,
+    lines: new yaml.LineCounter(),
+    guard: new Guard(templateMessage),
+    advice: text.includes('{{') ? `; ${templateMessage}` : '',
   };
-  const documents = [...new yaml.Composer(PARSER_OPTIONS).compose(tokens)]
-    .map((parsed) => toDocument(parsed, source))
-    .filter(({ content }) => content !== null);
+  const options = { ...dialect, resolveKnownTags: false, uniqueKeys: false };
+  const composer = new yaml.Composer({ ...options, logLevel: 'error' });
+  const documents: YamlDocument[] = [];
+  try {
+    for (const parsed of composer.compose(readTokens(source))) {
+      const document = toDocument(parsed, source);
+      if (document.content !== null) documents.push(document);
+      if (source.guard.isOverBudget) break;
+    }
+  } catch (error) {
+    if (!(error instanceof YamlFault)) throw error;
+    return [unreadableDocument(error.message)];
+  }
   if (documents.length === 0 && emptyMessage !== undefined)
     return [unreadableDocument(emptyMessage)];
   return documents;
 }
 
 /**
- * The first stage of parsing; undefined if the text is nested too deeply. The next stage is
- * recursive, and Node.js can abort if it compiles a regular expression on a full stack.
+ * The first stage of parsing. It stops at deep nesting, which would fill the memory here and the
+ * stack in the next stage.
+ *
+ * @throws YamlFault
  */
-function readTokens(text: string, lines: LineCounter): yaml.CST.Token[] | undefined {
+function* readTokens({ text, lines }: Source): Generator<yaml.CST.Token> {
   const parser = new yaml.Parser(lines.addNewLine);
-  const tokens: yaml.CST.Token[] = [];
   lines.addNewLine(0);
   for (const lexeme of new yaml.Lexer().lex(text)) {
-    tokens.push(...parser.next(lexeme));
-    if (parser.stack.length > MAX_NESTING) return undefined;
+    // In a JSON stream, nothing stands between two documents.
+    if (lexeme === '{' && isAfterJsonObject(parser)) {
+      yield* parser.end();
+      yield* parser.next(yaml.CST.DOCUMENT);
+    }
+    yield* parser.next(lexeme);
+    // The stack has more than the collections, so the exact limit is left to the guard.
+    if (parser.stack.length > 2 * MAX_DEPTH) throw new YamlFault(0, TOO_DEEP);
   }
-  return [...tokens, ...parser.end()];
+  yield* parser.end();
+}
+
+/** Whether the current document is a `{ ... }` that has been closed. */
+function isAfterJsonObject({ stack: [document, openToken] }: yaml.Parser): boolean {
+  const root = openToken ?? (document?.type === 'document' ? document.value : undefined);
+  return root?.type === 'flow-collection' && root.end.length > 0;
 }
 
 /** A document with an error that has no better position than the start of the file. */
@@ -125,32 +143,34 @@ function unreadableDocument(message: string): YamlDocument {
   return { fault: { ...start, text: message }, findPosition: () => start };
 }
 
-function toDocument(parsed: Document.Parsed, source: Source): YamlDocument {
-  const { lines, templateMessage } = source;
+function toDocument(parsed: yaml.Document.Parsed, source: Source): YamlDocument {
+  const { lines } = source;
   const contentStart = parsed.contents?.range[0] ?? parsed.range[0];
   const findPosition = (path: string) =>
     toPosition(lines, findOffset(parsed, path) ?? contentStart);
-
-  const [parserError] = [...parsed.errors, ...parsed.warnings];
-  if (parserError) {
-    const text = describeParserError(parserError, source);
-    return { fault: { ...toPosition(lines, parserError.pos[0]), text }, findPosition };
-  }
   try {
-    const content = toPlainContent(parsed.contents, templateMessage);
-    return { content, findPosition };
+    return { content: readContent(parsed, source), findPosition };
   } catch (error) {
     if (!(error instanceof YamlFault)) throw error;
     return { fault: { ...toPosition(lines, error.offset), text: error.message }, findPosition };
   }
 }
 
-function describeParserError(error: yaml.YAMLError, source: Source): string {
-  const message = SAFE_ERROR_CODES.includes(error.code) ? error.message : INVALID_YAML;
-  return source.mayBeTemplate ? `${message}; ${source.templateMessage}` : message;
+/** @throws YamlFault */
+function readContent(parsed: yaml.Document.Parsed, { text, guard, advice }: Source): unknown {
+  checkPastedText(parsed, text);
+  const [error] = [...parsed.errors, ...parsed.warnings];
+  if (error) throw new YamlFault(error.pos[0], describeParserError(error) + advice);
+  guard.check(parsed);
+  try {
+    return parsed.toJS();
+  } catch {
+    // After the guard, only a merge key can fail.
+    throw new YamlFault(parsed.contents ?? 0, '<< merges a map, or a list of maps');
+  }
 }
 
-function toPosition(lines: LineCounter, offset: number): Position {
+function toPosition(lines: yaml.LineCounter, offset: number): Position {
   const { line, col } = lines.linePos(offset);
   return { line, column: col };
 }

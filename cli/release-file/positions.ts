@@ -10,8 +10,7 @@ export function findOffset(document: Document.Parsed, path: string): number | un
   let node = document.contents;
   let offset: number | undefined;
   for (const step of splitPath(path)) {
-    const parent = yaml.isAlias(node) ? node.resolve(document) : node;
-    const child = findChild(parent, step);
+    const child = findChild(node, step);
     if (child === undefined) break;
     offset = child.key.range?.[0];
     node = child.value;

@@ -1,6 +1,6 @@
 // The official Valkey chart, valkey-io/valkey-helm. Its UPGRADE.md lists what 1.0 renamed.
 
-import { isEmpty, isOn, isTree, type Tree, valueAt } from '../tree';
+import { isEmpty, isNonZero, isOn, isTree, type Tree, valueAt } from '../tree';
 import type { Chart, Hosts, Mode, VersionRange } from './chart';
 import * as common from './common';
 import { EXPORTER, METRICS, MONITOR_LABELS } from './metrics';
@@ -216,7 +216,7 @@ function restrictsIngress(policy: unknown): boolean {
 function withReplicas(range: VersionRange, values: Tree): VersionRange {
   let result = range;
   if (isBefore1(range)) result = ignoreUnread(result, 'dataStorage');
-  if (!isOn(valueAt(values, 'replica.minReplicasToWrite')))
+  if (!isNonZero(valueAt(values, 'replica.minReplicasToWrite')))
     result = ignoreUnread(result, 'replica.minReplicasMaxLag');
   return { ...result, defaults: { ...range.defaults, 'implied.antiAffinity': 'soft' } };
 }

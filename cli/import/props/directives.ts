@@ -22,9 +22,19 @@ export function readDirectives(conversion: Conversion): Directives {
       ...conversion.readAll('memberConf').flatMap(parseLines),
       ...conversion.readAll('flags').flatMap(parseFlags),
       ...conversion.readAll('disabledCommands').flatMap(parseDisabledCommands),
-    ],
-    sentinel: conversion.readAll('sentinelConf').flatMap(parseLines).map(toShortSentinelLine),
+    ].map(withYesOrNo),
+    sentinel: conversion
+      .readAll('sentinelConf')
+      .flatMap(parseLines)
+      .map(toShortSentinelLine)
+      .map(withYesOrNo),
   };
+}
+
+/** In a values file, the `yes` of `appendonly: yes` is a boolean. */
+function withYesOrNo(line: Line): Line {
+  if (line.args === 'true') return { ...line, args: 'yes' };
+  return line.args === 'false' ? { ...line, args: 'no' } : line;
 }
 
 /** Reads the keys that stand for a single directive, such as `config.maxMemory`. */

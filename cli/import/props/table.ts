@@ -71,6 +71,7 @@ function reportIfNotLiteral(conversion: Conversion, setting: Setting): void {
 }
 
 function isBoolean({ key, rule }: Setting): boolean {
+  if (typeof rule === 'object' && 'type' in rule && rule.type === 'flag') return true;
   return (
     key.endsWith('.enabled') || key.endsWith('.allowExternal') || BOOLEAN_INPUTS.includes(rule)
   );

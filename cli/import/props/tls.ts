@@ -1,7 +1,7 @@
 import { REDIS_PORT, SENTINEL_PORT } from '../../../lib/internal';
 import type { Conversion } from '../conversion';
 import type { Setting } from '../settings';
-import { isOn } from '../tree';
+import { isNonZero, isOn } from '../tree';
 import { listPortNumbers } from './ports';
 
 /**
@@ -18,10 +18,10 @@ export function convertTls(conversion: Conversion, oldName: string): void {
   const generated = conversion.read('tlsGenerated');
   const serverClientAuth = conversion.readAll('tlsRequireClientCert', 'tlsAuthClients');
   const sentinelClientAuth = conversion.readAll('sentinelTlsAuthClients');
-  const hasSentinelTls = isOn(sentinelTlsPort?.value);
+  const hasSentinelTls = isNonZero(sentinelTlsPort?.value);
 
   // In redis-ha, keys such as `tls.certFile` set `tls` even if the server has no TLS port.
-  const isTlsPortOff = tlsPort !== undefined && !isOn(tlsPort.value);
+  const isTlsPortOff = tlsPort !== undefined && !isNonZero(tlsPort.value);
   if (isTlsPortOff) conversion.removeUnusedProp('tls', `${tlsPort.key} is not set`);
   for (const setting of [...conversion.readAll('port'), tlsPort, sentinelTlsPort])
     reportCustomPorts(conversion, setting);
@@ -54,7 +54,7 @@ function reportCustomPorts(conversion: Conversion, setting?: Setting): void {
 /** redis-ha keeps its port without TLS open, unless `redis.port` is 0. */
 function hasPlaintextPort({ settings }: Conversion): boolean {
   const port = settings.find(({ key }) => key === 'redis.port');
-  return port === undefined || isOn(port.value);
+  return port === undefined || isNonZero(port.value);
 }
 
 /** One prop covers both the server and Sentinel, so the stricter value wins. */

@@ -13,17 +13,14 @@ import {
   type KubeObject,
   qualifiedTitle,
 } from '../../kube';
-import { parseDocuments, readReleases, YamlFileError } from '../../release-file';
-
-/** How the YAML parser names a manifest file in its errors, and how large one may be. */
-const MANIFEST_FORMAT = {
-  kind: 'a manifest file',
-  emptyMessage: 'the file has no manifests',
-  maxLength: 50_000_000,
-};
-
-/** A line that only manifests have: `apiVersion: v1` in YAML, or `{ "apiVersion": "v1"` in JSON. */
-const API_VERSION_LINE = /^apiVersion:|^\s*\{?\s*"apiVersion":/m;
+import {
+  expandLists,
+  isMap,
+  MANIFEST_FILE,
+  parseDocuments,
+  readReleases,
+  YamlFileError,
+} from '../../release-file';
 
 /** The files that `kubectl apply` reads from a directory. */
 const MANIFEST_EXTENSION = /\.(yaml|yml|json)$/;
@@ -37,6 +34,8 @@ const CONSTRUCT_METADATA = 'construct-metadata.json';
 interface InputFile {
   readonly path: string;
   readonly text: string;
+  /** The file's documents, with the items of each List. Undefined for a release file. */
+  readonly documents?: readonly unknown[];
 }
 
 interface ParsedFile {
@@ -98,9 +97,21 @@ export function selectPath(input: Manifests, path: string): Manifests {
 async function readFile(path: string): Promise<InputFile> {
   if (CODE_EXTENSION.test(path))
     throw new CommandError(`${path} is source code; run cdk8s synth, and specify its output`);
-  const text = await readInput(path);
+  const text = await readInput(path, MANIFEST_FILE.maxLength);
   if (text === '') throw new CommandError(`${path === '-' ? 'standard input' : path} is empty`);
-  return { path, text };
+  return parseFile(path, text);
+}
+
+/** A file has manifests if one of its documents has an `apiVersion`, which no release has. */
+function parseFile(path: string, text: string): InputFile {
+  // This spares a release file the parser's second run, and the higher limit of manifests.
+  if (!text.includes('apiVersion')) return { path, text };
+  const contents = parseDocuments(text, MANIFEST_FILE).map(({ content, fault }) => {
+    if (fault) throw new YamlFileError([{ file: path, ...fault }]);
+    return content;
+  });
+  const isManifest = (content: unknown) => isMap(content) && 'apiVersion' in content;
+  return { path, text, documents: contents.some(isManifest) ? expandLists(contents) : undefined };
 }
 
 function renderFile({ path, text }: InputFile, app: App) {
@@ -109,16 +120,20 @@ function renderFile({ path, text }: InputFile, app: App) {
   return { path, objects, warnings: releases.flatMap(({ warnings }) => warnings) };
 }
 
-const hasManifests = ({ text }: InputFile) => API_VERSION_LINE.test(text);
+const hasManifests = ({ documents }: InputFile) => documents !== undefined;
 
 /** @throws CommandError unless the directory has only manifests, or only release files */
 async function readDirectory(directory: string): Promise<InputFile[]> {
-  const reads = listFiles(directory).map(async (path) => ({ path, text: await readInput(path) }));
-  // cdk8s writes an empty file for a chart that has only nested charts.
-  const files = (await Promise.all(reads)).filter(({ text }) => text.trim() !== '');
-  if (files.length === 0) throw new CommandError(`${directory} has no YAML or JSON files`);
-  if (files.some(({ path }) => basename(path) === 'Chart.yaml'))
+  const paths = listFiles(directory);
+  if (paths.some((path) => basename(path) === 'Chart.yaml'))
     throw new CommandError(`${directory} has a Helm chart; render it with helm template first`);
+  const files: InputFile[] = [];
+  for (const path of paths) {
+    const text = await readInput(path, MANIFEST_FILE.maxLength);
+    // cdk8s writes an empty file for a chart that has only nested charts.
+    if (text.trim() !== '') files.push(parseFile(path, text));
+  }
+  if (files.length === 0) throw new CommandError(`${directory} has no YAML or JSON files`);
   const manifestFile = files.find(hasManifests);
   const otherFile = files.find((file) => !hasManifests(file));
   if (manifestFile && otherFile)
@@ -148,21 +163,14 @@ function listFiles(directory: string): string[] {
 const compareNames = (left: string, right: string) =>
   left.localeCompare(right, 'en', { numeric: true });
 
-function parseObjects({ path, text }: InputFile): KubeObject[] {
-  const objects = parseDocuments(text, MANIFEST_FORMAT).flatMap(
-    ({ content, fault }): KubeObject[] => {
-      if (fault) throw new YamlFileError([{ file: path, ...fault }]);
-      // `Object()` turns the null of an empty document into `{}`.
-      const { kind, items } = Object(content);
-      return kind === 'List' ? items : [content as KubeObject];
-    },
-  );
-  const isNamed = (object: KubeObject | null) =>
-    typeof object?.kind === 'string' && typeof object.metadata?.name === 'string';
+function parseObjects({ path, documents = [] }: InputFile): KubeObject[] {
+  const objects = documents.filter(isMap) as unknown as KubeObject[];
+  const isNamed = (object: KubeObject) =>
+    typeof object.kind === 'string' && typeof object.metadata?.name === 'string';
   if (!objects.filter(hasReleaseLabel).every(isNamed))
     throw new CommandError(`${path}: an object has no kind or no name`);
   for (const object of objects) checkIdentity(object);
-  // Drop what kubectl could not apply either, such as an empty document.
+  // Drop what kubectl could not apply either.
   return objects.filter(isNamed);
 }
 

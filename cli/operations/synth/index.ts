@@ -3,7 +3,13 @@ import { join } from 'node:path';
 import { App } from 'cdk8s';
 import { CommandError } from '../../errors';
 import { readInput } from '../../files';
-import { type FileRelease, type Problem, readReleases, YamlFileError } from '../../release-file';
+import {
+  type FileRelease,
+  type Problem,
+  RELEASE_FILE,
+  readReleases,
+  YamlFileError,
+} from '../../release-file';
 
 /** Whether a file is YAML, but not the output of cdk8s, which ends with `.k8s.yaml`. */
 const isReleaseFile = (name: string) => /\.ya?ml$/.test(name) && !/\.k8s\.ya?ml$/.test(name);
@@ -30,7 +36,8 @@ export async function renderReleaseFiles(files: readonly string[], outdir: strin
   const releases: FileRelease[] = [];
   for (const file of files) {
     try {
-      releases.push(...readReleases(await readInput(file), file, app));
+      const text = await readInput(file, RELEASE_FILE.maxLength);
+      releases.push(...readReleases(text, file, app));
     } catch (error) {
       if (!(error instanceof YamlFileError)) throw error;
       problems.push(...error.problems);

@@ -198,7 +198,7 @@ test.each<[string, string, RegExp]>([
   ['a template', 'replicas: {{ .Values.replicas }}', /^0.yaml:1:\d+: .*has no templates/],
   ['a list', '- redis', /^0.yaml:1:1: values must be a map/],
   ['a key that occurs twice', 'replica: {}\nreplica: {}', /^0.yaml:2:1: /],
-  ['10 MB', `a: ${'b'.repeat(10_000_000)}`, /^0.yaml:1:1: a values file is limited to/],
+  ['10 MB', `a: ${'b'.repeat(10_000_000)}`, /^0.yaml:1:1: .*limit of 1000000 characters/],
   ['broken values in a text', argo({ values: 'auth: a: b' }), /^helm.values:1:/],
   ['two releases', `${flux()}\n---\n${argo()}`, /^values: the file has 2 Helm releases/],
   ['a helmfile', 'releases: [{ chart: bitnami/redis }]', UNREADABLE],

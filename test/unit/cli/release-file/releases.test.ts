@@ -227,11 +227,7 @@ describe.each<[string, string, RegExp]>([
   ['an unknown tag', 'name: !vault redis', /:1:7: not valid YAML; quote a value /],
   ['an alias without an anchor', 'labels: *common', /:1:9: an alias without an anchor/],
   ['thousands of levels', '['.repeat(20_000), /:1:1: the YAML is nested too deeply$/],
-  [
-    '10 MB',
-    `name: ${'x'.repeat(10_000_000)}`,
-    /:1:1: a release file is limited to 1000000 characters, but this one has 10000006$/,
-  ],
+  ['10 MB', `name: ${'x'.repeat(10_000_000)}`, /:1:1: .*limit of 1000000 characters/],
 ])('%s', (_, text, message) => {
   test('fails with the position and the fix', () => {
     expect(problems(text)).toEqual([expect.stringMatching(message)]);

@@ -1,0 +1,52 @@
+// Explains why a text is not the YAML that its author meant, without quoting it.
+
+import * as yaml from 'yaml';
+import { YamlFault } from './guard';
+
+/** The parser's errors whose messages are safe to show, because they do not quote the file. */
+const SAFE_ERROR_CODES: readonly yaml.ErrorCode[] = [
+  'TAB_AS_INDENT',
+  'BAD_INDENT',
+  'MISSING_CHAR',
+  'BLOCK_AS_IMPLICIT_KEY',
+  'MULTILINE_IMPLICIT_KEY',
+];
+
+/** The message for any other error of the parser. */
+const INVALID_YAML =
+  'not valid YAML; quote a value that begins with a character such as ! | > @ % or has a backslash';
+
+export function describeParserError({ code, message }: yaml.YAMLError): string {
+  return SAFE_ERROR_CODES.includes(code) ? message : INVALID_YAML;
+}
+
+/** What a copy from a web page or a chat leaves in a line. */
+const PASTE_MISTAKES: readonly { readonly line: RegExp; readonly message: string }[] = [
+  { line: /^ *```/, message: 'a Markdown code fence is not YAML; remove the lines with ```' },
+  {
+    // In the indentation, after a dash, or after a key.
+    line: /^[ -]*([\w./-]+: *)?\u00a0/,
+    message: 'this line has a no-break space (U+00A0); replace it with an ordinary space',
+  },
+];
+
+/**
+ * Only unquoted words are checked, because a quoted or a block text may contain anything.
+ *
+ * @throws YamlFault
+ */
+export function checkPastedText(document: yaml.Document.Parsed, text: string): void {
+  yaml.visit(document, {
+    Scalar: (_key, scalar) => {
+      if (scalar.type !== 'PLAIN' || !/[`\u00a0]/.test(String(scalar.source))) return;
+      const [start, end] = scalar.range ?? [0, 0];
+      const lines = text.slice(text.lastIndexOf('\n', start) + 1, end).split('\n');
+      for (const { line, message } of PASTE_MISTAKES) {
+        const index = lines.findIndex((candidate) => line.test(candidate));
+        if (index === -1) continue;
+        const lastLines = lines.slice(index).join('\n');
+        throw new YamlFault(end - lastLines.length, message);
+      }
+    },
+  });
+}
