@@ -28,6 +28,7 @@ export {
   IMAGES,
   INSTANCE_LABEL,
   indexOfDuplicate,
+  isNamedAfterFiles,
   MEBIBYTE,
   MEMBER_COMPONENT,
   maskPasswords,

@@ -31,7 +31,9 @@ export const diff: Command = {
     if (files.length < 1 || files.length > 2)
       throw new CommandError('diff needs one or two files or directories');
     const inputs = await Promise.all(
-      files.map((file) => readManifests(file, kubectl.flags.namespace)),
+      files.map((file, index) =>
+        readManifests(file, kubectl.flags.namespace, { isOld: index < files.length - 1 }),
+      ),
     );
     terminal.warn(...inputs.flatMap(({ warnings }) => warnings));
     const oldInput = inputs.length === 2 ? inputs[0] : undefined;

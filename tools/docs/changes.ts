@@ -42,9 +42,6 @@ const LIMITS = `## What diff does not judge
 variables of \`connect()\`. It also ignores a Job's loss of network access, and whether the clients of
 a new release have its Secret.
 
-- Scripts that a tool such as \`envsubst\` has edited, in a ConfigMap whose name is new, as in a first
-install. It refuses them only if the old file or the cluster has that name with other files.
-
 - Whether an application relies on a directive such as \`notify-keyspace-events\`.
 
 - Against the cluster: a release that is no longer in the input, unless Argo CD, Flux or Helm manages

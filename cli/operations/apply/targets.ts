@@ -22,7 +22,7 @@ export interface Targets {
 
 export async function readTargets(file: string, { kubectl, terminal }: Session): Promise<Targets> {
   const { namespace } = await kubectl.target();
-  const input = await readManifests(file, kubectl.flags.namespace, namespace);
+  const input = await readManifests(file, kubectl.flags.namespace, { namespace });
   terminal.warn(...input.warnings);
   const releases = listReleases(input.manifests);
   if (releases.length === 0) throw new CommandError(`${file} contains no release StatefulSet`);

@@ -14,8 +14,8 @@ import {
   writeManifests,
 } from '../../kube';
 import { listSupportedKinds, releaseSelector } from '../../release';
-import { checkHashedConfigMaps } from './config-files';
 import { differences } from './differences';
+import { checkHashedConfigMaps } from './hashed-config-maps';
 import { volumeGrowth, withImmutableFields } from './immutable';
 
 const SHOW_MANAGED_FIELDS = '--show-managed-fields';
@@ -25,7 +25,7 @@ const SHOW_MANAGED_FIELDS = '--show-managed-fields';
  * the manifests would overwrite.
  *
  * @throws CommandError if a manifest would replace an object that it must not take over, or
- *   the files of an immutable ConfigMap
+ *   a ConfigMap's files were edited
  */
 export async function readInstalled(kubectl: Kubectl, manifests: readonly KubeObject[]) {
   const kinds = await listSupportedKinds(kubectl);

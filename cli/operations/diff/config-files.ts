@@ -1,45 +1,10 @@
-// Describes and checks the changes to the files in a ConfigMap.
+// Describes the changes to the files in a ConfigMap.
 
 import { isDeepStrictEqual } from 'node:util';
-import { guide } from '../../command';
-import { CommandError, ExitCode } from '../../errors';
-import {
-  filterKind,
-  findByFullName,
-  isHashedConfigMap,
-  type KubeObject,
-  qualifiedTitle,
-} from '../../kube';
 import { Conf, codeLines, settingName } from '../../release';
-import { printable } from '../../text';
 import { type Detail, differences } from './differences';
 
 type Files = { readonly [name: string]: string | undefined };
-
-/**
- * Checks that ConfigMaps with the same hash in their name have the same files, which the rest of a
- * comparison relies on.
- *
- * @param before includes the ConfigMaps of earlier revisions, which are just as immutable
- * @throws CommandError if the files differ
- */
-export function checkHashedConfigMaps(before: readonly KubeObject[], after: readonly KubeObject[]) {
-  const earlier = filterKind(before, 'ConfigMap');
-  for (const configMap of filterKind(after, 'ConfigMap').filter(isHashedConfigMap)) {
-    const old = findByFullName(earlier, configMap);
-    if (old === undefined) continue;
-    const files = differences(old.data ?? {}, configMap.data ?? {}).map(({ path }) => path);
-    if (files.length === 0) continue;
-    throw new CommandError(
-      `the ${qualifiedTitle(configMap)} keeps its name, but these files differ: ` +
-        `${printable(files.join(', '))}. The name is a hash of the files, so a tool such as ` +
-        'envsubst has probably edited the manifests after synth. Deploy them as synth wrote ' +
-        'them. If the edited ConfigMap is already on the cluster, delete it once no pod uses ' +
-        `it: see ${guide('troubleshooting/a-tool-edited-the-scripts')}`,
-      ExitCode.NEEDS_ATTENTION,
-    );
-  }
-}
 
 /**
  * Diffs two ConfigMaps. A config file gets a detail for each change, such as

@@ -109,12 +109,17 @@ function byPort(rules: readonly PolicyRule[] = []): object {
   for (const { ports = [], from, to } of rules) {
     const peers = from ?? to ?? [];
     for (const port of orAny(ports)) {
-      const portName = Object.values(port).join('/') || 'any port';
+      const portName = describePort(port);
       allowed[portName] ??= {};
       for (const peer of orAny(peers)) allowed[portName][describePeer(peer)] = peer;
     }
   }
   return allowed;
+}
+
+/** `6379/TCP`, whatever the order of the fields. */
+function describePort({ port, endPort, protocol }: NetworkPolicyPort): string {
+  return [port, endPort, protocol].filter((part) => part !== undefined).join('/') || 'any port';
 }
 
 /** A rule without ports or without peers allows all of them. */

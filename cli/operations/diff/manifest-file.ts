@@ -21,6 +21,7 @@ import {
   readReleases,
   YamlFileError,
 } from '../../release-file';
+import { checkNotLive, restoreManifests } from './live-objects';
 
 /** The files that `kubectl apply` reads from a directory. */
 const MANIFEST_EXTENSION = /\.(yaml|yml|json)$/;
@@ -67,19 +68,22 @@ export function isDirectory(path: string): boolean {
  *
  * @param path a file, `-` for standard input, or a directory, which is read recursively
  * @param flag the value of `--namespace`
- * @param namespace for the manifests that do not set one
+ * @param options.namespace for the manifests that do not set one
+ * @param options.isOld whether this is the earlier state, which may be the output of `kubectl get`
  * @throws CommandError if a release is in another namespace than the flag says
  */
 export async function readManifests(
   path: string,
   flag: string | undefined,
-  namespace = flag,
+  { namespace = flag, isOld = false }: { namespace?: string; isOld?: boolean } = {},
 ): Promise<Manifests> {
   const texts = isDirectory(path) ? await readDirectory(path) : [await readFile(path)];
   const isReleaseFile = !texts.some(hasManifests);
   const app = new App();
   const parsed = texts.map((file) =>
-    isReleaseFile ? renderFile(file, app) : { ...file, objects: parseObjects(file), warnings: [] },
+    isReleaseFile
+      ? renderFile(file, app)
+      : { ...file, objects: parseObjects(file, isOld), warnings: [] },
   );
   const files = parsed.map((file) => withNamespace(file, namespace));
   checkDeclaredOnce(files);
@@ -163,15 +167,18 @@ function listFiles(directory: string): string[] {
 const compareNames = (left: string, right: string) =>
   left.localeCompare(right, 'en', { numeric: true });
 
-function parseObjects({ path, documents = [] }: InputFile): KubeObject[] {
+function parseObjects({ path, documents = [] }: InputFile, isOld: boolean): KubeObject[] {
   const objects = documents.filter(isMap) as unknown as KubeObject[];
   const isNamed = (object: KubeObject) =>
     typeof object.kind === 'string' && typeof object.metadata?.name === 'string';
   if (!objects.filter(hasReleaseLabel).every(isNamed))
     throw new CommandError(`${path}: an object has no kind or no name`);
-  for (const object of objects) checkIdentity(object);
   // Drop what kubectl could not apply either.
-  return objects.filter(isNamed);
+  const named = objects.filter(isNamed);
+  const declared = isOld ? restoreManifests(path, named) : named;
+  checkNotLive(path, declared);
+  for (const object of declared) checkIdentity(object);
+  return declared;
 }
 
 /** @throws CommandError if two files declare the same object of a release */

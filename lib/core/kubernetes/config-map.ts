@@ -69,7 +69,7 @@ export class VersionedConfigMap extends ApiObject {
       if (isRendering) return unpatchedName;
       isRendering = true;
       try {
-        return appendHash(metadata.name, this.toJson().data);
+        return appendHash(metadata.name, sortByName(this.toJson().data ?? {}));
       } finally {
         isRendering = false;
       }
@@ -101,10 +101,18 @@ function sortByName(files: StringMap): StringMap {
   return Object.fromEntries(names.map((name) => [name, files[name]]));
 }
 
-function appendHash(name: string | undefined, files: StringMap | undefined): string {
-  // Escaping for Helm must not change the name.
-  const content = unescapeForHelm(JSON.stringify(files ?? {}));
-  return `${name}-${shortHash(content)}`;
+function appendHash(name: string | undefined, files: StringMap): string {
+  return `${name}-${hashFiles(files)}`;
+}
+
+/** Escaping for Helm must not change the hash. */
+function hashFiles(files: StringMap): string {
+  return shortHash(unescapeForHelm(JSON.stringify(files)));
+}
+
+/** Whether a name ends with the hash of these files, sorted or in the order of the manifest. */
+export function isNamedAfterFiles(name: string, files: StringMap): boolean {
+  return [sortByName(files), files].some((ordered) => name.endsWith(`-${hashFiles(ordered)}`));
 }
 
 /** The first eight hexadecimal digits of a text's SHA-256. */

@@ -277,11 +277,28 @@ test('apply refuses edited scripts, even with --force, until their ConfigMap is 
   configMap.data['init.sh'] = 'edited';
   const { stderr, code } = await apply({}, ['--yes', '--force']);
   expect({ message: flat(stderr), code, writes: cluster.writes }).toEqual({
-    message: expect.stringMatching(/init\.sh.*envsubst/),
+    message: expect.stringMatching(/redis-config-.*envsubst/),
     code: 2,
     writes: [],
   });
   cluster.remove(configMap);
   await succeed();
   expect(cluster.all('ConfigMap')[0].data['init.sh']).not.toBe('edited');
+});
+
+test('apply and diff refuse edited scripts in a first install', async () => {
+  writeFileSync(file, stringify(BASE));
+  const { output = '' } = await run(['synth', file]);
+  writeFileSync(file, output.replaceAll(/\$\w+/g, ''));
+  for (const words of [
+    ['apply', file, '--yes'],
+    ['diff', file, '--allow-new'],
+  ]) {
+    const { stderr, code } = await run(words);
+    expect({ message: flat(stderr), code, writes: cluster.writes }).toEqual({
+      message: expect.stringMatching(/redis-config-.*envsubst/),
+      code: 2,
+      writes: [],
+    });
+  }
 });

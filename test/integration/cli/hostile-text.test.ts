@@ -5,6 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { run } from '../../../cli';
 import { Auth, BackupStore, Tls } from '../../../lib';
+import { shortHash } from '../../../lib/core';
 import { render } from '../../support';
 import { at, cluster as backupCluster, folder, RDB } from '../../support/cli/backup-restore';
 import { answer, FakeCluster } from '../../support/cli/cluster';
@@ -128,7 +129,14 @@ async function expectNoHarm(runWith: (edit: Edit) => ReturnType<typeof attempt>)
 /** The scripts are left out, because they only make each run slower. */
 function renderList(props: Parameters<typeof render>[0]): string {
   const list = { apiVersion: 'v1', kind: 'List', items: render(props, 'redis', 'shop').objects };
-  return JSON.stringify(list, (key, value) => (key.endsWith('.sh') ? undefined : value));
+  let text = JSON.stringify(list, (key, value) => (key.endsWith('.sh') ? undefined : value));
+  // The name of a ConfigMap must match the files that are left.
+  for (const { kind, metadata, data } of JSON.parse(text).items) {
+    if (kind !== 'ConfigMap') continue;
+    const name = metadata.name.replace(/\w+$/, shortHash(JSON.stringify(data)));
+    text = text.replaceAll(metadata.name, name);
+  }
+  return text;
 }
 
 const MANIFESTS = renderList({

@@ -103,13 +103,11 @@ export const inventory = () =>
     )
     .sort();
 
-/** Renders the release file once, and without its scripts: a hundred applies then take seconds. */
+/** Renders the release file once: a hundred applies then take seconds. */
 export async function rendered(): Promise<string> {
   const { output = '' } = await run(['synth', file]);
   const items = parseAllDocuments(output).map((each) => each.toJSON());
-  const json = JSON.stringify({ apiVersion: 'v1', kind: 'List', items }, (key, value) =>
-    key.endsWith('.sh') ? undefined : value,
-  );
-  writeFileSync(join(folder, 'manifests.json'), json.replace('{', '{\n'));
+  const json = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
+  writeFileSync(join(folder, 'manifests.json'), json);
   return join(folder, 'manifests.json');
 }

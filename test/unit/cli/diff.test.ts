@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { App, Chart, JsonPatch } from 'cdk8s';
 import { Deployment } from 'cdk8s-plus-34';
 import fc from 'fast-check';
-import { parseAllDocuments } from 'yaml';
+import { parseAllDocuments, stringify } from 'yaml';
 import { run } from '../../../cli';
 import { readReleases } from '../../../cli/release-file';
 import {
@@ -194,7 +194,7 @@ test('compares the data of a ConfigMap that no pod mounts', async () => {
 const substitute = (file: string) => written(readFileSync(file, 'utf8').replaceAll(/\$\w+/g, ''));
 
 const REFUSES_EDITED_FILES = {
-  stderr: expect.stringMatching(/redis-config-\w{8}.*init\.sh.*envsubst.*docs troubleshooting\//s),
+  stderr: expect.stringMatching(/redis-config-\w{8}.*envsubst.*docs troubleshooting\//s),
   code: 2,
 };
 
@@ -213,13 +213,18 @@ describe('a ConfigMap that keeps its hashed name', () => {
     return written(JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
   }
 
-  test('is refused with only the names of the files that differ', async () => {
-    const edited = withConfigMap(({ data: { README, ...data }, ...configMap }) => ({
-      ...configMap,
-      data: { ...data, 'ready.sh': 'true', 'new\u001b.sh': README },
-    }));
-    const { stderr } = await run(['diff', plain, edited]);
-    expect(stderr).toMatch(/: README, ready\.sh, new\\u001b\.sh\. /);
+  test('is refused if it is edited, although the old file does not have its name', async () => {
+    const next = substitute(manifests(`${files++}`, 'namespace: shop\nredisConfig: { hz: 20 }'));
+    expect(await run(['diff', plain, next])).toEqual(REFUSES_EDITED_FILES);
+  });
+
+  test('may be sorted by a tool after a JSON patch has added a file', async () => {
+    const app = new App();
+    const { configMap } = new Redis(new Chart(app, 'app', { namespace: 'shop' }), 'redis');
+    configMap.addJsonPatch(JsonPatch.add('/data/extra.sh', 'true\n'));
+    const items = app.charts[0].toJson();
+    const sorted = stringify({ apiVersion: 'v1', kind: 'List', items }, { sortMapEntries: true });
+    expect(await run(['diff', plain, written(sorted)])).toMatchObject({ code: 0 });
   });
 
   test('is no change if a tool only reorders its files, or changes the line endings', async () => {
@@ -241,6 +246,45 @@ describe('a ConfigMap that keeps its hashed name', () => {
       code: 0,
     });
   });
+});
+
+describe('the output of kubectl get', () => {
+  const RECORD = 'kubectl.kubernetes.io/last-applied-configuration';
+  const NO_CHANGE = { output: expect.stringMatching(/^No change/), code: 0 };
+
+  /** The objects of `plain` as a cluster has them, and a pod that their StatefulSet has made. */
+  function live(isRecorded: boolean): string {
+    const items = readObjects(plain).map((object) => {
+      const metadata = { ...object.metadata, annotations: object.metadata.annotations ?? {} };
+      const record = isRecorded ? { [RECORD]: JSON.stringify({ ...object, metadata }) } : {};
+      const stored = JSON.parse(JSON.stringify(object));
+      if (stored.kind === 'Service') stored.spec.clusterIP ??= '10.96.0.9';
+      if (stored.kind === 'StatefulSet') stored.spec.template.spec.dnsPolicy = 'ClusterFirst';
+      const annotations = { ...metadata.annotations, ...record };
+      return { ...stored, metadata: { ...metadata, annotations, uid: 'a' } };
+    });
+    const { labels } = items[0].metadata;
+    const metadata = { name: 'redis-0', labels, uid: 'b', ownerReferences: [{ name: 'redis' }] };
+    const pod = { apiVersion: 'v1', kind: 'Pod', metadata };
+    return written(stringify({ apiVersion: 'v1', items: [...items, pod], kind: 'List' }));
+  }
+
+  test('is the manifests that were applied', async () => {
+    expect(await run(['diff', live(true), plain])).toEqual(NO_CHANGE);
+  });
+
+  test('is refused if kubectl has recorded no manifests, and as the new file', async () => {
+    const refused = { stderr: expect.stringContaining('from a cluster'), code: 1 };
+    expect(await run(['diff', live(false), plain])).toEqual(refused);
+    expect(await run(['diff', plain, live(true)])).toEqual(refused);
+  });
+});
+
+test("the order of a port's fields is no change", async () => {
+  const text = readFileSync(plain, 'utf8');
+  const swapped = text.replaceAll(/- (port: \d+)(\n +)(protocol: TCP)/g, '- $3$2$1');
+  expect(swapped).not.toBe(text);
+  expect((await run(['diff', plain, written(swapped)])).output).toMatch(/^No change/);
 });
 
 test('warns once of an engine upgrade without rollback, also with a verification Job', async () => {
