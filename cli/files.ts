@@ -13,6 +13,7 @@ import {
 import { basename, dirname, join } from 'node:path';
 import { TextDecoder } from 'node:util';
 import { CommandError } from './errors';
+import { onExit } from './interruption';
 import { describeLengthLimit } from './release-file';
 
 /** PowerShell writes `helm get values redis > values.yaml` in UTF-16. */
@@ -98,11 +99,14 @@ export function writeOutput(
   }
   const target = existing ? realpathSync(file) : file;
   const partial = partialPath(target);
+  const remove = () => rmSync(partial, { force: true });
+  const forget = onExit(remove);
   try {
     writeFileSync(partial, content, { mode: existing?.mode });
     renameSync(partial, target);
   } finally {
-    rmSync(partial, { force: true });
+    remove();
+    forget();
   }
 }
 

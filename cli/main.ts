@@ -1,7 +1,6 @@
 #!/usr/bin/env node
 import { run } from '.';
 import { ExitCode } from './errors';
-import { stopKubectl } from './kube';
 
 /** `release.yaml:12:3:` at the start of a line. */
 const FILE_POSITION = /^\S+:\d+:\d+:/gm;
@@ -13,15 +12,10 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code !== 'EPIPE') throw error;
 });
 
-// The progress spinner listens for these signals, which turns off Node's default of exiting.
-for (const signal of ['SIGINT', 'SIGTERM'])
-  process.on(signal, () => process.exit(ExitCode.INTERRUPTED));
-
 // When the spinner reads Ctrl-C as a keypress, it exits the process with 0. That must not look like
 // a success, so an exit with 0 is replaced by the command's exit code, if it has returned one.
 let commandExitCode: number | undefined;
 process.on('exit', (code) => {
-  stopKubectl();
   if (code === 0) process.exitCode = commandExitCode ?? ExitCode.INTERRUPTED;
   else process.exitCode = code;
 });

@@ -1,6 +1,7 @@
 import type { Readable, Writable } from 'node:stream';
 import * as clack from '@clack/prompts';
 import { CommandError, ExitCode } from './errors';
+import { onExit } from './interruption';
 import { wrap } from './text';
 
 interface Tty {
@@ -81,10 +82,9 @@ export class Terminal {
       if (text !== lastText) this.info(`  ${text}`);
       lastText = text;
     };
-    const reportInterruption = () => this.info(interrupted);
     this.info(`${title}...`);
-    process.once('exit', reportInterruption);
-    return work(progress).finally(() => process.off('exit', reportInterruption));
+    const forget = onExit(() => this.info(interrupted));
+    return work(progress).finally(forget);
   }
 
   private async stepWithSpinner<T>(
@@ -101,8 +101,7 @@ export class Terminal {
     // A line that wraps is not erased cleanly. Leave 16 columns for the spinner and its timer.
     const width = (this.streams.stderr.columns || 80) - 16;
     // On Ctrl-C the spinner exits with 0, which its own exit listener would show as a success.
-    const cancel = () => spinner.cancel(interrupted);
-    process.once('exit', cancel);
+    const forget = onExit(() => spinner.cancel(interrupted));
     spinner.start(truncate(title, width));
     try {
       const result = await work((text) => spinner.message(truncate(`${title}: ${text}`, width)));
@@ -112,7 +111,7 @@ export class Terminal {
       spinner.error(title);
       throw error;
     } finally {
-      process.off('exit', cancel);
+      forget();
     }
   }
 
@@ -148,7 +147,9 @@ export class Terminal {
 
   private async ask<T>(prompt: () => Promise<T | symbol>): Promise<T> {
     if (!this.isInteractive) throw new CommandError('cannot prompt without a terminal: add --yes');
-    const answer = await prompt();
+    // A signal would leave the terminal in raw mode.
+    const forget = onExit(() => process.stdin.setRawMode?.(false));
+    const answer = await prompt().finally(forget);
     // A prompt returns a symbol when the user cancels it.
     if (typeof answer === 'symbol') throw new CommandError('interrupted', ExitCode.INTERRUPTED);
     return answer;

@@ -2,6 +2,7 @@ import { type ChildProcess, type ChildProcessByStdio, spawn, spawnSync } from 'n
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import { onExit } from '../interruption';
 import { isPlainName, printable } from '../text';
 import { ignoreFailure, KubectlError, toKubectlError, toTimeoutError } from './kubectl-error';
 import { releaseName } from './manifest';
@@ -59,13 +60,6 @@ interface KubeConfig {
 }
 
 type KubectlProcess = ChildProcessByStdio<Writable | null, Readable, Readable>;
-
-const runningChildren = new Set<ChildProcess>();
-
-/** Stops every kubectl that this process has started. */
-export function stopKubectl(): void {
-  for (const child of runningChildren) child.kill();
-}
 
 /** The user's kubectl, for one cluster and namespace. A failure is thrown as a KubectlError. */
 export class Kubectl {
@@ -140,10 +134,9 @@ export class Kubectl {
 
   /** Runs kubectl when this process exits, as on Ctrl-C. Returns a function that cancels it. */
   public runAtExit(...args: string[]): () => void {
-    const run = () =>
-      spawnSync('kubectl', this.withFlags(args), { stdio: 'ignore', timeout: 15_000 });
-    process.on('exit', run);
-    return () => process.off('exit', run);
+    return onExit(() =>
+      spawnSync('kubectl', this.withFlags(args), { stdio: 'ignore', timeout: 15_000 }),
+    );
   }
 
   /** Runs a command in a container, by default `redis`, and returns its standard output. */
@@ -289,12 +282,12 @@ function kill(child: KubectlProcess): void {
 }
 
 function waitForExit(child: ChildProcess): Promise<number> {
-  runningChildren.add(child);
+  const cancel = onExit(() => child.kill());
   return new Promise<number>((resolve, reject) => {
     child.on('close', (code) => resolve(code ?? 1));
     child.on('error', ({ code, message }: NodeJS.ErrnoException) => {
       const missing = 'kubectl is not in the PATH: see https://kubernetes.io/docs/tasks/tools/';
       reject(new KubectlError('no kubectl', code === 'ENOENT' ? missing : message));
     });
-  }).finally(() => runningChildren.delete(child));
+  }).finally(cancel);
 }

@@ -16,6 +16,7 @@ import { pipeline } from 'node:stream/promises';
 import { type Pack, pack } from 'tar-stream';
 import { CommandError } from '../../errors';
 import { partialPath } from '../../files';
+import { onExit } from '../../interruption';
 import { rewordFailure } from '../../kube';
 import type { InstalledRelease } from '../../release';
 import { type Progress, size } from '../../terminal';
@@ -66,12 +67,12 @@ export function createProgressStream(progress: Progress, total?: number): PassTh
 /** Runs work that may create this file, and removes it afterward, even if the process exits. */
 async function withTemporaryFile<T>(path: string, work: () => Promise<T>): Promise<T> {
   const remove = () => rmSync(path, { force: true });
-  process.on('exit', remove);
+  const cancel = onExit(remove);
   try {
     return await work();
   } finally {
     remove();
-    process.off('exit', remove);
+    cancel();
   }
 }
 
