@@ -20,3 +20,4 @@ export const CHARTS: readonly Chart[] = [
   CLOUDPIRATES_REDIS,
   CLOUDPIRATES_VALKEY,
 ];
+export { DISRUPTION_BUDGET } from './common';

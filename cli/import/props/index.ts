@@ -3,6 +3,7 @@ import type { Conversion } from '../conversion';
 import { isEmpty } from '../tree';
 import { convertAuth } from './auth';
 import { convertDirectives, readDirectives } from './directives';
+import { reportAddedBudget } from './disruption-budget';
 import { convertEngine } from './engine';
 import { convertExporter } from './exporter';
 import { convertHosts } from './hosts';
@@ -39,6 +40,7 @@ export function convertProps(conversion: Conversion, chart: Chart, names: NameOp
   convertDirectives(conversion, directives);
   convertShards(conversion);
   adjustRanges(conversion);
+  reportAddedBudget(conversion);
   // Unlike `proxy: {}`, this empty map turns nothing on.
   if (isEmpty(conversion.get('failover'))) conversion.set('failover', undefined);
   adjustSizes(conversion);

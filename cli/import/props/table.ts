@@ -4,8 +4,10 @@
 import { groupBy } from '../../lists';
 import type { Copied, Dangerous, Rule } from '../charts';
 import type { Conversion } from '../conversion';
+import { looksLikeSecretKey } from '../credentials';
 import type { Setting } from '../settings';
 import { isEmpty, isOn, isTree, type Tree, toList, toPath, valueAt } from '../tree';
+import { turnsOffBudget } from './disruption-budget';
 import { toDuration, toEnumName, toNumber, toText } from './notation';
 import { findConflictingMasterKey, reportUnsharedSelectors } from './roles';
 
@@ -42,7 +44,7 @@ export function applyTable(conversion: Conversion): void {
   for (const setting of conversion.settings) {
     const { rule, value } = setting;
     reportIfNotLiteral(conversion, setting);
-    if (typeof rule === 'string' || 'directive' in rule) continue;
+    if (typeof rule === 'string' || 'directive' in rule || turnsOffBudget(setting)) continue;
     if ('harmless' in rule) conversion.reportHarmless(setting, rule.harmless);
     else if ('dangerous' in rule) applyDangerousRule(conversion, setting, rule);
     else if ('switches' in rule) applySwitch(conversion, setting, rule.switches);
@@ -154,9 +156,25 @@ function copyToProp(conversion: Conversion, settings: readonly CopiedSetting[]):
 function copySetting(conversion: Conversion, setting: CopiedSetting): void {
   const { value, rule } = setting;
   if (rule.caution !== undefined) conversion.reportDangerous(setting, rule.caution);
-  if (!isCollection(rule)) conversion.set(rule.prop, convertValue(rule.type, value), setting);
+  if (rule.prop === 'auth.fromSecret.key') copySecretKey(conversion, setting);
+  else if (!isCollection(rule)) conversion.set(rule.prop, convertValue(rule.type, value), setting);
   if (rule.type === 'list' && Array.isArray(value)) copyList(conversion, setting, rule.prop, value);
   if (rule.type === 'stringMap' && isTree(value)) copyMap(conversion, setting, rule.prop, value);
+}
+
+/** People type the password itself where a chart asks for its key in a Secret. */
+function copySecretKey(conversion: Conversion, setting: CopiedSetting): void {
+  const key = String(setting.value);
+  if (conversion.containsPassword('', key)) {
+    conversion.reportPassword(setting, 'value');
+    return;
+  }
+  conversion.set(setting.rule.prop, toText(setting.value), setting);
+  if (!looksLikeSecretKey(key))
+    conversion.reportDangerous(
+      setting,
+      "this is copied as the name of a Secret's key: if it is the password, remove it",
+    );
 }
 
 /** Adds a setting's elements to a prop, except those that contain a password. */

@@ -249,3 +249,10 @@ test.each(['bitnami/redis', 'bitnami/valkey', 'bitnami/redis-cluster@11.0.0'])(
     expect(outcomes(found, 'commonAnnotations')).toEqual(['dangerous']);
   },
 );
+
+test.each([
+  ['adjusted', 'replica: { pdb: { create: false } }'],
+  ['harmless', 'replica: { pdb: { create: true } }'],
+])('the disruption budget of a release is %s for %s', (outcome, values) => {
+  expect(outcomes(imported([bitnami, values]), 'replica.pdb')).toEqual([outcome]);
+});
