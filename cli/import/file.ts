@@ -2,6 +2,7 @@
 
 import * as yaml from 'yaml';
 import { STRUCTS } from '../../data/props';
+import { formatDocument } from '../release-file';
 import { wrap } from '../text';
 import type { Entry } from './entry';
 import { isInSection, type Path, type Tree } from './tree';
@@ -56,7 +57,7 @@ export function formatReleaseFile(
     const key = findKeyNode(document, prop);
     if (key !== undefined) key.commentBefore = formatDefaultComment(prop);
   }
-  const text = document.toString({ lineWidth: 0 });
+  const text = formatDocument(document);
   // The YAML library omits the final newline after an empty map.
   return text.endsWith('\n') ? text : `${text}\n`;
 }

@@ -11,7 +11,12 @@ import {
   STRUCTS,
   type Type,
 } from '../../data/props';
-import { hasParameterNames, toPositional } from '../release-file';
+import {
+  expandShorthand,
+  hasParameterNames,
+  isEmptiedSection,
+  toPositional,
+} from '../release-file';
 import { sortProps } from './file';
 import { isEmpty, isTree, type Tree } from './tree';
 
@@ -64,17 +69,18 @@ function formatValue(type: Type, value: unknown, imports: Imports): string {
   if (isTree(value) && Object.hasOwn(CLASSES, name)) return formatFactoryCall(name, value, imports);
   if (isTree(value)) return formatStructOrMap(type, value, imports);
   if (Object.hasOwn(ENUMS, name)) return formatEnumMember(name, value, imports);
-  return formatScalar(value);
+  return formatScalar(expandShorthand(type, value));
 }
 
 function formatStructOrMap(type: Type, value: Tree, imports: Imports): string {
   const isMap = type.collection === 'map';
   const fields = STRUCTS[type.name] ?? K8S_FIELDS[type.name] ?? {};
-  const properties = Object.entries(value).map(([yamlKey, fieldValue]) => {
+  const properties = Object.entries(value).flatMap(([yamlKey, fieldValue]) => {
     // cdk8s spells a few Kubernetes fields differently: `hostIP` is `hostIp`.
     const name = Object.hasOwn(fields, yamlKey) ? yamlKey : (K8S_SPELLINGS[yamlKey] ?? yamlKey);
     const key = IDENTIFIER.test(name) ? name : formatScalar(name);
     const fieldType = isMap ? elementType(type) : (fields[name] ?? { name: 'any' });
+    if (isEmptiedSection(fieldType, fieldValue)) return [];
     return `${key}: ${formatValue(fieldType, fieldValue, imports)}`;
   });
   return formatObject(properties);
@@ -110,7 +116,9 @@ function formatArguments(parameters: Fields, given: unknown, imports: Imports): 
   const isFirstArgument = !isTree(given) || !hasParameterNames(parameters, given);
   if (isFirstArgument) return [formatValue(types[0], given, imports)];
   return toPositional(parameters, given).map((argument, index) =>
-    argument === undefined ? 'undefined' : formatValue(types[index], argument, imports),
+    argument === undefined || argument === null
+      ? 'undefined'
+      : formatValue(types[index], argument, imports),
   );
 }
 

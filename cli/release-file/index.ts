@@ -6,3 +6,5 @@ export { splitPath } from './paths';
 export { expandLists, isMap, type PlainMap } from './plain';
 export { catchRefusal } from './refusals';
 export { type FileRelease, type Problem, readReleases, YamlFileError } from './releases';
+export { expandShorthand, isEmptiedSection } from './shorthands';
+export { formatDocument, formatManifests } from './writing';

@@ -28,6 +28,7 @@ import { hasParameterNames, toPositional } from './parameters';
 import { appendKey } from './paths';
 import { isMap, type PlainMap } from './plain';
 import { MAX_REFUSALS, toRefusal } from './refusals';
+import { expandShorthand, isEmptiedSection } from './shorthands';
 
 /** The library's classes by name, each with its static factories. */
 const LIBRARY_CLASSES = library as unknown as {
@@ -88,7 +89,7 @@ export class Reader {
     if (name === 'Quantity' || name === 'IntOrString')
       return { value: asStringOrNumber(given, path) };
     if (Object.hasOwn(ENUMS, name)) return toEnumValue(name, given);
-    if (!isMap(given)) return given;
+    if (!isMap(given)) return expandShorthand(type, given);
     const fields = STRUCTS[name] ?? K8S_FIELDS[name];
     if (fields !== undefined) return this.readFields(fields, given, path);
     // Some props take an object or a string in TypeScript, such as a Secret or its name. A file can
@@ -120,6 +121,8 @@ export class Reader {
   ): PlainMap {
     const namesByKey = new Map(Object.keys(types).map((name) => [toYamlKey(name), name]));
     const fields = new Map<string, unknown>();
+    // As in the chart, a null in a list is refused: an emptied selector would select too much.
+    const isInList = path.includes('[');
     for (const [key, value] of Object.entries(given)) {
       const name = namesByKey.get(key);
       if (name === undefined) {
@@ -127,7 +130,7 @@ export class Reader {
           explainUnknownKey?.(key);
           refuseUnknownKey(path, key, withYamlKeys(types));
         });
-      } else {
+      } else if (isInList || !isEmptiedSection(types[name], value)) {
         fields.set(name, this.readValue(types[name], value, fieldPath(path, key)));
       }
     }

@@ -92,16 +92,20 @@ export function refusalText(refusal: Refusal): string {
   return `${redactedProp}: ${explanation}`;
 }
 
+/** A longer list of allowed values would bury the fix, so it comes last. */
+const MAX_VALUES_BEFORE_FIX = 12;
+
 /** A refusal's prop and the rest, `reason (got ..., allowed: ...); fix`, both redacted. */
 export function refusalParts(refusal: Refusal) {
   const { prop, reason, got, sensitive, allowed, fix } = refusal;
   const isSecret = mayHoldPassword(prop, got, sensitive);
   const shownValue = isSecret ? 'a value that is not shown' : describeValue(got);
   const shownFix = redactFix(fix, got, isSecret);
-  return {
-    redactedProp: redactProp(prop),
-    explanation: `${reason} (got ${shownValue}, allowed: ${allowed}); ${shownFix}`,
-  };
+  const isLongList = allowed.split(', ').length > MAX_VALUES_BEFORE_FIX;
+  const explanation = isLongList
+    ? `${reason} (got ${shownValue}); ${shownFix} (allowed: ${allowed})`
+    : `${reason} (got ${shownValue}, allowed: ${allowed}); ${shownFix}`;
+  return { redactedProp: redactProp(prop), explanation };
 }
 
 /** The largest number that the servers and Kubernetes accept. */

@@ -11,7 +11,9 @@ export interface ExternalRedisProps {
    * @default - none: the `default` user
    * @limit { pattern: '^[^\s"''\\]+$', literal: true, reason: not a valid ACL user name,
    *   allowed: 'a name without spaces, quotes or backslashes',
-   *   fix: write the name that ACL USERS shows }
+   *   fix: write the name that ACL USERS shows },
+   *   { except: '[*?\[]', reason: a shell would expand the name,
+   *   allowed: 'a name without the wildcards *, ? and [', fix: use another user }
    */
   readonly username?: string;
   /**

@@ -7,10 +7,17 @@ import {
   formatTypescript,
   type ImportOptions,
   importRelease,
+  listLiteralSecrets,
   readFiles,
   type Tree,
 } from '../../cli/import';
-import { parseDocuments, readReleases, YamlFileError } from '../../cli/release-file';
+import {
+  formatManifests,
+  parseDocuments,
+  readReleases,
+  VALUES_FILE,
+  YamlFileError,
+} from '../../cli/release-file';
 import { findRefusal } from '../../lib/internal';
 
 declare const EXAMPLES: object;
@@ -41,7 +48,7 @@ export function convert(kind: 'values' | 'release', text: string, options: Impor
 
 function fromValues(text: string, options: ImportOptions): Result {
   const imported = importRelease(readFiles([{ name: 'values.yaml', text }]), options);
-  const [document] = parseDocuments(text);
+  const [document] = parseDocuments(text, VALUES_FILE);
   const isRenderable = imported.refusals.length === 0 && !options.adopt;
   const rendered = isRenderable ? renderManifests(imported.file) : undefined;
   const section = options.at === undefined ? '' : `${options.at}.`;
@@ -80,13 +87,19 @@ function fromValues(text: string, options: ImportOptions): Result {
 function fromRelease(text: string): Result {
   const { files, problems } = renderManifests(text);
   const releases = parseDocuments(text).map(({ content }) => content as Tree);
+  const secrets = releases.flatMap(listLiteralSecrets).map(
+    (place): Problem => ({
+      severity: 'warning',
+      text: `${place} seems to contain a password, which the downloads would too: use a Secret`,
+    }),
+  );
   return {
     files: {
       ...files,
       'main.ts': formatTypescript(releases),
       'release.yaml': text,
     },
-    problems,
+    problems: [...problems, ...secrets],
   };
 }
 
@@ -94,7 +107,7 @@ function renderManifests(text: string): Result {
   const app = new App({ outdir: '.' });
   const warnings = readReleases(text, 'release.yaml', app).flatMap((each) => each.warnings);
   return {
-    files: { 'redis.k8s.yaml': app.synthYaml() },
+    files: { 'redis.k8s.yaml': formatManifests(app) },
     problems: warnings.map((warning) => ({ severity: 'warning', text: warning })),
   };
 }

@@ -88,4 +88,5 @@ export function refusal(build: () => unknown): string {
  * The form of a refusal: the prop, what is wrong, the value got, the values allowed, the fix; no
  * final period. The word after the prop begins in lower case.
  */
-export const refusalForm = /^[a-zA-Z][^:]*: [^A-Z].* \(got .*, allowed: .+\); [^A-Z].*[^.]$/s;
+export const refusalForm =
+  /^[a-zA-Z][^:]*: [^A-Z].* \(got .*(, allowed: .+\); [^A-Z].*[^.]|\); [^A-Z].*[^.] \(allowed: .+\))$/s;

@@ -1,6 +1,7 @@
 // The library's tables, as the chart's templates read them.
 
 import { inYaml, spellings } from '../../cli/release-file/notation';
+import { expandShorthand } from '../../cli/release-file/shorthands';
 import {
   ADOPT_TIMEOUT_SECONDS,
   ALTERNATIVES,
@@ -90,7 +91,9 @@ function describeScalar(type: string) {
     };
   }
   const { accepts, allowed, fix } = PLAIN_TYPES[type];
-  const kinds = KINDS.filter(([, value]) => accepts(value)).map(([kind]) => kind);
+  const kinds = KINDS.filter(([, value]) => accepts(expandShorthand({ name: type }, value))).map(
+    ([kind]) => kind,
+  );
   return { kinds, allowed, reason: `must be ${allowed}`, fix: fix(undefined) };
 }
 

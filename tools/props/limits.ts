@@ -87,6 +87,14 @@ function limitSchema(limit: Limit, type: Type): Schema {
     return { type: 'object', properties: { [name]: inner } };
   }
   const not = exclusionSchema(limit);
+  // A pattern applies only to a string.
+  if (type.name === 'Cpu')
+    return {
+      type: ['string', 'number'],
+      pattern,
+      not: not && { type: 'string', ...not },
+      errorMessage,
+    };
   if (type.name !== 'number' && type.name !== 'integer')
     return { type: 'string', pattern, maxLength, not, errorMessage };
   return { type: limit.whole ? 'integer' : 'number', minimum, maximum, not, errorMessage };

@@ -44,6 +44,7 @@ function valueSchema(type: Type): Schema {
   if (oneOf !== undefined) return { enum: oneOf };
   if (name === 'any') return {};
   if (name === 'scalar') return { type: SCALAR_TYPES };
+  if (name === 'Cpu') return { type: ['string', 'number'] };
   if (isText(name)) return { type: 'string' };
   const isPrimitive = typeNamed(name) === undefined;
   if (isPrimitive) return { type: name };

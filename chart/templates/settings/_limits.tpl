@@ -51,11 +51,14 @@ Takes (dict limit units path value).
 {{- /* Messages end up in CI logs, so they show no password, not even in a URL. */}}
 {{- $got := regexReplaceAll `(://).*(@)|(\?[\w-]+=)[^"]+` (toRawJson .value) "${1}${3}***${2}" | abbrev 103 }}
 {{- if .hint.sensitive }}{{ $got = "a value that is not shown" }}{{ end }}
-{{- include "redisha.refuse" (dict
-  "path" .path
-  "reason" (printf "%s (got %s, allowed: %s)" .hint.reason $got .hint.allowed)
-  "fix" .hint.fix
-) }}
+{{- $reason := printf "%s (got %s, allowed: %s)" .hint.reason $got .hint.allowed }}
+{{- $fix := .hint.fix }}
+{{- /* A long list of allowed values would bury the fix. */}}
+{{- if gt (splitList ", " .hint.allowed | len) 12 }}
+  {{- $reason = printf "%s (got %s)" .hint.reason $got }}
+  {{- $fix = printf "%s (allowed: %s)" .hint.fix .hint.allowed }}
+{{- end }}
+{{- include "redisha.refuse" (dict "path" .path "reason" $reason "fix" $fix) }}
 {{- /* `helm lint` only logs a refusal. A missing template makes it fail. */}}
 {{- include "a value is refused: see above" . }}
 {{- end }}

@@ -46,6 +46,14 @@ All helpers named redisha.read* take (dict root types type path given):
   {{- include "redisha.refuseValue" (dict "hint" $hint "path" .path "value" .given) }}
 {{- else if eq .type.name "Secret" }}
   {{- include "redisha.secretName" (dict "root" .root "name" .given) | toJson }}
+{{- else if eq .type.name "Cpu" }}
+  {{- toString .given | toJson }}
+{{- else if and (eq .type.name "scalar") (kindIs "float64" .given) (ge (float64 .given) 9007199254740992.0) }}
+  {{- include "redisha.refuse" (dict
+    "path" .path
+    "reason" "Helm rounds a number of this size"
+    "fix" "write it in quotes"
+  ) }}
 {{- else if hasKey .types.enums .type.name }}
   {{- /* A member's name stands for its value: ALLKEYS_LRU for allkeys-lru. */}}
   {{- $valuesByName := get .types.enums .type.name }}
@@ -193,7 +201,7 @@ nothing, and in a selector it would select too much. Takes the path of the null.
 {{- else }}
   {{- $known := get .types.structs .struct | keys | sortAlpha | join ", " | default "none" }}
   {{- $fix := print "correct the name. " $convert }}
-  {{- include "redisha.refuse" (dict "path" .path "reason" (printf "unknown key (allowed: %s)" $known) "fix" $fix) }}
+  {{- include "redisha.refuse" (dict "path" .path "reason" "unknown key" "fix" (printf "%s (allowed: %s)" $fix $known)) }}
 {{- end }}
 {{- end }}
 

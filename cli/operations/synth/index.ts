@@ -5,6 +5,7 @@ import { CommandError } from '../../errors';
 import { readInput } from '../../files';
 import {
   type FileRelease,
+  formatManifests,
   type Problem,
   RELEASE_FILE,
   readReleases,
@@ -44,5 +45,8 @@ export async function renderReleaseFiles(files: readonly string[], outdir: strin
     }
   }
   if (problems.length > 0) throw new YamlFileError(problems);
-  return { manifests: app.synthYaml(), warnings: releases.flatMap((release) => release.warnings) };
+  return {
+    manifests: formatManifests(app),
+    warnings: releases.flatMap((release) => release.warnings),
+  };
 }

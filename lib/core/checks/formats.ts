@@ -52,6 +52,20 @@ const SERVICE_NAME = {
   fix: "set a name like 'redis'",
 };
 
+const FILE_MODE_FIELDS = [
+  ...['secret', 'configMap', 'projected'].map((source) => `${source}.defaultMode`),
+  ...['secret', 'configMap'].map((source) => `${source}.items.mode`),
+];
+
+const fileModeLimit = (field: string) => ({
+  field,
+  minimum: 0,
+  maximum: 0o777,
+  reason: 'not a valid file mode',
+  allowed: 'file modes from 0 to 511, which is 777 in octal',
+  fix: 'write an octal mode like 0644 in YAML, or 0o644 in code',
+});
+
 const nameLengthLimit = (maxLength: number, purpose: string) => ({
   maxLength,
   reason: `the name has too many characters for ${purpose}`,
@@ -248,7 +262,7 @@ export const FORMATS: { readonly [name: string]: Format } = {
     { ...LABEL_VALUE, field: 'matchExpressions.values' },
   ],
 
-  volumes: [nameFieldLimit('volume')],
+  volumes: [nameFieldLimit('volume'), ...FILE_MODE_FIELDS.map(fileModeLimit)],
   containers: [
     nameFieldLimit('container'),
     {

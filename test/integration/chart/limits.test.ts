@@ -18,7 +18,7 @@ import { listAround } from '../../support/samples';
 const TEXTS = [
   ...['haproxy:3.1', 'exporter:v1.82.0'],
   ...['Not Valid!', 'shop', '', 'a\n', 'é', 'a=b', '~a', 'a\\b', 'a@b', '..', '__a', 'REDISCLI_A'],
-  ...['0', '512', '0s', '1.5m', '7200000ms', '8.2-debian-12', '192.0.2.0/24', '::1'],
+  ...['0', '512', '0s', '1.5m', '7200000ms', '8.2-debian-12', '192.0.2.0/24', '::1', '*'],
 ];
 
 /** The values on both sides of a limit. */

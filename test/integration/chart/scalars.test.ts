@@ -2,7 +2,7 @@ import Ajv from 'ajv';
 import chartTypes from '../../../chart/files/types.json';
 import valuesSchema from '../../../chart/values.schema.json';
 import releaseSchema from '../../../release.schema.json';
-import { CHART, HELMS, helm, template, withChart } from '../../support/chart/helm';
+import { CHART, expectSame, HELMS, helm, template, withChart } from '../../support/chart/helm';
 import { PLACES } from '../../support/cli/release-files';
 
 // The chart's schema leaves scalars to the templates, which give the library's hints.
@@ -44,10 +44,11 @@ describe.each(HELMS)('%s', (program) => {
 
   test.concurrent.each([
     [{ pod: { terminationGracePeriod: 90 } }, /pod.terminationGracePeriod: .*got 90,.*'30s'/],
-    [{ resources: { redis: { cpuRequest: 500 } } }, /redis.cpuRequest: .*got 500,.*'250m'/],
+    [{ resources: { redis: { cpuRequest: 500 } } }, /redis.cpuRequest: .*got "?500"?,.*'250m'/],
     [{ storage: { persistentVolumeClaim: { size: 8 } } }, /size: .*got 8,.*'8Gi'/],
     [{ engine: { redis: 8.2 } }, /engine.redis.version: .*got 8.2,.*quotes/],
     [{ maxmemoryPolicy: 'lru' }, /maxmemoryPolicy: .*got "lru", allowed: noeviction[^A-Z]*\)/],
+    [{ redisConfig: { 'stream-node-max-bytes': 2 ** 53 } }, /max-bytes: .*quotes/],
     [{ fullnameOverride: true }, /fullnameOverride: .*got true,.*quotes/],
     [{ pod: { imagePullSecrets: [null] } }, /imagePullSecrets\[0\]: .*got null/],
     [{ auth: { fromSecret: { key: 271828 } } }, /auth.fromSecret.key: (?!.*271828)/],
@@ -57,6 +58,11 @@ describe.each(HELMS)('%s', (program) => {
     [{ global: { imagePullSecrets: 'a' } }, /global.imagePullSecrets: must be a list/],
   ])('%j is refused with a hint', async (values, message) => {
     expect((await template(values, { program })).refusal).toMatch(message);
+  });
+
+  test('a CPU may be a number', async () => {
+    const values = { resources: { redis: { cpuRequest: 0.25, cpuLimit: 1 } } };
+    expect(await expectSame(values, { program })).toBe('equal');
   });
 
   test('lint fails for a wrong type, and accepts a number from --set', async () => {

@@ -95,7 +95,7 @@ async function fails(choices: Case): Promise<boolean> {
   const result = synthesize(choices);
   if (typeof result === 'string') {
     console.log(`refused  ${caseTitle(choices)}\n         ${result}`);
-    return !/\(got .*, allowed: .+\); /s.test(result);
+    return !/\(got .*(, allowed: .+\); \S|\); .+ \(allowed: .+\))/s.test(result);
   }
   const begin = Date.now();
   const error = await runLifecycle(choices).catch((thrown: Error) => thrown);

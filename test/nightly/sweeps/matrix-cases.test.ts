@@ -28,7 +28,8 @@ test('the cases of a seed can run, and contain every other pair', () => {
 });
 
 test('synth refuses only these pairs of options, each with the fix', () => {
-  for (const { message } of refused) expect(message).toMatch(/\(got .*, allowed: .+\); \S/s);
+  for (const { message } of refused)
+    expect(message).toMatch(/\(got .*(, allowed: .+\); \S|\); .+ \(allowed: .+\))/s);
   const titles = refused.flatMap(({ pair }) =>
     pair.topology?.startsWith('shards') ? [] : caseTitle(pair),
   );

@@ -1,3 +1,4 @@
+import { isEmptiedSection } from '../../../cli/release-file';
 import { inSchema, valuesAt } from '../../support/cli/release-file-schema';
 import { CLUSTER_PLACES, findProblems, PLACES } from '../../support/cli/release-files';
 
@@ -14,6 +15,13 @@ test.each([...PLACES, ...CLUSTER_PLACES])('the schema and synth agree on $path',
   for (const value of [...SHAPES, ...valuesAt(place.type)]) {
     const file = place.with(value);
     const [problem] = findProblems(file);
+    // An editor marks a key with nothing under it as unfinished. Synth reads it as no key.
+    if (isEmptiedSection(place.type, value) && !place.path.includes('[')) {
+      expect(inSchema(file)).toBe(false);
+      const [withoutKey] = findProblems(place.with(undefined));
+      expect(problem === undefined).toBe(withoutKey === undefined);
+      continue;
+    }
     const isUnderlined = !inSchema(file);
     const given = JSON.stringify(value);
     if (isUnderlined && problem === undefined) disagreements.push(`${given} works`);

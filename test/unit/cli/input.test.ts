@@ -1,10 +1,17 @@
 // Files as people save or type them: each gives the clean file's result, or names its fault.
 
-import { mkdtempSync, truncateSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { parseAllDocuments, stringify } from 'yaml';
+import { parse, parseAllDocuments, stringify } from 'yaml';
 import { run } from '../../../cli';
+import { formatTypescript } from '../../../cli/import';
+import {
+  MAX_ALIAS_SIZE,
+  MAX_DEPTH,
+  MAX_MANIFESTS_LENGTH,
+  MAX_SETTINGS_LENGTH,
+} from '../../../cli/release-file/limits';
 import { repeated } from '../../support/cli/any-input';
 import { imported } from './import/support';
 
@@ -83,7 +90,7 @@ describe('diff reads manifests as', () => {
   test.each<[string, (objects: object[]) => string | Buffer]>([
     [
       'a List in UTF-16',
-      (objects) => utf16(stringify({ apiVersion: 'v1', ...{ kind: 'List' }, items: objects })),
+      (objects) => utf16(stringify({ apiVersion: 'v1', kind: 'List', items: objects })),
     ],
     ['one line of JSON', (objects) => json(list(objects))],
     ['JSON Lines', (objects) => objects.map(json).join('\n')],
@@ -157,4 +164,34 @@ describe('import reads values as Helm does', () => {
     const { output } = await importValues(`apiVersion: v1\nkind: List\nitems: [${release}]`);
     expect(output).toContain('name: shop-redis\n');
   });
+});
+
+test.each([
+  ['development: yes', 'development: true'],
+  ['metrics: { enabled: off }', 'metrics: { enabled: false }'],
+  ['resources: { redis: { cpuLimit: 0.5 } }', "resources: { redis: { cpuLimit: '0.5' } }"],
+  ['redisConfig:\n  # hz: 20\npod:\n  env:\nproxy:\nauth:', 'pod: {}'],
+])('the release file %j is the same as %j, also as TypeScript', async (typed, clean) => {
+  const { output } = await synth(typed);
+  expect(output).toContain('kind: StatefulSet');
+  expect(output).toBe((await synth(clean)).output);
+  expect(formatTypescript([parse(typed)])).toBe(formatTypescript([parse(clean)]));
+});
+
+test.each([
+  'namespace:',
+  'networkPolicy: { allowFrom: [{ podsIn: { namespace: a, labels: } }] }',
+  'pod: { volumes: [{ name: a, secret: { secretName: a, defaultMode: 644 } }] }',
+])('the release file %j is refused', async (text) => {
+  expect(await synth(text)).toEqual({ stderr: expect.stringMatching(/:1:\d+: /), code: 1 });
+});
+
+test('synth quotes a text that kubectl would read as a number', async () => {
+  expect((await synth("labels: { build: '0o17' }")).output).toContain('build: "0o17"\n');
+});
+
+test('the page of limits has the limits', () => {
+  const page = readFileSync(join(__dirname, '../../../docs/reference/input.md'), 'utf8');
+  for (const limit of [MAX_SETTINGS_LENGTH, MAX_MANIFESTS_LENGTH, MAX_ALIAS_SIZE, MAX_DEPTH])
+    expect(page).toContain(`| ${limit.toLocaleString('en-US')} |`);
 });

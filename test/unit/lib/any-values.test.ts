@@ -123,7 +123,11 @@ describe('arbitrary values', () => {
         fc.property(values, (value) => {
           const rendered = attempt({ [prop]: value });
           if (typeof rendered !== 'string') expect(rendered.objects.flatMap(faults)).toEqual([]);
-          else if (!/^.+: [^A-Z].* \(got .*, allowed: .+\); .*[^.]$/s.test(rendered))
+          else if (
+            !/^.+: [^A-Z].* \(got .*(, allowed: .+\); .*[^.]|\); .*[^.] \(allowed: .+\))$/s.test(
+              rendered,
+            )
+          )
             throw new Error(`not a refusal: ${rendered}`);
         }),
         { numRuns: 25 },

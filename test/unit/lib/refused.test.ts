@@ -25,9 +25,11 @@ test.each(inputs)(
   (input) => {
     const chart = new Chart(new App(), 'chart');
     const message = refusal(() => synthesize(input, chart));
-    expect(message).toMatch(/^(--)?[a-zA-Z].*?: .+ \(got .+, allowed: .+\); .+[^.]$/s);
+    expect(message).toMatch(
+      /^(--)?[a-zA-Z].*?: .+ \(got .+(, allowed: .+\); .+[^.]|\); .+[^.] \(allowed: .+\))$/s,
+    );
     // A line about a prop that is gone would prove nothing.
-    expect(message).not.toMatch(/unknown field .*leave the field out$/s);
+    expect(message).not.toMatch(/unknown field .*leave the field out/s);
     // Other lines make a valid release before the call that is refused.
     if (/^\{|^\w+: /.test(input) && !input.includes('---'))
       expect(chart.node.root.node.findAll().filter((each) => !Chart.isChart(each))).toHaveLength(1);

@@ -25,14 +25,14 @@ test.each([
   ['labels: { commit: 72225e2 }', /; write it in quotes$/],
   ['labels: { commit: 0281170 }', /; write it in quotes$/],
   ['engine: redis:8', /^engine: .*; write it like \{ redis: '[\d.]+' \}$/],
-  ['backups: {}', /allowed: kind, name, namespace, .*\bbackup, .*; write backup$/],
+  ['backups: {}', /; write backup \(allowed: kind, name, namespace, .*\bbackup, /],
   ['nodeSelector: { pool: data }', /; write placement.nodeSelector$/],
   ['resources: { limits: { memory: 1Gi } }', /; write resources: \{ redis: \{ memoryLimit: /],
   [
     'architecture: replication\nimage: { tag: 7.2.5 }',
     /Helm chart.*; convert them with .* import /,
   ],
-  ['namespce: shop', /; write namespace$/],
+  ['namespce: shop', /; write namespace \(allowed: /],
   ['auth: { fromSecret: { name: a } }', /; write secret$/],
   ['replicas: 3', /; write members\b/],
   ['maxmemoryPolicy: allkeys_lru', /; write allkeys-lru$/],
@@ -45,7 +45,7 @@ test('one run reports every unknown key', () => {
     memers: 3
     metrics: { enabeld: true, serviceMonitor: { intervall: 1s, lables: {} } }
     auth: { acl: { users: [{ name: a, keyss: [a] }, { name: b, chanels: [a] }] } }`;
-  expect(findProblems(file).map((message) => message.replace(/.*; write /, ''))).toEqual(
+  expect(findProblems(file).map((message) => message.replace(/.*; write (\w+).*/, '$1'))).toEqual(
     'members enabled interval labels keys channels'.split(' '),
   );
 });

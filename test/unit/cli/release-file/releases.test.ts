@@ -186,11 +186,11 @@ describe.each<[string, string, RegExp]>([
     'placement: { antiAffinity: soft }',
     /allowed: spread, required, preferred, none\); use one of these, or leave it out$/,
   ],
-  ['a misspelled field', 'memers: 3', /:1:1: memers: unknown field .*; write members$/],
+  ['a misspelled field', 'memers: 3', /:1:1: memers: unknown field .*; write members \(allowed: /],
   [
     'a field that a subclass might have',
     'team: shop',
-    /:1:1: team: unknown field .*; correct the name, or leave the field out$/,
+    /:1:1: team: unknown field .*; correct the name, or leave the field out \(allowed: /,
   ],
   [
     'a wrong quantity',

@@ -72,7 +72,9 @@ test.each<[string, (props: never) => unknown, Values, string]>([
 ])('fails for an unknown field of %s, and names the known ones', (_, use, props, message) => {
   const text = refusal(() => use(props as never));
   expect(text).toMatch(
-    new RegExp(`^[a-zA-Z0-9.[\\]]*${message.replace('.*', ': unknown field.*allowed: [a-z].*')}`),
+    new RegExp(
+      `^[a-zA-Z0-9.[\\]]*${message.replace('.*', ': unknown field(?=.*allowed: [a-z]).*')}`,
+    ),
   );
   expect(text).toMatch(refusalForm);
 });
