@@ -27,6 +27,8 @@ export {
   HOST_LABEL,
   IMAGES,
   INSTANCE_LABEL,
+  indexOfDuplicate,
+  isNamedAfterFiles,
   MEBIBYTE,
   MEMBER_COMPONENT,
   maskPasswords,

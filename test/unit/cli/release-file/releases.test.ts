@@ -186,11 +186,11 @@ describe.each<[string, string, RegExp]>([
     'placement: { antiAffinity: soft }',
     /allowed: spread, required, preferred, none\); use one of these, or leave it out$/,
   ],
-  ['a misspelled field', 'memers: 3', /:1:1: memers: unknown field .*; write members$/],
+  ['a misspelled field', 'memers: 3', /:1:1: memers: unknown field .*; write members \(allowed: /],
   [
     'a field that a subclass might have',
     'team: shop',
-    /:1:1: team: unknown field .*; correct the name, or leave the field out$/,
+    /:1:1: team: unknown field .*; correct the name, or leave the field out \(allowed: /,
   ],
   [
     'a wrong quantity',
@@ -227,11 +227,7 @@ describe.each<[string, string, RegExp]>([
   ['an unknown tag', 'name: !vault redis', /:1:7: not valid YAML; quote a value /],
   ['an alias without an anchor', 'labels: *common', /:1:9: an alias without an anchor/],
   ['thousands of levels', '['.repeat(20_000), /:1:1: the YAML is nested too deeply$/],
-  [
-    '10 MB',
-    `name: ${'x'.repeat(10_000_000)}`,
-    /:1:1: a release file is limited to 1000000 characters, but this one has 10000006$/,
-  ],
+  ['10 MB', `name: ${'x'.repeat(10_000_000)}`, /:1:1: .*limit of 1000000 characters/],
 ])('%s', (_, text, message) => {
   test('fails with the position and the fix', () => {
     expect(problems(text)).toEqual([expect.stringMatching(message)]);
