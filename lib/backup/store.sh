@@ -1,6 +1,5 @@
 # shellcheck disable=SC2034
-# Sourced by: upload.sh, download.sh and the command line's listing of the store. They run in the
-#             rclone image, without the Redis password.
+# Sourced by: upload.sh, download.sh and the command line, in the rclone image.
 # Changes:    nothing.
 #
 # A backup's name identifies its owner, so any number of releases can share a store:

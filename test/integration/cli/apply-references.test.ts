@@ -217,6 +217,7 @@ test("--force covers the keys that only backups need, even in the members' Secre
 });
 
 test("an install needs neither a password nor the Secret of the file's Certificate", async () => {
+  cluster.crds = ['certificates.cert-manager.io'];
   const certificate = { tls: { certManager: { issuerRef: { name: 'ca' } } } };
   expect((await diff(certificate)).code).toBe(0);
   expect((await diff({ tls: { fromSecret: 'mine' } })).output).toContain('mine does not exist');

@@ -42,6 +42,8 @@ export class FakeCluster {
   objects: Manifest[] = [];
   master = 'redis-0';
   canExpand = false;
+  /** The installed CRDs, such as `certificates.cert-manager.io`. */
+  crds: string[] = [];
   lostPod?: string;
   /** Its containers run, but its server never starts. */
   haltedPod?: string;
@@ -371,7 +373,7 @@ export class FakeCluster {
   private handle(request: KubectlRequest): Answer {
     const { verb, args, line, given } = request;
     if (verb === 'apply') for (const item of given.items) this.keepRestart(item);
-    if (verb === 'api-resources') return KNOWN.join('\n');
+    if (verb === 'api-resources') return [...KNOWN, ...this.crds].join('\n');
     if (verb === 'auth') return this.denied.test(line) ? Object.assign(failed(''), NO) : 'yes';
     if (verb === 'get') return this.handleGet(request);
     if (verb === 'logs') return '';

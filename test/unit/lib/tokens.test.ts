@@ -55,6 +55,7 @@ function cases(path: string, type: Type): Case[] {
     Object.entries(fields).flatMap(([name, field]) =>
       wrap(cases(name === 'props' ? at : `${at}.${name}`, field), (value) => ({
         ...required(at.endsWith('valkey()') ? 'valkey' : owner, fields),
+        ...(name === 'provider' && { endpoint: 'https://s3.example.com' }),
         [name]: value,
       })),
     );
