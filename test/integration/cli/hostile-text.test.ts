@@ -130,9 +130,9 @@ async function expectNoHarm(runWith: (edit: Edit) => ReturnType<typeof attempt>)
 function renderList(props: Parameters<typeof render>[0]): string {
   const list = { apiVersion: 'v1', kind: 'List', items: render(props, 'redis', 'shop').objects };
   let text = JSON.stringify(list, (key, value) => (key.endsWith('.sh') ? undefined : value));
-  // The name of a ConfigMap must match the files that are left.
-  for (const { kind, metadata, data } of JSON.parse(text).items) {
-    if (kind !== 'ConfigMap') continue;
+  // A hashed name must match the files that are left.
+  for (const { immutable, metadata, data } of JSON.parse(text).items) {
+    if (!immutable) continue;
     const name = metadata.name.replace(/\w+$/, shortHash(JSON.stringify(data)));
     text = text.replaceAll(metadata.name, name);
   }
