@@ -23,6 +23,9 @@ to print one that can reach a million.
         "fix" (print "for shards, " (include "redisha.useReleaseFile" .))
       ) }}
     {{- end }}
+    {{- if contains "\r" (.Files.Get "files/redis.conf") }}
+      {{- fail "\nthe chart's files have Windows line endings, which break its scripts; copy the chart again, with its .gitattributes" }}
+    {{- end }}
     {{- $types := .Files.Get "files/types.json" | fromJson }}
     {{- $given := omit .Values "global" }}
     {{- /* The password is kept from the code that shows values in its messages. */}}
