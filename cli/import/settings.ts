@@ -4,17 +4,7 @@
 
 import { isHarmless, type Keys, type Mode, type Rule } from './charts';
 import type { Entry } from './entry';
-import {
-  isEmpty,
-  isOn,
-  isTree,
-  type Leaf,
-  leaves,
-  merge,
-  nest,
-  type Path,
-  type Tree,
-} from './tree';
+import { isEmpty, isOn, isTree, type Leaf, leaves, type Path, setValueAt, type Tree } from './tree';
 
 /** A key of a chart, its rule, and its value, which is either the user's or the chart's default. */
 export interface Setting {
@@ -59,7 +49,7 @@ function groupByKey(
   mode: Mode,
   values: Tree,
 ): { valuesByKey: Map<string, unknown>; entries: Entry[] } {
-  const valuesByKey = new Map<string, unknown>();
+  const valuesByKey = {};
   const entries: Entry[] = [];
   for (const leaf of leaves(values)) {
     const { path, value } = leaf;
@@ -71,14 +61,12 @@ function groupByKey(
       if (!isEmpty(value)) entries.push(unknownKeyEntry(mode.keys, path));
     } else if (!isHarmless(mode.keys[key]) && isBoilerplate(mode, leaf)) {
       entries.push({ key: path.join('.'), outcome: 'adjusted', reason: RESTATED_DEFAULT });
-    } else if (key === prefixes.at(-1)) {
-      valuesByKey.set(key, value);
     } else {
       const pathBelowKey = path.slice(prefixes.indexOf(key) + 1);
-      valuesByKey.set(key, merge(valuesByKey.get(key), nest(pathBelowKey, value)));
+      setValueAt(valuesByKey, [key, ...pathBelowKey], value);
     }
   }
-  return { valuesByKey, entries };
+  return { valuesByKey: new Map(Object.entries(valuesByKey)), entries };
 }
 
 /** `['a', 'b', 'c']` has the prefixes `a`, `a.b` and `a.b.c`. */

@@ -96,19 +96,24 @@ export function isNonZero(value: unknown): boolean {
 
 /**
  * Modifies `tree` so that it has a value at a path. An undefined value removes only that key: its
- * map stays even if empty, because `serviceMonitor: {}` turns a feature on. Nested maps are copied,
- * because they may belong to the input.
+ * map stays even if empty, because `serviceMonitor: {}` turns a feature on. The value is copied,
+ * because it may belong to the input, and a later call may modify it.
  */
 export function setValueAt(tree: { [key: string]: unknown }, path: Path, value: unknown): void {
   if (valueAt(tree, path) === value) return;
   const [key, ...rest] = path;
   if (rest.length > 0) {
-    const child = { ...toTree(tree[key]) };
+    const child = toTree(valueAt(tree, [key]));
     setValueAt(child, rest, value);
     tree[key] = child;
   } else if (value === undefined) {
     delete tree[key];
   } else {
-    tree[key] = value;
+    tree[key] = copyMaps(value);
   }
+}
+
+function copyMaps(value: unknown): unknown {
+  if (!isTree(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, copyMaps(field)]));
 }

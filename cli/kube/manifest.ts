@@ -33,6 +33,7 @@ export const objectNames = (objects: readonly KubeObject[]) =>
 
 /** The suffix in `redis-config-1a2b3c4d`, an immutable ConfigMap that every change replaces. */
 const HASH_SUFFIX = /-[0-9a-f]{8}$/;
+const QUOTED_HASHED_NAME = /"([-.a-z0-9]+-[0-9a-f]{8})"/g;
 
 /** Whether an object is a ConfigMap whose name ends with a hash of its content. */
 export const isHashedConfigMap = ({ kind, metadata }: KubeObject) =>
@@ -45,13 +46,14 @@ export const isHashedConfigMap = ({ kind, metadata }: KubeObject) =>
 export function filterDeclared(objects: readonly KubeObject[]): KubeObject[] {
   const applied = objects.filter((object) => !isJobFromCronJob(object));
   // The current ConfigMap is the one whose name occurs in the spec of a workload beside it.
+  const users = new Map<string, KubeObject[]>();
+  for (const object of applied) {
+    const spec = 'spec' in object ? JSON.stringify(object.spec) : '';
+    for (const [, name] of spec.matchAll(QUOTED_HASHED_NAME))
+      users.set(name, [...(users.get(name) ?? []), object]);
+  }
   const isInUse = (configMap: KubeObject) =>
-    applied
-      .filter((object) => inSameNamespace(object, configMap))
-      .some(
-        (object) =>
-          'spec' in object && JSON.stringify(object.spec).includes(`"${configMap.metadata.name}"`),
-      );
+    users.get(configMap.metadata.name)?.some((object) => inSameNamespace(object, configMap));
   return applied.filter((object) => !isHashedConfigMap(object) || isInUse(object));
 }
 

@@ -2,7 +2,7 @@
 // object. A plain `kubectl apply` removes only the fields that an earlier client-side apply has
 // recorded. So an object that another tool has created needs a server-side apply or a `replace`.
 
-import { RELEASE_LABEL } from '../../lib/internal';
+import { needsServerSideApply, RELEASE_LABEL } from '../../lib/internal';
 import type { Kubectl } from './kubectl';
 import { findByFullName, hasReleaseLabel, lastApplied } from './manifest';
 import type { KubeObject } from './objects';
@@ -12,6 +12,7 @@ const REPLACE = ['replace'];
 
 /** The flags of an apply that takes fields from their other managers. */
 export const SERVER_SIDE = ['--server-side', '--force-conflicts'];
+const SERVER_SIDE_APPLY = ['apply', ...SERVER_SIDE];
 
 /** The fields that a field manager owns: `{ 'f:metadata': { 'f:labels': { 'f:app': {} } } }`. */
 type Fields = { readonly [field: string]: Fields | undefined };
@@ -43,7 +44,9 @@ export async function writeManifests(
   const batches = [plainApply];
   for (const manifest of manifests) {
     const existing = findByFullName(live, manifest);
-    const command = chooseCommand(existing, replaced);
+    const usualCommand = chooseCommand(existing, replaced);
+    const isTooLarge = usualCommand === APPLY && needsServerSideApply(manifest);
+    const command = isTooLarge ? SERVER_SIDE_APPLY : usualCommand;
     const item = command === REPLACE ? withFinalizers(manifest, existing) : manifest;
     const batch = batches.find((candidate) => candidate.command.join() === command.join());
     if (batch) batch.items.push(item);
@@ -57,7 +60,9 @@ export async function writeManifests(
   }
   // Only a plain apply records a manifest in the last-applied annotation. Run one for the other
   // objects too, so that a later `kubectl apply` can remove their fields.
-  const unrecorded = manifests.filter((manifest) => !plainApply.items.includes(manifest));
+  const unrecorded = manifests.filter(
+    (manifest) => !plainApply.items.includes(manifest) && !needsServerSideApply(manifest),
+  );
   if (!isDryRun && unrecorded.length > 0) await kubectl.apply(unrecorded);
   return stored;
 }

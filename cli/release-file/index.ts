@@ -7,4 +7,4 @@ export { expandLists, isMap, type PlainMap } from './plain';
 export { catchRefusal } from './refusals';
 export { type FileRelease, type Problem, readReleases, YamlFileError } from './releases';
 export { expandShorthand, isEmptiedSection } from './shorthands';
-export { formatDocument, formatManifests } from './writing';
+export { formatDocument, formatManifests, renderObjects } from './writing';

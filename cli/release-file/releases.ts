@@ -2,13 +2,7 @@
 // its position in the file.
 
 import { App, Chart } from 'cdk8s';
-import {
-  findConflicts,
-  QUIET_CONTEXT,
-  type Refusal,
-  refusalParts,
-  refuse,
-} from '../../lib/internal';
+import { NameIndex, QUIET_CONTEXT, type Refusal, refusalParts, refuse } from '../../lib/internal';
 import { type Fault, parseDocuments, type YamlDocument } from './documents';
 import { KINDS, parseKind, type Release } from './kinds';
 import { inYaml } from './notation';
@@ -185,6 +179,14 @@ function withoutRefusedDirective(fields: PlainMap, refusal: Refusal): PlainMap |
   return { ...fields, [prop]: Object.fromEntries(remaining) };
 }
 
+const nameIndexes = new WeakMap<App, NameIndex>();
+
+function nameIndexOf(app: App): NameIndex {
+  const index = nameIndexes.get(app) ?? new NameIndex();
+  nameIndexes.set(app, index);
+  return index;
+}
+
 function createRelease(app: App, fields: PlainMap): FileRelease {
   const { kind, namespace, ...props } = fields as PlainMap & { readonly namespace?: string };
   const chart = new Chart(app, `release ${app.node.children.length}`, { namespace });
@@ -193,7 +195,7 @@ function createRelease(app: App, fields: PlainMap): FileRelease {
   const ReleaseClass = KINDS[parseKind(kind)];
   const redis = new ReleaseClass(chart, 'redis', props);
   // Synth would find a conflict too, but only after the position in the file is lost.
-  const conflict = findConflicts(app).get(redis);
+  const conflict = nameIndexOf(app).add(redis).get(redis);
   const fix = 'give both a namespace of their own, or one of them another name';
   if (conflict) refuse({ ...conflict, got: redis.name, fix });
   const warnings = redis.warnings.map((text) => `${redis.name}: ${inYaml(text)}`);

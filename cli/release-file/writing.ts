@@ -1,6 +1,7 @@
 // Writes YAML that kubectl and Helm read back as it was meant.
 
-import type { App } from 'cdk8s';
+import { ApiObject, type App } from 'cdk8s';
+import type { IConstruct } from 'constructs';
 import * as yaml from 'yaml';
 import { needsQuotes } from './dialects';
 
@@ -15,10 +16,18 @@ export function formatDocument(document: yaml.Document): string {
   return document.toString({ lineWidth: 0 });
 }
 
+/**
+ * The manifests of releases that were read from files, and so are validated already.
+ * `Chart.toJson()` would validate the whole app again for each of them.
+ */
+export function renderObjects<T = object>(scope: IConstruct): T[] {
+  const objects = scope.node.findAll().filter((child) => child instanceof ApiObject);
+  return objects.map((object) => object.toJson());
+}
+
 /** The manifests of an app, in the style of cdk8s. */
 export function formatManifests(app: App): string {
-  return app.charts
-    .flatMap((chart) => chart.toJson())
+  return renderObjects(app)
     .map((manifest) => formatDocument(new yaml.Document(manifest, { version: '1.1' })))
     .join('---\n');
 }

@@ -7,6 +7,7 @@ import {
   createOptionalObject,
   printWarnings,
   VersionedConfigMap,
+  validateSizes,
 } from '../core';
 import { addDashboard } from '../metrics';
 import { type CommonConnectProps, clientService, headlessService, type Peer } from '../network';
@@ -87,7 +88,6 @@ export class RedisCluster extends Construct {
       createOptionalObject(this, childId, manifest);
 
     this.name = release.name;
-    this.warnings = resolved.warnings;
     this.selectorLabels = { ...release.selectorLabels };
     this.connection = new ClusterConnection(this, release, security, manager.pod.ids);
     const clients = network.enabled ? network.clients : undefined;
@@ -128,6 +128,7 @@ export class RedisCluster extends Construct {
     this.manager = createObject(this, 'Manager', managerDeployment(manager, configMap.reference));
     this.backup = backup && RedisJob._create(this, 'Backup', backup);
 
+    this.warnings = [...resolved.warnings, ...validateSizes(this, props)];
     checkConflictsAtSynth(this, release);
     printWarnings(this);
   }

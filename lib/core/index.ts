@@ -9,5 +9,6 @@ export * from './paths';
 export { maskPasswords } from './redaction';
 export * from './refusal';
 export * from './replica-group';
+export * from './sizes';
 export * from './template';
 export * from './warnings';

@@ -7,6 +7,7 @@ import {
   createOptionalObject,
   printWarnings,
   VersionedConfigMap,
+  validateSizes,
 } from '../core';
 import { addDashboard } from '../metrics';
 import { clientService, headlessService, memberServices, type Peer } from '../network';
@@ -136,7 +137,6 @@ export class Redis extends Construct implements IRedis {
       createOptionalObject(this, childId, manifest);
 
     this.name = release.name;
-    this.warnings = resolved.warnings;
     this.memberNames = release.memberNames;
     this.selectorLabels = { ...release.selectorLabels };
     const connection = new Connection(this, release, security, pod.ids, proxy, resolved.databases);
@@ -198,6 +198,7 @@ export class Redis extends Construct implements IRedis {
     this.copy = copy && RedisJob._create(this, 'Copy', copy);
     this.backup = backup && RedisJob._create(this, 'Backup', backup);
 
+    this.warnings = [...resolved.warnings, ...validateSizes(this, props)];
     checkConflictsAtSynth(this, release);
     printWarnings(this);
     this.node.defaultChild = this.statefulSet;

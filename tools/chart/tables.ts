@@ -334,6 +334,7 @@ export const describeFacts = () => ({
   privateRanges: PRIVATE_RANGES,
   vulnerabilities: VULNERABILITIES,
   descriptorVersion: core.DESCRIPTOR_VERSION,
+  sizeLimits: core.SIZE_LIMITS,
   access: byName(Object.keys(TYPES.AclAccess), (name) => Object(AclAccess)[name]()._rights()),
   resources: {
     sentinel: SENTINEL_RESOURCES,

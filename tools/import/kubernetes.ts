@@ -77,7 +77,12 @@ function renderTypes(source: Record<string, Schema>) {
   for (const object of objects)
     generator.addDefinition(object.fqn, { $ref: `#/definitions/${getPropsTypeName(object)}` });
   for (const object of objects) generateConstruct(generator, object);
-  return generator.render().replaceAll(/[ \t]+$/gm, '');
+  return withLinearMaps(generator.render()).replaceAll(/[ \t]+$/gm, '');
+}
+
+/** The generator copies a map once for each entry, which takes minutes for 10,000 labels. */
+function withLinearMaps(code: string): string {
+  return code.replaceAll(/\(\{ \.\.\.r, (\[i\[0\]\]: .+?) \}\)/g, 'Object.assign(r, { $1 })');
 }
 
 function importKubernetes() {

@@ -99,25 +99,28 @@ the exporter and the proxy, and `client` the one that applications use by defaul
 
 {{/* Refuses a name or a password that two logins would share. Takes the logins. */}}
 {{- define "redisha.checkLogins" }}
-{{- range $index, $one := . }}
-  {{- range $other := slice $ 0 $index }}
-    {{- $keys := list $other.key (include "redisha.secondKey" $other.key) }}
-    {{- $sharesKey := or (has $one.key $keys) (has (include "redisha.secondKey" $one.key) $keys) }}
-    {{- if eq $one.name $other.name }}
-      {{- include "redisha.refuse" (dict
-        "path" "auth.acl.users"
-        "got" $one.name
-        "reason" "two users have this name"
-        "fix" "rename or remove one of them"
-      ) }}
-    {{- else if and (eq $one.secret $other.secret) $sharesKey }}
-      {{- $problem := printf "the users %s and %s would share a password, so each could log in as the other" $other.name $one.name }}
+{{- $names := dict }}
+{{- $usersByKey := dict }}
+{{- range $login := . }}
+  {{- if hasKey $names .name }}
+    {{- include "redisha.refuse" (dict
+      "path" "auth.acl.users"
+      "got" .name
+      "reason" "two users have this name"
+      "fix" "rename or remove one of them"
+    ) }}
+  {{- end }}
+  {{- $_ := set $names .name true }}
+  {{- range list .key (include "redisha.secondKey" .key) }}
+    {{- $key := print $login.secret "/" . }}
+    {{- with get $usersByKey $key }}
       {{- include "redisha.refuse" (dict
         "path" "auth.acl"
-        "reason" $problem
+        "reason" (printf "the users %s and %s would share a password, so each could log in as the other" . $login.name)
         "fix" "give each user its own key, or its own Secret"
       ) }}
     {{- end }}
+    {{- $_ := set $usersByKey $key $login.name }}
   {{- end }}
 {{- end }}
 {{- end }}

@@ -1,5 +1,6 @@
 // Reads the state of the cluster that an apply bases its tasks on.
 
+import { needsServerSideApply } from '../../../lib/internal';
 import { CommandError, ExitCode } from '../../errors';
 import {
   type Claim,
@@ -125,5 +126,7 @@ export function isApplied(before: readonly KubeObject[], after: readonly KubeObj
   if (effects.length > 0 || added.length > 0 || takenOver.length > 0) return false;
   // Taking over another owner's objects needs a server-side apply, and then a client-side one. Only
   // the second records the last-applied configuration. If that is missing, the second is still due.
-  return pairObjects(filterDeclared(before), after).every((pair) => lastApplied(pair.before));
+  return pairObjects(filterDeclared(before), after).every(
+    (pair) => lastApplied(pair.before) || needsServerSideApply(pair.after),
+  );
 }

@@ -2,7 +2,7 @@
 
 import { readdirSync, statSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
-import { App, Chart } from 'cdk8s';
+import { App } from 'cdk8s';
 import { CommandError } from '../../errors';
 import { readInput } from '../../files';
 import {
@@ -19,6 +19,7 @@ import {
   MANIFEST_FILE,
   parseDocuments,
   readReleases,
+  renderObjects,
   YamlFileError,
 } from '../../release-file';
 import { checkNotLive, restoreManifests } from './live-objects';
@@ -120,7 +121,7 @@ function parseFile(path: string, text: string): InputFile {
 
 function renderFile({ path, text }: InputFile, app: App) {
   const releases = readReleases(text, path, app);
-  const objects: KubeObject[] = releases.flatMap(({ redis }) => Chart.of(redis).toJson());
+  const objects = releases.flatMap(({ redis }) => renderObjects<KubeObject>(redis));
   return { path, objects, warnings: releases.flatMap(({ warnings }) => warnings) };
 }
 

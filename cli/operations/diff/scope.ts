@@ -1,9 +1,9 @@
 // How to apply one release of an input that has more, such as both staging and production.
 
 import { dirname } from 'node:path';
-import { RELEASE_LABEL } from '../../../lib/internal';
+import { needsServerSideApply, RELEASE_LABEL } from '../../../lib/internal';
 import { cliCommand, kubectlLine } from '../../command';
-import { type KubeObject, releaseName } from '../../kube';
+import { type KubeObject, releaseName, SERVER_SIDE } from '../../kube';
 import type { RenderedRelease } from '../../release';
 import { isDirectory, type Manifests, selectPath } from './manifest-file';
 
@@ -64,7 +64,8 @@ export function formatKubectlApply(
 ): string {
   // kubectl refuses --namespace if an object is in another one.
   const namespace = spansNamespaces([...manifests, ...others]) ? undefined : releaseNamespace;
-  const args = selector ? ['apply', ...flags, '-l', selector] : ['apply', ...flags];
+  const apply = ['apply', ...(manifests.some(needsServerSideApply) ? SERVER_SIDE : flags)];
+  const args = selector ? [...apply, '-l', selector] : apply;
   if (isReleaseFile)
     return `${cliCommand(undefined, 'synth', path)} | ${kubectlLine(namespace, ...args, '-f', '-')}`;
   const recursive = isDirectory(path) ? ['-R'] : [];

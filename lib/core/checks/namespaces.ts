@@ -1,6 +1,7 @@
 import { Construct, type IConstruct } from 'constructs';
 import { hasToken, refuse } from '../refusal';
 import { fieldPath } from './fields';
+import { readUserInput } from './user-input';
 
 /**
  * Searches the props for Secrets and PVCs that are given as constructs, and checks that they are
@@ -21,15 +22,6 @@ export function checkNamespaces(namespace: string | undefined, value: unknown, p
     for (const [name, field] of Object.entries(readUserInput(value)))
       checkNamespaces(namespace, field, fieldPath(path, name));
   }
-}
-
-/**
- * Returns the fields that the user wrote. An object literal has them directly. An instance of one
- * of our classes, such as `Auth`, keeps the arguments of its factory method in `_given`.
- */
-function readUserInput(value: object): object {
-  if (value.constructor === Object) return value;
-  return Object(value)._given ?? {};
 }
 
 function checkConstruct(releaseNamespace: string, construct: IConstruct, path: string): void {

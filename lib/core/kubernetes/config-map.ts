@@ -1,12 +1,14 @@
 import { createHash } from 'node:crypto';
-import { ApiObject } from 'cdk8s';
+import { ApiObject, type ApiObjectProps, type JsonPatch } from 'cdk8s';
 import type { Construct } from 'constructs';
 import { hasToken, refusalText, refuse } from '../refusal';
+import { recordManifest } from './api-object';
 import { escapeForHelm, unescapeForHelm } from './helm';
 import { k8s } from './k8s';
 import type { StringMap } from './labels';
 import { lazy } from './lazy';
 import { ignoreLeftover, preventPruning } from './pruning';
+import { countFileBytes, SIZE_LIMITS } from './size-limits';
 
 /** Stops Flux from substituting `${...}` in scripts. */
 export const DISABLE_FLUX_SUBSTITUTION = { 'kustomize.toolkit.fluxcd.io/substitute': 'disabled' };
@@ -52,34 +54,66 @@ export class VersionedConfigMap extends ApiObject {
   /** The final name after the user's JSON patches, for use in a pod template's volume. */
   public readonly reference: string = lazy(() => this.toJson().metadata.name);
 
-  public constructor(scope: Construct, id: string, metadata: k8s.ObjectMeta, files: StringMap) {
-    const data = sortByName(files);
-    // Argo CD and Flux would delete the previous ConfigMap while the old pods still need it.
-    const keepAfterUpdate = ignoreLeftover(preventPruning(metadata.annotations));
-    const annotations = { ...keepAfterUpdate, ...DISABLE_FLUX_SUBSTITUTION };
-    const props = { metadata: { ...metadata, annotations }, immutable: true, data };
-    super(scope, id, escapeForHelm(scope, k8s.KubeConfigMap.manifest(props)));
+  /** Kept until the next patch, because cdk8s validates the whole app again for each chart. */
+  private inspection?: Inspection;
+  private readonly unpatchedName: string;
 
-    // The user's JSON patches can change the files, so the hash is taken from `toJson()`. But
-    // `toJson()` itself reads the name. To avoid endless recursion, that nested read gets the hash
-    // of the unpatched files.
-    const unpatchedName = appendHash(metadata.name, data);
-    let isRendering = false;
-    const getName = () => {
-      if (isRendering) return unpatchedName;
-      isRendering = true;
-      try {
-        return appendHash(metadata.name, sortByName(this.toJson().data ?? {}));
-      } finally {
-        isRendering = false;
-      }
-    };
+  public constructor(
+    scope: Construct,
+    id: string,
+    private readonly givenMetadata: k8s.ObjectMeta,
+    files: StringMap,
+  ) {
+    const manifest = configMapManifest(givenMetadata, files);
+    super(scope, id, escapeForHelm(scope, manifest));
+    recordManifest(this, manifest);
+    this.unpatchedName = appendHash(givenMetadata.name, manifest.data);
     // `name` and `metadata.name` cannot be a cdk8s Lazy, because apps and cdk8s expect strings.
+    const getName = () => this.inspect().name;
     Object.defineProperty(this, 'name', { get: getName });
     Object.defineProperty(this.metadata, 'name', { get: getName });
-
-    this.node.addValidation({ validate: () => validateLineEndings(this.toJson().data ?? {}) });
+    this.node.addValidation({ validate: () => this.inspect().errors });
   }
+
+  public override addJsonPatch(...patches: JsonPatch[]): void {
+    super.addJsonPatch(...patches);
+    this.inspection = undefined;
+  }
+
+  private inspect(): Inspection {
+    if (this.inspection) return this.inspection;
+    // The user's JSON patches can change the files, so they are taken from `toJson()`. But that
+    // reads the name. To avoid endless recursion, the nested read gets the unpatched name.
+    this.inspection = { name: this.unpatchedName, errors: [] };
+    let files: StringMap;
+    try {
+      files = sortByName(this.toJson().data ?? {});
+    } finally {
+      this.inspection = undefined;
+    }
+    this.inspection = {
+      name: appendHash(this.givenMetadata.name, files),
+      errors: [...validateLineEndings(files), ...validateSize(files)],
+    };
+    return this.inspection;
+  }
+}
+
+/** What follows from the files of a ConfigMap, after the user's JSON patches. */
+interface Inspection {
+  readonly name: string;
+  readonly errors: string[];
+}
+
+function configMapManifest(metadata: k8s.ObjectMeta, files: StringMap): ApiObjectProps {
+  // Argo CD and Flux would delete the previous ConfigMap while the old pods still need it.
+  const keepAfterUpdate = ignoreLeftover(preventPruning(metadata.annotations));
+  const annotations = { ...keepAfterUpdate, ...DISABLE_FLUX_SUBSTITUTION };
+  return k8s.KubeConfigMap.manifest({
+    metadata: { ...metadata, annotations },
+    immutable: true,
+    data: sortByName(files),
+  });
 }
 
 /** A JSON patch may add a file that was saved on Windows. Returns an error message for each. */
@@ -94,6 +128,20 @@ function validateLineEndings(files: StringMap): string[] {
       fix: 'save the file with LF line endings',
     }),
   );
+}
+
+/** A JSON patch may add more than a ConfigMap holds. */
+function validateSize(files: StringMap): string[] {
+  const bytes = countFileBytes(files);
+  if (bytes <= SIZE_LIMITS.files) return [];
+  const refusal = {
+    prop: 'configMap',
+    reason: 'with the patches, the files are too large for Kubernetes',
+    got: bytes,
+    allowed: `at most ${SIZE_LIMITS.files} bytes`,
+    fix: 'put large files into a volume of their own, with pod.volumes',
+  };
+  return [refusalText(refusal)];
 }
 
 function sortByName(files: StringMap): StringMap {

@@ -40,55 +40,61 @@ export function checkConflictsAtSynth(release: IConstruct, identity: NamespacedN
   const { root } = release.node;
   if (validatedApps.has(root)) return;
   validatedApps.add(root);
-  root.node.addValidation({ validate: () => [...findConflicts(root).values()].map(refusalText) });
+  const validate = () => [...new NameIndex().add(root).values()].map(refusalText);
+  root.node.addValidation({ validate });
 }
 
 /** Whether a construct is a release or inside one. */
 export function isPartOfRelease(construct: IConstruct): boolean {
-  return findRelease(construct) !== undefined;
+  return construct.node.scopes.some((scope) => releases.has(scope));
 }
 
-function findRelease(construct: IConstruct): IConstruct | undefined {
-  return construct.node.scopes.find((scope) => releases.has(scope));
-}
+/** The names of the releases and objects of one app. */
+export class NameIndex {
+  private readonly usesByName = new Map<string, NameUse[]>();
 
-/** Reports only the first conflict of each release, because one rename usually fixes them all. */
-export function findConflicts(root: IConstruct): Map<IConstruct, Refusal> {
-  const usesByName = new Map<string, NameUse[]>();
-  const conflicts = new Map<IConstruct, Refusal>();
-  for (const use of listNameUses(root)) {
-    const key = `${use.kind} ${use.name}`;
-    const earlierUses = usesByName.get(key) ?? [];
-    for (const earlier of earlierUses) {
-      const release = use.release ?? earlier.release;
-      // A conflict between two of the user's own objects is not ours to report.
-      if (release === undefined) continue;
-      if (conflicts.has(release)) continue;
-      const conflict = findNameConflict(earlier, use) ?? findFileConflict(earlier, use);
-      if (conflict) conflicts.set(release, conflict);
+  /**
+   * Adds everything in a scope, and returns the conflicts that this causes, by release. Reports
+   * only the first of each release, because one rename usually fixes them all.
+   */
+  public add(scope: IConstruct): Map<IConstruct, Refusal> {
+    const conflicts = new Map<IConstruct, Refusal>();
+    for (const use of listNameUses(scope)) {
+      const key = `${use.kind} ${use.name}`;
+      const earlierUses = this.usesByName.get(key) ?? [];
+      for (const earlier of earlierUses) {
+        const release = use.release ?? earlier.release;
+        // A conflict between two of the user's own objects is not ours to report.
+        if (release === undefined) continue;
+        if (conflicts.has(release)) continue;
+        const conflict = findNameConflict(earlier, use) ?? findFileConflict(earlier, use);
+        if (conflict) conflicts.set(release, conflict);
+      }
+      this.usesByName.set(key, [...earlierUses, use]);
     }
-    usesByName.set(key, [...earlierUses, use]);
+    return conflicts;
   }
-  return conflicts;
 }
 
-/** Lists all releases and objects in the app. Each release comes before its own objects. */
-function listNameUses(root: IConstruct): NameUse[] {
+/** Lists all releases and objects in a scope. Each release comes before its own objects. */
+function listNameUses(scope: IConstruct): NameUse[] {
   const uses: NameUse[] = [];
-  for (const construct of root.node.findAll()) {
+  const visit = (construct: IConstruct, outerRelease: IConstruct | undefined) => {
     const identity = releases.get(construct);
+    const release = identity ? construct : outerRelease;
     if (identity) {
       const { name, namespace } = identity;
-      uses.push({ kind: 'release', name, namespace, construct, release: construct });
+      uses.push({ kind: 'release', name, namespace, construct, release });
     }
-    if (!ApiObject.isApiObject(construct)) continue;
-    // A VersionedConfigMap's name is slow to compute, and conflicts only if its release's name
-    // does. `instanceof` cannot detect one, because cdk8s makes it true for every ApiObject.
-    if (construct.constructor === VersionedConfigMap) continue;
-    const { kind, apiGroup, name, metadata } = construct as ApiObject;
-    const release = findRelease(construct);
-    uses.push({ kind, apiGroup, name, namespace: metadata.namespace, construct, release });
-  }
+    // A VersionedConfigMap conflicts only if its release's name does. `instanceof` cannot detect
+    // one, because cdk8s makes it true for every ApiObject.
+    if (ApiObject.isApiObject(construct) && construct.constructor !== VersionedConfigMap) {
+      const { kind, apiGroup, name, metadata } = construct as ApiObject;
+      uses.push({ kind, apiGroup, name, namespace: metadata.namespace, construct, release });
+    }
+    for (const child of construct.node.children) visit(child, release);
+  };
+  visit(scope, undefined);
   return uses;
 }
 

@@ -13,3 +13,4 @@ export * from './pruning';
 export * from './quantity';
 export * from './schedule';
 export * from './secret';
+export * from './size-limits';

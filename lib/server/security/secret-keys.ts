@@ -64,7 +64,7 @@ function checkNotInternalKey(internalKey: SecretReference, userKeys: SecretRefer
 }
 
 function checkKeysUnique(userKeys: SecretReference[]): void {
-  const index = indexOfDuplicate(userKeys.map(({ name, key }) => `${name}/${key}`));
+  const index = indexOfDuplicate(userKeys.map(keyPath));
   if (index < 0) return;
   refuse({
     prop: `auth.users[${index}].passwordKey`,
@@ -76,8 +76,8 @@ function checkKeysUnique(userKeys: SecretReference[]): void {
 }
 
 function checkNotSecondKey(userKeys: SecretReference[]): void {
-  const secondKeys = userKeys.map(secondKey);
-  const index = userKeys.findIndex((userKey) => secondKeys.some((key) => isSameKey(key, userKey)));
+  const secondKeys = new Set(userKeys.map(secondKey).map(keyPath));
+  const index = userKeys.findIndex((userKey) => secondKeys.has(keyPath(userKey)));
   if (index < 0) return;
   refuse({
     prop: `auth.users[${index}].passwordKey`,
@@ -96,6 +96,10 @@ function checkNotSecondKey(userKeys: SecretReference[]): void {
  */
 function sharePassword(a: SecretReference, b: SecretReference): boolean {
   return isSameKey(a, b) || isSameKey(a, secondKey(b)) || isSameKey(secondKey(a), b);
+}
+
+function keyPath({ name, key }: SecretReference): string {
+  return `${name}/${key}`;
 }
 
 function isSameKey(a: SecretReference, b: SecretReference): boolean {

@@ -141,3 +141,11 @@ test('the id of a refused release is free for another attempt', () => {
   refusal(() => new Redis(chart, 'redis', { backup: { ...backup, retention: 0 } }));
   expect(() => new Redis(chart, 'redis', { backup })).not.toThrow();
 });
+
+test('a patch that makes the ConfigMap too large for Kubernetes fails synth', () => {
+  const chart = createChart('shop');
+  const { configMap } = new Redis(chart, 'redis');
+  chart.toJson();
+  configMap.addJsonPatch(JsonPatch.add('/data/library.lua', 'x'.repeat(1_000_000)));
+  expect(() => chart.toJson()).toThrow(/configMap: .*1048576/);
+});
