@@ -20,9 +20,10 @@ export {
   type RedisClusterProps,
   RedisShard,
 } from './cluster';
-export type { INamedSecret, SecretKeyReference } from './core';
+export type { INamedSecret, RequiredSecret, SecretKeyReference } from './core';
 export {
   AlertFormat,
+  type AlertOverrideProps,
   type AlertsProps,
   type CommonMetricsProps,
   type DashboardProps,
@@ -97,6 +98,8 @@ export {
   type IssuerReference,
   MaxmemoryPolicy,
   type PlacementProps,
+  type ProbesProps,
+  type ProbeTimingProps,
   PullPolicy,
   type RedisContainerResources,
   RedisModule,

@@ -66,10 +66,13 @@ annotations:
   {{- end }}
 {{- end }}
 
-{{/* With label tracking, Argo CD takes the PVCs for its own once their StatefulSet is gone. */}}
+{{/* With label tracking, Argo CD takes the PVCs for its own once their StatefulSet is gone. Takes the claim. */}}
 {{- define "redisha.claimAnnotations" -}}
 argocd.argoproj.io/sync-options: Prune=false,Delete=false
 argocd.argoproj.io/compare-options: IgnoreExtraneous
+{{- with .annotations }}
+{{ toYaml . }}
+{{- end }}
 {{- end }}
 
 {{- define "redisha.podDefaults" -}}

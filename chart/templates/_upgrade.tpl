@@ -126,6 +126,7 @@ where a side is a descriptor together with its state.
   "back-to-one" $goesBack
   "combined" (gt (list $scales $differs.persistence $restartsAll $replays | compact | len) 1)
   "larger-volumes" (and $old.size (gt $new.size $old.size))
+  "volume-metadata" (not (empty $new.claimEdits))
   "other-volumes" (or $differs.volume (lt $new.size $old.size))
   "file-owner" (and $old.size $differs.runAsUser)
 }}
@@ -154,6 +155,7 @@ installed service): the installed StatefulSet, and the Service of the same name.
 {{- range $key, $value := mergeOverwrite $recorded $descriptor }}{{ $_ := set $old $key $value }}{{ end }}
 {{- $_ := set $old "clientRedisPort" (include "redisha.servicePorts" .service | splitList " " | has "6379") }}
 {{- $_ := set $new "clientRedisPort" $s.clientRedisPort }}
+{{- $_ := set $new "claimEdits" (include "redisha.claimEdits" (dict "settings" $s "installed" .installed) | trim) }}
 {{- $facts := .root.Files.Get "files/facts.json" | fromJson }}
 {{- $table := .root.Files.Get "files/changes.json" | fromJson }}
 
@@ -195,9 +197,37 @@ installed service): the installed StatefulSet, and the Service of the same name.
     "removed-pods" (join " " $removed)
     "min-replicas" $s.failover.minReplicas
     "size" ($s.storage.claim).size
+    "label-volumes" $new.claimEdits
     "confirm" (include "redisha.confirmation" .root)
   }}
   {{- include "redisha.fillValues" (dict "text" $text "values" $values) | fail }}
+{{- end }}
+{{- end }}
+
+{{/*
+The commands that give the existing PVCs the new labels and annotations, indented for a step.
+Takes (dict settings installed).
+*/}}
+{{- define "redisha.claimEdits" }}
+{{- $claim := .settings.storage.claim }}
+{{- $template := first (.installed.spec.volumeClaimTemplates | default list) }}
+{{- if and $claim $template }}
+  {{- $wantedByField := dict "labels" $claim.labels "annotations" (include "redisha.claimAnnotations" $claim | fromYaml) }}
+  {{- range $field, $verb := dict "labels" "label" "annotations" "annotate" }}
+    {{- $old := get $template.metadata $field | default dict }}
+    {{- $wanted := get $wantedByField $field | default dict }}
+    {{- $edits := list }}
+    {{- range $key, $value := $wanted }}
+      {{- if not (and (hasKey $old $key) (eq (get $old $key) $value)) }}{{ $edits = append $edits (print $key "=" $value) }}{{ end }}
+    {{- end }}
+    {{- range $key, $_ := $old }}
+      {{- if not (hasKey $wanted $key) }}{{ $edits = append $edits (print $key "-") }}{{ end }}
+    {{- end }}
+    {{- if $edits }}
+     kubectl -n {{ $.settings.namespace }} {{ $verb }} pvc -l cdk8s-redis-ha/release={{ $.settings.name }},app.kubernetes.io/component=database --overwrite --
+      {{- range $edits }} {{ replace "'" `'\''` . | squote }}{{ end }}
+    {{- end }}
+  {{- end }}
 {{- end }}
 {{- end }}
 

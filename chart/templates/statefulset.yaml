@@ -3,8 +3,9 @@
 {{- $version := dict "app.kubernetes.io/version" .engine.version }}
 {{- $own := dict "labels" $version "annotations" (dict "cdk8s-redis-ha/chart" (include "redisha.state" $)) }}
 {{- $podAnnotations := dict "kubectl.kubernetes.io/default-container" "redis" "cdk8s-redis-ha/descriptor" .descriptor }}
-{{- $givenAnnotations := mergeOverwrite dict .annotations (.pod.annotations | default dict) }}
-{{- $podAnnotations = merge $podAnnotations (include "redisha.veleroExclusion" $givenAnnotations | fromJson) }}
+{{- $givenAnnotations := mergeOverwrite dict .annotations (.pod.annotations | default dict) (.pod.memberAnnotations | default dict) }}
+{{- $podAnnotations = mergeOverwrite $givenAnnotations (include "redisha.veleroExclusion" $givenAnnotations | fromJson) $podAnnotations }}
+{{- $podLabels := mergeOverwrite dict (.pod.memberLabels | default dict) $version }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {{- include "redisha.metadata" (dict "settings" . "name" .name "component" "database" "own" $own) | nindent 2 }}
@@ -20,7 +21,7 @@ spec:
   selector:
     matchLabels: {{- toYaml .selectors.database | nindent 6 }}
   template:
-    metadata: {{- include "redisha.podMetadata" (dict "settings" . "component" "database" "labels" $version "annotations" $podAnnotations) | nindent 6 }}
+    metadata: {{- include "redisha.podMetadata" (dict "settings" . "component" "database" "labels" $podLabels "annotations" $podAnnotations) | nindent 6 }}
     spec:
       {{- include "redisha.podDefaults" . | nindent 6 }}
       {{- with .placement }}{{ toYaml . | nindent 6 }}{{ end }}
@@ -47,18 +48,14 @@ spec:
           startupProbe:
             exec: { command: [sh, /etc/redis/ready.sh] }
             periodSeconds: 1
-            timeoutSeconds: 5
+            timeoutSeconds: {{ .probes.readiness.timeoutSeconds }}
             failureThreshold: 86400
           readinessProbe:
             exec: { command: [sh, /etc/redis/ready.sh] }
-            periodSeconds: 20
-            timeoutSeconds: 5
-            failureThreshold: 2
+            {{- toYaml .probes.readiness | nindent 12 }}
           livenessProbe:
             exec: { command: {{ include "redisha.ping" (dict "settings" . "port" 6379) }} }
-            periodSeconds: 30
-            timeoutSeconds: 5
-            failureThreshold: {{ add (div (add .failover.downAfter 29999) 30000) 2 }}
+            {{- toYaml .probes.liveness | nindent 12 }}
           {{- if .hasReplicas }}
           lifecycle:
             preStop:
@@ -80,9 +77,7 @@ spec:
             {{- include "redisha.secretMounts" . | indent 12 }}
           livenessProbe:
             exec: { command: {{ include "redisha.ping" (dict "settings" . "port" 26379) }} }
-            periodSeconds: 30
-            timeoutSeconds: 5
-            failureThreshold: 3
+            {{- toYaml .probes.sentinelLiveness | nindent 12 }}
             terminationGracePeriodSeconds: 5
           lifecycle:
             preStop:
@@ -157,6 +152,9 @@ spec:
       kind: PersistentVolumeClaim
       metadata:
         name: data
+        {{- with .labels }}
+        labels: {{- toYaml . | nindent 10 }}
+        {{- end }}
         annotations: {{- include "redisha.claimAnnotations" . | nindent 10 }}
       spec:
         {{- pick . "accessModes" "storageClassName" | toYaml | nindent 8 }}

@@ -94,7 +94,7 @@ export function listLiteralSecrets(release: Tree): string[] {
         containsCredentials(element, []) ? `${place}[${index}]` : [],
       );
     // Props such as `secret` hold the name of a Secret, so only the user's own keys count.
-    const name = path.at(-2) === 'annotations' ? path.at(-1) : undefined;
+    const name = /annotations$/i.test(String(path.at(-2))) ? path.at(-1) : undefined;
     return containsCredentials(value, [], name) ? place : [];
   });
 }

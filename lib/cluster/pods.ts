@@ -49,7 +49,7 @@ export function memberContainer(
     env: [...LOCATION_ENV, ...env],
     ports: [...ports, { name: 'tcp-bus', containerPort: release.busPort }],
     resources,
-    ...redisProbes(release, encryption, release.nodeTimeoutMilliseconds),
+    ...redisProbes(inputs, encryption, release.nodeTimeoutMilliseconds),
     lifecycle: hasReplicas ? { preStop } : undefined,
   };
 }

@@ -5,7 +5,9 @@ import {
   checkConflictsAtSynth,
   createObject,
   createOptionalObject,
+  listRequiredSecrets,
   printWarnings,
+  type RequiredSecret,
   VersionedConfigMap,
   validateSizes,
 } from '../core';
@@ -46,6 +48,11 @@ export class RedisCluster extends Construct {
    * printed, unless the context key `cdk8s-redis-ha:quiet` is `true`.
    */
   public readonly warnings: string[];
+  /**
+   * The Secrets and keys that the release's pods need, to create them with an ExternalSecret, for
+   * example. It lacks the Secret that cert-manager creates, and any that a JSON patch adds.
+   */
+  public readonly requiredSecrets: RequiredSecret[];
 
   /** The `<name>-config-<hash>` ConfigMap with the config files and scripts. */
   public readonly configMap: ApiObject;
@@ -128,6 +135,7 @@ export class RedisCluster extends Construct {
     this.manager = createObject(this, 'Manager', managerDeployment(manager, configMap.reference));
     this.backup = backup && RedisJob._create(this, 'Backup', backup);
 
+    this.requiredSecrets = listRequiredSecrets(this);
     this.warnings = [...resolved.warnings, ...validateSizes(this, props)];
     checkConflictsAtSynth(this, release);
     printWarnings(this);

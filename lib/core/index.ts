@@ -12,3 +12,4 @@ export * from './replica-group';
 export * from './sizes';
 export * from './template';
 export * from './warnings';
+export * from './required-secrets';

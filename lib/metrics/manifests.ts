@@ -45,7 +45,7 @@ export function monitoringManifests(
       release.selectorLabels,
       metrics.exporters,
       metrics.usesHttps,
-      serviceSettings,
+      { ...serviceSettings, annotations: metrics.serviceAnnotations },
     ),
     serviceMonitor: monitor,
     alerts,

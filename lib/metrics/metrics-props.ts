@@ -74,6 +74,15 @@ export interface CommonMetricsProps {
   readonly readableKeys?: string[];
 
   /**
+   * Annotations for the `<name>-metrics` Service only.
+   *
+   * @default - only the release's annotations
+   * @limit annotations
+   * @constraint only with metrics enabled
+   */
+  readonly serviceAnnotations?: { [key: string]: string };
+
+  /**
    * Creates the `<name>` ServiceMonitor for the Prometheus Operator.
    *
    * @default - none

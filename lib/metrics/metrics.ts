@@ -1,4 +1,4 @@
-import { defaultImage, durationText, ifEnabled, parseDuration, refuse } from '../core';
+import { defaultImage, durationText, ifEnabled, parseDuration, refuse, type StringMap } from '../core';
 import type { EncryptionSettings, RedisContainerResources, Release } from '../server';
 import type { AlertsProps } from './alerts';
 import type { DashboardProps } from './dashboard';
@@ -17,6 +17,7 @@ export interface MetricsSettings extends ExporterSettings {
   readonly ports: number[];
   /** The scrape interval that the alerts assume. */
   readonly scrapeSeconds: number;
+  readonly serviceAnnotations?: StringMap;
   readonly serviceMonitor?: ServiceMonitorProps;
   readonly alerts?: AlertsProps;
   readonly dashboard?: DashboardProps;
@@ -69,6 +70,7 @@ export function resolveCommonMetrics(
     readableKeys: enabled ? (props.readableKeys ?? []) : undefined,
     ports: runningExporters.map(({ port }) => port),
     scrapeSeconds: resolveScrapeSeconds(serviceMonitor, alerts),
+    serviceAnnotations: props.serviceAnnotations,
     serviceMonitor,
     alerts,
     dashboard: ifEnabled(props.dashboard),

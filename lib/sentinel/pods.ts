@@ -10,6 +10,7 @@ import {
   type ResourcesProps,
   redisContainer,
   redisProbes,
+  resolveLiveness,
   resourceRequirements,
   scriptContainer,
 } from '../server';
@@ -94,15 +95,14 @@ export function memberContainers(
   const redis = {
     ...redisContainer(inputs),
     resources: resources.redis,
-    ...redisProbes(release, encryption, release.failover.downAfterMilliseconds),
+    ...redisProbes(inputs, encryption, release.failover.downAfterMilliseconds),
   };
   if (!release.hasSentinel) return [redis];
 
   // Before the kubelet restarts a hung Sentinel, it runs the preStop hook below, which waits for
   // Redis to exit. The probe's short grace period ends that wait.
   const sentinelProbe = pingProbe(release, encryption, release.sentinelPort, {
-    periodSeconds: 30,
-    failureThreshold: 3,
+    ...resolveLiveness(inputs.pod.probes, 0),
     terminationGracePeriodSeconds: 5,
   });
   const sentinel = {

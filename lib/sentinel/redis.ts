@@ -5,7 +5,9 @@ import {
   checkConflictsAtSynth,
   createObject,
   createOptionalObject,
+  listRequiredSecrets,
   printWarnings,
+  type RequiredSecret,
   VersionedConfigMap,
   validateSizes,
 } from '../core';
@@ -52,6 +54,11 @@ export class Redis extends Construct implements IRedis {
    * printed, unless the context key `cdk8s-redis-ha:quiet` is `true`.
    */
   public readonly warnings: string[];
+  /**
+   * The Secrets and keys that the release's pods need, to create them with an ExternalSecret, for
+   * example. It lacks the Secret that cert-manager creates, and any that a JSON patch adds.
+   */
+  public readonly requiredSecrets: RequiredSecret[];
 
   /** The `<name>-config-<hash>` ConfigMap with the config files and scripts. */
   public readonly configMap: ApiObject;
@@ -198,6 +205,7 @@ export class Redis extends Construct implements IRedis {
     this.copy = copy && RedisJob._create(this, 'Copy', copy);
     this.backup = backup && RedisJob._create(this, 'Backup', backup);
 
+    this.requiredSecrets = listRequiredSecrets(this);
     this.warnings = [...resolved.warnings, ...validateSizes(this, props)];
     checkConflictsAtSynth(this, release);
     printWarnings(this);

@@ -21,6 +21,7 @@ const COMMANDS: ByStep<string[]> = {
   'expand-volumes': [
     `for pod in {{pods}}; do ${KUBECTL} patch pvc data-$pod --patch='{"spec":{"resources":{"requests":{"storage":"{{size}}"}}}}'; done`,
   ],
+  'label-volumes': ['{{label-volumes}}'],
   'orphan-pods': [`${KUBECTL} delete statefulset {{name}} --cascade=orphan`],
   'restart-all': [
     `${KUBECTL} delete pods -l cdk8s-redis-ha/release={{name}},app.kubernetes.io/component=database`,

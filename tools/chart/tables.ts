@@ -31,7 +31,7 @@ import * as proxy from '../../lib/sentinel/proxy/proxy';
 import { FIXED_FILES } from '../../lib/sentinel/scripts/files';
 import { SINGLE_SERVER_REFUSAL } from '../../lib/sentinel/single-server';
 import { APPLICATION_CHANNELS, HELLO_CHANNEL } from '../../lib/sentinel/users';
-import { POD_SPEC_FIELDS, type Reservation } from '../../lib/server';
+import { POD_SPEC_FIELDS, PROBE_RULES, type Reservation } from '../../lib/server';
 import { OPTIONAL_COMMANDS } from '../../lib/server/configuration/disabled-commands';
 import { DEFAULT_KEEPALIVE_SECONDS } from '../../lib/server/configuration/settings';
 import { validateSafety } from '../../lib/server/configuration/unsafe';
@@ -335,6 +335,7 @@ export const describeFacts = () => ({
   vulnerabilities: VULNERABILITIES,
   descriptorVersion: core.DESCRIPTOR_VERSION,
   sizeLimits: core.SIZE_LIMITS,
+  probes: PROBE_RULES,
   access: byName(Object.keys(TYPES.AclAccess), (name) => Object(AclAccess)[name]()._rights()),
   resources: {
     sentinel: SENTINEL_RESOURCES,

@@ -13,8 +13,9 @@ spec:
   ttlSecondsAfterFinished: 86400
   template:
     metadata:
-      labels: {{- merge dict .adopt.labels (.pod.labels | default dict) .labels | toYaml | nindent 8 }}
-      {{- with .pod.annotations }}
+      {{- /* It joins the old members, so a mesh or a policy must treat it as a member. */}}
+      labels: {{- merge dict .adopt.labels (.pod.memberLabels | default dict) (.pod.labels | default dict) .labels | toYaml | nindent 8 }}
+      {{- with merge dict (.pod.memberAnnotations | default dict) (.pod.annotations | default dict) }}
       annotations: {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:

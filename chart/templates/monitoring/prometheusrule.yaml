@@ -31,27 +31,35 @@
 {{- range $key, $value := .metrics.alerts.alertLabels }}
   {{- $_ := set $labels $key (include "redisha.escapeTemplate" $value) }}
 {{- end }}
+{{- $groups := $.Files.Get "files/alerts.json" | fromJsonArray }}
+{{- $overrides := .metrics.alerts.overrides | default dict }}
+{{- include "redisha.checkOverrides" (dict "overrides" $overrides "groups" $groups "values" $values) }}
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata: {{- include "redisha.metadata" (dict "settings" . "name" .name "component" "database" "own" .metrics.alerts) | nindent 2 }}
 spec:
   groups:
-    {{- range $group := $.Files.Get "files/alerts.json" | fromJsonArray }}
+    {{- range $group := $groups }}
     {{- $alerts := list }}
     {{- range .alerts }}
-      {{- if include "redisha.isSelected" (dict "entry" . "values" $values) }}{{ $alerts = append $alerts . }}{{ end }}
+      {{- $isOn := dig .name "enabled" true $overrides }}
+      {{- if and $isOn (include "redisha.isSelected" (dict "entry" . "values" $values)) }}{{ $alerts = append $alerts . }}{{ end }}
     {{- end }}
     {{- if $alerts }}
     - name: {{ $subject }} {{ $group.name }}
       rules:
         {{- range include "redisha.fillSections" (dict "text" (toRawJson $alerts) "values" $values) | mustFromJson }}
+        {{- $override := get $overrides .name | default dict }}
+        {{- $ownLabels := merge (dict "severity" ($override.severity | default .severity)) $labels }}
+        {{- range $key, $value := $override.labels }}
+          {{- $_ := set $ownLabels $key (include "redisha.escapeTemplate" $value) }}
+        {{- end }}
         - alert: {{ .name }}
           expr: {{ quote .expression }}
-          {{- with .seconds }}
+          {{- with hasKey $override "duration" | ternary (include "redisha.seconds" $override.duration | int) .seconds }}
           for: {{ . }}s
           {{- end }}
-          labels: {{- toYaml $labels | nindent 12 }}
-            severity: {{ .severity }}
+          labels: {{- toYaml $ownLabels | nindent 12 }}
           annotations:
             summary: {{ print $subject ": " .summary | quote }}
             description: {{ quote .description }}

@@ -1,7 +1,7 @@
 {{- include "redisha.resolve" . }}
 {{- with $s := .settings }}
 {{- if .metrics.exporters }}
-{{- $scraped := dict "labels" (dict "cdk8s-redis-ha/metrics-of" .name) }}
+{{- $scraped := dict "labels" (dict "cdk8s-redis-ha/metrics-of" .name) "annotations" .metrics.serviceAnnotations }}
 apiVersion: v1
 kind: Service
 metadata: {{- include "redisha.metadata" (dict "settings" . "name" (print .name "-metrics") "component" "database" "own" $scraped) | nindent 2 }}

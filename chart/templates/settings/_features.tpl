@@ -2,6 +2,7 @@
 {{- define "redisha.resolve.metrics" }}
 {{- $given := .values.metrics | default dict }}
 {{- $metrics := dict "tls" (and (not (empty .settings.tls)) (dig "tls" true $given)) "exporters" list }}
+{{- $metrics = merge $metrics (pick $given "serviceAnnotations") }}
 {{- range $name := list "serviceMonitor" "alerts" "dashboard" }}
   {{- if include "redisha.isOn" (get $given $name) }}
     {{- $_ := set $metrics $name (merge (dict "enabled" true) (get $given $name)) }}

@@ -37,7 +37,7 @@ to print one that can reach a million.
     {{- $values := include "redisha.read" (dict "root" . "types" $types "type" $type "path" "" "given" $given) | mustFromJson }}
     {{- $facts := .Files.Get "files/facts.json" | fromJson }}
     {{- $warnings := list }}
-    {{- range $step := list "identity" "images" "engine" "tls" "failover" "metrics" "auth" "password" "modules" "directives" "memory" "pods" "proxy" "network" "backup" "files" "adopt" }}
+    {{- range $step := list "identity" "images" "engine" "tls" "failover" "metrics" "auth" "password" "modules" "directives" "memory" "pods" "probes" "proxy" "network" "backup" "files" "adopt" }}
       {{- $arguments := dict "settings" $settings "values" $values "types" $types "facts" $facts "root" $ }}
       {{- $part := include (print "redisha.resolve." $step) $arguments | mustFromJson }}
       {{- $settings = merge $settings (omit $part "warnings") }}

@@ -38,3 +38,8 @@
 {{- define "redisha.text" }}
 {{- if and (kindIs "float64" .) (eq . (floor .)) }}{{ int64 . }}{{ else }}{{ . }}{{ end }}
 {{- end }}
+
+{{/* A duration in whole seconds, rounded up. */}}
+{{- define "redisha.seconds" }}
+{{- div (include "redisha.milliseconds" . | int64 | add 999) 1000 }}
+{{- end }}

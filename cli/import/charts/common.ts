@@ -78,6 +78,23 @@ export const PROBES = sameRule(
   harmless('the release has its own probes'),
 );
 
+const probeTimings = (probe: string): Keys =>
+  underKey(`${probe}Probe`, {
+    periodSeconds: seconds(`pod.probes.${probe}.period`),
+    timeoutSeconds: seconds(`pod.probes.${probe}.timeout`),
+    failureThreshold: number(`pod.probes.${probe}.failureThreshold`),
+  });
+
+export const SERVER_PROBES: Keys = {
+  ...PROBES,
+  ...probeTimings('liveness'),
+  ...probeTimings('readiness'),
+  ...sameRule('livenessProbe.enabled readinessProbe.enabled', PROBES.livenessProbe),
+};
+
+export const MEMBER_LABELS = stringMap('pod.memberLabels');
+export const MEMBER_ANNOTATIONS = stringMap('pod.memberAnnotations');
+
 /** The keys for the whole release. */
 export const RELEASE: Keys = {
   'global.imageRegistry': text('imageRegistry'),
@@ -106,9 +123,9 @@ export const PLACEMENT: Keys = {
 export const POD: Keys = {
   ...resources('resources.redis'),
   ...PLACEMENT,
-  ...PROBES,
-  podLabels: stringMap('pod.labels'),
-  podAnnotations: stringMap('pod.annotations'),
+  ...SERVER_PROBES,
+  podLabels: MEMBER_LABELS,
+  podAnnotations: MEMBER_ANNOTATIONS,
   extraVolumes: list('pod.volumes'),
   extraVolumeMounts: MOUNTS,
   'podSecurityContext.fsGroup': RUN_AS_GROUP,
@@ -126,6 +143,11 @@ export const SIZE = text('storage.persistentVolumeClaim.size');
 export const ACCESS_MODES = enumValues('storage.persistentVolumeClaim.accessModes');
 export const DATA_PATH = harmless("the data is at a fixed path on the member's volume");
 
+export const CLAIM_METADATA: Keys = {
+  labels: stringMap('storage.persistentVolumeClaim.labels'),
+  annotations: stringMap('storage.persistentVolumeClaim.annotations'),
+};
+
 /** The keys of a section for the data volume. */
 export const VOLUME: Keys = {
   enabled: 'persistence',
@@ -133,7 +155,7 @@ export const VOLUME: Keys = {
   storageClass: 'storageClass',
   accessModes: ACCESS_MODES,
   subPath: DATA_PATH,
-  ...sameRule('labels annotations', NEEDS_PATCH),
+  ...CLAIM_METADATA,
   existingClaim: EXISTING_VOLUME,
 };
 

@@ -1,6 +1,6 @@
 // The rules for the exporter, the ServiceMonitor and the PrometheusRule, which most charts share.
 
-import { MANAGED, NEEDS_PATCH, PROBES } from './common';
+import { MANAGED, MEMBER_ANNOTATIONS, MEMBER_LABELS, NEEDS_PATCH, PROBES } from './common';
 import {
   dangerous,
   flag,
@@ -67,9 +67,9 @@ export const EXPORTER: Keys = {
 export const METRICS = underKey('metrics', {
   enabled: switches('metrics'),
   ...EXPORTER,
-  'service.annotations': NEEDS_PATCH,
-  podLabels: stringMap('pod.labels'),
-  podAnnotations: stringMap('pod.annotations'),
+  'service.annotations': stringMap('metrics.serviceAnnotations'),
+  podLabels: MEMBER_LABELS,
+  podAnnotations: MEMBER_ANNOTATIONS,
   extraEnvVars: 'exporterEnv',
   extraArgs: 'exporterArguments',
   extraVolumes: list('pod.volumes'),

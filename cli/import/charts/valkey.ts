@@ -143,7 +143,7 @@ const KEYS_BEFORE_1: Keys = {
     className: 'storageClass',
     accessModes: common.ACCESS_MODES,
     ...sameRule('subPath volumeName', common.DATA_PATH),
-    ...sameRule('labels annotations', common.NEEDS_PATCH),
+    ...common.CLAIM_METADATA,
     ...sameRule('persistentVolumeClaimName hostPath', common.EXISTING_VOLUME),
     keepPvc: ALWAYS_RETAINED,
   }),

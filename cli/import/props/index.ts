@@ -11,7 +11,8 @@ import { warnAboutMirrors } from './mirrors';
 import { convertNames, type NameOptions } from './names';
 import { convertNetwork } from './network';
 import { convertPlacement } from './placement';
-import { convertPods } from './pods';
+import { convertPods, warnAboutProxyMetadata } from './pods';
+import { adjustProbes } from './probes';
 import { removePublicRegistry } from './public-registry';
 import { adjustRanges } from './ranges';
 import { warnAboutScraping } from './scraping';
@@ -40,6 +41,8 @@ export function convertProps(conversion: Conversion, chart: Chart, names: NameOp
   convertDirectives(conversion, directives);
   convertShards(conversion);
   adjustRanges(conversion);
+  adjustProbes(conversion);
+  warnAboutProxyMetadata(conversion);
   reportAddedBudget(conversion);
   // Unlike `proxy: {}`, this empty map turns nothing on.
   if (isEmpty(conversion.get('failover'))) conversion.set('failover', undefined);

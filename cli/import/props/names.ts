@@ -66,12 +66,12 @@ function removeOwnLabels(conversion: Conversion, name: string): void {
   }
 }
 
-/** The props that the chart's labels are copied to, such as `pod.labels`. */
+/** The props that the chart's labels are copied to, such as `pod.memberLabels`. */
 function listLabelProps({ settings }: Conversion): string[] {
   const props = settings.flatMap(({ rule }) =>
     typeof rule !== 'string' && 'prop' in rule ? [rule.prop] : [],
   );
-  return props.filter((prop) => toPath(prop).at(-1) === 'labels');
+  return props.filter((prop) => /\b(labels|memberLabels)$/.test(prop));
 }
 
 /** Helm's usual name: `<release>-<chart>`, or `<release>` if that contains the chart's name. */

@@ -1,5 +1,5 @@
 import type { Conversion } from '../conversion';
-import { isOn, isTree, toList } from '../tree';
+import { isEmpty, isOn, isTree, toList } from '../tree';
 import { convertEnv } from './env';
 import { toNumber } from './notation';
 
@@ -83,4 +83,15 @@ function convertStorage(conversion: Conversion): void {
   }
   conversion.removeUnusedProp(CLAIM_PROP, `${persistence.key} is not true`);
   conversion.set('storage.emptyDir', conversion.get('storage.emptyDir') ?? {}, persistence);
+}
+
+/** A proxy that a mesh or a policy treats differently from the members may not reach them. */
+export function warnAboutProxyMetadata(conversion: Conversion): void {
+  const props = ['pod.memberLabels', 'pod.memberAnnotations'];
+  const givenProps = props.filter((prop) => !isEmpty(conversion.get(prop)));
+  if (conversion.get('proxy') === undefined || givenProps.length === 0) return;
+  conversion.steps.push(
+    `The proxy's pods don't get ${givenProps.join(' or ')}. If a service mesh or a policy needs ` +
+      'an entry, move it to pod.labels or pod.annotations.',
+  );
 }

@@ -9,7 +9,7 @@ import { isInSection, type Path, valueAt } from '../tree';
  * Checks one entry of a replicas' map against the master's. For example, if `master.podLabels` has
  * `tier: gold` and `replica.podLabels` has `tier: silver`, it returns `master.podLabels`.
  *
- * @param entry where the entry goes in the release, such as `['pod', 'labels', 'tier']`
+ * @param entry where the entry goes in the release, such as `['pod', 'memberLabels', 'tier']`
  * @returns undefined if the setting is not the replicas', or the master has no other value
  */
 export function findConflictingMasterKey(

@@ -22,12 +22,12 @@ export function warnAboutScraping(conversion: Conversion, chart: Chart): void {
 }
 
 function warnAboutAnnotations(conversion: Conversion): void {
-  const scrape = conversion.get(['pod', 'annotations', 'prometheus.io/scrape']);
-  const hasPort = conversion.get(['pod', 'annotations', 'prometheus.io/port']) !== undefined;
+  const scrape = conversion.get(['pod', 'memberAnnotations', 'prometheus.io/scrape']);
+  const hasPort = conversion.get(['pod', 'memberAnnotations', 'prometheus.io/port']) !== undefined;
   if (scrape === 'false' || (scrape === 'true' && hasPort)) return;
   const port = conversion.get('metrics.port') ?? DEFAULT_METRICS_PORT;
   conversion.steps.push(
-    "Scraping by the chart's annotations ends, unless you add to pod.annotations " +
+    "Scraping by the chart's annotations ends, unless you add to pod.memberAnnotations " +
       `\`{ prometheus.io/scrape: 'true', prometheus.io/port: '${port}' }\`.`,
   );
 }

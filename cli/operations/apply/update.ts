@@ -20,7 +20,7 @@ import {
   restartsAll,
   type Step,
   type StepId,
-  volumeGrowth,
+  immutableChanges,
 } from '../diff';
 import { hasMaster, makeMaster } from './members';
 import {
@@ -119,14 +119,14 @@ export function updateTasks(
   const steps = listDueSteps(context, observation);
   const stepsBefore = steps.filter(({ id }) => !STEPS_DURING_ROLLOUT.includes(id));
   const stepsDuring = steps.filter(({ id }) => STEPS_DURING_ROLLOUT.includes(id));
-  const resizedGroups = observation.groups.filter(
-    ({ set, newSet }) => set && volumeGrowth(set, newSet) !== 0,
+  const recreatedGroups = observation.groups.filter(
+    ({ set, newSet }) => set && immutableChanges({ before: set, after: newSet }).length > 0,
   );
 
   const tasks = stepsBefore.map((step) => stepTask(context, step));
   if (endsMigration(observation)) tasks.push(...sourcePolicyTasks(context, observation.before));
   tasks.push(...volumes.expand);
-  tasks.push(...groupTasks(context, 'orphan-pods', resizedGroups));
+  tasks.push(...groupTasks(context, 'orphan-pods', recreatedGroups));
   if (canReplaceInOnePass(context, observation, volumes)) {
     const text = 'Apply the manifests, but hold the rollout.';
     tasks.push(applyTask(context, observation, manifests.map(holdRollout), text));

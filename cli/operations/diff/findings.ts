@@ -16,19 +16,23 @@ const changedImmutablePaths = (change: Change, kind: KubeObject['kind']) =>
     .flatMap(immutableChanges)
     .map(({ path }) => path);
 
-/** `storage` decides all of a PVC template but its labels and annotations. */
-const isSetByStorage = (path: string) =>
-  path.startsWith('volumeClaimTemplates') && !/\.metadata\.(labels|annotations)\b/.test(path);
+const isSetByStorage = (path: string) => path.startsWith('volumeClaimTemplates');
+
+const isClaimMetadata = (path: string) =>
+  isSetByStorage(path) && /\.metadata\.(labels|annotations)\b/.test(path);
+
+export const changesClaimMetadata = (change: Change) =>
+  changedImmutablePaths(change, 'StatefulSet').some(isClaimMetadata);
 
 export const enlargesVolumes = ({ before, after }: Change) =>
   volumeGrowth(before.statefulSet, after.statefulSet) > 0;
 
-/** Whether the volumes change in any other way than to a larger size. */
+/** Whether the volumes change in any other way than to a larger size or other metadata. */
 export function needsNewVolumes(change: Change): boolean {
   const isLargerSize = (path: string) =>
     path.endsWith('.requests.storage') && enlargesVolumes(change);
   return changedImmutablePaths(change, 'StatefulSet').some(
-    (path) => isSetByStorage(path) && !isLargerSize(path),
+    (path) => isSetByStorage(path) && !isClaimMetadata(path) && !isLargerSize(path),
   );
 }
 

@@ -2,7 +2,7 @@ export * from './cluster';
 export * from './compare';
 export * from './crds';
 export { listGeneratedKeys } from './findings';
-export { volumeGrowth } from './immutable';
+export { immutableChanges } from './immutable';
 export * from './manifest-file';
 export * from './plan';
 export * from './running';

@@ -2,7 +2,7 @@
 // their IDs. `diff` prints them, and `apply` performs them.
 
 import { guide } from '../../command';
-import { filterKind, objectReference, podNames } from '../../kube';
+import { filterKind, objectReference, podNames, type StatefulSet } from '../../kube';
 import { withoutDuplicates } from '../../lists';
 import { claimName, type RenderedRelease, redisCliCommand, requestedSize } from '../../release';
 import {
@@ -34,11 +34,13 @@ const deleteAction = (references: string[]) =>
 export const resizePatch = (storage?: string) =>
   `--patch=${JSON.stringify({ spec: { resources: { requests: { storage } } } })}`;
 
+/** The terms of the selector for a group's pods and PVCs, such as `app=redis`. */
+const selectMembers = ({ spec }: StatefulSet) =>
+  Object.entries(spec.selector.matchLabels ?? {}).map(([key, value]) => `${key}=${value}`);
+
 /** A label selector for the members of all groups: the labels that their selectors share. */
 function selectAllMembers({ objects }: RenderedRelease): string {
-  const selectors = filterKind(objects, 'StatefulSet').map(({ spec }) =>
-    Object.entries(spec.selector.matchLabels ?? {}).map(([key, value]) => `${key}=${value}`),
-  );
+  const selectors = filterKind(objects, 'StatefulSet').map(selectMembers);
   const isShared = (label: string) => selectors.every((selector) => selector.includes(label));
   return selectors[0].filter(isShared).join(',');
 }
@@ -71,6 +73,19 @@ function deleteMemberActions(change: Change): Action[] {
     hasClaims ? [`service/${pod}`, `pvc/${claimName(pod)}`] : [`service/${pod}`],
   );
   return [deleteAction(references)];
+}
+
+function labelVolumeActions({ before, after }: Change): Action[] {
+  const selector = `--selector=${selectMembers(after.statefulSet).join(',')}`;
+  return (['labels', 'annotations'] as const).flatMap((field) => {
+    const [old, wanted] = [before, after].map((side) => side.claimTemplate?.metadata?.[field] ?? {});
+    const changed = Object.keys(wanted).filter((key) => wanted[key] !== old[key]);
+    const removed = Object.keys(old).filter((key) => !Object.hasOwn(wanted, key));
+    const edits = [...changed.map((key) => `${key}=${wanted[key]}`), ...removed.map((key) => `${key}-`)];
+    if (edits.length === 0) return [];
+    const verb = field === 'labels' ? 'label' : 'annotate';
+    return kubectlAction(verb, 'pvc', selector, '--overwrite', '--', ...edits);
+  });
 }
 
 /** A group's objects are those named after it or after a member, such as the member's Service. */
@@ -192,6 +207,12 @@ export const ROLLOUT = {
           resizePatch(requestedSize(after.claimTemplate)),
         ),
       ),
+  },
+  'label-volumes': {
+    text: 'Give the existing PVCs the new labels and annotations.',
+    title: 'Labeling the volumes',
+    needs: ['patch persistentvolumeclaims'],
+    actions: labelVolumeActions,
   },
   'orphan-pods': {
     text: 'Delete the StatefulSet, but not its pods. Applying recreates it.',

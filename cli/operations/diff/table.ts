@@ -32,6 +32,7 @@ import { findExposures } from './exposure';
 import {
   addedModules,
   changedJobs,
+  changesClaimMetadata,
   changesPrimaryIpFamily,
   changesSelector,
   enlargesVolumes,
@@ -139,6 +140,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'maxmemory',
       `resources.{redis,exporter}.${CONTAINER_PROPS}`,
       'pod.{labels,annotations,imagePullSecrets,imagePullPolicy,terminationGracePeriod}',
+      'pod.{memberLabels,memberAnnotations}',
+      'pod.probes.{liveness,readiness}.{period,timeout,failureThreshold}',
       'pod.{env,volumes,volumeMounts,initContainers,sidecars}',
       `pod.{${POD_SPEC_FIELDS.join(',')}}`,
       'pod.securityContext.runAsGroup',
@@ -167,6 +170,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'metrics.serviceMonitor.{enabled,namespace,labels,interval,scrapeTimeout}',
       'metrics.serviceMonitor.{honorLabels,relabelings,metricRelabelings}',
       'metrics.alerts.{enabled,namespace,labels,format,alertLabels,scrapeInterval,runbooks}',
+      'metrics.alerts.overrides.{enabled,severity,duration,labels}',
+      'metrics.serviceAnnotations',
       'metrics.dashboard.{enabled,namespace,labels,folder}',
       'tls.certManager.{duration,renewBefore,clusterDomain,dnsNames,ipAddresses}',
       'backup.{rcloneImage,schedule,to,retention,pushgateway,serviceAccountName}',
@@ -624,6 +629,15 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     when: enlargesVolumes,
   },
   {
+    id: 'volume-metadata',
+    title: 'Change the labels or annotations of the volumes',
+    props: ['storage.persistentVolumeClaim.{labels,annotations}'],
+    steps: ['label-volumes', 'orphan-pods'],
+    reason:
+      'The PVC template is immutable, and applies only to new PVCs. The pods and the volumes stay.',
+    when: changesClaimMetadata,
+  },
+  {
     id: 'other-volumes',
     title: 'Shrink the volumes, or change their class, access modes or type',
     props: [
@@ -746,7 +760,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   },
   {
     id: 'selector',
-    title: "Change a selector, the PVC template's labels, `serviceName` or `podManagementPolicy`",
+    title: "Change a selector, `serviceName` or `podManagementPolicy`",
     props: [],
     reason:
       'These fields are immutable. No setting changes them, but a JSON patch or a tool that adds ' +

@@ -244,6 +244,23 @@ export const FORMATS: { readonly [name: string]: Format } = {
 
   labels: [LABEL_KEY, reservedKeysLimit([...STANDARD_LABELS, ...RESERVED_KEYS]), LABEL_VALUE],
   annotations: [LABEL_KEY, reservedKeysLimit(RESERVED_KEYS)],
+  alertLabels: [
+    {
+      keys: true,
+      pattern: '^[a-zA-Z_]\\w*$',
+      except: '^__',
+      reason: 'not a valid Prometheus label name',
+      allowed:
+        'letters, digits and underscores, not beginning with a digit or __, and not alertname, ' +
+        'namespace, release, severity',
+      fix: "use another name, like 'team'",
+    },
+    {
+      keys: true,
+      noneOf: ['alertname', 'namespace', 'release', 'severity'],
+      reason: 'the release sets this label itself',
+    },
+  ],
   nodeLabels: [LABEL_KEY, LABEL_VALUE],
   peerLabels: [
     {

@@ -31,3 +31,8 @@ export function createOptionalObject(
   if (manifest === undefined) return undefined;
   return createObject(scope, id, manifest);
 }
+
+/** The spec that has a workload's pod template. A CronJob has it one level deeper. */
+export function workloadSpec({ spec = {} }: ApiObjectProps) {
+  return spec.jobTemplate?.spec ?? spec;
+}

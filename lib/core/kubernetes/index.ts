@@ -14,3 +14,4 @@ export * from './quantity';
 export * from './schedule';
 export * from './secret';
 export * from './size-limits';
+export * from './object-uses';

@@ -1,6 +1,7 @@
 // The limits that Kubernetes and kubectl put on the size of an object.
 
 import type { ApiObjectProps } from 'cdk8s';
+import { workloadSpec } from './api-object';
 import type { StringMap } from './labels';
 import { MEBIBYTE } from './quantity';
 
@@ -25,8 +26,7 @@ export interface Excess {
 /** Returns the first part of an object that is too large. */
 export function findExcess(manifest: ApiObjectProps): Excess | undefined {
   const bytes = countBytes(JSON.stringify(manifest));
-  const spec = manifest.spec?.jobTemplate?.spec ?? manifest.spec ?? {};
-  const { template, volumeClaimTemplates = [] } = spec;
+  const { template, volumeClaimTemplates = [] } = workloadSpec(manifest);
   const annotationBytes = [manifest, template, ...volumeClaimTemplates].map(countAnnotationBytes);
   const sizes = [
     { part: 'the files', bytes: countFileBytes(manifest.data), limit: SIZE_LIMITS.files },

@@ -25,13 +25,7 @@ export interface AlertsProps extends MonitoringObjectProps {
    * Labels added to every alert, for Alertmanager routing. The values are text, not templates.
    *
    * @default - only `severity`, `namespace` and `release`
-   * @limit { keys: true, pattern: '^[a-zA-Z_]\w*$', except: ^__,
-   *   reason: not a valid Prometheus label name,
-   *   allowed: 'letters, digits and underscores, not beginning with a digit or __, and not
-   *     alertname, namespace, release, severity',
-   *   fix: "use another name, like 'team'" },
-   * { keys: true, noneOf: [alertname, namespace, release, severity],
-   *   reason: the release sets this label itself }
+   * @limit alertLabels
    * @see https://prometheus.io/docs/alerting/latest/configuration/
    */
   readonly alertLabels?: { [key: string]: string };
@@ -54,4 +48,49 @@ export interface AlertsProps extends MonitoringObjectProps {
    * @default - docs/runbooks/alerts.md of this library version
    */
   readonly runbooks?: string;
+
+  /**
+   * Changes to single alerts, by their names in docs/runbooks/alerts.md.
+   *
+   * @default - none
+   * @constraint alerts that the release has; any alert can be turned off
+   */
+  readonly overrides?: { [alert: string]: AlertOverrideProps };
+}
+
+/** The changes to one alert. */
+export interface AlertOverrideProps {
+  /**
+   * Whether the release has the alert.
+   *
+   * @default true
+   */
+  readonly enabled?: boolean;
+
+  /**
+   * The value of the `severity` label, such as `critical` or `info`.
+   *
+   * @default - the alert's own: `critical` or `warning`
+   * @limit { pattern: '^[\w.-]{1,63}$', literal: true, reason: not a usable severity,
+   *   allowed: '1 to 63 letters, digits, dots, dashes and underscores',
+   *   fix: "write it like 'critical'" }
+   */
+  readonly severity?: string;
+
+  /**
+   * How long the alert's condition must hold before it fires.
+   *
+   * @default - the alert's own, derived from the release's settings
+   * @limit { maximum: 168h, reason: the alert would practically never fire,
+   *   fix: turn the alert off instead }
+   */
+  readonly duration?: Duration | string;
+
+  /**
+   * Labels added to this alert. They override those in `alertLabels`.
+   *
+   * @default - none
+   * @limit alertLabels
+   */
+  readonly labels?: { [key: string]: string };
 }

@@ -1,5 +1,5 @@
 export * from './alert';
-export { AlertFormat, type AlertsProps } from './alerts-props';
+export { AlertFormat, type AlertOverrideProps, type AlertsProps } from './alerts-props';
 export { alertsObject } from './object';
 export * from './placeholders';
 export * from './server';

@@ -1,10 +1,11 @@
 import { type ApiObjectProps, Yaml } from 'cdk8s';
 import { PrometheusRule } from '../../../imports/monitoring.coreos.com';
-import { fillTemplate, k8s, type StringMap, selectEntries, type TemplateValues } from '../../core';
+import { fillTemplate, k8s, parseDuration, type StringMap, selectEntries, type TemplateValues } from '../../core';
 import type { Release } from '../../server';
 import { monitoringMetadata, requireNamespace } from '../monitoring-object';
 import type { Alert, AlertGroup, AlertRules } from './alert';
-import { AlertFormat, type AlertsProps } from './alerts-props';
+import { AlertFormat, type AlertOverrideProps, type AlertsProps } from './alerts-props';
+import { checkOverrides } from './overrides';
 import { runbookUrl } from './runbooks';
 
 const PROP = 'metrics.alerts';
@@ -31,6 +32,7 @@ interface RuleSettings {
   readonly values: TemplateValues;
   /** The user's template for runbook URLs, such as `https://wiki.example.com/{alert}`. */
   readonly runbooks?: string;
+  readonly overrides: { readonly [alert: string]: AlertOverrideProps | undefined };
 }
 
 /**
@@ -48,15 +50,13 @@ export function alertsObject(
     PROP,
     'the alerts would also fire for same-named releases in other namespaces',
   );
-  const ownLabels = Object.entries(props.alertLabels ?? {}).map(([key, value]) => [
-    key,
-    escapeTemplate(value),
-  ]);
+  checkOverrides(props, alertRules);
   const settings: RuleSettings = {
     qualifiedName: `${namespace}/${release.name}`,
-    labels: { ...Object.fromEntries(ownLabels), namespace, release: release.name },
+    labels: { ...escapeLabels(props.alertLabels), namespace, release: release.name },
     values: alertRules.values,
     runbooks: props.runbooks,
+    overrides: props.overrides ?? {},
   };
   const allGroups = alertRules.groups.map((group) => buildGroup(group, settings));
   const groups = allGroups.filter(({ rules }) => rules.length > 0);
@@ -77,26 +77,36 @@ export function alertsObject(
 
 /** Builds a group with the rules that apply to the release. */
 function buildGroup({ name, alerts }: AlertGroup, settings: RuleSettings): RuleGroup {
-  const applicableAlerts = selectEntries(alerts, settings.values);
+  const applicableAlerts = selectEntries(alerts, settings.values).filter(
+    (alert) => settings.overrides[alert.name]?.enabled !== false,
+  );
   return {
     name: `${settings.qualifiedName} ${name}`,
     rules: applicableAlerts.map((alert) => buildRule(alert, settings)),
   };
 }
 
-function buildRule(alert: Alert, { qualifiedName, labels, values, runbooks }: RuleSettings): Rule {
+function buildRule(alert: Alert, settings: RuleSettings): Rule {
+  const { qualifiedName, labels, values, runbooks } = settings;
+  const { severity = alert.severity, duration, labels: ownLabels } = settings.overrides[alert.name] ?? {};
+  const seconds = duration === undefined ? alert.seconds : Math.ceil(parseDuration(duration) / 1000);
   const fill = (text: string) => fillTemplate(text, values);
   return {
     alert: alert.name,
     expr: fill(alert.expression),
-    for: alert.seconds === 0 ? undefined : fill(`${alert.seconds}s`),
-    labels: { severity: alert.severity, ...labels },
+    for: seconds === 0 ? undefined : fill(`${seconds}s`),
+    labels: { severity, ...labels, ...escapeLabels(ownLabels) },
     annotations: {
       summary: `${qualifiedName}: ${fill(alert.summary)}`,
       description: fill(alert.description),
       runbook_url: escapeTemplate(runbookUrl(alert.name, runbooks)),
     },
   };
+}
+
+function escapeLabels(labels: StringMap = {}): StringMap {
+  const entries = Object.entries(labels).map(([key, value]) => [key, escapeTemplate(value)]);
+  return Object.fromEntries(entries);
 }
 
 /**

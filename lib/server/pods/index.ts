@@ -14,3 +14,5 @@ export * from './security-context';
 export * from './stateful-set';
 export * from './storage';
 export { withVeleroExclusion } from './velero';
+export type { ProbesProps, ProbeTimingProps } from './probe-props';
+export * from './probe-timings';

@@ -1,5 +1,6 @@
 import type { Duration } from 'cdk8s';
 import type { INamedSecret, k8s } from '../../core';
+import type { ProbesProps } from './probe-props';
 import type { SecurityContextProps } from './security-context';
 
 /** The props that the library and the chart copy to the spec of every pod, under the same name. */
@@ -8,7 +9,7 @@ export const POD_SPEC_FIELDS = ['serviceAccountName', 'runtimeClassName', 'hostA
 /** Pod customization: metadata, image pulls, security context, volumes and extra containers. */
 export interface RedisPodProps {
   /**
-   * Labels for the pods only.
+   * Labels for all of the release's pods, including those of proxies and Jobs.
    *
    * @default - none
    * @limit labels
@@ -17,13 +18,40 @@ export interface RedisPodProps {
   readonly labels?: { [key: string]: string };
 
   /**
-   * Annotations for the pods only.
+   * Annotations for all of the release's pods, including those of proxies and Jobs.
    *
    * @default - none
    * @limit annotations
    * @see https://kubernetes.io/docs/concepts/overview/working-with-objects/annotations/
    */
   readonly annotations?: { [key: string]: string };
+
+  /**
+   * Labels for the member pods only. They override those in `labels`.
+   *
+   * @default - none
+   * @limit labels
+   * @see https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/
+   */
+  readonly memberLabels?: { [key: string]: string };
+
+  /**
+   * Annotations for the member pods only, such as `prometheus.io/scrape`. They override those in
+   * `annotations`.
+   *
+   * @default - none
+   * @limit annotations
+   * @see https://kubernetes.io/docs/concepts/overview/working-with-objects/annotations/
+   */
+  readonly memberAnnotations?: { [key: string]: string };
+
+  /**
+   * The timings of the probes of the `redis` and `sentinel` containers.
+   *
+   * @default - a server is restarted if it hangs for a minute, and unready after 20s out of sync
+   * @see https://kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes/
+   */
+  readonly probes?: ProbesProps;
 
   /**
    * The Secrets with credentials for private registries.

@@ -1,11 +1,15 @@
 import { type k8s, parseDuration, type StringMap, secretName } from '../../core';
 import { POD_SPEC_FIELDS, type RedisPodProps } from './pod-props';
+import type { ProbesProps } from './probe-props';
 import { podSecurityContext, resolveUserIds, type UserIds } from './security-context';
 
 /** The resolved `pod` prop, shared by member, proxy and Job pods. */
 export interface PodSettings {
   readonly labels: StringMap;
   readonly annotations: StringMap;
+  readonly memberLabels: StringMap;
+  readonly memberAnnotations: StringMap;
+  readonly probes: ProbesProps;
   readonly imagePullPolicy?: string;
   readonly imagePullSecrets: string[];
   /** The props that are copied to the pod spec unchanged, such as `serviceAccountName`. */
@@ -25,6 +29,9 @@ export function resolvePod(props: RedisPodProps = {}): PodSettings {
   return {
     labels: props.labels ?? {},
     annotations: props.annotations ?? {},
+    memberLabels: props.memberLabels ?? {},
+    memberAnnotations: props.memberAnnotations ?? {},
+    probes: props.probes ?? {},
     imagePullPolicy: props.imagePullPolicy,
     imagePullSecrets: (props.imagePullSecrets ?? []).map(secretName),
     specFields: Object.fromEntries(POD_SPEC_FIELDS.map((name) => [name, props[name]])),

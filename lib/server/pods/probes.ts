@@ -1,6 +1,8 @@
 import { k8s, SCRIPTS_PATH } from '../../core';
 import type { Release } from '../release';
 import { cliOptions, type EncryptionSettings } from '../security';
+import type { ContainerInputs } from './containers';
+import { resolveLiveness, resolveReadiness } from './probe-timings';
 
 /** The probes of one container. */
 export interface Probes {
@@ -9,10 +11,7 @@ export interface Probes {
   readonly readinessProbe?: k8s.Probe;
 }
 
-const TIMEOUT_SECONDS = 5;
 const SECONDS_PER_DAY = 86_400;
-/** Each exec probe costs about 15 ms of CPU time, so probes run infrequently. */
-const LIVENESS_PERIOD_SECONDS = 30;
 
 /**
  * The Redis probes. The startup probe succeeds once the member is the master, or a replica with its
@@ -22,36 +21,19 @@ const LIVENESS_PERIOD_SECONDS = 30;
  * @param downAfterMs the milliseconds after which a silent master is replaced
  */
 export function redisProbes(
-  release: Release,
+  { release, pod }: ContainerInputs,
   encryption: EncryptionSettings,
   downAfterMs: number,
 ): Probes {
+  const isReady = { command: ['sh', `${SCRIPTS_PATH}/ready.sh`] };
+  const readiness = resolveReadiness(pod.probes);
+  const liveness = resolveLiveness(pod.probes, downAfterMs);
   return {
-    startupProbe: execProbe(['sh', `${SCRIPTS_PATH}/ready.sh`], {
-      periodSeconds: 1,
-      // At one probe per second, a member may take a day to start.
-      failureThreshold: SECONDS_PER_DAY,
-    }),
-    livenessProbe: pingProbe(release, encryption, release.redisPort, {
-      periodSeconds: LIVENESS_PERIOD_SECONDS,
-      failureThreshold: livenessFailureThreshold(downAfterMs),
-    }),
-    readinessProbe: execProbe(['sh', `${SCRIPTS_PATH}/ready.sh`], {
-      periodSeconds: 20,
-      failureThreshold: 2,
-    }),
+    // At one probe per second, a member may take a day to start.
+    startupProbe: { exec: isReady, ...readiness, periodSeconds: 1, failureThreshold: SECONDS_PER_DAY },
+    livenessProbe: pingProbe(release, encryption, release.redisPort, liveness),
+    readinessProbe: { exec: isReady, ...readiness },
   };
-}
-
-/**
- * How many liveness probes must fail before a hung server is killed. The first and the last of them
- * are at least a minute apart, and the last comes at least 30 seconds after the failover is due.
- * For example, a `downAfterMs` of 5 seconds gives 3 probes, and 90 seconds gives 5.
- */
-function livenessFailureThreshold(downAfterMs: number): number {
-  const probesUntilFailover = Math.ceil(downAfterMs / (LIVENESS_PERIOD_SECONDS * 1000));
-  // One more probe because the first can fail right when the server hangs, and one as a margin.
-  return Math.max(3, probesUntilFailover + 2);
 }
 
 /**
@@ -62,9 +44,7 @@ export function exporterProbes(port: string, scheme?: 'HTTPS'): Probes {
   return {
     livenessProbe: {
       httpGet: { path: '/health', port: k8s.IntOrString.fromString(port), scheme },
-      periodSeconds: LIVENESS_PERIOD_SECONDS,
-      timeoutSeconds: TIMEOUT_SECONDS,
-      failureThreshold: 3,
+      ...resolveLiveness({}, 0),
     },
   };
 }
@@ -80,9 +60,5 @@ export function pingProbe(
   timing: k8s.Probe,
 ): k8s.Probe {
   const tlsOptions = cliOptions(encryption, { verifyCertificate: false });
-  return execProbe([engine.cli, ...tlsOptions, '-p', String(port), 'PING'], timing);
-}
-
-function execProbe(command: string[], timing: k8s.Probe): k8s.Probe {
-  return { exec: { command }, timeoutSeconds: TIMEOUT_SECONDS, ...timing };
+  return { exec: { command: [engine.cli, ...tlsOptions, '-p', String(port), 'PING'] }, ...timing };
 }

@@ -61,6 +61,27 @@ export interface VolumeClaimProps {
   readonly accessModes?: AccessMode[];
 
   /**
+   * Labels for the PVCs.
+   *
+   * @default - only the labels that select the members
+   * @limit labels
+   * @see https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/
+   */
+  readonly labels?: { [key: string]: string };
+
+  /**
+   * Annotations for the PVCs.
+   *
+   * @default - only the annotations that keep Argo CD from deleting the PVCs
+   * @limit annotations,
+   * { keys: true, noneOf: [argocd.argoproj.io/sync-options, argocd.argoproj.io/compare-options],
+   *   reason: the release sets this annotation to keep Argo CD from deleting the data,
+   *   allowed: any other key, fix: leave it out }
+   * @see https://kubernetes.io/docs/concepts/overview/working-with-objects/annotations/
+   */
+  readonly annotations?: { [key: string]: string };
+
+  /**
    * What happens to the PVCs when the StatefulSet is deleted.
    *
    * @default ClaimRetention.RETAIN
@@ -124,14 +145,18 @@ export class RedisStorage {
    */
   public static persistentVolumeClaim(props: VolumeClaimProps): RedisStorage {
     checkType('VolumeClaimProps', 'storage', props);
-    const accessModes = props.accessModes ?? [AccessMode.READ_WRITE_ONCE];
+    const { accessModes = [AccessMode.READ_WRITE_ONCE], labels = {}, annotations } = props;
     return new RedisStorage({
       size: parseBytes(props.size),
       inMemory: false,
       claimTemplate: {
-        // No labels here: claim templates cannot be changed, and the StatefulSet controller copies
-        // the selector's labels to the claims.
-        metadata: { name: DATA_VOLUME, annotations: CLAIM_ANNOTATIONS },
+        // Not the release's labels, which change too often for an immutable template. The
+        // StatefulSet controller copies the selector's labels to the claims.
+        metadata: {
+          name: DATA_VOLUME,
+          labels: Object.keys(labels).length > 0 ? labels : undefined,
+          annotations: { ...annotations, ...CLAIM_ANNOTATIONS },
+        },
         spec: {
           accessModes,
           volumeMode: 'Filesystem',

@@ -43,7 +43,7 @@ export interface ReleaseProps {
   readonly imageRegistry?: string;
 
   /**
-   * Labels for all of the release's objects, including pods.
+   * Labels for the release's objects, including pods. The PVCs have their own, in `storage`.
    *
    * @default - only the labels that the release sets
    * @limit labels
@@ -52,7 +52,7 @@ export interface ReleaseProps {
   readonly labels?: { [key: string]: string };
 
   /**
-   * Annotations for all of the release's objects, including pods.
+   * Annotations for the release's objects, including pods. The PVCs have their own, in `storage`.
    *
    * @default - only the annotations that the release sets
    * @limit annotations

@@ -36,10 +36,10 @@ export interface AclUserProps {
   /**
    * The username.
    *
-   * @limit { pattern: '^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$', literal: true,
+   * @limit { pattern: '^[a-z0-9]([-_a-z0-9]{0,61}[a-z0-9])?$', literal: true,
    *   reason: 'not a valid user name: it is written unquoted into ACL files and scripts',
-   *   allowed: '1 to 63 lowercase letters, digits and dashes, beginning and ending with a letter or
-   *     digit', fix: "use the name of the application, like 'shop'" },
+   *   allowed: '1 to 63 lowercase letters, digits, dashes and underscores, beginning and ending
+   *     with a letter or digit', fix: "use the name of the application, like 'shop'" },
    * { noneOf: [default, members, exporter, proxy],
    *   reason: the release already has a user with this name,
    *   allowed: 'any name except default, members, exporter, proxy' }

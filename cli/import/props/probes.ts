@@ -1,0 +1,44 @@
+// Charts probe far more eagerly than a release may. Import keeps the timings that synth accepts.
+
+import { checkType, parseDuration, resolveLiveness, resolveReadiness } from '../../../lib/internal';
+import { catchRefusal } from '../../release-file';
+import type { Conversion } from '../conversion';
+import { isEmpty, toTree } from '../tree';
+
+/** A threshold counts periods, so neither keeps its meaning without the other. */
+const FIELD_GROUPS = [['timeout'], ['period', 'failureThreshold']];
+
+/** Removes the timings that synth would refuse. */
+export function adjustProbes(conversion: Conversion): void {
+  const downAfterMs = readDownAfter(conversion);
+  for (const probe of ['liveness', 'readiness']) {
+    const prop = `pod.probes.${probe}`;
+    for (const fields of FIELD_GROUPS) {
+      const given = Object.entries(toTree(conversion.get(prop)));
+      const timings = Object.fromEntries(given.filter(([field]) => fields.includes(field)));
+      const refusal = catchRefusal(() => checkProbes({ [probe]: timings }, downAfterMs));
+      if (refusal === undefined) continue;
+      for (const field of Object.keys(timings))
+        conversion.adjustProp(`${prop}.${field}`, undefined, refusal.reason);
+    }
+    removeIfEmpty(conversion, prop);
+  }
+  removeIfEmpty(conversion, 'pod.probes');
+  removeIfEmpty(conversion, 'pod');
+}
+
+/** The defaults are too short to affect the probes. Synth refuses a malformed value. */
+function readDownAfter(conversion: Conversion): number {
+  const given = conversion.get('failover.downAfter') ?? conversion.get('failover.nodeTimeout');
+  return typeof given === 'string' ? parseDuration(given) || 0 : 0;
+}
+
+function checkProbes(probes: object, downAfterMs: number): void {
+  checkType('ProbesProps', 'pod.probes', probes);
+  resolveLiveness(probes, downAfterMs);
+  resolveReadiness(probes);
+}
+
+function removeIfEmpty(conversion: Conversion, prop: string): void {
+  if (isEmpty(conversion.get(prop))) conversion.set(prop, undefined);
+}
