@@ -160,7 +160,7 @@ function toDocument(parsed: yaml.Document.Parsed, source: Source): YamlDocument 
 function readContent(parsed: yaml.Document.Parsed, { text, guard, advice }: Source): unknown {
   checkPastedText(parsed, text);
   const [error] = [...parsed.errors, ...parsed.warnings];
-  if (error) throw new YamlFault(error.pos[0], describeParserError(error) + advice);
+  if (error) throw new YamlFault(error.pos[0], describeParserError(error, text) + advice);
   guard.check(parsed);
   try {
     return parsed.toJS();

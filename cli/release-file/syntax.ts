@@ -16,7 +16,19 @@ const SAFE_ERROR_CODES: readonly yaml.ErrorCode[] = [
 const INVALID_YAML =
   'not valid YAML; quote a value that begins with a character such as ! | > @ % or has a backslash';
 
-export function describeParserError({ code, message }: yaml.YAMLError): string {
+/** A line such as `members:3`, which YAML reads as one word. A URL is no such line. */
+const KEY_WITHOUT_SPACE = /^ *[\w.-]+:[^\s/]/;
+const KEY_ERROR_CODES: readonly yaml.ErrorCode[] = [
+  'MISSING_CHAR',
+  'MULTILINE_IMPLICIT_KEY',
+  'BLOCK_AS_IMPLICIT_KEY',
+];
+
+/** @param text the file */
+export function describeParserError({ code, message, pos }: yaml.YAMLError, text: string): string {
+  const lineStart = text.lastIndexOf('\n', pos[0]) + 1;
+  if (KEY_ERROR_CODES.includes(code) && KEY_WITHOUT_SPACE.test(text.slice(lineStart)))
+    return "add a space after the colon, as in 'key: value'";
   return SAFE_ERROR_CODES.includes(code) ? message : INVALID_YAML;
 }
 

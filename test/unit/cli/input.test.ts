@@ -51,6 +51,8 @@ describe.each(COMMANDS)('%s', (_, command) => {
     ['UTF-16 without a mark', Buffer.from('members: 3\n', 'utf16le'), /\d\.yaml: .*UTF-8/],
     ['a no-break space after a key', 'name: a\nmembers:\u00a03\n', /:2:1: .*U\+00A0/],
     ['a no-break space as indentation', 'metrics:\n\u00a0\u00a0enabled: true', /:2:1: .*U\+00A0/],
+    ['no space after a colon', 'name: a\nmembers:3\n', /:2:1: .*space/],
+    ['no space in the first line', 'members:3\nname: a\n', /:1:1: .*space/],
     ['a Markdown fence', '```yaml\nmembers: 3\n```\n', /:1:1: .*Markdown/],
   ])('names the cause for %s', async (_, content, cause) => {
     expect(await command(content)).toEqual({ stderr: expect.stringMatching(cause), code: 1 });
