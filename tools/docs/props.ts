@@ -10,6 +10,7 @@ import type * as spec from '@jsii/spec';
 import { allProps, inSourceOrder, library, types } from '../props/assembly';
 import { describeConstraints } from '../props/limits';
 import { linkPaths } from './links';
+import { linkSyntax, renderSyntax } from './syntax';
 
 const MAIN = `${library}.RedisProps`;
 const CLUSTER = `${library}.RedisClusterProps`;
@@ -39,6 +40,9 @@ const SELF_EXPLANATORY = new Set(
  * props.
  */
 const TABLE = /^\|.*/ms;
+
+/** A line break in a cell. Without the space, the site's search would join the words around it. */
+const BREAK = ' <br>';
 
 /** A type as in TypeScript. Adds each type of this library that it names to `sections`. */
 function typeText(type: spec.TypeReference): string {
@@ -83,8 +87,8 @@ const names = (items: { name: string }[]) => items.map(({ name }) => `\`${name}\
 const linkTo = (text: string, fqn: string) => `[\`${text}\`](#${types[fqn].name.toLowerCase()})`;
 
 /** The default of a prop: a value, or a dash and a sentence. */
-function defaultText({ optional, docs = {} }: spec.Property) {
-  if (docs.default === undefined) return optional ? '' : 'required';
+function defaultText({ docs = {} }: spec.Property) {
+  if (docs.default === undefined) return '';
   return docs.default.startsWith('- ') ? cell(docs.default.slice(2)) : `\`${cell(docs.default)}\``;
 }
 
@@ -99,9 +103,16 @@ function propRow(prop: spec.Property, index: number, props: spec.Property[]) {
   const values = SELF_EXPLANATORY.has(fqn)
     ? ` Values: ${names((types[fqn] as spec.EnumType).members)}.`
     : '';
-  const constraint = cell(describeConstraints(prop));
-  const about = description(prop) + values + link;
-  return `| \`${prop.name}\` | ${type} | ${linkPaths(defaultText(prop))} | ${constraint} | ${about} |`;
+  const fallback = linkPaths(defaultText(prop));
+  const constraint = cell(describeConstraints(prop, linkSyntax));
+  // Lines of one cell, because a column for each would not fit on a page.
+  const lines = [
+    description(prop) + values + link,
+    !prop.optional && '**Required**',
+    fallback && `**Default:** ${fallback}`,
+    constraint && `**Constraint:** ${constraint}`,
+  ];
+  return `| **\`${prop.name}\`**${BREAK}${type} | ${lines.filter(Boolean).join(BREAK)} |`;
 }
 
 function signature({ name, parameters = [] }: spec.Method) {
@@ -125,11 +136,7 @@ function describeInherited({ interfaces = [] }: spec.InterfaceType): string[] {
 }
 
 const propTable = (props: spec.Property[]) =>
-  [
-    '| Prop | Type | Default | Constraint | Description |',
-    '|---|---|---|---|---|',
-    ...props.map(propRow),
-  ].join('\n');
+  ['| Prop and type | Description |', '|---|---|', ...props.map(propRow)].join('\n');
 
 /** Only the props whose type or constraint is not already in the main table get a row. */
 function clusterParts() {
@@ -199,6 +206,6 @@ export function renderProps() {
     sections.add(root);
     for (const fqn of sections) if (!rendered.has(fqn)) rendered.set(fqn, renderSection(fqn));
   }
-  parts.push(...rendered.values());
+  parts.push(...rendered.values(), renderSyntax());
   return `${parts.join('\n\n')}\n`;
 }
