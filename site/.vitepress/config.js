@@ -2,6 +2,7 @@ import { defineConfig } from 'vitepress';
 import { base, repository, resolve, sourceUrl } from '../links.js';
 import { sidebar } from '../navigation.js';
 import { read } from '../repository.js';
+import { fitTables } from './tables.js';
 
 const { name, description } = JSON.parse(read('package.json'));
 
@@ -53,23 +54,33 @@ function asOnGitHub(markdown) {
 /** A type in API.md: `### Redis`, an optional `- *Implements:* ...`, and the summary. */
 const API_TYPE = /^### .*\n\n(?:- .*\n\n)?[^#\n]*/gm;
 
+/** The name of a setting, at the start of its row in docs/reference/props.md. */
+const SETTING = /(?<=^\| )\*\*`\w+`\*\* /gm;
+
 /** Of the API reference, only the types are indexed: their members would bury the guides. */
 function searchable(text, env, markdown) {
   const indexed = env.relativePath === 'API.md' ? text.match(API_TYPE).join('\n\n') : text;
-  return markdown.render(indexed, env);
+  // The row that defines a setting outweighs a mention of it.
+  const weighted = indexed.replaceAll(SETTING, (name) => name.repeat(20));
+  return markdown.render(weighted, env);
 }
 
 /** Someone who searches for an error message most likely needs a runbook. */
 function boostDocument(id) {
   if (/\/(API|CHANGELOG)\./.test(id)) return 0.3;
+  // This section has every top-level setting, and its length would rank it last for each.
+  if (id.endsWith('/props.html#redisprops')) return 2;
   if (id.includes('/reference/')) return 0.6;
   // The table at the top of the troubleshooting page only links to the answers.
   return /\/runbooks\/(?!#troubleshooting)/.test(id) ? 2 : 1;
 }
 
-/** The browser itself blocks requests to other hosts. VitePress needs inline scripts and eval. */
+/**
+ * The browser itself blocks requests to other hosts. VitePress needs inline scripts and eval, and
+ * fetches hashmap.json when the site was published again after the tab was opened.
+ */
 const POLICY =
-  "default-src 'self' 'unsafe-inline' 'unsafe-eval' data:; connect-src 'none'; form-action 'none'";
+  "default-src 'self' 'unsafe-inline' 'unsafe-eval' data:; connect-src 'self'; form-action 'none'";
 
 export default defineConfig({
   title: name,
@@ -93,7 +104,7 @@ export default defineConfig({
     anchor: { slugify },
     attrs: { disable: true },
     languageAlias: { promql: 'text', conf: 'ini' },
-    config: asOnGitHub,
+    config: (markdown) => markdown.use(asOnGitHub).use(fitTables),
   },
   vite: { build: { chunkSizeWarningLimit: 2500 } },
   themeConfig: {

@@ -1,0 +1,86 @@
+// The pages of the documentation, on a laptop and on a phone.
+
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { launch } from '../chromium.js';
+import { pagePath } from '../links.js';
+import { pages } from '../repository.js';
+import { serve } from './server.js';
+
+const site = await serve();
+const browser = await launch();
+after(() => browser.close());
+
+async function open(t, path, width = 1280) {
+  const page = await browser.newPage({ viewport: { width, height: 800 } });
+  t.after(() => page.close());
+  page.setDefaultTimeout(15_000);
+  await page.goto(site + path, { waitUntil: 'networkidle' });
+  return page;
+}
+
+/** The start of each element on these pages that scrolls sideways. */
+async function listCutOff(page, files, selector) {
+  assert.ok(files.length > 0);
+  const found = [];
+  for (const file of files) {
+    await page.goto(site + pagePath(file).replace(/md$/, 'html'));
+    const texts = await page
+      .locator(`.vp-doc ${selector}`)
+      .evaluateAll((elements) =>
+        elements.filter((it) => it.scrollWidth > it.clientWidth + 1).map((it) => it.textContent),
+      );
+    found.push(...texts.map((text) => `${file}: ${text.slice(0, 60)}`));
+  }
+  return found;
+}
+
+const runbooks = pages.filter((file) => file.startsWith('docs/runbooks/'));
+const references = pages.filter((file) => /^(API\.md|docs\/reference\/)/.test(file));
+
+for (const width of [1280, 390]) {
+  for (const [name, files] of Object.entries({ references, runbooks }))
+    test(`the tables of the ${name} fit in ${width} px`, async (t) => {
+      assert.deepEqual(await listCutOff(await open(t, '', width), files, 'table'), []);
+    });
+
+  test(`the commands of the runbooks fit in ${width} px`, async (t) => {
+    assert.deepEqual(await listCutOff(await open(t, '', width), runbooks, '.language-sh pre'), []);
+  });
+}
+
+test('the settings state a shared syntax rule once, and link to it', async (t) => {
+  const page = await open(t, 'docs/reference/props.html');
+  const text = await page.locator('.vp-doc').textContent();
+  for (const rule of ['optional DNS prefix', 'cdk8s-redis-ha/metrics-of', '253 lowercase'])
+    assert.equal(text.split(rule).length - 1, 1, rule);
+  const labels = page.getByRole('row', { name: /^labels/ }).first();
+  const anchor = await labels.getByRole('link', { name: 'label keys' }).getAttribute('href');
+  assert.match(await page.locator(`${anchor} + p`).innerText(), /optional DNS prefix/);
+});
+
+test('a search for a setting lists RedisProps', async (t) => {
+  const page = await open(t, '');
+  await page.getByRole('button', { name: 'Search' }).click();
+  for (const setting of ['storage', 'placement', 'masterName']) {
+    await page.getByRole('searchbox').fill('');
+    await page.locator('.result').first().waitFor({ state: 'detached' });
+    await page.getByRole('searchbox').fill(setting);
+    await page.locator('.result[href$="props.html#redisprops"]').waitFor();
+  }
+});
+
+test('an open tab finds a page that was published again', async (t) => {
+  const page = await open(t, 'playground.html');
+  // The tab knows the page by a hash that the site no longer has.
+  await page.evaluate(() => Object.assign(window.__VP_HASH_MAP__, { 'docs_index.md': 'earlier' }));
+  await page.getByRole('link', { name: 'Docs', exact: true }).click();
+  await page.locator('.vp-doc, .NotFound').waitFor();
+  assert.equal(await page.locator('.NotFound').count(), 0);
+});
+
+test('the browser still blocks requests to another site', async (t) => {
+  const page = await open(t, 'playground.html');
+  const request = page.evaluate((url) => fetch(url, { mode: 'no-cors' }), await serve());
+  await assert.rejects(request, /Failed to fetch/);
+});
