@@ -5,8 +5,8 @@ import { printable, wrap } from '../text';
 import type { Entry, Outcome } from './entry';
 import type { ImportedRelease } from './import';
 
-/** The width of a list item's text: 80 columns, less the indentation and the bullet. */
-const ITEM_WIDTH = 76;
+/** The width of a list item's indentation and bullet. */
+const BULLET_WIDTH = 4;
 
 /** Whether synth refuses the release, or the user has yet to accept a dangerous key. */
 export function needsDecision({ refusals, entries }: ImportedRelease): boolean {
@@ -17,24 +17,31 @@ export function needsDecision({ refusals, entries }: ImportedRelease): boolean {
  * Formats the report. By default, it lists only what needs the user's attention.
  *
  * @param isVerbose whether to list the keys that need no attention too
+ * @param width the column at which text is wrapped
  */
-export function formatReport(imported: ImportedRelease, { isVerbose = false } = {}): string {
+export function formatReport(
+  imported: ImportedRelease,
+  { isVerbose = false, width = 80 } = {},
+): string {
   const { origin, release, entries, refusals, steps } = imported;
   const details = isVerbose
-    ? formatDetails(entries)
+    ? formatDetails(entries, width)
     : ['', 'To see what became of every key, add --verbose.'];
   const lines = [
     `Release ${release.name}, from ${origin}`,
     ...formatSection(
       'Fix in the release file, then run synth for further problems',
-      refusals.flatMap(formatItem),
+      refusals.flatMap((refusal) => formatItem(refusal, width)),
     ),
     ...formatSection(
       'Dangerous: resolve each key, or pass --accept KEY',
-      formatByReason(entries, 'dangerous'),
+      formatByReason(entries, 'dangerous', width),
     ),
-    ...formatSection('Changed for you', formatByReason(entries, 'adjusted')),
-    ...formatSection('Before you apply', steps.flatMap(formatItem)),
+    ...formatSection('Changed for you', formatByReason(entries, 'adjusted', width)),
+    ...formatSection(
+      'Before you apply',
+      steps.flatMap((step) => formatItem(step, width)),
+    ),
     ...details,
     '',
   ];
@@ -42,11 +49,11 @@ export function formatReport(imported: ImportedRelease, { isVerbose = false } = 
 }
 
 /** The sections for the keys that need no decision. */
-function formatDetails(entries: readonly Entry[]): string[] {
+function formatDetails(entries: readonly Entry[], width: number): string[] {
   return [
-    ...formatSection('Dangerous, but accepted', formatByReason(entries, 'accepted')),
+    ...formatSection('Dangerous, but accepted', formatByReason(entries, 'accepted', width)),
     ...formatSection('Converted', selectEntries(entries, 'converted').map(formatConverted)),
-    ...formatSection('Not needed', formatByReason(entries, 'harmless')),
+    ...formatSection('Not needed', formatByReason(entries, 'harmless', width)),
   ];
 }
 
@@ -63,20 +70,20 @@ function formatSection(title: string, lines: readonly string[]): string[] {
 }
 
 /** Formats a list item: its text, then its commands, unwrapped so that they can be pasted. */
-function formatItem(item: string): string[] {
+function formatItem(item: string, width: number): string[] {
   const [text, ...commands] = item.split('\n');
-  const textLines = wrap(text, ITEM_WIDTH).map((line, index) =>
+  const textLines = wrap(text, width - BULLET_WIDTH).map((line, index) =>
     index === 0 ? `- ${line}` : `  ${line}`,
   );
   return [...textLines, ...commands.map((command) => `    ${command}`)];
 }
 
 /** Formats one list item for each reason, with all the keys that share it. */
-function formatByReason(entries: readonly Entry[], outcome: Outcome): string[] {
+function formatByReason(entries: readonly Entry[], outcome: Outcome, width: number): string[] {
   return groupBy(selectEntries(entries, outcome), ({ reason }) => String(reason)).flatMap(
     ([reason, group]) => {
       const keys = group.map(formatKey).join(', ');
-      return formatItem(printable(`${keys}: ${reason}`));
+      return formatItem(printable(`${keys}: ${reason}`), width);
     },
   );
 }
@@ -85,6 +92,7 @@ function formatConverted(entry: Entry): string {
   return `${formatKey(entry)} -> ${entry.prop?.join('.')}`;
 }
 
-function formatKey({ key, part }: Entry): string {
+/** A key, and its part in parentheses. */
+export function formatKey({ key, part }: Entry): string {
   return part === undefined ? key : `${key} (${part})`;
 }

@@ -113,12 +113,18 @@ function isClusterName(name: string): boolean {
   return name.includes('redis-cluster') || name.includes('valkey-cluster');
 }
 
+/** Splits `bitnami/redis@20.1.0` or `redis-20.1.0`. */
+export function splitChartName(text: string): { name: string; version?: string } {
+  const [, name, version] = NAME_AND_VERSION.exec(text) ?? [];
+  return { name, version };
+}
+
 /**
  * Parses `--chart`. If `stated` is the same chart, it supplies what the option lacks: for a Helm
  * release of redis-20.1.0, `--chart bitnami/redis` gets the version 20.1.0.
  */
 function parseChartOption(option: string, stated?: StatedChart): StatedChart {
-  const [, name, version] = NAME_AND_VERSION.exec(option) ?? [];
+  const { name, version } = splitChartName(option);
   const nameWithoutRepository = name.split('/').at(-1);
   if (stated === undefined || stated.name !== nameWithoutRepository)
     return { name, version, origins: [] };

@@ -2,7 +2,20 @@
 import { withBase } from 'vitepress';
 import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue';
 import engineUrl from '../.pages/engine.js?url';
+import {
+  chosen,
+  drafts,
+  fields,
+  hasInput,
+  isEdited,
+  kind,
+  start,
+  startFields,
+  textOf,
+} from './drafts.js';
 import { inputEditor, outputViewer } from './editor.js';
+// biome-ignore lint/correctness/noUnusedImports: Biome does not read the template
+import LinkedText from './LinkedText.vue';
 
 const KINDS = { values: 'Chart values', release: 'Release file' };
 const EXAMPLES = { values: 'Example values', release: 'Example releases' };
@@ -24,13 +37,6 @@ const TITLES = {
 
 const engine = shallowRef();
 const result = shallowRef({ files: {}, problems: [] });
-const kind = ref('values');
-const chart = ref('');
-const version = ref('');
-const section = ref('');
-const namespace = ref('');
-const adopt = ref(false);
-const chosen = ref();
 const status = ref('Loading the library...');
 const copied = ref();
 const inputElement = ref();
@@ -42,15 +48,19 @@ let timer;
 const names = computed(() => Object.keys(result.value.files));
 const file = computed(() => (names.value.includes(chosen.value) ? chosen.value : names.value[0]));
 const text = computed(() => result.value.files[file.value]);
+const isReport = computed(() => file.value?.endsWith('.txt'));
+const example = computed(() => {
+  const name = drafts[kind.value]?.example;
+  return name && !isEdited(kind.value) ? name : undefined;
+});
 
 function convert() {
   clearTimeout(timer);
-  result.value = engine.value.convert(kind.value, input.text(), {
-    chart: chart.value ? `${chart.value}@${version.value}` : undefined,
-    at: section.value || undefined,
-    namespace: namespace.value || undefined,
-    adopt: adopt.value,
-  });
+  const { origin, accepted } = drafts[kind.value];
+  result.value =
+    kind.value === 'values'
+      ? engine.value.convertValues(textOf('values'), fields, accepted)
+      : engine.value.convertRelease(textOf('release'), origin, accepted);
   input.mark(result.value.problems);
   status.value = '';
 }
@@ -62,21 +72,59 @@ function convertSoon() {
   timer = setTimeout(convert, 300);
 }
 
-function loadExample(exampleKind, name) {
-  kind.value = exampleKind;
-  [chart.value, version.value] = EXAMPLE_CHARTS[name] ?? ['', ''];
-  section.value = '';
-  adopt.value = false;
-  input.replace(engine.value.examples[exampleKind][name]);
+function show(draftKind) {
+  kind.value = draftKind;
+  input.show(drafts[draftKind].state);
   convert();
+}
+
+function onInput(state, isReplaced) {
+  drafts[kind.value].state = state;
+  if (kind.value === 'values') {
+    // What the user has accepted, and the example's chart, say nothing about other values.
+    drafts.values.accepted = [];
+    if (isReplaced && fields.isExampleChart)
+      Object.assign(fields, { chart: '', version: '', isExampleChart: false });
+  }
+  convertSoon();
+}
+
+function selectChart(chart) {
+  const version = fields.isExampleChart ? '' : fields.version;
+  Object.assign(fields, { chart, version, isExampleChart: false });
+}
+
+function enterVersion(version) {
+  Object.assign(fields, { version, isExampleChart: false });
+}
+
+function accept({ danger }) {
+  drafts[kind.value].accepted.push(danger);
+  convert();
+}
+
+function mayReplace(draftKind, replacement) {
+  const question = `Replace your ${KINDS[draftKind].toLowerCase()} with ${replacement}?`;
+  return !hasInput(draftKind) || confirm(question);
+}
+
+function startExample(exampleKind, name) {
+  start(exampleKind, engine.value.examples[exampleKind][name], { example: name });
+  if (exampleKind === 'values') startFields(...EXAMPLE_CHARTS[name]);
+}
+
+function loadExample(exampleKind, name) {
+  if (!mayReplace(exampleKind, `the example ${name}`)) return;
+  startExample(exampleKind, name);
+  show(exampleKind);
 }
 
 /** Continues with the imported release file as the input. */
 function edit() {
-  kind.value = 'release';
+  if (!mayReplace('release', 'the one from these values')) return;
+  start('release', text.value, { origin: result.value.imported, example: example.value });
   chosen.value = 'redis.k8s.yaml';
-  input.replace(result.value.files['release.yaml']);
-  convert();
+  show('release');
 }
 
 async function copy() {
@@ -91,6 +139,7 @@ function download() {
 }
 
 watch([file, text], () => output.show(file.value, text.value));
+watch(fields, convertSoon);
 onMounted(async () => {
   try {
     engine.value = await import(/* @vite-ignore */ engineUrl);
@@ -98,11 +147,21 @@ onMounted(async () => {
     status.value = 'The library did not load. Reload the page.';
     return;
   }
-  input = inputEditor(inputElement.value, convertSoon);
+  // The user may have left the page while the library was loading.
+  if (!inputElement.value) return;
+  input = inputEditor(inputElement.value, onInput);
   output = outputViewer(outputElement.value);
-  loadExample('values', 'bitnami-redis');
+  if (drafts.values === undefined) {
+    startExample('values', 'bitnami-redis');
+    start('release', '');
+  }
+  show(kind.value);
 });
-onUnmounted(() => clearTimeout(timer));
+onUnmounted(() => {
+  clearTimeout(timer);
+  input?.destroy();
+  output?.destroy();
+});
 </script>
 
 <template>
@@ -113,11 +172,9 @@ onUnmounted(() => clearTimeout(timer));
       <code>helm list</code> shows. The real library runs in your browser:
       <strong>nothing you enter is sent anywhere</strong> or stored.
       <br />
-      <!-- In a new tab, because leaving this page discards the input. -->
-      Next, use the release file as <a :href="HELM" target="_blank">values for our Helm chart</a>,
-      or <a :href="APPLY" target="_blank">apply the manifests</a>. If the namespace already has a
-      Redis, follow the <a :href="MIGRATE" target="_blank">migration guide</a>, so that you do not
-      overwrite its Services.
+      Next, use the release file as <a :href="HELM">values for our Helm chart</a>, or
+      <a :href="APPLY">apply the manifests</a>. If the namespace already has a Redis, follow the
+      <a :href="MIGRATE">migration guide</a>, so that you do not overwrite its Services.
     </p>
     <div v-for="(title, key) in EXAMPLES" :key="key" class="examples">
       <span>{{ title }}:</span>
@@ -134,48 +191,57 @@ onUnmounted(() => clearTimeout(timer));
       <section aria-label="Your input">
         <fieldset class="bar" :disabled="!engine">
           <label v-for="(title, key) in KINDS" :key="key">
-            <input v-model="kind" type="radio" name="kind" :value="key" @change="convertSoon" />
+            <input type="radio" name="kind" :checked="kind === key" @change="show(key)" />
             {{ title }}
           </label>
-          <template v-if="kind === 'values'">
-            <select v-model="chart" aria-label="Chart" @change="convertSoon">
-              <option value="">Chart from Flux or Argo CD</option>
-              <option v-for="name in engine?.charts" :key="name">{{ name }}</option>
-            </select>
-            <input
-              v-model.trim="version"
-              type="text"
-              aria-label="Chart version"
-              placeholder="Chart version"
-              @input="convertSoon"
-            />
-            <input
-              v-model.trim="section"
-              type="text"
-              aria-label="Subchart key"
-              placeholder="Subchart key"
-              @input="convertSoon"
-            />
-            <input
-              v-model.trim="namespace"
-              type="text"
-              aria-label="Namespace"
-              placeholder="Namespace"
-              @input="convertSoon"
-            />
-            <label>
-              <input v-model="adopt" type="checkbox" @change="convertSoon" />
-              Keep the names and the data (--adopt)
-            </label>
-          </template>
         </fieldset>
+        <fieldset v-if="kind === 'values'" class="bar fields" :disabled="!engine">
+          <select
+            aria-label="Chart"
+            :value="result.stated?.chart ?? fields.chart"
+            :disabled="Boolean(result.stated?.chart)"
+            @change="selectChart($event.target.value)"
+          >
+            <option value="">Chart</option>
+            <option v-for="name in engine?.charts" :key="name">{{ name }}</option>
+          </select>
+          <input
+            type="text"
+            aria-label="Chart version"
+            placeholder="Chart version"
+            :value="result.stated?.version ?? fields.version"
+            :disabled="Boolean(result.stated?.version)"
+            @input="enterVersion($event.target.value)"
+          />
+          <input
+            v-model="fields.section"
+            type="text"
+            aria-label="Subchart key"
+            placeholder="Subchart key"
+          />
+          <input
+            v-model="fields.namespace"
+            type="text"
+            aria-label="Namespace"
+            placeholder="Namespace"
+          />
+          <label><input v-model="fields.newNames" type="checkbox" /> Use new names</label>
+          <label>
+            <input v-model="fields.adopt" type="checkbox" /> Keep the names and the data
+          </label>
+        </fieldset>
+        <p v-if="example" role="note">This is the example {{ example }}. Paste yours over it.</p>
+        <p v-else-if="result.stated" role="note">
+          The file sets the {{ Object.keys(result.stated).join(' and the ') }}.
+        </p>
         <div ref="inputElement" class="editor"></div>
         <ul class="problems" aria-live="polite">
           <li v-for="(problem, index) in result.problems" :key="index" :class="problem.severity">
             <button v-if="problem.line" type="button" @click="input.goTo(problem)">
               Line {{ problem.line }}
             </button>
-            {{ problem.text }}
+            {{ ' ' }}<LinkedText :text="problem.text" :guides-url="engine.guidesUrl" />{{ ' ' }}
+            <button v-if="problem.danger" type="button" @click="accept(problem)">Accept</button>
           </li>
         </ul>
       </section>
@@ -200,7 +266,12 @@ onUnmounted(() => clearTimeout(timer));
             <button type="button" @click="download">Download</button>
           </fieldset>
         </div>
-        <div ref="outputElement" class="editor"></div>
+        <div v-if="isReport" class="report" tabindex="0">
+          <div v-for="(line, index) in text.split('\n')" :key="index">
+            <LinkedText :text="line" :guides-url="engine.guidesUrl" />
+          </div>
+        </div>
+        <div v-show="!isReport" ref="outputElement" class="editor"></div>
       </section>
     </div>
   </main>

@@ -1,4 +1,5 @@
 import { createRequire } from 'node:module';
+import { base } from '../links.js';
 import { examples, read, root } from '../repository.js';
 
 // The bundle is built with the repository's own tools and dependencies, as the CLI is.
@@ -25,7 +26,10 @@ export async function bundle() {
     plugins: [require('./tools/package/embed').embedFiles],
     absWorkingDir: root,
     entryPoints: ['site/playground/engine.cts'],
-    define: { EXAMPLES: JSON.stringify(EXAMPLES) },
+    define: {
+      EXAMPLES: JSON.stringify(EXAMPLES),
+      GUIDES_PATH: JSON.stringify(`${base}docs/how-to/`),
+    },
     format: 'esm',
     minify: true,
     keepNames: true, // messages name classes

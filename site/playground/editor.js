@@ -13,24 +13,38 @@ const common = (label) => [
   EditorView.contentAttributes.of({ 'aria-label': label }),
 ];
 
+/** A text with its own selection and undo history. */
+export function createInput(doc) {
+  const extensions = [common('Input'), lineNumbers(), lintGutter(), yaml()];
+  return EditorState.create({ doc, extensions });
+}
+
+/** Whether a change leaves nothing of the text, as pasting over all of it does. */
+function replacesAll({ changes, startState }) {
+  let kept = '';
+  changes.iterGaps((from, _, length) => {
+    kept += startState.sliceDoc(from, from + length);
+  });
+  return kept.trim() === '';
+}
+
+/** @param onChange is called with the new state, and whether all of the text was replaced */
 export function inputEditor(parent, onChange) {
   const view = new EditorView({
     parent,
-    extensions: [
-      common('Input'),
-      lineNumbers(),
-      lintGutter(),
-      yaml(),
-      EditorView.updateListener.of(({ docChanged }) => docChanged && onChange()),
-    ],
+    dispatchTransactions(transactions) {
+      view.update(transactions);
+      const edits = transactions.filter(({ docChanged }) => docChanged);
+      if (edits.length > 0) onChange(view.state, edits.some(replacesAll));
+    },
   });
   const findRange = ({ line, column }) => {
     const { from, to } = view.state.doc.line(Math.min(line, view.state.doc.lines));
     return { from: Math.min(from + column - 1, to), to };
   };
   return {
-    text: () => view.state.doc.toString(),
-    replace: (insert) => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert } }),
+    show: (state) => view.setState(state),
+    destroy: () => view.destroy(),
     mark(problems) {
       const marks = problems
         .filter(({ line }) => line !== undefined)
@@ -44,20 +58,18 @@ export function inputEditor(parent, onChange) {
   };
 }
 
-const LANGUAGES = {
-  yaml: yaml(),
-  ts: javascript({ typescript: true }),
-  txt: EditorView.lineWrapping,
-};
+const LANGUAGES = { yaml: yaml(), ts: javascript({ typescript: true }) };
 
 export function outputViewer(parent) {
   const view = new EditorView({ parent });
   return {
-    show(file = '.txt', doc = '') {
+    destroy: () => view.destroy(),
+    show(file = '.yaml', doc = '') {
       const extensions = [
         common('Output'),
+        lineNumbers(),
         EditorState.readOnly.of(true),
-        LANGUAGES[file.split('.').at(-1)],
+        LANGUAGES[file.split('.').at(-1)] ?? [],
       ];
       view.setState(EditorState.create({ doc, extensions }));
     },

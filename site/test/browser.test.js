@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { launch } from '../chromium.js';
 import { examples, read, root } from '../repository.js';
+import { CLIPBOARD, controls } from './controls.js';
 import { serve } from './server.js';
 
 const require = createRequire(`${root}/`);
@@ -18,7 +19,7 @@ after(async () => {
   rmSync(cwd, { recursive: true });
 });
 
-const context = await browser.newContext({ permissions: ['clipboard-read', 'clipboard-write'] });
+const context = await browser.newContext(CLIPBOARD);
 const [requests, errors] = [[], []];
 context.on('request', (request) => requests.push(request.url()));
 const page = await context.newPage();
@@ -27,8 +28,10 @@ page.on('pageerror', (error) => errors.push(error.message));
 // Also a request that the content security policy has blocked.
 page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
 
-const idle = () => page.locator('.playground[aria-busy=false]').waitFor();
-const click = (name) => page.getByRole('button', { name, exact: true }).click();
+// An example replaces the input of the test before it.
+page.on('dialog', (dialog) => dialog.accept());
+
+const { idle, click, paste, pasteValues, downloaded, copied } = controls(page);
 
 await page.goto(`${site}playground.html`);
 await idle();
@@ -41,35 +44,7 @@ function cli(file, text, command, ...options) {
 }
 const synth = (text) => cli('release.yaml', text, 'synth');
 
-async function paste(kind, text) {
-  await page.getByRole('radio', { name: kind }).check();
-  await page.evaluate((pasted) => navigator.clipboard.writeText(pasted), text);
-  await page.getByRole('textbox', { name: 'Input' }).press('ControlOrMeta+a');
-  await page.keyboard.press('ControlOrMeta+v');
-  await idle();
-}
-
 const CHART = ['--chart', 'bitnami/redis@20.1.0'];
-
-async function pasteValues(text) {
-  await paste('Chart values', text);
-  await page.getByRole('combobox', { name: 'Chart' }).selectOption('bitnami/redis');
-  await page.getByRole('textbox', { name: 'Chart version' }).fill('20.1.0');
-  await idle();
-}
-
-async function downloaded(tab) {
-  await click(tab);
-  const [download] = await Promise.all([page.waitForEvent('download'), click('Download')]);
-  return readFileSync(await download.path(), 'utf8');
-}
-
-async function copied(tab) {
-  await click(tab);
-  await page.getByRole('button', { name: /^Cop(y|ied)$/ }).click();
-  await page.getByRole('button', { name: 'Copied' }).waitFor();
-  return page.evaluate(() => navigator.clipboard.readText());
-}
 
 /** The manifests that an app in TypeScript makes with the compiled library. */
 function run(typescript) {
@@ -85,7 +60,12 @@ test('pasted chart values give the same bytes as import and synth', async () => 
   const values = read('test/unit/cli/import/fixtures/bitnami-redis.yaml');
   await pasteValues(values);
   const { stdout, stderr } = cli('values.yaml', values, 'import', ...CHART);
-  assert.equal(await downloaded('Report'), stderr);
+  // The report differs in its line breaks, and where it names an option or a guide.
+  const words = (text) => text.replaceAll(/\s+/g, ' ');
+  const report = words(await downloaded('Report'));
+  const items = stderr.split(/\n(?= {2}- |\S)/).filter((item) => !/ --\w|npx/.test(item));
+  assert.ok(items.length > 3);
+  for (const item of items) assert.ok(report.includes(words(item).trim()), item);
   assert.equal(await downloaded('Release file'), stdout);
   assert.equal(await downloaded('Manifests'), synth(stdout).stdout);
   const app = cli('values.yaml', values, 'import', ...CHART, '--as', 'typescript');
@@ -108,7 +88,7 @@ test('imported values get a namespace, and their release file can be edited', as
 
 test("a subchart's refused value has a release file, but no manifests", async () => {
   await pasteValues('redis: { sentinel: { enabled: true }, replica: { replicaCount: 11 } }\n');
-  assert.match(await page.locator('.problems .error').innerText(), /add --at redis/);
+  assert.match(await page.locator('.problems .error').innerText(), /Subchart key/);
   await page.getByRole('textbox', { name: 'Subchart key' }).fill('redis');
   await idle();
   assert.match(await page.locator('.problems .error').innerText(), /members: /);
@@ -121,7 +101,7 @@ test('a swap of a subchart gets the same values as import --adopt', async () => 
   await pasteValues(values);
   await page.getByRole('textbox', { name: 'Subchart key' }).fill('redis');
   await page.getByRole('textbox', { name: 'Namespace' }).fill('');
-  await page.getByRole('checkbox', { name: 'adopt' }).check();
+  await page.getByRole('checkbox', { name: 'Keep the names' }).check();
   await idle();
   const { stdout } = cli('values.yaml', values, 'import', ...CHART, '--at=redis', '--adopt');
   assert.match(stdout, /adopt: \{\}/);
