@@ -165,7 +165,7 @@ test('after Edit, the values and the edited release file both stay', async (t) =
   assert.doesNotMatch(await user.input(), /fullnameOverride/);
 });
 
-test("a pasted file's chart and version win over the example's and over earlier ones", async (t) => {
+test("a pasted file's chart and version win over the example's and earlier ones", async (t) => {
   const user = await open(t);
   await user.paste('Chart values', flux('17.0.11'));
   assert.match(await user.copied('Report'), /bitnami\/redis 17\.0\.11/);
