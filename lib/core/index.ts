@@ -9,7 +9,7 @@ export * from './paths';
 export { maskPasswords } from './redaction';
 export * from './refusal';
 export * from './replica-group';
+export * from './required-secrets';
 export * from './sizes';
 export * from './template';
 export * from './warnings';
-export * from './required-secrets';

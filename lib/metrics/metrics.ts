@@ -1,4 +1,11 @@
-import { defaultImage, durationText, ifEnabled, parseDuration, refuse, type StringMap } from '../core';
+import {
+  defaultImage,
+  durationText,
+  ifEnabled,
+  parseDuration,
+  refuse,
+  type StringMap,
+} from '../core';
 import type { EncryptionSettings, RedisContainerResources, Release } from '../server';
 import type { AlertsProps } from './alerts';
 import type { DashboardProps } from './dashboard';

@@ -18,9 +18,12 @@ as much. Run \`npm run build\` first, and nothing else meanwhile. It needs bash 
 const FACTORS = [1, 10, 100];
 
 const PLAYGROUND = `import { readFileSync } from 'node:fs';
-import { convert } from './engine.mjs';
+import { convertRelease, convertValues } from './engine.mjs';
 const [kind, file] = process.argv.slice(2);
-const result = convert(kind, readFileSync(file, 'utf8'), { chart: 'bitnami/redis@22.0.7' });
+const text = readFileSync(file, 'utf8');
+const fields = { chart: 'bitnami/redis', version: '22.0.7', section: '', namespace: '' };
+const result =
+  kind === 'values' ? convertValues(text, fields, []) : convertRelease(text, undefined, []);
 if (!result.files['redis.k8s.yaml']) throw new Error(JSON.stringify(result.problems));
 `;
 

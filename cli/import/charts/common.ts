@@ -13,6 +13,7 @@ import {
   number,
   resources,
   sameRule,
+  seconds,
   stringMap,
   switches,
   text,

@@ -13,6 +13,7 @@ import { Conf } from '../../release';
 import type { Progress } from '../../terminal';
 import { type Action, selectTopology } from '../../topology';
 import {
+  immutableChanges,
   joinSteps,
   ROLLOUT,
   readInstalled,
@@ -20,7 +21,6 @@ import {
   restartsAll,
   type Step,
   type StepId,
-  immutableChanges,
 } from '../diff';
 import { hasMaster, makeMaster } from './members';
 import {

@@ -78,10 +78,15 @@ function deleteMemberActions(change: Change): Action[] {
 function labelVolumeActions({ before, after }: Change): Action[] {
   const selector = `--selector=${selectMembers(after.statefulSet).join(',')}`;
   return (['labels', 'annotations'] as const).flatMap((field) => {
-    const [old, wanted] = [before, after].map((side) => side.claimTemplate?.metadata?.[field] ?? {});
+    const [old, wanted] = [before, after].map(
+      (side) => side.claimTemplate?.metadata?.[field] ?? {},
+    );
     const changed = Object.keys(wanted).filter((key) => wanted[key] !== old[key]);
     const removed = Object.keys(old).filter((key) => !Object.hasOwn(wanted, key));
-    const edits = [...changed.map((key) => `${key}=${wanted[key]}`), ...removed.map((key) => `${key}-`)];
+    const edits = [
+      ...changed.map((key) => `${key}=${wanted[key]}`),
+      ...removed.map((key) => `${key}-`),
+    ];
     if (edits.length === 0) return [];
     const verb = field === 'labels' ? 'label' : 'annotate';
     return kubectlAction(verb, 'pvc', selector, '--overwrite', '--', ...edits);

@@ -760,7 +760,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   },
   {
     id: 'selector',
-    title: "Change a selector, `serviceName` or `podManagementPolicy`",
+    title: 'Change a selector, `serviceName` or `podManagementPolicy`',
     props: [],
     reason:
       'These fields are immutable. No setting changes them, but a JSON patch or a tool that adds ' +

@@ -1,6 +1,13 @@
 import { type ApiObjectProps, Yaml } from 'cdk8s';
 import { PrometheusRule } from '../../../imports/monitoring.coreos.com';
-import { fillTemplate, k8s, parseDuration, type StringMap, selectEntries, type TemplateValues } from '../../core';
+import {
+  fillTemplate,
+  k8s,
+  parseDuration,
+  type StringMap,
+  selectEntries,
+  type TemplateValues,
+} from '../../core';
 import type { Release } from '../../server';
 import { monitoringMetadata, requireNamespace } from '../monitoring-object';
 import type { Alert, AlertGroup, AlertRules } from './alert';
@@ -88,8 +95,13 @@ function buildGroup({ name, alerts }: AlertGroup, settings: RuleSettings): RuleG
 
 function buildRule(alert: Alert, settings: RuleSettings): Rule {
   const { qualifiedName, labels, values, runbooks } = settings;
-  const { severity = alert.severity, duration, labels: ownLabels } = settings.overrides[alert.name] ?? {};
-  const seconds = duration === undefined ? alert.seconds : Math.ceil(parseDuration(duration) / 1000);
+  const {
+    severity = alert.severity,
+    duration,
+    labels: ownLabels,
+  } = settings.overrides[alert.name] ?? {};
+  const seconds =
+    duration === undefined ? alert.seconds : Math.ceil(parseDuration(duration) / 1000);
   const fill = (text: string) => fillTemplate(text, values);
   return {
     alert: alert.name,

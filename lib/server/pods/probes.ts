@@ -30,7 +30,12 @@ export function redisProbes(
   const liveness = resolveLiveness(pod.probes, downAfterMs);
   return {
     // At one probe per second, a member may take a day to start.
-    startupProbe: { exec: isReady, ...readiness, periodSeconds: 1, failureThreshold: SECONDS_PER_DAY },
+    startupProbe: {
+      exec: isReady,
+      ...readiness,
+      periodSeconds: 1,
+      failureThreshold: SECONDS_PER_DAY,
+    },
     livenessProbe: pingProbe(release, encryption, release.redisPort, liveness),
     readinessProbe: { exec: isReady, ...readiness },
   };

@@ -73,9 +73,19 @@ function podTemplate(members: MemberSettings, configMapName: string): k8s.PodTem
   const addedContainers = parts.flatMap((part) => part.containers ?? []);
   return {
     metadata: {
-      labels: { ...labels(members), ...pod.labels, ...pod.memberLabels, ...members.podLabels, ...group.selectorLabels },
+      labels: {
+        ...labels(members),
+        ...pod.labels,
+        ...pod.memberLabels,
+        ...members.podLabels,
+        ...group.selectorLabels,
+      },
       annotations: {
-        ...withVeleroExclusion({ ...release.annotations, ...pod.annotations, ...pod.memberAnnotations }),
+        ...withVeleroExclusion({
+          ...release.annotations,
+          ...pod.annotations,
+          ...pod.memberAnnotations,
+        }),
         [DEFAULT_CONTAINER_ANNOTATION]: 'redis',
         [DESCRIPTOR_ANNOTATION]: JSON.stringify(members.descriptor),
       },
