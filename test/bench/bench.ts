@@ -18,7 +18,8 @@ as much. Run \`npm run build\` first, and nothing else meanwhile. It needs bash 
 const FACTORS = [1, 10, 100];
 
 const PLAYGROUND = `import { readFileSync } from 'node:fs';
-import { convertRelease, convertValues } from './engine.mjs';
+globalThis.location = new URL('http://localhost');
+const { convertRelease, convertValues } = await import('./engine.mjs');
 const [kind, file] = process.argv.slice(2);
 const text = readFileSync(file, 'utf8');
 const fields = { chart: 'bitnami/redis', version: '22.0.7', section: '', namespace: '' };
