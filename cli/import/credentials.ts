@@ -21,6 +21,8 @@ const LITERAL_CREDENTIALS = [
   /(pass(word|wd)?|pwd|secret|token|api[_-]?key|_auth)\\?["']?\s*[=:]\s*\\?["']?[^\s"'\\$%{/]/i,
   // redis-cli -h host -a hunter2, --redis.password hunter2
   /(-cli\s([^;|&]{0,200}\s)?-a|--([\w.-]*[.-])?pass(word)?)\s+["']?[^\s"'$%{-]/,
+  // Authorization: Bearer hunter2
+  /authorization\W+(bearer|basic|token)\s+[^\s"'$%{]/i,
   // requirepass hunter2, AUTH hunter2
   /(requirepass|masterauth|\bAUTH)\s+["']?[^\s"'$%{-]/,
 ];

@@ -52,6 +52,8 @@ const SCALAR_TAGS: readonly ScalarTag[] = [
 
 /** Whether kubectl and Helm would read a text as something else, unless it is in quotes. */
 export function needsQuotes(text: string): boolean {
+  // Their parser takes a tab at the start of a block for indentation.
+  if (/^\s*\t/.test(text)) return true;
   const tag = SCALAR_TAGS.find(({ test }) => test?.test(text));
   return tag !== undefined && tag.resolve(text, () => {}, {}) !== text;
 }

@@ -3,9 +3,16 @@
 import type { ApiObjectProps } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import { findLargestProp } from './checks';
-import { findExcess, listManifests, needsServerSideApply } from './kubernetes';
+import { listManifests, measureParts, needsServerSideApply } from './kubernetes';
 import { redactProp } from './redaction';
 import { refuse } from './refusal';
+
+/** The paths of the props that each part of an object is made from. */
+const SOURCES = {
+  files: /^(auth|\w+Config|metrics\.alerts)\b/,
+  annotations: /annotations\b/i,
+  manifest: /^(?!\w+Config\b)/,
+};
 
 /**
  * Returns a warning if a plain `kubectl apply` would fail.
@@ -15,24 +22,28 @@ import { refuse } from './refusal';
 export function validateSizes(release: IConstruct, props: object): string[] {
   const largeManifests = listManifests(release).filter(needsServerSideApply);
   if (largeManifests.length === 0) return [];
-  const prop = findLargestProp(props);
 
   for (const manifest of largeManifests) {
-    const excess = findExcess(manifest);
+    const excess = measureParts(manifest).find(({ bytes, limit }) => bytes > limit);
     if (excess === undefined) continue;
     release.node.scope?.node.tryRemoveChild(release.node.id);
     refuse({
-      prop,
-      reason: `makes ${excess.part} of ${titleOf(manifest)} too large for Kubernetes`,
+      prop: findLargestProp(props, SOURCES[excess.name]),
+      reason: `makes the ${excess.name} of ${titleOf(manifest)} too large for Kubernetes`,
       got: excess.bytes,
       sensitive: false,
       allowed: `at most ${excess.limit} bytes`,
       fix: 'make this setting smaller',
     });
   }
+
+  const [manifest] = largeManifests;
+  const [files, , whole] = measureParts(manifest);
+  const mainPart = files.bytes > whole.bytes / 2 ? files : whole;
+  const prop = redactProp(findLargestProp(props, SOURCES[mainPart.name]));
   return [
-    `${redactProp(prop)}: makes ${titleOf(largeManifests[0])} too large for a client-side apply; ` +
-      'use kubectl apply --server-side, or npx cdk8s-redis-ha apply',
+    `${prop}: makes ${titleOf(manifest)} too large for a client-side apply; use kubectl apply ` +
+      '--server-side, or npx cdk8s-redis-ha apply',
   ];
 }
 

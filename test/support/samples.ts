@@ -43,6 +43,11 @@ const SAMPLES: Record<string, unknown[]> = {
   masterName: ['mymaster', 'other'],
   quorum: [3, 4],
   'FailoverProps.timeout': ['6s', '7s'],
+  'AlertsProps.overrides': [
+    { RedisDown: { severity: 'page', duration: '1500ms', labels: { team: '{{a}}' } } },
+    { RedisDown: { enabled: false } },
+  ],
+  failureThreshold: [5, 6],
   scrapeTimeout: ['4s', '5s'],
   duration: ['3000h', '4000h'],
   maxmemory: ['30Mi', '40Mi'],

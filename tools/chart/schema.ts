@@ -71,7 +71,8 @@ function convertSubschemas(schema: Schema, type: Type): Schema {
     allOf: allOf?.map((part: Schema) => convert(part)),
     items: items && convert(items, elementType(type)),
     propertyNames: propertyNames && convert(propertyNames),
-    additionalProperties: others?.type ? orNull(convert(others, elementType(type))) : others,
+    additionalProperties:
+      others?.type || others?.$ref ? orNull(convert(others, elementType(type))) : others,
     properties:
       properties && mapValues<Schema>(properties, (property) => orNull(convert(property))),
   };

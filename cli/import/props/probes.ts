@@ -19,7 +19,7 @@ export function adjustProbes(conversion: Conversion): void {
       const refusal = catchRefusal(() => checkProbes({ [probe]: timings }, downAfterMs));
       if (refusal === undefined) continue;
       for (const field of Object.keys(timings))
-        conversion.adjustProp(`${prop}.${field}`, undefined, refusal.reason);
+        conversion.removeUnusedProp(`${prop}.${field}`, `the default applies: ${refusal.reason}`);
     }
     removeIfEmpty(conversion, prop);
   }

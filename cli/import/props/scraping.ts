@@ -27,7 +27,7 @@ function warnAboutAnnotations(conversion: Conversion): void {
   if (scrape === 'false' || (scrape === 'true' && hasPort)) return;
   const port = conversion.get('metrics.port') ?? DEFAULT_METRICS_PORT;
   conversion.steps.push(
-    "Scraping by the chart's annotations ends, unless you add to pod.memberAnnotations " +
+    'Scraping by annotations ends, unless you add to pod.memberAnnotations ' +
       `\`{ prometheus.io/scrape: 'true', prometheus.io/port: '${port}' }\`.`,
   );
 }

@@ -15,7 +15,7 @@ import {
 } from '../../kube';
 import { listSupportedKinds, releaseSelector } from '../../release';
 import { differences } from './differences';
-import { checkHashedConfigMaps } from './hashed-config-maps';
+import { checkKeptConfigMaps } from './hashed-config-maps';
 import { volumeGrowth, withImmutableFields } from './immutable';
 
 const SHOW_MANAGED_FIELDS = '--show-managed-fields';
@@ -43,7 +43,7 @@ export async function readInstalled(kubectl: Kubectl, manifests: readonly KubeOb
     .send(subtractObjects(manifests, labeled), 'get', '--ignore-not-found', SHOW_MANAGED_FIELDS);
   const installed = [...labeled, ...named];
   for (const pair of pairObjects(installed, manifests)) checkOwner(pair);
-  checkHashedConfigMaps(installed, manifests);
+  checkKeptConfigMaps(installed, manifests);
   return installed;
 }
 

@@ -32,7 +32,7 @@ import { findAvailabilityRisks } from './availability';
 import { findClientRisks, readClientRisks } from './client-risks';
 import { dryRun, dryRunOthers, filterUnapplied, readInstalled } from './cluster';
 import { checkCrds } from './crds';
-import { checkHashedConfigMaps } from './hashed-config-maps';
+import { checkKeptConfigMaps } from './hashed-config-maps';
 import type { Manifests } from './manifest-file';
 import { type Changes, compare, type Plan, restartsAll } from './plan';
 import { findMissingObjectRisks } from './references';
@@ -55,7 +55,7 @@ const listPossiblePlans = ({ plans }: Changes) =>
   plans.filter(({ verdict }) => verdict !== 'impossible');
 
 export function diffFiles(before: Manifests, after: Manifests): Comparison {
-  checkHashedConfigMaps(before.manifests, after.manifests);
+  checkKeptConfigMaps(before.manifests, after.manifests);
   const changes = compare(before.manifests, after.manifests);
   const applications = pairObjects(before.applications, after.applications);
   const findings = [

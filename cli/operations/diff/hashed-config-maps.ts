@@ -1,39 +1,44 @@
 // The name of a release's ConfigMap ends with a hash of its files. The rest of a comparison relies
 // on that, and so do the pods: only a new name replaces them.
 
-import { isDeepStrictEqual } from 'node:util';
 import { isNamedAfterFiles } from '../../../lib/internal';
 import { guide } from '../../command';
 import { CommandError, ExitCode } from '../../errors';
 import {
   filterKind,
-  findByFullName,
   isHashedConfigMap,
   type KubeObject,
+  pairObjects,
   qualifiedTitle,
 } from '../../kube';
 
+/** @throws CommandError if a tool has edited the files of a ConfigMap that is to be applied */
+export function checkNewConfigMaps(manifests: readonly KubeObject[]): void {
+  const edited = filterKind(manifests, 'ConfigMap').filter(isHashedConfigMap).find(isEdited);
+  if (edited) refuseEdited(`the new ${qualifiedTitle(edited)}`, 'Deploy them as synth wrote them');
+}
+
 /**
- * Checks each new ConfigMap against its own name.
+ * An existing ConfigMap is immutable, so it would stay in use in place of a new one of its name.
  *
- * @param before may have a ConfigMap of the same name, which is immutable and so would stay in use
- * @throws CommandError if a tool has edited the files
+ * @throws CommandError if a tool has edited the files of such a ConfigMap
  */
-export function checkHashedConfigMaps(
+export function checkKeptConfigMaps(
   before: readonly KubeObject[],
   after: readonly KubeObject[],
 ): void {
-  const earlier = filterKind(before, 'ConfigMap');
-  for (const configMap of filterKind(after, 'ConfigMap').filter(isHashedConfigMap)) {
-    if (!isNamedAfterFiles(configMap.metadata.name, configMap.data ?? {}))
-      refuseEdited(`the new ${qualifiedTitle(configMap)}`, 'Deploy them as synth wrote them');
-    const existing = findByFullName(earlier, configMap);
-    if (existing !== undefined && !isDeepStrictEqual(existing.data, configMap.data))
-      refuseEdited(
-        `the existing ${qualifiedTitle(existing)}`,
-        'If it is on the cluster, delete it once no pod uses it',
-      );
-  }
+  const wanted = filterKind(after, 'ConfigMap').filter(isHashedConfigMap);
+  const kept = pairObjects(filterKind(before, 'ConfigMap'), wanted).map((pair) => pair.before);
+  const edited = kept.find(isEdited);
+  if (edited)
+    refuseEdited(
+      `the existing ${qualifiedTitle(edited)}`,
+      'If it is on the cluster, delete it once no pod uses it',
+    );
+}
+
+function isEdited({ metadata, data = {} }: Extract<KubeObject, { kind: 'ConfigMap' }>): boolean {
+  return !isNamedAfterFiles(metadata.name, data);
 }
 
 function refuseEdited(subject: string, fix: string): never {

@@ -2,7 +2,7 @@
 // addresses and a status, none of which an apply would remove.
 
 import { CommandError } from '../../errors';
-import { hasReleaseLabel, type KubeObject, lastApplied, objectTitle } from '../../kube';
+import { filterKind, hasReleaseLabel, type KubeObject, lastApplied, objectTitle } from '../../kube';
 import { printable } from '../../text';
 
 /** Only the API server sets a UID. */
@@ -54,4 +54,22 @@ export function checkNotLive(path: string, objects: readonly KubeObject[]): void
     `${path} has the ${printable(objectTitle(live))} from a cluster, which can only be the old ` +
       'file of diff; specify a release file, or the output of synth',
   );
+}
+
+/**
+ * `kubectl get all` leaves out ConfigMaps, and without its own a release seems to have no settings.
+ *
+ * @throws CommandError if the old manifests lack the ConfigMap that their members mount
+ */
+export function checkHasConfigMaps(path: string, manifests: readonly KubeObject[]): void {
+  const names = new Set(filterKind(manifests, 'ConfigMap').map(({ metadata }) => metadata.name));
+  for (const { spec } of filterKind(manifests, 'StatefulSet')) {
+    const name = spec.template.spec.volumes?.find((each) => each.name === 'config')?.configMap
+      ?.name;
+    if (name === undefined || names.has(name)) continue;
+    throw new CommandError(
+      `${path} lacks the ConfigMap ${printable(name)}, which has the old settings; to compare ` +
+        'with the cluster, give diff only the new file',
+    );
+  }
 }

@@ -22,7 +22,8 @@ import {
   renderObjects,
   YamlFileError,
 } from '../../release-file';
-import { checkNotLive, restoreManifests } from './live-objects';
+import { checkNewConfigMaps } from './hashed-config-maps';
+import { checkHasConfigMaps, checkNotLive, restoreManifests } from './live-objects';
 
 /** The files that `kubectl apply` reads from a directory. */
 const MANIFEST_EXTENSION = /\.(yaml|yml|json)$/;
@@ -90,7 +91,10 @@ export async function readManifests(
   checkDeclaredOnce(files);
   if (flag) checkNamespace(files, flag);
   const warnings = parsed.flatMap((file) => file.warnings);
-  return { ...splitObjects(path, files), isReleaseFile, warnings };
+  const input = splitObjects(path, files);
+  if (isOld) checkHasConfigMaps(path, input.manifests);
+  else checkNewConfigMaps(input.manifests);
+  return { ...input, isReleaseFile, warnings };
 }
 
 /** The part of an input that is in one of its files or directories. */

@@ -14,25 +14,39 @@ export function readUserInput(value: object): object {
 /**
  * The path of the largest prop. If one of its fields makes up most of it, that field's path, and so
  * on down to a list or a text.
+ *
+ * @param counted matches the paths of the lists and texts to count
  */
-export function findLargestProp(props: object, parent = ''): string {
-  const fields = Object.entries(readUserInput(props));
-  const [largest] = fields
-    .map(([name, value]) => ({ name, value, length: measure(value) }))
-    .sort((a, b) => b.length - a.length);
-  if (largest === undefined) return parent;
-  if (parent !== '' && largest.length < measure(props) / 2) return parent;
-  const isIdentifier = /^\w+$/.test(largest.name);
-  const path = isIdentifier ? fieldPath(parent, largest.name) : `${parent}['${largest.name}']`;
-  const hasFields = isObject(largest.value) && !Array.isArray(largest.value);
-  return hasFields ? findLargestProp(largest.value, path) : path;
+export function findLargestProp(props: object, counted: RegExp, parent = ''): string {
+  const fields = listFields(props, parent).map((field) => ({
+    ...field,
+    length: measure(field, counted),
+  }));
+  const total = fields.reduce((sum, { length }) => sum + length, 0);
+  const [largest] = fields.sort((a, b) => b.length - a.length);
+  if (largest === undefined || (parent !== '' && largest.length < total / 2)) return parent;
+  const { value, path } = largest;
+  return isObject(value) && !Array.isArray(value) ? findLargestProp(value, counted, path) : path;
 }
 
-/** About the number of characters that it takes to write a value. */
-function measure(value: unknown): number {
-  if (!isObject(value)) return String(value).length;
-  const parts = Array.isArray(value) ? value : Object.entries(readUserInput(value)).flat();
-  return parts.reduce((sum: number, part) => sum + measure(part), 0);
+interface Field {
+  readonly path: string;
+  readonly name: string;
+  readonly value: unknown;
+}
+
+function listFields(object: object, parent: string): Field[] {
+  const entries = Object.entries(Array.isArray(object) ? object : readUserInput(object));
+  return entries.map(([name, value]) => {
+    const path = /^\w+$/.test(name) ? fieldPath(parent, name) : `${parent}['${name}']`;
+    return { path, name, value };
+  });
+}
+
+/** About the number of characters that it takes to write a field. */
+function measure({ path, name, value }: Field, counted: RegExp): number {
+  if (!isObject(value)) return counted.test(path) ? name.length + String(value).length : 0;
+  return listFields(value, path).reduce((sum, field) => sum + measure(field, counted), 0);
 }
 
 function isObject(value: unknown): value is object {

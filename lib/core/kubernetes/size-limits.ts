@@ -15,29 +15,22 @@ export const SIZE_LIMITS = {
 /** For what kubectl and the controllers add, such as the namespace and an annotation's key. */
 const ADDED_BYTES = 500;
 
-/** A part of an object that is larger than Kubernetes accepts. */
-export interface Excess {
-  /** For example `the annotations`. */
-  readonly part: string;
+/** A part of an object that has a limit. */
+export interface ObjectPart {
+  readonly name: 'files' | 'annotations' | 'manifest';
   readonly bytes: number;
   readonly limit: number;
 }
 
-/** Returns the first part of an object that is too large. */
-export function findExcess(manifest: ApiObjectProps): Excess | undefined {
-  const bytes = countBytes(JSON.stringify(manifest));
+/** The sizes of an object's parts. The last one is the whole. */
+export function measureParts(manifest: ApiObjectProps): ObjectPart[] {
   const { template, volumeClaimTemplates = [] } = workloadSpec(manifest);
   const annotationBytes = [manifest, template, ...volumeClaimTemplates].map(countAnnotationBytes);
-  const sizes = [
-    { part: 'the files', bytes: countFileBytes(manifest.data), limit: SIZE_LIMITS.files },
-    {
-      part: 'the annotations',
-      bytes: Math.max(...annotationBytes),
-      limit: SIZE_LIMITS.annotations,
-    },
-    { part: 'the manifest', bytes, limit: SIZE_LIMITS.object },
+  return [
+    { name: 'files', bytes: countFileBytes(manifest.data), limit: SIZE_LIMITS.files },
+    { name: 'annotations', bytes: Math.max(...annotationBytes), limit: SIZE_LIMITS.annotations },
+    { name: 'manifest', bytes: countBytes(JSON.stringify(manifest)), limit: SIZE_LIMITS.object },
   ];
-  return sizes.find((size) => size.bytes > size.limit);
 }
 
 /** Whether a client-side apply would fail, because it copies the manifest into an annotation. */

@@ -46,7 +46,7 @@ export interface RedisPodProps {
   readonly memberAnnotations?: { [key: string]: string };
 
   /**
-   * The timings of the probes of the `redis` and `sentinel` containers.
+   * The timings of the probes in the member pods, except those of exporters and sidecars.
    *
    * @default - a server is restarted if it hangs for a minute, and unready after 20s out of sync
    * @see https://kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes/

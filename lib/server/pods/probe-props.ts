@@ -3,7 +3,7 @@ import type { Duration } from 'cdk8s';
 /** The timings of the members' probes. */
 export interface ProbesProps {
   /**
-   * The probe that restarts a hung Redis or Sentinel. It plays no part in a failover.
+   * The probe that restarts a hung server. It plays no part in a failover.
    *
    * @default - every 30s, with a timeout of 5s
    * @constraint the first and last failure are at least 60s apart, and 30s longer than the time

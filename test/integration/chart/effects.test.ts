@@ -36,7 +36,7 @@ function listKeys(type: string): Key[] {
   const fields = Object.entries(TYPES[type]);
   if (fields.length === 0) return [{ path: [], samples: [{}] }];
   return fields.flatMap(([name, field]) =>
-    field.name in TYPES
+    field.name in TYPES && field.collection !== 'map'
       ? listKeys(field.name).map((key) => ({ ...key, path: [name, ...key.path] }))
       : { path: [name], samples: findSamples(type, name, field) ?? [] },
   );
@@ -84,10 +84,25 @@ const EXCLUDES = 'backup.velero.io/backup-volumes-excludes';
 test.each<Values>([
   { networkPolicy: { podNetwork: [] } },
   { annotations: { [EXCLUDES]: 'data' } },
+  {
+    pod: {
+      annotations: { [EXCLUDES]: 'a', b: 'c' },
+      memberAnnotations: { [EXCLUDES]: 'd', b: '' },
+    },
+  },
+  { labels: { a: 'b' }, pod: { labels: { a: 'c' }, memberLabels: { a: 'd' } } },
+  { failover: { downAfter: '95s' }, pod: { probes: { liveness: { period: '7500ms' } } } },
+  { metrics: { alerts: { overrides: { RedisDown: { enabled: false }, RedisNoMaster: {} } } } },
   { annotations: { [EXCLUDES]: 'a' }, pod: { annotations: { [EXCLUDES]: 'run,data' } } },
 ])('%j has the same effect as in synth', async (values) => {
   const backup = { schedule: '@daily', to: { volume: 'backups' } };
   expect(await expectSame({ ...values, backup, proxy: {} })).toBe('equal');
+});
+
+test('the chart suggests the alert that a wrong name resembles', async () => {
+  const overrides = { RedisBackupFials: { severity: 'critical' } };
+  const { refusal } = await template({ metrics: { alerts: { overrides } } });
+  expect(refusal).toContain('RedisBackupFails?');
 });
 
 const keys = listKeys('RedisProps').map((key) => [key.path.join('.'), key] as const);

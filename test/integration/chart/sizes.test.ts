@@ -11,15 +11,15 @@ const users = (count: number) =>
 
 const TOO_LARGE: [setting: string, values: Values][] = [
   ['redisConfig', { redisConfig: { 'syslog-ident': text(990) } }],
-  ['auth.acl.users', { auth: { acl: { users: users(1800) } } }],
-  ['annotations', { annotations: { a: text(263) } }],
+  ['auth.acl.users', { auth: { acl: { users: users(1800) } }, annotations: { a: text(100) } }],
+  ['annotations', { annotations: { a: text(263) }, redisConfig: { 'syslog-ident': text(400) } }],
   ['pod.annotations', { annotations: { a: text(120) }, pod: { annotations: { b: text(150) } } }],
   ['services.client.annotations', { services: { client: { annotations: { a: text(263) } } } }],
 ];
 
 test.each(TOO_LARGE)('both refuse too much in %s, and name it', async (setting, values) => {
   for (const { refusal } of [synth(values), await template(values)]) {
-    expect(refusal).toContain(setting);
+    expect(refusal).toMatch(new RegExp(`\\s${setting}\\S*: `));
     expect(refusal).toMatch(/at most \d+ bytes/);
     expect(refusal?.length).toBeLessThan(1000);
   }
@@ -34,7 +34,7 @@ test('both refuse a StatefulSet that etcd would not store', async () => {
 
 test.each([
   ['redisConfig', { redisConfig: { 'syslog-ident': text(900) } }],
-  ['auth', { auth: { acl: { users: users(320) } } }],
+  ['auth', { auth: { acl: { users: users(320) } }, annotations: { a: text(20) } }],
   ['annotations', { annotations: { a: text(250) } }],
 ])('both accept much in %s, and synth names --server-side', async (setting, values) => {
   expect((await template(values)).refusal).toBeUndefined();

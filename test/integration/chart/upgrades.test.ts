@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { compare } from '../../../cli/operations/diff';
 import { CHART, type Outcome, synth, template, withChart } from '../../support/chart/helm';
 import { find, type Values } from '../../support/manifests';
+import { runWith } from '../../support/run';
 
 // `helm upgrade` finds the same rows of the table of changes as `diff`. Here the installed
 // objects come from values, and lookup.test.ts has the real `lookup`.
@@ -138,6 +139,8 @@ const PAIRS: [Values, Values][] = [
   [{}, { members: 5, masterName: 'other' }],
   [claim('8Gi'), claim('16Gi')],
   [claim('8Gi'), claim('8192Mi')],
+  [claim('8Gi'), claim('8Gi', { labels: { a: 'b' } })],
+  [claim('8Gi', { annotations: { a: 'b' } }), claim('16Gi', { annotations: { a: '' } })],
   [claim('8Gi'), claim('8Gi', { storageClassName: 'fast' })],
   [{}, CACHE],
   [{}, { pod: { securityContext: { runAsUser: 1001 } } }],
@@ -231,4 +234,12 @@ test('the way out of a wrong StorageClass deletes only the StatefulSet and its P
   const refusal = await upgrade(withClass('typo'), withClass('local'));
   expect(refusal).toMatch(/If the release has PVCs.*delete only its StatefulSet/);
   expect(refusal).not.toMatch(/uninstall/i);
+});
+
+test('the steps for the metadata of the volumes pass each value as one argument', async () => {
+  const after = claim('8Gi', { annotations: { note: "it's $(here) {{name}}" } });
+  const steps = await upgrade(claim('8Gi', { labels: { old: 'a' } }), after);
+  const commands = steps.match(/kubectl .* (label|annotate) pvc .*/g) ?? [];
+  const script = `kubectl() { for last; do :; done; echo "$last"; }\n${commands.join('\n')}`;
+  expect(runWith('.', {}, 'sh', '-c', script)).toBe("note=it's $(here) {{name}}\nold-\n");
 });

@@ -293,6 +293,7 @@ test('apply and diff refuse edited scripts in a first install', async () => {
   writeFileSync(file, output.replaceAll(/\$\w+/g, ''));
   for (const words of [
     ['apply', file, '--yes'],
+    ['apply', file, '--yes', '--namespace', 'new', '--create-namespace'],
     ['diff', file, '--allow-new'],
   ]) {
     const { stderr, code } = await run(words);

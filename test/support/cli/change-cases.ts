@@ -71,6 +71,12 @@ interface ChangeCase {
 export const ON_MANIFESTS: ChangeCase[] = [
   { name: 'a larger volume', rows: 'larger-volumes', before: {}, after: claim({ size: '20Gi' }) },
   {
+    name: 'labels and annotations on the volumes',
+    rows: 'volume-metadata',
+    before: claim({ labels: { team: 'shop' } }),
+    after: claim({ annotations: { snapshots: 'daily' } }),
+  },
+  {
     name: '9G to 9Gi',
     rows: 'larger-volumes',
     before: claim({ size: '9G' }),

@@ -82,6 +82,12 @@ function below(place: Place): Place[] {
   });
   if (type.collection === 'list')
     return [place, ...below(child('[0]', elementType(type), (v) => [v]))];
+  // The only map of structs has the names of alerts as its keys.
+  if (type.collection === 'map' && type.name in STRUCTS)
+    return [
+      place,
+      ...below(child('.RedisDown', elementType(type), (RedisDown) => ({ RedisDown }))),
+    ];
   if (type.collection === 'map')
     return [place, child("['hz']", elementType(type), (hz) => ({ hz }))];
   if (entered.has(type.name) || !(type.name in STRUCTS || type.name in CLASSES)) return [place];

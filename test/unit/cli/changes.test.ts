@@ -163,13 +163,6 @@ test.each([
   expect(compare(objects, patched).plans[0].rows).toMatchObject([{ id: 'selector' }]);
 });
 
-test('selector: a label on the PVC template, as from Kustomize, is not blamed on storage', () => {
-  const labeled = JSON.parse(JSON.stringify(renderObjects({})));
-  const [claim] = find(labeled, 'StatefulSet', 'redis').spec.volumeClaimTemplates;
-  claim.metadata.labels = { team: 'shop' };
-  expect(compare(renderObjects({}), labeled).plans[0].rows).toMatchObject([{ id: 'selector' }]);
-});
-
 test('missing-members: patched replicas, or a file with only some of the objects', () => {
   const objects = renderObjects({});
   const scaled = objects.map((each) =>

@@ -253,8 +253,9 @@ describe('the output of kubectl get', () => {
   const NO_CHANGE = { output: expect.stringMatching(/^No change/), code: 0 };
 
   /** The objects of `plain` as a cluster has them, and a pod that their StatefulSet has made. */
-  function live(isRecorded: boolean): string {
-    const items = readObjects(plain).map((object) => {
+  function live(isRecorded: boolean, omittedKind?: string): string {
+    const objects = readObjects(plain).filter(({ kind }) => kind !== omittedKind);
+    const items = objects.map((object) => {
       const metadata = { ...object.metadata, annotations: object.metadata.annotations ?? {} };
       const record = isRecorded ? { [RECORD]: JSON.stringify({ ...object, metadata }) } : {};
       const stored = JSON.parse(JSON.stringify(object));
@@ -271,6 +272,11 @@ describe('the output of kubectl get', () => {
 
   test('is the manifests that were applied', async () => {
     expect(await run(['diff', live(true), plain])).toEqual(NO_CHANGE);
+  });
+
+  test('is refused without the ConfigMap, which `kubectl get all` leaves out', async () => {
+    const { stderr } = await run(['diff', live(true, 'ConfigMap'), plain]);
+    expect(stderr).toContain('redis-config-');
   });
 
   test('is refused if kubectl has recorded no manifests, and as the new file', async () => {

@@ -45,6 +45,12 @@ function required(owner: string, fields: Fields): Values {
 /** Synth parses the values of other types, such as sizes and enums. */
 const COPIED = /^(string|scalar|Secret|Claim|Cron)$/;
 
+const MAP_KEYS: Record<string, string> = {
+  redisConfig: 'loglevel',
+  sentinelConfig: 'loglevel',
+  'metrics.alerts.overrides': 'RedisDown',
+};
+
 type Case = [path: string, type: string, make: () => unknown];
 
 /** For each string within a type, a value that has the token there. */
@@ -59,7 +65,7 @@ function cases(path: string, type: Type): Case[] {
         [name]: value,
       })),
     );
-  const key = { redisConfig: 'loglevel', sentinelConfig: 'loglevel' }[path.slice(1)] ?? 'team';
+  const key = MAP_KEYS[path.slice(1)] ?? 'team';
   if (type.collection === 'list') return wrap(cases(path, elementType(type)), (value) => [value]);
   if (type.collection === 'map') return wrap(cases(path, elementType(type)), (v) => ({ [key]: v }));
   if (STRUCTS[type.name]) return inFields(path, type.name, STRUCTS[type.name]);
@@ -109,6 +115,7 @@ const NEEDED = new RegExp(
   [
     '^(name|masterName|redisConfig|sentinelConfig|metrics.image|metrics.readableKeys)$',
     '^services.master.name$',
+    'overrides.severity$',
     '^engine.*version$',
     'users.(name|keys|readableKeys|channels|access.*)$',
     '^migration.*(username|masterName)$',

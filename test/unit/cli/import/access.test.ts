@@ -278,7 +278,7 @@ test('no credential reaches the release file or the report', () => {
   expect(found.release.pod).toMatchObject({
     env: [{ name: 'TZ' }],
     initContainers: [{ name: 'kept' }],
-    annotations: { 'example.com/team': 'shop' },
+    memberAnnotations: { 'example.com/team': 'shop' },
   });
   expect(found.release).not.toHaveProperty('pod.sidecars');
   for (const name of ['DB_PWD', 'agent', 'one', 'two'])

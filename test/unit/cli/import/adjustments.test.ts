@@ -213,7 +213,7 @@ test.each(['0.9.0', '1.0.0'])('users of the Valkey chart %s count only with auth
 
 test.each([
   ['commonLabels: LABELS', 'labels'],
-  ['replica: { podLabels: LABELS }', 'pod.labels'],
+  ['replica: { podLabels: LABELS }', 'pod.memberLabels'],
   [
     'metrics: { enabled: true, serviceMonitor: { enabled: true, additionalLabels: LABELS } }',
     'metrics.serviceMonitor.labels',

@@ -15,8 +15,8 @@ describe.each([
 
   describe.each([
     ['nodeSelector', 'placement.nodeSelector'],
-    ['podLabels', 'pod.labels'],
-    ['podAnnotations', 'pod.annotations'],
+    ['podLabels', 'pod.memberLabels'],
+    ['podAnnotations', 'pod.memberAnnotations'],
   ])('%s', (key, prop) => {
     test("an entry that differs is dangerous, and all members get the master's", () => {
       const found = importRoles(
@@ -60,7 +60,7 @@ describe.each([
     );
     expect(needsDecision(found)).toBe(false);
     expect(found.release).toMatchObject({
-      pod: { labels: { a: 'b', c: 'd' } },
+      pod: { memberLabels: { a: 'b', c: 'd' } },
       services: { replicas: { annotations: { role: 'reads' } } },
     });
   });

@@ -2,7 +2,7 @@ import { parse } from 'yaml';
 import { merge, nest } from '../../../../cli/import/tree';
 import { imported, synthesize } from './support';
 
-const ANNOTATIONS = 'pod.annotations';
+const ANNOTATIONS = 'pod.memberAnnotations';
 const SCRAPERS = 'networkPolicy.allowMetricsFrom';
 const MONITOR = 'serviceMonitor';
 
@@ -37,7 +37,9 @@ test.each<[string, string[], string[]]>([
   ['cloudpirates/redis', [METRICS, POLICY], [SCRAPERS]],
   ['cloudpirates/valkey', [METRICS], []],
 ])('%s with %j: the steps name %j', (chart, values, expected) => {
-  const steps = imported(values, { chart }).steps.join();
+  const steps = imported(values, { chart })
+    .steps.filter((step) => /scrap/i.test(step))
+    .join();
   expect([ANNOTATIONS, SCRAPERS, MONITOR].filter((prop) => steps.includes(prop))).toEqual(expected);
 });
 

@@ -6,6 +6,7 @@ const sidecar = (name: string, value: string) =>
 
 test.each([
   ['a variable SECRET_KEY', sidecar('SECRET_KEY', 'hunter2')],
+  ['a header', sidecar('HEADER', 'Authorization: Bearer hunter2')],
   ['a variable SECRET', sidecar('SECRET', 'hunter2')],
   ['a short password in a variable', `auth: { password: hunter2 }\n${sidecar('A', 'hunter2')}`],
   [

@@ -56,7 +56,7 @@ describe('a resource states its chart, names and values', () => {
     ];
     const text = argo({ values: 'auth: { enabled: false }', valuesObject: values, parameters });
     const { release } = importFiles(text);
-    expect(release).toMatchObject({ members: 7, pod: { annotations: { 'a.b/c': 'd' } } });
+    expect(release).toMatchObject({ members: 7, pod: { memberAnnotations: { 'a.b/c': 'd' } } });
     expect(release).not.toHaveProperty('auth.none');
   });
 

@@ -40,6 +40,7 @@ describe('the exporter', () => {
       env: [{ name: 'REDIS_EXPORTER_CHECK_KEYS', value: 'db0=orders:*' }],
       volumeMounts: [{ name: 'lua', mountPath: '/lua' }],
       readableKeys: ['orders:*'],
+      serviceAnnotations: { 'prometheus.io/scrape': 'true' },
       serviceMonitor: { interval: '45s' },
       alerts: { format: AlertFormat.CONFIG_MAP },
       dashboard: { folder: 'Databases' },
@@ -55,6 +56,10 @@ describe('the exporter', () => {
       'redis',
       'shop',
     );
+    const annotated = rendered.objects.filter((object) =>
+      JSON.stringify(object).includes('io/scrape'),
+    );
+    expect(annotated).toEqual([rendered.object('Service', 'redis-metrics')]);
     const exporter = rendered.container('exporter');
     expect(exporter.args).toEqual(['--disable-scrape-endpoint']);
     expect(exporter.volumeMounts.at(-1)).toEqual(allProps.volumeMounts[0]);

@@ -41,3 +41,16 @@ describe('the metadata and policies that users set on the pods', () => {
     expect(rendered.statefulSet.selector.matchLabels).toEqual(rendered.redis.selectorLabels);
   });
 });
+
+test('member labels and annotations reach no proxy and no Job', () => {
+  const { objects, statefulSet } = render({
+    pod: { memberLabels: { only: 'members' }, memberAnnotations: { only: 'members' } },
+    proxy: {},
+    verification: {},
+  });
+  expect(statefulSet.template.metadata).toMatchObject({
+    labels: { only: 'members' },
+    annotations: { only: 'members' },
+  });
+  expect(JSON.stringify(objects).match(/"only":/g)).toHaveLength(2);
+});

@@ -22,10 +22,16 @@ describe('a claim per member', () => {
       size: '12Gi',
       storageClassName: 'fast',
       accessModes: [AccessMode.READ_WRITE_ONCE_POD, AccessMode.READ_WRITE_MANY],
+      labels: { team: 'shop' },
+      annotations: { snapshots: 'daily' },
       retentionWhenDeleted: ClaimRetention.DELETE,
       retentionWhenScaled: ClaimRetention.DELETE,
     };
     const { statefulSet } = render({ storage: RedisStorage.persistentVolumeClaim(allProps) });
+    expect(statefulSet.volumeClaimTemplates[0].metadata).toMatchObject({
+      labels: { team: 'shop' },
+      annotations: { snapshots: 'daily', 'argocd.argoproj.io/sync-options': expect.any(String) },
+    });
     expect(statefulSet.volumeClaimTemplates[0].spec).toEqual({
       accessModes: ['ReadWriteOncePod', 'ReadWriteMany'],
       storageClassName: 'fast',
