@@ -150,6 +150,7 @@ function checkNoUsername({ username }: SourceSettings): void {
 function findOmittedObjectsWarnings({ services, metrics }: MigratingReleaseProps): string[] {
   const omitted: string[] = [];
   if (services) omitted.push('services');
+  if (metrics?.serviceAnnotations) omitted.push('metrics.serviceAnnotations');
   if (metrics?.serviceMonitor) omitted.push('metrics.serviceMonitor');
   if (metrics?.alerts) omitted.push('metrics.alerts');
   if (omitted.length === 0) return [];
