@@ -32,7 +32,7 @@ prune old backups. If a backup is already running, wait for it instead.`,
   options: {
     '--accept-fewer-keys':
       'confirm that a large drop in the number of keys was intended, ' +
-      'so that pruning of old backups resumes',
+      'so that pruning of old backups resumes; the setting backup.acceptFewerKeys does so for good',
     ...JSON_OPTION,
   },
   changesCluster: true,
@@ -46,7 +46,8 @@ prune old backups. If a backup is already running, wait for it instead.`,
     if (backup.suspect)
       session.terminal.warn(
         `this backup has less than half the keys of ${lastGood}, so all good backups are kept. ` +
-          'If you deleted the keys on purpose, add --accept-fewer-keys.',
+          'If a queue has drained or keys have expired, set backup.acceptFewerKeys. If you ' +
+          'deleted them on purpose, add --accept-fewer-keys.',
       );
     printBackupNote(release, session.terminal);
     const content = `${counted(backup.keys ?? 0, 'key')}, ${size(backup.bytes)}`;
@@ -76,7 +77,7 @@ pod reads the backup bucket or PVC, so you need no direct access to that storage
       id,
       String(keys ?? '?'),
       size(bytes),
-      suspect ? 'suspect: most keys are gone' : '',
+      suspect ? 'suspect: far fewer keys' : '',
     ]);
     const lines = rows.length > 0 ? table([['BACKUP', 'KEYS', 'SIZE', 'NOTE'], ...rows]) : [];
     return { output: lines.map((line) => `${line}\n`).join('') };

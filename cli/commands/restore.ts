@@ -14,8 +14,8 @@ The command test-loads the file in a temporary pod, shows what the restore costs
 saves the current data to this machine, and replaces it. Meanwhile, writes fail, and scheduled
 backups are suspended. If the only server can't start, its old files stay on its volume instead.
 
-"latest" is the newest backup. If that was taken after most keys were lost, the command lets you
-choose between it and the last good one.
+"latest" is the newest backup. If that has less than half the keys of the last good one, the command
+lets you choose between the two, unless the release has the setting backup.acceptFewerKeys.
 
 A RedisCluster takes the backup of any number of shards, or an RDB file that uses only database 0.
 Reads fail too while it loads. With --shard, only the keys of that shard are replaced. If the shard

@@ -1,3 +1,11 @@
+import { allContainers, type CronJob, findPodSpec } from '../kube';
+
+/** Whether the release has the setting `backup.acceptFewerKeys`. */
+export function acceptsFewerKeys(cronJob: CronJob): boolean {
+  const variables = allContainers(findPodSpec(cronJob)).flatMap(({ env = [] }) => env);
+  return variables.some(({ name, value }) => name === 'ACCEPT_FEWER_KEYS' && value === 'yes');
+}
+
 /**
  * `restore` puts this annotation on the backup CronJob. Its value is the file of the last backup
  * before the restore. `status` then does not report lost keys by comparing with that backup.

@@ -24,7 +24,7 @@ import {
   type StatefulSet,
 } from '../kube';
 import { mapInBatches } from '../wait';
-import { RESTORED_ANNOTATION } from './backups';
+import { acceptsFewerKeys, RESTORED_ANNOTATION } from './backups';
 import {
   engineWarnings,
   findBrokenServices,
@@ -266,6 +266,7 @@ function backupStatus(
     last: cronJob.status?.lastSuccessfulTime,
     result,
     isBeforeRestore: result !== undefined && result.file === lastBeforeRestore,
+    acceptsFewerKeys: acceptsFewerKeys(cronJob),
     suspended: cronJob.spec.suspend === true,
     job: newestJob('backup', jobs, pods),
   };

@@ -26,7 +26,7 @@ const PLACEMENT_ADVICE: Record<PlacementConflict, string> = {
     'the help for which old pod to delete',
 };
 
-const CLIENTS_PAGE = 'troubleshooting/clients-cannot-connect-or-write';
+export const CLIENTS_PAGE = 'troubleshooting/clients-cannot-connect-or-write';
 const NOT_READY_PAGE = 'troubleshooting/pods-are-running-but-not-ready';
 
 interface Remedy extends Partial<Pick<Problem, 'page' | 'risk'>> {
@@ -103,7 +103,7 @@ export function findProblems(status: Observed, topology: TopologyProblems): Prob
     ...status.brokenServices.map(describeBrokenService),
     ...topology.features,
     ...findExpiringCertificate(status),
-    ...findLostKeys(status),
+    ...findFewerKeys(status),
     ...findBackupProblems(status),
   ];
 }
@@ -487,36 +487,39 @@ function findExpiringCertificate({ certificateEnds }: Observed): Problem[] {
   ];
 }
 
+/**
+ * A count cannot tell a drained queue from a loss, so this suggests no command: a restore would
+ * bring back finished jobs and delete new ones, and accepting a loss would prune its backups.
+ */
+function findFewerKeys(status: Observed): Problem[] {
+  const drop = describeDropInKeys(status);
+  if (drop === undefined) return [];
+  return [
+    {
+      what:
+        `${drop}. That is normal if a queue has drained or keys have expired: then set ` +
+        'backup.acceptFewerKeys. Otherwise, see the help to tell whether data was lost',
+      page: 'back-up/suspect-backups',
+    },
+  ];
+}
+
 /** Compares the release's keys with those in its backups. */
-function findLostKeys(status: Observed): Problem[] {
-  const { members, backups } = status;
-  if (backups === undefined || backups.isBeforeRestore) return [];
+function describeDropInKeys({ members, backups }: Observed): string | undefined {
+  if (backups === undefined || backups.acceptsFewerKeys || backups.isBeforeRestore)
+    return undefined;
   // `lastGood` is set only if the latest backup has less than half the keys of that earlier one.
   const lastGood = parseBackupName(backups.result?.lastGood ?? '');
   if (lastGood === undefined) {
     const isEmpty = members.every(({ keys }) => keys === 0);
     const backupMayHaveKeys = Boolean(backups.last) && backups.result?.keys !== 0;
-    if (!isEmpty || !backupMayHaveKeys) return [];
-    return [
-      {
-        what: 'the release has no keys, but it has a backup',
-        page: 'back-up/restore',
-        next: adviseRestore(status, 'latest'),
-      },
-    ];
+    return isEmpty && backupMayHaveKeys
+      ? 'the release has no keys, but it has a backup'
+      : undefined;
   }
   const keys = countKeys(members) ?? backups.result?.keys;
-  if (keys === undefined || keys >= lastGood.keys / 2) return [];
-  return [
-    {
-      what:
-        `most keys are gone: the release has ${counted(keys, 'key')}, and the backup ` +
-        `${lastGood.id} has ${lastGood.keys}. If you deleted them on purpose, run backup create ` +
-        '--accept-fewer-keys',
-      page: 'back-up/suspect-backups',
-      next: adviseRestore(status, lastGood.id),
-    },
-  ];
+  if (keys === undefined || keys >= lastGood.keys / 2) return undefined;
+  return `the release has ${counted(keys, 'key')}, and the backup ${lastGood.id} has ${lastGood.keys}`;
 }
 
 function findBackupProblems({ name, namespace, backups }: Observed): Problem[] {

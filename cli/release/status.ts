@@ -29,6 +29,8 @@ export interface Observed<Member = MemberStatus> {
     readonly result?: BackupResult;
     /** Whether `restore` has replaced the data since that backup. */
     readonly isBeforeRestore: boolean;
+    /** Whether the number of keys swings by design, so that a drop is no problem. */
+    readonly acceptsFewerKeys: boolean;
     readonly suspended: boolean;
     /** The newest Job. */
     readonly job?: JobStatus;

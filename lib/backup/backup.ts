@@ -86,7 +86,7 @@ function backupFiles(
 /** The environment variables of upload.sh. */
 function uploadEnv(
   { group }: JobSettings,
-  { retention = 14, pushgateway }: BackupProps,
+  { retention = 14, acceptFewerKeys, pushgateway }: BackupProps,
   archiver: Archiver | undefined,
 ): k8s.EnvVar[] {
   const env = [
@@ -95,6 +95,7 @@ function uploadEnv(
     { name: 'RELEASE', value: group.name },
     envFromField('POD_NAME', 'metadata.name'),
   ];
+  if (acceptFewerKeys) env.push({ name: 'ACCEPT_FEWER_KEYS', value: 'yes' });
   if (archiver) env.push({ name: 'EXTENSION', value: 'tar' });
   if (pushgateway) env.push({ name: 'PUSHGATEWAY', value: pushgateway });
   return env;

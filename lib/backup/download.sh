@@ -28,8 +28,8 @@ latest() {
   newest=$(echo "$own" | head -n 1)
   foreign=$(backups_in "$1" "$ANY_CLUSTER")
   if is_suspect "$newest"; then
-    echo "The newest backup has lost most keys. Set restore.backup to $(newest_good "$own")" \
-      "(before the loss) or $newest (after it)."
+    echo "The newest backup has far fewer keys. Set restore.backup to $(newest_good "$own")" \
+      "only if they were lost, or to $newest if a queue drained or they expired."
   elif [ -n "$newest" ]; then
     echo "$newest"
     return 0

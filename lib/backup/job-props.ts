@@ -87,12 +87,21 @@ export interface BackupProps extends StoreClientProps {
 
   /**
    * The number of this release's backups to keep. If the number of keys drops by more than half,
-   * the backups from before the drop are also kept.
+   * the backups from before the drop are also kept, unless `acceptFewerKeys` is set.
    *
    * @default 14
    * @limit { minimum: 1, reason: no backup would be kept }
    */
   readonly retention?: number;
+
+  /**
+   * Whether the number of keys swings by design, as in a queue that drains, or with sessions that
+   * expire. No backup is then suspect for having fewer keys, so `latest` is always the newest one.
+   * After a real loss, restore before `retention` newer backups have replaced the earlier ones.
+   *
+   * @default false
+   */
+  readonly acceptFewerKeys?: boolean;
 
   /**
    * The URL of a Prometheus Pushgateway that receives each backup's key count, size and duration:

@@ -13,8 +13,9 @@ fail() {
   exit 1
 }
 
-# An operator confirms that keys were deleted on purpose by starting a Job with this name.
-is_loss_accepted() {
+# A release accepts fewer keys for all backups. An operator does so for one, by the name of its Job.
+accepts_fewer_keys() {
+  [ "${ACCEPT_FEWER_KEYS:-no}" = yes ] && return
   case $POD_NAME in
     "$RELEASE"-backup-*) false ;;
     accept-fewer-keys*) true ;;
@@ -87,7 +88,7 @@ main() {
   last_good=$(newest_good "$earlier")
 
   name=$NAMESPACE.$RELEASE.$cluster.$(date -u +%Y-%m-%dT%H-%M-%SZ).$keys-keys
-  if has_lost_most_keys "$keys" "$last_good" && ! is_loss_accepted; then
+  if has_lost_most_keys "$keys" "$last_good" && ! accepts_fewer_keys; then
     log "suspect: $keys keys, down from $(keys_in "$last_good"). Keeping all good backups."
     file=$name.suspect.$EXTENSION
     expired=$(expired_by_suspect "$earlier" "$keys")

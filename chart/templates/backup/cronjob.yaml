@@ -87,6 +87,9 @@ spec:
                 - name: POD_NAME
                   valueFrom:
                     fieldRef: { apiVersion: v1, fieldPath: metadata.name }
+                {{- if .backup.acceptFewerKeys }}
+                - { name: ACCEPT_FEWER_KEYS, value: "yes" }
+                {{- end }}
               resources:
                 requests: { cpu: 50m, memory: 64Mi }
                 limits: { memory: 256Mi }

@@ -59,8 +59,8 @@ const createJobArgs = (cronJob: string, job: string) => [
 ];
 
 /**
- * Returns the new backup. If that is suspect, because it has lost most keys, `lastGood` names the
- * last backup from before the loss.
+ * Returns the new backup. If that is suspect, because it has far fewer keys, `lastGood` names the
+ * last backup from before the drop.
  *
  * @throws CommandError if the backup fails or does not start
  */

@@ -5,7 +5,12 @@ import { text } from 'node:stream/consumers';
 import { SCRIPTS } from '../../../data/cli-scripts';
 import { CommandError, ExitCode } from '../../errors';
 import { rewordFailure } from '../../kube';
-import { type InstalledRelease, parseBackupName, rcloneCause } from '../../release';
+import {
+  acceptsFewerKeys,
+  type InstalledRelease,
+  parseBackupName,
+  rcloneCause,
+} from '../../release';
 import type { Session } from '../../session';
 import { counted, type Steps } from '../../terminal';
 import { isPlainName } from '../../text';
@@ -90,7 +95,11 @@ export class Store {
         text(output),
         execWhole(release.kubectl, helper.pod, ['sh', '-c', LIST_SCRIPT], options),
       ]).catch(rewordFailure((reason) => `cannot list the store: ${rcloneCause(reason)}`));
-      return new Store(release, helper, parseListing(release, listing));
+      // A file keeps its name from before `backup.acceptFewerKeys` was set.
+      const backups = parseListing(release, listing).map((backup) =>
+        backup.own && acceptsFewerKeys(cronJob) ? { ...backup, suspect: false } : backup,
+      );
+      return new Store(release, helper, backups);
     });
   }
 
@@ -131,7 +140,7 @@ export function toStoredBackup(
 }
 
 /**
- * Finds a backup by its name, or `latest`. If the latest backup has lost most keys, the user must
+ * Finds a backup by its name, or `latest`. If the latest backup is suspect, the user must
  * choose between it and the last good one.
  *
  * @param session for asking the user to choose
@@ -161,20 +170,20 @@ async function chooseLatest(
   if (!latest.suspect) return latest;
 
   const lastGood = backups.find(({ own, suspect }) => own && !suspect);
-  const candidates = lastGood ? [lastGood, latest] : [latest];
+  const candidates = lastGood ? [latest, lastGood] : [latest];
   const choices = candidates.map((backup) => {
     const keys = counted(backup.keys ?? 0, 'key');
-    const when = backup.suspect ? 'after' : 'before';
-    return { value: backup, label: `${backup.id} (${keys}, ${when} the loss)` };
+    const when = backup.suspect ? 'if a queue drained or keys expired' : 'only if they were lost';
+    return { value: backup, label: `${backup.id} (${keys}, ${when})` };
   });
   if (session?.mayAsk)
     return session.terminal.select(
-      'Most keys were lost before the latest backup. Which backup do you want?',
+      'The latest backup has far fewer keys. Which backup do you want?',
       choices,
     );
   const labels = choices.map(({ label }) => label).join(' or ');
   throw new CommandError(
-    `the latest backup has lost most keys; specify ${labels}`,
+    `the latest backup has far fewer keys; specify ${labels}`,
     ExitCode.NEEDS_ATTENTION,
   );
 }

@@ -38,8 +38,10 @@ export const BACKUP_ALERTS: Alert[] = [
     severity: 'warning',
     expression: `max(redis_backup_suspect{namespace="${NAMESPACE}",job="${CRON_JOB}"}) == 1`,
     seconds: 0,
-    summary: 'the latest backup has lost most keys',
-    description: 'Restore the last good backup, or accept the loss if it was intended.',
+    summary: 'the latest backup has far fewer keys',
+    description:
+      'That is normal if a queue has drained or keys have expired: then set ' +
+      'backup.acceptFewerKeys. Otherwise, the runbook helps to tell whether data was lost.',
   },
   {
     name: 'RedisBackupTooOld',

@@ -167,7 +167,7 @@ const causes: [alerts: string[], what: string, state: State, rules?: string][] =
     'the newest backup has failed',
     { differ: { kube_job_status_start_time: 4 } },
   ],
-  [['RedisBackupSuspect'], 'a backup has lost most keys', { differ: { redis_backup_suspect: 1 } }],
+  [['RedisBackupSuspect'], 'a backup has far fewer keys', { differ: { redis_backup_suspect: 1 } }],
   [
     ['RedisFullSyncLoop'],
     'a replica copies all data again and again',

@@ -101,6 +101,15 @@ function stores(): void {
     expect(await restore(rebuilt, named[0])).toBe('new');
   });
 
+  test('with acceptFewerKeys, the backup of a drained queue is the latest', async () => {
+    client.use(BackupStore.volume('backups'), { claims: { backups: store } }, true);
+    await backUp(PROD, 4000, 'busy');
+    expect(await backUp(PROD, 2, 'drained')).not.toHaveProperty('lastGood');
+    expect(await restore(PROD)).toBe('drained');
+    await backUp(PROD, 0, 'empty');
+    expect(contents()).toEqual(['drained', 'empty']);
+  });
+
   test('after a loss of keys, no number of backups pushes out one from before it', async () => {
     await backUp(PROD, 4000, 'good 1');
     const { file: good } = await backUp(PROD, 2000, 'good 2');

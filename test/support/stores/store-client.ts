@@ -22,8 +22,8 @@ export class StoreClient {
   private lastUploadSecond = 0;
 
   /** Sets the store, with a retention of 2, and the options of all later Jobs. */
-  use(store: BackupStore, options: JobOptions = {}): void {
-    const backup = { schedule: '@daily', to: store, retention: 2 };
+  use(store: BackupStore, options: JobOptions = {}, acceptFewerKeys?: boolean): void {
+    const backup = { schedule: '@daily', to: store, retention: 2, acceptFewerKeys };
     this.release.apply({ members: 1, backup, restore: { from: store } });
     this.options = options;
   }

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { run } from '../../../../cli';
 import { Kubectl, parseQuantity } from '../../../../cli/kube';
+import { BackupStore } from '../../../../lib';
 import { ofKind, render } from '../../../support';
 import {
   ADDRESSES,
@@ -277,11 +278,22 @@ describe('restore', () => {
     });
   });
 
-  it('does not choose between the data before and after a loss', async () => {
+  it('does not choose between the data before and after a drop in keys', async () => {
     fakeKubectl(cluster());
     const { code, stderr } = await run([...restore('latest'), '--yes']);
-    expect(stderr).toMatch(/2026-12-24T02-00-10Z .* or 2026-12-25T02-00-09Z/);
+    expect(stderr).toMatch(/2026-12-25T02-00-09Z .* or 2026-12-24T02-00-10Z/);
     expect(code).toBe(2);
+  });
+
+  it('takes the newest as the latest with backup.acceptFewerKeys, whatever its name', async () => {
+    const backup = { schedule: '@daily', to: BackupStore.volume('store'), acceptFewerKeys: true };
+    const [cronJob] = ofKind(render({ backup }, 'redis', 'shop').objects, 'CronJob');
+    const listing = LISTING.replace('90;', `${RDB.length};`);
+    const instead = (call: Call) =>
+      call.line.includes('rclone lsf') ? listing : when('redis-backup', cronJob)(call);
+    fakeKubectl(cluster({ instead }));
+    const { output = '' } = await run([...restore('latest'), '--dry-run', '-o', 'json']);
+    expect(JSON.parse(output).backup).toBe('2026-12-25T02-00-09Z');
   });
 
   it('does not take the archive of an earlier release of its name for the latest', async () => {
@@ -380,7 +392,7 @@ describe('backup', () => {
   it('lists the backups of this cluster, newest first', async () => {
     const calls = fakeKubectl(cluster());
     expect((await run(['backup', 'list'])).output).toBe(`BACKUP                KEYS  SIZE  NOTE
-2026-12-25T02-00-09Z  1     90 B  suspect: most keys are gone
+2026-12-25T02-00-09Z  1     90 B  suspect: far fewer keys
 2026-12-24T02-00-10Z  4001  22 B
 `);
     expectNoHelpers(calls);

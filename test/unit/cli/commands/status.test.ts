@@ -1,4 +1,6 @@
 import { run } from '../../../../cli';
+import { BackupStore } from '../../../../lib';
+import { render } from '../../../support';
 import {
   answer,
   CRASHED_SERVER,
@@ -9,6 +11,7 @@ import {
   statefulSet,
 } from '../../../support/cli/cluster';
 import { failed, fakeKubectl, forbidden } from '../../../support/cli/kubectl';
+import { find } from '../../../support/manifests';
 
 const kubectl = (broken?: Faults) => fakeKubectl(cluster(broken));
 
@@ -42,6 +45,26 @@ test('a suspect backup is no problem once the keys are back, or after any restor
   const metadata = { annotations: { 'cdk8s-redis-ha/restored-after': backupFile(25, 1) } };
   kubectl({ ...suspect(4001), first: { '^get cronjobs': [{ metadata, spec: {} }] } });
   expect((await run(['status'])).code).toBe(0);
+});
+
+describe.each<[string, Faults]>([
+  ['has drained', suspect(4001)],
+  ['is empty', { ...backedUp({}), answers: [0, 1, 2].map((each) => answer(each, { keys: 0 })) }],
+])('a queue that %s', (_, faults) => {
+  test('is not told to restore', async () => {
+    kubectl(faults);
+    const { output, code } = await run(['status']);
+    expect(output).toContain('backup.acceptFewerKeys');
+    expect(output).not.toMatch(/Next:|restore/);
+    expect(code).toBe(2);
+  });
+
+  test('is well with backup.acceptFewerKeys', async () => {
+    const backup = { schedule: '@daily', to: BackupStore.volume('b'), acceptFewerKeys: true };
+    const cronJob = { ...find(render({ backup }).objects, 'CronJob'), status: faults.backups };
+    kubectl({ ...faults, first: { '^get cronjobs': [cronJob] } });
+    expect((await run(['status'])).code).toBe(0);
+  });
 });
 
 test("gives Kubernetes' reason for pods that do not start once, and briefly", async () => {
@@ -228,9 +251,9 @@ test.each<[string, Faults, RegExp]>([
     /the last backup failed: the reason\n.*\n.*RedisBackupFails/,
   ],
   [
-    'a backup that has lost most keys',
+    'a backup with far fewer keys, without a command',
     suspect(4001),
-    /most keys are gone: the release has 7 keys.*\n {2}Next: .* restore 2026-12-24T02-00-09Z redis/,
+    /the release has 7 keys, and the backup 2026-12-24T02-00-09Z has 4001.*drained.*\n {2}Help/,
   ],
   ['old backups that remain', backedUp({ undeleted: 2 }), /not delete 2 old backups/],
   [
