@@ -104,6 +104,7 @@ where a side is a descriptor together with its state.
 {{- $replays := and $old.isDurable (eq $old.persistence "aof") $differs.persistence (not $isSingle) (has true (values $history)) }}
 {{- $locksChange := or $restarts.password $restarts.tls $restarts.discovery (ne (eq $old.clientAuthentication "yes") (eq $new.clientAuthentication "yes")) }}
 {{- $gainsRedisPort := and $new.clientRedisPort (not $old.clientRedisPort) (not $isSingle) }}
+{{- $losesData := and (not $new.isDurable) (or $restartsAll (and $isSingle $differs.pods)) }}
 {{- $others := dict
   "name" (ne $old.group.name $new.group.name)
   "password-source" (and $moved (not $differs.auth))
@@ -117,7 +118,8 @@ where a side is a descriptor together with its state.
   "more-databases" (and $resumes (gt $new.databases $old.databases))
   "persistence-single" (and $differs.persistence $new.isDurable $isSingle)
   "persistence-off" (and $differs.persistence (eq $new.persistence "none") (not $isSingle))
-  "volatile" (and (not $new.isDurable) (or $restartsAll (and $isSingle $differs.pods)))
+  "starts-empty" (and $losesData (not $old.isDurable))
+  "volatile" (and $losesData $old.isDurable)
   "engine-unreadable" (not $reads)
   "remove-module" $unloads
   "fewer-members" (lt $new.group.members $old.group.members)
@@ -160,11 +162,15 @@ installed service): the installed StatefulSet, and the Service of the same name.
 {{- $reasons := list }}
 {{- $steps := list "apply" "wait" }}
 {{- $isPossible := true }}
-{{- range $id := include "redisha.findChanges" (dict "old" $old "new" $new "facts" $facts) | splitList "\n" | compact }}
+{{- $ids := include "redisha.findChanges" (dict "old" $old "new" $new "facts" $facts) | splitList "\n" | compact }}
+{{- if and (has "starts-empty" $ids) (not $s.hasReplicas) (eq (int $old.group.members) 1) }}
+  {{- range $id, $row := $table.rows }}{{ if $row.concernsOldData }}{{ $ids = without $ids $id }}{{ end }}{{ end }}
+{{- end }}
+{{- range $id := $ids }}
   {{- $row := get $table.rows $id }}
   {{- $reasons = append $reasons (list (printf "* %s [%s]." $row.title $id) $row.why $row.instead | compact | join "\n  ") }}
   {{- $steps = concat $steps ($row.steps | default list) }}
-  {{- /* Only the user knows whether the data of a cache may be lost. */}}
+  {{- /* Only the user knows whether the data may be lost. */}}
   {{- $isPossible = and $isPossible (or (not $row.instead) (eq $id "volatile")) }}
 {{- end }}
 

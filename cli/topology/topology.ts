@@ -350,6 +350,10 @@ export type Row<StepId extends string = string> = {
   readonly describeCost?: (change: Change) => string;
   /** The risk to the data that remains even if the steps are followed. */
   readonly dataRisk?: string;
+  /** Whether the release's own settings accept that risk, so that it needs no approval. */
+  readonly acceptsDataRisk?: (change: Change) => boolean;
+  /** Whether it is only about carrying the data over, which a server that starts empty does not. */
+  readonly concernsOldData?: boolean;
   /** The steps besides `apply` and `wait`, which every change has. */
   readonly steps?: readonly StepId[];
   /** What to do instead of a change that is impossible. */

@@ -65,7 +65,9 @@ function withoutConflicts(steps: readonly string[] | undefined): readonly string
 
 export function describeChanges() {
   const rows = listRows(sentinel).filter(
-    ({ steps, alternative }) => steps !== undefined || alternative !== undefined,
+    // Helm has no preview, so it also asks before a release starts empty.
+    ({ id, steps, alternative }) =>
+      steps !== undefined || alternative !== undefined || id === 'starts-empty',
   );
   const steps = listSteps(sentinel).map(([id, { text }]) => {
     const sentences = [TEXTS[id] ?? text, INSTRUCTIONS[id]].filter(Boolean).join(' ');
@@ -74,13 +76,14 @@ export function describeChanges() {
   });
   const afterApply = steps.findIndex(({ id }) => id === 'apply') + 1;
   steps.splice(afterApply, 0, DELETE_VOLUME);
-  const entries = rows.map(({ id, title, reason, steps: ids, alternative }) => [
+  const entries = rows.map(({ id, title, reason, steps: ids, alternative, concernsOldData }) => [
     id,
     {
       title,
       why: reason,
       steps: withoutConflicts(ids),
       instead: alternative && withPaths(alternative),
+      concernsOldData,
     },
   ]);
   return { rows: Object.fromEntries(entries), steps };

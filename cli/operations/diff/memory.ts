@@ -7,7 +7,7 @@ import { type Change, HEADROOM, type MemoryFit, maxmemory } from '../../topology
 const policy = ({ conf }: RenderedRelease) => conf.value('maxmemory-policy') ?? 'noeviction';
 
 /** The `volatile-` policies evict only keys with a TTL. */
-const evictsAnyKey = (release: RenderedRelease) => policy(release).startsWith('allkeys-');
+export const evictsAnyKey = (release: RenderedRelease) => policy(release).startsWith('allkeys-');
 
 /** Whether a full server can evict keys that it had to keep before. */
 export function evictsMore({ before, after }: Change): boolean {

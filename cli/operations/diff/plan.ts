@@ -18,7 +18,7 @@ import { listReleases, type RenderedRelease } from '../../release';
 import { type Change, type LiveState, type Row, selectTopology } from '../../topology';
 import { type Effect, listEffects } from './effects';
 import { joinSteps, listSteps, resolveSteps, type Step } from './steps';
-import { listRows } from './table';
+import { listRows, startsEmpty } from './table';
 
 const WORST_FIRST = ['impossible', 'steps', 'rolls'] as const;
 
@@ -45,7 +45,11 @@ export interface MatchedRow extends Row {
 }
 
 function matchRows(rows: readonly Row[], change: Change): MatchedRow[] {
+  // With several members, a new pod may still meet an old one before all of them have stopped.
+  const isAlone = change.before.members === 1 && change.after.members === 1;
+  const leavesDataBehind = isAlone && startsEmpty(change);
   return rows
+    .filter((row) => !(row.concernsOldData && leavesDataBehind))
     .filter((row) => row.when?.(change))
     .map((row) => ({ ...row, detail: row.describe?.(change) }));
 }

@@ -46,7 +46,7 @@ import {
   toggledCommands,
   usersWithReusedKey,
 } from './findings';
-import { describeMemoryChange, evictsMore, memoryFit } from './memory';
+import { describeMemoryChange, evictsAnyKey, evictsMore, memoryFit } from './memory';
 import type { StepId } from './steps';
 
 const DEFAULT_SIZE_NOTE =
@@ -126,6 +126,10 @@ export function stopsAll(change: Change): boolean {
   return (replacesPods(change) && replacesAllAtOnce) || needsStep(change, 'restart-all');
 }
 
+/** Whether a release that keeps nothing on disk, before and after, stops all its members. */
+export const startsEmpty = (change: Change): boolean =>
+  !change.before.isDurable && !change.after.isDurable && stopsAll(change);
+
 /**
  * The rows that all topologies have. `dataTransfer` and `conversion` are the topology's advice on
  * moving the data to another release. Each ends a sentence such as "Keep the old value, or ...".
@@ -169,7 +173,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'metrics.alerts.{enabled,namespace,labels,format,alertLabels,scrapeInterval,runbooks}',
       'metrics.dashboard.{enabled,namespace,labels,folder}',
       'tls.certManager.{duration,renewBefore,clusterDomain,dnsNames,ipAddresses}',
-      'backup.{rcloneImage,schedule,to,retention,pushgateway,serviceAccountName}',
+      'backup.{rcloneImage,schedule,to,retention,acceptFewerKeys,pushgateway,serviceAccountName}',
       `backup.{resources,rcloneResources}.${CONTAINER_PROPS}`,
       'backup.scratchVolume.{size,storageClassName}',
       '{copy,verification}',
@@ -349,6 +353,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   // Memory and data
   {
     id: 'memory-fits',
+    concernsOldData: true,
     title: 'Leave less memory for data, which still fits',
     props: MEMORY_PROPS,
     reason: 'Memory usage is at least 10% below the new `maxmemory`.',
@@ -358,6 +363,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   },
   {
     id: 'memory-unknown',
+    concernsOldData: true,
     title: 'Leave less memory for data of unknown size',
     props: MEMORY_PROPS,
     steps: ['check-memory'],
@@ -368,6 +374,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   },
   {
     id: 'memory-below-data',
+    concernsOldData: true,
     title: 'Leave less memory than the data needs',
     props: MEMORY_PROPS,
     reason: 'The new master rejects writes or evicts keys, or the new pods are OOM-killed.',
@@ -387,6 +394,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   },
   {
     id: 'encodings',
+    concernsOldData: true,
     title: 'Store values less compactly',
     props: ['redisConfig'],
     steps: ['check-growth'],
@@ -407,6 +415,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   },
   {
     id: 'remove-module',
+    concernsOldData: true,
     title: 'Remove a module',
     props: ['modules', 'redisConfig'],
     reason:
@@ -418,6 +427,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   },
   {
     id: 'fewer-databases',
+    concernsOldData: true,
     title: 'Lower `databases`',
     props: ['redisConfig'],
     steps: ['empty-databases', 'drop-history'],
@@ -438,6 +448,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   },
   {
     id: 'disable-command',
+    concernsOldData: true,
     title: 'Disable a write command',
     props: ['redisConfig'],
     steps: ['stop-commands', 'drop-history'],
@@ -486,18 +497,33 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       change.after.conf.persistence === 'none',
   },
   {
-    id: 'volatile',
-    title: 'Stop all pods of a release that has no persistent data',
+    id: 'starts-empty',
+    title: 'Stop all pods of a release that keeps nothing on disk',
     props: ['storage.emptyDir', 'redisConfig', 'members'],
     reason:
-      'With an emptyDir or without persistence, the data exists only while a member runs. You ' +
-      'lose the data if you scale to zero, or if a change replaces the only pod or needs a full ' +
-      'restart.',
+      'With an emptyDir or without persistence, the data exists only while a member runs, so the ' +
+      'release starts empty.',
+    background:
+      'This applies if you scale to zero, or if a change replaces the only pod or needs a full ' +
+      'restart. One such server also takes any other engine, memory limit or modules, because it ' +
+      'has no data to load. For a cache with an `allkeys` eviction policy, which may lose any key ' +
+      'anyway, `diff` does not count the loss against its exit code.',
+    dataRisk: 'the release starts empty',
+    acceptsDataRisk: ({ before }) => evictsAnyKey(before),
+    when: startsEmpty,
+  },
+  {
+    id: 'volatile',
+    title: 'Stop keeping the data on disk, while all pods stop',
+    props: ['storage.emptyDir', 'redisConfig', 'members'],
+    reason:
+      'The data is lost, and a server that finds the old files on its volume may load outdated ' +
+      'data. This applies to one server, and to a change that needs a full restart.',
     alternative:
       'If you can afford to lose the data, apply the manifests with kubectl, then delete all ' +
       `pods and any PVCs. To keep the data, ${dataTransfer}`,
     dataRisk: 'lost',
-    when: (change) => stopsAll(change) && !change.after.isDurable,
+    when: (change) => change.before.isDurable && !change.after.isDurable && stopsAll(change),
   },
   {
     id: 'stop-deletes-volumes',
@@ -522,6 +548,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   },
   {
     id: 'engine-downgrade',
+    concernsOldData: true,
     title: 'Change to an engine that reads the data, but has fewer commands',
     props: ['engine'],
     steps: ['check-growth', 'stop-newer-commands', 'drop-history'],
@@ -537,6 +564,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   },
   {
     id: 'engine-hincrbyfloat',
+    concernsOldData: true,
     title: 'Move between Redis 8 and an older engine',
     props: ['engine'],
     steps: ['stop-hincrbyfloat', 'drop-history'],
@@ -551,6 +579,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   },
   {
     id: 'engine-upgrade',
+    concernsOldData: true,
     title: 'Upgrade to an engine with a newer data format',
     props: ['engine'],
     reason:
@@ -562,6 +591,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   },
   {
     id: 'engine-unreadable',
+    concernsOldData: true,
     title: 'Change to an engine that cannot read the data',
     props: ['engine'],
     reason: 'The rollout would stop at the first pod.',

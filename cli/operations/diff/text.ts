@@ -98,7 +98,7 @@ function formatVerdict(plan: Plan, report: Report): string {
   if (plan.verdict === 'impossible') return formatObstacles(plan);
   const findings = report.findings.filter((finding) => !finding.plan || finding.plan === plan);
   return section(formatHeadline(plan.change.before.title, findings), [
-    ...describeCost(plan, undefined, withoutDuplicates(listTexts(findings, 'dataRisk'))),
+    ...describeCost(plan, undefined, listTexts(findings, 'dataRisk')),
     item('Clients:  ', describeClients(plan, report)),
     ...formatLosses(findings),
     ...formatWarnings(findings, plan),
@@ -172,7 +172,7 @@ function joinFields(details: readonly Detail[]): string[] {
 /** The rows of the table of changes that make a change impossible. */
 export function formatObstacles(plan: Plan): string {
   const obstacles = plan.rows.filter((row) => rowVerdict(row) === 'impossible');
-  // The owner of a cache may accept the loss, and so needs to know the cost.
+  // The user may accept the loss, and so needs to know the cost.
   const cost = obstacles.every(({ dataRisk }) => dataRisk) ? describeCost(plan) : [];
   const headline = formatHeadline(plan.change.before.title, listFindings(plan));
   return section(headline, [...cost, ...obstacles.map(formatRow)]);
@@ -278,7 +278,7 @@ function formatApplyCommand({ change, steps }: Plan, scope: Scope, { qualifier }
     isUpToUser(step, change.after) ? `step ${index + 1}` : [],
   );
   if (remaining.length > 0) lines.push(item('It leaves to you: ', remaining.join(', ')));
-  if (others.length > 0) lines.push(item('It does not apply: ', listTitles(others, qualifier)));
+  if (others.length > 0) lines.push(item('It does not update: ', listTitles(others, qualifier)));
   return section('Unless Argo CD, Flux or Helm manages the release, you can also run:', lines);
 }
 

@@ -1,12 +1,13 @@
 // What speaks against a change, and what it costs: downtime, restarts, and risk to the data.
 
 import { filterKind, objectTitle, type Pair, pairObjects } from '../../kube';
+import { withoutDuplicates } from '../../lists';
 import { counted } from '../../terminal';
 import { replacesPods } from '../../topology';
 import { enlargesVolumes } from './findings';
 import { listLosses } from './losses';
 import { type Plan, restartsAll, splitByGroup } from './plan';
-import { stopsAll } from './table';
+import { startsEmpty, stopsAll } from './table';
 import { changesPodTemplate } from './workloads';
 
 /** The advice for each kind of finding, worst first. */
@@ -37,14 +38,15 @@ export const listTexts = (findings: readonly Finding[], kind: Finding['kind']) =
 export function listFindings(plan: Plan, applications: readonly Pair[] = []): Finding[] {
   const { verdict, change } = plan;
   if (verdict === 'impossible') return [{ kind: verdict, plan }];
+  const rows = plan.rows.filter((row) => !row.acceptsDataRisk?.(change));
   return [
     ...(verdict === 'steps' ? [{ kind: verdict, plan }] : []),
-    ...toFindings('dataRisk', listDataRisks(plan), plan),
+    ...toFindings('dataRisk', listDataRisks(rows), plan),
     ...toFindings('loss', listLosses(change, applications), plan),
   ];
 }
 
-const listDataRisks = ({ rows }: Plan) => rows.flatMap(({ dataRisk }) => dataRisk ?? []);
+const listDataRisks = (rows: Plan['rows']) => rows.flatMap(({ dataRisk }) => dataRisk ?? []);
 
 export function formatHeadline(subject: string, findings: readonly Finding[]): string {
   for (const [kind, advice] of Object.entries(ADVICE)) {
@@ -61,13 +63,14 @@ export const RESTART_SECONDS = 20;
  *
  * @param volumes what `apply` has learned from the StorageClass, which `diff` does not read. With
  *   `handovers`, it replaces the volumes, and the master changes that often.
- * @param dataRisks those of the plan, and any that follow from the state of the cluster
+ * @param moreDataRisks besides the plan's, such as those that follow from the state of the cluster
  */
 export function describeCost(
   plan: Plan,
   volumes?: { readonly handovers?: number },
-  dataRisks = listDataRisks(plan),
+  moreDataRisks: readonly string[] = [],
 ): string[] {
+  const dataRisks = withoutDuplicates([...listDataRisks(plan.rows), ...moreDataRisks]);
   const handovers = volumes?.handovers;
   const mayReplaceVolumes = volumes === undefined && enlargesVolumes(plan.change);
   const condition = mayReplaceVolumes ? ', if the StorageClass can expand volumes' : '';
@@ -87,6 +90,7 @@ function describeDowntime(plan: Plan, handovers: number): string {
   const { before, after } = plan.change;
   if (before.replicas === 0) return 'the release is already stopped';
   if (after.replicas === 0) return 'until you start the release again';
+  if (startsEmpty(plan.change)) return `up to about ${RESTART_SECONDS} s`;
   if (stopsAll(plan.change) || restartsAll(plan))
     return `up to about ${RESTART_SECONDS} s, plus the time to load the data`;
   // The clients of a migration still use its source.

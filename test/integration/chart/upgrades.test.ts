@@ -98,6 +98,7 @@ const PAIRS: [Values, Values][] = [
     { ...CACHE, members: 1 },
     { ...CACHE, members: 1, auth: { fromSecret: 'other' } },
   ],
+  [SINGLE, { ...SINGLE, ...SMALL, ...redis('7.4') }],
   [{}, redis('8.2.10')],
   [{}, redis('8.6')],
   [{}, redis('7.4')],
@@ -211,6 +212,14 @@ test('only the steps that turn off the persistence of one server delete its PVC'
   expect(steps).not.toContain('[persistence-off]');
   expect(await upgrade({}, off)).not.toContain('delete pvc');
   expect(await upgrade(ONE, { ...ONE, redisConfig: SNAPSHOTS })).not.toContain('delete pvc');
+});
+
+test('one server without a PVC starts empty once that is confirmed', async () => {
+  const smaller = { ...SINGLE, ...SMALL };
+  const question = await upgrade(SINGLE, smaller);
+  expect(question).toMatch(/\[starts-empty\].*confirmRevision=1/s);
+  expect(question).not.toMatch(/pvc/i);
+  expect(await upgrade(SINGLE, { ...smaller, confirmRevision: 1 })).toBe('');
 });
 
 test('going back to one member cannot be confirmed', async () => {

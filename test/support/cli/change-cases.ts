@@ -260,9 +260,15 @@ export const SIBLINGS: ChangeCase[] = [
   },
   {
     name: 'a directive of a single member without a PVC',
-    rows: 'volatile',
+    rows: 'starts-empty',
     before: ephemeral,
     after: { ...ephemeral, redisConfig: { hz: 20 } },
+  },
+  {
+    name: 'less memory and an older engine for a single member without a PVC',
+    rows: 'starts-empty',
+    before: ephemeral,
+    after: { ...ephemeral, maxmemory: '20Mi', engine: Engine.redis('7.4') },
   },
   {
     name: 'no persistence for a single member',
@@ -335,7 +341,7 @@ export const SIBLINGS: ChangeCase[] = [
   { name: 'required to optional client certificates', rows: '', before: mutual, after: optional },
   {
     name: 'another master name for a cache',
-    rows: 'volatile master-name',
+    rows: 'master-name starts-empty',
     before: cache,
     after: { ...cache, masterName: 'other' },
   },

@@ -31,6 +31,11 @@ export interface ScenarioContext {
 
 type Hook = (context: ScenarioContext) => Promise<unknown> | unknown;
 
+const losesData: Hook = async ({ controller, release, lostOn }) => {
+  await controller.kubectl('delete', 'pods');
+  expect(await lostOn(await release.settled())).toBeGreaterThan(0);
+};
+
 export interface ScenarioChange {
   /** The rows of the table that this change is an example of. */
   readonly rows: readonly string[];
@@ -491,14 +496,20 @@ export const SCENARIOS: readonly Scenario[] = [
         live: true,
       },
       { rows: ['settings'], to: { storage: RedisStorage.emptyDir({ sizeLimit: '20Gi' }) } },
-      {
-        rows: ['volatile'],
-        to: { masterName: 'mymaster' },
-        withoutSteps: async ({ controller, release, lostOn }) => {
-          await controller.kubectl('delete', 'pods');
-          expect(await lostOn(await release.settled())).toBeGreaterThan(0);
-        },
-      },
+    ],
+  },
+  {
+    name: 'one server without a PVC',
+    engine: 'redis-8.2',
+    props: { storage: RedisStorage.emptyDir(), members: 1 },
+    changes: [{ rows: ['starts-empty'], to: { redisConfig: { hz: 20 } }, withoutSteps: losesData }],
+  },
+  {
+    name: 'one server that stops keeping its data',
+    engine: 'redis-8.2',
+    props: { members: 1 },
+    changes: [
+      { rows: ['volatile'], to: { redisConfig: { appendonly: 'no' } }, withoutSteps: losesData },
     ],
   },
   {

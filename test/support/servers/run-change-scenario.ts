@@ -72,7 +72,8 @@ class ScenarioRun implements ScenarioContext {
     if (change.withoutSteps) {
       release.apply(props, engine);
       await change.withoutSteps(this);
-      if (plan.verdict === 'impossible' && change === this.scenario.changes.at(-1)) return;
+      const isDeadEnd = plan.verdict === 'impossible' || change.rows.includes('starts-empty');
+      if (isDeadEnd && change === this.scenario.changes.at(-1)) return;
       await this.rollBack(change.rollbackNeedsNewVolume);
       await this.write();
     }

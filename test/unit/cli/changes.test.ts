@@ -182,19 +182,19 @@ test('missing-members: patched replicas, or a file with only some of the objects
 
 test.each<[string, RedisProps, RegExp, string]>([
   ['engine-unreadable', {}, /(?<=redis:)8\.2\.\d+/g, '7.2.4'],
-  ['volatile', { storage: RedisStorage.emptyDir() }, /"partition":0/g, '"maxUnavailable":3'],
+  ['starts-empty', { storage: RedisStorage.emptyDir() }, /"partition":0/g, '"maxUnavailable":3'],
 ])('%s is found in patched manifests', (id, props, pattern, patch) => {
   const json = JSON.stringify(renderObjects({ ...props, redisConfig: { hz: 20 } }));
   const after = JSON.parse(json.replaceAll(pattern, patch));
   expect(compare(renderObjects(props), after).plans[0].rows).toMatchObject([{ id }]);
 });
 
-test('a release without persistence cannot be scaled to zero', () => {
+test('a release without persistence starts empty after it is scaled to zero', () => {
   const objects = renderObjects(cache);
   const stopped = objects.map((each) =>
     each.kind === 'StatefulSet' ? { ...each, spec: { ...each.spec, replicas: 0 } } : each,
   );
-  expect(compare(objects, stopped).plans[0].rows).toMatchObject([{ id: 'volatile' }]);
+  expect(compare(objects, stopped).plans[0].rows).toMatchObject([{ id: 'starts-empty' }]);
 });
 
 test("a restart of all pods selects only the release's members", () => {

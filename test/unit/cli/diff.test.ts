@@ -56,6 +56,28 @@ const readObjects = (file: string): Manifest[] =>
 const isSet = ({ kind }: Manifest) => kind === 'StatefulSet';
 const plain = manifests('plain', 'namespace: shop');
 
+describe('one server that keeps nothing on disk', () => {
+  const server = (policy: string, memoryLimit: string) =>
+    stringify({
+      members: 1,
+      storage: { emptyDir: {} },
+      redisConfig: { appendonly: 'no' },
+      maxmemoryPolicy: policy,
+      resources: { redis: { memoryLimit } },
+    });
+
+  test.each([
+    ['allkeys-lru', '256Mi', 0],
+    ['allkeys-lru', '64Mi', 2], // the largest value shrinks
+    ['noeviction', '256Mi', 2],
+  ])('starts empty, with %s and %s', async (policy, memoryLimit, expected) => {
+    const { output, code } = await diff(server(policy, '128Mi'), server(policy, memoryLimit));
+    expect(output).toMatch(/^Data: .*starts empty/m);
+    expect(output).not.toMatch(/not possible|PVC|used_memory/);
+    expect(code).toBe(expected);
+  });
+});
+
 test('takes release files, and shows how kubectl gets their manifests', async () => {
   const [old, next] = ['members: 5', 'members: 3'].map(written);
   expect(await run(['diff', old, next])).toEqual({
@@ -351,7 +373,7 @@ test.each<[string, object, object?]>([
   ['pause.*evicted', EVICTS_VOLATILE],
   ['pause.*evicted', EVICTS_ANY, EVICTS_VOLATILE],
   [ROLLS, EVICTS_VOLATILE, EVICTS_ANY],
-  ['20 s.*1 member.*Data: +lost', { ...CACHE, redisConfig: { hz: 20 } }, CACHE],
+  ['20 s.*1 member.*Data: .*empty', { ...CACHE, redisConfig: { hz: 20 } }, CACHE],
 ])(
   'five lines give the verdict (%s), and a page each change once',
   async (verdict, to, from = {}) => {
