@@ -11,6 +11,7 @@ import {
   formatOverview,
   formatStatus,
   readReleaseStatus,
+  readStatusWithAccess,
   type StatusReading,
 } from '../operations/status';
 import { findRelease, findReleases, hasNothingToReport } from '../release';
@@ -32,6 +33,11 @@ warning about an outdated version does not change the exit code.
 
 Each master gets a test write that changes no data. It is sent from the master's own pod, so it does
 not test a client's network path or login. Whatever could not be read is listed as "Not seen".
+
+For a client that cannot connect, "admits" shows whom the NetworkPolicies let in, and "Refused
+lately" has the failed logins and denied commands of the last 15 minutes, with the client's pod.
+Neither changes the exit code. An unknown user's name is left out, because it may be a password, and
+a key is shown only up to its first colon.
 
 A release with shards has a row for each shard instead, and --output json also has each member.
 Slots that are still moving count as an unfinished update.`,
@@ -59,9 +65,9 @@ async function showRelease(
   { kubectl, terminal }: Session,
 ): Promise<CommandResult> {
   const [{ context }, release] = await Promise.all([kubectl.target(), findRelease(kubectl, name)]);
-  const reading = await readReleaseStatus(release);
+  const reading = await readStatusWithAccess(release);
   return {
-    json: { context, ...reading.status },
+    json: { context, ...reading.status, ...reading.access },
     output: formatStatus(reading, context, terminal.columns),
     code: exitCode([reading]),
   };

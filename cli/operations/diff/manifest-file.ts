@@ -50,7 +50,7 @@ export interface Manifests {
   readonly files: readonly ParsedFile[];
   /** The objects that belong to a release. They lack the fields that the API server fills in. */
   readonly manifests: KubeObject[];
-  /** All other objects. `apply` skips them. */
+  /** All other objects. `apply` may create them, but never updates them. */
   readonly others: KubeObject[];
   /** The workloads among the other objects. */
   readonly applications: KubeObject[];

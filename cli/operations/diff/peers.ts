@@ -20,10 +20,15 @@ export function allowedPeers(object: KubeObject, topology: Topology): NetworkPol
 }
 
 function opensServerPort({ ports }: NetworkPolicyIngressRule, { servers }: Topology): boolean {
-  // A rule without ports opens all of them.
-  if (!ports) return true;
-  const serverPorts: unknown[] = Object.values(servers);
-  return ports.some(({ port }) => serverPorts.includes(port));
+  // A rule without ports opens all of them, as does an entry without a port.
+  if (!ports?.length) return true;
+  return ports.some(({ protocol = 'TCP', port, endPort }) => {
+    if (protocol !== 'TCP') return false;
+    if (port === undefined) return true;
+    // A server's port has the name of its container.
+    if (typeof port === 'string') return port in servers;
+    return Object.values(servers).some((own = 0) => own >= port && own <= (endPort ?? port));
+  });
 }
 
 /**
@@ -49,6 +54,8 @@ export function covers(outer: NetworkPolicyPeer, inner: NetworkPolicyPeer): bool
 export function describePeers(peer: NetworkPolicyPeer): string {
   if (peer === ANY_PEER) return 'all pods and addresses';
   const { ipBlock, podSelector = {}, namespaceSelector } = peer;
+  if (ipBlock?.except?.length)
+    return `the addresses ${ipBlock.cidr} except ${ipBlock.except.join(', ')}`;
   if (ipBlock) return `the addresses ${ipBlock.cidr}`;
   const pods = describeSelected('pods', podSelector);
   if (namespaceSelector === undefined) return `${pods} in the release's namespace`;

@@ -5,6 +5,7 @@ import { STOCK_LARGEST_VALUE } from '../../../lib/internal';
 import { docsCommand } from '../../command';
 import { parseQuantity } from '../../kube';
 import {
+  CLIENTS_PAGE,
   formatUsage,
   hasNothingToReport,
   type JobStatus,
@@ -16,11 +17,14 @@ import {
 import { counted, duration, size, table, withPrefix, wrapped } from '../../terminal';
 import { printable } from '../../text';
 import type { SummaryLine, Topology } from '../../topology';
+import type { Access } from './access';
+import { formatAdmitted, listRefusalLines } from './access-text';
 
 /** A status, with the release's topology, which knows how to summarize it. */
 export interface StatusReading {
   readonly status: ReleaseStatus;
   readonly topology: Topology;
+  readonly access?: Access;
 }
 
 const TITLE_WIDTH = 13;
@@ -47,18 +51,21 @@ const MEMBER_COLUMNS: { readonly [title: string]: Column } = {
  * @param context the kubeconfig context, which is shown as the name of the cluster
  */
 export function formatStatus(
-  { status, topology }: StatusReading,
+  { status, topology, access }: StatusReading,
   context: string | undefined,
   columns: number,
 ): string {
   const { problems, warnings, readErrors } = status;
   const summary = topology.summarize(status);
-  const verdict = formatProblems(problems, columns).trim() || describeCalm(status);
+  const verdict = formatProblems(problems, columns).trim() || describeCalm(status, access);
   const lines = [verdict, ''];
-  for (const [title, text] of listSummaryLines(status, summary, context)) {
+  for (const [title, text] of listSummaryLines(status, summary, context, access)) {
     if (text) lines.push(withPrefix(title.padEnd(TITLE_WIDTH), printable(text), columns));
   }
   lines.push('', ...splitTable(summary.table ?? memberTable(status), columns));
+  const refusals = access ? listRefusalLines(access) : [];
+  lines.push(...bulletList('Refused lately:', refusals, columns));
+  if (refusals.length > 0) lines.push(`  Help: ${docsCommand(CLIENTS_PAGE)}`);
   lines.push(...bulletList('Warnings:', warnings, columns));
   const unreadable = readErrors.map(({ subject, message }) => `${subject}: ${message}`);
   lines.push(...bulletList('Not seen:', unreadable, columns));
@@ -66,10 +73,11 @@ export function formatStatus(
 }
 
 /** The verdict on a release in which no problem was found. */
-function describeCalm(status: ReleaseStatus): string {
+function describeCalm(status: ReleaseStatus, access: Access | undefined): string {
   if (status.update) return 'An update is under way, and restarts the members.';
   if (status.underWay) return `Under way: ${status.underWay}.`;
   if (!hasNothingToReport(status)) return 'The state is unknown: see what could not be read below.';
+  if (access?.refusals.length) return 'No problems, but clients were refused: see below.';
   return colored(
     'green',
     status.warnings.length === 0 ? 'All is well.' : 'No problems, but see the warnings.',
@@ -81,6 +89,7 @@ function listSummaryLines(
   status: ReleaseStatus,
   { roles, features }: ReturnType<Topology['summarize']>,
   context: string | undefined,
+  access: Access | undefined,
 ): SummaryLine[] {
   const { update, backups, restore, waitsForBackup, certificateEnds } = status;
   return [
@@ -94,6 +103,7 @@ function listSummaryLines(
     ['backup', backups && formatBackups(backups)],
     ['restore', restore && formatRestore(restore, waitsForBackup)],
     ['certificate', certificateEnds && `expires on ${certificateEnds.slice(0, 10)}`],
+    ['admits', access && formatAdmitted(access)],
   ];
 }
 

@@ -408,6 +408,7 @@ export class FakeCluster {
       return this.passwordsOf(pod)
         [String(args.at(-1))].map((password?: string) => hash(atob(password ?? '')))
         .join('\n');
+    if (line.includes('ACL LOG')) return '["default"]\n[]\n';
     if (line.includes('has_master')) return `${parseOrdinal(this.find('Pod', this.master)) + 1}\n`;
     if (args.includes('-c') && !args.includes('redis')) {
       const ordinal = parseOrdinal(pod);

@@ -72,6 +72,7 @@ export class ShardedCluster {
     if (member === undefined) return this.problem;
     if (member.silent) return failed('error: unable to upgrade connection');
     if (line.includes('=== info')) return this.probe(member);
+    if (line.includes('ACL LOG')) return '["default"]\n[]\n';
     if (line.includes('role=master')) return `role=${member.follows ? 'replica' : 'master'}`;
     if (line.includes('cluster-node-timeout')) return 'cluster-node-timeout\n4000';
     if (line.includes('CLIENT LIST'))
