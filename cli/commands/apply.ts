@@ -23,8 +23,9 @@ export const apply: Command = {
     'any extra steps, such as expanding volumes, removing members, draining shards, or ' +
     'restarting all pods for an auth or TLS change. It creates missing passwords and a missing ' +
     'backup PVC, and deletes objects that the release no longer has. New backup settings get a ' +
-    'first backup. It skips objects that belong to no release, and ends with what is left for ' +
-    'you to do.\n\nIf it is interrupted, run it again to continue. To undo a change, or to ' +
+    'first backup.\n\nThe first apply of an app also creates your own objects in the file, the ' +
+    'workloads last. Later ones create only a Secret, PVC or NetworkPolicy that a release needs. ' +
+    'It never updates your objects, and ends with what is left for you to do.\n\nIf it is interrupted, run it again to continue. To undo a change, or to ' +
     'repair a stuck update, apply the previous file. It does not change a release that Argo CD, ' +
     'Flux or Helm manages.',
   arguments: {

@@ -4,6 +4,7 @@ import { guide } from '../../command';
 import {
   type Claim,
   filterDeclared,
+  filterKind,
   hasReleaseLabel,
   type KubeObject,
   objectReference,
@@ -18,6 +19,7 @@ import { existingClaimTasks } from './existing-claims';
 import { leftoverTasks } from './leftovers';
 import { minReplicasTasks } from './min-replicas';
 import { endsMigration, type Observation, observe, replacesExistingPods } from './observation';
+import { type OwnObjects, ownObjectTasks } from './own-objects';
 import { namespaceTasks, referenceTasks } from './references';
 import { watchPending } from './rollout';
 import { secretTasks } from './secrets';
@@ -47,20 +49,25 @@ export interface ApplyPlan {
 export async function planApply(
   context: Context,
   manifests: readonly KubeObject[],
+  { prerequisites, workloads }: OwnObjects,
   mayCreateNamespace: boolean,
 ): Promise<ApplyPlan> {
   const { kubectl, release } = context;
+  const declaresNamespace = filterKind(prerequisites, 'Namespace').some(
+    ({ metadata }) => metadata.name === release.namespace,
+  );
+  const provided = prerequisites.filter(({ metadata }) => metadata.namespace === release.namespace);
   // Each variable that is named like an action, such as `createNamespace`, is a list of tasks. The
   // list is empty if there is nothing to do.
   const [createNamespace, running] = await Promise.all([
-    namespaceTasks(context, mayCreateNamespace),
+    declaresNamespace ? [] : namespaceTasks(context, mayCreateNamespace),
     kubectl.list(
       ['deployments.apps', 'pods', 'persistentvolumeclaims'],
       releaseSelector(release.name),
     ),
     checkCrds(kubectl, manifests),
   ]);
-  const hasNamespace = createNamespace.length === 0;
+  const hasNamespace = !declaresNamespace && createNamespace.length === 0;
   const observation = await observe(context, manifests, running, hasNamespace);
   const { before, after, changes, plan, groups } = observation;
   if (plan?.verdict === 'impossible')
@@ -70,8 +77,8 @@ export async function planApply(
   const checkExistingClaims = isInstall ? await existingClaimTasks(context, running) : [];
   const pods = groups.flatMap((group) => group.pods);
   const [createSecrets, createBackupClaims, volumes, restoreMinReplicas] = await Promise.all([
-    secretTasks(context, plan?.steps ?? [], pods),
-    referenceTasks(context, changes),
+    secretTasks(context, plan?.steps ?? [], pods, provided),
+    referenceTasks(context, changes, prerequisites),
     volumeTasks(groups),
     Promise.all(groups.map(minReplicasTasks)),
   ]);
@@ -92,6 +99,7 @@ export async function planApply(
     ...takeoverTasks(observation),
     ...findKeptServiceSettings(before, manifests).map(prerequisite),
     ...createNamespace,
+    ...ownObjectTasks(context, prerequisites),
     ...createSecrets,
     ...createBackupClaims,
     ...update,
@@ -103,6 +111,7 @@ export async function planApply(
     ...replaceVolumes,
     ...leftoverTasks(context, subtractObjects(filterDeclared(managed), after), managed),
     ...backupTasks(context, [...managed, ...running], after),
+    ...ownObjectTasks(context, workloads),
   ];
   if (hasNamespace) await checkPermissions(context, tasks);
 

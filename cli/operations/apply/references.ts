@@ -2,7 +2,7 @@
 
 import { guide } from '../../command';
 import { CommandError, ExitCode } from '../../errors';
-import { filterKind, ignoreFailure, mountedClaims } from '../../kube';
+import { filterKind, ignoreFailure, type KubeObject, mountedClaims } from '../../kube';
 import {
   describeMissingObject,
   findMissingForChange,
@@ -12,6 +12,7 @@ import {
   requestedSize,
 } from '../../release';
 import { type Changes, listChangedWorkloads, listGeneratedKeys } from '../diff';
+import { listSyncedSecrets } from './own-objects';
 import type { Context, Task } from './task';
 
 /** The task that creates the release's namespace, if that is missing. */
@@ -37,17 +38,28 @@ export async function namespaceTasks(context: Context, mayCreate: boolean): Prom
  * Checks that the pods which this change starts have all that they need, before any pod is stopped.
  * Returns the task that creates a PVC for backups.
  *
+ * @param ownObjects the user's objects that this apply creates first
  * @throws CommandError if anything else is missing
  */
-export async function referenceTasks(context: Context, changes: Changes): Promise<Task[]> {
+export async function referenceTasks(
+  context: Context,
+  changes: Changes,
+  ownObjects: readonly KubeObject[],
+): Promise<Task[]> {
   const { kubectl, release } = context;
-  const provided = { objects: release.objects, secretKeys: listGeneratedKeys(release) };
+  const provided = {
+    objects: [...release.objects, ...ownObjects],
+    secretKeys: listGeneratedKeys(release),
+  };
   const [missing, missingForBackups] = await Promise.all([
     findMissingForChange(kubectl, listChangedWorkloads(changes, release), provided),
     // Even if the CronJob is unchanged, so that a deleted PVC comes back.
     findMissingForChange(kubectl, filterKind(release.objects, 'CronJob'), provided),
   ]);
-  const obstacles = missing.filter((object) => !canCreateClaim(release, object));
+  const synced = listSyncedSecrets(ownObjects);
+  const obstacles = missing
+    .filter(({ kind, name }) => kind !== 'Secret' || !synced.includes(name))
+    .filter((object) => !canCreateClaim(release, object));
   checkNoObstacles(context, obstacles);
   const backupClaims = missingForBackups.filter((object) => canCreateClaim(release, object));
   return backupClaims.map(({ name }) => backupClaimTask(context, name));

@@ -47,7 +47,7 @@ export interface ApplyResult {
 
 /** Shows the plan for a release, asks for confirmation, performs it, and checks the result. */
 export async function applyRelease(
-  { release, manifests }: Target,
+  { release, manifests, ownObjects }: Target,
   settings: ApplySettings,
   session: Session,
 ): Promise<ApplyResult> {
@@ -58,7 +58,7 @@ export async function applyRelease(
   // A missing namespace may be a typo, so creating it needs --create-namespace. A user who is
   // prompted needs no flag: the plan shows the namespace before it is created.
   const mayCreateNamespace = settings.createsNamespace || session.mayAsk;
-  const makePlan = () => planApply(context, manifests, mayCreateNamespace);
+  const makePlan = () => planApply(context, manifests, ownObjects, mayCreateNamespace);
 
   await session.logIn();
   const plan = await terminal.step(`Comparing ${release.title} with the cluster`, makePlan);

@@ -3,7 +3,14 @@
 import { RELEASE_LABEL, secondPasswordKey } from '../../../lib/internal';
 import { guide, kubectlLine } from '../../command';
 import { CommandError, ExitCode } from '../../errors';
-import { ignoreFailure, type Kubectl, type Pod, type Resources } from '../../kube';
+import {
+  filterKind,
+  ignoreFailure,
+  type Kubectl,
+  type KubeObject,
+  type Pod,
+  type Resources,
+} from '../../kube';
 import {
   isSameKey,
   listPasswords,
@@ -13,6 +20,7 @@ import {
   type SecretKey,
 } from '../../release';
 import { formatKey, listGeneratedKeys, type Step } from '../diff';
+import { listSyncedSecrets } from './own-objects';
 import type { Context, Task } from './task';
 
 /** The Secrets on the cluster, by name. One that does not exist is undefined. */
@@ -27,17 +35,19 @@ interface PasswordCopy {
 /**
  * The tasks that create missing passwords. Existing keys are never changed.
  *
+ * @param provided the user's objects that this apply creates first, in the release's namespace
  * @throws CommandError if a password that running pods use is gone, or two users have the same one
  */
 export async function secretTasks(
   context: Context,
   steps: readonly Step[],
   pods: readonly Pod[],
+  provided: readonly KubeObject[],
 ): Promise<Task[]> {
   const { kubectl, release } = context;
   const copies = listCopies(steps);
   const keys = [...release.passwords.values(), ...copies.flatMap(({ from, to }) => [to, from])];
-  const reading = readSecrets(kubectl, keys);
+  const reading = readSecrets(kubectl, keys, provided);
   // Many deployers cannot read Secrets. Unless a password must be copied, the apply goes ahead, and
   // a missing Secret surfaces during the rollout.
   const secrets =
@@ -46,8 +56,9 @@ export async function secretTasks(
 
   for (const copy of copies) checkCopy(copy, secrets);
   if (!context.force) checkPasswordsDiffer(release, secrets);
+  const synced = listSyncedSecrets(provided);
   const missing = listGeneratedKeys(release).filter(
-    (key) => storedValue(key, secrets) === undefined,
+    (key) => storedValue(key, secrets) === undefined && !synced.includes(key.secret),
   );
   for (const key of missing) checkNotInUse(release, key, pods, secrets);
 
@@ -70,11 +81,25 @@ function listCopies(steps: readonly Step[]): PasswordCopy[] {
 
 const secretNames = (keys: readonly SecretKey[]) => [...new Set(keys.map(({ secret }) => secret))];
 
-async function readSecrets(kubectl: Kubectl, keys: readonly SecretKey[]): Promise<Secrets> {
-  const entries = secretNames(keys).map(
-    async (name) => [name, await kubectl.get('secrets', name)] as const,
-  );
+async function readSecrets(
+  kubectl: Kubectl,
+  keys: readonly SecretKey[],
+  provided: readonly KubeObject[],
+): Promise<Secrets> {
+  const entries = secretNames(keys).map(async (name) => {
+    const own = filterKind(provided, 'Secret').find(({ metadata }) => metadata.name === name);
+    return [name, own ? asStored(own) : await kubectl.get('secrets', name)] as const;
+  });
   return new Map(await Promise.all(entries));
+}
+
+/** The API server moves `stringData` into `data`. */
+function asStored({ stringData = {}, ...secret }: Resources['secrets']): Resources['secrets'] {
+  const encoded = Object.entries(stringData).map(([key, text]) => [
+    key,
+    Buffer.from(String(text)).toString('base64'),
+  ]);
+  return { ...secret, data: { ...secret.data, ...Object.fromEntries(encoded) } };
 }
 
 /** The value of a key on the cluster, in Base64. */

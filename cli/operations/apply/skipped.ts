@@ -1,5 +1,5 @@
-// `apply` skips the objects of a file that belong to no release. If a release depends on one, such
-// as a Secret with its password, the user must apply that object first.
+// `apply` skips the user's objects that it does not create (own-objects.ts). If a release depends on
+// one, such as a Secret that lacks its password, the user must apply that object first.
 
 import { CommandError, ExitCode } from '../../errors';
 import {
@@ -27,17 +27,18 @@ export function adviseApplySkipped(input: Manifests, release: RenderedRelease): 
  * Checks that the cluster has the skipped objects that a release needs. Otherwise `apply` would
  * create its own Secret or PVC, which the user's version would later overwrite or conflict with.
  *
+ * @param skipped the user's objects that `apply` does not create
  * @throws CommandError if one of them is not applied yet
  */
 export async function checkSkippedObjects(
   kubectl: Kubectl,
   input: Manifests,
+  skipped: readonly KubeObject[],
   release: RenderedRelease,
 ): Promise<void> {
   const { title, namespace } = release;
-  for (const object of input.others) {
-    const isInNamespace = (object.metadata.namespace ?? namespace) === namespace;
-    if (!isInNamespace || !(await isMissing(kubectl.in(namespace), release, object))) continue;
+  for (const object of skipped.filter((candidate) => isNeededBy(release, candidate))) {
+    if (!(await isMissing(kubectl.in(namespace), object))) continue;
     throw new CommandError(
       `${title} needs your ${objectTitle(object)}, which apply skips; first apply your own ` +
         `objects with kubectl${adviseApplySkipped(input, release)}`,
@@ -46,26 +47,34 @@ export async function checkSkippedObjects(
   }
 }
 
-/** Whether the release needs an object of the user's, and the cluster does not have it yet. */
-async function isMissing(
-  kubectl: Kubectl,
-  release: RenderedRelease,
-  object: KubeObject,
-): Promise<boolean> {
+/** Whether a release must not start without one of the user's objects. */
+export function isNeededBy(release: RenderedRelease, { kind, metadata }: KubeObject): boolean {
+  if ((metadata.namespace ?? release.namespace) !== release.namespace) return false;
+  switch (kind) {
+    case 'NetworkPolicy':
+      // A release without its own policy may rely on one that the user has added to the file.
+      return release.find('NetworkPolicy') === undefined;
+    case 'PersistentVolumeClaim':
+      return release.objects.flatMap(mountedClaims).includes(metadata.name);
+    case 'Secret':
+      return release.objects.flatMap(usedSecrets).includes(metadata.name);
+    default:
+      return false;
+  }
+}
+
+/** Whether the cluster does not have a needed object yet. */
+async function isMissing(kubectl: Kubectl, object: KubeObject): Promise<boolean> {
   const { name } = object.metadata;
   switch (object.kind) {
     case 'NetworkPolicy': {
-      // A release without its own policy may rely on one that the user has added to the file.
-      if (release.find('NetworkPolicy')) return false;
       const live = await kubectl.get('networkpolicies.networking.k8s.io', name);
       // A live policy that belongs to a release is not the user's, although it has the same name.
       return live === undefined || hasReleaseLabel(live);
     }
     case 'PersistentVolumeClaim':
-      if (!release.objects.flatMap(mountedClaims).includes(name)) return false;
       return (await kubectl.get('persistentvolumeclaims', name)) === undefined;
     case 'Secret': {
-      if (!release.objects.flatMap(usedSecrets).includes(name)) return false;
       const keys = Object.keys({ ...object.data, ...object.stringData });
       const lacksKeys = await kubectl
         .get('secrets', name)

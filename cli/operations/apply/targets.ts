@@ -1,22 +1,24 @@
 // Reads the releases that `apply` is to install.
 
 import { CommandError } from '../../errors';
-import { type KubeObject, qualifiedTitle, releaseName } from '../../kube';
+import { type KubeObject, qualifiedTitle, releaseName, subtractObjects } from '../../kube';
 import { listReleases, type RenderedRelease } from '../../release';
 import type { Session } from '../../session';
 import { filterUnapplied, readManifests } from '../diff';
+import { findCreatableObjects, type OwnObjects, selectOwnObjects } from './own-objects';
 import { adviseApplySkipped, checkSkippedObjects } from './skipped';
 
 /** One release to apply. */
 export interface Target {
   readonly release: RenderedRelease;
   readonly manifests: readonly KubeObject[];
+  readonly ownObjects: OwnObjects;
 }
 
 /** What `apply` makes of a release file or of manifests. */
 export interface Targets {
   readonly targets: readonly Target[];
-  /** Tells the user to apply the objects that belong to no release, unless they are up to date. */
+  /** Tells the user to apply their own objects that are skipped, unless they are up to date. */
   readonly remaining: readonly string[];
 }
 
@@ -26,15 +28,18 @@ export async function readTargets(file: string, { kubectl, terminal }: Session):
   terminal.warn(...input.warnings);
   const releases = listReleases(input.manifests);
   if (releases.length === 0) throw new CommandError(`${file} contains no release StatefulSet`);
-  for (const release of releases) await checkSkippedObjects(kubectl, input, release);
+  const creatable = await findCreatableObjects(kubectl, input.others, releases);
+  const others = subtractObjects(input.others, creatable);
+  for (const release of releases) await checkSkippedObjects(kubectl, input, others, release);
   const targets = releases.map((release) => ({
     release,
     manifests: selectManifests(release, releases, input.manifests),
+    ownObjects: selectOwnObjects(release, releases, creatable),
   }));
-  const unapplied = await filterUnapplied(kubectl, input.others);
+  const unapplied = await filterUnapplied(kubectl, others);
   if (unapplied.length === 0) return { targets, remaining: [] };
   const skipped = unapplied.map(qualifiedTitle).join(', ');
-  terminal.info(`Skipping ${skipped}: this command applies only releases.`);
+  terminal.info(`Skipping ${skipped}: this command updates only releases.`);
   const advice = adviseApplySkipped(input, releases[0]);
   return { targets, remaining: [`Apply ${skipped}, which this command skips${advice}`] };
 }

@@ -1,0 +1,138 @@
+// The user's own objects in a file: those that belong to no release. `apply` creates them with the
+// first install, so that one command deploys a whole app. It never changes one that exists.
+
+import {
+  filterKind,
+  findPodSpec,
+  ignoreFailure,
+  isAllowed,
+  type Kubectl,
+  type KubeObject,
+  objectTitle,
+  qualifiedTitle,
+  subtractObjects,
+} from '../../kube';
+import type { RenderedRelease } from '../../release';
+import { isConnected } from '../diff';
+import { isNeededBy } from './skipped';
+import type { Context, Task } from './task';
+
+/** The user's objects that the apply of one release creates. */
+export interface OwnObjects {
+  /** Created before the release, which may need them, such as a PVC for its backups. */
+  readonly prerequisites: readonly KubeObject[];
+  /** Created last, because their pods need the release and its passwords. */
+  readonly workloads: readonly KubeObject[];
+}
+
+const isWorkload = (object: KubeObject): boolean => findPodSpec(object) !== undefined;
+
+/** A Namespace belongs with the objects in it. */
+const homeOf = ({ kind, metadata }: KubeObject): string | undefined =>
+  kind === 'Namespace' ? metadata.name : metadata.namespace;
+
+/**
+ * The objects that do not exist, and that the user may create. Once a namespace has one of the
+ * file's workloads, the app is deployed there, and only what a release needs is created: a new
+ * object, such as a NetworkPolicy, could break a workload that `apply` does not update.
+ */
+export async function findCreatableObjects(
+  kubectl: Kubectl,
+  objects: readonly KubeObject[],
+  releases: readonly RenderedRelease[],
+): Promise<KubeObject[]> {
+  const missing = await filterMissing(kubectl, objects);
+  const deployedHomes = subtractObjects(objects, missing).filter(isWorkload).map(homeOf);
+  const due = missing.filter(
+    (object) =>
+      !deployedHomes.includes(homeOf(object)) ||
+      releases.some((release) => isNeededBy(release, object)),
+  );
+  const knownHomes = [
+    ...releases.map(({ namespace }) => namespace),
+    ...filterKind(objects, 'Namespace').map(homeOf),
+  ];
+  const creatable: KubeObject[] = [];
+  for (const object of due) {
+    const hasHome = knownHomes.includes(homeOf(object)) || (await hasNamespace(kubectl, object));
+    if (hasHome && (await mayCreate(kubectl, object))) creatable.push(object);
+  }
+  return creatable;
+}
+
+/** An object that cannot be read, as without its CRD, does not count as missing. */
+async function filterMissing(kubectl: Kubectl, objects: readonly KubeObject[]) {
+  const read = (items: readonly KubeObject[]) =>
+    kubectl.in(undefined).send(items, 'get', '--ignore-not-found').catch(ignoreFailure());
+  if (objects.length === 0) return [];
+  const existing = await read(objects);
+  if (existing) return subtractObjects(objects, existing);
+  const missing: KubeObject[] = [];
+  for (const object of objects) {
+    if ((await read([object]))?.length === 0) missing.push(object);
+  }
+  return missing;
+}
+
+/** If the user may not read the namespace, this assumes that it exists. */
+function hasNamespace(kubectl: Kubectl, { metadata }: KubeObject): Promise<boolean> {
+  return kubectl.get('namespaces', metadata.namespace).then(
+    (namespace) => namespace !== undefined,
+    (error) => ignoreFailure('forbidden')(error) ?? true,
+  );
+}
+
+function mayCreate(kubectl: Kubectl, { apiVersion, kind, metadata }: KubeObject): Promise<boolean> {
+  const group = apiVersion.includes('/') ? `.${apiVersion.split('/')[0]}` : '';
+  return isAllowed(kubectl.in(metadata.namespace), `create ${kind.toLowerCase()}${group}`);
+}
+
+/** The share of one release: each object goes with the first or last release that it concerns. */
+export function selectOwnObjects(
+  release: RenderedRelease,
+  allReleases: readonly RenderedRelease[],
+  creatable: readonly KubeObject[],
+): OwnObjects {
+  const share = creatable.filter((object) => {
+    const related = allReleases.filter(
+      (candidate) => candidate.namespace === homeOf(object) || isConnected(object, candidate),
+    );
+    if (!isWorkload(object)) return release === (related.at(0) ?? allReleases.at(0));
+    return release === (related.at(-1) ?? allReleases.at(-1));
+  });
+  const prerequisites = share.filter((object) => !isWorkload(object));
+  const namespaces = filterKind(prerequisites, 'Namespace');
+  return {
+    prerequisites: [...namespaces, ...subtractObjects(prerequisites, namespaces)],
+    workloads: share.filter(isWorkload),
+  };
+}
+
+export function ownObjectTasks(
+  { kubectl, release }: Context,
+  objects: readonly KubeObject[],
+): Task[] {
+  if (objects.length === 0) return [];
+  const titles = objects.map((object) =>
+    homeOf(object) === release.namespace || object.kind === 'Namespace'
+      ? objectTitle(object)
+      : qualifiedTitle(object),
+  );
+  return [
+    {
+      text: `Create your ${titles.join(', ')}.`,
+      title: 'Creating your own objects',
+      run: () => kubectl.in(undefined).apply(objects),
+    },
+  ];
+}
+
+/** The Secrets that an operator makes from these objects. A generated one would be overwritten. */
+export function listSyncedSecrets(objects: readonly KubeObject[]): string[] {
+  return objects
+    .filter(({ kind }) => ['ExternalSecret', 'SealedSecret'].includes(kind))
+    .map((object) => {
+      const { spec } = object as { spec?: { target?: { name?: string } } };
+      return spec?.target?.name ?? object.metadata.name;
+    });
+}
