@@ -1,6 +1,6 @@
 import { type Chart, Testing, Yaml } from 'cdk8s';
 import { isLibraryScript, RELEASE_LABEL, type StringMap, shortHash } from './core';
-import { listLibraryDashboards } from './metrics';
+import { listLibraryAlerts, listLibraryDashboards } from './metrics';
 import { isWaitScript } from './network';
 
 /** Renders a chart for people to read, such as in a snapshot test or a pull request. */
@@ -9,8 +9,9 @@ export class Review {
    * Returns the YAML of all of a chart's objects, without the text of this library's scripts.
    *
    * In each ConfigMap, those scripts and their README become one line with a hash of their text, so
-   * a changed script still shows. So does the dashboard. Everything else stays whole: the
-   * configuration files, the ACL, your own objects, and any script or dashboard that you have patched.
+   * a changed script still shows. So do the dashboard, and each alert. Everything else stays whole:
+   * the configuration files, the ACL, your own objects, and any script, dashboard or alert
+   * expression that you have patched.
    * The result is not for `kubectl apply`.
    *
    * @throws if the chart fails to synthesize
@@ -19,8 +20,10 @@ export class Review {
    */
   public static yaml(chart: Chart): string {
     const dashboards = listLibraryDashboards(chart);
+    const alerts = listLibraryAlerts(chart);
     const manifests = Testing.synth(chart)
       .map(omitScriptFiles)
+      .map((manifest) => summarizeAlerts(manifest, alerts))
       .map((manifest) => omitLongTexts(manifest, dashboards));
     return Yaml.stringify(...manifests);
   }
@@ -53,5 +56,27 @@ function omitLongTexts(manifest: Manifest, dashboards: string[]): Manifest {
     if (dashboards.includes(value)) return `dashboard omitted, hash ${shortHash(value)}`;
     return value;
   };
+  return JSON.parse(JSON.stringify(manifest, replace));
+}
+
+/** The fields of an alerting rule that its summary shows. */
+interface Rule {
+  readonly alert?: string;
+  readonly expr?: string;
+  readonly for?: string;
+  readonly labels?: StringMap;
+}
+
+/** Each of our alerts becomes one line, as does our whole rule file in a ConfigMap. */
+function summarizeAlerts(manifest: Manifest, originals: string[]): Manifest {
+  const replace = (key: string, value: unknown) => {
+    if (key.endsWith('.rules.yaml') && originals.includes(String(value)))
+      return `alerts omitted, hash ${shortHash(String(value))}`;
+    const { alert, expr = '', for: duration = '0s', labels } = (value ?? {}) as Rule;
+    if (!originals.includes(expr)) return value;
+    const hash = shortHash(JSON.stringify(value));
+    return `${alert}, ${labels?.severity} after ${duration}, hash ${hash}`;
+  };
+  if (manifest.metadata?.labels?.[RELEASE_LABEL] === undefined) return manifest;
   return JSON.parse(JSON.stringify(manifest, replace));
 }

@@ -8,7 +8,7 @@ import {
   printWarnings,
   VersionedConfigMap,
 } from '../core';
-import { addDashboard } from '../metrics';
+import { addAlerts, addDashboard } from '../metrics';
 import { type CommonConnectProps, clientService, headlessService, type Peer } from '../network';
 import { ClusterAccess, ClusterConnection, type IClusterConnection } from './connection';
 import { managerDeployment } from './manager';
@@ -106,7 +106,7 @@ export class RedisCluster extends Construct {
 
     this.metricsService = addOptional('MetricsService', monitoring.service);
     this.serviceMonitor = addOptional('ServiceMonitor', monitoring.serviceMonitor);
-    this.alerts = addOptional('Alerts', monitoring.alerts);
+    this.alerts = monitoring.alerts && addAlerts(this, monitoring.alerts);
     this.dashboard = monitoring.dashboard && addDashboard(this, monitoring.dashboard);
 
     this.certificate = addOptional('Certificate', security.encryption.certificate);

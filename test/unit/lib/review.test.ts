@@ -2,6 +2,7 @@ import { App, Chart, JsonPatch } from 'cdk8s';
 import { ConfigMap, Deployment } from 'cdk8s-plus-34';
 import { FILES } from '../../../data/files';
 import {
+  AlertFormat,
   Auth,
   BackupStore,
   type ConnectProps,
@@ -61,6 +62,16 @@ test("keeps the user's own scripts and README", () => {
   const { chart } = createShop();
   new ConfigMap(chart, 'own', { data: { 'init.sh': 'echo mine', README: 'read mine' } });
   expect(Review.yaml(chart)).toMatch(/README: read mine\n +init.sh: echo mine/);
+});
+
+test('has a line for each of our alerts, and a patched expression in full', () => {
+  const { chart, redis } = createShop({ metrics: { alerts: {} } });
+  expect(Review.yaml(chart)).toMatch(/RedisBackupFails, warning/);
+  expect(Review.yaml(chart)).not.toContain('expr:');
+  redis.alerts?.addJsonPatch(JsonPatch.replace('/spec/groups/0/rules/0/expr', 'up == 7'));
+  expect(Review.yaml(chart)).toContain('expr: up == 7');
+  const ruleFile = review({ metrics: { alerts: { format: AlertFormat.CONFIG_MAP } } });
+  expect(ruleFile).not.toContain('expr:');
 });
 
 test('shows that one of our scripts has changed', () => {
