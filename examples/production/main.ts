@@ -28,5 +28,6 @@ new Redis(chart, 'orders', {
   },
   redisConfig: { 'notify-keyspace-events': 'Ex' },
   labels: { team: 'orders' },
+  verification: {}, // a Job that checks all addresses once
 });
 app.synth();

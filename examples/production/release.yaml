@@ -22,3 +22,4 @@ networkPolicy:
     - podsIn: { namespace: monitoring, labels: { app.kubernetes.io/name: prometheus } }
 redisConfig: { notify-keyspace-events: Ex }
 labels: { team: orders }
+verification: {} # a Job that checks all addresses once

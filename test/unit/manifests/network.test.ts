@@ -168,8 +168,9 @@ const sorted = (lines: string[]) => [...new Set(lines)].sort();
  * namespace may connect.
  */
 const named: Record<string, (places: Record<string, Place>, users: Place[]) => Place[]> = {
-  'next-to-an-app': (_, users) => users,
-  'through-a-proxy': (_, users) => users,
+  cache: (_, users) => users,
+  queue: (_, users) => users,
+  sessions: (_, users) => users,
   production: ({ client, reports }) => [client, reports],
 };
 

@@ -24,7 +24,10 @@ const apps = new Map(all().map(({ name, files }) => [name, Object.values(files).
 test.each(examples)('%s: the release file makes the bytes of the app', async (name) => {
   const { output: made = '' } = await run(['synth', join(root, 'examples', name, 'release.yaml')]);
   // A release file names its client by a label of its own, connect() by that of cdk8s-plus.
-  const app = (apps.get(name) ?? '').replaceAll(/cdk8s.io\/metadata.addr: shop-\w+/g, 'app: shop');
+  const app = (apps.get(name) ?? '').replaceAll(
+    /cdk8s.io\/metadata.addr: \w+-(\w+)-\w+/g,
+    'app: $1',
+  );
   expect(made).toContain('kind: StatefulSet');
   expect(app.slice(0, made.length)).toBe(made);
   expect(app.slice(made.length)).not.toContain('cdk8s-redis-ha/release');

@@ -1,0 +1,35 @@
+// Sessions with failover, which survive a restart of all pods. When full, the idlest ones go.
+// docs/how-to/cache-queue-sessions.md gives the reason for each setting.
+import { ApiObject, App, Chart, JsonPatch } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-27';
+import { AntiAffinity, EnvStyle, MaxmemoryPolicy, Redis, RedisStorage } from 'cdk8s-redis-ha';
+
+const app = new App();
+const chart = new Chart(app, 'sessions', { namespace: 'shop' });
+const sessions = new Redis(chart, 'sessions', {
+  maxmemoryPolicy: MaxmemoryPolicy.VOLATILE_LRU,
+  storage: RedisStorage.persistentVolumeClaim({ size: '8Gi' }),
+  resources: { redis: { memoryLimit: '1Gi' } },
+  proxy: {},
+  placement: { antiAffinity: AntiAffinity.REQUIRED }, // needs three nodes
+  networkPolicy: { allowFrom: [] }, // only the connected workload
+});
+
+const web = new kplus.Deployment(chart, 'web', { metadata: { name: 'web' } });
+web.addContainer({
+  image: 'registry.example.org/web:1.0',
+  portNumber: 8080,
+  // Neither probe should query Redis, or a failover would restart the application.
+  readiness: kplus.Probe.fromHttpGet('/ready'),
+  liveness: kplus.Probe.fromHttpGet('/live'),
+  securityContext: { user: 10001 },
+});
+sessions.connect(web, { style: EnvStyle.HOST }); // REDIS_URL, REDIS_HOST, REDIS_PASSWORD ...
+
+// Pod Security `restricted` requires two settings for which cdk8s-plus-27 has no props.
+const pod = '/spec/template/spec';
+ApiObject.of(web).addJsonPatch(
+  JsonPatch.add(`${pod}/securityContext/seccompProfile`, { type: 'RuntimeDefault' }),
+  JsonPatch.add(`${pod}/containers/0/securityContext/capabilities`, { drop: ['ALL'] }),
+);
+app.synth();
