@@ -46,7 +46,7 @@ function withStandIn(object: Manifest): Manifest {
 /** Installs a whole app with one command, and returns the variables in its application's pod. */
 async function install(name: string, workload: string): Promise<Record<string, string>> {
   const { objects } = synthesize(name, `examples/${name}/main`);
-  const documents = objects.map(withStandIn).map((object) => stringify(object));
+  const documents = objects.map(withStandIn).map((object) => stringify(object, { version: '1.1' }));
   const text = documents.join('---\n').replaceAll(/\bshop\b/g, release.namespace);
   writeFileSync(join(folder, 'app.k8s.yaml'), text);
   expect(await command('apply', 'app.k8s.yaml', '--yes')).not.toContain('Still to do');
@@ -131,7 +131,9 @@ step('the clients and the pods for crashes are installed', async () => {
   cpSync(join(root, 'examples/clients/package.json'), join(folder, 'package.json'));
   cpSync(join(root, 'examples/queue/add-job.mjs'), join(folder, 'add-job.mjs'));
   for (const file of ['queue.mjs', 'keys.mjs']) cpSync(join(__dirname, file), join(folder, file));
-  runWith(folder, {}, 'npm', 'install', '--ignore-scripts', '--no-audit', '--no-fund');
+  // A cluster's network may have no registry. .ci/nightly fills npm's cache for that.
+  const flags = ['--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund'];
+  runWith(folder, {}, 'npm', 'install', ...flags);
   const labels = { 'pod-security.kubernetes.io/enforce': 'privileged' };
   const metadata = { name: release.outside.namespace, labels };
   await kubectl('create -f -', { apiVersion: 'v1', kind: 'Namespace', metadata });
