@@ -12,8 +12,8 @@ import {
   qualifiedTitle,
   subtractObjects,
 } from '../../kube';
-import type { RenderedRelease } from '../../release';
-import { isConnected } from '../diff';
+import { findMissingForChange, type RenderedRelease } from '../../release';
+import { isConnected, listGeneratedKeys } from '../diff';
 import { isNeededBy } from './skipped';
 import type { Context, Task } from './task';
 
@@ -125,6 +125,34 @@ export function ownObjectTasks(
       run: () => kubectl.in(undefined).apply(objects),
     },
   ];
+}
+
+/**
+ * Tells the user what the new workloads lack even after the apply, such as the copy of a password
+ * that a client needs in another namespace than its release's.
+ */
+export async function listUnmetNeeds(
+  kubectl: Kubectl,
+  creatable: readonly KubeObject[],
+  releases: readonly RenderedRelease[],
+): Promise<string[]> {
+  const objects = [...creatable, ...releases.flatMap((release) => release.objects)];
+  const needs: string[] = [];
+  for (const workload of creatable.filter(isWorkload)) {
+    const { namespace } = workload.metadata;
+    const secretKeys = releases
+      .filter((release) => release.namespace === namespace)
+      .flatMap(listGeneratedKeys);
+    const synced = listSyncedSecrets(creatable.filter((object) => homeOf(object) === namespace));
+    const provided = { objects, secretKeys };
+    const missing = await findMissingForChange(kubectl.in(namespace), [workload], provided);
+    for (const { kind, name, missingKeys } of missing) {
+      if (kind === 'Secret' && synced.includes(name)) continue;
+      const what = missingKeys ? `Add ${missingKeys.join(', ')} to` : 'Create';
+      needs.push(`${what} the ${kind} ${name}, which ${qualifiedTitle(workload)} needs to start.`);
+    }
+  }
+  return needs;
 }
 
 /** The Secrets that an operator makes from these objects. A generated one would be overwritten. */

@@ -5,7 +5,12 @@ import { type KubeObject, qualifiedTitle, releaseName, subtractObjects } from '.
 import { listReleases, type RenderedRelease } from '../../release';
 import type { Session } from '../../session';
 import { filterUnapplied, readManifests } from '../diff';
-import { findCreatableObjects, type OwnObjects, selectOwnObjects } from './own-objects';
+import {
+  findCreatableObjects,
+  listUnmetNeeds,
+  type OwnObjects,
+  selectOwnObjects,
+} from './own-objects';
 import { adviseApplySkipped, checkSkippedObjects } from './skipped';
 
 /** One release to apply. */
@@ -18,7 +23,7 @@ export interface Target {
 /** What `apply` makes of a release file or of manifests. */
 export interface Targets {
   readonly targets: readonly Target[];
-  /** Tells the user to apply their own objects that are skipped, unless they are up to date. */
+  /** What is left to do for the user's own objects, such as applying those that are skipped. */
   readonly remaining: readonly string[];
 }
 
@@ -37,11 +42,12 @@ export async function readTargets(file: string, { kubectl, terminal }: Session):
     ownObjects: selectOwnObjects(release, releases, creatable),
   }));
   const unapplied = await filterUnapplied(kubectl, others);
-  if (unapplied.length === 0) return { targets, remaining: [] };
+  const needs = await listUnmetNeeds(kubectl, creatable, releases);
+  if (unapplied.length === 0) return { targets, remaining: needs };
   const skipped = unapplied.map(qualifiedTitle).join(', ');
   terminal.info(`Skipping ${skipped}: this command updates only releases.`);
   const advice = adviseApplySkipped(input, releases[0]);
-  return { targets, remaining: [`Apply ${skipped}, which this command skips${advice}`] };
+  return { targets, remaining: [...needs, `Apply ${skipped}, which this command skips${advice}`] };
 }
 
 /**

@@ -104,6 +104,13 @@ test('leaves an object to the user who may not create it, or whose CRD is missin
   expect(listWritten()).toContain('PersistentVolumeClaim backups');
 });
 
+test('names a Secret that a new workload still lacks', async () => {
+  const container = { name: 'job', envFrom: [{ secretRef: { name: 'elsewhere' } }] };
+  const pod = { kind: 'Pod', metadata: { name: 'job' }, spec: { containers: [container] } };
+  const { output } = await applyApp([CLAIM, pod], 'web:1', '--dry-run');
+  expect(output).toMatch(/Still to do:.*Secret elsewhere.*Pod job/s);
+});
+
 test('continues with the workload after an interruption', async () => {
   cluster.backupError = 'the store is full';
   expect((await applyApp([CLAIM])).code).toBe(2);
