@@ -8,6 +8,7 @@ export * from './k8s';
 export * from './labels';
 export * from './lazy';
 export * from './names';
+export * from './object-uses';
 export type { PodPart } from './pod-part';
 export * from './pruning';
 export * from './quantity';

@@ -7,6 +7,8 @@ export { checkMounts } from './mounts';
 export * from './placement';
 export * from './pod';
 export { POD_SPEC_FIELDS, PullPolicy, type RedisPodProps } from './pod-props';
+export type { ProbesProps, ProbeTimingProps } from './probe-props';
+export * from './probe-timings';
 export * from './probes';
 export * from './resources';
 export * from './script-volumes';

@@ -47,6 +47,7 @@ release      redis in shop
 shards       3, with 300 keys
 failover     ready in every shard
 manager      ready
+admits       all pods and addresses, as no NetworkPolicy applies
 
 SHARD  SLOTS  KEYS  MEMORY         MASTER          NODE  REPLICAS        LAG
 0      5461   100   10 B of 100 B  redis-shard0-0  n0    redis-shard0-1  10 B
