@@ -63,8 +63,9 @@ export const importCommand: Command = {
     if (options.helm !== undefined) await session.logIn();
     const imported = await convert(files, options);
     if (options.helm === undefined) checkNamespace(imported.release.namespace, options);
-    const text = options.as === 'typescript' ? formatTypescript([imported.release]) : imported.file;
-    const report = formatReport(imported, { isVerbose: options.verbose === true });
+    const isTypescript = options.as === 'typescript';
+    const text = isTypescript ? formatTypescript([imported.release]) : imported.file;
+    const report = formatReport(imported, { isVerbose: options.verbose === true, isTypescript });
     writeFiles({ text, report }, files, options);
     return {
       output: options.output === undefined ? text : '',

@@ -4,6 +4,7 @@ import { groupBy } from '../lists';
 import { printable, wrap } from '../text';
 import type { Entry, Outcome } from './entry';
 import type { ImportedRelease } from './import';
+import { withoutLineNumber } from './trial-synth';
 
 /** The width of a list item's indentation and bullet. */
 const BULLET_WIDTH = 4;
@@ -17,21 +18,24 @@ export function needsDecision({ refusals, entries }: ImportedRelease): boolean {
  * Formats the report. By default, it lists only what needs the user's attention.
  *
  * @param isVerbose whether to list the keys that need no attention too
+ * @param isTypescript whether the release is written as a program, which has other lines
  * @param width the column at which text is wrapped
  */
 export function formatReport(
   imported: ImportedRelease,
-  { isVerbose = false, width = 80 } = {},
+  { isVerbose = false, isTypescript = false, width = 80 } = {},
 ): string {
   const { origin, release, entries, refusals, steps } = imported;
   const details = isVerbose
     ? formatDetails(entries, width)
     : ['', 'To see what became of every key, add --verbose.'];
+  const output = isTypescript ? 'program' : 'release file';
+  const faults = isTypescript ? refusals.map(withoutLineNumber) : refusals;
   const lines = [
     `Release ${release.name}, from ${origin}`,
     ...formatSection(
-      'Fix in the release file, then run synth for further problems',
-      refusals.flatMap((refusal) => formatItem(refusal, width)),
+      `Fix in the ${output}, then run synth for further problems`,
+      faults.flatMap((refusal) => formatItem(refusal, width)),
     ),
     ...formatSection(
       'Dangerous: resolve each key, or pass --accept KEY',

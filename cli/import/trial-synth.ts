@@ -24,6 +24,9 @@ export function trySynth(file: string): TrialSynth {
   }
 }
 
+/** A refusal also names its setting, which is all that holds outside the release file. */
+export const withoutLineNumber = (refusal: string): string => refusal.replace(/^Line \d+: /, '');
+
 /** The replication backlog counts toward maxmemory, so the data gets the rest. */
 function findRoomForData(app: App): string | undefined {
   const manifestsJson = JSON.stringify(app.charts.flatMap((chart) => chart.toJson()));

@@ -45,6 +45,14 @@ test('release and report go to files, the release as an app in TypeScript', asyn
   expect(readFileSync(report, 'utf8')).toContain('sentinel.masterSet -> masterName\n');
 });
 
+test('the report for a program has no line number of a release file', async () => {
+  const words = ['import', values, ...CHART, '--namespace', 'My Shop'];
+  expect((await run(words)).stderr).toMatch(/Line \d+: namespace/);
+  const { stderr } = await run([...words, '--as', 'typescript']);
+  expect(stderr).toContain('- namespace');
+  expect(stderr).not.toMatch(/Line \d|release file/);
+});
+
 test('the options name the namespace, and new names', async () => {
   const { output } = await run([
     'import',

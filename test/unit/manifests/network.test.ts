@@ -207,6 +207,7 @@ describe.each(apps.map((app): [string, Synthesized] => [app.name, app]))('%s', (
     const atPrivateAddresses = [...users, ...Object.values(places)].filter(({ address }) =>
       address?.startsWith('10.'),
     );
+    const hasBucket = JSON.stringify(ofKind(app.objects, 'CronJob')).includes('STORE_TYPE');
     const needs = [
       ...lines(members, members, servicePorts), // replication, Sentinel, scripts
       // A force-deleted master is only a private address, which any of these could have.
@@ -221,7 +222,7 @@ describe.each(apps.map((app): [string, Synthesized] => [app.name, app]))('%s', (
       ...lines(backups, members, [...servicePorts, ...metrics]),
       // A bucket can be at any address, so a backup's egress is open.
       ...lines(
-        backups,
+        hasBucket ? backups : [],
         Object.values(places),
         [...OTHER_PORTS, ...servicePorts, ...metrics],
         protocols,

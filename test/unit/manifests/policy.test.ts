@@ -100,7 +100,10 @@ describe('metadata', () => {
     },
   );
 
-  test.each(objects.filter(([title]) => !/Deployment (?!redis-proxy|cache-manager)/.test(title)))(
+  /** The applications beside a release, and a PVC for backups, which must outlive it. */
+  const OWN_OBJECT = /Deployment (?!\w+-(proxy|manager))|PersistentVolumeClaim/;
+
+  test.each(objects.filter(([title]) => !OWN_OBJECT.test(title)))(
     '%s: belongs to the release',
     (_, { metadata }) => {
       expect(metadata.labels).toHaveProperty(['cdk8s-redis-ha/release']);
