@@ -522,8 +522,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     title: 'Stop keeping the data on disk, while all pods stop',
     props: ['storage.emptyDir', 'redisConfig', 'members'],
     reason:
-      'The data is lost, and a server that finds the old files on its volume may load outdated ' +
-      'data. This applies to one server, and to a change that needs a full restart.',
+      'The data is lost, and one server does not start while its volume has the old files. This ' +
+      'applies to one server, and to a change that needs a full restart.',
     alternative:
       'If you can afford to lose the data, apply the manifests with kubectl, then delete all ' +
       `pods and any PVCs. To keep the data, ${dataTransfer}`,

@@ -447,13 +447,22 @@ describe('larger volumes after kubectl rollout restart', () => {
     cluster.canExpand = true;
   });
 
-  test.each([
-    ['a cache', CACHE, () => {}],
-    ['a member that cannot save', SNAPSHOTS, () => Object.assign(cluster, { fullPod: 'redis-0' })],
-  ])('do not replace the only pod of %s', async (_, persistence, spoil) => {
-    const settings = { members: 1, ...persistence };
+  test('say that the only pod of a cache starts empty', async () => {
+    const settings = { members: 1, ...CACHE };
     await install(settings);
-    spoil();
+    expect((await succeed({ ...settings, ...sized('256Mi', '1536Mi') })).output).not.toMatch(
+      /empty/,
+    );
+    cluster.restart();
+    const restarted = pods();
+    expect((await succeed({ ...settings, ...LARGER })).output).toMatch(/^Data: .*starts empty/m);
+    expect(pods()).not.toEqual(restarted);
+  });
+
+  test('do not replace the only pod of a member that cannot save', async () => {
+    const settings = { members: 1, ...SNAPSHOTS };
+    await install(settings);
+    cluster.fullPod = 'redis-0';
     const first = pods();
     await apply({ ...settings, ...sized('256Mi', '1536Mi') });
     expect(sizes()).toEqual(['1536Mi']);

@@ -509,7 +509,11 @@ export const SCENARIOS: readonly Scenario[] = [
     engine: 'redis-8.2',
     props: { members: 1 },
     changes: [
-      { rows: ['volatile'], to: { redisConfig: { appendonly: 'no' } }, withoutSteps: losesData },
+      {
+        rows: ['volatile'],
+        to: { redisConfig: { appendonly: 'no' } },
+        withoutSteps: stopsAtFirstPod,
+      },
     ],
   },
   {

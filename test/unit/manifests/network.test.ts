@@ -219,7 +219,7 @@ describe.each(apps.map((app): [string, Synthesized] => [app.name, app]))('%s', (
       ...lines([prometheus], proxies, [8405]),
       ...lines(jobs, members, [...servicePorts, ...metrics]),
       ...lines(jobs, proxies, [6379, 6380, 8405]),
-      ...lines(backups, members, [...servicePorts, ...metrics]),
+      ...lines(backups, members, hasBucket ? [...servicePorts, ...metrics] : servicePorts),
       // A bucket can be at any address, so a backup's egress is open.
       ...lines(
         hasBucket ? backups : [],
