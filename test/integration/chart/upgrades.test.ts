@@ -128,6 +128,7 @@ const PAIRS: [Values, Values][] = [
     ],
   ),
   [ONE, {}],
+  [ONE, { ...ONE, redisConfig: { appendonly: false } }],
   [ONE, { ...ONE, ...OPEN }],
   [ONE, { ...GROWN, ...OPEN }],
   [ONE, { ...GROWN, masterName: 'other' }],
