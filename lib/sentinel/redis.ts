@@ -11,7 +11,7 @@ import {
   VersionedConfigMap,
   validateSizes,
 } from '../core';
-import { addDashboard } from '../metrics';
+import { addAlerts, addDashboard } from '../metrics';
 import { clientService, headlessService, memberServices, type Peer } from '../network';
 import { memberDisruptionBudget, statefulSet } from '../server';
 import { Connection, type ConnectProps, type IConnection, SentinelAccess } from './connection';
@@ -173,7 +173,7 @@ export class Redis extends Construct implements IRedis {
 
     this.metricsService = addOptional('MetricsService', monitoring.service);
     this.serviceMonitor = addOptional('ServiceMonitor', monitoring.serviceMonitor);
-    this.alerts = addOptional('Alerts', monitoring.alerts);
+    this.alerts = monitoring.alerts && addAlerts(this, monitoring.alerts);
     this.dashboard = monitoring.dashboard && addDashboard(this, monitoring.dashboard);
 
     this.certificate = addOptional('Certificate', security.encryption.certificate);

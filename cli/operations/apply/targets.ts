@@ -1,22 +1,29 @@
 // Reads the releases that `apply` is to install.
 
 import { CommandError } from '../../errors';
-import { type KubeObject, qualifiedTitle, releaseName } from '../../kube';
+import { type KubeObject, qualifiedTitle, releaseName, subtractObjects } from '../../kube';
 import { listReleases, type RenderedRelease } from '../../release';
 import type { Session } from '../../session';
 import { filterUnapplied, readManifests } from '../diff';
+import {
+  findCreatableObjects,
+  listUnmetNeeds,
+  type OwnObjects,
+  selectOwnObjects,
+} from './own-objects';
 import { adviseApplySkipped, checkSkippedObjects } from './skipped';
 
 /** One release to apply. */
 export interface Target {
   readonly release: RenderedRelease;
   readonly manifests: readonly KubeObject[];
+  readonly ownObjects: OwnObjects;
 }
 
 /** What `apply` makes of a release file or of manifests. */
 export interface Targets {
   readonly targets: readonly Target[];
-  /** Tells the user to apply the objects that belong to no release, unless they are up to date. */
+  /** What is left to do for the user's own objects, such as applying those that are skipped. */
   readonly remaining: readonly string[];
 }
 
@@ -26,17 +33,21 @@ export async function readTargets(file: string, { kubectl, terminal }: Session):
   terminal.warn(...input.warnings);
   const releases = listReleases(input.manifests);
   if (releases.length === 0) throw new CommandError(`${file} contains no release StatefulSet`);
-  for (const release of releases) await checkSkippedObjects(kubectl, input, release);
+  const creatable = await findCreatableObjects(kubectl, input.others, releases);
+  const others = subtractObjects(input.others, creatable);
+  for (const release of releases) await checkSkippedObjects(kubectl, input, others, release);
   const targets = releases.map((release) => ({
     release,
     manifests: selectManifests(release, releases, input.manifests),
+    ownObjects: selectOwnObjects(release, releases, creatable),
   }));
-  const unapplied = await filterUnapplied(kubectl, input.others);
-  if (unapplied.length === 0) return { targets, remaining: [] };
+  const unapplied = await filterUnapplied(kubectl, others);
+  const needs = await listUnmetNeeds(kubectl, creatable, releases);
+  if (unapplied.length === 0) return { targets, remaining: needs };
   const skipped = unapplied.map(qualifiedTitle).join(', ');
-  terminal.info(`Skipping ${skipped}: this command applies only releases.`);
+  terminal.info(`Skipping ${skipped}: this command updates only releases.`);
   const advice = adviseApplySkipped(input, releases[0]);
-  return { targets, remaining: [`Apply ${skipped}, which this command skips${advice}`] };
+  return { targets, remaining: [...needs, `Apply ${skipped}, which this command skips${advice}`] };
 }
 
 /**

@@ -168,8 +168,9 @@ const sorted = (lines: string[]) => [...new Set(lines)].sort();
  * namespace may connect.
  */
 const named: Record<string, (places: Record<string, Place>, users: Place[]) => Place[]> = {
-  'next-to-an-app': (_, users) => users,
-  'through-a-proxy': (_, users) => users,
+  cache: (_, users) => users,
+  queue: (_, users) => users,
+  sessions: (_, users) => users,
   production: ({ client, reports }) => [client, reports],
 };
 
@@ -206,6 +207,7 @@ describe.each(apps.map((app): [string, Synthesized] => [app.name, app]))('%s', (
     const atPrivateAddresses = [...users, ...Object.values(places)].filter(({ address }) =>
       address?.startsWith('10.'),
     );
+    const hasBucket = JSON.stringify(ofKind(app.objects, 'CronJob')).includes('STORE_TYPE');
     const needs = [
       ...lines(members, members, servicePorts), // replication, Sentinel, scripts
       // A force-deleted master is only a private address, which any of these could have.
@@ -217,10 +219,10 @@ describe.each(apps.map((app): [string, Synthesized] => [app.name, app]))('%s', (
       ...lines([prometheus], proxies, [8405]),
       ...lines(jobs, members, [...servicePorts, ...metrics]),
       ...lines(jobs, proxies, [6379, 6380, 8405]),
-      ...lines(backups, members, [...servicePorts, ...metrics]),
+      ...lines(backups, members, hasBucket ? [...servicePorts, ...metrics] : servicePorts),
       // A bucket can be at any address, so a backup's egress is open.
       ...lines(
-        backups,
+        hasBucket ? backups : [],
         Object.values(places),
         [...OTHER_PORTS, ...servicePorts, ...metrics],
         protocols,
