@@ -31,6 +31,11 @@ const rules = [
     to: { path: '^cli/operations/' },
   },
   {
+    name: 'no-operation-uses-the-verb-diff',
+    from: { pathNot: '^cli/(operations/diff/|commands/diff\\.ts$)' },
+    to: { path: '^cli/operations/diff/' },
+  },
+  {
     name: 'only-its-command-uses-the-importer',
     from: { pathNot: '^cli/(import/|commands/import\\.ts$)' },
     to: { path: '^cli/import/' },

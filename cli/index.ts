@@ -10,10 +10,9 @@ import {
   type CommandGroup,
   type Option as CommandOption,
   type CommandResult,
-  PROGRAM,
   selectOutput,
-  withSelectedCluster,
 } from './command';
+import { PROGRAM, withSelectedCluster } from './command-lines';
 import { apply } from './commands/apply';
 import { backup } from './commands/backup';
 import { cli } from './commands/cli';
@@ -30,9 +29,10 @@ import { switchover } from './commands/switchover';
 import { synth } from './commands/synth';
 import { uninstall } from './commands/uninstall';
 import { CommandError, ExitCode } from './errors';
+import { wrapped } from './layout';
 import { YamlFileError } from './release-file';
 import { type Options, Session } from './session';
-import { type Streams, Terminal, wrapped } from './terminal';
+import { type Streams, Terminal } from './terminal';
 
 const COMMANDS_BY_HEADING: { readonly [heading: string]: readonly (Command | CommandGroup)[] } = {
   'Write a release:': [init, importCommand, synth],

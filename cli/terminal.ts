@@ -2,7 +2,7 @@ import type { Readable, Writable } from 'node:stream';
 import * as clack from '@clack/prompts';
 import { CommandError, ExitCode } from './errors';
 import { onExit } from './interruption';
-import { wrap } from './text';
+import { wrapped } from './layout';
 
 interface Tty {
   readonly isTTY?: boolean;
@@ -158,73 +158,4 @@ export class Terminal {
 
 function truncate(text: string, width: number): string {
   return text.length > width ? `${text.slice(0, width - 1)}…` : text;
-}
-
-/**
- * Breaks long lines at spaces. A continued line keeps its indentation.
- *
- * @param prefix starts every line of the result
- */
-export function wrapped(text: string, columns: number, prefix = ''): string {
-  return text
-    .split('\n')
-    .flatMap((line) => wrapLine(line, columns, prefix))
-    .join('\n');
-}
-
-/** Wraps text after a prefix, and aligns its later lines with the first. */
-export function withPrefix(prefix: string, text: string, columns: number): string {
-  const indented = wrapped(text, columns, ' '.repeat(prefix.length));
-  return prefix + indented.slice(prefix.length);
-}
-
-function wrapLine(line: string, columns: number, prefix: string): string[] {
-  if (prefix.length + line.length <= columns) return [prefix + line];
-  const content = line.trimStart();
-  const indent = prefix + line.slice(0, line.length - content.length);
-  return wrap(content, columns - indent.length).map((part) => indent + part);
-}
-
-/** Formats rows as aligned lines. The first row has the titles. Empty columns are left out. */
-export function table(rows: readonly (readonly string[])[]): string[] {
-  const [titles, ...body] = rows;
-  const hasContent = (index: number) => body.some((row) => row[index] !== '');
-  const widthOf = (index: number) => Math.max(...rows.map((row) => row[index].length));
-  const shownIndexes = [...titles.keys()].filter(hasContent);
-  const columns = shownIndexes.map((index) => ({ index, width: widthOf(index) }));
-  return rows.map((row) => {
-    const cells = columns.map(({ index, width }) => row[index].padEnd(width));
-    return cells.join('  ').trimEnd();
-  });
-}
-
-const SIZE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
-
-/** Formats a size, such as `1.5 MiB`. */
-export function size(bytes: number): string {
-  let value = bytes;
-  let unit = 0;
-  while (value >= 1024 && unit < SIZE_UNITS.length - 1) {
-    value /= 1024;
-    unit += 1;
-  }
-  const digits = value < 10 && unit > 0 ? value.toFixed(1) : Math.round(value);
-  return `${digits} ${SIZE_UNITS[unit]}`;
-}
-
-const SECONDS_PER_UNIT = { day: 86_400, hour: 3600, minute: 60 };
-
-/**
- * Formats a duration in the largest unit that fits at least twice: `119 minutes`, then `2 hours`.
- */
-export function duration(seconds: number): string {
-  for (const [unit, length] of Object.entries(SECONDS_PER_UNIT)) {
-    if (seconds >= 2 * length) return counted(Math.floor(seconds / length), unit);
-  }
-  return counted(Math.max(0, Math.floor(seconds)), 'second');
-}
-
-/** Formats a count with its noun, such as `1 key` or `7 keys`. */
-export function counted(count: number, noun: string): string {
-  return count === 1 ? `1 ${noun}` : `${count} ${noun}s`;
 }

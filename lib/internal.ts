@@ -77,6 +77,7 @@ export {
   memoryNeeded,
   newestVersion,
   POD_SPEC_FIELDS,
+  parseRedisSize,
   parseVersion,
   REDIS_PORT,
   resolveLiveness,

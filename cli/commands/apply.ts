@@ -1,5 +1,6 @@
 import { type Command, type CommandResult, JSON_OPTION } from '../command';
 import { CommandError, ExitCode } from '../errors';
+import { wrapped } from '../layout';
 import {
   type ApplyResult,
   type ApplySettings,
@@ -10,7 +11,6 @@ import {
 } from '../operations/apply';
 import { formatProblems } from '../operations/status';
 import type { Options, Session } from '../session';
-import { wrapped } from '../terminal';
 
 const TIMEOUT_SECONDS = 900;
 

@@ -1,10 +1,6 @@
-import {
-  type Command,
-  type CommandGroup,
-  cliCommand,
-  JSON_OPTION,
-  RELEASE_ARGUMENT,
-} from '../command';
+import { type Command, type CommandGroup, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
+import { cliCommand } from '../command-lines';
+import { table } from '../layout';
 import {
   checkFileIsNew,
   createBackup,
@@ -14,8 +10,9 @@ import {
   listBackups,
 } from '../operations/backup';
 import { findRelease, type InstalledRelease } from '../release';
-import { counted, size, type Terminal, table } from '../terminal';
+import type { Terminal } from '../terminal';
 import { selectTopology } from '../topology';
+import { counted, size } from '../units';
 
 /** Prints the topology's note about its backups, if it has one. */
 function printBackupNote({ descriptor }: InstalledRelease, terminal: Terminal): void {

@@ -1,6 +1,7 @@
 import type { Command } from '../command';
 import { CommandError, ExitCode } from '../errors';
-import { diffCluster, diffFiles, formatDiff, readManifests } from '../operations/diff';
+import { readManifests } from '../manifests';
+import { diffCluster, diffFiles, formatDiff } from '../operations/diff';
 
 /** Shows what an apply would do. */
 export const diff: Command = {

@@ -1,6 +1,6 @@
 import type { Command } from '../command';
+import { table } from '../layout';
 import { listTopics, readTopic } from '../operations/docs';
-import { table } from '../terminal';
 
 /** Prints the documentation that messages refer to. */
 export const docs: Command = {

@@ -16,7 +16,7 @@ import {
 import { type HelmFlags, readHelmRelease } from '../kube';
 import { VALUES_FILE } from '../release-file';
 import type { Options } from '../session';
-import { printable } from '../text';
+import { printable } from '../untrusted-text';
 
 /** Converts a Helm release or a chart's values into a release file. */
 export const importCommand: Command = {

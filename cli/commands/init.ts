@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { IMAGES } from '../../lib/internal';
-import { type Command, cliCommand } from '../command';
+import type { Command } from '../command';
+import { cliCommand } from '../command-lines';
 import { writeOutput } from '../files';
 
 const SCHEMA_PATH = 'node_modules/cdk8s-redis-ha/release.schema.json';

@@ -1,8 +1,8 @@
 import { type Command, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
 import { CommandError, ExitCode } from '../errors';
+import { table } from '../layout';
 import { findRelease } from '../release';
 import type { Session } from '../session';
-import { table } from '../terminal';
 import { type Copy, selectShard, selectTopology } from '../topology';
 
 /** Promotes a member in a release that has no master. */

@@ -1,8 +1,9 @@
-import { type Command, RELEASE_ARGUMENT, withSelectedCluster } from '../command';
+import { type Command, RELEASE_ARGUMENT } from '../command';
+import { withSelectedCluster } from '../command-lines';
 import { checkOutput, writeOutput } from '../files';
 import { collectReport, createArchive } from '../operations/report';
 import { findRelease } from '../release';
-import { counted } from '../terminal';
+import { counted } from '../units';
 
 /** Collects diagnostics for a bug report. */
 export const report: Command = {

@@ -1,7 +1,7 @@
 import { type Command, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
 import { restoreRelease } from '../operations/backup';
 import { findRelease } from '../release';
-import { counted } from '../terminal';
+import { counted } from '../units';
 
 /** Replaces a running release's data. */
 export const restore: Command = {

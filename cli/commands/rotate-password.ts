@@ -1,9 +1,9 @@
 import { type Command, JSON_OPTION } from '../command';
 import { ExitCode } from '../errors';
+import { wrapped } from '../layout';
 import { type RotationResult, runRotation } from '../operations/rotation';
 import { formatProblems } from '../operations/status';
 import { findRelease } from '../release';
-import { wrapped } from '../terminal';
 
 /** Changes a password without locking out a client. */
 export const rotatePassword: Command = {

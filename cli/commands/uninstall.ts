@@ -1,6 +1,7 @@
 import { type Command, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
+import { wrapped } from '../layout';
 import { uninstallRelease } from '../operations/uninstall';
-import { counted, wrapped } from '../terminal';
+import { counted } from '../units';
 
 /** Removes a release. */
 export const uninstall: Command = {

@@ -2,8 +2,8 @@
 
 import * as yaml from 'yaml';
 import { STRUCTS } from '../../data/props';
+import { wrap } from '../layout';
 import { formatDocument } from '../release-file';
-import { wrap } from '../text';
 import type { Entry } from './entry';
 import { isInSection, type Path, type Tree } from './tree';
 

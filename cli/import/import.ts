@@ -2,7 +2,7 @@
 // report tells the user about it.
 
 import { refuse } from '../../lib/internal';
-import { guide } from '../command';
+import { guide } from '../command-lines';
 import { CHARTS, type Chart, type Mode } from './charts';
 import { Conversion } from './conversion';
 import type { Entry } from './entry';

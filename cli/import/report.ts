@@ -1,7 +1,8 @@
 // The report that `import` prints: what became of each key, and what the user must do next.
 
+import { wrap } from '../layout';
 import { groupBy } from '../lists';
-import { printable, wrap } from '../text';
+import { printable } from '../untrusted-text';
 import type { Entry, Outcome } from './entry';
 import type { ImportedRelease } from './import';
 import { withoutLineNumber } from './trial-synth';

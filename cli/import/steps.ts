@@ -1,7 +1,7 @@
 // The general steps under "Before you apply" in the import report. The functions in props/ add the
 // steps that depend on particular values.
 
-import { guide } from '../command';
+import { guide } from '../command-lines';
 import type { Chart, Mode } from './charts';
 import type { HelmRelease } from './source';
 import { isOn, type Tree } from './tree';

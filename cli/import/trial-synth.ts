@@ -1,7 +1,7 @@
 import { App } from 'cdk8s';
 import { formatBytes } from '../../lib/internal';
-import { readReleases, YamlFileError } from '../release-file';
-import { parseDirectiveSize } from './props';
+import { Conf } from '../conf';
+import { readReleases, renderObjects, YamlFileError } from '../release-file';
 
 /** What synth says about an imported release file. */
 export interface TrialSynth {
@@ -29,15 +29,9 @@ export const withoutLineNumber = (refusal: string): string => refusal.replace(/^
 
 /** The replication backlog counts toward maxmemory, so the data gets the rest. */
 function findRoomForData(app: App): string | undefined {
-  const manifestsJson = JSON.stringify(app.charts.flatMap((chart) => chart.toJson()));
-  const maxmemory = findDirectiveSize(manifestsJson, 'maxmemory');
-  if (maxmemory === undefined) return undefined;
-  const backlog = findDirectiveSize(manifestsJson, 'repl-backlog-size') ?? 0;
-  return formatBytes(maxmemory - backlog);
-}
-
-function findDirectiveSize(manifestsJson: string, directive: string): number | undefined {
-  // A line of the rendered redis.conf, after a line break that JSON has escaped: \nmaxmemory 700mb
-  const linePattern = new RegExp(String.raw`\\n${directive} (\w+)`);
-  return parseDirectiveSize(linePattern.exec(manifestsJson)?.[1]);
+  const objects = renderObjects<{ data?: Record<string, string> }>(app);
+  const conf = new Conf(objects.map(({ data }) => data?.['redis.conf']).find(Boolean));
+  const maxmemory = conf.number('maxmemory');
+  if (!maxmemory) return undefined;
+  return formatBytes(maxmemory - (conf.number('repl-backlog-size') ?? 0));
 }

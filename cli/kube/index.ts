@@ -7,5 +7,6 @@ export * from './objects';
 export { isAllowed } from './permissions';
 export * from './pod-spec';
 export * from './pods';
+export * from './rollout';
 export * from './selector';
 export * from './write';

@@ -1,7 +1,7 @@
 // Turns what a failed kubectl prints into an error with a kind and a one-sentence message.
 
 import { CommandError, ExitCode } from '../errors';
-import { printable } from '../text';
+import { printable } from '../untrusted-text';
 import { stripLogPrefix } from './pods';
 
 export type Failure =

@@ -3,7 +3,7 @@ import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { onExit } from '../interruption';
-import { isPlainName, printable } from '../text';
+import { isPlainName, printable } from '../untrusted-text';
 import { ignoreFailure, KubectlError, toKubectlError, toTimeoutError } from './kubectl-error';
 import { releaseName } from './manifest';
 import type { KubeObject, Resource, Resources } from './objects';

@@ -8,7 +8,7 @@ import type * as networking from 'kubernetes-types/networking/v1';
 import type * as storage from 'kubernetes-types/storage/v1';
 import { SIZE_UNITS, toBaseUnit } from '../../lib/internal';
 
-export type { Container, ContainerStatus, PodSpec, Volume } from 'kubernetes-types/core/v1';
+export type { Container, ContainerStatus, PodSpec } from 'kubernetes-types/core/v1';
 
 /** Makes fields required. The schema has all as optional, even those that are always set. */
 type With<T, Field extends keyof T> = T & Required<Pick<T, Field>>;

@@ -1,6 +1,6 @@
 // Reads the state of pods, and shortens what Kubernetes and the logs say about them.
 
-import { printable } from '../text';
+import { printable } from '../untrusted-text';
 import {
   type ContainerStatus,
   findCondition,

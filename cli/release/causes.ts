@@ -19,7 +19,7 @@ import {
   waitingMessage,
 } from '../kube';
 import { inYaml } from '../release-file';
-import { printable } from '../text';
+import { printable } from '../untrusted-text';
 import { readDescriptor } from './descriptor';
 import type { InstalledGroup, InstalledRelease } from './discovery';
 import type { Observed } from './status';

@@ -2,7 +2,7 @@
 // command line what a release is: its topology, its engine and its number of members.
 
 import { DESCRIPTOR_ANNOTATION, DESCRIPTOR_VERSION, type Descriptor } from '../../lib/internal';
-import { PROGRAM } from '../command';
+import { PROGRAM } from '../command-lines';
 import { CommandError } from '../errors';
 import type { StatefulSet } from '../kube';
 

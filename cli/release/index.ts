@@ -1,7 +1,6 @@
 export * from './availability';
 export * from './backups';
 export { readLogTail, readWarning } from './causes';
-export * from './conf';
 export * from './descriptor';
 export * from './discovery';
 export * from './health';

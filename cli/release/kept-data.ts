@@ -3,7 +3,7 @@
 
 import { isOlder, parseVersion } from '../../lib/internal';
 import type { Claim } from '../kube';
-import { size } from '../terminal';
+import { size } from '../units';
 import { type RenderedRelease, toEngine } from './rendered-release';
 
 /** On the PVCs that `uninstall` keeps: the settings that wrote their data, as JSON. */

@@ -1,7 +1,7 @@
 // Reports the limits that clients have met. A server counts each case in INFO, until it restarts.
 
-import { guide } from '../command';
-import { counted } from '../terminal';
+import { guide } from '../command-lines';
+import { counted } from '../units';
 import type { Info } from './info';
 
 /** They are only warnings, because the cause may be long gone. */

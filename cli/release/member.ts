@@ -1,7 +1,7 @@
 // How the command line runs redis-cli and the release's scripts in a member's pod.
 
 import { RUN_PATH, SCRIPTS_PATH } from '../../lib/internal';
-import { kubectlLine } from '../command';
+import { kubectlLine } from '../command-lines';
 import { CommandError } from '../errors';
 import type { ExecOptions, Kubectl } from '../kube';
 import { Info } from './info';

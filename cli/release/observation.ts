@@ -2,16 +2,19 @@
 // member is read with a probe: one `kubectl exec`, whose output has named sections.
 
 import { ZONE_LABEL } from '../../lib/internal';
-import { cliCommand, guide, nameOr } from '../command';
+import { cliCommand, guide, nameOr } from '../command-lines';
 import {
   type CronJob,
   containerStatuses,
   type Deployment,
   findCondition,
   findPlacementConflict,
+  hasNewestRevision,
+  hasStaleStatus,
   hasStartedServer,
   isNodeLost,
   isReady,
+  isUpdating,
   type Job,
   type Kubectl,
   type Node,
@@ -289,7 +292,7 @@ function updateStatus(
   readings: readonly MemberReading[],
   members: readonly MemberStatus[],
 ): Observed['update'] {
-  if (!readings.some(isUpdating)) return undefined;
+  if (!readings.some(awaitsUpdate)) return undefined;
   // A StatefulSet updates its pods from the last to the first.
   const stuckAt = members.filter(({ stuck }) => stuck).at(-1)?.name;
   const blockedBy = stuckAt ? listBlockingPods(readings) : [];
@@ -317,8 +320,7 @@ function listBlockingPods(readings: readonly MemberReading[]): string[] {
     .map(({ name }) => name);
 }
 
-const isOld = ({ statefulSet, pod }: MemberReading) =>
-  podRevision(pod) !== statefulSet.status?.updateRevision;
+const isOld = ({ statefulSet, pod }: MemberReading) => !hasNewestRevision(pod, statefulSet);
 
 function isUnstarted({ statefulSet, pod, probe }: MemberReading): boolean {
   if (pod === undefined || pod.metadata.deletionTimestamp) return false;
@@ -328,26 +330,17 @@ function isUnstarted({ statefulSet, pod, probe }: MemberReading): boolean {
   return !hasRestarted || statefulSet.spec.volumeClaimTemplates !== undefined;
 }
 
-/** Whether the member's StatefulSet is in the middle of a rolling update. */
-function isUpdating({ statefulSet, pod }: MemberReading): boolean {
-  const { currentRevision, updateRevision } = statefulSet.status ?? {};
-  if (updateRevision === undefined) return false;
-  if (hasStaleStatus(statefulSet)) return true;
-  if (currentRevision && currentRevision !== updateRevision) return true;
-  // After an update from A to B is rolled back, both revisions are A, but a pod may still run B.
-  const revision = podRevision(pod);
-  return revision !== undefined && revision !== updateRevision;
+/** Unlike an apply, `status` reports no update of a StatefulSet or a pod that has no revision yet. */
+function awaitsUpdate({ statefulSet, pod }: MemberReading): boolean {
+  if (statefulSet.status?.updateRevision === undefined) return false;
+  const pods = pod !== undefined && podRevision(pod) !== undefined ? [pod] : [];
+  return hasStaleStatus(statefulSet) || isUpdating(statefulSet, pods);
 }
 
 /** Whether the member's pod has the newest revision, and is ready. */
 function isUpdated({ statefulSet, pod, node }: MemberReading): boolean {
   if (hasStaleStatus(statefulSet) || !isReady(pod) || isNodeLost(node)) return false;
-  return podRevision(pod) === statefulSet.status?.updateRevision;
-}
-
-/** Whether the controller has yet to see the latest change of the StatefulSet. */
-function hasStaleStatus({ metadata, status }: StatefulSet): boolean {
-  return Number(status?.observedGeneration) < Number(metadata.generation);
+  return hasNewestRevision(pod, statefulSet);
 }
 
 /** @param services undefined if they could not be read */

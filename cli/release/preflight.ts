@@ -1,7 +1,7 @@
 // The check that every command makes before it stops a pod. A blocker is a problem that makes
 // stopping a pod unsafe. Among the problems that `status` lists, the blockers have a `risk`.
 
-import { cliCommand } from '../command';
+import { cliCommand } from '../command-lines';
 import { CommandError, ExitCode } from '../errors';
 import { waitFor } from '../wait';
 import type { MemberStatus, Problem, ReleaseStatus } from './status';

@@ -1,9 +1,9 @@
 // Turns what was observed about a release into the problems that `status` lists.
 
 import { HIGH_RESIDENT_SHARE } from '../../lib/internal';
-import { cliCommand, helmLine, kubectlLine, nameOr } from '../command';
+import { cliCommand, helmLine, kubectlLine, nameOr } from '../command-lines';
 import type { PlacementConflict } from '../kube';
-import { counted } from '../terminal';
+import { counted } from '../units';
 import { parseBackupName } from './backups';
 import { REDEPLOY } from './discovery';
 import { printPasswordArguments, redisCliLine } from './member';

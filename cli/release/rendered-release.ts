@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { Engine, EngineFamily } from '../../lib';
 import { DATA_VOLUME, HOST_LABEL } from '../../lib/internal';
+import { Conf } from '../conf';
 import {
   type Claim,
   filterKind,
@@ -17,7 +18,6 @@ import {
   type StatefulSet,
   secretUses,
 } from '../kube';
-import { Conf } from './conf';
 import { type Descriptor, readDescriptor } from './descriptor';
 
 /** A key of a Secret. Without `key`, the whole Secret. */

@@ -1,7 +1,7 @@
 // A release's status. `status --output json` prints it, so the names of its fields are public.
 
 import type { PlacementConflict, PodState, ReadError } from '../kube';
-import { size } from '../terminal';
+import { size } from '../units';
 
 /** What every topology observes about a release. Sizes are in bytes, times in seconds. */
 export interface Observed<Member = MemberStatus> {

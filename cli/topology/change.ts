@@ -1,5 +1,5 @@
 // Helpers for the table of changes, which says what each kind of change to a release takes. The
-// table is in operations/diff/table.ts, and each topology adds rows in its own changes.ts.
+// table is in changes/table.ts, and each topology adds rows in its own changes.ts.
 
 import { isDeepStrictEqual } from 'node:util';
 import { filterKind, subtractObjects } from '../kube';

@@ -42,3 +42,6 @@ export function selectShard(release: InstalledRelease, shard: unknown): Installe
 export function readStatus(release: InstalledRelease): Promise<ReleaseStatus> {
   return selectTopology(release.descriptor).readStatus(release);
 }
+export type * from './backup-types';
+export type * from './master-types';
+export type * from './summary-types';

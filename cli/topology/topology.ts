@@ -1,5 +1,5 @@
 // `Topology` is the interface between the commands and the topology of a release.
-// The other types are its parameters and results. A group is one master with its replicas: the
+// The types below it describe a change, and refer back to it. A group is one master with its replicas: the
 // whole of a `Redis`, and one shard of a `RedisCluster`.
 
 import type { ExecOptions, Kubectl, Pod } from '../kube';
@@ -7,173 +7,20 @@ import type {
   InstalledGroup,
   InstalledRelease,
   MemberStatus,
-  Problem,
   ReleaseStatus,
   RenderedRelease,
   SecretKey,
 } from '../release';
-import type { Progress, Steps } from '../terminal';
-
-/** A line at the top of `status`: `['proxies', '2 of 2 ready']`. Left out if it has no text. */
-export type SummaryLine = readonly [title: string, text: string | undefined];
-
-/** What a topology adds to the output of `status`. */
-export interface Summary {
-  /** The MASTER column of `status --all-namespaces`. */
-  readonly master: string;
-  /** The lines about the masters and failover. */
-  readonly roles: readonly SummaryLine[];
-  /** The lines about optional features, such as the proxy. */
-  readonly features: readonly SummaryLine[];
-  /** Replaces the table of the members. Its first row has the titles. */
-  readonly table?: readonly string[][];
-}
-
-export interface SwitchoverRequest {
-  /** The pod that should become the master. Without it, any replica may. */
-  readonly to?: string;
-  /** Whether to accept a longer write pause. */
-  readonly force: boolean;
-  /** The replica group, for a release that has several. */
-  readonly group?: string;
-}
-
-/** A move of the master role. If `from` and `to` are the same pod, there is nothing to move. */
-export interface SwitchoverPlan {
-  readonly from: string;
-  readonly to: string;
-  /** Whether the user has passed --force, which accepts a longer write pause. */
-  readonly force: boolean;
-  /** Whether the old master's pod is deleted. */
-  readonly deletesPod?: boolean;
-  /** What the user should know beforehand. */
-  readonly note?: string;
-  /** Runs once the new master accepts writes, while the old one may still be stopping. */
-  afterHandover?(): Promise<void>;
-}
-
-export interface SwitchoverResult {
-  readonly master?: string;
-  /** How long writes were paused. Undefined if the master did not have to move. */
-  readonly pauseMilliseconds?: number;
-  /** Why the release has not ended up as planned. */
-  readonly problem?: string;
-  /** What `status` reports afterward. */
-  readonly problems: readonly Problem[];
-}
-
-/** One member's copy of the data. */
-export interface Copy {
-  readonly pod: string;
-  /** A word for the user, such as `replica` or `stale`. */
-  readonly state: string;
-  readonly keys?: number;
-  /** The time of its last write, in ISO 8601. */
-  readonly asOf?: string;
-  /** Whether its volume is `empty`, `incomplete` or `complete`. */
-  readonly disk?: string;
-}
-
-export interface PromotionOptions {
-  /** The pod that the user has chosen. */
-  readonly to?: string;
-  /** The replica group that the user has chosen. */
-  readonly group?: string;
-}
-
-export type PromotionPlan =
-  | { readonly kind: 'has-master'; readonly master: string }
-  | {
-      readonly kind: 'promote';
-      readonly copies: readonly Copy[];
-      /** What the user should know before choosing. */
-      readonly notes: readonly string[];
-      /** The pods to offer: those with data, unless they provably lack writes that another has. */
-      readonly candidates: readonly string[];
-    };
-
-/** One shard's RDB file in the tar archive that is the backup of a cluster. */
-export interface ArchivePart {
-  readonly file: string;
-  /** The used memory of the server that wrote it, in bytes. */
-  readonly memory: number;
-  /** The slots whose keys it has: `0-99,200`. */
-  readonly slots: string;
-}
-
-/** The pod to take a snapshot from, and the command that prints one there. */
-export interface BackupSource {
-  readonly pod: string;
-  readonly command: readonly string[];
-  /** Set if the snapshot is only a part of the data. */
-  readonly part?: ArchivePart;
-}
-
-/** What the beginning of a backup says about it. */
-export interface BackupHeader {
-  /** When it was written, in milliseconds since 1970. */
-  readonly time?: number;
-  /** The used memory of the fullest server that wrote it, in bytes. */
-  readonly memory?: number;
-  readonly engine?: { readonly family: string; readonly version: string };
-  /** Whether it is the base of an append-only file, and so lacks the later writes. */
-  readonly isAofBase?: boolean;
-  /** Undefined for a plain RDB file. */
-  readonly parts?: readonly ArchivePart[];
-}
-
-export interface BackupFile extends BackupHeader {
-  readonly name: string;
-  readonly bytes: number;
-}
-
-/** The groups that the user has limited a restore to, by name. Undefined for the whole release. */
-export type RestoreScope = readonly string[] | undefined;
-
-/** What the helper pod needs. That is a temporary server, which loads a backup for `restore`. */
-export interface HelperServer {
-  /** False if it is the members that connect to the helper pod. */
-  readonly connectsToMembers: boolean;
-  /** As a Kubernetes quantity. Undefined for the memory of a member. */
-  readonly memory?: string;
-  /** The member whose PVC the helper mounts, at /run/volume. */
-  readonly volumeOf?: Pick<MemberStatus, 'name' | 'node'>;
-}
-
-export interface RestorePlan {
-  /** What is replaced: `all data of redis`. */
-  readonly subject: string;
-  /** The masters whose data is replaced. */
-  readonly masters: readonly MemberStatus[];
-  /** The snapshots that save the current data first. Empty if there is nothing to lose. */
-  readonly sources: readonly BackupSource[];
-  /** What clients can't do meanwhile: `Writes`. */
-  readonly blockedOperations: string;
-  /** A rough rate, if the keys are sent one by one. */
-  readonly keysPerSecond?: number;
-  /** What else the user should know before agreeing. */
-  readonly notes: readonly string[];
-  readonly server: HelperServer;
-  /**
-   * Test-loads the backup from standard input, in the helper. Prints keys=COUNT, and
-   * used_memory=BYTES for the fullest master.
-   */
-  readonly loadCommand: readonly string[];
-  /** The slots of each master. If a later plan has another layout, the test load is out of date. */
-  readonly layout?: string;
-  /** Performs the restore. */
-  replace(replacement: Replacement, steps: Steps): Promise<void>;
-}
-
-/** The data that a restore brings, and the way to keep the data that it replaces. */
-export interface Replacement {
-  /** The pod that has test-loaded the backup. */
-  readonly helper: { readonly pod: string; readonly address: string };
-  /** Saves the current data to `savedTo`, if there is any. Call it once writes have stopped. */
-  save(progress: Progress): Promise<unknown>;
-  /** The file for the current data. Undefined if there is no data to save. */
-  readonly savedTo?: string;
-}
+import type { Steps } from '../terminal';
+import type { BackupFile, BackupSource, RestorePlan, RestoreScope } from './backup-types';
+import type {
+  PromotionOptions,
+  PromotionPlan,
+  SwitchoverPlan,
+  SwitchoverRequest,
+  SwitchoverResult,
+} from './master-types';
+import type { Summary } from './summary-types';
 
 /**
  * All that differs between topologies. A method that takes a status gets one from the same

@@ -1,7 +1,7 @@
 // The table of changes for `helm upgrade`: the same rows and steps, with commands for a release
 // that Helm owns. templates/_upgrade.tpl finds the rows that apply, and fills in the values.
 
-import { listRows, listSteps } from '../../cli/operations/diff';
+import { listRows, listSteps } from '../../cli/changes';
 import { sentinel } from '../../cli/topology/sentinel';
 import { withPaths } from '../docs/links';
 

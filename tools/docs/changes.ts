@@ -1,8 +1,8 @@
 // Generates docs/reference/changes.md from the table of changes that `diff` uses.
 
-import { listRows, listSteps, ROLLOUT, rowVerdict } from '../../cli/operations/diff';
+import { listRows, listSteps, ROLLOUT, rowVerdict } from '../../cli/changes';
+import { wrap as wrapWords } from '../../cli/layout';
 import { toAnchor } from '../../cli/operations/docs';
-import { wrap as wrapWords } from '../../cli/text';
 import type { Row } from '../../cli/topology';
 import { cluster } from '../../cli/topology/cluster';
 import { sentinel } from '../../cli/topology/sentinel';

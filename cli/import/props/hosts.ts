@@ -1,6 +1,6 @@
 // Finds the release's host for each host of the chart, and tells the user which ones change.
 
-import { printable } from '../../text';
+import { printable } from '../../untrusted-text';
 import type { HostRole } from '../charts';
 import type { Conversion } from '../conversion';
 import type { NameOptions } from './names';

@@ -21,8 +21,6 @@ import { adjustSizes } from './sizes';
 import { applyTable } from './table';
 import { convertTls } from './tls';
 
-export { parseDirectiveSize } from './sizes';
-
 /** Converts a chart's settings into props. A later step may read the props of an earlier one. */
 export function convertProps(conversion: Conversion, chart: Chart, names: NameOptions): void {
   applyTable(conversion);

@@ -2,9 +2,9 @@
 // of those, the nodes may reach no other registry, so the report tells the user.
 
 import { applyMirror, IMAGES, maskPasswords } from '../../../lib/internal';
-import { guide } from '../../command';
+import { guide } from '../../command-lines';
 import { groupBy } from '../../lists';
-import { printable } from '../../text';
+import { printable } from '../../untrusted-text';
 import type { Chart } from '../charts';
 import type { Conversion } from '../conversion';
 import { isOn, isTree, merge, nest, type Path, type Tree, toPath, valueAt } from '../tree';

@@ -2,7 +2,7 @@
 // they had a mirror of Docker Hub, but the official images are not there under the same names. The
 // release therefore pulls from Docker Hub, and the report says so.
 
-import { guide } from '../../command';
+import { guide } from '../../command-lines';
 import type { Chart } from '../charts';
 import type { Conversion } from '../conversion';
 import { DOCKER_HUB } from './engine';

@@ -2,7 +2,7 @@
 // report tell the user what to put in that Secret.
 
 import { DEFAULT_PASSWORD_KEY, userPasswordKey } from '../../../lib/internal';
-import { kubectlLine, nameOr } from '../../command';
+import { kubectlLine, nameOr } from '../../command-lines';
 import type { Conversion } from '../conversion';
 import { shellWord } from '../shell';
 import { treesIn } from '../tree';

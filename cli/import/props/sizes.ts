@@ -14,6 +14,7 @@ import {
   maxmemoryFor,
   memoryNeeded,
   parseBytes,
+  parseRedisSize,
   roomForData,
   roundUp,
   SINGLE_SERVER_BACKLOG,
@@ -22,7 +23,6 @@ import {
 } from '../../../lib/internal';
 import type { Conversion } from '../conversion';
 import { isEmpty, toTree, treesIn, valueAt } from '../tree';
-import { toQuantity } from './notation';
 
 const LIMIT_PROP = 'resources.redis.memoryLimit';
 const REQUEST_PROP = 'resources.redis.memoryRequest';
@@ -216,9 +216,9 @@ function readDataFiles(conversion: Conversion, hasReplicas: boolean): DataFiles 
  * The first argument of a directive, in bytes, such as `256mb` in `256mb 64mb 60`; undefined if it
  * is missing, malformed or 0.
  */
-export function parseDirectiveSize(args: unknown): number | undefined {
+function parseDirectiveSize(args: unknown): number | undefined {
   const [size] = String(args).split(' ');
-  return toBytes(toQuantity(size));
+  return Number(parseRedisSize(size)) || undefined;
 }
 
 /** Parses a size such as `512Mi`; undefined if it is unset or malformed. */

@@ -1,7 +1,7 @@
 // Tests the backup settings at the end of an apply.
 
 import { isDeepStrictEqual } from 'node:util';
-import { cliCommand } from '../../command';
+import { cliCommand } from '../../command-lines';
 import { CommandError, ExitCode } from '../../errors';
 import { type CronJob, filterKind, type Job, type KubeObject, objectNames } from '../../kube';
 import { findRelease, jobStatus, listNewestFirst } from '../../release';

@@ -1,7 +1,9 @@
 // Preflight checks that stop an apply before it changes anything. Each throws a CommandError.
 
+import { type Plan, restartsAll, stopsAll } from '../../changes';
 import { CommandError, ExitCode } from '../../errors';
 import {
+  hasNewestRevision,
   hasStartedServer,
   ignoreFailure,
   isAllowed,
@@ -13,7 +15,6 @@ import {
 } from '../../kube';
 import { type Problem, type ReleaseStatus, releaseSelector, waitForPreflight } from '../../release';
 import { type Change, replacesPods } from '../../topology';
-import { type Plan, restartsAll, stopsAll } from '../diff';
 import { hasMaster, readCurrentStatus } from './members';
 import { checkNodes } from './nodes';
 import type { Group } from './observation';
@@ -199,8 +200,7 @@ function findLastCopyAtRisk({ set, pods }: Group, lastMember?: string): string |
   // Before Kubernetes 1.37, the last member goes first, even if no other member is up.
   if (podsUp.every((pod) => pod.metadata.name === lastMember)) return `only ${lastMember} is up`;
   // From 1.37 on, all unready pods go at once. One of an earlier revision awaits a rollback.
-  const goesAtOnce = (pod: Pod) =>
-    !isReady(pod) && podRevision(pod) === set?.status?.updateRevision;
+  const goesAtOnce = (pod: Pod) => !isReady(pod) && hasNewestRevision(pod, set);
   return podsUp.every(goesAtOnce) ? 'no member is ready' : undefined;
 }
 

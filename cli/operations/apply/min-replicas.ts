@@ -1,4 +1,4 @@
-import { ignoreFailure, isReady, podRevision } from '../../kube';
+import { hasNewestRevision, ignoreFailure, isReady } from '../../kube';
 import { filterAsync } from '../../lists';
 import { EXEC_PERMISSION } from '../../topology';
 import { connectTo, waitUntilHealthy } from './members';
@@ -36,7 +36,7 @@ export async function minReplicasTasks(group: Group): Promise<Task[]> {
 async function listLoweredPods({ context, set, pods }: Group): Promise<string[]> {
   if (set === undefined) return [];
   const names = pods
-    .filter((pod) => isReady(pod) && podRevision(pod) === set.status?.updateRevision)
+    .filter((pod) => isReady(pod) && hasNewestRevision(pod, set))
     .map(({ metadata }) => metadata.name);
   return filterAsync(names, (pod) => hasLoweredMinReplicas(context, pod));
 }

@@ -10,7 +10,7 @@ import {
   type PodSpec,
   selects,
 } from '../../kube';
-import { counted } from '../../terminal';
+import { counted } from '../../units';
 import type { Context } from './task';
 
 const SHARING_FIX = 'let members share a node with placement.antiAffinity: PREFERRED';

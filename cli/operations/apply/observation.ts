@@ -1,6 +1,17 @@
 // Reads the state of the cluster that an apply bases its tasks on.
 
 import { needsServerSideApply } from '../../../lib/internal';
+import {
+  type Changes,
+  changesPodTemplate,
+  compare,
+  compareWithRunning,
+  dryRun,
+  type GroupOnCluster,
+  type Plan,
+  readInstalled,
+  splitByGroup,
+} from '../../changes';
 import { CommandError, ExitCode } from '../../errors';
 import {
   type Claim,
@@ -14,17 +25,6 @@ import {
 } from '../../kube';
 import { findManagingTool } from '../../release';
 import type { Change } from '../../topology';
-import {
-  type Changes,
-  changesPodTemplate,
-  compare,
-  compareWithRunning,
-  dryRun,
-  type GroupOnCluster,
-  type Plan,
-  readInstalled,
-  splitByGroup,
-} from '../diff';
 import type { Context } from './task';
 
 export interface Observation {
@@ -36,7 +36,7 @@ export interface Observation {
   /** The release's Deployments, pods and PVCs. */
   readonly running: readonly KubeObject[];
   readonly changes: Changes;
-  /** Whether the change is possible, and its steps (diff/table.ts). Undefined for an install. */
+  /** Whether the change is possible, and its steps (changes/table.ts). Undefined for an install. */
   readonly plan?: Plan;
   readonly groups: readonly Group[];
 }

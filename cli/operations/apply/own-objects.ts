@@ -1,6 +1,7 @@
 // The user's own objects in a file: those that belong to no release. `apply` creates them with the
 // first install, so that one command deploys a whole app. It never changes one that exists.
 
+import { isConnected, listGeneratedKeys } from '../../changes';
 import {
   filterKind,
   findPodSpec,
@@ -13,7 +14,6 @@ import {
   subtractObjects,
 } from '../../kube';
 import { findMissingForChange, type RenderedRelease } from '../../release';
-import { isConnected, listGeneratedKeys } from '../diff';
 import { isNeededBy } from './skipped';
 import type { Context, Task } from './task';
 

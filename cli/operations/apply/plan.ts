@@ -1,6 +1,7 @@
 // Works out the tasks of an apply and their order. Nothing here changes the cluster.
 
-import { guide } from '../../command';
+import { type Changes, checkCrds, findKeptServiceSettings } from '../../changes';
+import { guide } from '../../command-lines';
 import {
   type Claim,
   filterDeclared,
@@ -12,7 +13,6 @@ import {
 } from '../../kube';
 import { releaseSelector, waitUntilAvailable } from '../../release';
 import { removedGroups, selectTopology } from '../../topology';
-import { type Changes, checkCrds, findKeptServiceSettings } from '../diff';
 import { backupTasks } from './backups';
 import { checkGroups, checkPermissions } from './checks';
 import { existingClaimTasks } from './existing-claims';

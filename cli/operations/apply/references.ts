@@ -1,6 +1,7 @@
 // The objects that a release refers to but does not define, such as its namespace and PVCs.
 
-import { guide } from '../../command';
+import { type Changes, listChangedWorkloads, listGeneratedKeys } from '../../changes';
+import { guide } from '../../command-lines';
 import { CommandError, ExitCode } from '../../errors';
 import { filterKind, ignoreFailure, type KubeObject, mountedClaims } from '../../kube';
 import {
@@ -11,7 +12,6 @@ import {
   type RenderedRelease,
   requestedSize,
 } from '../../release';
-import { type Changes, listChangedWorkloads, listGeneratedKeys } from '../diff';
 import { listSyncedSecrets } from './own-objects';
 import type { Context, Task } from './task';
 

@@ -3,18 +3,20 @@
 import { CommandError } from '../../errors';
 import {
   belongsToDeployment,
+  countsOutdatedPods,
   filterKind,
+  hasNewestRevision,
   isFinished,
+  isObserved,
   isReady,
+  isUpdating,
   type KubeObject,
   type Pod,
   podNames,
-  podRevision,
   type StatefulSet,
 } from '../../kube';
 import { groupBy } from '../../lists';
 import type { RenderedRelease } from '../../release';
-import { isObserved } from '../diff';
 
 export interface RolloutState {
   readonly groups: readonly GroupState[];
@@ -53,8 +55,7 @@ export function inspectRollout(
   }
 
   const areDeploymentsUpdated = filterKind(objects, 'Deployment').every(
-    (deployment) =>
-      isObserved(deployment) && deployment.status.replicas === deployment.status.updatedReplicas,
+    (deployment) => isObserved(deployment) && !countsOutdatedPods(deployment),
   );
   const unreadyPods = filterKind(objects, 'Pod').filter(
     (pod) => belongsToDeployment(pod) && !isReady(pod) && !isFinished(pod),
@@ -74,12 +75,11 @@ function inspectGroup(release: RenderedRelease, objects: readonly KubeObject[]):
   // Until the controller has seen the latest spec, the status describes an earlier one.
   if (!isObserved(set)) return { set, pods, expectedNames, doneCount: 0, isDone: false };
 
-  const { currentRevision, updateRevision } = set.status ?? {};
   const doneCount = pods
     .filter((pod) => expectedNames.includes(pod.metadata.name))
-    .filter((pod) => isReady(pod) && podRevision(pod) === updateRevision).length;
+    .filter((pod) => isReady(pod) && hasNewestRevision(pod, set)).length;
   const hasOnlyDonePods = doneCount === expectedNames.length && doneCount === pods.length;
-  const isDone = currentRevision === updateRevision && hasOnlyDonePods;
+  const isDone = !isUpdating(set) && hasOnlyDonePods;
   return { set, pods, expectedNames, doneCount, isDone };
 }
 

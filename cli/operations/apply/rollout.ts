@@ -6,17 +6,17 @@ import { CommandError } from '../../errors';
 import {
   containerStatuses,
   findCondition,
+  hasNewestRevision,
   hasStartedServer,
+  isObserved,
   isReady,
   type Pod,
-  podRevision,
   podState,
   waitingMessage,
 } from '../../kube';
 import { type ReleaseStatus, readWarning, releaseSelector } from '../../release';
 import type { Progress } from '../../terminal';
 import type { Pending } from '../../topology';
-import { isObserved } from '../diff';
 import { findLostMember, readCurrentStatus } from './members';
 import { inspectRollout, type RolloutState } from './rollout-state';
 import type { Context } from './task';
@@ -117,7 +117,7 @@ class RolloutMonitor {
     for (const pod of unreadyPods) {
       if (pod.metadata.deletionTimestamp) continue;
       const group = groups.find(({ pods }) => pods.includes(pod));
-      const isOutdated = group && podRevision(pod) !== group.set.status?.updateRevision;
+      const isOutdated = group && !hasNewestRevision(pod, group.set);
       if (isOutdated) await this.deleteIfNeverStarted(pod);
       else await this.checkSymptom(pod);
     }

@@ -1,12 +1,6 @@
 // Applies one release: shows the plan, asks for confirmation, and runs the plan's tasks.
 
 import { isDeepStrictEqual } from 'node:util';
-import { cliCommand, guide, kubectlLine } from '../../command';
-import { CommandError, ExitCode } from '../../errors';
-import { objectNames } from '../../kube';
-import { type Problem, type RenderedRelease, waitUntilAvailable } from '../../release';
-import type { Session } from '../../session';
-import { selectTopology } from '../../topology';
 import {
   describeCost,
   formatEffects,
@@ -19,7 +13,13 @@ import {
   paragraphs,
   section,
   updatesClients,
-} from '../diff';
+} from '../../changes';
+import { cliCommand, guide, kubectlLine } from '../../command-lines';
+import { CommandError, ExitCode } from '../../errors';
+import { objectNames } from '../../kube';
+import { type Problem, type RenderedRelease, waitUntilAvailable } from '../../release';
+import type { Session } from '../../session';
+import { selectTopology } from '../../topology';
 import { readFinalFindings } from './members';
 import { type ApplyPlan, planApply } from './plan';
 import { StuckError } from './rollout';

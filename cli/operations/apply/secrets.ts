@@ -1,7 +1,8 @@
 // Checks the members' passwords, and creates those that are missing.
 
 import { RELEASE_LABEL, secondPasswordKey } from '../../../lib/internal';
-import { guide, kubectlLine } from '../../command';
+import { formatKey, listGeneratedKeys, type Step } from '../../changes';
+import { guide, kubectlLine } from '../../command-lines';
 import { CommandError, ExitCode } from '../../errors';
 import {
   filterKind,
@@ -19,7 +20,6 @@ import {
   randomPassword,
   type SecretKey,
 } from '../../release';
-import { formatKey, listGeneratedKeys, type Step } from '../diff';
 import { listSyncedSecrets } from './own-objects';
 import type { Context, Task } from './task';
 

@@ -11,8 +11,8 @@ import {
   objectTitle,
   usedSecrets,
 } from '../../kube';
+import { formatApplyOthers, type Manifests, staysInNamespace } from '../../manifests';
 import type { RenderedRelease } from '../../release';
-import { formatApplyOthers, type Manifests, staysInNamespace } from '../diff';
 
 /**
  * Ends a sentence with the command that applies all objects that belong to no release, unless that

@@ -1,10 +1,11 @@
 // Reads the releases that `apply` is to install.
 
+import { filterUnapplied } from '../../changes';
 import { CommandError } from '../../errors';
 import { type KubeObject, qualifiedTitle, releaseName, subtractObjects } from '../../kube';
+import { readManifests } from '../../manifests';
 import { listReleases, type RenderedRelease } from '../../release';
 import type { Session } from '../../session';
-import { filterUnapplied, readManifests } from '../diff';
 import {
   findCreatableObjects,
   listUnmetNeeds,

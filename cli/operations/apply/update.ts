@@ -1,17 +1,6 @@
-// The tasks that update a release: the steps from the table of changes (diff/table.ts), the apply
+// The tasks that update a release: the steps from the table of changes (changes/table.ts), the apply
 // itself, and the wait for its rollout.
 
-import {
-  filterKind,
-  hasReleaseLabel,
-  isReady,
-  type KubeObject,
-  SERVER_SIDE,
-  writeManifests,
-} from '../../kube';
-import { Conf } from '../../release';
-import type { Progress } from '../../terminal';
-import { type Action, selectTopology } from '../../topology';
 import {
   immutableChanges,
   joinSteps,
@@ -21,7 +10,18 @@ import {
   restartsAll,
   type Step,
   type StepId,
-} from '../diff';
+} from '../../changes';
+import { Conf } from '../../conf';
+import {
+  filterKind,
+  hasReleaseLabel,
+  isReady,
+  type KubeObject,
+  SERVER_SIDE,
+  writeManifests,
+} from '../../kube';
+import type { Progress } from '../../terminal';
+import { type Action, selectTopology } from '../../topology';
 import { hasMaster, makeMaster } from './members';
 import {
   endsMigration,

@@ -1,12 +1,12 @@
 // Enlarges the members' PVCs. If their StorageClass cannot expand them, they are replaced.
 
+import { resizePatch } from '../../changes';
 import { CommandError, ExitCode } from '../../errors';
 import { type Claim, ignoreFailure, KubectlError, objectNames, parseQuantity } from '../../kube';
 import { filterAsync } from '../../lists';
 import { claimName, requestedSize } from '../../release';
 import type { Progress } from '../../terminal';
 import { EXEC_PERMISSION } from '../../topology';
-import { resizePatch } from '../diff';
 import { findMaster, makeMaster, waitUntilHealthy } from './members';
 import type { Group } from './observation';
 import { watchRollout } from './rollout';

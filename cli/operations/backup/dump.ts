@@ -19,8 +19,9 @@ import { partialPath } from '../../files';
 import { onExit } from '../../interruption';
 import { rewordFailure } from '../../kube';
 import type { InstalledRelease } from '../../release';
-import { type Progress, size } from '../../terminal';
+import type { Progress } from '../../terminal';
 import { type ArchivePart, type BackupSource, formatIndex } from '../../topology';
+import { size } from '../../units';
 import { execWhole } from './whole-output';
 
 const PROGRESS_INTERVAL_MS = 2000;

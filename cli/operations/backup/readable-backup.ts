@@ -4,7 +4,7 @@ import { accessSync, constants, createReadStream, statSync } from 'node:fs';
 import { PassThrough, type Writable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
-import { guide } from '../../command';
+import { guide } from '../../command-lines';
 import { CommandError } from '../../errors';
 import type { Session } from '../../session';
 import type { BackupFile } from '../../topology';

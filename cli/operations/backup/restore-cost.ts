@@ -1,7 +1,7 @@
 // What the user is told before agreeing to a restore.
 
-import { counted, duration } from '../../terminal';
 import type { BackupFile, RestorePlan } from '../../topology';
+import { counted, duration } from '../../units';
 
 /** A rough rate for the download, the sync and the load, which all happen while writes fail. */
 const BYTES_PER_SECOND = 20e6;

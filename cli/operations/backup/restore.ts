@@ -4,7 +4,7 @@
 
 import { accessSync, constants } from 'node:fs';
 import { dirname } from 'node:path';
-import { cliCommand } from '../../command';
+import { cliCommand } from '../../command-lines';
 import { CommandError } from '../../errors';
 import {
   checkProbed,

@@ -12,9 +12,10 @@ import {
   rcloneCause,
 } from '../../release';
 import type { Session } from '../../session';
-import { counted, type Steps } from '../../terminal';
-import { isPlainName } from '../../text';
+import type { Steps } from '../../terminal';
 import { selectTopology } from '../../topology';
+import { counted } from '../../units';
+import { isPlainName } from '../../untrusted-text';
 import type { Helper, Helpers } from './helper';
 import { execWhole } from './whole-output';
 

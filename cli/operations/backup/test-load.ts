@@ -1,11 +1,13 @@
 // Loads a backup into a helper pod, which proves that the members can load it too.
 
 import { SCRIPTS_PATH } from '../../../lib/internal';
+import { Conf } from '../../conf';
 import { CommandError } from '../../errors';
 import { KubectlError, rewordFailure } from '../../kube';
-import { Conf, parseFields } from '../../release';
-import { type Progress, size } from '../../terminal';
+import { parseFields } from '../../release';
+import type { Progress } from '../../terminal';
 import type { RestorePlan } from '../../topology';
+import { size } from '../../units';
 import { createProgressStream } from './dump';
 import type { Helper, Helpers } from './helper';
 import type { ReadableBackup } from './readable-backup';

@@ -1,6 +1,7 @@
 // What connected workloads need besides the release: copies of its Secrets, and a network path.
 
 import { isDeepStrictEqual } from 'node:util';
+import { isConnected } from '../../changes';
 import {
   filterKind,
   findPodSpec,
@@ -12,10 +13,9 @@ import {
   subtractObjects,
 } from '../../kube';
 import { withoutDuplicates } from '../../lists';
+import type { Manifests } from '../../manifests';
 import type { RenderedRelease } from '../../release';
 import type { Change } from '../../topology';
-import type { Manifests } from './manifest-file';
-import { isConnected } from './workloads';
 
 /** A key that a client needs in its own namespace, because a pod can't read a Secret in another. */
 interface SecretCopy {

@@ -3,12 +3,32 @@
 // release that a GitOps sync would delete.
 
 import { isDeepStrictEqual } from 'node:util';
-import { guide } from '../../command';
 import {
+  type Changes,
+  checkCrds,
+  compare,
+  compareWithRunning,
+  dryRun,
+  dryRunOthers,
+  type Finding,
+  filterUnapplied,
+  findAvailabilityRisks,
+  findKeptServiceSettings,
+  type GroupOnCluster,
+  listFindings,
+  type Plan,
+  readInstalled,
+  restartsAll,
+  toFindings,
+} from '../../changes';
+import { guide } from '../../command-lines';
+import {
+  countsOutdatedPods,
   filterKind,
   firstStatefulSets,
   ignoreFailure,
   isSameRelease,
+  isUpdating,
   type Kubectl,
   type KubeObject,
   objectNames,
@@ -19,6 +39,8 @@ import {
   releaseName,
   type StatefulSet,
 } from '../../kube';
+import type { Manifests } from '../../manifests';
+import { checkKeptConfigMaps } from '../../manifests';
 import {
   findRelease,
   findStatefulSets,
@@ -28,17 +50,8 @@ import {
   releaseSelector,
 } from '../../release';
 import { readStatus, replacesPods } from '../../topology';
-import { findAvailabilityRisks } from './availability';
 import { findClientRisks, readClientRisks } from './client-risks';
-import { dryRun, dryRunOthers, filterUnapplied, readInstalled } from './cluster';
-import { checkCrds } from './crds';
-import { checkKeptConfigMaps } from './hashed-config-maps';
-import type { Manifests } from './manifest-file';
-import { type Changes, compare, type Plan, restartsAll } from './plan';
 import { findMissingObjectRisks } from './references';
-import { compareWithRunning, type GroupOnCluster } from './running';
-import { findKeptServiceSettings } from './takeover';
-import { type Finding, listFindings, toFindings } from './verdict';
 
 export interface Comparison {
   readonly changes: Changes;
@@ -145,11 +158,7 @@ async function readUnsettledGroups(
   return (await Promise.all(groups)).filter((group) => group !== undefined);
 }
 
-function isRolledOut({ status }: StatefulSet): boolean {
-  const { currentRevision, updateRevision, replicas, updatedReplicas } = status ?? {};
-  // After a rollback, both revisions are the old one while newer pods still run.
-  return currentRevision === updateRevision && replicas === updatedReplicas;
-}
+const isRolledOut = (set: StatefulSet) => !isUpdating(set) && !countsOutdatedPods(set);
 
 /** Running pods may have an outdated password or address, which a new pod would not share. */
 async function findLockoutRisks(kubectl: Kubectl, plan: Plan): Promise<string[]> {

@@ -1,16 +1,2 @@
-export * from './cluster';
 export * from './compare';
-export * from './crds';
-export { listGeneratedKeys } from './findings';
-export { immutableChanges } from './immutable';
-export * from './manifest-file';
-export * from './peers';
-export * from './plan';
-export * from './running';
-export * from './scope';
-export * from './steps';
-export * from './table';
-export * from './takeover';
 export * from './text';
-export * from './verdict';
-export { changesPodTemplate, isConnected } from './workloads';

@@ -1,7 +1,15 @@
 // Warns of the objects that the new pods would lack. Another tool may be about to create them, so
 // the change is not refused.
 
-import { guide } from '../../command';
+import {
+  type Changes,
+  type Finding,
+  listChangedWorkloads,
+  listGeneratedKeys,
+  type Plan,
+  toFindings,
+} from '../../changes';
+import { guide } from '../../command-lines';
 import type { Kubectl, KubeObject } from '../../kube';
 import {
   describeMissingObject,
@@ -9,9 +17,6 @@ import {
   type RenderedRelease,
   type SecretKey,
 } from '../../release';
-import { listGeneratedKeys } from './findings';
-import { type Changes, listChangedWorkloads, type Plan } from './plan';
-import { type Finding, toFindings } from './verdict';
 
 /** @param others the user's objects in the same input */
 export async function findMissingObjectRisks(

@@ -1,49 +1,50 @@
-// Formats the output of `diff`, and the parts of it that `apply` shows too.
+// Formats the output of `diff`.
 
-import { cliCommand, kubectlLine } from '../../command';
+import type { Step } from '../../changes';
+import {
+  type Changes,
+  canGenerate,
+  changesPodTemplate,
+  describeCost,
+  type Finding,
+  formatEffects,
+  formatHeadline,
+  formatKey,
+  formatLosses,
+  formatObstacles,
+  formatRow,
+  isConnected,
+  item,
+  listTexts,
+  listTitles,
+  numberedStep,
+  type Plan,
+  paragraphs,
+  type Qualifier,
+  section,
+  unqualified,
+  updatesClients,
+} from '../../changes';
+import { cliCommand, kubectlLine } from '../../command-lines';
 import {
   firstStatefulSets,
+  isUpdating,
   type KubeObject,
   objectReference,
-  objectTitle,
   qualify,
   SERVER_SIDE,
 } from '../../kube';
-import { groupBy, withoutDuplicates } from '../../lists';
-import { findManagingTool, type RenderedRelease, type SecretKey } from '../../release';
-import { withPrefix } from '../../terminal';
-import { printable } from '../../text';
+import type { Manifests } from '../../manifests';
+import {
+  formatApplyOthers,
+  formatKubectlApply,
+  type Scope,
+  spansNamespaces,
+} from '../../manifests';
+import { findManagingTool, type RenderedRelease } from '../../release';
 import type { Action } from '../../topology';
 import type { Comparison } from './compare';
-import type { Detail } from './differences';
-import { canGenerate } from './findings';
-import type { Manifests } from './manifest-file';
-import { type Changes, type MatchedRow, type Plan, rowVerdict, updatesClients } from './plan';
 import { findHomeRelease, findSkippedObjects, listProcedures, type Procedure } from './procedures';
-import { isUpdating } from './running';
-import { formatApplyOthers, formatKubectlApply, type Scope, spansNamespaces } from './scope';
-import type { Step } from './steps';
-import { describeCost, type Finding, formatHeadline, listFindings, listTexts } from './verdict';
-import { changesPodTemplate, isConnected } from './workloads';
-
-const item = (prefix: string, text: string) => withPrefix(prefix, text, 80);
-
-export const numberedStep = (text: string, index: number) => item(`  ${index + 1}. `, text);
-
-/** Joins the paragraphs that are not empty. */
-export const paragraphs = (...texts: string[]) => texts.filter(Boolean).join('\n\n');
-
-/** A title with its lines. Empty without lines, so that `paragraphs` leaves it out. */
-export const section = (title: string, lines: readonly string[]) =>
-  lines.length === 0 ? '' : [title, ...lines].join('\n');
-
-/** Adds an object's namespace to its title, if the output covers several namespaces. */
-type Qualifier = (title: string, object: KubeObject) => string;
-
-const unqualified: Qualifier = (title) => title;
-
-const listTitles = (objects: readonly KubeObject[], qualifier: Qualifier) =>
-  objects.map((object) => qualifier(objectTitle(object), object)).join(', ');
 
 interface Report extends Comparison {
   readonly input: Manifests;
@@ -111,79 +112,12 @@ function formatWarnings(findings: readonly Finding[], plan: Plan | undefined): s
   return listTexts(own, 'warning').map((text) => item('Warning:  ', text));
 }
 
-export function formatLosses(findings: readonly Finding[]): string[] {
-  const losses = listTexts(findings, 'loss');
-  return losses.length === 0 ? [] : [item('May remove: ', losses.join('; '))];
-}
-
 function describeClients(plan: Plan, report: Report): string {
   const need = updatesClients(plan) ? 'all need new connection settings; ' : '';
   const clients = findClients(plan, report);
   if (clients.length === 0) return `${need}no connected workload was found`;
   const restarting = clients.filter(changesPodTemplate).map(({ after }) => after);
   return `${need}${listTitles(restarting, report.qualifier) || 'none in the file'} will restart`;
-}
-
-/** Each change once, under all the objects that have it. */
-export function formatEffects({ effects, added }: Changes, qualifier = unqualified): string {
-  const changes = effects.flatMap(({ object, title, details }) =>
-    formatDetails(details).map((line) => ({ title: qualifier(title, object), line })),
-  );
-  const distinct = groupBy(changes, ({ line }) => line).map(([line, occurrences]) => ({
-    line,
-    titles: occurrences.map(({ title }) => title).join(', '),
-  }));
-  const sections = groupBy(distinct, ({ titles }) => titles).map(([titles, group]) =>
-    section(
-      item('', `${titles}:`),
-      group.map(({ line }) => item('  - ', line)),
-    ),
-  );
-  if (added.length > 0) sections.push(item('New: ', listTitles(added, qualifier)));
-  return sections.join('\n');
-}
-
-/** More lines for one object come from a switch such as TLS, and would bury the steps. */
-const MAX_DETAILS = 10;
-
-/** Matches a whole config file, or the start of a field: `redis.conf`, or the container `redis`. */
-const PART = /^[^.]+(\.(conf|cfg|env)$)?/;
-
-/** The images, and who may access which keys, are never left out. */
-const isEssential = ({ field }: Detail) => field.endsWith('.image') || field.endsWith('.acl');
-
-function formatDetails(details: readonly Detail[]): string[] {
-  const lines = joinFields(details);
-  if (lines.length <= MAX_DETAILS) return lines;
-  const others = details.filter((detail) => !isEssential(detail));
-  const parts = withoutDuplicates(others.map(({ field }) => PART.exec(field)?.[0]));
-  const summary = `${others.length} changes in ${parts.join(', ')}`;
-  return [...joinFields(details.filter(isEssential)), summary];
-}
-
-/** Fields that change in the same way share a line, such as the images of two containers. */
-function joinFields(details: readonly Detail[]): string[] {
-  return groupBy(details, ({ change }) => change).map(([change, group]) => {
-    const fields = withoutDuplicates(group.map(({ field }) => field));
-    return `${fields.join(', ')}: ${change}`;
-  });
-}
-
-/** The rows of the table of changes that make a change impossible. */
-export function formatObstacles(plan: Plan): string {
-  const obstacles = plan.rows.filter((row) => rowVerdict(row) === 'impossible');
-  // The user may accept the loss, and so needs to know the cost.
-  const cost = obstacles.every(({ dataRisk }) => dataRisk) ? describeCost(plan) : [];
-  const headline = formatHeadline(plan.change.before.title, listFindings(plan));
-  return section(headline, [...cost, ...obstacles.map(formatRow)]);
-}
-
-/** The rows of the table of changes that match a possible change. */
-export const formatNotes = ({ rows }: Plan) => rows.map(formatRow).join('\n');
-
-function formatRow({ title, detail, reason, alternative }: MatchedRow): string {
-  const heading = detail === undefined ? title : `${title} (${detail})`;
-  return item('* ', [`${heading}: ${reason}`, alternative].filter(Boolean).join('\n'));
 }
 
 /** With several releases, even a plain apply is a step, because it must stay in its environment. */
@@ -287,9 +221,6 @@ function isUpToUser({ actions }: Step, release: RenderedRelease): boolean {
     action.kind === 'secret' && !canGenerate(release, action.key);
   return actions.length === 0 || actions.some(needsOwnSecret);
 }
-
-export const formatKey = ({ secret, key }: SecretKey) =>
-  printable(key === undefined ? `the Secret ${secret}` : `the key ${key} of the Secret ${secret}`);
 
 /** Formats an action as a shell command. */
 function formatAction(action: Action, release: RenderedRelease, scope: Scope): string {

@@ -2,7 +2,7 @@
 
 import { posix } from 'node:path';
 import { PAGES } from '../../../data/pages';
-import { guide } from '../../command';
+import { guide } from '../../command-lines';
 import { CommandError } from '../../errors';
 
 /** A line with an anchor or an image, and a blank line after it: `![A failover](failover.svg)`. */

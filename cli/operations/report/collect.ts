@@ -2,7 +2,8 @@
 
 import { stringify } from 'yaml';
 import { PACKAGE } from '../../../data/files';
-import { formatJson, PROGRAM } from '../../command';
+import { formatJson } from '../../command';
+import { PROGRAM } from '../../command-lines';
 import {
   type ContainerStatus,
   containerStatuses,

@@ -9,7 +9,8 @@
 //
 // An interrupted rotation can continue, because the Secret and the pods show how far it has come.
 
-import { cliCommand, guide } from '../../command';
+import { describePauses, RESTART_SECONDS } from '../../changes';
+import { cliCommand, guide } from '../../command-lines';
 import { CommandError, ExitCode } from '../../errors';
 import {
   checkProbed,
@@ -21,7 +22,6 @@ import {
 } from '../../release';
 import type { Session } from '../../session';
 import type { Progress, Terminal } from '../../terminal';
-import { describePauses, RESTART_SECONDS } from '../diff';
 import { findOldClients, restartDeployments } from './clients';
 import { listOutdatedMembers, readCurrentStatus, restartOutdatedMembers } from './members';
 import { Password } from './password';

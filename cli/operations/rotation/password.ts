@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { RELEASE_LABEL, secondPasswordKey } from '../../../lib/internal';
-import { guide } from '../../command';
+import { guide } from '../../command-lines';
 import { CommandError, ExitCode } from '../../errors';
 import type { Kubectl, Resources } from '../../kube';
 import {

@@ -1,7 +1,7 @@
 // The lines of `status` about who may connect, and who was refused.
 
 import { MEMBER_COMPONENT } from '../../../lib/internal';
-import { counted, duration } from '../../terminal';
+import { counted, duration } from '../../units';
 import type { Access } from './access';
 
 /** The members' clients, and the proxy's if they differ. */

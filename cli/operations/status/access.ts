@@ -2,6 +2,7 @@
 // refused. None of it is a problem of the release, so it never changes the exit code of `status`.
 
 import { COMPONENT_LABEL, MEMBER_COMPONENT } from '../../../lib/internal';
+import { ANY_PEER, allowedPeers, covers, describePeers } from '../../changes';
 import {
   ignoreFailure,
   type Kubectl,
@@ -15,7 +16,6 @@ import {
 import { withoutDuplicates } from '../../lists';
 import type { InstalledRelease, ReleaseStatus } from '../../release';
 import type { Topology } from '../../topology';
-import { ANY_PEER, allowedPeers, covers, describePeers } from '../diff';
 import { type Refusal, readRefusals } from './refusals';
 
 /** A flood of refusals must neither fill the screen, nor cause a lookup for each address. */

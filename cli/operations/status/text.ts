@@ -2,8 +2,9 @@
 
 import { styleText } from 'node:util';
 import { STOCK_LARGEST_VALUE } from '../../../lib/internal';
-import { docsCommand } from '../../command';
+import { docsCommand } from '../../command-lines';
 import { parseQuantity } from '../../kube';
+import { table, withPrefix, wrapped } from '../../layout';
 import {
   CLIENTS_PAGE,
   formatUsage,
@@ -14,9 +15,9 @@ import {
   parseBackupName,
   type ReleaseStatus,
 } from '../../release';
-import { counted, duration, size, table, withPrefix, wrapped } from '../../terminal';
-import { printable } from '../../text';
 import type { SummaryLine, Topology } from '../../topology';
+import { counted, duration, size } from '../../units';
+import { printable } from '../../untrusted-text';
 import type { Access } from './access';
 import { formatAdmitted, listRefusalLines } from './access-text';
 

@@ -1,10 +1,12 @@
 // Lets an uninstall keep the data, and a later install use it again.
 
+import { Conf } from '../../conf';
 import { CommandError } from '../../errors';
 import {
   type Claim,
   filterKind,
   ignoreFailure,
+  isUpdating,
   type Kubectl,
   type KubeObject,
   objectReference,
@@ -14,7 +16,6 @@ import {
   type StatefulSet,
 } from '../../kube';
 import {
-  Conf,
   claimName,
   DATA_ANNOTATION,
   findConfigFiles,
@@ -22,7 +23,6 @@ import {
   readDataSettings,
   readDescriptor,
 } from '../../release';
-import { isUpdating } from '../diff';
 
 /** @throws CommandError if the data would not outlive the release */
 export function checkKeepsData(name: string, objects: readonly KubeObject[]): void {

@@ -1,5 +1,5 @@
 import { RELEASE_LABEL } from '../../../lib/internal';
-import { guide } from '../../command';
+import { guide } from '../../command-lines';
 import { CommandError } from '../../errors';
 import {
   filterKind,

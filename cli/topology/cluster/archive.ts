@@ -1,7 +1,7 @@
 // The backup of a cluster is a tar archive: an index, and then an RDB file for each shard.
 
 import { CommandError } from '../../errors';
-import type { ArchivePart } from '../topology';
+import type { ArchivePart } from '../backup-types';
 
 /** The first file of an archive. It has a line for each of the others: FILE USED_MEMORY SLOTS. */
 const INDEX_FILE = 'shards.txt';

@@ -1,11 +1,11 @@
-// What RedisCluster adds to the table of changes (operations/diff/table.ts, which explains the
+// What RedisCluster adds to the table of changes changes/table.ts, which explains the
 // rows): its own rows and steps, and overrides for the rows that all topologies share.
 
 import { managerName, REDIS_PORT } from '../../../lib/internal';
-import { guide } from '../../command';
+import { guide } from '../../command-lines';
 import { parseQuantity } from '../../kube';
 import { type RenderedRelease, requestedSize } from '../../release';
-import { size } from '../../terminal';
+import { size } from '../../units';
 import {
   CONTAINER_PROPS,
   describeLogins,

@@ -2,6 +2,7 @@ import { REDIS_PORT } from '../../../lib/internal';
 import type { ExecOptions, Pod } from '../../kube';
 import { type InstalledRelease, parseFields, shellCommand } from '../../release';
 import type { Topology } from '../topology';
+import { backupSources, checkSnapshots, findRestoreObstacle, planRestore } from './backup';
 import {
   changeRows,
   changeSteps,
@@ -12,7 +13,6 @@ import {
   revisedRows,
 } from './changes';
 import { checkUntargetedCommand } from './client';
-import { backupSources, checkSnapshots, findRestoreObstacle, planRestore } from './data';
 import { findPlacementWarnings } from './problems';
 import { planPromotion, promote } from './promotion';
 import { readLiveState, readPending } from './scaling';

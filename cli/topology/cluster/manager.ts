@@ -2,9 +2,16 @@
 // This file reads its state.
 
 import { COMPONENT_LABEL, MANAGER_REPORT_FILE } from '../../../lib/internal';
-import { type Deployment, filterKind, isActive, podState, type ReadErrors } from '../../kube';
+import {
+  type Deployment,
+  filterKind,
+  hasStaleStatus,
+  isActive,
+  podState,
+  type ReadErrors,
+} from '../../kube';
 import { type InstalledRelease, readLogTail } from '../../release';
-import { printable } from '../../text';
+import { printable } from '../../untrusted-text';
 
 /** The states in which the manager is working, and needs only time. */
 const WORKING_STATES = ['starting', 'joining', 'waiting', 'moving', 'spreading'] as const;
@@ -53,10 +60,9 @@ export function isBlocked(
 }
 
 /** Whether a Deployment has a pod of its latest revision. An older pod knows an older layout. */
-export function runsCurrentRevision({ metadata, status }: Deployment): boolean {
-  const isStatusCurrent = status?.observedGeneration === metadata.generation;
-  const updatedPods = status?.updatedReplicas ?? 0;
-  return isStatusCurrent && updatedPods > 0;
+export function runsCurrentRevision(deployment: Deployment): boolean {
+  const updatedPods = deployment.status?.updatedReplicas ?? 0;
+  return !hasStaleStatus(deployment) && updatedPods > 0;
 }
 
 export async function readManager(

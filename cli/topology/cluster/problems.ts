@@ -2,7 +2,7 @@
 // can have. The manager is the pod that joins the members and moves slots between the shards.
 
 import { managerName, REDIS_PORT } from '../../../lib/internal';
-import { cliCommand, kubectlLine, nameOr } from '../../command';
+import { cliCommand, kubectlLine, nameOr } from '../../command-lines';
 import {
   adviseApply,
   adviseRollback,
@@ -14,7 +14,7 @@ import {
   REDEPLOY,
   redisCliLine,
 } from '../../release';
-import { counted } from '../../terminal';
+import { counted } from '../../units';
 import { type BlockedState, isBlocked } from './manager';
 import {
   type ClusterMember,

@@ -4,7 +4,7 @@ import { CommandError, ExitCode } from '../../errors';
 import { checkProbed, type InstalledRelease, shellCommand } from '../../release';
 import type { Steps } from '../../terminal';
 import { waitFor } from '../../wait';
-import type { Copy, PromotionOptions, PromotionPlan } from '../topology';
+import type { Copy, PromotionOptions, PromotionPlan } from '../master-types';
 import { type ClusterMember, ownsSlots } from './observed';
 import { type ClusterStatus, findShard, findShardOfPod, readStatus } from './status';
 

@@ -4,7 +4,7 @@
 import { managerName, SLOT_COUNT } from '../../../lib/internal';
 import { ignoreFailure, type Kubectl } from '../../kube';
 import { findRelease, type RenderedRelease } from '../../release';
-import { counted } from '../../terminal';
+import { counted } from '../../units';
 import { listSets } from '../change';
 import type { Change, LiveState, Pending } from '../topology';
 import { isWorking, runsCurrentRevision } from './manager';

@@ -13,7 +13,7 @@ import {
   type MemberStatus,
   observe,
 } from '../../release';
-import { counted } from '../../terminal';
+import { counted } from '../../units';
 import { isWorking, readManager } from './manager';
 import { chooseView, countSlots, findSelf, ownershipKey, parseNodes, type View } from './nodes';
 import type { ClusterMember, ClusterObserved, ShardStatus } from './observed';

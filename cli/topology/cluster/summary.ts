@@ -1,6 +1,6 @@
 import { areMostMembersUnprobed, countKeys, describeRisk, formatUsage } from '../../release';
-import { counted, size } from '../../terminal';
-import type { Summary } from '../topology';
+import { counted, size } from '../../units';
+import type { Summary } from '../summary-types';
 import { isBlocked, type ManagerStatus } from './manager';
 import type { ClusterMember, ShardStatus } from './observed';
 import { type ClusterStatus, isMovingWithAllMembersUp } from './status';

@@ -14,8 +14,8 @@ import {
 } from '../../release';
 import { type Progress, SILENT, type Steps } from '../../terminal';
 import { waitFor } from '../../wait';
+import type { SwitchoverPlan, SwitchoverRequest, SwitchoverResult } from '../master-types';
 import { chooseNextMaster } from '../next-master';
-import type { SwitchoverPlan, SwitchoverRequest, SwitchoverResult } from '../topology';
 import { ownsSlots } from './observed';
 import {
   areSlotsMoving,

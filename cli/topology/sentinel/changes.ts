@@ -1,16 +1,11 @@
-// What Sentinel adds to the table of changes (operations/diff/table.ts, which explains the rows):
+// What Sentinel adds to the table of changes changes/table.ts, which explains the rows):
 // its own rows and steps, including those for the proxy and migrations.
 
 import { ORIGINATES_TLS_ANNOTATION, REDIS_PORT, SENTINEL_PORT } from '../../../lib/internal';
-import { guide } from '../../command';
+import { guide } from '../../command-lines';
+import { Conf } from '../../conf';
 import { filterKind } from '../../kube';
-import {
-  Conf,
-  findConfigFiles,
-  parseFields,
-  type RenderedRelease,
-  scriptCommand,
-} from '../../release';
+import { findConfigFiles, parseFields, type RenderedRelease, scriptCommand } from '../../release';
 import {
   CONTAINER_PROPS,
   describeLogins,

@@ -3,6 +3,7 @@ import { CommandError } from '../../errors';
 import { type ExecOptions, isReady, type Pod } from '../../kube';
 import { type InstalledRelease, shellCommand } from '../../release';
 import type { Topology } from '../topology';
+import { backupSources, findOfflineMember, findRestoreObstacle, planRestore } from './backup';
 import {
   accessRequirements,
   changeRows,
@@ -13,7 +14,6 @@ import {
   INTERNAL_USERS,
   revisedRows,
 } from './changes';
-import { backupSources, findOfflineMember, findRestoreObstacle, planRestore } from './data';
 import { findPlacementWarnings } from './problems';
 import { planPromotion, promote } from './promotion';
 import { HAS_SENTINEL } from './shape';

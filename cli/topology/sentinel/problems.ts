@@ -1,7 +1,7 @@
 // The problems that only a release with Sentinel can have. `findProblems` merges them with those
 // that any release can have, and sorts them by severity.
 
-import { cliCommand, guide, kubectlLine } from '../../command';
+import { cliCommand, guide, kubectlLine } from '../../command-lines';
 import {
   adviseRestore,
   areMostMembersUnprobed,

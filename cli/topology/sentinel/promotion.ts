@@ -5,7 +5,7 @@ import { CommandError, ExitCode } from '../../errors';
 import { checkProbed, type InstalledRelease, parseFields, scriptCommand } from '../../release';
 import type { Steps } from '../../terminal';
 import { waitFor } from '../../wait';
-import type { Copy, PromotionOptions, PromotionPlan } from '../topology';
+import type { Copy, PromotionOptions, PromotionPlan } from '../master-types';
 import { HOW_TO_GROW } from './shape';
 import { readStatus, runningMaster, type SentinelStatus } from './status';
 

@@ -1,8 +1,8 @@
 // The lines at the top of `status` for a release with Sentinel.
 
 import { describeRisk } from '../../release';
-import { counted, duration } from '../../terminal';
-import type { Summary, SummaryLine } from '../topology';
+import { counted, duration } from '../../units';
+import type { Summary, SummaryLine } from '../summary-types';
 import { isVoteUnknown, type SentinelMember } from './observed';
 import { HOW_TO_GROW } from './shape';
 import type { SentinelStatus } from './status';

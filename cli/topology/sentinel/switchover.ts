@@ -15,9 +15,10 @@ import {
   shellCommand,
   waitForMembers,
 } from '../../release';
-import { SILENT, type Steps, size } from '../../terminal';
+import { SILENT, type Steps } from '../../terminal';
+import { size } from '../../units';
+import type { SwitchoverPlan, SwitchoverRequest, SwitchoverResult } from '../master-types';
 import { chooseNextMaster } from '../next-master';
-import type { SwitchoverPlan, SwitchoverRequest, SwitchoverResult } from '../topology';
 import { HOW_TO_GROW } from './shape';
 import { readStatus, type SentinelStatus } from './status';
 

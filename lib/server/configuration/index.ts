@@ -25,4 +25,5 @@ export * from './settings';
 export { DEFAULT_MEMORY_LIMIT, type GivenSizes, type GivenVolume } from './sizes';
 export { checkValueType, integerType, TEXT_TYPE, validateDirective } from './types';
 export { validateSafety } from './unsafe';
+export { parseRedisSize } from './values';
 export { type DataFiles, volumeNeeded } from './volume';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { compare } from '../../../cli/operations/diff';
+import { compare } from '../../../cli/changes';
 import { CHART, type Outcome, synth, template, withChart } from '../../support/chart/helm';
 import { find, type Values } from '../../support/manifests';
 import { runWith } from '../../support/run';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { run } from '../../../cli';
 import { readFiles } from '../../../cli/import';
-import { readManifests } from '../../../cli/operations/diff';
+import { readManifests } from '../../../cli/manifests';
 import { RELEASE_LABEL } from '../../../lib/internal';
 import { HELMS } from '../../support/chart/helm';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { helperJob } from '../../../cli/operations/backup/helper-objects';
 import { shellCommand } from '../../../cli/release';
-import { dumpCommand, loadCommand, replaceCommand } from '../../../cli/topology/sentinel/data';
+import { dumpCommand, loadCommand, replaceCommand } from '../../../cli/topology/sentinel/backup';
 import { RESET_PRIORITY } from '../../../cli/topology/sentinel/switchover';
 import { Auth, MaxmemoryPolicy, RedisStorage } from '../../../lib';
 import { followMaster } from '../../support/load/connection';

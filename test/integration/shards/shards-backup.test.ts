@@ -9,7 +9,7 @@ import { Redis as Client } from 'ioredis';
 import { parseHeader } from '../../../cli/operations/backup/header';
 import { helperJob } from '../../../cli/operations/backup/helper-objects';
 import { parseFields } from '../../../cli/release';
-import { distributeCommand, gateCommand, LOADER } from '../../../cli/topology/cluster/data';
+import { distributeCommand, gateCommand, LOADER } from '../../../cli/topology/cluster/backup';
 import { Auth, BackupStore, ClientAuthentication, type RedisClusterProps, Tls } from '../../../lib';
 import { askingCluster } from '../../support/load';
 import { notRun } from '../../support/not-run';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { ExecOptions } from '../../../cli/kube';
 import { saveData } from '../../../cli/operations/backup/dump';
 import type { InstalledRelease } from '../../../cli/release';
-import { dumpCommand } from '../../../cli/topology/sentinel/data';
+import { dumpCommand } from '../../../cli/topology/sentinel/backup';
 import { busybox } from '../../support/servers/engines';
 import { until } from '../../support/servers/poll';
 import type { LocalRelease } from '../../support/servers/release';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
 import { run } from '../../../cli';
-import type { SwitchoverPlan } from '../../../cli/topology/topology';
+import type { SwitchoverPlan } from '../../../cli/topology/master-types';
 import { type Kind, type Manifest, named } from '../manifests';
 import { FakeCluster, isReady } from './cluster';
 import { failed, fakeKubectl } from './kubectl';

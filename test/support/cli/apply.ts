@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseAllDocuments, stringify } from 'yaml';
 import { run } from '../../../cli';
-import type { SwitchoverPlan } from '../../../cli/topology/topology';
+import type { SwitchoverPlan } from '../../../cli/topology/master-types';
 import { FakeCluster, REVISION } from './cluster';
 import { type Call, failed, fakeKubectl } from './kubectl';
 

@@ -1,7 +1,7 @@
 // Runs the table of changes on releases with data, under writes, and compares each verdict of
 // `diff` with what happens.
 
-import { compare, listRows, type Plan, planChange, rowVerdict } from '../../../cli/operations/diff';
+import { compare, listRows, type Plan, planChange, rowVerdict } from '../../../cli/changes';
 import { Info } from '../../../cli/release';
 import type { RedisProps } from '../../../lib';
 import { type Load, readBack } from '../load';

@@ -1,7 +1,7 @@
 // Runs the table of changes on clusters with old keys, under writes: `diff` must find the rows, and
 // its steps must lose nothing.
 
-import { compare, listRows } from '../../../cli/operations/diff';
+import { compare, listRows } from '../../../cli/changes';
 import { Auth, type RedisClusterProps, Tls } from '../../../lib';
 import { Authority } from './certificates';
 import { requireEngine } from './engines';

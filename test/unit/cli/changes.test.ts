@@ -1,4 +1,3 @@
-import { parseQuantity } from '../../../cli/kube';
 import {
   compare,
   describeCost,
@@ -6,7 +5,8 @@ import {
   listSteps,
   planChange,
   rowVerdict,
-} from '../../../cli/operations/diff';
+} from '../../../cli/changes';
+import { parseQuantity } from '../../../cli/kube';
 import type { Row } from '../../../cli/topology';
 import { cluster } from '../../../cli/topology/cluster';
 import { sentinel } from '../../../cli/topology/sentinel';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ApiObject, Chart, Testing, YamlOutputType } from 'cdk8s';
 import { run } from '../../../cli';
-import { readManifests } from '../../../cli/operations/diff';
+import { readManifests } from '../../../cli/manifests';
 import { Redis, RedisCluster, type RedisProps } from '../../../lib';
 
 const OUTPUT_TYPES = [

@@ -2,8 +2,10 @@
 // in both directions, with connected applications.
 
 import { Testing } from 'cdk8s';
+import { listTexts } from '../../../cli/changes';
 import { filterKind, Kubectl, type KubeObject, subtractObjects } from '../../../cli/kube';
-import { diffFiles, formatDiff, listTexts, type Manifests } from '../../../cli/operations/diff';
+import type { Manifests } from '../../../cli/manifests';
+import { diffFiles, formatDiff } from '../../../cli/operations/diff';
 import { readClientRisks } from '../../../cli/operations/diff/client-risks';
 import {
   AclAccess,

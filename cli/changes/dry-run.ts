@@ -1,0 +1,122 @@
+// Reads the objects that are on the cluster, and what an apply would make of them.
+
+import { guide } from '../command-lines';
+import { CommandError, ExitCode } from '../errors';
+import {
+  firstStatefulSets,
+  ignoreFailure,
+  type Kubectl,
+  type KubeObject,
+  type Pair,
+  pairObjects,
+  releaseName,
+  subtractObjects,
+  writeManifests,
+} from '../kube';
+import { checkKeptConfigMaps } from '../manifests';
+import { listSupportedKinds, releaseSelector } from '../release';
+import { differences } from './differences';
+import { volumeGrowth, withImmutableFields } from './immutable';
+
+const SHOW_MANAGED_FIELDS = '--show-managed-fields';
+
+/**
+ * Reads the live objects of the releases in the manifests, and any objects of other owners that
+ * the manifests would overwrite.
+ *
+ * @throws CommandError if a manifest would replace an object that it must not take over, or
+ *   a ConfigMap's files were edited
+ */
+export async function readInstalled(kubectl: Kubectl, manifests: readonly KubeObject[]) {
+  const kinds = await listSupportedKinds(kubectl);
+  // Select by label only in a release's own namespace. In others, the label may belong to another
+  // release of the same name.
+  const lists = firstStatefulSets(manifests).map((set) =>
+    kubectl
+      .in(set.metadata.namespace)
+      .list(kinds, releaseSelector(String(releaseName(set))), SHOW_MANAGED_FIELDS),
+  );
+  const labeled: KubeObject[] = (await Promise.all(lists)).flat();
+  // Look up the rest by name: objects in other namespaces, and those of other owners.
+  const named = await kubectl
+    .in(undefined)
+    .send(subtractObjects(manifests, labeled), 'get', '--ignore-not-found', SHOW_MANAGED_FIELDS);
+  const installed = [...labeled, ...named];
+  for (const pair of pairObjects(installed, manifests)) checkOwner(pair);
+  checkKeptConfigMaps(installed, manifests);
+  return installed;
+}
+
+/** @throws CommandError if the manifest must not replace the installed object */
+function checkOwner({ before, after }: Pair): void {
+  const owner = releaseName(before);
+  const { name } = before.metadata;
+  // A migration can take over the Services of a Helm chart, but never its StatefulSet.
+  if (owner === undefined && before.kind === 'StatefulSet')
+    throw new CommandError(
+      `another tool created the StatefulSet ${name}; choose another name (import does so ` +
+        `with --names new), and see ${guide('move-your-data')}`,
+      ExitCode.NEEDS_ATTENTION,
+    );
+  // Synth also checks for name conflicts, but only among the releases that it renders together.
+  if (owner !== undefined && owner !== releaseName(after))
+    throw new CommandError(
+      `the ${before.kind} ${name} belongs to the release ${owner}, and ${releaseName(after)} ` +
+        'would replace it; choose another name',
+      ExitCode.NEEDS_ATTENTION,
+    );
+}
+
+/** The manifests after a server-side dry run, which gives them the defaults of live objects. */
+export async function dryRun(
+  kubectl: Kubectl,
+  installed: readonly KubeObject[],
+  manifests: readonly KubeObject[],
+): Promise<KubeObject[]> {
+  const pairs = pairObjects(installed, manifests);
+  // If the API server rejects one change, kubectl prints no objects at all. So the dry run keeps
+  // the installed values of immutable fields, and the result gets the new values back. For example,
+  // if the volumes grow from 1Gi to 2Gi, the dry run sends 1Gi, and this function returns 2Gi.
+  const acceptableManifests = manifests.map((manifest) => {
+    const live = pairs.find(({ after }) => after === manifest)?.before;
+    return withImmutableFields(manifest, live ?? manifest);
+  });
+  // Resizing the volumes recreates the StatefulSet, so the dry run must replace it too. The new one
+  // lacks fields that an apply would keep, such as the annotation from `kubectl rollout restart`.
+  // Losing such a field replaces the pods, and the comparison has to show that.
+  const replaced = pairs
+    .filter(({ before, after }) => volumeGrowth(before, after) !== 0)
+    .map(({ before }) => before);
+  const stored = await writeManifests(kubectl.in(undefined), installed, acceptableManifests, {
+    isDryRun: true,
+    replaced,
+  });
+  return pairObjects(manifests, stored).map(({ before: manifest, after: result }) =>
+    withImmutableFields(result, manifest),
+  );
+}
+
+/** Those of the user's objects that are on the cluster, as they are and after an apply. */
+export async function dryRunOthers<T extends KubeObject>(
+  kubectl: Kubectl,
+  manifests: readonly T[],
+) {
+  if (manifests.length === 0) return [];
+  const installed = await kubectl.in(undefined).send(manifests, 'get', '--ignore-not-found');
+  const existing = pairObjects(installed, manifests).map(({ after }) => after);
+  const applied = await dryRun(kubectl, installed, existing);
+  // A pair has two objects of the same kind as its manifest.
+  return pairObjects(installed, applied) as Pair<T>[];
+}
+
+/** The fields that differ between two readings of an object that nobody has edited. */
+const VOLATILE_FIELD = /^(status|metadata\.(managedFields|resourceVersion))\b/;
+
+/** Those of the user's objects that an apply would create or change. All, if that is unknown. */
+export async function filterUnapplied(kubectl: Kubectl, manifests: readonly KubeObject[]) {
+  const pairs = (await dryRunOthers(kubectl, manifests).catch(ignoreFailure())) ?? [];
+  const isCurrent = ({ before, after }: Pair) =>
+    differences(before, after).every(({ path }) => VOLATILE_FIELD.test(path));
+  const current = pairs.filter(isCurrent).map(({ after }) => after);
+  return subtractObjects(manifests, current);
+}

@@ -1,0 +1,55 @@
+// Whether the data of a running release still fits after a change to its memory.
+
+import { MEBIBYTE } from '../../lib/internal';
+import type { RenderedRelease } from '../release';
+import { type Change, HEADROOM, type MemoryFit, maxmemory } from '../topology';
+
+const policy = ({ conf }: RenderedRelease) => conf.value('maxmemory-policy') ?? 'noeviction';
+
+/** The `volatile-` policies evict only keys with a TTL. */
+export const evictsAnyKey = (release: RenderedRelease) => policy(release).startsWith('allkeys-');
+
+/** Whether a full server can evict keys that it had to keep before. */
+export function evictsMore({ before, after }: Change): boolean {
+  if (policy(before) === 'noeviction') return policy(after) !== 'noeviction';
+  return !evictsAnyKey(before) && evictsAnyKey(after);
+}
+
+const backlogSize = ({ conf }: RenderedRelease) => conf.number('repl-backlog-size') ?? 0;
+
+const backlogGrowth = ({ before, after }: Change) =>
+  Math.max(backlogSize(after) - backlogSize(before), 0);
+
+/** The backlog counts toward `maxmemory`, so a larger one displaces data as it fills. */
+const remainingRoom = (change: Change) => maxmemory(change.after) - backlogGrowth(change);
+
+export const losesRoom = (change: Change) => remainingRoom(change) < maxmemory(change.before);
+
+/**
+ * Whether a server loses only the room for the backlog of its first replicas. That small share
+ * matters only if the server is known to be nearly full, and cannot evict keys to make room.
+ */
+function losesNegligibleRoom({ before, after, live }: Change): boolean {
+  const getsOnlyBacklog = before.members === 1 && maxmemory(after) >= maxmemory(before);
+  return getsOnlyBacklog && (evictsAnyKey(after) || live.usedMemory === undefined);
+}
+
+export function memoryFit(change: Change): MemoryFit {
+  const { usedMemory } = change.live;
+  if (!losesRoom(change) || losesNegligibleRoom(change)) return 'unchanged';
+  if (usedMemory === undefined) return 'unknown';
+  return usedMemory * HEADROOM <= remainingRoom(change) ? 'fits' : 'full';
+}
+
+const mebibytes = (size: number) => `${Math.round(size / MEBIBYTE)} MiB`;
+
+/** `90 MiB in use, maxmemory 128 MiB`. If the usage is unknown, `maxmemory 256 MiB -> 128 MiB`. */
+export function describeMemoryChange(change: Change): string {
+  const { before, after, live } = change;
+  const growth = backlogGrowth(change);
+  const backlogNote = growth > 0 ? `, with ${mebibytes(growth)} more backlog` : '';
+  const newLimit = mebibytes(maxmemory(after)) + backlogNote;
+  if (live.usedMemory === undefined)
+    return `maxmemory ${mebibytes(maxmemory(before))} -> ${newLimit}`;
+  return `${mebibytes(live.usedMemory)} in use, maxmemory ${newLimit}`;
+}

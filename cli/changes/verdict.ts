@@ -1,0 +1,126 @@
+// What speaks against a change, and what it costs: downtime, restarts, and risk to the data.
+
+import { filterKind, objectTitle, type Pair, pairObjects } from '../kube';
+import { withoutDuplicates } from '../lists';
+import { replacesPods } from '../topology';
+import { counted } from '../units';
+import { listLosses } from './losses';
+import { type Plan, restartsAll, splitByGroup } from './plan';
+import { enlargesVolumes } from './predicates';
+import { startsEmpty, stopsAll } from './table';
+import { changesPodTemplate } from './workloads';
+
+/** The advice for each kind of finding, worst first. */
+const ADVICE = {
+  impossible: 'this change is not possible',
+  steps: 'kubectl apply is not enough: extra steps are needed',
+  warning: 'read the warnings before you apply',
+  dataRisk: 'first check that you accept the risk to the data',
+  loss: 'first check that no client needs what this may remove',
+};
+
+/** A reason not to approve a change. The headlines and the exit code of `diff` depend only on these. */
+export interface Finding {
+  readonly kind: keyof typeof ADVICE;
+  /** Undefined if it concerns the input as a whole, such as a release that a sync would delete. */
+  readonly plan?: Plan;
+  /** Undefined for `impossible` and `steps`, which the plan explains. */
+  readonly text?: string;
+}
+
+export const toFindings = (kind: Finding['kind'], texts: readonly string[], plan?: Plan) =>
+  texts.map((text): Finding => ({ kind, plan, text }));
+
+export const listTexts = (findings: readonly Finding[], kind: Finding['kind']) =>
+  findings.filter((finding) => finding.kind === kind).flatMap(({ text }) => text ?? []);
+
+/** @param applications the user's workloads, as far as they are known */
+export function listFindings(plan: Plan, applications: readonly Pair[] = []): Finding[] {
+  const { verdict, change } = plan;
+  if (verdict === 'impossible') return [{ kind: verdict, plan }];
+  const rows = plan.rows.filter((row) => !row.acceptsDataRisk?.(change));
+  return [
+    ...(verdict === 'steps' ? [{ kind: verdict, plan }] : []),
+    ...toFindings('dataRisk', listDataRisks(rows), plan),
+    ...toFindings('loss', listLosses(change, applications), plan),
+  ];
+}
+
+const listDataRisks = (rows: Plan['rows']) => rows.flatMap(({ dataRisk }) => dataRisk ?? []);
+
+export function formatHeadline(subject: string, findings: readonly Finding[]): string {
+  for (const [kind, advice] of Object.entries(ADVICE)) {
+    if (findings.some((finding) => finding.kind === kind)) return `For ${subject}, ${advice}.`;
+  }
+  return `For ${subject}, kubectl apply or a GitOps sync is enough.`;
+}
+
+/** A generous estimate of the time from the stop of all pods until a master accepts writes. */
+export const RESTART_SECONDS = 20;
+
+/**
+ * The lines with which `diff` and the preview of `apply` begin.
+ *
+ * @param volumes what `apply` has learned from the StorageClass, which `diff` does not read. With
+ *   `handovers`, it replaces the volumes, and the master changes that often.
+ * @param moreDataRisks besides the plan's, such as those that follow from the state of the cluster
+ */
+export function describeCost(
+  plan: Plan,
+  volumes?: { readonly handovers?: number },
+  moreDataRisks: readonly string[] = [],
+): string[] {
+  const dataRisks = withoutDuplicates([...listDataRisks(plan.rows), ...moreDataRisks]);
+  const handovers = volumes?.handovers;
+  const mayReplaceVolumes = volumes === undefined && enlargesVolumes(plan.change);
+  const condition = mayReplaceVolumes ? ', if the StorageClass can expand volumes' : '';
+  const { before, after } = plan.change;
+  const restartingGroups = splitByGroup(plan.change).filter(
+    (group) => before.replicas > 0 && (handovers !== undefined || replacesPods(group)),
+  );
+  const keptMembers = restartingGroups.length > 0 ? Math.min(before.members, after.members) : 0;
+  return [
+    `Downtime: ${describeDowntime(plan, handovers ?? keptMembers)}${condition}`,
+    `Restarts: ${describeRestarts(plan, restartingGroups.length * keptMembers)}${condition}`,
+    `Data:     ${describeDataRisk(plan, dataRisks)}`,
+  ];
+}
+
+function describeDowntime(plan: Plan, handovers: number): string {
+  const { before, after } = plan.change;
+  if (before.replicas === 0) return 'the release is already stopped';
+  if (after.replicas === 0) return 'until you start the release again';
+  if (startsEmpty(plan.change)) return `up to about ${RESTART_SECONDS} s`;
+  if (stopsAll(plan.change) || restartsAll(plan))
+    return `up to about ${RESTART_SECONDS} s, plus the time to load the data`;
+  // The clients of a migration still use its source.
+  if (handovers === 0 || after.descriptor.migratesFrom) return 'none';
+  const ownCost = plan.rows.find((row) => row.describeCost)?.describeCost?.(plan.change);
+  if (ownCost !== undefined) return ownCost;
+  const isScaled = before.members !== after.members;
+  const requiresAllReplicas = after.minReplicas === after.members - 1;
+  return describePauses(handovers, isScaled || requiresAllReplicas);
+}
+
+export function describePauses(count: number, isLong = false): string {
+  const frequency = count === 1 ? 'once' : `up to ${count} times`;
+  const duration = isLong ? 'several seconds' : 'about a second';
+  return `writes pause ${frequency}, for ${duration}`;
+}
+
+function describeRestarts(plan: Plan, memberCount: number): string {
+  const { before, after } = plan.change;
+  const deployments = pairObjects(
+    filterKind(before.objects, 'Deployment'),
+    filterKind(after.objects, 'Deployment'),
+  );
+  const others = deployments.filter(changesPodTemplate).map((pair) => objectTitle(pair.after));
+  if (memberCount === 0) return ['none of the running members', ...others].join('; ');
+  const pace = restartsAll(plan) ? 'all at once' : 'in a rolling update';
+  return [`${counted(memberCount, 'member')}, ${pace}`, ...others].join('; ');
+}
+
+function describeDataRisk(plan: Plan, risks: readonly string[]): string {
+  if (risks.length > 0) return risks.join('; ');
+  return plan.verdict === 'steps' ? 'no risk, if the steps are followed' : 'no risk';
+}

@@ -1,0 +1,36 @@
+// How far the rollout of a workload has come, by its status and by its pods.
+
+import type { Deployment, Pod, StatefulSet } from './objects';
+import { podRevision } from './pods';
+
+/** Whether the controller has seen a workload's latest spec. Until then, its status is outdated. */
+export function isObserved(workload?: Deployment | StatefulSet): boolean {
+  const observed = workload?.status?.observedGeneration;
+  const latest = workload?.metadata.generation;
+  return observed !== undefined && latest !== undefined && observed >= latest;
+}
+
+/** Whether a workload has a status, but one of an earlier spec. */
+export function hasStaleStatus(workload: Deployment | StatefulSet): boolean {
+  return workload.status?.observedGeneration !== undefined && !isObserved(workload);
+}
+
+/** Whether a pod has the revision that its StatefulSet rolls out. */
+export function hasNewestRevision(pod: Pod | undefined, set: StatefulSet | undefined): boolean {
+  return podRevision(pod) === set?.status?.updateRevision;
+}
+
+/**
+ * Whether a StatefulSet has an unfinished update. Its two revisions alone don't always show that:
+ * they are equal after a rollback, or if it was just recreated, while pods still run others. So pass
+ * its pods, or also ask `countsOutdatedPods`.
+ */
+export function isUpdating(set: StatefulSet | undefined, pods: readonly Pod[] = []): boolean {
+  const { currentRevision, updateRevision } = set?.status ?? {};
+  return currentRevision !== updateRevision || pods.some((pod) => !hasNewestRevision(pod, set));
+}
+
+/** Whether a workload's status counts pods of an earlier revision. */
+export function countsOutdatedPods({ status }: Deployment | StatefulSet): boolean {
+  return status?.replicas !== status?.updatedReplicas;
+}

@@ -1,0 +1,51 @@
+// The name of a release's ConfigMap ends with a hash of its files. The rest of a comparison relies
+// on that, and so do the pods: only a new name replaces them.
+
+import { isNamedAfterFiles } from '../../lib/internal';
+import { guide } from '../command-lines';
+import { CommandError, ExitCode } from '../errors';
+import {
+  filterKind,
+  isHashedConfigMap,
+  type KubeObject,
+  pairObjects,
+  qualifiedTitle,
+} from '../kube';
+
+/** @throws CommandError if a tool has edited the files of a ConfigMap that is to be applied */
+export function checkNewConfigMaps(manifests: readonly KubeObject[]): void {
+  const edited = filterKind(manifests, 'ConfigMap').filter(isHashedConfigMap).find(isEdited);
+  if (edited) refuseEdited(`the new ${qualifiedTitle(edited)}`, 'Deploy them as synth wrote them');
+}
+
+/**
+ * An existing ConfigMap is immutable, so it would stay in use in place of a new one of its name.
+ *
+ * @throws CommandError if a tool has edited the files of such a ConfigMap
+ */
+export function checkKeptConfigMaps(
+  before: readonly KubeObject[],
+  after: readonly KubeObject[],
+): void {
+  const wanted = filterKind(after, 'ConfigMap').filter(isHashedConfigMap);
+  const kept = pairObjects(filterKind(before, 'ConfigMap'), wanted).map((pair) => pair.before);
+  const edited = kept.find(isEdited);
+  if (edited)
+    refuseEdited(
+      `the existing ${qualifiedTitle(edited)}`,
+      'If it is on the cluster, delete it once no pod uses it',
+    );
+}
+
+function isEdited({ metadata, data = {} }: Extract<KubeObject, { kind: 'ConfigMap' }>): boolean {
+  return !isNamedAfterFiles(metadata.name, data);
+}
+
+function refuseEdited(subject: string, fix: string): never {
+  throw new CommandError(
+    `the files of ${subject} do not match the hash in its name, so a tool such as envsubst has ` +
+      `probably edited the manifests after synth. ${fix}: see ` +
+      guide('troubleshooting/a-tool-edited-the-scripts'),
+    ExitCode.NEEDS_ATTENTION,
+  );
+}

@@ -1,0 +1,3 @@
+export * from './files';
+export { checkKeptConfigMaps } from './hashed-config-maps';
+export * from './scope';
