@@ -18,13 +18,15 @@ describe('restore', () => {
     }
   });
 
-  it('asks which backup "latest" means after a loss', async () => {
-    const keys = [[/Which backup/, ENTER] as const];
+  it.each([
+    ['the newest by default', ENTER, '2026-12-25T02-00-09Z'],
+    ['or the one before', DOWN + ENTER, '2026-12-24T02-00-10Z'],
+  ])('asks which backup "latest" means after a drop in keys: %s', async (_, key, name) => {
     const { screen } = await inTerminal([...restore('latest'), '--dry-run'], {
       kubectl: cluster(),
-      keys,
+      keys: [[/Which backup/, key]],
     });
-    expect(screen).toMatch(/Backup: .* in 2026-12-24T02-00-10Z/);
+    expect(screen).toMatch(new RegExp(`Backup: .* in ${name}`));
   });
 });
 
