@@ -22,7 +22,7 @@ const rules = [
   { name: 'lib-does-not-import-cli', from: { path: '^lib/' }, to: { path: '^cli/' } },
   {
     name: 'only-the-program-uses-commands',
-    from: { pathNot: '^cli/(commands/|index\\.ts$)' },
+    from: { pathNot: '^cli/(commands/|program\\.ts$)' },
     to: { path: '^cli/commands/' },
   },
   {

@@ -21,8 +21,8 @@ export const nameOr = (placeholder: string, name = '') => (isPlainName(name) ? n
 
 /** The options with which the user has selected a cluster. */
 interface ClusterOptions {
-  readonly context?: unknown;
-  readonly kubeconfig?: unknown;
+  readonly context?: string;
+  readonly kubeconfig?: string;
 }
 
 /** A process runs one command. */

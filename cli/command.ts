@@ -1,48 +1,28 @@
-// The types and options that all commands share.
+// The arguments, options and types that several commands share.
 
-import type { Options, Session } from './session';
+import {
+  Argument,
+  type Command,
+  type CommandUnknownOpts,
+  Option,
+} from '@commander-js/extra-typings';
+import { PROGRAM } from './command-lines';
+import { CommandError } from './errors';
+import { wrapped } from './layout';
+import type { Session } from './session';
 
-interface CommandHelp {
-  readonly name: string;
-  /** One line in the list of commands, at most 60 characters. */
-  readonly summary: string;
-  /** The command's help text. Empty lines separate paragraphs, which are wrapped to fit. */
-  readonly description: string;
-}
+export const HELP_WIDTH = 80;
 
-/** A command of `npx cdk8s-redis-ha`. */
-export interface Command extends CommandHelp {
-  /** Descriptions, keyed by commander notation: `<required>`, `[optional]`, `[many...]`. */
-  readonly arguments?: { readonly [notation: string]: string };
-  /** Overrides the usage line generated from the arguments. */
-  readonly usage?: string;
-  /** Descriptions, keyed by commander notation: `-w, --watch`, `--to <pod>`. */
-  readonly options?: { readonly [flags: string]: string | Option };
-  /** Whether it changes the cluster: it takes --yes and --dry-run, and must call `confirm`. */
-  readonly changesCluster?: boolean;
-  /** Why --namespace does not apply to it, and what to do instead. */
-  readonly refusesNamespace?: string;
-  /** Whether it also takes its arguments as `-f FILE`, like kubectl and Helm. */
-  readonly takesFiles?: boolean;
-  /** Whether the arguments after `--` are passed to another program, as `options.rest`. */
-  readonly forwardsArguments?: boolean;
-  /** Example command lines without the program name, keyed by purpose. */
-  readonly examples: { readonly [purpose: string]: string };
-  /** @throws CommandError for anything that the user can fix */
-  run(args: readonly string[], options: Options, session: Session): Promise<CommandResult>;
-}
+/** The program, or a command that has subcommands. */
+export type Parent = Pick<Command, 'command'>;
 
-/** A command that only has subcommands, such as `backup`. */
-export interface CommandGroup extends CommandHelp {
-  readonly commands: readonly Command[];
-}
-
-export interface Option {
-  readonly description: string;
-  readonly choices?: readonly string[];
-  /** Whether it can be given several times. Its value is then an array. */
-  readonly repeatable?: boolean;
-}
+/**
+ * Makes an action for Commander that gets a session besides its arguments, and returns its result.
+ * The work throws a CommandError for anything that the user can fix.
+ */
+export type Runner = <Arguments extends unknown[]>(
+  work: (session: Session, ...args: Arguments) => Promise<CommandResult>,
+) => (this: CommandUnknownOpts, ...args: Arguments) => Promise<void>;
 
 /** A command's output and exit code. */
 export interface CommandResult {
@@ -61,17 +41,47 @@ export interface CommandResult {
 }
 
 /** The argument of every command that works on an installed release. */
-export const RELEASE_ARGUMENT = { '[name]': 'the release; optional if the namespace has only one' };
+export const releaseArgument = () =>
+  new Argument('[name]', 'the release; optional if the namespace has only one');
 
-/** The `--output` option, for commands with machine-readable results. */
-export const JSON_OPTION = {
-  '-o, --output <format>': { description: 'output format', choices: ['json'] },
+/** For commands with machine-readable results. */
+export const jsonOption = () =>
+  new Option('-o, --output <format>', 'output format').choices(['json']);
+
+// A command that changes the cluster takes these two, and must call `Session.confirm`.
+export const yesOption = () => new Option('-y, --yes', 'do not ask for confirmation');
+export const dryRunOption = () =>
+  new Option('--dry-run', 'show what would be done, and change nothing');
+
+/** Parses an option that can be given several times. */
+export const collect = (value: string, values: string[] = []): string[] => [...values, value];
+
+/** Lets a command also take its files as `-f FILE`, like kubectl and Helm. */
+export const filenameOption = () =>
+  new Option('-f, --filename <file>').argParser(collect).hideHelp();
+
+/** A hook for a command that has no use for --namespace. */
+export const refuseNamespace = (reason: string) => (command: CommandUnknownOpts) => {
+  const { namespace } = command.optsWithGlobals();
+  if (namespace !== undefined)
+    throw new CommandError(`${command.name()} does not take --namespace ${namespace}: ${reason}`);
 };
+
+/** @param examples command lines without the program's name, by their purpose */
+export function formatExamples(examples: Record<string, string>): string {
+  const paragraphs = Object.entries(examples).map(
+    ([purpose, line]) => `${wrapped(purpose, HELP_WIDTH, '  # ')}\n  ${PROGRAM} ${line}`,
+  );
+  return `\nExamples:\n${paragraphs.join('\n\n')}`;
+}
 
 export const formatJson = (value: unknown) => `${JSON.stringify(value, undefined, 2)}\n`;
 
 /** A result with the output that the user has asked for: text or JSON. */
-export function selectOutput({ json, ...result }: CommandResult, options: Options): CommandResult {
+export function selectOutput(
+  { json, ...result }: CommandResult,
+  options: { readonly output?: unknown },
+): CommandResult {
   const printsJson = json !== undefined && options.output === 'json';
   return printsJson ? { ...result, output: formatJson(json) } : result;
 }

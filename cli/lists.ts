@@ -1,17 +1,24 @@
+import { mapAsync, uniqBy } from 'es-toolkit/array';
+
 /** Two elements are duplicates if they have the same JSON. */
 export function withoutDuplicates<T>(elements: readonly T[]): T[] {
-  const byContent = new Map(elements.map((element) => [JSON.stringify(element), element]));
-  return [...byContent.values()];
+  return uniqBy(elements, (element) => JSON.stringify(element));
 }
 
-/** Like `filter`, with tests that run side by side. */
-export async function filterAsync<T>(items: readonly T[], test: (item: T) => Promise<boolean>) {
-  const results = await Promise.all(items.map(test));
-  return items.filter((_, index) => results[index]);
-}
-
-/** Like `Map.groupBy`, which Node.js 20 lacks. The groups are in the order of their first items. */
+/**
+ * The groups, in the order of their first items. es-toolkit's returns an object, which would move
+ * a key such as `0` to the front, and Node.js 20 lacks `Map.groupBy`.
+ */
 export function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): [string, T[]][] {
-  const keys = new Set(items.map(keyOf));
-  return [...keys].map((key) => [key, items.filter((item) => keyOf(item) === key)]);
+  const groups = new Map<string, T[]>(items.map((item) => [keyOf(item), []]));
+  for (const item of items) groups.get(keyOf(item))?.push(item);
+  return [...groups];
+}
+
+/** Maps a few items at a time, because hundreds of kubectl processes would exhaust the memory. */
+export function mapFewAtATime<T, R>(
+  items: readonly T[],
+  work: (item: T) => Promise<R>,
+): Promise<R[]> {
+  return mapAsync(items, (item) => work(item), { concurrency: 10 });
 }

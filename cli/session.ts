@@ -4,9 +4,13 @@ import type { Terminal } from './terminal';
 
 const DRY_RUN_MESSAGE = 'This was a dry run. To go ahead, run the command without --dry-run.';
 
-/** The parsed options by camelCase name, including the kubectl flags. */
-export interface Options {
-  readonly [name: string]: unknown;
+/** The options of the program, and those that every command that changes the cluster has. */
+export interface SessionOptions {
+  readonly context?: string;
+  readonly kubeconfig?: string;
+  readonly namespace?: string;
+  readonly yes?: boolean;
+  readonly dryRun?: boolean;
 }
 
 interface Confirmation {
@@ -26,12 +30,13 @@ export class Session {
   public readonly dryRun: boolean;
   private login?: Promise<void>;
 
+  /** @param forwarded the arguments after `--`, which are meant for another program */
   public constructor(
     public readonly terminal: Terminal,
-    { context, kubeconfig, namespace, yes, dryRun }: Options,
+    { context, kubeconfig, namespace, yes, dryRun }: SessionOptions,
+    public readonly forwarded: string[],
   ) {
-    const flags = { context, kubeconfig, namespace } as Kubectl['flags'];
-    this.kubectl = new Kubectl(flags, () => this.logIn());
+    this.kubectl = new Kubectl({ context, kubeconfig, namespace }, () => this.logIn());
     this.yes = yes === true;
     this.dryRun = dryRun === true;
   }

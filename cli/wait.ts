@@ -16,18 +16,3 @@ export async function waitFor<T>(
     await sleep(1000);
   }
 }
-
-const BATCH_SIZE = 10;
-
-/** Maps a few items at a time, because hundreds of kubectl processes would exhaust the memory. */
-export async function mapInBatches<T, R>(
-  items: readonly T[],
-  work: (item: T) => Promise<R>,
-): Promise<R[]> {
-  const results: R[] = [];
-  for (let start = 0; start < items.length; start += BATCH_SIZE) {
-    const batch = items.slice(start, start + BATCH_SIZE);
-    results.push(...(await Promise.all(batch.map(work))));
-  }
-  return results;
-}

@@ -3,6 +3,7 @@
 // And if an upgrade from Redis 7 to 8 is stuck at its first pod, going back to 7 would look like a
 // downgrade, although only Redis 7 has ever served the data.
 
+import { filterAsync } from 'es-toolkit/array';
 import {
   filterKind,
   hasNewestRevision,
@@ -21,7 +22,6 @@ import {
   type StatefulSet,
   subtractObjects,
 } from '../kube';
-import { filterAsync } from '../lists';
 import {
   Member,
   type RenderedRelease,

@@ -1,4 +1,13 @@
-import { type Command, type CommandResult, JSON_OPTION } from '../command';
+import {
+  type CommandResult,
+  dryRunOption,
+  filenameOption,
+  formatExamples,
+  jsonOption,
+  type Parent,
+  type Runner,
+  yesOption,
+} from '../command';
 import { CommandError, ExitCode } from '../errors';
 import { wrapped } from '../layout';
 import {
@@ -10,55 +19,71 @@ import {
   type Targets,
 } from '../operations/apply';
 import { formatProblems } from '../operations/status';
-import type { Options, Session } from '../session';
+import type { Session } from '../session';
 
 const TIMEOUT_SECONDS = 900;
 
+interface ApplyOptions {
+  readonly timeout?: string;
+  readonly force?: boolean;
+  readonly checked?: boolean;
+  readonly createNamespace?: boolean;
+  readonly output?: string;
+}
+
 /** Installs or updates releases, including any steps that the change requires. */
-export const apply: Command = {
-  name: 'apply',
-  summary: 'Install or change a release',
-  description:
-    'Install or change a release: preview, confirm, apply, and wait for the pods. It performs ' +
-    'any extra steps, such as expanding volumes, removing members, draining shards, or ' +
-    'restarting all pods for an auth or TLS change. It creates missing passwords and a missing ' +
-    'backup PVC, and deletes objects that the release no longer has. New backup settings get a ' +
-    'first backup.\n\nThe first apply of an app also creates your own objects in the file, the ' +
-    'workloads last. Later ones create only a Secret, PVC or NetworkPolicy that a release needs. ' +
-    'It never updates your objects, and ends with what is left for you to do.\n\nIf it is interrupted, run it again to continue. To undo a change, or to ' +
-    'repair a stuck update, apply the previous file. It does not change a release that Argo CD, ' +
-    'Flux or Helm manages.',
-  arguments: {
-    '[file]': 'a release file, manifests from synth or cdk8s, or a directory of either',
-  },
-  takesFiles: true,
-  usage: '[options] <file>',
-  options: {
-    '--create-namespace': 'create a missing namespace (not implied by --yes)',
-    '--checked': 'confirm that you have done the steps that the preview marks "Up to you"',
-    '--timeout <seconds>': `give up after this long without progress (default: ${TIMEOUT_SECONDS})`,
-    '--force': 'go ahead despite a problem that status shows, or another failed check',
-    ...JSON_OPTION,
-  },
-  changesCluster: true,
-  examples: {
-    'Install a release, or change it after editing the file': 'apply release.yaml -n shop',
-    'Show the changes and their steps': 'apply release.yaml -n shop --dry-run',
-    'Apply the output of a cdk8s app in a pipeline': 'apply dist --yes',
-  },
-  run: async (files, options, session) => {
-    if (files.length !== 1 || files[0] === '-')
-      throw new CommandError(
-        'apply needs one file or directory; init writes a release file to start with',
-      );
-    return applyAll(await readTargets(files[0], session), options, session);
-  },
-};
+export function addApply(parent: Parent, run: Runner): void {
+  parent
+    .command('apply')
+    .summary('Install or change a release')
+    .description(
+      'Install or change a release: preview, confirm, apply, and wait for the pods. It performs ' +
+        'any extra steps, such as expanding volumes, removing members, draining shards, or ' +
+        'restarting all pods for an auth or TLS change. It creates missing passwords and a missing ' +
+        'backup PVC, and deletes objects that the release no longer has. New backup settings get a ' +
+        'first backup.\n\nThe first apply of an app also creates your own objects in the file, the ' +
+        'workloads last. Later ones create only a Secret, PVC or NetworkPolicy that a release needs. ' +
+        'It never updates your objects, and ends with what is left for you to do.\n\nIf it is interrupted, run it again to continue. To undo a change, or to ' +
+        'repair a stuck update, apply the previous file. It does not change a release that Argo CD, ' +
+        'Flux or Helm manages.',
+    )
+    .usage('[options] <file>')
+    .argument('[file]', 'a release file, manifests from synth or cdk8s, or a directory of either')
+    .option('--create-namespace', 'create a missing namespace (not implied by --yes)')
+    .option('--checked', 'confirm that you have done the steps that the preview marks "Up to you"')
+    .option(
+      '--timeout <seconds>',
+      `give up after this long without progress (default: ${TIMEOUT_SECONDS})`,
+    )
+    .option('--force', 'go ahead despite a problem that status shows, or another failed check')
+    .addOption(jsonOption())
+    .addOption(yesOption())
+    .addOption(dryRunOption())
+    .addOption(filenameOption())
+    .addHelpText(
+      'after',
+      formatExamples({
+        'Install a release, or change it after editing the file': 'apply release.yaml -n shop',
+        'Show the changes and their steps': 'apply release.yaml -n shop --dry-run',
+        'Apply the output of a cdk8s app in a pipeline': 'apply dist --yes',
+      }),
+    )
+    .action(
+      run(async (session, file, options) => {
+        const files = [...(file === undefined ? [] : [file]), ...(options.filename ?? [])];
+        if (files.length !== 1 || files[0] === '-')
+          throw new CommandError(
+            'apply needs one file or directory; init writes a release file to start with',
+          );
+        return applyAll(await readTargets(files[0], session), options, session);
+      }),
+    );
+}
 
 /** Applies the releases one after another, and stops at the first that fails. */
 async function applyAll(
   { targets, remaining }: Targets,
-  options: Options,
+  options: ApplyOptions,
   session: Session,
 ): Promise<CommandResult> {
   const settings = parseSettings(options, session);
@@ -95,7 +120,7 @@ function describeOutcomes(targets: readonly Target[], results: readonly ApplyRes
   return outcomes.join(', ');
 }
 
-function parseSettings(options: Options, { terminal }: Session): ApplySettings {
+function parseSettings(options: ApplyOptions, { terminal }: Session): ApplySettings {
   const seconds = Number(options.timeout ?? TIMEOUT_SECONDS);
   if (Number.isNaN(seconds) || seconds <= 0)
     throw new CommandError('--timeout must be a number of seconds');

@@ -1,59 +1,68 @@
-import type { Command } from '../command';
+import { filenameOption, formatExamples, type Parent, type Runner } from '../command';
 import { CommandError, ExitCode } from '../errors';
 import { readManifests } from '../manifests';
 import { diffCluster, diffFiles, formatDiff } from '../operations/diff';
 
 /** Shows what an apply would do. */
-export const diff: Command = {
-  name: 'diff',
-  summary: 'Show what applying a file would change',
-  description:
-    'Show what applying a file would change, beginning with the downtime, the restarts, the ' +
-    'risk to the data, and what clients may lose. Exits with code 0 if kubectl apply is enough, ' +
-    'or 2 if the change is impossible, needs extra steps, puts data at risk, may remove ' +
-    'something that clients use, or gets the verdict "read the warnings". Other warnings, such ' +
-    'as those of synth, do not change the exit code.',
-  takesFiles: true,
-  usage: '[options] [old] <new>',
-  arguments: {
-    '[files...]':
+export function addDiff(parent: Parent, run: Runner): void {
+  parent
+    .command('diff')
+    .summary('Show what applying a file would change')
+    .description(
+      'Show what applying a file would change, beginning with the downtime, the restarts, the ' +
+        'risk to the data, and what clients may lose. Exits with code 0 if kubectl apply is enough, ' +
+        'or 2 if the change is impossible, needs extra steps, puts data at risk, may remove ' +
+        'something that clients use, or gets the verdict "read the warnings". Other warnings, such ' +
+        'as those of synth, do not change the exit code.',
+    )
+    .usage('[options] [old] <new>')
+    .argument(
+      '[files...]',
       'release files, manifests, or directories of either: two to compare (old, then new), or ' +
-      'one to compare with the cluster',
-  },
-  options: {
-    '--allow-new': 'confirm a first install, which diff cannot tell apart from a renamed release',
-  },
-  examples: {
-    'Compare with the cluster': 'diff release.yaml -n shop',
-    'Compare the output of a cdk8s app with the cluster': 'diff dist',
-    'Compare two files, as in a pull request': 'diff old.k8s.yaml redis.k8s.yaml',
-  },
-  run: async (files, { allowNew }, { kubectl, terminal }) => {
-    if (files.length < 1 || files.length > 2)
-      throw new CommandError('diff needs one or two files or directories');
-    const inputs = await Promise.all(
-      files.map((file, index) =>
-        readManifests(file, kubectl.flags.namespace, { isOld: index < files.length - 1 }),
-      ),
+        'one to compare with the cluster',
+    )
+    .option(
+      '--allow-new',
+      'confirm a first install, which diff cannot tell apart from a renamed release',
+    )
+    .addOption(filenameOption())
+    .addHelpText(
+      'after',
+      formatExamples({
+        'Compare with the cluster': 'diff release.yaml -n shop',
+        'Compare the output of a cdk8s app with the cluster': 'diff dist',
+        'Compare two files, as in a pull request': 'diff old.k8s.yaml redis.k8s.yaml',
+      }),
+    )
+    .action(
+      run(async ({ kubectl, terminal }, given, { allowNew, filename = [] }) => {
+        const files = [...given, ...filename];
+        if (files.length < 1 || files.length > 2)
+          throw new CommandError('diff needs one or two files or directories');
+        const inputs = await Promise.all(
+          files.map((file, index) =>
+            readManifests(file, kubectl.flags.namespace, { isOld: index < files.length - 1 }),
+          ),
+        );
+        terminal.warn(...inputs.flatMap(({ warnings }) => warnings));
+        const oldInput = inputs.length === 2 ? inputs[0] : undefined;
+        const newInput = inputs[inputs.length - 1];
+        try {
+          const comparison = oldInput
+            ? diffFiles(oldInput, newInput)
+            : await diffCluster(kubectl, newInput, allowNew === true);
+          return {
+            output: formatDiff(comparison, newInput),
+            code: comparison.findings.length === 0 ? ExitCode.SUCCESS : ExitCode.NEEDS_ATTENTION,
+          };
+        } catch (error) {
+          if (error instanceof CommandError) throw error;
+          // In a hand-edited file, any field can have the wrong type.
+          throw new CommandError(
+            `cannot compare these manifests (${(error as Error).message}); check them with kubectl ` +
+              'apply --dry-run=server',
+          );
+        }
+      }),
     );
-    terminal.warn(...inputs.flatMap(({ warnings }) => warnings));
-    const oldInput = inputs.length === 2 ? inputs[0] : undefined;
-    const newInput = inputs[inputs.length - 1];
-    try {
-      const comparison = oldInput
-        ? diffFiles(oldInput, newInput)
-        : await diffCluster(kubectl, newInput, allowNew === true);
-      return {
-        output: formatDiff(comparison, newInput),
-        code: comparison.findings.length === 0 ? ExitCode.SUCCESS : ExitCode.NEEDS_ATTENTION,
-      };
-    } catch (error) {
-      if (error instanceof CommandError) throw error;
-      // In a hand-edited file, any field can have the wrong type.
-      throw new CommandError(
-        `cannot compare these manifests (${(error as Error).message}); check them with kubectl ` +
-          'apply --dry-run=server',
-      );
-    }
-  },
-};
+}

@@ -1,6 +1,8 @@
 import { basename } from 'node:path';
+import { Option } from '@commander-js/extra-typings';
 import { findRefusal } from '../../lib/internal';
-import type { Command } from '../command';
+import type { CommandResult } from '../command';
+import { collect, filenameOption, formatExamples, type Parent, type Runner } from '../command';
 import { CommandError, ExitCode } from '../errors';
 import { checkOutput, readInput, writeOutput } from '../files';
 import {
@@ -15,65 +17,95 @@ import {
 } from '../import';
 import { type HelmFlags, readHelmRelease } from '../kube';
 import { VALUES_FILE } from '../release-file';
-import type { Options } from '../session';
+import type { Session } from '../session';
 import { printable } from '../untrusted-text';
 
+interface Options extends HelmFlags, Pick<ImportOptions, 'chart' | 'at' | 'adopt'> {
+  readonly helm?: string;
+  readonly names?: 'keep' | 'new';
+  readonly as?: 'file' | 'typescript';
+  readonly verbose?: boolean;
+  readonly accept?: string[];
+  readonly output?: string;
+  readonly report?: string;
+}
+
 /** Converts a Helm release or a chart's values into a release file. */
-export const importCommand: Command = {
-  name: 'import',
-  summary: 'Convert a Helm release or its values to a release file',
-  description:
-    'Convert an installed Helm release, or the values of a chart, to a release file. The report ' +
-    'on standard error lists what you must decide. The exit code is 2 if synth refuses a value, ' +
-    'or until you confirm each dangerous key with --accept.\n\n' +
-    `Charts: ${CHARTS.map(({ name }) => name).join(', ')}.`,
-  takesFiles: true,
-  usage: '[options] (--helm <release> | <values...>)',
-  arguments: {
-    '[values...]':
+export function addImport(parent: Parent, run: Runner): void {
+  parent
+    .command('import')
+    .summary('Convert a Helm release or its values to a release file')
+    .description(
+      'Convert an installed Helm release, or the values of a chart, to a release file. The report ' +
+        'on standard error lists what you must decide. The exit code is 2 if synth refuses a value, ' +
+        'or until you confirm each dangerous key with --accept.\n\n' +
+        `Charts: ${CHARTS.map(({ name }) => name).join(', ')}.`,
+    )
+    .usage('[options] (--helm <release> | <values...>)')
+    .argument(
+      '[values...]',
       'values files (later ones take precedence), a Flux HelmRelease, an Argo CD Application, ' +
-      'or - for standard input',
-  },
-  options: {
-    '--helm <release>': 'ask helm for the chart, the names and the values of this release',
-    '--chart <name>': 'the chart and its version: bitnami/redis@20.1.0, or redis-20.1.0',
-    '--at <path>': "the subchart's section in the values of an umbrella chart, such as redis",
-    '--names <which>': {
-      description:
+        'or - for standard input',
+    )
+    .option('--helm <release>', 'ask helm for the chart, the names and the values of this release')
+    .option('--chart <name>', 'the chart and its version: bitnami/redis@20.1.0, or redis-20.1.0')
+    .option(
+      '--at <path>',
+      "the subchart's section in the values of an umbrella chart, such as redis",
+    )
+    .addOption(
+      new Option(
+        '--names <which>',
         "keep the chart's Service, Secret and master names, or use new ones (default: keep; " +
-        'with --at, new)',
-      choices: ['keep', 'new'],
-    },
-    '--adopt': "write values for our Helm chart that take over Bitnami's names and data",
-    '--as <form>': { description: 'output format', choices: ['file', 'typescript'] },
-    '--accept <key>': { description: 'accept a dangerous key; repeatable', repeatable: true },
-    '--verbose': 'report what became of every key',
-    '-o, --output <file>': 'write the release to this new file',
-    '--report <file>': 'write the report to this file',
-  },
-  examples: {
-    'Convert an installed Helm release': 'import --helm redis -n shop --output release.yaml',
-    'Convert a values file': 'import values.yaml --chart bitnami/redis@20.1.0',
-    "Convert a subchart's values to a cdk8s app":
-      'import app.yaml --at redis --chart redis-20.1.0 --as typescript',
-  },
-  run: async (files, options, session) => {
-    if (options.adopt && options.as === 'typescript')
-      throw new CommandError('--adopt writes values for the Helm chart: leave out --as');
-    if (options.helm !== undefined) await session.logIn();
-    const imported = await convert(files, options);
-    if (options.helm === undefined) checkNamespace(imported.release.namespace, options);
-    const isTypescript = options.as === 'typescript';
-    const text = isTypescript ? formatTypescript([imported.release]) : imported.file;
-    const report = formatReport(imported, { isVerbose: options.verbose === true, isTypescript });
-    writeFiles({ text, report }, files, options);
-    return {
-      output: options.output === undefined ? text : '',
-      stderr: options.report === undefined ? report : '',
-      code: needsDecision(imported) ? ExitCode.NEEDS_ATTENTION : ExitCode.SUCCESS,
-    };
-  },
-};
+          'with --at, new)',
+      ).choices(['keep', 'new']),
+    )
+    .option('--adopt', "write values for our Helm chart that take over Bitnami's names and data")
+    .addOption(new Option('--as <form>', 'output format').choices(['file', 'typescript']))
+    .option('--accept <key>', 'accept a dangerous key; repeatable', collect)
+    .option('--verbose', 'report what became of every key')
+    .option('-o, --output <file>', 'write the release to this new file')
+    .option('--report <file>', 'write the report to this file')
+    .addOption(filenameOption())
+    .addHelpText(
+      'after',
+      formatExamples({
+        'Convert an installed Helm release': 'import --helm redis -n shop --output release.yaml',
+        'Convert a values file': 'import values.yaml --chart bitnami/redis@20.1.0',
+        "Convert a subchart's values to a cdk8s app":
+          'import app.yaml --at redis --chart redis-20.1.0 --as typescript',
+      }),
+    )
+    .action(
+      run((session, files, { filename = [], ...options }) =>
+        importFiles([...files, ...filename], { ...options, ...session.kubectl.flags }, session),
+      ),
+    );
+}
+
+async function importFiles(
+  files: readonly string[],
+  options: Options,
+  session: Session,
+): Promise<CommandResult> {
+  if (options.adopt && options.as === 'typescript')
+    throw new CommandError('--adopt writes values for the Helm chart: leave out --as');
+  if (options.helm !== undefined) await session.logIn();
+  const imported = await convert(files, options);
+  if (options.helm === undefined) checkNamespace(imported.release.namespace, options);
+  const isTypescript = options.as === 'typescript';
+  const text = isTypescript ? formatTypescript([imported.release]) : imported.file;
+  const report = formatReport(imported, {
+    isVerbose: options.verbose === true,
+    isTypescript,
+  });
+  writeFiles({ text, report }, files, options);
+  return {
+    output: options.output === undefined ? text : '',
+    stderr: options.report === undefined ? report : '',
+    code: needsDecision(imported) ? ExitCode.NEEDS_ATTENTION : ExitCode.SUCCESS,
+  };
+}
 
 /** Values can name a namespace of their own, as with `namespaceOverride`. */
 function checkNamespace(imported: unknown, { namespace }: Options): void {
@@ -86,9 +118,9 @@ function checkNamespace(imported: unknown, { namespace }: Options): void {
 async function convert(files: readonly string[], options: Options) {
   try {
     return importRelease(await readSource(files, options), {
-      ...(options as ImportOptions),
+      ...options,
       keepNames: options.names === undefined ? undefined : options.names === 'keep',
-      accepted: options.accept as string[] | undefined,
+      accepted: options.accept,
     });
   } catch (error) {
     // A refusal may quote a value from the input, which could contain control characters.
@@ -108,8 +140,7 @@ async function readSource(files: readonly string[], options: Options): Promise<H
   if (options.helm !== undefined && files.length === 0) {
     // With --at, Redis is a subchart, and the default values of its parent chart configure it too.
     const hasParentValues = options.at !== undefined;
-    const name = String(options.helm);
-    const release = await readHelmRelease(name, options as HelmFlags, hasParentValues);
+    const release = await readHelmRelease(options.helm, options, hasParentValues);
     return { ...release, hasParentValues };
   }
   throw new CommandError('import needs either --helm RELEASE or values files');
@@ -121,8 +152,8 @@ function writeFiles(
   inputs: readonly string[],
   options: Options,
 ): void {
-  const releaseFile = options.output as string | undefined;
-  const reportFile = options.report as string | undefined;
+  const releaseFile = options.output;
+  const reportFile = options.report;
   // The report may overwrite an earlier report, but no file that is named like values or code.
   const looksLikeSource = /\.(ya?ml|json|ts)$/.test(reportFile ?? '');
   const reportOptions = {

@@ -1,26 +1,33 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { IMAGES } from '../../lib/internal';
-import type { Command } from '../command';
+import { formatExamples, type Parent, type Runner } from '../command';
 import { cliCommand } from '../command-lines';
 import { writeOutput } from '../files';
 
 const SCHEMA_PATH = 'node_modules/cdk8s-redis-ha/release.schema.json';
 
 /** Writes a starter release file. */
-export const init: Command = {
-  name: 'init',
-  summary: 'Write a starter release file',
-  description: 'Write a release file with the most common settings and their defaults.',
-  arguments: { '[file]': 'the file to write (default: release.yaml)' },
-  examples: { 'Write release.yaml for the shop namespace': 'init -n shop' },
-  run: async ([file = 'release.yaml'], { namespace }) => {
-    const schemaComment = `# yaml-language-server: $schema=${findSchema(file)}`;
-    const text = namespace ? withNamespace(STARTER_FILE, String(namespace)) : STARTER_FILE;
-    writeOutput(file, `${schemaComment}\n${text}`);
-    return { stderr: `Wrote ${file}. Next: ${cliCommand(undefined, 'apply', file)}\n` };
-  },
-};
+export function addInit(parent: Parent, run: Runner): void {
+  parent
+    .command('init')
+    .summary('Write a starter release file')
+    .description('Write a release file with the most common settings and their defaults.')
+    .argument('[file]', 'the file to write (default: release.yaml)')
+    .addHelpText(
+      'after',
+      formatExamples({ 'Write release.yaml for the shop namespace': 'init -n shop' }),
+    )
+    .action(
+      run(async ({ kubectl }, file = 'release.yaml') => {
+        const { namespace } = kubectl.flags;
+        const schemaComment = `# yaml-language-server: $schema=${findSchema(file)}`;
+        const text = namespace ? withNamespace(STARTER_FILE, namespace) : STARTER_FILE;
+        writeOutput(file, `${schemaComment}\n${text}`);
+        return { stderr: `Wrote ${file}. Next: ${cliCommand(undefined, 'apply', file)}\n` };
+      }),
+    );
+}
 
 function withNamespace(text: string, namespace: string): string {
   // A function as the replacement keeps a `$` in the namespace literal.

@@ -1,9 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
-  type Command,
   type CommandResult,
-  JSON_OPTION,
-  RELEASE_ARGUMENT,
+  formatExamples,
+  jsonOption,
+  type Parent,
+  type Runner,
+  releaseArgument,
   selectOutput,
 } from '../command';
 import { CommandError, ExitCode } from '../errors';
@@ -24,10 +26,11 @@ const REFRESH_MS = 2000;
 const CLEAR_SCREEN = '\u001b[H\u001b[2J';
 
 /** Shows an installed release's state. */
-export const status: Command = {
-  name: 'status',
-  summary: 'Show the master, each member, and what is wrong',
-  description: `Show a release on one screen: the causes of any problems, the master, and each
+export function addStatus(parent: Parent, run: Runner): void {
+  parent
+    .command('status')
+    .summary('Show the master, each member, and what is wrong')
+    .description(`Show a release on one screen: the causes of any problems, the master, and each
 member. It changes nothing. The exit code is 2 if there is a problem or an unfinished update. A
 warning about an outdated version does not change the exit code.
 
@@ -40,25 +43,29 @@ Neither changes the exit code. An unknown user's name is left out, because it ma
 a key is shown only up to its first colon.
 
 A release with shards has a row for each shard instead, and --output json also has each member.
-Slots that are still moving count as an unfinished update.`,
-  arguments: RELEASE_ARGUMENT,
-  options: {
-    '-A, --all-namespaces': 'show one line for each release on the cluster',
-    '-w, --watch': 'refresh until Ctrl-C',
-    ...JSON_OPTION,
-  },
-  examples: {
-    'Show the release in the shop namespace': 'status -n shop',
-    'List the releases on another cluster': 'status -A --context production',
-  },
-  run: ([name], options, session) => {
-    if (options.allNamespaces && options.namespace !== undefined)
-      throw new CommandError(`pass --namespace ${options.namespace} or --all-namespaces, not both`);
-    const showScope = options.allNamespaces ? showAllReleases : showRelease;
-    const show = async () => selectOutput(await showScope(name, session), options);
-    return options.watch ? watch(show, session.terminal) : show();
-  },
-};
+Slots that are still moving count as an unfinished update.`)
+    .addArgument(releaseArgument())
+    .option('-A, --all-namespaces', 'show one line for each release on the cluster')
+    .option('-w, --watch', 'refresh until Ctrl-C')
+    .addOption(jsonOption())
+    .addHelpText(
+      'after',
+      formatExamples({
+        'Show the release in the shop namespace': 'status -n shop',
+        'List the releases on another cluster': 'status -A --context production',
+      }),
+    )
+    .action(
+      run(async (session, name, options) => {
+        const { namespace } = session.kubectl.flags;
+        if (options.allNamespaces && namespace !== undefined)
+          throw new CommandError(`pass --namespace ${namespace} or --all-namespaces, not both`);
+        const showScope = options.allNamespaces ? showAllReleases : showRelease;
+        const show = async () => selectOutput(await showScope(name, session), options);
+        return options.watch ? watch(show, session.terminal) : show();
+      }),
+    );
+}
 
 async function showRelease(
   name: string | undefined,

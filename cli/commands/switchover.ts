@@ -1,4 +1,12 @@
-import { type Command, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
+import {
+  dryRunOption,
+  formatExamples,
+  jsonOption,
+  type Parent,
+  type Runner,
+  releaseArgument,
+  yesOption,
+} from '../command';
 import { ExitCode } from '../errors';
 import { formatProblems } from '../operations/status';
 import { findRelease, type InstalledRelease } from '../release';
@@ -11,10 +19,11 @@ import {
 } from '../topology';
 
 /** Makes another member the master. */
-export const switchover: Command = {
-  name: 'switchover',
-  summary: 'Make another member the master',
-  description: `Make another member the master, for example before maintenance on its node. It
+export function addSwitchover(parent: Parent, run: Runner): void {
+  parent
+    .command('switchover')
+    .summary('Make another member the master')
+    .description(`Make another member the master, for example before maintenance on its node. It
 deletes the master's pod, which hands over the master role and rejoins as a replica. The command
 then waits until all members are ready.
 
@@ -24,56 +33,60 @@ pod.
 
 In a release with shards, choose one with --shard. Its master hands over without a restart, and
 not while slots are moving. After an election in that shard, the command first waits for 20 seconds
-(five node timeouts). The manager may move the master back, to spread the masters over the nodes.`,
-  arguments: RELEASE_ARGUMENT,
-  options: {
-    '--to <pod>': 'the next master (default: any replica in sync)',
-    '--shard <number>': 'the shard, in a release that has several',
-    '--force': 'go ahead despite such a problem, and accept a longer write pause',
-    ...JSON_OPTION,
-  },
-  changesCluster: true,
-  examples: {
-    'Make redis-2 the master': 'switchover -n shop --to redis-2',
-    'Move the master of shard 1': 'switchover -n shop --shard 1',
-  },
-  run: async ([name], { to, shard, force }, session) => {
-    const { terminal } = session;
-    const release = await findRelease(session.kubectl, name);
-    const topology = selectTopology(release.descriptor);
-    const group = selectShard(release, shard)?.statefulSet.metadata.name;
-    const status = await topology.readStatus(release);
-    const plan = topology.planSwitchover(status, {
-      to: to as string | undefined,
-      force: force === true,
-      group,
-    });
+(five node timeouts). The manager may move the master back, to spread the masters over the nodes.`)
+    .addArgument(releaseArgument())
+    .option('--to <pod>', 'the next master (default: any replica in sync)')
+    .option('--shard <number>', 'the shard, in a release that has several')
+    .option('--force', 'go ahead despite such a problem, and accept a longer write pause')
+    .addOption(jsonOption())
+    .addOption(yesOption())
+    .addOption(dryRunOption())
+    .addHelpText(
+      'after',
+      formatExamples({
+        'Make redis-2 the master': 'switchover -n shop --to redis-2',
+        'Move the master of shard 1': 'switchover -n shop --shard 1',
+      }),
+    )
+    .action(
+      run(async (session, name, { to, shard, force }) => {
+        const { terminal } = session;
+        const release = await findRelease(session.kubectl, name);
+        const topology = selectTopology(release.descriptor);
+        const group = selectShard(release, shard)?.statefulSet.metadata.name;
+        const status = await topology.readStatus(release);
+        const plan = topology.planSwitchover(status, {
+          to,
+          force: force === true,
+          group,
+        });
 
-    const isMove = plan.from !== plan.to;
-    const dryRunJson = { master: plan.from, next: plan.to, dryRun: true };
-    if (isMove) {
-      const isConfirmed = await confirmMove(release, plan, session);
-      if (!isConfirmed) return { json: dryRunJson, output: '' };
-    } else if (session.dryRun) {
-      return { json: dryRunJson, output: describeNoMove(plan) };
-    }
+        const isMove = plan.from !== plan.to;
+        const dryRunJson = { master: plan.from, next: plan.to, dryRun: true };
+        if (isMove) {
+          const isConfirmed = await confirmMove(release, plan, session);
+          if (!isConfirmed) return { json: dryRunJson, output: '' };
+        } else if (session.dryRun) {
+          return { json: dryRunJson, output: describeNoMove(plan) };
+        }
 
-    // Even if nothing has to move, this waits until the release is healthy.
-    const result = await topology.switchOver(release, plan, terminal);
-    // `problem` says why the switchover did not go as planned. `problems` is what `status` shows.
-    const { problem: switchoverProblem, problems: statusProblems } = result;
-    if (switchoverProblem !== undefined) terminal.warn(`${switchoverProblem}.`);
-    const code =
-      switchoverProblem === undefined && statusProblems.length === 0
-        ? ExitCode.SUCCESS
-        : ExitCode.NEEDS_ATTENTION;
-    return {
-      json: result,
-      output: describeResult(plan, result) + formatProblems(statusProblems, terminal.columns),
-      code,
-    };
-  },
-};
+        // Even if nothing has to move, this waits until the release is healthy.
+        const result = await topology.switchOver(release, plan, terminal);
+        // `problem` says why the switchover did not go as planned. `problems` is what `status` shows.
+        const { problem: switchoverProblem, problems: statusProblems } = result;
+        if (switchoverProblem !== undefined) terminal.warn(`${switchoverProblem}.`);
+        const code =
+          switchoverProblem === undefined && statusProblems.length === 0
+            ? ExitCode.SUCCESS
+            : ExitCode.NEEDS_ATTENTION;
+        return {
+          json: result,
+          output: describeResult(plan, result) + formatProblems(statusProblems, terminal.columns),
+          code,
+        };
+      }),
+    );
+}
 
 /** @returns false for --dry-run */
 async function confirmMove(

@@ -6,9 +6,9 @@ import { guide } from '../command-lines';
 import { CommandError, ExitCode } from '../errors';
 import {
   filterKind,
+  findByFullName,
   isHashedConfigMap,
   type KubeObject,
-  pairObjects,
   qualifiedTitle,
 } from '../kube';
 
@@ -28,7 +28,8 @@ export function checkKeptConfigMaps(
   after: readonly KubeObject[],
 ): void {
   const wanted = filterKind(after, 'ConfigMap').filter(isHashedConfigMap);
-  const kept = pairObjects(filterKind(before, 'ConfigMap'), wanted).map((pair) => pair.before);
+  const existing = filterKind(before, 'ConfigMap');
+  const kept = wanted.flatMap((configMap) => findByFullName(existing, configMap) ?? []);
   const edited = kept.find(isEdited);
   if (edited)
     refuseEdited(

@@ -26,7 +26,7 @@ import {
   type Resources,
   type StatefulSet,
 } from '../kube';
-import { mapInBatches } from '../wait';
+import { mapFewAtATime } from '../lists';
 import { acceptsFewerKeys, RESTORED_ANNOTATION } from './backups';
 import {
   engineWarnings,
@@ -123,7 +123,7 @@ export async function observe(
 
   const context = { kubectl, errors, pods, nodes, sections, sidecar };
   const [readingsByGroup, missingObjects] = await Promise.all([
-    mapInBatches(groups, (group) =>
+    mapFewAtATime(groups, (group) =>
       Promise.all(group.pods.map((pod) => readMember(pod, group.statefulSet, context))),
     ),
     findMissingForRestart(release, deployments, pods, errors),

@@ -34,9 +34,12 @@ const groupSuffixes = Object.values(TOPOLOGIES).map(({ groupSuffix }) => groupSu
 export const GROUP_SUFFIX = `(${groupSuffixes.join('|')})`;
 
 /** The group that the option --shard names. Undefined without the option. */
-export function selectShard(release: InstalledRelease, shard: unknown): InstalledGroup | undefined {
+export function selectShard(
+  release: InstalledRelease,
+  shard: string | undefined,
+): InstalledGroup | undefined {
   if (shard === undefined) return undefined;
-  return selectTopology(release.descriptor).selectGroup(release, String(shard));
+  return selectTopology(release.descriptor).selectGroup(release, shard);
 }
 
 export function readStatus(release: InstalledRelease): Promise<ReleaseStatus> {

@@ -32,7 +32,7 @@ const project = {
   ],
   // These packages are ES modules, which Jest can't require as they are.
   transformIgnorePatterns: [
-    '/node_modules/(?!commander/|@clack/|@bomb|sisteransi/|fast-(string|wrap)-)',
+    '/node_modules/(?!commander/|@clack/|@bomb|github-slugger/|sisteransi/|fast-(string|wrap)-)',
   ],
   transform: {
     '\\.ts$|node_modules/.*\\.m?js$': [

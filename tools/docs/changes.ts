@@ -1,8 +1,8 @@
 // Generates docs/reference/changes.md from the table of changes that `diff` uses.
 
+import { slug } from 'github-slugger';
 import { listRows, listSteps, ROLLOUT, rowVerdict } from '../../cli/changes';
 import { wrap as wrapWords } from '../../cli/layout';
-import { toAnchor } from '../../cli/operations/docs';
 import type { Row } from '../../cli/topology';
 import { cluster } from '../../cli/topology/cluster';
 import { sentinel } from '../../cli/topology/sentinel';
@@ -121,7 +121,7 @@ function renderSection(row: Row): string[] {
   const list = renderSteps(row);
   const steps =
     list === restartSteps
-      ? `Follow [the steps for a full restart](#${toAnchor(RESTART)}), which causes downtime.`
+      ? `Follow [the steps for a full restart](#${slug(RESTART)}), which causes downtime.`
       : list;
   const props = row.props.map((prop) => `\`${prop.replace(ALL_RESOURCES, '*')}\``);
   const paragraphs = [`${heading} ${row.title}`, `**${verdictText(row)}.** ${explanation}`];
@@ -135,7 +135,7 @@ const renderOverview = (rows: Row[]) =>
   [
     '| Change | Verdict |',
     '|---|---|',
-    ...rows.map((row) => `| [${row.title}](#${toAnchor(row.title)}) | ${verdictText(row)} |`),
+    ...rows.map((row) => `| [${row.title}](#${slug(row.title)}) | ${verdictText(row)} |`),
   ].join('\n');
 
 export function renderChanges() {

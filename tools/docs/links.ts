@@ -1,6 +1,6 @@
 // Turns the paths of pages in docstrings and messages into links, for a page in docs/reference/.
 
-import { toAnchor } from '../../cli/operations/docs';
+import { slug } from 'github-slugger';
 import { PAGES } from '../../data/pages';
 import { read } from '../repository';
 
@@ -8,7 +8,7 @@ import { read } from '../repository';
 function findHeading(page: string, id?: string) {
   const text = read(`docs/${page}`);
   const headings = [...text.matchAll(/^#+ (.*)/gm)].map(([, heading]) => heading);
-  return headings.find((heading) => toAnchor(heading) === id) ?? headings[0];
+  return headings.find((heading) => slug(heading) === id) ?? headings[0];
 }
 
 /** Matches `docs/how-to/operate.md#roll-back`, with or without the anchor. */

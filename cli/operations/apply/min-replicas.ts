@@ -1,5 +1,5 @@
+import { filterAsync } from 'es-toolkit/array';
 import { hasNewestRevision, ignoreFailure, isReady } from '../../kube';
-import { filterAsync } from '../../lists';
 import { EXEC_PERMISSION } from '../../topology';
 import { connectTo, waitUntilHealthy } from './members';
 import type { Group } from './observation';

@@ -1,9 +1,9 @@
 // Enlarges the members' PVCs. If their StorageClass cannot expand them, they are replaced.
 
+import { filterAsync } from 'es-toolkit/array';
 import { resizePatch } from '../../changes';
 import { CommandError, ExitCode } from '../../errors';
 import { type Claim, ignoreFailure, KubectlError, objectNames, parseQuantity } from '../../kube';
-import { filterAsync } from '../../lists';
 import { claimName, requestedSize } from '../../release';
 import type { Progress } from '../../terminal';
 import { EXEC_PERMISSION } from '../../topology';

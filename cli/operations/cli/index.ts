@@ -3,10 +3,10 @@
 import { buffer } from 'node:stream/consumers';
 import { CommandError } from '../../errors';
 import { KubectlError, type Pod, podState } from '../../kube';
+import { mapFewAtATime } from '../../lists';
 import { type InstalledGroup, type InstalledRelease, redisCliCommand } from '../../release';
 import type { Terminal } from '../../terminal';
 import { selectTopology } from '../../topology';
-import { mapInBatches } from '../../wait';
 
 interface Target {
   /** The shard to connect to. Undefined if any will do, or if the release has no shards. */
@@ -90,7 +90,7 @@ export async function runOnMasters(
 ): Promise<number> {
   if (clientArgs.length === 0)
     throw new CommandError('--all-masters needs a command, as in: cli --all-masters -- DBSIZE');
-  const masters = await mapInBatches(release.groups, (group) =>
+  const masters = await mapFewAtATime(release.groups, (group) =>
     chooseMember(release, { group, wantsReplica: false }),
   );
   const { stdin } = terminal.streams;

@@ -1,6 +1,7 @@
 // The documentation that is bundled with the command line, as text for a terminal.
 
 import { posix } from 'node:path';
+import { slug } from 'github-slugger';
 import { PAGES } from '../../../data/pages';
 import { guide } from '../../command-lines';
 import { CommandError } from '../../errors';
@@ -21,14 +22,6 @@ export function listTopics(): string[][] {
     return [name, firstLine.slice('# '.length)];
   });
 }
-
-/** The anchor that GitHub gives a heading: `a-members-volume` for "A member's volume". */
-export const toAnchor = (heading: string) =>
-  heading
-    .toLowerCase()
-    .replaceAll(/[^\w -]/g, '')
-    .trim()
-    .replaceAll(' ', '-');
 
 /**
  * A page such as `operate`, or a section such as `operate/roll-back`. Its links become commands.
@@ -75,7 +68,7 @@ function replaceLinks(text: string, pagePath: string): string {
 function findSection(text: string, anchor: string): string | undefined {
   const headings = [...text.matchAll(HEADING)].map((match) => {
     const [, explicitAnchor, hashes, title] = match;
-    const anchors = [explicitAnchor, toAnchor(title)];
+    const anchors = [explicitAnchor, slug(title)];
     return { offset: match.index, depth: hashes.length, anchors };
   });
   const start = headings.find(({ anchors }) => anchors.includes(anchor));

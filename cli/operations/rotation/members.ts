@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { CommandError, ExitCode } from '../../errors';
+import { mapFewAtATime } from '../../lists';
 import {
   findRelease,
   type InstalledRelease,
@@ -12,7 +13,6 @@ import {
 } from '../../release';
 import type { Progress } from '../../terminal';
 import { readStatus } from '../../topology';
-import { mapInBatches } from '../../wait';
 import type { Password } from './password';
 
 /** How long a restarted member may take to be in sync again. */
@@ -34,7 +34,7 @@ export const readCurrentStatus = async ({ kubectl, name }: InstalledRelease) =>
 /** The members that started with other passwords than the Secret has now. */
 export async function listOutdatedMembers({ kubectl, pods }: InstalledRelease, password: Password) {
   const command = shellCommand(HASH_PASSWORDS_SCRIPT, 'sh', password.user);
-  const outputs = await mapInBatches(pods, (pod) => kubectl.exec(pod, command));
+  const outputs = await mapFewAtATime(pods, (pod) => kubectl.exec(pod, command));
   const hashesByPod = outputs.map((output) => output.trim().split('\n'));
   return pods.filter((_, index) => !matchesSecret(hashesByPod[index], password));
 }

@@ -6,9 +6,8 @@
 
 import { isIP } from 'node:net';
 import type { ReadErrors } from '../../kube';
-import { groupBy } from '../../lists';
+import { groupBy, mapFewAtATime } from '../../lists';
 import { type InstalledRelease, redisCliCommand, shellCommand } from '../../release';
-import { mapInBatches } from '../../wait';
 
 /** Older entries are probably fixed, and another pod may have their address by now. */
 const RECENT_SECONDS = 900;
@@ -67,7 +66,7 @@ export async function readRefusals(
 ): Promise<Refusal[]> {
   const command = shellCommand(SCRIPT, 'acl-log', ...ports.map(String));
   const isOptional = true;
-  const logs = await mapInBatches(pods, async (pod) => {
+  const logs = await mapFewAtATime(pods, async (pod) => {
     const subject = `the refusals of ${pod}`;
     const reading = kubectl.exec(pod, command, { seconds: 15 });
     const output = await errors.attempt(subject, reading, isOptional);
