@@ -94,6 +94,6 @@ describe.each(HELMS)('%s', (program) => {
   test('Helm reads the texts that import writes', async () => {
     const values = saved('old.yaml', JSON.stringify({ master: { podAnnotations: ANNOTATIONS } }));
     const { output = '' } = await run(['import', values, '--chart', 'bitnami/redis@20.1.0']);
-    expect(readWithHelm(program, output).pod.annotations).toEqual(ANNOTATIONS);
+    expect(readWithHelm(program, output).pod.memberAnnotations).toEqual(ANNOTATIONS);
   });
 });
