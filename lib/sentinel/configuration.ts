@@ -4,15 +4,15 @@ import { refuse } from '../core';
 import {
   checkNoDuplicateDirectives,
   checkNotReserved,
-  checkValueType,
+  checkSyntax,
   type Directive,
-  integerType,
+  integerSyntax,
   parseDirective,
   RESERVED_DIRECTIVES,
   type Reservation,
   type Server,
   sortedEntries,
-  TEXT_TYPE,
+  TEXT_SYNTAX,
   type UserDirective,
   type UserDirectives,
   validateDirective,
@@ -99,11 +99,11 @@ export const RESERVED_IN_SENTINEL: readonly Reservation[] = [
   },
 ];
 
-/** The per-master directives that users may set as `sentinel <directive>`, with their types. */
+/** The per-master directives that users may set as `sentinel <directive>`, with their syntax. */
 export const PER_MASTER_DIRECTIVES = new Map([
-  ['master-reboot-down-after-period', integerType(0n)],
-  ['notification-script', TEXT_TYPE],
-  ['parallel-syncs', integerType(1n)],
+  ['master-reboot-down-after-period', integerSyntax('0')],
+  ['notification-script', TEXT_SYNTAX],
+  ['parallel-syncs', integerSyntax('1')],
 ]);
 
 /** The start of a per-master directive's key, as in `sentinel parallel-syncs`. */
@@ -166,8 +166,8 @@ function withMasterName({ name, text }: UserDirective, masterName: string): Dire
 
 function checkPerMaster(server: Server, directive: UserDirective): void {
   checkNotReserved(directive, RESERVED_IN_SENTINEL);
-  const type = PER_MASTER_DIRECTIVES.get(directive.name);
-  if (!type) {
+  const syntax = PER_MASTER_DIRECTIVES.get(directive.name);
+  if (!syntax) {
     refuse({
       prop: directive.prop,
       reason: 'Sentinel has no such directive and would not start',
@@ -176,7 +176,7 @@ function checkPerMaster(server: Server, directive: UserDirective): void {
       fix: 'correct the name, or leave it out',
     });
   }
-  checkValueType(server, directive, type);
+  checkSyntax(server, directive, syntax);
 }
 
 /** Refuses a global directive that is reserved, or that needs the `sentinel` prefix. */

@@ -8,10 +8,11 @@ import { license, repository, version } from '../../package.json';
 import { toJson } from '../json';
 import { read, root, write } from '../repository';
 import { describeChanges } from './changes';
+import { describeDirectives } from './directives';
 import { copyLibraryFiles } from './files';
 import { renderReadme } from './readme';
 import { renderSchema } from './schema';
-import { describeDirectives, describeFacts, describeTypes } from './tables';
+import { describeFacts, describeTypes } from './tables';
 
 function renderMetadata() {
   const images = Object.entries(IMAGES).map(([name, { repository: image, tag }]) => ({

@@ -1,7 +1,6 @@
 // The library's tables, as the chart's templates read them.
 
 import { inYaml, spellings } from '../../cli/release-file/notation';
-import { expandShorthand } from '../../cli/release-file/shorthands';
 import {
   ADOPT_TIMEOUT_SECONDS,
   ALTERNATIVES,
@@ -25,16 +24,13 @@ import { listHints } from '../../lib/core/checks/unknown-fields';
 import { runbookUrl } from '../../lib/metrics/alerts/runbooks';
 import { OPTION_RULES, RESERVED_ENV } from '../../lib/metrics/exporter-options';
 import { PRIVATE_RANGES } from '../../lib/network';
-import * as sentinel from '../../lib/sentinel/configuration';
 import { SENTINEL_RESOURCES, SENTINEL_RESOURCES_WITH_TLS } from '../../lib/sentinel/pods';
 import * as proxy from '../../lib/sentinel/proxy/proxy';
 import { FIXED_FILES } from '../../lib/sentinel/scripts/files';
 import { SINGLE_SERVER_REFUSAL } from '../../lib/sentinel/single-server';
 import { APPLICATION_CHANNELS, HELLO_CHANNEL } from '../../lib/sentinel/users';
-import { POD_SPEC_FIELDS, PROBE_RULES, type Reservation } from '../../lib/server';
-import { OPTIONAL_COMMANDS } from '../../lib/server/configuration/disabled-commands';
+import { POD_SPEC_FIELDS, PROBE_RULES } from '../../lib/server';
 import { DEFAULT_KEEPALIVE_SECONDS } from '../../lib/server/configuration/settings';
-import { validateSafety } from '../../lib/server/configuration/unsafe';
 import { closestLines } from '../../lib/server/engine/capabilities';
 import { MODULE_PREFIXES, moduleFiles } from '../../lib/server/engine/modules';
 import { LINES, VERSIONED_DIRECTIVES, VULNERABILITIES } from '../../lib/server/engine/versions';
@@ -77,8 +73,14 @@ function describeLimits() {
   return { limits, formats: byName(Object.keys(formats), (name) => formats[name].map(translate)) };
 }
 
-/** A value of each scalar kind of Go that Helm reads. */
-const KINDS = Object.entries({ string: '', bool: true, int64: 1, float64: 0.5 });
+/** The kinds of Go that Helm may read for a plain type, if it is not only a string. */
+const KINDS: Partial<Record<string, string[]>> = {
+  boolean: ['bool'],
+  integer: ['int64'],
+  number: ['int64', 'float64'],
+  scalar: ['string', 'bool', 'int64', 'float64'],
+  Cpu: ['string', 'int64', 'float64'],
+};
 
 function describeScalar(type: string) {
   if (type in ENUMS) {
@@ -90,10 +92,8 @@ function describeScalar(type: string) {
       ...INVALID_CHOICE,
     };
   }
-  const { accepts, allowed, fix } = PLAIN_TYPES[type];
-  const kinds = KINDS.filter(([, value]) => accepts(expandShorthand({ name: type }, value))).map(
-    ([kind]) => kind,
-  );
+  const { allowed, fix } = PLAIN_TYPES[type];
+  const kinds = KINDS[type] ?? ['string'];
   return { kinds, allowed, reason: `must be ${allowed}`, fix: fix(undefined) };
 }
 
@@ -173,147 +173,6 @@ function describeEngines() {
     };
   });
 }
-
-const SIZE = '\\d+(b|[kmg]b?)?';
-const WHOLE = '(0|[1-9]\\d{0,8})';
-const SCORE = '(0|-?([1-9]\\d{0,2}|1\\d{3}|2000))';
-const PERCENTILE = '(100|\\d\\d?(\\.\\d+)?)';
-
-interface Syntax {
-  readonly pattern: string;
-  /** The same in words. */
-  readonly allowed: string;
-  /** Whether the directive takes several arguments. */
-  readonly isList?: true;
-}
-
-/** The directives that take several arguments, or text of a special form. */
-const SPECIAL: Partial<Record<string, Syntax>> = {
-  save: {
-    pattern: `([1-9]\\d{0,8} ${WHOLE}( |$))*`,
-    allowed: "pairs of seconds and changes, like '3600 1 300 100'",
-    isList: true,
-  },
-  'client-output-buffer-limit': {
-    pattern: `(normal|replica|slave|pubsub) ${SIZE} ${SIZE} ${WHOLE}`,
-    allowed: "a client class, two limits and the seconds, like 'pubsub 64mb 16mb 60'",
-    isList: true,
-  },
-  'oom-score-adj-values': {
-    pattern: `${SCORE} ${SCORE} ${SCORE}`,
-    allowed: 'three numbers from -2000 to 2000',
-    isList: true,
-  },
-  'latency-tracking-info-percentiles': {
-    pattern: `(${PERCENTILE}( |$))*`,
-    allowed: 'numbers from 0 to 100',
-    isList: true,
-  },
-  'proc-title-template': {
-    pattern: '"?([^{]|\\{(title|listen-addr|server-mode|port|tls-port|unixsocket|config-file)\\})+',
-    allowed: "text with the server's variables",
-  },
-  'locale-collate': {
-    pattern: '(?-i)(C|C\\.utf-?8|C\\.UTF-?8|POSIX|)',
-    allowed: 'C, C.UTF-8, POSIX or ""',
-  },
-};
-
-function syntaxOfKind(kind: string, values: string[]): Syntax {
-  switch (kind) {
-    case 'enum':
-      return { pattern: values.join('|'), allowed: values.join(', ') };
-    case 'flags':
-      return { pattern: `(?-i)[${values[0]}]*`, allowed: `any of the characters ${values[0]}` };
-    case 'integer':
-      return { pattern: '0|-?[1-9]\\d*', allowed: `a whole number from ${values.join(' to ')}` };
-    case 'size':
-      return { pattern: SIZE, allowed: `a size from ${values.join(' to ')} bytes` };
-    case 'size-or-percent':
-      return { pattern: `${SIZE}|(100|[1-9]?\\d)%`, allowed: 'a size or a percentage' };
-    default:
-      return { pattern: '.*', allowed: 'one argument' };
-  }
-}
-
-/**
- * What a directive's arguments must be.
- *
- * @param entry as in `SERVERS`, such as `enum yes no` or `integer 1 500`
- */
-function describeValues(name: string, entry: string) {
-  const [kind, ...values] = entry.split(' ');
-  const { pattern, allowed, isList } = SPECIAL[name] ?? syntaxOfKind(kind, values);
-  const hasRange = kind === 'integer' || kind === 'size';
-  return { pattern: `(?i)^(${pattern})$`, allowed, range: hasRange ? values : undefined, isList };
-}
-
-/** The library's refusal or warning for a value of a directive, if it has one. */
-function findObjection(name: string, value: string): object | undefined {
-  try {
-    const [warning] = validateSafety(Object({ prop: '', name, args: [value] }));
-    // A warning starts with the prop, which is empty here, and a colon.
-    return warning ? { warning: warning.replace(': ', '') } : undefined;
-  } catch (error) {
-    const { reason, fix } = core.findRefusal(error) ?? {};
-    return { reason, fix };
-  }
-}
-
-/** The values of each directive that the library refuses or warns of, found by trying them. */
-function findUnsafeValues() {
-  const entries = SERVERS.flatMap(({ directives = {} }) => Object.entries(directives));
-  const numbers = [...Array(100).keys()].map(String);
-  const found: { [name: string]: object } = {};
-  for (const [name, entry] of entries) {
-    const candidates = entry.startsWith('enum') ? words(entry).slice(1) : numbers;
-    const unsafe = candidates.filter((value) => findObjection(name, value) !== undefined);
-    if (unsafe.length === 0) continue;
-    // If the largest number is unsafe, so are all above it, and only the safe ones can be listed.
-    const matchIsSafe = unsafe.includes('99');
-    const listed = matchIsSafe ? numbers.filter((number) => !unsafe.includes(number)) : unsafe;
-    found[name] = {
-      ...findObjection(name, unsafe[unsafe.length - 1]),
-      pattern: `^(${listed.join('|')})[a-z]*$`,
-      matchIsSafe,
-    };
-  }
-  return found;
-}
-
-function describeReserved(reservations: readonly Reservation[]) {
-  return reservations.map(({ names, reason, fix = 'leave it out' }) => {
-    const alternatives = names.join('|').replaceAll('*', '.*');
-    return { pattern: `^(${alternatives})$`, reason, fix };
-  });
-}
-
-/** The directives of Redis, grouped by the engine versions that have them. */
-function describeGroups() {
-  return SERVERS.filter(({ directives }) => directives !== undefined).map(
-    ({ lines, directives = {} }) => ({
-      lines: words(lines),
-      values: byName(Object.keys(directives), (name) => describeValues(name, directives[name])),
-    }),
-  );
-}
-
-/** What a per-master directive of Sentinel accepts, found by trying values. */
-function describePerMasterValues(name: string) {
-  const accepts = (value: string) => sentinel.PER_MASTER_DIRECTIVES.get(name)?.accepts([value]);
-  if (accepts('text')) return describeValues(name, 'string');
-  const minimum = accepts('0') ? 0 : 1;
-  return describeValues(name, `integer ${minimum} ${2 ** 31 - 1}`);
-}
-
-export const describeDirectives = () => ({
-  groups: describeGroups(),
-  perMaster: byName([...sentinel.PER_MASTER_DIRECTIVES.keys()], describePerMasterValues),
-  reservedInRedis: describeReserved(sentinel.RESERVED_IN_REDIS),
-  reservedInSentinel: describeReserved(sentinel.RESERVED_IN_SENTINEL),
-  unsafe: findUnsafeValues(),
-  optionalCommands: OPTIONAL_COMMANDS,
-});
 
 /** A regular expression in the syntax of Go. */
 const toPattern = ({ ignoreCase, source }: RegExp) => (ignoreCase ? `(?i)${source}` : source);

@@ -4,9 +4,9 @@
 {{- $table := .root.Files.Get "files/directives.json" | fromJson }}
 {{- $policy := .values.maxmemoryPolicy | default "noeviction" }}
 {{- range $table.groups }}
-  {{- $values := get .values "maxmemory-policy" }}
+  {{- $syntax := get .syntax "maxmemory-policy" }}
   {{- range $line := .lines }}
-    {{- if and $values (has $line $.settings.engine.probed) (not (regexMatch $values.pattern $policy)) }}
+    {{- if and $syntax (has $line $.settings.engine.probed) (not (include "redisha.accepts" (dict "syntax" $syntax "args" (list $policy)))) }}
       {{- include "redisha.refuse" (dict
         "path" "maxmemoryPolicy"
         "got" $policy
@@ -24,7 +24,7 @@
 {{- range $config := list "redisConfig" "sentinelConfig" }}
   {{- $_ := set $given $config dict }}
   {{- range $key, $value := get $.values $config | default dict }}
-    {{- $entry := dict "path" (printf "%s['%s']" $config $key) "key" $key "value" $value "inSentinel" (eq $config "sentinelConfig") }}
+    {{- $entry := dict "path" (printf "%s['%s']" $config $key) "key" $key "value" $value "inSentinel" (eq $config "sentinelConfig") "repeatable" $table.repeatable }}
     {{- $directive := include "redisha.parseDirective" $entry | mustFromJson }}
     {{- $found := include "redisha.validateDirective" (dict "directive" $directive "table" $table "settings" $.settings "facts" $.facts) }}
     {{- $warnings = concat $warnings (splitList "\n" $found | compact) }}
@@ -90,7 +90,7 @@
 {{- end }}
 
 {{/*
-Takes (dict path key value inSentinel). Returns JSON with `path`, `inSentinel`, and:
+Takes (dict path key value inSentinel repeatable). Returns JSON with `path`, `inSentinel`, and:
   name         the directive's name
   text, args   all that follows the name, as written and as a list
   isPerMaster  whether the key began with "sentinel"
@@ -132,7 +132,7 @@ Takes (dict path key value inSentinel). Returns JSON with `path`, `inSentinel`, 
 {{- range regexFindAll $argument $text -1 }}
   {{- $args = append $args (regexReplaceAll `^["'](.*)["']$` . "${1}") }}
 {{- end }}
-{{- $isRepeatable := has $name (list "client-output-buffer-limit" "loadmodule" "rename-command") }}
+{{- $isRepeatable := has $name .repeatable }}
 {{- dict
   "path" .path
   "inSentinel" .inSentinel
@@ -173,18 +173,18 @@ Takes (dict path key value inSentinel). Returns JSON with `path`, `inSentinel`, 
   {{- end }}
 {{- else if not (or $isOfModule (eq .name "loadmodule")) }}
   {{- /* A version that was not probed lies between two that were, and one of them must accept it. */}}
-  {{- $forms := list }}
+  {{- $syntaxes := list }}
   {{- range $group := $table.groups }}
     {{- range $engine.probed }}
-      {{- if has . $group.lines }}{{ $forms = append $forms (get $group.values $directive.name) }}{{ end }}
+      {{- if has . $group.lines }}{{ $syntaxes = append $syntaxes (get $group.syntax $directive.name) }}{{ end }}
     {{- end }}
   {{- end }}
-  {{- $forms = .isPerMaster | ternary (list (get $table.perMaster .name)) $forms | compact }}
+  {{- $syntaxes = .isPerMaster | ternary (list (get $table.perMaster .name)) $syntaxes | compact }}
   {{- $accepting := 0 }}
-  {{- range $forms }}
-    {{- if include "redisha.accepts" (dict "form" . "args" $directive.args) }}{{ $accepting = add1 $accepting }}{{ end }}
+  {{- range $syntaxes }}
+    {{- if include "redisha.accepts" (dict "syntax" . "args" $directive.args) }}{{ $accepting = add1 $accepting }}{{ end }}
   {{- end }}
-  {{- if not $forms }}
+  {{- if not $syntaxes }}
     {{- include "redisha.refuse" (dict
       "path" .path
       "reason" (printf "%s %s has no such directive, and would not start" $engine.family $engine.version)
@@ -194,7 +194,7 @@ Takes (dict path key value inSentinel). Returns JSON with `path`, `inSentinel`, 
     {{- include "redisha.refuse" (dict
       "path" .path
       "got" .text
-      "reason" (printf "not a valid value (allowed: %s)" (first $forms).allowed)
+      "reason" (printf "not a valid value (allowed: %s)" (first $syntaxes).allowed)
       "fix" "correct it, or leave the directive out"
     ) }}
   {{- else if and (lt $accepting (len $engine.probed)) (not .isPerMaster) }}
@@ -203,7 +203,8 @@ Takes (dict path key value inSentinel). Returns JSON with `path`, `inSentinel`, 
 {{- end }}
 
 {{- with get $table.unsafe .name }}
-  {{- if ne (regexMatch .pattern $directive.argument) .matchIsSafe }}
+  {{- $matches := include "redisha.matches" (dict "condition" (.when | default .unless) "arg" $directive.argument) }}
+  {{- if hasKey . "when" | ternary $matches (not $matches) }}
     {{- if .reason }}{{ include "redisha.refuse" (dict "path" $directive.path "got" $directive.text "reason" .reason "fix" .fix) }}{{ end }}
     {{- printf "%s: %s" $directive.path .warning | println }}
   {{- end }}
@@ -211,11 +212,29 @@ Takes (dict path key value inSentinel). Returns JSON with `path`, `inSentinel`, 
 {{- end }}
 {{- end }}
 
-{{/* Takes (dict form args). */}}
+{{/* `accepts` of lib/server/configuration/syntax.ts. Takes (dict syntax args). */}}
 {{- define "redisha.accepts" }}
-{{- $text := join " " .args }}
-{{- if and (or .form.isList (eq (len .args) 1)) (regexMatch .form.pattern $text) }}
-  {{- $number := and .form.range (include "redisha.confBytes" $text | float64) }}
-  {{- if or (not .form.range) (and (ge $number (first .form.range | float64)) (le $number (last .form.range | float64))) }}true{{ end }}
+{{- $args := .args }}
+{{- if and .syntax.isList (eq (len $args) 1) }}{{ $args = first $args | splitList " " | compact }}{{ end }}
+{{- $conditions := .syntax.args }}
+{{- $accepts := eq (len $args) (len $conditions) }}
+{{- if .syntax.repeats }}{{ $accepts = not (mod (len $args) (len $conditions)) }}{{ end }}
+{{- range $index, $arg := $args }}
+  {{- $condition := index $conditions (mod $index (len $conditions)) }}
+  {{- if not (include "redisha.matches" (dict "condition" $condition "arg" $arg)) }}{{ $accepts = false }}{{ end }}
 {{- end }}
+{{- if $accepts }}true{{ end }}
+{{- end }}
+
+{{/* `matches` of the same file. Takes (dict condition arg). */}}
+{{- define "redisha.matches" }}
+{{- $condition := .condition }}
+{{- $text := empty $condition.matchCase | ternary (lower .arg) .arg }}
+{{- $matches := regexMatch (printf "^(%s)$" ($condition.pattern | default ".*")) $text }}
+{{- if and $matches (or $condition.minimum $condition.maximum) }}
+  {{- $number := contains "." $text | ternary $text (include "redisha.confBytes" $text) | float64 }}
+  {{- if and $condition.minimum (lt $number (float64 $condition.minimum)) }}{{ $matches = false }}{{ end }}
+  {{- if and $condition.maximum (gt $number (float64 $condition.maximum)) }}{{ $matches = false }}{{ end }}
+{{- end }}
+{{- if $matches }}true{{ end }}
 {{- end }}

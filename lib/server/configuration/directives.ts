@@ -34,7 +34,7 @@ export interface UserDirective extends Directive {
  * The directives that may occur several times, once for each first argument:
  * `client-output-buffer-limit normal ...` and `client-output-buffer-limit pubsub ...`.
  */
-const REPEATABLE = ['client-output-buffer-limit', 'loadmodule', 'rename-command'];
+export const REPEATABLE = ['client-output-buffer-limit', 'loadmodule', 'rename-command'];
 
 /** Matches an ASCII control character, such as a line break: all below the space, and DEL. */
 const CONTROL_CHARACTER = /[^ -~\u0080-\u{10ffff}]/u;

@@ -23,6 +23,7 @@ export {
 export { checkNotReserved, RESERVED_DIRECTIVES, type Reservation } from './reserved';
 export * from './settings';
 export { DEFAULT_MEMORY_LIMIT, type GivenSizes, type GivenVolume } from './sizes';
-export { checkValueType, integerType, TEXT_TYPE, validateDirective } from './types';
+export { integerSyntax, TEXT_SYNTAX } from './syntax';
 export { validateSafety } from './unsafe';
+export { checkSyntax, validateDirective } from './validate-directive';
 export { type DataFiles, volumeNeeded } from './volume';

@@ -9,8 +9,8 @@ import {
 } from './directives';
 import { checkDisabledCommand } from './disabled-commands';
 import { checkNotReserved, type Reservation } from './reserved';
-import { validateDirective } from './types';
 import { validateSafety } from './unsafe';
+import { validateDirective } from './validate-directive';
 
 /** The files that `loadmodule` directives name. */
 export function loadedModules(directives: UserDirective[]): string[] {

@@ -11,14 +11,14 @@ const BYTES_PER_UNIT: Units = {
 };
 
 /** `1024`, `64m` or `64mb`. Captures the digits and the unit. */
-const SIZE = /^(\d+)(b|[kmg]b?)?$/;
+export const SIZE = '(\\d+)(b|[kmg]b?)?';
 
 /**
  * Parses a size in redis.conf syntax, where `1mb` is 1024 x 1024 bytes and `1m` is 1000 x 1000.
  * Returns undefined if the text is not a size.
  */
 export function parseRedisSize(text: string): bigint | undefined {
-  const match = SIZE.exec(text.toLowerCase());
+  const match = new RegExp(`^${SIZE}$`).exec(text.toLowerCase());
   if (match === null) return undefined;
   const [, digits, unit = 'b'] = match;
   return BigInt(digits) * BigInt(BYTES_PER_UNIT[unit]);
