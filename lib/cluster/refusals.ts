@@ -2,6 +2,7 @@
 
 import { refuse } from '../core';
 import {
+  hasClaims,
   RESERVED_DIRECTIVES,
   RedisModule,
   type Reservation,
@@ -109,7 +110,7 @@ const USE_REDIS_INSTEAD = 'leave it out, or use Redis instead of RedisCluster';
  */
 export function checkPersistence({ appendOnly }: ServerSettings, storage: StorageSettings): void {
   const reason = 'a master returns from its own disk when no replica may replace it';
-  if (storage.claimTemplate === undefined)
+  if (!hasClaims(storage))
     refuse({ prop: 'storage', reason, got: 'emptyDir', allowed: 'a PVC', fix: USE_REDIS_INSTEAD });
   if (!appendOnly)
     refuse({

@@ -86,7 +86,7 @@ export function resolveProps(
   checkPersistence(settings, storage);
   checkModules(settings);
   const files = requireLiteralFiles(
-    clusterFiles(release, { settings, security, persistent: true }, usersAcl),
+    clusterFiles(release, { settings, security, storage }, usersAcl),
   );
 
   // The network and monitoring.
@@ -95,7 +95,7 @@ export function resolveProps(
   const monitoring = resolveMonitoring(release, metrics, PLAIN_SERVICE, {
     maxmemoryPolicy: settings.maxmemoryPolicy,
     memoryLimit: settings.memoryLimit,
-    hasClaims: true,
+    storage,
     security,
   });
 

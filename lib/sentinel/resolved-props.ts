@@ -107,7 +107,7 @@ export function resolveProps(
   const monitoring = resolveMonitoring(release, metrics, services.metrics, {
     maxmemoryPolicy: props.maxmemoryPolicy ?? 'noeviction',
     memoryLimit: servers.resources.memoryLimit,
-    hasClaims: servers.persistent,
+    storage: servers.storage,
     security,
   });
   const jobs = resolveJobs(release, props, { servers, pods, network, proxy });

@@ -21,8 +21,6 @@ export interface ResolvedServers extends ResolvedServer {
   readonly security: SecuritySettings;
   readonly metrics: MetricsSettings;
   readonly sentinelResources: k8s.ResourceRequirements;
-  /** Whether the data is on PVCs. */
-  readonly persistent: boolean;
   /** The scripts and config files. */
   readonly files: StringMap;
 }
@@ -55,11 +53,10 @@ export function resolveServers(release: SentinelRelease, props: RedisProps): Res
   );
   const sentinelResources = resolveSentinelResources(release, props.resources?.sentinel);
 
-  const persistent = server.storage.claimTemplate !== undefined;
   const files = memberFiles(release, {
     settings: server.settings,
     security,
-    persistent,
+    storage: server.storage,
     sentinelDirectives: sentinelConfig.directives,
     sentinelMemoryLimit: sentinelResources.memoryLimit,
     usersAcl,
@@ -70,7 +67,6 @@ export function resolveServers(release: SentinelRelease, props: RedisProps): Res
     security,
     metrics,
     sentinelResources: sentinelResources.container,
-    persistent,
     files,
     warnings: [
       ...server.warnings,

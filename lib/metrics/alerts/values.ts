@@ -1,5 +1,11 @@
 import type { TemplateValues } from '../../core';
-import { DATA_VOLUME, type Release, type SecuritySettings } from '../../server';
+import {
+  DATA_VOLUME,
+  hasClaims,
+  type Release,
+  type SecuritySettings,
+  type StorageSettings,
+} from '../../server';
 
 /** What the per-server alerts depend on, besides the release. */
 export interface ServerAlertSettings {
@@ -7,8 +13,8 @@ export interface ServerAlertSettings {
   readonly maxmemoryPolicy: string;
   /** The `redis` container's memory limit, in bytes. */
   readonly memoryLimit: number;
-  /** Whether the data is on PVCs, whose usage the kubelet reports. */
-  readonly hasClaims: boolean;
+  /** The kubelet reports the usage of PVCs only. */
+  readonly storage: StorageSettings;
   readonly security: SecuritySettings;
 }
 
@@ -20,7 +26,7 @@ export interface ServerAlertSettings {
 export function sharedAlertValues(
   { name, namespace, groups, metricsServiceName }: Release,
   scrapeSeconds: number,
-  { maxmemoryPolicy, memoryLimit, hasClaims, security }: ServerAlertSettings,
+  { maxmemoryPolicy, memoryLimit, storage, security }: ServerAlertSettings,
 ): TemplateValues {
   // A regular expression for the names of the members' PVCs, such as `data-redis-0`.
   const claimPattern = groups.map((group) => `${DATA_VOLUME}-${group.name}-[0-9]+`).join('|');
@@ -34,7 +40,7 @@ export function sharedAlertValues(
     'several-groups': groups.length > 1,
     // `claims` and `certificate` are undefined in a release without PVCs or TLS. So an alert that
     // uses one of them also names it in `when`.
-    claims: hasClaims ? claimPattern : undefined,
+    claims: hasClaims(storage) ? claimPattern : undefined,
     'memory-limit': memoryLimit,
     evicts: maxmemoryPolicy !== 'noeviction',
     'evicts-any-key': maxmemoryPolicy.startsWith('allkeys-'),

@@ -1,6 +1,6 @@
 import { formatBytes, type k8s, refuse } from '../../core';
 import type { MemberSettings } from './stateful-set';
-import { isEmptyDirOnDisk } from './storage';
+import { isEmptyDirOnDisk, volumeBytes } from './storage';
 
 /**
  * Kubernetes adds up the ephemeral storage limits of the containers that have one, and evicts a pod
@@ -25,7 +25,7 @@ export function checkEphemeralStorageLimits(
   if (limited.length === 0) return;
   const names = limited.map(({ name }) => name).join(' and ');
   const prop = 'resources.redis.ephemeralStorageLimit';
-  const size = formatBytes(storage.size ?? defaultVolume);
+  const size = formatBytes(volumeBytes(storage) ?? defaultVolume);
   refuse({
     prop,
     reason:

@@ -2,7 +2,13 @@ import type { Size } from 'cdk8s';
 import { parseBytes } from '../../core';
 import type { GivenSizes, GivenVolume } from '../configuration';
 import type { RedisContainerResources } from './resources';
-import { isEmptyDirOnDisk, type RedisStorage } from './storage';
+import {
+  isEmptyDirOnDisk,
+  isInMemory,
+  type RedisStorage,
+  type StorageSettings,
+  volumeBytes,
+} from './storage';
 
 /** The sizes that the user has set in `storage` and `resources.redis`. */
 export function givenSizes(
@@ -12,7 +18,7 @@ export function givenSizes(
   return {
     memoryLimit: optionalBytes(redis.memoryLimit),
     memoryRequest: optionalBytes(redis.memoryRequest),
-    volume: storage && givenVolume(storage, redis),
+    volume: storage && givenVolume(storage._settings(), redis),
   };
 }
 
@@ -21,12 +27,12 @@ export function givenSizes(
  * size, the smaller one applies. Undefined if the size is unlimited.
  */
 function givenVolume(
-  storage: RedisStorage,
+  storage: StorageSettings,
   redis: RedisContainerResources,
 ): GivenVolume | undefined {
-  const volume = storage._volume();
-  const { size, inMemory } = volume;
-  const ephemeralLimit = isEmptyDirOnDisk(volume)
+  const size = volumeBytes(storage);
+  const inMemory = isInMemory(storage);
+  const ephemeralLimit = isEmptyDirOnDisk(storage)
     ? optionalBytes(redis.ephemeralStorageLimit)
     : undefined;
   const volumeLimit = size ?? Number.POSITIVE_INFINITY;

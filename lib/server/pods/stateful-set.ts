@@ -8,6 +8,7 @@ import {
   VERSION_LABEL,
 } from '../../core';
 import type { ContainerInputs } from './containers';
+import { claimTemplate, emptyDirVolume, retentionPolicy } from './data-volume';
 import type { PlacementSettings } from './placement';
 import { podSpec } from './pod';
 import type { StorageSettings } from './storage';
@@ -27,6 +28,7 @@ export interface MemberSettings extends ContainerInputs {
 /** Builds the StatefulSet of a replica group. */
 export function statefulSet(members: MemberSettings, configMapName: string): ApiObjectProps {
   const { release, group, storage } = members;
+  const claim = storage.persistentVolumeClaim;
   const manifest = k8s.KubeStatefulSet.manifest({
     metadata: { ...release.metadata(group.name, group.annotations), labels: labels(members) },
     spec: {
@@ -35,7 +37,7 @@ export function statefulSet(members: MemberSettings, configMapName: string): Api
       // Members elect the master together. With OrderedReady, the first would wait forever.
       podManagementPolicy: 'Parallel',
       selector: { matchLabels: group.selectorLabels },
-      persistentVolumeClaimRetentionPolicy: storage.retention,
+      persistentVolumeClaimRetentionPolicy: claim && retentionPolicy(claim),
       replicas: group.memberNames.length,
       // A partition of 0 updates all pods, as the default does. But if it is left out, a pod that
       // is evicted during a rollout can return at the old revision, whose ConfigMap may be gone.
@@ -46,7 +48,7 @@ export function statefulSet(members: MemberSettings, configMapName: string): Api
       template: podTemplate(members, configMapName),
     },
   });
-  const volumeClaimTemplates = claimTemplates(storage);
+  const volumeClaimTemplates = claim && [claimTemplate(claim)];
   return { ...manifest, spec: { ...manifest.spec, volumeClaimTemplates } };
 }
 
@@ -56,15 +58,6 @@ export function statefulSet(members: MemberSettings, configMapName: string): Api
  */
 function labels({ release }: MemberSettings): StringMap {
   return { ...release.labels, [VERSION_LABEL]: release.engine.version };
-}
-
-/**
- * The claim templates as full manifests, with `apiVersion` and `kind`. The StatefulSet's schema
- * omits those fields but the API server adds them, so Argo CD would always show a diff.
- */
-function claimTemplates({ claimTemplate }: StorageSettings): ApiObjectProps[] | undefined {
-  if (claimTemplate === undefined) return undefined;
-  return [k8s.KubePersistentVolumeClaim.manifest(claimTemplate)];
 }
 
 function podTemplate(members: MemberSettings, configMapName: string): k8s.PodTemplateSpec {
@@ -107,6 +100,6 @@ function podVolumes({ storage, parts }: MemberSettings, configMapName: string): 
     // In memory, because it holds the passwords.
     { name: 'run', emptyDir: { medium: 'Memory', sizeLimit: k8s.Quantity.fromString('1Mi') } },
   ];
-  if (storage.podVolume) volumes.push(storage.podVolume);
+  if (storage.emptyDir) volumes.push(emptyDirVolume(storage.emptyDir));
   return [...volumes, ...parts.flatMap((part) => part.volumes ?? [])];
 }

@@ -1,13 +1,5 @@
 import type { Size } from 'cdk8s';
-import {
-  CLAIM_ANNOTATIONS,
-  checkType,
-  formatBytes,
-  type k8s,
-  parseBytes,
-  refuse,
-  toQuantity,
-} from '../../core';
+import { checkType, formatBytes, parseBytes, refuse } from '../../core';
 
 /** What happens to the PVCs of removed members. */
 export enum ClaimRetention {
@@ -145,30 +137,9 @@ export class RedisStorage {
    */
   public static persistentVolumeClaim(props: VolumeClaimProps): RedisStorage {
     checkType('VolumeClaimProps', 'storage', props);
-    const { accessModes = [AccessMode.READ_WRITE_ONCE], labels = {}, annotations } = props;
-    return new RedisStorage({
-      size: parseBytes(props.size),
-      inMemory: false,
-      claimTemplate: {
-        // Not the release's labels, which change too often for an immutable template. The
-        // StatefulSet controller copies the selector's labels to the claims.
-        metadata: {
-          name: DATA_VOLUME,
-          labels: Object.keys(labels).length > 0 ? labels : undefined,
-          annotations: { ...annotations, ...CLAIM_ANNOTATIONS },
-        },
-        spec: {
-          accessModes,
-          volumeMode: 'Filesystem',
-          storageClassName: props.storageClassName,
-          resources: { requests: { storage: toQuantity(props.size) } },
-        },
-      },
-      retention: {
-        whenDeleted: props.retentionWhenDeleted ?? ClaimRetention.RETAIN,
-        whenScaled: props.retentionWhenScaled ?? ClaimRetention.RETAIN,
-      },
-    });
+    // A copy, because the caller may edit its props for another release.
+    const annotations = { ...props.annotations };
+    return new RedisStorage({ persistentVolumeClaim: { ...props, annotations } });
   }
 
   /**
@@ -182,9 +153,7 @@ export class RedisStorage {
    */
   public static emptyDir(props: EmptyDirProps = {}): RedisStorage {
     checkType('EmptyDirProps', 'storage', props);
-    const medium = props.medium ?? StorageMedium.DISK;
-    const inMemory = medium === StorageMedium.MEMORY;
-    if (inMemory && props.sizeLimit === undefined) {
+    if (props.medium === StorageMedium.MEMORY && props.sizeLimit === undefined) {
       refuse({
         prop: 'storage.sizeLimit',
         reason:
@@ -195,49 +164,25 @@ export class RedisStorage {
         fix: "set a sizeLimit like '1Gi', or use StorageMedium.DISK",
       });
     }
-    const { sizeLimit } = props;
-    return new RedisStorage({
-      size: sizeLimit === undefined ? undefined : parseBytes(sizeLimit),
-      inMemory,
-      podVolume: {
-        name: DATA_VOLUME,
-        emptyDir: {
-          medium: inMemory ? medium : undefined,
-          sizeLimit: sizeLimit === undefined ? undefined : toQuantity(sizeLimit),
-        },
-      },
-    });
+    return new RedisStorage({ emptyDir: { ...props } });
   }
 
-  private constructor(private readonly volume: StorageSettings) {}
+  private constructor(private readonly settings: StorageSettings) {}
 
   /**
-   * The data volume, for the pods and the configuration.
+   * The user's values, for the pods and the configuration.
    *
    * @internal
    */
-  public _volume(): StorageSettings {
-    return this.volume;
+  public _settings(): StorageSettings {
+    return this.settings;
   }
 }
 
-/** A member's data volume. */
+/** A member's data volume, as the user wrote it. Exactly one of the fields is set. */
 export interface StorageSettings {
-  /** The size in bytes; undefined without a limit. */
-  readonly size?: number;
-  /** Whether the content counts against the memory limit. */
-  readonly inMemory: boolean;
-  /** The pod volume; undefined with a PVC. */
-  readonly podVolume?: k8s.Volume;
-  /** The claim template; undefined with a pod volume. */
-  readonly claimTemplate?: k8s.KubePersistentVolumeClaimProps;
-  /** The PVC retention policy. */
-  readonly retention?: k8s.StatefulSetPersistentVolumeClaimRetentionPolicy;
-}
-
-/** Whether the data counts toward the pod's ephemeral storage. */
-export function isEmptyDirOnDisk({ claimTemplate, inMemory }: StorageSettings): boolean {
-  return claimTemplate === undefined && !inMemory;
+  readonly persistentVolumeClaim?: VolumeClaimProps;
+  readonly emptyDir?: EmptyDirProps;
 }
 
 /**
@@ -249,6 +194,26 @@ export function resolveStorage(
   storage: RedisStorage | undefined,
   defaultSize: number,
 ): StorageSettings {
-  if (storage) return storage._volume();
-  return RedisStorage.persistentVolumeClaim({ size: formatBytes(defaultSize) })._volume();
+  return storage?._settings() ?? { persistentVolumeClaim: { size: formatBytes(defaultSize) } };
+}
+
+/** Whether the data is on PVCs, and so outlives the pods. */
+export function hasClaims({ persistentVolumeClaim }: StorageSettings): boolean {
+  return persistentVolumeClaim !== undefined;
+}
+
+/** Whether the data counts against the memory limit. */
+export function isInMemory({ emptyDir }: StorageSettings): boolean {
+  return emptyDir?.medium === StorageMedium.MEMORY;
+}
+
+/** Whether the data counts toward the pod's ephemeral storage. */
+export function isEmptyDirOnDisk(storage: StorageSettings): boolean {
+  return !hasClaims(storage) && !isInMemory(storage);
+}
+
+/** The size of the volume in bytes; undefined without a limit. */
+export function volumeBytes(storage: StorageSettings): number | undefined {
+  const size = storage.persistentVolumeClaim?.size ?? storage.emptyDir?.sizeLimit;
+  return size === undefined ? undefined : parseBytes(size);
 }

@@ -2,6 +2,7 @@
 
 import { type Conditional, fillTemplate, mergeFiles, type StringMap, textFile } from '../../core';
 import type { ServerSettings } from '../configuration';
+import { hasClaims, type StorageSettings } from '../pods';
 import type { Release } from '../release';
 import type { SecuritySettings } from '../security';
 
@@ -9,8 +10,7 @@ import type { SecuritySettings } from '../security';
 export interface RuntimeSettings {
   readonly settings: ServerSettings;
   readonly security: SecuritySettings;
-  /** Whether the data volume outlives the pods. */
-  readonly persistent: boolean;
+  readonly storage: StorageSettings;
 }
 
 /**
@@ -84,8 +84,8 @@ export function renderSharedEnv(
 
 /** Whether a member's data survives a restart. */
 export function isDurable({
-  persistent,
+  storage,
   settings,
-}: Pick<RuntimeSettings, 'persistent' | 'settings'>): boolean {
-  return persistent && (settings.appendOnly || settings.snapshots);
+}: Pick<RuntimeSettings, 'storage' | 'settings'>): boolean {
+  return hasClaims(storage) && (settings.appendOnly || settings.snapshots);
 }
