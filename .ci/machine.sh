@@ -65,7 +65,7 @@ unpack_program() {
 list_pinned_images() {
   {
     npx tsx tools/testing/images.ts
-    gzip -dc api/baseline.manifests.gz | grep -oE 'docker\.io/[^":]+:v?[0-9]+\.[0-9]+\.[0-9]+'
+    gzip -dc baseline/manifests.gz | grep -oE 'docker\.io/[^":]+:v?[0-9]+\.[0-9]+\.[0-9]+'
   } | sort -u
 }
 

@@ -3,8 +3,8 @@
 import { Writable } from 'node:stream';
 import addCompletion from '@bomb.sh/tab/commander';
 import { Command as Commander, CommanderError, Option } from 'commander';
-import { PACKAGE } from '../data/files';
 import { closestMatch } from '../lib/internal';
+import { PACKAGE } from '../tables/files';
 import {
   type Command,
   type CommandGroup,

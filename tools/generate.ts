@@ -6,7 +6,7 @@ import { fail, read, runOrExit, write } from './repository';
 const STAGES: Record<string, () => unknown> = {
   assembly: () => import('./package/build-lib'),
   async props() {
-    write('data/generated/props.json', (await import('./props/props-types')).renderPropsTypes());
+    write('tables/generated/props.json', (await import('./props/props-types')).renderPropsTypes());
   },
   async schema() {
     write('release.schema.json', (await import('./props/release-schema')).renderReleaseSchema());

@@ -1,7 +1,7 @@
 // Writes an imported release as the text of a release file.
 
 import * as yaml from 'yaml';
-import { STRUCTS } from '../../data/props';
+import { STRUCTS } from '../../tables/props';
 import { formatDocument } from '../release-file';
 import { wrap } from '../text';
 import type { Entry } from './entry';

@@ -1,7 +1,7 @@
 // An imported release can also be installed with this project's Helm chart. With `--adopt`, that
 // chart replaces the old one in a single `helm upgrade`, and takes over its names and its data.
 
-import { LEFT_OUT, TYPES } from '../../data/chart';
+import { LEFT_OUT, TYPES } from '../../tables/chart';
 import { isTree, type Path, type Tree, toList, toTree, valueAt } from './tree';
 
 /** The props of a release that our Helm chart does not support. */

@@ -10,7 +10,7 @@ import {
   K8S_SPELLINGS,
   STRUCTS,
   type Type,
-} from '../../data/props';
+} from '../../tables/props';
 import {
   expandShorthand,
   hasParameterNames,

@@ -1,6 +1,6 @@
-import { type Fields, STRUCTS } from '../../data/props';
 import { Redis, RedisCluster } from '../../lib';
 import { refuse, refuseUnsupported } from '../../lib/internal';
+import { type Fields, STRUCTS } from '../../tables/props';
 
 /** The constructs that a release file can describe, by the value of `kind`. */
 export const KINDS = { Redis, RedisCluster };

@@ -1,7 +1,7 @@
 // Where TypeScript calls a factory, as in `RedisStorage.emptyDir({ sizeLimit })`, a release file
 // has a map with one key: `emptyDir: { sizeLimit: 8Gi }`. The key's value gives the arguments.
 
-import { type Fields, K8S_FIELDS, STRUCTS } from '../../data/props';
+import { type Fields, K8S_FIELDS, STRUCTS } from '../../tables/props';
 import { isMap, type PlainMap } from './plain';
 
 /**

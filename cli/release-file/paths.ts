@@ -1,8 +1,8 @@
 // The library names a prop by its path in TypeScript, such as `storage.size`. In a release file,
 // the path also has the factory, and messages must show it: `storage.persistentVolumeClaim.size`.
 
-import { CLASSES, namedArgumentTypes, STRUCTS } from '../../data/props';
 import { fieldPath } from '../../lib/internal';
+import { CLASSES, namedArgumentTypes, STRUCTS } from '../../tables/props';
 import { isMap, type PlainMap } from './plain';
 
 /** A prop's location in a release file. */

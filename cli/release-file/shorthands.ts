@@ -1,6 +1,6 @@
 // What people type in a manifest, and a release file accepts too.
 
-import { CLASSES, K8S_FIELDS, STRUCTS, type Type } from '../../data/props';
+import { CLASSES, K8S_FIELDS, STRUCTS, type Type } from '../../tables/props';
 import { parseBoolean } from './dialects';
 
 /** `yes` is true where a boolean belongs, and the CPU `0.5` is `'0.5'`. */

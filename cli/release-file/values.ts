@@ -1,7 +1,16 @@
 // Converts the plain values of a release file to the props that a TypeScript app would pass:
 // `storage: { emptyDir: {} }` becomes `storage: RedisStorage.emptyDir()`. The tables in
-// data/props.ts say which type each value must have.
+// tables/props.ts say which type each value must have.
 
+import * as library from '../../lib';
+import {
+  checkType,
+  checkValue,
+  describeUnknownField,
+  fieldPath,
+  type Refusal,
+  refuse,
+} from '../../lib/internal';
 import {
   CLASSES,
   ENUMS,
@@ -13,16 +22,7 @@ import {
   namedArgumentTypes,
   STRUCTS,
   type Type,
-} from '../../data/props';
-import * as library from '../../lib';
-import {
-  checkType,
-  checkValue,
-  describeUnknownField,
-  fieldPath,
-  type Refusal,
-  refuse,
-} from '../../lib/internal';
+} from '../../tables/props';
 import { checkPropSuitsKind, parseKind, propTypes } from './kinds';
 import { hasParameterNames, toPositional } from './parameters';
 import { appendKey } from './paths';

@@ -1,4 +1,4 @@
-import { FILES } from '../../data/files';
+import { FILES } from '../../tables/files';
 
 /**
  * Returns a script or template as it is in the repository. The build embeds these files, so

@@ -2,6 +2,7 @@
 // refusals and formats their messages.
 
 import { describeValue, mayHoldPassword, redactFix, redactProp } from './redaction';
+import { hasToken } from './tokens';
 
 /**
  * A structured validation error. Every refusal has the same fields, so that users can fix the value
@@ -33,24 +34,6 @@ export interface Refusal {
    * @default false
    */
   readonly reserved?: boolean;
-}
-
-/** An AWS CDK token for a string or a list: `${Token[TOKEN.12]}`, `#{Token[TOKEN.13]}`. */
-const STRING_TOKEN = /[$#]\{Token\[[^\]]+\]\}/;
-
-/** An AWS CDK token for a number is a huge negative number, such as -1.888154589708815e289. */
-function isNumberToken(value: number): boolean {
-  return value > -2e289 && value < -1e289;
-}
-
-/**
- * Whether a value contains an AWS CDK token: a placeholder for a string, list or number that is
- * known only at deploy time. Checks accept tokens in values that are only copied into a manifest.
- */
-export function hasToken(value: unknown): boolean {
-  if (Array.isArray(value)) return value.some(hasToken);
-  if (typeof value === 'number') return isNumberToken(value);
-  return typeof value === 'string' && STRING_TOKEN.test(value);
 }
 
 /**
@@ -106,17 +89,4 @@ export function refusalParts(refusal: Refusal) {
     ? `${reason} (got ${shownValue}); ${shownFix} (allowed: ${allowed})`
     : `${reason} (got ${shownValue}, allowed: ${allowed}); ${shownFix}`;
   return { redactedProp: redactProp(prop), explanation };
-}
-
-/** The largest number that the servers and Kubernetes accept. */
-export const MAX_INT32 = 2 ** 31 - 1;
-
-/** The index of the first value that repeats an earlier one; -1 if every value occurs once. */
-export function indexOfDuplicate(values: (string | number)[]): number {
-  const seen = new Set<string | number>();
-  for (const [index, value] of values.entries()) {
-    if (seen.has(value)) return index;
-    seen.add(value);
-  }
-  return -1;
 }

@@ -22,7 +22,7 @@ export async function bundle() {
     ),
   };
   const { outputFiles, metafile } = await require('esbuild').build({
-    ...require('./tools/browser/options').BROWSER_OPTIONS,
+    ...require('./tools/playground/options').BROWSER_OPTIONS,
     plugins: [require('./tools/package/embed').embedFiles],
     absWorkingDir: root,
     entryPoints: ['site/playground/engine.cts'],

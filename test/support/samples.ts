@@ -1,8 +1,8 @@
 // Valid values of the props, for the generated tests that each prop has an effect.
 
-import { CLASSES, ENUMS, elementType, LIMITS, STRUCTS, type Type } from '../../data/props';
 import { meetsLimit, UNITS } from '../../lib/core/checks/limits';
 import { resolveLimits } from '../../lib/core/checks/resolve-limits';
+import { CLASSES, ENUMS, elementType, LIMITS, STRUCTS, type Type } from '../../tables/props';
 
 const digest = (digit: string) => `sha256:${digit.repeat(64)}`;
 const images = ['a', 'b'].map((name) => `example.com/${name}@${digest('1')}`);

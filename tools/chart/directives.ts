@@ -1,12 +1,12 @@
 // The library's tables of directives, for templates/settings/_directives.tpl.
 
-import { SERVERS } from '../../data/servers';
 import * as sentinel from '../../lib/sentinel/configuration';
 import type { Reservation } from '../../lib/server';
 import { REPEATABLE } from '../../lib/server/configuration/directives';
 import { OPTIONAL_COMMANDS } from '../../lib/server/configuration/disabled-commands';
 import { type Syntax, syntaxOf } from '../../lib/server/configuration/syntax';
 import { SAFETY_RULES } from '../../lib/server/configuration/unsafe';
+import { SERVERS } from '../../tables/servers';
 
 function describeSyntaxes(entries: [name: string, syntax: Syntax][]) {
   return Object.fromEntries(

@@ -2,8 +2,8 @@
 
 import path from 'node:path';
 import { spellings } from '../../cli/release-file/notation';
-import { CHART_KEYS, CHOICES, LEFT_OUT, PASSWORD, SHORTHANDS, TYPES } from '../../data/chart';
-import { ENUMS, K8S_FIELDS, type Type } from '../../data/props';
+import { CHART_KEYS, CHOICES, LEFT_OUT, PASSWORD, SHORTHANDS, TYPES } from '../../tables/chart';
+import { ENUMS, K8S_FIELDS, type Type } from '../../tables/props';
 import { linkPaths } from '../docs/links';
 import { read } from '../repository';
 import { SCALARS } from './tables';

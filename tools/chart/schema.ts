@@ -7,8 +7,8 @@
 
 import type { SchemaObject as Schema } from 'ajv';
 import { spellings } from '../../cli/release-file/notation';
-import { ANY, CHART_KEYS, PASSWORD, SHORTHANDS, TYPES } from '../../data/chart';
-import { elementType, type Type } from '../../data/props';
+import { ANY, CHART_KEYS, PASSWORD, SHORTHANDS, TYPES } from '../../tables/chart';
+import { elementType, type Type } from '../../tables/props';
 import { toJson } from '../json';
 import { read } from '../repository';
 import { SCALARS } from './tables';

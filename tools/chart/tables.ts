@@ -1,19 +1,6 @@
 // The library's tables, as the chart's templates read them.
 
 import { inYaml, spellings } from '../../cli/release-file/notation';
-import {
-  ADOPT_TIMEOUT_SECONDS,
-  ALTERNATIVES,
-  ANY,
-  CHART_KEYS,
-  CHOICES,
-  LEFT_OUT,
-  SHORTHANDS,
-  TYPES,
-} from '../../data/chart';
-import type { Limit } from '../../data/limit';
-import { CLASSES, ENUMS, LIMITS } from '../../data/props';
-import { SERVERS } from '../../data/servers';
 import { AclAccess, Engine, RedisModule } from '../../lib';
 import * as core from '../../lib/core';
 import { UNITS } from '../../lib/core/checks/limits';
@@ -44,6 +31,19 @@ import {
   clientInfoCommands,
   exporterRules,
 } from '../../lib/server/security/rules';
+import {
+  ADOPT_TIMEOUT_SECONDS,
+  ALTERNATIVES,
+  ANY,
+  CHART_KEYS,
+  CHOICES,
+  LEFT_OUT,
+  SHORTHANDS,
+  TYPES,
+} from '../../tables/chart';
+import type { Limit } from '../../tables/limit';
+import { CLASSES, ENUMS, LIMITS } from '../../tables/props';
+import { SERVERS } from '../../tables/servers';
 
 const words = (text: string) => text.split(' ');
 

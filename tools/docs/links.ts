@@ -1,7 +1,7 @@
 // Turns the paths of pages in docstrings and messages into links, for a page in docs/reference/.
 
 import { toAnchor } from '../../cli/operations/docs';
-import { PAGES } from '../../data/pages';
+import { PAGES } from '../../tables/pages';
 import { read } from '../repository';
 
 /** The heading that has this anchor, or the title of the page. */

@@ -9,7 +9,7 @@ import { App, Chart } from 'cdk8s';
 import { Auth, Engine, EnvStyle, k8s, MaxmemoryPolicy, Redis, RedisCluster, Tls } from '../../lib';
 import { root } from '../repository';
 
-const FILE = join(root, 'api', 'baseline.manifests.gz');
+const FILE = join(root, 'baseline', 'manifests.gz');
 
 /** The fields of a manifest that this file reads. */
 interface Manifest {

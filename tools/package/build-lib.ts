@@ -35,7 +35,7 @@ function removeCommentsFromJavaScript(): void {
 }
 
 // A file whose source is gone would be published with the package.
-for (const folder of ['lib', 'data', 'imports'])
+for (const folder of ['lib', 'tables', 'imports'])
   rmSync(join(root, 'build', folder), { recursive: true, force: true });
 
 runOrExit(
@@ -46,6 +46,6 @@ runOrExit(
   '--validate-tsconfig=minimal',
   '--compress-assembly',
 );
-write('build/data/files.js', embeddedModule('files.ts'));
+write('build/tables/files.js', embeddedModule('files.ts'));
 removeLimitTags();
 removeCommentsFromJavaScript();

@@ -1,4 +1,4 @@
-// Compares this version with the baseline in api/, which the last release recorded. Fails if the
+// Compares this version with baseline/, which the last release recorded. Fails if the
 // public API breaks its users, or if an upgrade restarts pods and the changelog does not say so.
 // It needs `npm run build`. With --accept, it makes this version the baseline instead.
 
@@ -10,7 +10,7 @@ import zlib from 'node:zlib';
 import { fail, read, root } from '../repository';
 import { APP_NAMES, listRestarts, recordBaseline } from './baseline';
 
-const baseline = path.join(root, 'api', 'baseline.jsii.gz');
+const baseline = path.join(root, 'baseline', 'api.jsii.gz');
 const RESTARTS_HEADING = '### Restarts';
 
 function checkApi(): void {

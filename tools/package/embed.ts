@@ -1,10 +1,10 @@
-// Some modules of data/ read files of the repository. What we publish has their values instead.
+// Some modules of tables/ read files of the repository. What we publish has their values instead.
 
 import { basename } from 'node:path';
 import type { Plugin } from 'esbuild';
-import * as cliScripts from '../../data/cli-scripts';
-import * as files from '../../data/files';
-import * as pages from '../../data/pages';
+import * as cliScripts from '../../tables/cli-scripts';
+import * as files from '../../tables/files';
+import * as pages from '../../tables/pages';
 
 const MODULES: Record<string, object> = {
   'cli-scripts.ts': cliScripts,
@@ -12,7 +12,7 @@ const MODULES: Record<string, object> = {
   'pages.ts': pages,
 };
 
-/** JavaScript with the same exports as a module of data/, such as `files.ts`. */
+/** JavaScript with the same exports as a module of tables/, such as `files.ts`. */
 export function embeddedModule(name: string): string {
   return `module.exports = ${JSON.stringify({ ...MODULES[name] })};\n`;
 }
@@ -21,7 +21,7 @@ export function embeddedModule(name: string): string {
 export const embedFiles: Plugin = {
   name: 'embed-files',
   setup(build) {
-    build.onLoad({ filter: /[\\/]data[\\/](cli-scripts|files|pages)\.ts$/ }, ({ path }) => ({
+    build.onLoad({ filter: /[\\/]tables[\\/](cli-scripts|files|pages)\.ts$/ }, ({ path }) => ({
       contents: embeddedModule(basename(path)),
     }));
   },

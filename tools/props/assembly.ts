@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import zlib from 'node:zlib';
 import type * as spec from '@jsii/spec';
-import type { Type } from '../../data/props';
+import type { Type } from '../../tables/props';
 
 const { name: library, types = {} }: spec.Assembly = JSON.parse(
   zlib.gunzipSync(fs.readFileSync(path.join(__dirname, '../..', '.jsii.gz'))).toString(),

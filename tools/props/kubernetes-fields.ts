@@ -1,7 +1,7 @@
 // The fields of the Kubernetes structs in the props, from the types and the schema in imports/.
 
 import type * as spec from '@jsii/spec';
-import type { Fields, Type } from '../../data/props';
+import type { Fields, Type } from '../../tables/props';
 import type { Schema } from '../import/schema';
 import { read } from '../repository';
 import { allProps, describeType, typeNamed } from './assembly';

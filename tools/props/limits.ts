@@ -4,10 +4,10 @@ import type * as spec from '@jsii/spec';
 import Ajv, { type SchemaObject as Schema } from 'ajv';
 import { parse } from 'yaml';
 import { inYaml } from '../../cli/release-file/notation';
-import type { Declaration, Limit } from '../../data/limit';
-import { elementType, K8S_FIELDS, type Type } from '../../data/props';
 import { MAX_INT32 } from '../../lib/core';
 import { resolveLimits } from '../../lib/core/checks/resolve-limits';
+import type { Declaration, Limit } from '../../tables/limit';
+import { elementType, K8S_FIELDS, type Type } from '../../tables/props';
 import { allProps, describeType, typeNamed } from './assembly';
 
 const isLimit = new Ajv({ allowUnionTypes: true }).compile({
@@ -49,7 +49,7 @@ export function readLimits(item: spec.Parameter, factory?: spec.Method): Declara
   for (const limit of resolveLimits(describeType(item).name, declared).all)
     if (!isLimit(JSON.parse(JSON.stringify(limit))))
       throw new Error(
-        `the @limit of ${item.name} does not fit data/limit.ts (quote text that has a comma): ` +
+        `the @limit of ${item.name} does not fit tables/limit.ts (quote text that has a comma): ` +
           JSON.stringify(isLimit.errors),
       );
   return declared;

@@ -3,8 +3,8 @@
 // a prop is declared. `npm run generate` runs this.
 
 import type * as spec from '@jsii/spec';
-import type { Declaration } from '../../data/limit';
 import * as library from '../../lib';
+import type { Declaration } from '../../tables/limit';
 import { toJson } from '../json';
 import { allProps, describeType, factoryMethods, typeNamed, yamlName } from './assembly';
 import { describeKubernetesFields, listNamedTypes } from './kubernetes-fields';

@@ -5,9 +5,9 @@ import type * as spec from '@jsii/spec';
 import type { SchemaObject as Schema } from 'ajv';
 import { parse } from 'yaml';
 import { inYaml, spellings } from '../../cli/release-file/notation';
-import type { Declaration } from '../../data/limit';
-import { ENUMS, elementType, K8S_FIELDS, type Type } from '../../data/props';
 import { readFormat, resolveLimits } from '../../lib/core/checks/resolve-limits';
+import type { Declaration } from '../../tables/limit';
+import { ENUMS, elementType, K8S_FIELDS, type Type } from '../../tables/props';
 import { toJson } from '../json';
 import {
   allProps,

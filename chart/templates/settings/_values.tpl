@@ -5,7 +5,7 @@ or shorthands, and with one spelling of each enum.
 All helpers named redisha.read* take (dict root types type path given):
   root   the chart's context
   types  files/types.json
-  type   the value's type, such as { name: Peer, collection: list }: see data/props.ts
+  type   the value's type, such as { name: Peer, collection: list }: see tables/props.ts
   path   where the value is, for messages
   given  the value. To `kindIs`, a list is a "slice", and null is "invalid"
 */}}

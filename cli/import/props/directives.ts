@@ -1,7 +1,7 @@
 // Converts the directives of redis.conf and sentinel.conf. Some have a prop of their own, some are
 // set by the release, and the rest go to `redisConfig` and `sentinelConfig`.
 
-import { SERVERS } from '../../../data/servers';
+import { SERVERS } from '../../../tables/servers';
 import type { Conversion } from '../conversion';
 import type { Setting } from '../settings';
 import { dropDefaultMaxLag, keepEviction, keepPersistence } from './directive-defaults';

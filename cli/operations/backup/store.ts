@@ -2,7 +2,7 @@
 
 import { PassThrough, type Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { SCRIPTS } from '../../../data/cli-scripts';
+import { SCRIPTS } from '../../../tables/cli-scripts';
 import { CommandError, ExitCode } from '../../errors';
 import { rewordFailure } from '../../kube';
 import { type InstalledRelease, parseBackupName, rcloneCause } from '../../release';

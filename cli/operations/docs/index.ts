@@ -1,7 +1,7 @@
 // The documentation that is bundled with the command line, as text for a terminal.
 
 import { posix } from 'node:path';
-import { PAGES } from '../../../data/pages';
+import { PAGES } from '../../../tables/pages';
 import { guide } from '../../command';
 import { CommandError } from '../../errors';
 

@@ -1,7 +1,7 @@
 // Collects the files of a report: a release's status, objects, events and logs, all redacted.
 
 import { stringify } from 'yaml';
-import { PACKAGE } from '../../../data/files';
+import { PACKAGE } from '../../../tables/files';
 import { formatJson, PROGRAM } from '../../command';
 import {
   type ContainerStatus,

@@ -3,8 +3,8 @@
 // release, and a plain RDB file is a backup of all slots.
 
 import { EventEmitter, once } from 'node:events';
-import { SCRIPTS } from '../../../data/cli-scripts';
 import { isOlder, MEBIBYTE, parseVersion } from '../../../lib/internal';
+import { SCRIPTS } from '../../../tables/cli-scripts';
 import { cliCommand } from '../../command';
 import { CommandError } from '../../errors';
 import {

@@ -1,7 +1,7 @@
 // Backup and restore for a `Redis`, with Sentinel or as one server.
 
 import { EventEmitter, once } from 'node:events';
-import { SCRIPTS } from '../../../data/cli-scripts';
+import { SCRIPTS } from '../../../tables/cli-scripts';
 import { guide } from '../../command';
 import { CommandError } from '../../errors';
 import {

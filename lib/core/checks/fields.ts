@@ -8,7 +8,7 @@ import {
   K8S_FIELDS,
   STRUCTS,
   type Type,
-} from '../../../data/props';
+} from '../../../tables/props';
 
 /** The fields of one of our structs or of a Kubernetes struct. Empty for any other type. */
 export function listFields(type: string): Fields {

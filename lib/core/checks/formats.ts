@@ -1,10 +1,10 @@
 // Formats: named lists of limits that several props share. The Helm chart evaluates the patterns
 // in Go, which does not support lookaround. If a limit omits `allowed` or `fix`, it is copied from
-// the previous limit in the list. data/limit.ts describes the fields of a limit. The less obvious
+// the previous limit in the list. tables/limit.ts describes the fields of a limit. The less obvious
 // ones: `except` is a pattern that must not match, `keys` checks a map's keys instead of its
 // values, and `literal` refuses an AWS CDK token, which is otherwise accepted unchecked.
 
-import type { Limit } from '../../../data/limit';
+import type { Limit } from '../../../tables/limit';
 import { DESCRIPTOR_ANNOTATION } from '../descriptor';
 import { IMAGES } from '../images';
 import { IPV4, IPV6 } from '../ip';

@@ -1,7 +1,7 @@
 // Checks a value against the limits of its prop. The Helm chart does the same in `_limits.tpl`.
 
 import type { Duration, Size } from 'cdk8s';
-import type { Declaration, Limit } from '../../../data/limit';
+import type { Declaration, Limit } from '../../../tables/limit';
 import {
   CPU_UNITS,
   DURATION_UNITS,
@@ -11,7 +11,8 @@ import {
   toBaseUnit,
   type Units,
 } from '../kubernetes';
-import { hasToken, refuse } from '../refusal';
+import { refuse } from '../refusal';
+import { hasToken } from '../tokens';
 import { resolveLimits } from './resolve-limits';
 
 /** A limit on a field inside a struct. */

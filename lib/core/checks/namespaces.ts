@@ -1,5 +1,6 @@
 import { Construct, type IConstruct } from 'constructs';
-import { hasToken, refuse } from '../refusal';
+import { refuse } from '../refusal';
+import { hasToken } from '../tokens';
 import { fieldPath } from './fields';
 import { readUserInput } from './user-input';
 

@@ -1,8 +1,8 @@
 // Turns what a prop declares in its `@limit` tag into a list of limits, each with a full message.
 // Synth checks values against that list, and the schemas and the Helm chart are generated from it.
 
-import type { Declaration, Limit } from '../../../data/limit';
-import { MAX_INT32 } from '../refusal';
+import type { Declaration, Limit } from '../../../tables/limit';
+import { MAX_INT32 } from '../numbers';
 import { FORMATS } from './formats';
 
 /** The limits of one prop. */

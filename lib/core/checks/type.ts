@@ -1,6 +1,6 @@
 // Type-checks props at run time, for JavaScript and YAML users, who have no compiler.
 
-import { CLASSES, ENUMS, elementType, LIMITS, STRUCTS, type Type } from '../../../data/props';
+import { CLASSES, ENUMS, elementType, LIMITS, STRUCTS, type Type } from '../../../tables/props';
 import { refuse } from '../refusal';
 import { exampleField, exampleValue, fieldPath, listFields } from './fields';
 import { checkLimits } from './limits';

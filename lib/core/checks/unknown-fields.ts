@@ -2,7 +2,7 @@
 // Helm chart share these hints. Their examples use TypeScript syntax, which the command line and
 // the chart's generator convert to YAML.
 
-import { type Fields, STRUCTS } from '../../../data/props';
+import { type Fields, STRUCTS } from '../../../tables/props';
 import { IMAGES } from '../images';
 import type { Refusal } from '../refusal';
 import { closestMatch } from './spelling';

@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
 import { ApiObject, type ApiObjectProps, type JsonPatch } from 'cdk8s';
 import type { Construct } from 'constructs';
-import { hasToken, refusalText, refuse } from '../refusal';
+import { refusalText, refuse } from '../refusal';
+import { hasToken } from '../tokens';
 import { recordManifest } from './api-object';
 import { escapeForHelm, unescapeForHelm } from './helm';
 import { k8s } from './k8s';

@@ -1,4 +1,6 @@
-import { hasToken, indexOfDuplicate, refuse } from '../refusal';
+import { indexOfDuplicate } from '../lists';
+import { refuse } from '../refusal';
+import { hasToken } from '../tokens';
 
 /** A lowercase DNS name: `redis` or `redis.shop.svc`. */
 export const DNS_NAME = '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*';

@@ -1,4 +1,4 @@
-import { PACKAGE } from '../../../data/files';
+import { PACKAGE } from '../../../tables/files';
 
 /** Matches `git+https://github.com/owner/name.git`, and captures the web address in it. */
 const GIT_URL = /^git\+(https:\/\/.+)\.git$/;

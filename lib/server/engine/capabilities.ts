@@ -2,7 +2,7 @@
 // recorded from real servers, but not for every line, so an engine is checked against the recorded
 // lines closest to it.
 
-import { SERVERS } from '../../../data/servers';
+import { SERVERS } from '../../../tables/servers';
 import type { Engine } from './engine';
 import { compareLines, parseVersion, type Version } from './versions';
 

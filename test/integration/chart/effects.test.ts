@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { CHART_KEYS, CHOICES, TYPES } from '../../../data/chart';
-import { elementType, type Type } from '../../../data/props';
+import { CHART_KEYS, CHOICES, TYPES } from '../../../tables/chart';
+import { elementType, type Type } from '../../../tables/props';
 import { expectSame, synth, template } from '../../support/chart/helm';
 import type { Values } from '../../support/manifests';
 import { findSamples } from '../../support/samples';

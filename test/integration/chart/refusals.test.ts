@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import { ENUMS } from '../../../data/props';
+import { ENUMS } from '../../../tables/props';
 import { expectNoMore, synth, template } from '../../support/chart/helm';
 import { FACTORIES } from '../../support/cli/release-files';
 import type { Values } from '../../support/manifests';

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { runInNewContext } from 'node:vm';
 import { type BuildOptions, buildSync } from 'esbuild';
-import { BROWSER_OPTIONS as browser } from '../../../tools/browser/options';
+import { BROWSER_OPTIONS as browser } from '../../../tools/playground/options';
 import { root } from '../../support/releases';
 
 // A minified bundle of the compiled library writes the same bytes as the library itself.

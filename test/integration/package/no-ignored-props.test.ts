@@ -1,6 +1,6 @@
-import { CLASSES, elementType, type Fields, STRUCTS, type Type } from '../../../data/props';
 import * as library from '../../../lib';
 import { findRefusal } from '../../../lib/core/refusal';
+import { CLASSES, elementType, type Fields, STRUCTS, type Type } from '../../../tables/props';
 import { createChart, isMap, type Values } from '../../support';
 import { findSamples } from '../../support/samples';
 

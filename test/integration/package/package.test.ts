@@ -8,7 +8,7 @@ const app = join(folder, 'app');
 beforeAll(() => install(app, devDependencies, '--prefer-offline'));
 
 test('the tarball has every module, the examples, and nothing else', () => {
-  const sources = ['lib', 'data', 'imports'].flatMap((from) =>
+  const sources = ['lib', 'tables', 'imports'].flatMap((from) =>
     readdirSync(join(root, from), { recursive: true, encoding: 'utf8' }).map(
       (file) => `${from}/${file}`,
     ),
@@ -16,7 +16,7 @@ test('the tarball has every module, the examples, and nothing else', () => {
   const modules = sources
     .filter((file) => /(?<!\.d)\.ts$/.test(file))
     // These are bundled with the command line.
-    .filter((file) => !['data/cli-scripts.ts', 'data/pages.ts'].includes(file))
+    .filter((file) => !['tables/cli-scripts.ts', 'tables/pages.ts'].includes(file))
     .flatMap((file) => ['.js', '.d.ts'].map((end) => `build/${file.replace(/\.ts$/, end)}`));
   const files = sources
     .filter((file) => /(?<!\.schema)\.json$/.test(file))

@@ -1,9 +1,9 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { SCRIPTS } from '../../../data/cli-scripts';
 import { AclAccess, Auth, BackupStore } from '../../../lib';
 import { textFile } from '../../../lib/core';
+import { SCRIPTS } from '../../../tables/cli-scripts';
 import { requireEngine } from '../../support/servers/engines';
 import { runJob } from '../../support/servers/job';
 import { writeFiles } from '../../support/servers/kubelet';

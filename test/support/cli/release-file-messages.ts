@@ -1,5 +1,5 @@
 import { splitPath } from '../../../cli/release-file';
-import { CLASSES, ENUMS, STRUCTS } from '../../../data/props';
+import { CLASSES, ENUMS, STRUCTS } from '../../../tables/props';
 import { findProblems } from './release-files';
 
 const TYPES = [...Object.keys(CLASSES), ...Object.keys(ENUMS), ...Object.keys(STRUCTS)];

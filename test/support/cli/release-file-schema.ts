@@ -1,6 +1,6 @@
 import Ajv from 'ajv';
-import { ENUMS, type Type } from '../../../data/props';
 import schema from '../../../release.schema.json';
+import { ENUMS, type Type } from '../../../tables/props';
 
 export const inSchema = new Ajv({ allowUnionTypes: true, keywords: ['errorMessage'] }).compile(
   schema,

@@ -6,7 +6,7 @@ import {
   namedArgumentTypes,
   STRUCTS,
   type Type,
-} from '../../../data/props';
+} from '../../../tables/props';
 
 // Release files for generated tests, made from the table of the props: a new prop is in them.
 

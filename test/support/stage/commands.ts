@@ -1,6 +1,6 @@
 // The commands that real servers have. A staged script must not get OK for any other.
 
-import { SERVERS } from '../../../data/servers';
+import { SERVERS } from '../../../tables/servers';
 
 /**
  * The subcommands of SENTINEL that scripts use. The recorded commands come from servers that are

@@ -10,7 +10,7 @@
 // It also has the script's output. Patterns match the start of a line, and * stands for any text.
 
 import { isDeepStrictEqual } from 'node:util';
-import { SCRIPTS } from '../../../data/cli-scripts';
+import { SCRIPTS } from '../../../tables/cli-scripts';
 import { type Manifest, ofKind } from '../manifests';
 import { notRun } from '../not-run';
 import { isKnownCommand } from './commands';

@@ -10,7 +10,6 @@ import {
 import type { Row } from '../../../cli/topology';
 import { cluster } from '../../../cli/topology/cluster';
 import { sentinel } from '../../../cli/topology/sentinel';
-import { CLASSES, STRUCTS } from '../../../data/props';
 import {
   Auth,
   ClaimRetention,
@@ -22,6 +21,7 @@ import {
   RedisStorage,
   Tls,
 } from '../../../lib';
+import { CLASSES, STRUCTS } from '../../../tables/props';
 import { find, type Manifest, render } from '../../support';
 import {
   backup,

@@ -1,7 +1,7 @@
 import { Lazy } from 'cdk8s';
 import fc from 'fast-check';
-import { STRUCTS } from '../../../data/props';
 import { Engine, type k8s, type RedisProps } from '../../../lib';
+import { STRUCTS } from '../../../tables/props';
 import { refusal, render } from '../../support';
 import { faults } from '../manifests/schema';
 

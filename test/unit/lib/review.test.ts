@@ -1,6 +1,5 @@
 import { App, Chart, JsonPatch } from 'cdk8s';
 import { ConfigMap, Deployment } from 'cdk8s-plus-34';
-import { FILES } from '../../../data/files';
 import {
   Auth,
   BackupStore,
@@ -12,6 +11,7 @@ import {
   type RedisProps,
   Review,
 } from '../../../lib';
+import { FILES } from '../../../tables/files';
 import { refusal } from '../../support';
 import { findCode } from '../../support/markdown';
 

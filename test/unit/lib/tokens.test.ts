@@ -1,3 +1,4 @@
+import * as library from '../../../lib';
 import {
   CLASSES,
   ENUMS,
@@ -6,8 +7,7 @@ import {
   type Fields,
   STRUCTS,
   type Type,
-} from '../../../data/props';
-import * as library from '../../../lib';
+} from '../../../tables/props';
 import { isMap, ofKind, refusal, render, type Values } from '../../support';
 
 // What the AWS CDK passes for `bucket.bucketName`. It replaces the text at deployment.

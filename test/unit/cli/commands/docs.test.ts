@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { run } from '../../../../cli';
-import { PAGES } from '../../../../data/pages';
+import { PAGES } from '../../../../tables/pages';
 
 const root = join(__dirname, '../../../..');
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { splitPath } from '../../../../cli/release-file';
-import { ENUMS } from '../../../../data/props';
+import { ENUMS } from '../../../../tables/props';
 import { findFaults } from '../../../support/cli/release-file-messages';
 import { FACTORIES, findProblems } from '../../../support/cli/release-files';
 

@@ -1,6 +1,6 @@
-import { STRUCTS } from '../../../../../data/props';
 import { BackupStore, PullPolicy, Redis, RedisCluster } from '../../../../../lib';
 import { POD_SPEC_FIELDS } from '../../../../../lib/server';
+import { STRUCTS } from '../../../../../tables/props';
 import { createChart, render } from '../../../../support';
 import { findSamples } from '../../../../support/samples';
 

@@ -1,15 +1,15 @@
-// `npx tsx tools/import/servers.ts`: records the directives, commands and ACL
+// `npx tsx tools/engines/record.ts`: records the directives, commands and ACL
 // categories of each engine line, by probing the real servers in TEST_ENGINES.
 //
 // A line that is in the table but not in TEST_ENGINES keeps its entries, so adding a line takes
-// only the binary of that line: TEST_ENGINES=redis-8.8=/folder npx tsx tools/import/servers.ts
+// only the binary of that line: TEST_ENGINES=redis-8.8=/folder npx tsx tools/engines/record.ts
 
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { SERVERS } from '../../data/servers';
+import { SERVERS } from '../../tables/servers';
 import { write } from '../repository';
 
 /** By kind and name, a value, which is empty where only the name counts. */
@@ -191,7 +191,7 @@ function groupByLines(lines: Map<string, Entries>) {
   return [...groups.keys()].sort().map((key) => groups.get(key));
 }
 
-async function importServers() {
+async function recordServers() {
   const lines = readCommitted();
   for (const entry of (process.env.TEST_ENGINES ?? '').split(',').filter(Boolean)) {
     const [line, from] = entry.split('=').map((part) => part.trim());
@@ -206,7 +206,7 @@ async function importServers() {
     }
     console.log(`probed ${line}`);
   }
-  write('data/generated/servers.json', `${JSON.stringify(groupByLines(lines), undefined, 2)}\n`);
+  write('tables/generated/servers.json', `${JSON.stringify(groupByLines(lines), undefined, 2)}\n`);
 }
 
-void importServers();
+void recordServers();

@@ -55,7 +55,7 @@ function collectTypes(type: string): Table<Fields> {
   if (all === undefined) return {};
   const leftOut = LEFT_OUT[type] ?? [];
   const gone = leftOut.find((name) => !(name in all));
-  if (gone) throw new Error(`data/chart.ts: ${type}.${gone} does not exist; remove it`);
+  if (gone) throw new Error(`tables/chart.ts: ${type}.${gone} does not exist; remove it`);
   // Helm sets the namespace, so the values can only repeat it: see `CHART_KEYS`.
   const omitted = type === 'RedisProps' ? [...leftOut, 'namespace'] : leftOut;
   const fields = Object.entries(all).filter(([name]) => !omitted.includes(name));

@@ -1,4 +1,4 @@
-// What the real servers accept, as tools/import/servers.ts has recorded it.
+// What the real servers accept, as tools/engines/record.ts has recorded it.
 
 import servers from './generated/servers.json';
 
