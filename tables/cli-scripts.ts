@@ -4,9 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** An editor on Windows may have saved the file with CRLF, which a shell does not accept. */
-const read = (path: string) =>
-  readFileSync(join(__dirname, '..', path), 'utf8').replaceAll('\r\n', '\n');
+const read = (path: string) => readFileSync(join(__dirname, '..', path), 'utf8');
 
 /** The scripts that the command line sends to pods, which do not mount them. */
 export const SCRIPTS = {

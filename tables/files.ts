@@ -6,22 +6,19 @@ import { join, sep } from 'node:path';
 
 const root = join(__dirname, '..');
 
-const SCRIPT_OR_TEMPLATE = /\.(sh|awk|conf|cfg|acl|env|lua|txt)$/;
+const read = (path: string) => readFileSync(join(root, path), 'utf8');
 
-/** An editor on Windows may have saved the file with CRLF, which a shell does not accept. */
-function readScript(path: string): string {
-  return readFileSync(join(root, path), 'utf8').replaceAll('\r\n', '\n');
-}
+const SCRIPT_OR_TEMPLATE = /\.(sh|awk|conf|cfg|acl|env|lua|txt)$/;
 
 function readScriptsAndTemplates(): Record<string, string> {
   const paths = readdirSync(join(root, 'lib'), { recursive: true, encoding: 'utf8' })
     .filter((path) => SCRIPT_OR_TEMPLATE.test(path))
     .map((path) => path.replaceAll(sep, '/'))
     .sort();
-  return Object.fromEntries(paths.map((path) => [path, readScript(`lib/${path}`)]));
+  return Object.fromEntries(paths.map((path) => [path, read(`lib/${path}`)]));
 }
 
-const { version, repository } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+const { version, repository } = JSON.parse(read('package.json'));
 
 /** Fields of package.json. */
 export const PACKAGE: { version: string; repository: { url: string } } = { version, repository };

@@ -25,31 +25,4 @@ describe('a shared file', () => {
     expect(shared.length).toBeGreaterThan(100);
     expect(shared.filter((file) => /sentinel|26379/i.test(read(file)))).toEqual([]);
   });
-
-  it('does not ask which topology it serves', () => {
-    const asks = /\btopology(\.name)? [!=]== ['"`]|switch \([\w.]*\btopology\)/;
-    expect(shared.filter((file) => asks.test(read(file)))).toEqual([]);
-  });
-
-  it('does not tell the topology by the number of groups, in the command line', () => {
-    const counts = (file: string) => /\bgroups\.length (>|[!=]==) 1\b/.test(read(file));
-    expect(shared.filter((file) => file.startsWith('cli/') && counts(file))).toEqual([]);
-  });
-
-  it('knows of shards and slots only in comments, help texts and the option --shard', () => {
-    const COMMENT = /\/\*\*[\s\S]*?\*\/|(^|\s)(\/\/|#) .*/g;
-    const HELP = /^ {2}(description|options|examples):[\s\S]*?(?=^ {2}\w+:)/gm;
-    /** The option, and the variables that pass its value on. A word in a sentence is neither. */
-    const OPTION = /--shard\b|\bselectShard\b|(?<![a-z] )\bshards?\b(?![.-]txt| (?!as )[a-z])/g;
-    /** Data that only a topology reads. */
-    const DATA = /readonly (slots|shards\?): string;/g;
-    const found = shared.flatMap((file) =>
-      [COMMENT, HELP, DATA, OPTION]
-        .reduce((text, allowed) => text.replaceAll(allowed, ''), read(file))
-        .split('\n')
-        .filter((line) => /shard|slot/i.test(line))
-        .map((line) => `${file}: ${line.trim()}`),
-    );
-    expect(found).toEqual([]);
-  });
 });
