@@ -9,6 +9,17 @@ const KUBECTL = 'kubectl -n {{namespace}}';
 
 type ByStep<T> = Partial<Record<string, T>>;
 
+/** The rows that `helm upgrade` does not look for, and why. */
+const UNCHECKED = {
+  'the chart creates the keys, or refuses without them': 'new-secret',
+  'it does not know the size of the data': 'memory-below-data encodings',
+  'the API server refuses it': 'load-balancer-class',
+  'no values make this change':
+    'kind stop-deletes-volumes add-restore job ip-family missing-members selector ' +
+    'fewer-members-with-source add-source other-source end-migration',
+};
+const unchecked = Object.values(UNCHECKED).flatMap((ids) => ids.split(' '));
+
 /** How a step is done without the command line's `apply`. */
 const COMMANDS: ByStep<string[]> = {
   'lower-min-replicas': [
@@ -65,11 +76,13 @@ function withoutConflicts(steps: readonly string[] | undefined): readonly string
 }
 
 export function describeChanges() {
-  const rows = listRows(sentinel).filter(
-    // Helm has no preview, so it also asks before a release starts empty.
-    ({ id, steps, alternative }) =>
-      steps !== undefined || alternative !== undefined || id === 'starts-empty',
-  );
+  const rows = listRows(sentinel)
+    .filter(({ id }) => !unchecked.includes(id))
+    .filter(
+      // Helm has no preview, so it also asks before a release starts empty.
+      ({ id, steps, alternative }) =>
+        steps !== undefined || alternative !== undefined || id === 'starts-empty',
+    );
   const steps = listSteps(sentinel).map(([id, { text }]) => {
     const sentences = [TEXTS[id] ?? text, INSTRUCTIONS[id]].filter(Boolean).join(' ');
     const commands = COMMANDS[id] ?? [];

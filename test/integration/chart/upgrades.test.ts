@@ -152,21 +152,10 @@ const CHANGES = PAIRS.flatMap(([one, other]) => [
   [other, one],
 ]);
 
-/** The rows that `helm upgrade` does not look for, and why. */
-const UNCHECKED = {
-  'the chart creates the keys, or refuses without them': 'new-secret',
-  'it does not know the size of the data': 'memory-below-data encodings',
-  'the API server refuses it': 'load-balancer-class',
-  'no values make this change':
-    'kind stop-deletes-volumes add-restore job ip-family missing-members selector ' +
-    'fewer-members-with-source add-source other-source end-migration',
-};
-const unchecked = Object.values(UNCHECKED).flatMap((ids) => ids.split(' '));
-
 function findRows(before: Values, after: Values): string[] {
   const [old, next] = [before, after].map((values) => synth(values).objects ?? []);
   const found = compare(old, next).plans.flatMap((plan) => plan.rows);
-  return found.map(({ id }) => id).filter((id) => id in rows && !unchecked.includes(id));
+  return found.map(({ id }) => id).filter((id) => id in rows);
 }
 
 test.concurrent.each(CHANGES)('%j -> %j', async (before, after) => {
@@ -179,9 +168,9 @@ test.concurrent.each(CHANGES)('%j -> %j', async (before, after) => {
   else expect(new Set(ids)).toEqual(new Set([...expected, ...stricter]));
 });
 
-test('every row with steps or an alternative has a pair here, or a reason not to', () => {
+test('every row of the chart has a pair here', () => {
   const found = CHANGES.flatMap(([before, after]) => findRows(before, after));
-  expect(new Set([...found, ...unchecked])).toEqual(new Set(Object.keys(rows)));
+  expect(new Set(found)).toEqual(new Set(Object.keys(rows)));
 });
 
 test('a change with steps passes only with the number of this revision', async () => {
