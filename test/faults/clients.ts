@@ -6,7 +6,7 @@ import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { install, installJava, java, programNamed, python } from '../support/clients/programs';
 import { Running } from '../support/clients/running';
-import type { ClusterRelease } from '../support/e2e/release';
+import type { SentinelRelease } from '../support/e2e/sentinel-release';
 import { PASSWORD } from '../support/e2e/test-release';
 import { findMaster } from '../support/load';
 import { asking } from '../support/load/topology';
@@ -50,7 +50,7 @@ function hashSources(): string {
 
 /** Deletes the master's pod this many times, and yields the figures of each client in each run. */
 export async function* measureClients(
-  release: ClusterRelease,
+  release: SentinelRelease,
   settings: ClientSettings,
   runs: number,
 ) {
@@ -63,7 +63,7 @@ export async function* measureClients(
   }
 }
 
-function startClients({ connection }: ClusterRelease, settings: ClientSettings): Running[] {
+function startClients({ connection }: SentinelRelease, settings: ClientSettings): Running[] {
   const env = {
     REDIS_SENTINELS: connection.sentinels.map(({ host, port }) => `${host}:${port}`).join(','),
     REDIS_SENTINEL_MASTER: connection.masterName,
@@ -77,7 +77,7 @@ function startClients({ connection }: ClusterRelease, settings: ClientSettings):
   });
 }
 
-async function measureStop(release: ClusterRelease, clients: readonly Running[]) {
+async function measureStop(release: SentinelRelease, clients: readonly Running[]) {
   await waitForWrites(clients);
   const master = await release.readyForFault();
   const before = clients.map(({ wrote, failedWrites }) => ({ count: wrote.length, failedWrites }));
@@ -106,7 +106,7 @@ async function waitForWrites(clients: readonly Running[]): Promise<void> {
 }
 
 /** Deletes the keys of these numbers, so that no later run finds them, and counts the missing. */
-async function countLost(release: ClusterRelease, { program }: Running, numbers: number[]) {
+async function countLost(release: SentinelRelease, { program }: Running, numbers: number[]) {
   const keys = numbers.map((number) => program.key?.(number) ?? '');
   const master = await findMaster(release.connection);
   return keys.length - (await asking(master, release.connection, (redis) => redis.del(keys)));

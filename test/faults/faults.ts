@@ -6,7 +6,7 @@ import { parseArgs } from 'node:util';
 import { kubectl } from '../support/e2e/command';
 import { FAULTS, throughProxy } from '../support/e2e/faults';
 import useTestCluster from '../support/e2e/kubeconfig';
-import { ClusterRelease, MEMBERS } from '../support/e2e/release';
+import { MEMBERS, SentinelRelease } from '../support/e2e/sentinel-release';
 import { SingleServerRelease } from '../support/e2e/single-server-release';
 import { createTlsSetup } from '../support/e2e/tls';
 import { findMaster } from '../support/load';
@@ -142,7 +142,7 @@ async function measure(
   add: (run: Figures) => void,
 ) {
   const measureOnOneRelease = (group: readonly string[]) =>
-    withRelease(new ClusterRelease(engineNamed(engine)), async (release) => {
+    withRelease(new SentinelRelease(engineNamed(engine)), async (release) => {
       await install(release, group);
       const server = await binaryVersion(await findMaster(release.connection), release.connection);
       for (const fault of group) {
@@ -163,7 +163,7 @@ async function measure(
   });
 }
 
-function install(release: ClusterRelease, faults: readonly string[]): Promise<void> {
+function install(release: SentinelRelease, faults: readonly string[]): Promise<void> {
   if (faults.includes('throttled'))
     return release.install({ resources: { redis: { cpuLimit: '200m' } } });
   if (faults.includes('compressed'))
@@ -176,7 +176,7 @@ function install(release: ClusterRelease, faults: readonly string[]): Promise<vo
 }
 
 /** Yields the figures of this many runs. */
-async function* inject(release: ClusterRelease, fault: string, runs: number) {
+async function* inject(release: SentinelRelease, fault: string, runs: number) {
   if (fault === 'rest') {
     yield* await atRest(release, ['redis', 'sentinel']);
   } else if (fault === 'large' || fault === 'compressed') {
@@ -190,13 +190,13 @@ async function* inject(release: ClusterRelease, fault: string, runs: number) {
   }
 }
 
-async function prepare(release: ClusterRelease, fault: string): Promise<void> {
+async function prepare(release: SentinelRelease, fault: string): Promise<void> {
   if (fault.startsWith('all') || fault.startsWith('proxy')) await fill(release);
   if (fault.startsWith('proxy')) await release.apply({ proxy: {} });
 }
 
 /** Data besides that of the clients, to load and to copy. */
-async function fill(release: ClusterRelease): Promise<void> {
+async function fill(release: SentinelRelease): Promise<void> {
   const write = "redis.call('SET', 'key:' .. key, string.rep('x', 100))";
   const script = `for key = 1, ${KEYS} do ${write} end`;
   await asking(await findMaster(release.connection), release.connection, (redis) =>

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import type { ClusterRelease } from '../support/e2e/release';
+import type { SentinelRelease } from '../support/e2e/sentinel-release';
 import { findMaster } from '../support/load';
 import { asking, field } from '../support/load/topology';
 
@@ -10,7 +10,7 @@ export const GIGABYTES = [0, 0.5, 2];
 export const LARGE_RELEASE = { resources: { redis: { memoryLimit: '5Gi' } } };
 
 /** Grows the dataset to this size, and times a rolling update under one paced writer. */
-export async function rollingUpdate(release: ClusterRelease, gigabytes: number) {
+export async function rollingUpdate(release: SentinelRelease, gigabytes: number) {
   await growTo(release, gigabytes * 1e9);
   let seconds = 0;
   const update = async () => {
@@ -27,7 +27,7 @@ export async function rollingUpdate(release: ClusterRelease, gigabytes: number) 
 }
 
 /** Adds random values of 1 KB, which do not compress. */
-async function growTo(release: ClusterRelease, bytes: number): Promise<void> {
+async function growTo(release: SentinelRelease, bytes: number): Promise<void> {
   await asking(await findMaster(release.connection), release.connection, async (redis) => {
     while (Number(field(await redis.info('memory'), 'used_memory_dataset')) < bytes) {
       const batch = Array.from({ length: 2000 }, () => [

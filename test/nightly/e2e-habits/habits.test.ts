@@ -6,7 +6,7 @@ import { createChart } from '../../support';
 import { sessionWith } from '../../support/e2e/cli-session';
 import { run } from '../../support/e2e/command';
 import { CHART } from '../../support/e2e/helm-session';
-import { ClusterRelease } from '../../support/e2e/release';
+import { SentinelRelease } from '../../support/e2e/sentinel-release';
 import { ShardedRelease } from '../../support/e2e/sharded-release';
 import { describeReport, type Load, openReconnectingWriter } from '../../support/load';
 import { until } from '../../support/servers/poll';
@@ -44,7 +44,7 @@ const NO_MEMBER = 'waiting: this pod is not a member';
 const STALE = 'waiting: this volume is from a release of several members';
 
 describe.each(COLUMNS)('$name:', ({ name, props, pods, grows, hasShards, usesHelm }) => {
-  const release = hasShards ? new ShardedRelease(ENGINE) : new ClusterRelease(ENGINE);
+  const release = hasShards ? new ShardedRelease(ENGINE) : new SentinelRelease(ENGINE);
   const { step, variant, attempt } = sessionWith(release, { engine: { valkey: '9.1' } });
   const statefulSet = hasShards ? 'redis-shard0' : 'redis';
   /** Follows the Service `redis-master`, as its host name would. */

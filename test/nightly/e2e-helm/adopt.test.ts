@@ -10,7 +10,7 @@ import { CHART, HELMS } from '../../support/chart/helm';
 import { STAND_IN } from '../../support/chart/stand-in';
 import { GENTLE, sessionWith } from '../../support/e2e/cli-session';
 import { run } from '../../support/e2e/command';
-import { ClusterRelease } from '../../support/e2e/release';
+import { SentinelRelease } from '../../support/e2e/sentinel-release';
 import { type Address, describeReport, type Load, readBack } from '../../support/load';
 import { createWriter, TIMEOUTS } from '../../support/load/connection';
 import { asking } from '../../support/load/topology';
@@ -23,7 +23,7 @@ const networkPolicy = { allowExternal: false };
 
 /** @param service the one that the clients know, before and after */
 function createSession(program: string, service: string) {
-  const release = new ClusterRelease(Engine.redis('8.2'));
+  const release = new SentinelRelease(Engine.redis('8.2'));
   const session = sessionWith(release, {});
   const helm = (...words: string[]) => run(program, [...words, '-n', release.namespace]);
   const locate = async () => ({ host: await release.address(service), port: 6379 });

@@ -6,7 +6,7 @@ import { Engine } from '../../../lib';
 import { IMAGES } from '../../../lib/core';
 import { GENTLE, sessionWith } from '../../support/e2e/cli-session';
 import { FAULTS } from '../../support/e2e/faults';
-import { ClusterRelease } from '../../support/e2e/release';
+import { SentinelRelease } from '../../support/e2e/sentinel-release';
 import { installedSuite } from '../../support/e2e/suite';
 import { MAX_STOPS, TOOK_SHORTCUT } from '../../support/servers/shortcut';
 
@@ -35,7 +35,7 @@ describe.each([
   const backup = { schedule: '0 2 29 2 *', to: { volume: 'backups' } };
   const settings = { name: 'redis', engine: { redis: tag }, modules, backup };
   const { release, edit, command, step } = sessionWith(
-    new ClusterRelease(Engine.redis(tag)),
+    new SentinelRelease(Engine.redis(tag)),
     settings,
   );
   const data = ['plain', ...modules].map((kind) => DATA[kind]);

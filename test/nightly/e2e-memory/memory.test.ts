@@ -4,7 +4,7 @@
 
 import { Engine, MaxmemoryPolicy } from '../../../lib';
 import { MEBIBYTE } from '../../../lib/core';
-import { ClusterRelease } from '../../support/e2e/release';
+import { SentinelRelease } from '../../support/e2e/sentinel-release';
 import { ShardedRelease } from '../../support/e2e/sharded-release';
 import type { TestRelease } from '../../support/e2e/test-release';
 import { until } from '../../support/servers/poll';
@@ -13,7 +13,7 @@ import { CACHE_WORKLOADS, DATABASE_WORKLOADS } from './workloads';
 
 jest.setTimeout(600_000);
 
-class SingleServer extends ClusterRelease {
+class SingleServer extends SentinelRelease {
   override readonly members = ['redis-0'];
 
   override apply(props: object): Promise<void> {
@@ -33,9 +33,9 @@ const RELEASES: [name: string, mebibytes: number, create: () => TestRelease][] =
   ['one Valkey server', 64, () => new SingleServer(VALKEY)],
   ['one server', 256, () => new SingleServer(REDIS)],
   ['one server', 1024, () => new SingleServer(REDIS)],
-  ['three members', 64, () => new ClusterRelease(REDIS)],
-  ['three members', 128, () => new ClusterRelease(REDIS)],
-  ['three members', 256, () => new ClusterRelease(REDIS)],
+  ['three members', 64, () => new SentinelRelease(REDIS)],
+  ['three members', 128, () => new SentinelRelease(REDIS)],
+  ['three members', 256, () => new SentinelRelease(REDIS)],
   ['shards', 256, () => new ShardedRelease(VALKEY)],
 ];
 const REDIS_STATUS = '.status.containerStatuses[?(@.name=="redis")]';

@@ -4,7 +4,7 @@
 
 import { Engine } from '../../../lib';
 import { FAULTS } from '../../support/e2e/faults';
-import { ClusterRelease } from '../../support/e2e/release';
+import { SentinelRelease } from '../../support/e2e/sentinel-release';
 import { ShardedRelease } from '../../support/e2e/sharded-release';
 
 const ROUNDS = 3;
@@ -13,8 +13,8 @@ const ROUNDS = 3;
 const SMALL = { resources: { redis: { cpuRequest: '100m', memoryLimit: '256Mi' } } };
 
 describe.each([
-  ['Redis with Sentinel', ClusterRelease, Engine.redis('8.2')],
-  ['Valkey with Sentinel', ClusterRelease, Engine.valkey('9.1')],
+  ['Redis with Sentinel', SentinelRelease, Engine.redis('8.2')],
+  ['Valkey with Sentinel', SentinelRelease, Engine.valkey('9.1')],
   ['shards', ShardedRelease, Engine.valkey('9.1')],
 ] as const)('%s:', (name, Release, engine) => {
   const release = new Release(engine);

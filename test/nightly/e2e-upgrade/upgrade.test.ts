@@ -4,13 +4,13 @@
 import { Engine } from '../../../lib';
 import { listRestarts, readBaseline, renderCurrent } from '../../../tools/package/baseline';
 import { GENTLE, sessionWith } from '../../support/e2e/cli-session';
-import { ClusterRelease } from '../../support/e2e/release';
+import { SentinelRelease } from '../../support/e2e/sentinel-release';
 import { ShardedRelease } from '../../support/e2e/sharded-release';
 import { SingleServerRelease } from '../../support/e2e/single-server-release';
 
 describe.each([
   ['one server', SingleServerRelease, Engine.redis('8.2')],
-  ['three members', ClusterRelease, Engine.redis('8.2')],
+  ['three members', SentinelRelease, Engine.redis('8.2')],
   ['shards', ShardedRelease, Engine.valkey('9.1')],
 ] as const)('%s:', (name, Release, defaultEngine) => {
   // The engine only labels the figures. The manifests name their own images.

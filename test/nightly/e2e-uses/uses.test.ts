@@ -9,14 +9,14 @@ import { Engine } from '../../../lib';
 import { Running } from '../../support/clients/running';
 import { sessionWith } from '../../support/e2e/cli-session';
 import { kubectl } from '../../support/e2e/command';
-import { ClusterRelease } from '../../support/e2e/release';
+import { SentinelRelease } from '../../support/e2e/sentinel-release';
 import type { Manifest } from '../../support/manifests';
 import { root, synthesize } from '../../support/releases';
 import { runWith } from '../../support/run';
 import { until } from '../../support/servers/poll';
 
 const { release, folder, attempt, command, step } = sessionWith(
-  new ClusterRelease(Engine.redis('8.2')),
+  new SentinelRelease(Engine.redis('8.2')),
   {},
 );
 

@@ -6,7 +6,7 @@ import { stringify } from 'yaml';
 import { Engine } from '../../../lib';
 import { kubectl } from './command';
 import { admitThisMachine } from './outside';
-import { ClusterRelease } from './release';
+import { SentinelRelease } from './sentinel-release';
 import type { TestRelease } from './test-release';
 
 export const PROGRAM = join(__dirname, '../../../build/cli/main.js');
@@ -18,7 +18,7 @@ export type CliSession = ReturnType<typeof cliSession>;
 
 /** A session with a Sentinel release. */
 export function cliSession() {
-  const release = new ClusterRelease(Engine.valkey('9.1'));
+  const release = new SentinelRelease(Engine.valkey('9.1'));
   return sessionWith(release, { name: 'redis', engine: { valkey: '9.1' } });
 }
 

@@ -4,7 +4,7 @@ import { type LoadOptions, openPlainWriter } from '../load';
 import { asking } from '../load/topology';
 import { PROGRAM } from './cli-session';
 import { run } from './command';
-import type { ClusterRelease } from './release';
+import type { SentinelRelease } from './sentinel-release';
 import type { TestRelease } from './test-release';
 
 /** What a report under load has after a planned stop of the master. */
@@ -115,7 +115,9 @@ export async function plug(variable: string, node: string): Promise<void> {
 }
 
 /** Clients that don't speak Sentinel, and connect to the proxy. */
-export async function throughProxy(release: ClusterRelease): Promise<Pick<LoadOptions, 'connect'>> {
+export async function throughProxy(
+  release: SentinelRelease,
+): Promise<Pick<LoadOptions, 'connect'>> {
   const address = { host: await release.address('redis-master'), port: 6379 };
   return { connect: () => openPlainWriter(address, release.connection) };
 }

@@ -1,7 +1,7 @@
 import { ApiObject } from 'cdk8s';
 import { EnvStyle, Redis, type RedisProps } from '../../../lib';
 import { createChart } from '..';
-import type { ClusterRelease } from './release';
+import type { SentinelRelease } from './sentinel-release';
 
 /** For clusters whose DNS server is not a pod, which `egress: true` does not cover. */
 const ALLOW_DNS = {
@@ -16,7 +16,7 @@ const ALLOW_DNS = {
 };
 
 /** Applies a release, and an application whose egress is limited to that release. */
-export async function applyWithApp(release: ClusterRelease, props: RedisProps): Promise<void> {
+export async function applyWithApp(release: SentinelRelease, props: RedisProps): Promise<void> {
   const { engine } = release;
   const chart = createChart(release.namespace);
   const redis = new Redis(chart, 'redis', { engine, ...props });
@@ -39,7 +39,7 @@ export async function applyWithApp(release: ClusterRelease, props: RedisProps): 
 }
 
 /** Creates the password, applies the release and the application, and waits for both. */
-export async function installWithApp(release: ClusterRelease, props: RedisProps): Promise<void> {
+export async function installWithApp(release: SentinelRelease, props: RedisProps): Promise<void> {
   await release.kubectl('create secret generic redis --from-literal=redis-password=a-password');
   await release.kubectl('create -f -', ALLOW_DNS);
   await applyWithApp(release, props);
@@ -48,7 +48,7 @@ export async function installWithApp(release: ClusterRelease, props: RedisProps)
 }
 
 /** Sends a command from the application's pod to its `REDIS_URL`, and returns the reply. */
-export async function askFromApp(release: ClusterRelease, command: string): Promise<string> {
+export async function askFromApp(release: SentinelRelease, command: string): Promise<string> {
   const script = `valkey-cli --no-auth-warning -u "$REDIS_URL" ${command}`;
   const reply = await release.kubectl(['exec', 'deployment/shop', '--', 'sh', '-c', script]);
   return reply.trim();

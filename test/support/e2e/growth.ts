@@ -1,6 +1,6 @@
 import { describeReport, Load, openReconnectingWriter } from '../load';
 import { GENTLE } from './cli-session';
-import type { ClusterRelease } from './release';
+import type { SentinelRelease } from './sentinel-release';
 
 export const ONE_SERVER = { members: 1 };
 export const GROWN = { members: 3, proxy: {} };
@@ -12,7 +12,7 @@ export const GROWN = { members: 3, proxy: {} };
  * @param apply starts the rollout
  */
 export async function expectGrowth(
-  release: ClusterRelease,
+  release: SentinelRelease,
   name: string,
   apply: () => Promise<unknown>,
 ): Promise<void> {

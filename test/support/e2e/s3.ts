@@ -1,5 +1,5 @@
 import { defaultImage } from '../../../lib/core/images';
-import type { ClusterRelease } from './release';
+import type { SentinelRelease } from './sentinel-release';
 
 /**
  * Starts the pod `s3` next to a release. It serves /data/backups as a bucket, and checks
@@ -7,7 +7,7 @@ import type { ClusterRelease } from './release';
  *
  * @returns `backup.to` for a release file
  */
-export async function s3Store(release: ClusterRelease): Promise<object> {
+export async function s3Store(release: SentinelRelease): Promise<object> {
   const labels = { app: 's3' };
   const serve =
     'mkdir /data/backups && exec rclone serve s3 /data --addr :9000 --auth-key key-id,secret-key';

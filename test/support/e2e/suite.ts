@@ -1,13 +1,13 @@
 import type { Engine, RedisProps } from '../../../lib';
 import { FAULTS, type Fault, HANDOVER, throughProxy } from './faults';
-import { ClusterRelease } from './release';
+import { SentinelRelease } from './sentinel-release';
 
 /**
  * A release for the tests of a file, each of which needs a healthy one. What a failed test needs to
  * be understood is printed.
  */
 export function installedSuite(engine: Engine, props: RedisProps, ...needed: object[]) {
-  const release = new ClusterRelease(engine);
+  const release = new SentinelRelease(engine);
   let installed = false;
 
   /**

@@ -1,5 +1,6 @@
 // The rows of the table of changes as scenarios: a release, and the changes made to it in turn.
-// changes.test.ts runs them, and test/unit/cli/changes.test.ts checks that they leave no row out.
+// test/integration/sentinel/changes-under-writes.test.ts runs them. They are here because the unit
+// tests read them too: table-of-changes.test.ts and losses.test.ts in test/unit/cli/.
 
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';

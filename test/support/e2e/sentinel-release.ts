@@ -14,7 +14,7 @@ import { PASSWORD, TestRelease } from './test-release';
 export const MEMBERS = ['redis-0', 'redis-1', 'redis-2'];
 
 /** A release with Sentinel on the cluster that TEST_KUBECONFIG names. */
-export class ClusterRelease extends TestRelease<RedisProps> {
+export class SentinelRelease extends TestRelease<RedisProps> {
   readonly members = MEMBERS;
   /** The addresses of the members' Services, and how to log in. */
   connection: ConnectionOptions = {
