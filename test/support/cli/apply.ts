@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { parseAllDocuments, stringify } from 'yaml';
 import { run } from '../../../cli';
 import type { SwitchoverPlan } from '../../../cli/topology/topology';
+import type { Kind } from '../manifests';
 import { FakeCluster, REVISION } from './cluster';
 import { type Call, failed, fakeKubectl } from './kubectl';
 
@@ -110,4 +111,34 @@ export async function rendered(): Promise<string> {
   const json = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
   writeFileSync(join(folder, 'manifests.json'), json);
   return join(folder, 'manifests.json');
+}
+
+export const TUNED = { redisConfig: { hz: 20 } };
+
+export const SOURCE = { from: { server: { host: 'redis.example.org' } } };
+
+export const flat = (text = '') => text.replace(/\s+/g, ' ');
+
+export const BACKUPS = { backup: { schedule: '0 2 * * *', to: { volume: 'backups' } } };
+
+/** Adds an object of a Helm chart. */
+export function addForeign(kind: Kind, name: string, spec = {}) {
+  cluster.add(kind, name, { spec }).metadata.labels = {};
+}
+
+/** Applies settings, and is killed after the first write that matches. */
+export async function interrupt(settings: object, last: RegExp) {
+  sabotage.override = () => cluster.writes.some((each) => last.test(each)) && failed('killed');
+  expect((await apply(settings, ['--yes', '--checked'])).code).toBe(1);
+  sabotage.override = undefined;
+  cluster.writes.length = 0;
+}
+
+export const SNAPSHOTS = { redisConfig: { appendonly: 'no', save: '300 1' } };
+
+export const CACHE = { redisConfig: { appendonly: 'no' } };
+
+export async function installMigration(settings = {}): Promise<void> {
+  cluster.add('Secret', 'redis', { data: { 'redis-password': btoa('old') } });
+  await install({ migration: SOURCE, ...settings });
 }

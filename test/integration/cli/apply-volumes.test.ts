@@ -1,0 +1,104 @@
+import '../../support/cli/apply'; // first, because it mocks modules of the command line
+import { run } from '../../../cli';
+import {
+  apply,
+  CACHE,
+  cluster,
+  DOUBLED,
+  file,
+  install,
+  interrupt,
+  SNAPSHOTS,
+  sabotage,
+  sized,
+  sizes,
+  succeed,
+} from '../../support/cli/apply';
+
+test('names the PVCs that removed members leave behind', async () => {
+  await install({ members: 5 });
+  expect((await succeed()).output).toMatch(/delete pvc data-redis-3 data-redis-4`\n$/);
+});
+
+describe('larger volumes after kubectl rollout restart', () => {
+  const LARGER = sized('256Mi', '2Gi');
+  const pods = () => cluster.all('Pod').map(({ metadata }) => metadata.uid);
+  beforeEach(() => {
+    cluster.canExpand = true;
+  });
+
+  test('say that the only pod of a cache starts empty', async () => {
+    const settings = { members: 1, ...CACHE };
+    await install(settings);
+    expect((await succeed({ ...settings, ...sized('256Mi', '1536Mi') })).output).not.toMatch(
+      /empty/,
+    );
+    cluster.restart();
+    const restarted = pods();
+    expect((await succeed({ ...settings, ...LARGER })).output).toMatch(/^Data: .*starts empty/m);
+    expect(pods()).not.toEqual(restarted);
+  });
+
+  test('do not replace the only pod of a member that cannot save', async () => {
+    const settings = { members: 1, ...SNAPSHOTS };
+    await install(settings);
+    cluster.fullPod = 'redis-0';
+    const first = pods();
+    await apply({ ...settings, ...sized('256Mi', '1536Mi') });
+    expect(sizes()).toEqual(['1536Mi']);
+    expect(pods()).toEqual(first);
+
+    cluster.restart();
+    const restarted = pods();
+    const { code } = await apply({ ...settings, ...LARGER });
+    expect(code).toBe(2);
+    expect(pods()).toEqual(restarted);
+  });
+
+  test('are announced as a restart, by apply and by diff', async () => {
+    await install({ members: 1 });
+    cluster.restart();
+    expect((await succeed({ members: 1 })).output).toContain('up to date');
+    const { output } = await succeed({ members: 1, ...LARGER }, ['--dry-run']);
+    expect(output).toContain('Downtime: up to about');
+    expect((await run(['diff', file])).output).toContain('Restarts: 1 member');
+  });
+});
+
+test.each([SNAPSHOTS, { members: 5 }])('replaces no volume until no pod has %j', async (from) => {
+  await install(from);
+  cluster.created.length = 0;
+  await interrupt(DOUBLED, /delete persistentvolumeclaim/);
+  expect(cluster.created).toHaveLength(3);
+});
+
+test.each([
+  ['first', {}, ['0', '1', '2']],
+  ['only once', SNAPSHOTS, ['0', '2']], // the rollout does it
+])('a PVC that is already being deleted is replaced %s', async (_, from, expected) => {
+  await install(from);
+  cluster.find('PersistentVolumeClaim', 'data-redis-1').metadata.deletionTimestamp = 'now';
+  await succeed(DOUBLED);
+  const deleted = cluster.writes.join().match(/(?<=persistentvolumeclaim\/data-redis-)\d/g);
+  expect(deleted?.sort()).toEqual(expected);
+  expect(cluster.violations).toEqual([]);
+});
+
+test('deletes no further PVC once another member is down', async () => {
+  await install();
+  sabotage.override = () => {
+    if (sizes().includes('2Gi')) cluster.lostPod = 'redis-1';
+    return false;
+  };
+  expect(await apply(DOUBLED)).toMatchObject({ code: 1, stderr: expect.stringMatching(/redis-1/) });
+  expect(sizes().sort()).toEqual(['1Gi', '1Gi', '2Gi']);
+});
+
+test('more memory and larger volumes restart each pod once', async () => {
+  await install();
+  cluster.created.length = 0;
+  const { output } = await succeed(DOUBLED);
+  expect(cluster.created).toEqual(['redis-2', 'redis-1', 'redis-0']);
+  expect(output).toContain('writes pause once');
+  expect(cluster.find('StatefulSet', 'redis').spec.updateStrategy.type).toBe('RollingUpdate');
+});
