@@ -57,7 +57,7 @@ function run(typescript) {
 }
 
 test('pasted chart values give the same bytes as import and synth', async () => {
-  const values = read('test/unit/cli/import/fixtures/bitnami-redis.yaml');
+  const values = read('test/support/import/fixtures/bitnami-redis.yaml');
   await pasteValues(values);
   const { stdout, stderr } = cli('values.yaml', values, 'import', ...CHART);
   // The report differs in its line breaks, and where it names an option or a guide.
@@ -73,7 +73,7 @@ test('pasted chart values give the same bytes as import and synth', async () => 
 });
 
 test('imported values get a namespace, and their release file can be edited', async () => {
-  const values = read('test/unit/cli/import/fixtures/bitnami-redis.yaml');
+  const values = read('test/support/import/fixtures/bitnami-redis.yaml');
   await pasteValues(values);
   await page.getByRole('textbox', { name: 'Namespace' }).fill('blog');
   await idle();

@@ -249,7 +249,7 @@ test('no message names an option or a command that the page does not have', asyn
     for (const [url] of (shown + report).matchAll(/http:\/\/127\S*\w/g))
       assert.ok(fileAt(new URL(url).pathname), url);
   };
-  const fixtures = 'test/unit/cli/import/fixtures';
+  const fixtures = 'test/support/import/fixtures';
   for (const name of readdirSync(`${root}/${fixtures}`)) {
     const text = read(`${fixtures}/${name}`);
     const [, chart, version, at = ''] = /--chart (\S+)@(\S+)(?: --at (\S+))?/.exec(text) ?? [];

@@ -1,7 +1,7 @@
 import { MaxmemoryPolicy, type RedisProps, Tls } from '../../../lib';
 import { render } from '../../support';
-import { type Named, type State, type Stretch, timeline } from './model';
-import { expectAlerts, expectLabels, promtool } from './promtool';
+import { type Named, type State, type Stretch, timeline } from '../../support/alerts/model';
+import { expectAlerts, expectLabels, promtool } from '../../support/alerts/promtool';
 
 // The alerts of a release as it is written, evaluated by promtool over series that a release makes.
 

@@ -2,8 +2,14 @@ import { Testing } from 'cdk8s';
 import { AlertFormat, MaxmemoryPolicy, RedisCluster, type RedisClusterProps } from '../../../lib';
 import dashboard from '../../../lib/cluster/monitoring/dashboard.json';
 import { createChart } from '../../support';
-import { formatLabels, KUBE_STATE_METRICS, type Samples, type Stretch, toSeries } from './model';
-import { expectAlerts, expectValues } from './promtool';
+import {
+  formatLabels,
+  KUBE_STATE_METRICS,
+  type Samples,
+  type Stretch,
+  toSeries,
+} from '../../support/alerts/model';
+import { expectAlerts, expectValues } from '../../support/alerts/promtool';
 
 // The alerts and the dashboard of three shards. The series are as redis_exporter 1.86 reports them
 // for Valkey 9.1 and Redis 8.6. alerts.test.ts covers the alerts that every release has.

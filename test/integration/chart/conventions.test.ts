@@ -15,7 +15,7 @@ import {
   withChart,
 } from '../../support/chart/helm';
 import { find, podSpec, type Values } from '../../support/manifests';
-import { faults } from '../../unit/manifests/schema';
+import { faults } from '../../support/schema';
 
 // What Helm users expect of any chart.
 

@@ -1,7 +1,7 @@
 import { expectSame, HELMS, rendersImport, synth, template } from '../../support/chart/helm';
 import { sampleValues } from '../../support/chart/values';
+import { importFixtures } from '../../support/import';
 import type { Values } from '../../support/manifests';
-import { importFixtures } from '../../unit/cli/import/support';
 
 // `helm template` and `synth` render the same objects, or both refuse.
 

@@ -10,10 +10,10 @@ import { STRUCTS } from '../../../tables/props';
 import { find, type Manifest, named, ofKind, podSpec, Rendered, render } from '../../support';
 import { expectSame, template } from '../../support/chart/helm';
 import { findCode, listPages, readSettingsExamples } from '../../support/markdown';
+import { Network } from '../../support/network/network';
+import { reaches } from '../../support/network/reachability';
 import { notRun } from '../../support/not-run';
 import { read, root } from '../../support/releases';
-import { Network } from '../../unit/lib/network/network';
-import { reaches } from '../../unit/manifests/reachability';
 
 // The recipes of docs/how-to/, with the real tools.
 

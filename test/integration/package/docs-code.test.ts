@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { formatTypescript } from '../../../cli/import';
 import * as library from '../../../lib';
 import { FIRST_MISTAKES } from '../../support/first-mistakes';
+import { importAcceptedFixtures } from '../../support/import';
 import { findCode, readBlocks } from '../../support/markdown';
 import { markdown, root } from '../../support/releases';
-import { importAcceptedFixtures } from '../../unit/cli/import/support';
 import { complaints } from './compiler';
 
 // The TypeScript of the documentation, of the docstrings and of imports compiles with the current

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
 import Client from 'ioredis';
+import { imported, synthesize } from '../../support/import';
 import { installedEngine } from '../../support/servers/engines';
-import { imported, synthesize } from '../../unit/cli/import/support';
 
 // A real server judges both the ACL rules of the values and those of the imported release.
 

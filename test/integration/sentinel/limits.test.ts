@@ -6,6 +6,8 @@ import { dirname, join } from 'node:path';
 import { parse, stringify } from 'yaml';
 import { AlertFormat, MaxmemoryPolicy, type RedisProps } from '../../../lib';
 import { MEBIBYTE } from '../../../lib/core';
+import { type Samples, toSeries } from '../../support/alerts/model';
+import { expectAlerts } from '../../support/alerts/promtool';
 import { ONE_SERVER } from '../../support/cli/cluster';
 import { runAgainst } from '../../support/cli/real-pods';
 import { notRun } from '../../support/not-run';
@@ -13,8 +15,6 @@ import { programFolder } from '../../support/servers/engines';
 import { until } from '../../support/servers/poll';
 import { type LocalRelease, PASSWORD } from '../../support/servers/release';
 import { withRelease } from '../../support/servers/with-release';
-import { type Samples, toSeries } from '../alerts/model';
-import { expectAlerts } from '../alerts/promtool';
 
 const metrics = { alerts: { format: AlertFormat.CONFIG_MAP } };
 const PATIENT = { connectTimeout: 30_000, commandTimeout: 30_000 };

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { installPython, missingTools, python } from '../../support/clients/programs';
 import { Running } from '../../support/clients/running';
+import { folder } from '../../support/language-packages';
 import { notRun } from '../../support/not-run';
 import { runWith } from '../../support/run';
 import { createCpuCgroup, removeCgroup } from '../../support/servers/cgroup';
@@ -11,7 +12,6 @@ import { until } from '../../support/servers/poll';
 import { type LocalRelease, PASSWORD } from '../../support/servers/release';
 import { TOOK_SHORTCUT } from '../../support/servers/shortcut';
 import { withRelease } from '../../support/servers/with-release';
-import { folder } from '../languages/packages';
 
 const CELERY = ['-m', 'celery', '--app', 'celery_app'];
 const STOPS = 10;

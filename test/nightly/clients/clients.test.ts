@@ -9,6 +9,7 @@ import {
   PROGRAMS,
 } from '../../support/clients/programs';
 import { Running, readDenials, resolveEnv } from '../../support/clients/running';
+import { folder as clients } from '../../support/language-packages';
 import { notRun } from '../../support/not-run';
 import { Authority } from '../../support/servers/certificates';
 import { installedEngine } from '../../support/servers/engines';
@@ -16,7 +17,6 @@ import { TEST_HOST } from '../../support/servers/network';
 import { until } from '../../support/servers/poll';
 import { LocalRelease, PROXY } from '../../support/servers/release';
 import { withRelease } from '../../support/servers/with-release';
-import { folder as clients } from '../languages/packages';
 
 // The clients of common frameworks, each with a user of its own: all write to one release, whose
 // master stops, crashes, and loses its node. The table in docs/how-to/connect-an-app.md says what

@@ -2,12 +2,12 @@ import { Auth, RedisCluster, type RedisClusterProps, Tls } from '../../../lib';
 import { createChart } from '../../support';
 import { CLUSTER_PROGRAMS, install, missingTools } from '../../support/clients/programs';
 import { Running, readDenials, resolveEnv } from '../../support/clients/running';
+import { folder } from '../../support/language-packages';
 import { askingCluster } from '../../support/load';
 import { notRun } from '../../support/not-run';
 import { Authority } from '../../support/servers/certificates';
 import { installedEngine } from '../../support/servers/engines';
 import { ShardsRun } from '../../support/servers/shards-run';
-import { folder } from '../languages/packages';
 
 // Cluster clients of three languages, each with a user of its own and with TLS, write through a
 // rolling update and a scale-out.

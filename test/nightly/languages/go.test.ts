@@ -1,7 +1,17 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import {
+  expected,
+  folder,
+  home,
+  language,
+  packages,
+  pacmak,
+  run,
+  there,
+  yaml,
+} from '../../support/language-packages';
 import { root } from '../../support/releases';
-import { expected, folder, home, language, packages, pacmak, run, there, yaml } from './packages';
 
 language('Go', there('go', 'version'), () => {
   const cwd = join(folder, 'go');

@@ -1,6 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expected, home, language, packages, pacmak, run, there, yaml } from './packages';
+import {
+  expected,
+  home,
+  language,
+  packages,
+  pacmak,
+  run,
+  there,
+  yaml,
+} from '../../support/language-packages';
 
 language('Java', there('mvn', '--version'), () => {
   test('a program of ten lines compiles, and writes what TypeScript writes', () => {

@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Yaml } from 'cdk8s';
+import { home, language, run, there } from '../../support/language-packages';
 import { all } from '../../support/releases';
-import { home, language, run, there } from './packages';
 
 // The newest Kubernetes is not run here. But its types in Go are at hand, with which its API server
 // reads manifests.

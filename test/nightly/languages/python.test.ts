@@ -1,8 +1,18 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { devDependencies } from '../../../package.json';
+import {
+  expected,
+  folder,
+  home,
+  language,
+  packages,
+  pacmak,
+  run,
+  there,
+  yaml,
+} from '../../support/language-packages';
 import { root } from '../../support/releases';
-import { expected, folder, home, language, packages, pacmak, run, there, yaml } from './packages';
 
 language('Python', there('python3', '-m', 'venv', '--help'), () => {
   const cwd = join(folder, 'python');

@@ -2,8 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { ImportedRelease } from '../../../cli/import';
 import { rendersImport } from '../../support/chart/helm';
+import { imported } from '../../support/import';
 import { notRun } from '../../support/not-run';
-import { imported } from '../../unit/cli/import/support';
 
 // Values files from public repositories, which this one can't include. Their names tell the chart.
 const folder = process.env.TEST_VALUES;

@@ -13,7 +13,7 @@ import {
   MAX_SETTINGS_LENGTH,
 } from '../../../cli/release-file/limits';
 import { repeated } from '../../support/cli/any-input';
-import { imported } from './import/support';
+import { imported } from '../../support/import';
 
 const folder = mkdtempSync(join(tmpdir(), 'input-'));
 let files = 0;

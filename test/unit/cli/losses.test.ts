@@ -21,8 +21,8 @@ import { findRefusal } from '../../../lib/internal';
 import { createChart, find, type Manifest, ofKind, podSpec } from '../../support';
 import { ON_MANIFESTS, SIBLINGS } from '../../support/cli/change-cases';
 import { fakeKubectl } from '../../support/cli/kubectl';
+import { reaches } from '../../support/network/reachability';
 import { SCENARIOS } from '../../support/servers/change-scenarios';
-import { reaches } from '../manifests/reachability';
 
 /** One application for each style, named after it. Synth may refuse some, which is not silent. */
 function renderShop(props: RedisProps): Manifests {

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { Engine, type k8s, type RedisProps } from '../../../lib';
 import { STRUCTS } from '../../../tables/props';
 import { refusal, render } from '../../support';
-import { faults } from '../manifests/schema';
+import { faults } from '../../support/schema';
 
 // Values of the wrong shape, from JavaScript, `any`, or YAML that is read at run time. refused.txt
 // shows the refusals.

@@ -14,8 +14,8 @@ import {
   Tls,
 } from '../../../lib';
 import { type Container, find, podSpec } from '../../support/manifests';
-import { faults } from '../manifests/schema';
-import { Network } from './network/network';
+import { Network } from '../../support/network/network';
+import { faults } from '../../support/schema';
 
 // Three apps as users of cdk8s-plus write them. `npm run lint` checks them, so they have no casts.
 

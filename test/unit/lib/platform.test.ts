@@ -7,7 +7,7 @@ import {
   refusal,
   render,
 } from '../../support';
-import { faults } from '../manifests/schema';
+import { faults } from '../../support/schema';
 
 // What platform teams set on every pod of a release.
 

@@ -4,7 +4,7 @@ import { App, Chart } from 'cdk8s';
 import { readReleases } from '../../../cli/release-file';
 import * as library from '../../../lib';
 import { refusal } from '../../support';
-import { importFiles } from '../cli/import/support';
+import { importFiles } from '../../support/import';
 
 const inputs = readFileSync(join(__dirname, 'refused.txt'), 'utf8')
   .split('\n')

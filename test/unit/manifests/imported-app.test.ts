@@ -6,7 +6,7 @@ import { App } from 'cdk8s';
 import { formatTypescript } from '../../../cli/import';
 import { readReleases } from '../../../cli/release-file';
 import * as library from '../../../lib';
-import { importAcceptedFixtures } from '../cli/import/support';
+import { importAcceptedFixtures } from '../../support/import';
 
 // `import --as typescript`: the app writes the same bytes as the release file. That it compiles,
 // docs-code.test.ts proves.

@@ -1,6 +1,6 @@
 import { type Manifest, ofKind, type PodTemplate } from '../../support/manifests';
+import { type Place, reaches } from '../../support/network/reachability';
 import { all, type Synthesized } from '../../support/releases';
-import { type Place, reaches } from './reachability';
 
 // The possible connections, computed from the YAML of every example, are exactly those that its
 // features need.

@@ -1,6 +1,6 @@
 import { type Manifest, podSpec } from '../../support/manifests';
 import { all, titled } from '../../support/releases';
-import { faults } from './schema';
+import { faults } from '../../support/schema';
 
 const objects = titled(all());
 

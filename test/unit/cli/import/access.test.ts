@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { formatReport, type ImportedRelease, needsDecision } from '../../../../cli/import';
 import { merge, type Tree, valueAt } from '../../../../cli/import/tree';
 import { refusal } from '../../../support';
-import { bitnami, dangerousKeys, imported, synthesize } from './support';
+import { bitnami, dangerousKeys, imported, synthesize } from '../../../support/import';
 
 // A release never allows more than its values did, unless the report calls a key dangerous. A real
 // server judges the ACL rules, in test/integration/sentinel/import-acl.test.ts.

@@ -2,7 +2,7 @@ import assert from 'node:assert';
 import { parse } from 'yaml';
 import { formatReport, type ImportedRelease, needsDecision } from '../../../../cli/import';
 import { valueAt } from '../../../../cli/import/tree';
-import { bitnami, imported, outcomes, synthesize } from './support';
+import { bitnami, imported, outcomes, synthesize } from '../../../support/import';
 
 test.each<[string, string, unknown]>([
   ['replica: { replicaCount: 1 }', 'members', 3],

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { CHARTS, formatReport, formatTypescript } from '../../../../cli/import';
 import { isEmpty, leaves, merge, nest } from '../../../../cli/import/tree';
-import { imported } from './support';
+import { imported } from '../../../support/import';
 
 // Values of any type under any keys of a chart, as users make mistakes. ANY_RUNS=200 plays more
 // sets for each chart.

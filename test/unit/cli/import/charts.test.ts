@@ -3,10 +3,13 @@ import { join } from 'node:path';
 import { formatReport } from '../../../../cli/import';
 import { Engine } from '../../../../lib';
 import { LINES } from '../../../../lib/server/engine/versions';
-import { dangerousKeys, imported, outcomes, synthesize } from './support';
+import { dangerousKeys, imported, outcomes, synthesize } from '../../../support/import';
 
 describe('the official Valkey chart', () => {
-  const old = readFileSync(join(__dirname, 'fixtures', 'valkey-0.yaml'), 'utf8');
+  const old = readFileSync(
+    join(__dirname, '../../../support/import/fixtures/valkey-0.yaml'),
+    'utf8',
+  );
 
   test('memory, storage, settings and users are taken over, and default keeps its password', () => {
     expect(imported(old, { chart: 'valkey-io/valkey@0.9.0' }).release).toMatchObject({

@@ -1,7 +1,7 @@
 // "Update clients that use these names": a client that follows this step must find what it had.
 
 import { CHARTS, type ImportedRelease } from '../../../../cli/import';
-import { imported, synthesize } from './support';
+import { imported, synthesize } from '../../../support/import';
 
 /** What a client finds at a host. Only `master` is certain to accept writes. */
 type Target = 'master' | 'server' | 'sentinel';

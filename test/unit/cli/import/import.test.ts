@@ -1,5 +1,5 @@
 import { formatReport, needsDecision } from '../../../../cli/import';
-import { bitnami, dangerousKeys, imported, outcomes } from './support';
+import { bitnami, dangerousKeys, imported, outcomes } from '../../../support/import';
 
 describe('the defaults that clients and data depend on stay', () => {
   test('bitnami/redis: master name, disabled commands, append-only file', () => {

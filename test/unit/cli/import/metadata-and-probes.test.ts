@@ -1,4 +1,4 @@
-import { imported } from './support';
+import { imported } from '../../../support/import';
 
 const bitnami = 'sentinel: { enabled: true }';
 

@@ -2,7 +2,7 @@
 
 import { formatReport } from '../../../../cli/import';
 import { merge, nest } from '../../../../cli/import/tree';
-import { imported, synthesize } from './support';
+import { imported, synthesize } from '../../../support/import';
 
 const MIRROR = 'mirror.example:5000/hub';
 const ON = { enabled: true };

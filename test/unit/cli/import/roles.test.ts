@@ -3,7 +3,7 @@
 
 import { needsDecision } from '../../../../cli/import';
 import { valueAt } from '../../../../cli/import/tree';
-import { dangerousKeys, imported } from './support';
+import { dangerousKeys, imported } from '../../../support/import';
 
 describe.each([
   ['bitnami/redis', 'master', 'replica'],

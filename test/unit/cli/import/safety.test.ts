@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { needsDecision } from '../../../../cli/import';
 import { merge, type Tree } from '../../../../cli/import/tree';
-import { dangerousKeys, imported, synthesize } from './support';
+import { dangerousKeys, imported, synthesize } from '../../../support/import';
 
 // Unless synth refuses it or the report calls a key dangerous, a release allows no more and keeps
 // no less than the chart did. Each chart is modeled from its templates, and the release is read

@@ -1,6 +1,6 @@
 import { parse } from 'yaml';
 import { merge, nest } from '../../../../cli/import/tree';
-import { imported, synthesize } from './support';
+import { imported, synthesize } from '../../../support/import';
 
 const ANNOTATIONS = 'pod.memberAnnotations';
 const SCRAPERS = 'networkPolicy.allowMetricsFrom';

@@ -1,5 +1,5 @@
 import { listLiteralSecrets, needsDecision } from '../../../../cli/import';
-import { dangerousKeys, imported, importFixtures } from './support';
+import { dangerousKeys, imported, importFixtures } from '../../../support/import';
 
 const sidecar = (name: string, value: string) =>
   `master: { sidecars: [{ name: a, image: a, env: [{ name: ${name}, value: '${value}' }] }] }`;

@@ -1,4 +1,4 @@
-import { imported, outcomes, synthesize } from './support';
+import { imported, outcomes, synthesize } from '../../../support/import';
 
 test.each([
   ['enabled: false', 'enabled: true, ', false],

@@ -1,5 +1,5 @@
 import { needsDecision } from '../../../../cli/import';
-import { dangerousKeys, imported, synthesize } from './support';
+import { dangerousKeys, imported, synthesize } from '../../../support/import';
 
 const from = (text: string, version = '11.4.1') =>
   imported(text, { chart: `bitnami/redis-cluster@${version}` });

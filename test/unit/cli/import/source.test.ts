@@ -1,7 +1,7 @@
 import { formatReport, needsDecision } from '../../../../cli/import';
 import type { Tree } from '../../../../cli/import/tree';
 import { refusal } from '../../../support';
-import { bitnami, dangerousKeys, imported, importFiles, outcomes } from './support';
+import { bitnami, dangerousKeys, imported, importFiles, outcomes } from '../../../support/import';
 
 const values = { replica: { replicaCount: 5 }, sentinel: { enabled: true, masterSet: 'shop' } };
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatReport } from '../../../../cli/import';
-import { imported, importFixtures } from './support';
+import { imported, importFixtures } from '../../../support/import';
 
 // A snapshot has the reports and the release files of the fixtures. After a change, run
 // `npx jest cli/import/values -u`, and read the diff.

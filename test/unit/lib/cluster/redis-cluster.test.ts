@@ -10,8 +10,8 @@ import {
   Tls,
 } from '../../../../lib';
 import { createChart, find, type Kind, type Manifest, ofKind } from '../../../support';
+import { faults } from '../../../support/schema';
 import { findUnmetTimings, shellCode } from '../../../support/scripts';
-import { faults } from '../../manifests/schema';
 
 function render(props: RedisClusterProps = {}, use?: (cluster: RedisCluster) => void) {
   const chart = createChart('shop');

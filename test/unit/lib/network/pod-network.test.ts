@@ -1,6 +1,6 @@
 import { Redis, RedisCluster, type RedisNetworkPolicyProps } from '../../../../lib';
 import { createChart, findPodTemplate, ofKind } from '../../../support';
-import { reaches } from '../../manifests/reachability';
+import { reaches } from '../../../support/network/reachability';
 
 // To the network, a force-deleted master is only an address. Its replicas must still reach it.
 

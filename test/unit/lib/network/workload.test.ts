@@ -4,7 +4,7 @@ import * as newest from 'cdk8s-plus-34';
 import type { IConstruct } from 'constructs';
 import { Auth, EnvStyle, k8s, Peer, Redis, type RedisProps } from '../../../../lib';
 import { podSpec, refusal } from '../../../support';
-import { Network } from './network';
+import { Network } from '../../../support/network/network';
 
 const CLOSED: RedisProps = { networkPolicy: { allowFrom: [] } };
 const WAIT = { waitForMaster: true };

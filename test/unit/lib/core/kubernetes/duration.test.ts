@@ -1,6 +1,6 @@
 import { parseDuration } from '../../../../../lib/core/kubernetes';
 import { refusal, refusalForm } from '../../../../support';
-import { inFormat } from '../formats';
+import { inFormat } from '../../../../support/formats';
 
 const checkDuration = inFormat('Duration');
 

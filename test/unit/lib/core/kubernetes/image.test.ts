@@ -1,6 +1,6 @@
 import { applyMirror } from '../../../../../lib/core/kubernetes';
 import { refusal, refusalForm } from '../../../../support';
-import { inFormat } from '../formats';
+import { inFormat } from '../../../../support/formats';
 
 const imageReference = inFormat('image');
 const imageDigest = inFormat('digest');

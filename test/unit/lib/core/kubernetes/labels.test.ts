@@ -1,5 +1,5 @@
 import { refusal, refusalForm } from '../../../../support';
-import { inFormat } from '../formats';
+import { inFormat } from '../../../../support/formats';
 
 const userLabels = inFormat('labels');
 const userAnnotations = inFormat('annotations');

@@ -1,6 +1,6 @@
 import { checkNames, isDnsName } from '../../../../../lib/core/kubernetes';
 import { refusal, refusalForm } from '../../../../support';
-import { inFormat } from '../formats';
+import { inFormat } from '../../../../support/formats';
 
 const dnsLabel = inFormat('releaseName');
 const namespaceName = inFormat('namespace');

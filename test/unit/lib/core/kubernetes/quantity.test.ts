@@ -7,7 +7,7 @@ import {
   parseMillicores,
 } from '../../../../../lib/core/kubernetes';
 import { refusal, refusalForm } from '../../../../support';
-import { inFormat } from '../formats';
+import { inFormat } from '../../../../support/formats';
 
 const checkSize = inFormat('Size');
 const checkCpu = inFormat('Cpu');

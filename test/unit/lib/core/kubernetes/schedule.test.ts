@@ -1,4 +1,4 @@
-import { inFormat } from '../formats';
+import { inFormat } from '../../../../support/formats';
 
 const cronSchedule = inFormat('Cron');
 

@@ -2,9 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { notRun } from '../../support/not-run';
-import { root, synthesize } from '../../support/releases';
-import { runWith } from '../../support/run';
+import { notRun } from './not-run';
+import { root, synthesize } from './releases';
+import { runWith } from './run';
 
 // The library for users of other languages: the package that jsii makes is installed as usual, and
 // programs write the same YAML. A file for each language, so that one compiles while another one

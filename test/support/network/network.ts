@@ -1,6 +1,6 @@
 import type { App } from 'cdk8s';
-import { findPodTemplate, type Manifest, ofKind } from '../../../support/manifests';
-import { type Place, reaches } from '../../manifests/reachability';
+import { findPodTemplate, type Manifest, ofKind } from '../manifests';
+import { type Place, reaches } from './reachability';
 
 const PORTS = [53, 443, 6379, 6380, 8405, 9121, 26379];
 

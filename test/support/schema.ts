@@ -2,8 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import Ajv from 'ajv';
 import { parseAllDocuments } from 'yaml';
-import type { Manifest } from '../../support/manifests';
-import { root } from '../../support/releases';
+import type { Manifest } from './manifests';
+import { root } from './releases';
 
 // Made by tools/import/kubernetes.ts from a real API server. Unknown fields are refused everywhere.
 const { kinds, definitions } = JSON.parse(

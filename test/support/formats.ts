@@ -1,4 +1,4 @@
-import { checkLimits, UNITS } from '../../../../lib/core/checks/limits';
+import { checkLimits, UNITS } from '../../lib/core/checks/limits';
 
 /** A function that returns a value of this format, and refuses any other. */
 export const inFormat = (format: string) => (path: string, value: unknown) => {

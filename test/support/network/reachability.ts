@@ -1,5 +1,5 @@
 import { BlockList, isIPv4 } from 'node:net';
-import type { Manifest } from '../../support/manifests';
+import type { Manifest } from '../manifests';
 
 // The possible connections, by the rules of Kubernetes' NetworkPolicy: a pod that no policy selects
 // is open; a selected pod allows the connections that any of its policies allows; a connection

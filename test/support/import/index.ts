@@ -6,8 +6,8 @@ import {
   type ImportOptions,
   importRelease,
   readFiles,
-} from '../../../../cli/import';
-import { readReleases } from '../../../../cli/release-file';
+} from '../../../cli/import';
+import { readReleases } from '../../../cli/release-file';
 
 /** The version for a test that names only the chart. */
 const VERSIONS: { readonly [chart: string]: string } = {
