@@ -2,11 +2,28 @@
 
 const { clusterProject, project, tier } = require('../support/jest-base');
 
+/**
+ * Runs the scenarios that the integration tier leaves out of its files: see support/tier.ts.
+ *
+ * @param {string} displayName also names a job in tools/testing/jobs.sh
+ * @param {string} files a glob in test/integration/
+ * @param {string} [engine]
+ */
+const restOf = (displayName, files, engine) => ({
+  ...project,
+  displayName,
+  testMatch: [`<rootDir>/test/integration/${files}.test.ts`],
+  globals: { IS_NIGHTLY: true, NIGHTLY_ENGINE: engine },
+});
+
 /** @type {import('jest').Config} */
 module.exports = {
   ...tier,
   projects: [
     { ...project, testMatch: ['<rootDir>/test/nightly/!(e2e-*)/**/*.test.ts'] },
+    restOf('changes-and-faults', '*/{changes-under-writes,faults}'),
+    restOf('shards-redis', 'shards/shards', 'redis-8.6'),
+    restOf('shards-valkey', 'shards/shards', 'valkey-9.1'),
     { ...clusterProject, testMatch: ['<rootDir>/test/nightly/e2e-*/**/*.test.ts'] },
   ],
 };

@@ -4,7 +4,7 @@
 const { default: Sequencer } = require('@jest/test-sequencer');
 
 const SMALL_BUT_SLOW =
-  /\/(announcement|changes|changes-shards|faults|growth|matrix|shards|shortcut)\.test\.ts$/;
+  /\/(announcement|changes-under-writes|faults|growth|matrix|shortcut)\.test\.ts$/;
 
 module.exports = class SlowFirst extends Sequencer {
   /**

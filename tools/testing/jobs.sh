@@ -4,6 +4,8 @@
 #
 #   jobs.sh list commit|nightly  prints each folder, and whether it needs servers or a cluster
 #   jobs.sh run FOLDER           runs Jest on that folder
+#
+# In place of a folder, nightly:NAME is a project of test/nightly/jest.config.js.
 set -eu
 
 needs() {
@@ -11,7 +13,7 @@ needs() {
     test/e2e | test/nightly/e2e-*) echo cluster ;;
     test/integration/sentinel | test/integration/shards | test/integration/stores) echo servers ;;
     test/nightly/languages | test/nightly/programs | test/nightly/sweeps) echo nothing ;;
-    test/nightly/*) echo servers ;;
+    test/nightly/* | nightly:*) echo servers ;;
     *) echo nothing ;;
   esac
 }
@@ -44,6 +46,7 @@ list_nightly() {
   describe test/unit test/integration/*/ | grep ' nothing$'
   # These run again with the default version of rclone, which only the nightly jobs build.
   describe test/integration/stores
+  describe nightly:changes-and-faults nightly:shards-redis nightly:shards-valkey
   # A cluster takes CPU from other tests, so its jobs come last.
   describe test/nightly/*/ | grep -v ' cluster$'
   describe test/nightly/*/ | grep ' cluster$'
@@ -67,6 +70,7 @@ run() {
 case "${1:-} ${2:-}" in
   'list commit') list_commit ;;
   'list nightly') list_nightly ;;
+  'run nightly:'?*) exec npm run test:nightly -- --maxWorkers=3 --selectProjects "${2#nightly:}" ;;
   'run '?*) run "$2" ;;
   *)
     echo 'usage: jobs.sh list commit|nightly, or jobs.sh run FOLDER' >&2

@@ -25,8 +25,18 @@ function runJest(args: string[], variables: NodeJS.ProcessEnv) {
 
 const testFiles = printedLines('git', 'ls-files', '*.test.ts');
 
-test('every test file belongs to exactly one tier', () => {
-  expect(CONFIGS.flatMap(listTests).sort()).toEqual([...testFiles].sort());
+test('every test file belongs to one tier, or to two if it selects scenarios by tier', () => {
+  const selecting = printedLines('git', 'grep', '-l', "/support/tier';$", '--', '*.test.ts');
+  expect(CONFIGS.flatMap(listTests).sort()).toEqual([...testFiles, ...selecting].sort());
+});
+
+test('CI has a job for every named project of the nightly tier', () => {
+  const { projects } = require('../../nightly/jest.config.js');
+  const names: string[] = projects.flatMap(({ displayName = [] }) => displayName);
+  const jobs = printedLines('tools/testing/jobs.sh', 'list', 'nightly');
+  expect(jobs.filter((job) => job.startsWith('nightly:'))).toEqual(
+    names.map((name) => `nightly:${name} servers`),
+  );
 });
 
 test('CI has a job for every test file that npm test leaves out', () => {

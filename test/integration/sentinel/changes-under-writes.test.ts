@@ -4,20 +4,22 @@
 import { compare, listRows, type Plan, planChange, rowVerdict } from '../../../cli/operations/diff';
 import { Info } from '../../../cli/release';
 import type { RedisProps } from '../../../lib';
-import { type Load, readBack } from '../load';
-import { now } from '../load/ledger';
-import { Authority } from './certificates';
+import { type Load, readBack } from '../../support/load';
+import { now } from '../../support/load/ledger';
+import { Authority } from '../../support/servers/certificates';
 import {
+  SCENARIOS,
   type Scenario,
   type ScenarioChange,
   type ScenarioContext,
   stopsAtFirstPod,
-} from './change-scenarios';
-import { Controller } from './controller';
-import { type InstalledEngine, requireEngine } from './engines';
-import { until } from './poll';
-import { LocalRelease } from './release';
-import { SourceServers } from './source-servers';
+} from '../../support/servers/change-scenarios';
+import { Controller } from '../../support/servers/controller';
+import { type InstalledEngine, requireEngine } from '../../support/servers/engines';
+import { until } from '../../support/servers/poll';
+import { LocalRelease } from '../../support/servers/release';
+import { SourceServers } from '../../support/servers/source-servers';
+import { isInThisTier } from '../../support/tier';
 
 class ScenarioRun implements ScenarioContext {
   readonly release: LocalRelease;
@@ -221,7 +223,7 @@ class ScenarioRun implements ScenarioContext {
   }
 }
 
-export async function runChangeScenario(scenario: Scenario): Promise<void> {
+async function runChangeScenario(scenario: Scenario): Promise<void> {
   const run = new ScenarioRun(scenario);
   let current = 'the start';
   try {
@@ -241,3 +243,6 @@ export async function runChangeScenario(scenario: Scenario): Promise<void> {
   expect(run.controller.mostOut).toBeLessThanOrEqual(1);
   expect(run.neededElection).toEqual([]);
 }
+
+for (const scenario of SCENARIOS.filter(isInThisTier))
+  test(scenario.name, () => runChangeScenario(scenario));

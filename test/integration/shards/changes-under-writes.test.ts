@@ -3,9 +3,10 @@
 
 import { compare, listRows } from '../../../cli/operations/diff';
 import { Auth, type RedisClusterProps, Tls } from '../../../lib';
-import { Authority } from './certificates';
-import { requireEngine } from './engines';
-import { ShardsRun } from './shards-run';
+import { Authority } from '../../support/servers/certificates';
+import { requireEngine } from '../../support/servers/engines';
+import { ShardsRun } from '../../support/servers/shards-run';
+import { isInThisTier } from '../../support/tier';
 
 interface Change {
   /** The rows of the table that this change is an example of. */
@@ -23,7 +24,7 @@ interface Scenario {
   readonly changes: readonly Change[];
 }
 
-export const SCENARIOS: readonly Scenario[] = [
+const SCENARIOS: readonly Scenario[] = [
   {
     name: 'scaling as `apply` does it',
     engine: 'valkey-9.1',
@@ -104,7 +105,7 @@ async function makeChange(run: ShardsRun, before: RedisClusterProps, change: Cha
   return after;
 }
 
-export async function runChangeScenario({ name, engine, changes }: Scenario): Promise<void> {
+async function runChangeScenario({ name, engine, changes }: Scenario): Promise<void> {
   const run = new ShardsRun({ engine: requireEngine(engine) });
   const { release } = run;
   const certificate = new Authority(release.folder).sign({ name: 'redis.shop.svc', serial: 1 });
@@ -120,3 +121,6 @@ export async function runChangeScenario({ name, engine, changes }: Scenario): Pr
     await release.close();
   }
 }
+
+for (const scenario of SCENARIOS.filter(isInThisTier))
+  test(scenario.name, () => runChangeScenario(scenario));

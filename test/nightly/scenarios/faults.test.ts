@@ -1,3 +1,0 @@
-import { testFaults } from '../../support/servers/fault-tests';
-
-describe('valkey-9.1', () => testFaults('valkey-9.1'));
