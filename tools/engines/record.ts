@@ -1,5 +1,5 @@
-// `npx tsx tools/engines/record.ts`: records the directives, commands and ACL
-// categories of each engine line, by probing the real servers in TEST_ENGINES.
+// `npx tsx tools/engines/record.ts`: records the directives, commands and ACL categories of each
+// engine line, by probing the real servers in TEST_ENGINES.
 //
 // A line that is in the table but not in TEST_ENGINES keeps its entries, so adding a line takes
 // only the binary of that line: TEST_ENGINES=redis-8.8=/folder npx tsx tools/engines/record.ts

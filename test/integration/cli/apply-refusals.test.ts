@@ -1,5 +1,6 @@
 import '../../support/cli/apply'; // first, because it mocks modules of the command line
 import {
+  addForeign,
   apply,
   BACKUPS,
   CACHE,
@@ -197,4 +198,15 @@ describe('stops with its reason, before it changes anything:', () => {
     expect(code).toBeGreaterThan(0);
     expect(cluster.writes).toEqual([]);
   });
+});
+
+test.each([
+  ['Service', 'redis'],
+  ['NetworkPolicy', 'redis'],
+  ['PersistentVolumeClaim', 'data-redis-1'],
+] as const)("--yes does not take over a chart's %s", async (kind, name) => {
+  addForeign(kind, name, { resources: { requests: { storage: '1Gi' } } });
+  expect(await apply()).toMatchObject({ code: 2 });
+  expect(cluster.writes).toEqual([]);
+  await succeed({}, ['--yes', '--checked']);
 });

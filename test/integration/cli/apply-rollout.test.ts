@@ -74,17 +74,6 @@ test('with several releases, a failure says which of them have changed', async (
   expect(code).toBe(1);
 });
 
-test.each([
-  ['Service', 'redis'],
-  ['NetworkPolicy', 'redis'],
-  ['PersistentVolumeClaim', 'data-redis-1'],
-] as const)("--yes does not take over a chart's %s", async (kind, name) => {
-  addForeign(kind, name, { resources: { requests: { storage: '1Gi' } } });
-  expect(await apply()).toMatchObject({ code: 2 });
-  expect(cluster.writes).toEqual([]);
-  await succeed({}, ['--yes', '--checked']);
-});
-
 test("keeps its NetworkPolicy until the file's own replacement exists", async () => {
   await install();
   await succeed({ networkPolicy: { enabled: false } }, ['--dry-run']);
