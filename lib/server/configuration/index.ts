@@ -26,4 +26,5 @@ export { DEFAULT_MEMORY_LIMIT, type GivenSizes, type GivenVolume } from './sizes
 export { integerSyntax, TEXT_SYNTAX } from './syntax';
 export { validateSafety } from './unsafe';
 export { checkSyntax, validateDirective } from './validate-directive';
+export { parseRedisSize } from './values';
 export { type DataFiles, volumeNeeded } from './volume';
