@@ -3,8 +3,8 @@
 import addCompletion from '@bomb.sh/tab/commander';
 import { Command } from '@commander-js/extra-typings';
 import type { Command as UntypedCommand } from 'commander';
-import { PACKAGE } from '../data/files';
 import { closestMatch } from '../lib/internal';
+import { PACKAGE } from '../tables/files';
 import { formatExamples, HELP_WIDTH, type Runner, refuseNamespace } from './command';
 import { PROGRAM } from './command-lines';
 import { addApply } from './commands/apply';

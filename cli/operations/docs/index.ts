@@ -2,7 +2,7 @@
 
 import { posix } from 'node:path';
 import { slug } from 'github-slugger';
-import { PAGES } from '../../../data/pages';
+import { PAGES } from '../../../tables/pages';
 import { guide } from '../../command-lines';
 import { CommandError } from '../../errors';
 

@@ -1,6 +1,5 @@
 import { App, Chart, JsonPatch } from 'cdk8s';
 import { ConfigMap, Deployment } from 'cdk8s-plus-34';
-import { FILES } from '../../../data/files';
 import {
   AlertFormat,
   Auth,
@@ -13,6 +12,7 @@ import {
   type RedisProps,
   Review,
 } from '../../../lib';
+import { FILES } from '../../../tables/files';
 import { refusal } from '../../support';
 import { findCode } from '../../support/markdown';
 
