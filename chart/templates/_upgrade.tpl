@@ -100,6 +100,8 @@ where a side is a descriptor together with its state.
 {{- $keepsHost := and (or $old.proxy $wasSingle) (or $new.proxy $isSingle) }}
 {{- /* The backlog of a server's first replicas takes too little room to stop its growth. */}}
 {{- $losesRoom := and (lt $new.room $old.room) (gt (int $old.group.members) 1) }}
+{{- $shrinks := or (lt $new.maxmemory $old.maxmemory) $losesRoom }}
+{{- $canEvict := and $new.evictsAnyKey (not $old.isDurable) }}
 {{- $scales := ne $old.group.members $new.group.members }}
 {{- $replays := and $old.isDurable (eq $old.persistence "aof") $differs.persistence (not $isSingle) (has true (values $history)) }}
 {{- $locksChange := or $restarts.password $restarts.tls $restarts.discovery (ne (eq $old.clientAuthentication "yes") (eq $new.clientAuthentication "yes")) }}
@@ -114,7 +116,8 @@ where a side is a descriptor together with its state.
   "certificate-source" (and $keepsTls $differs.certificate)
   "client-auth-required" (eq $clients "optional yes")
   "proxy-tls" (and $keepsTls $keepsHost (ne (eq $old.proxy "originate") (eq $new.proxy "originate")))
-  "memory-unknown" (or (lt $new.maxmemory $old.maxmemory) $losesRoom)
+  "memory-unknown" (and $shrinks (not $canEvict))
+  "smaller-cache" (and $shrinks $canEvict)
   "more-databases" (and $resumes (gt $new.databases $old.databases))
   "persistence-single" (and $differs.persistence $new.isDurable $isSingle)
   "persistence-off" (and $differs.persistence (eq $new.persistence "none") (not $isSingle))
@@ -157,6 +160,7 @@ installed service): the installed StatefulSet, and the Service of the same name.
 {{- range $key, $value := mergeOverwrite $recorded $descriptor }}{{ $_ := set $old $key $value }}{{ end }}
 {{- $_ := set $old "clientRedisPort" (include "redisha.servicePorts" .service | splitList " " | has "6379") }}
 {{- $_ := set $new "clientRedisPort" $s.clientRedisPort }}
+{{- $_ := set $new "evictsAnyKey" (hasPrefix "allkeys-" $s.maxmemoryPolicy) }}
 {{- $_ := set $new "claimEdits" (include "redisha.claimEdits" (dict "settings" $s "installed" .installed) | trim) }}
 {{- $facts := .root.Files.Get "files/facts.json" | fromJson }}
 {{- $table := .root.Files.Get "files/changes.json" | fromJson }}
@@ -195,12 +199,16 @@ installed service): the installed StatefulSet, and the Service of the same name.
   {{- end }}
   {{- $removed := list }}
   {{- range untilStep (int $s.members) (int $old.group.members) 1 }}{{ $removed = append $removed (print $s.name "-" .) }}{{ end }}
+  {{- $oldPods := list }}
+  {{- range until (int $old.group.members) }}{{ $oldPods = append $oldPods (print $s.name "-" .) }}{{ end }}
   {{- $values := dict
     "name" $s.name
     "namespace" $s.namespace
     "members" $s.members
     "pods" (join " " $s.memberNames)
     "removed-pods" (join " " $removed)
+    "old-pods" (join " " $oldPods)
+    "memory-settings" (printf "maxmemory-policy %s repl-backlog-size %d maxmemory %d" $s.maxmemoryPolicy (int64 $s.memory.backlog) (int64 $s.memory.maxmemory))
     "min-replicas" $s.failover.minReplicas
     "size" ($s.storage.claim).size
     "label-volumes" $new.claimEdits

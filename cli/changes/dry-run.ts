@@ -16,7 +16,7 @@ import {
 import { checkKeptConfigMaps } from '../manifests';
 import { listSupportedKinds, releaseSelector } from '../release';
 import { differences } from './differences';
-import { volumeGrowth, withImmutableFields } from './immutable';
+import { relabelsVolumes, volumeGrowth, withImmutableFields } from './immutable';
 
 const SHOW_MANAGED_FIELDS = '--show-managed-fields';
 
@@ -81,11 +81,13 @@ export async function dryRun(
     const live = pairs.find(({ after }) => after === manifest)?.before;
     return withImmutableFields(manifest, live ?? manifest);
   });
-  // Resizing the volumes recreates the StatefulSet, so the dry run must replace it too. The new one
+  // A new PVC template recreates the StatefulSet, so the dry run must replace it too. The new one
   // lacks fields that an apply would keep, such as the annotation from `kubectl rollout restart`.
   // Losing such a field replaces the pods, and the comparison has to show that.
   const replaced = pairs
-    .filter(({ before, after }) => volumeGrowth(before, after) !== 0)
+    .filter(
+      ({ before, after }) => volumeGrowth(before, after) !== 0 || relabelsVolumes(before, after),
+    )
     .map(({ before }) => before);
   const stored = await writeManifests(kubectl.in(undefined), installed, acceptableManifests, {
     isDryRun: true,

@@ -53,6 +53,16 @@ export function volumeGrowth(before: KubeObject, after: KubeObject): number {
   return Number.isNaN(growth) ? 0 : growth;
 }
 
+/** Whether the labels or annotations in a StatefulSet's PVC template change. */
+export function relabelsVolumes(before: KubeObject, after: KubeObject): boolean {
+  if (before.kind !== 'StatefulSet' || after.kind !== 'StatefulSet') return false;
+  const [old, wanted] = [before, after].map(({ spec }) => {
+    const { labels = {}, annotations = {} } = spec.volumeClaimTemplates?.[0].metadata ?? {};
+    return { labels, annotations };
+  });
+  return differences(old, wanted).length > 0;
+}
+
 /** A copy of an object that has the immutable fields of `source`. */
 export function withImmutableFields<T extends KubeObject>(object: T, source: T): T {
   if (!('spec' in object)) return object;

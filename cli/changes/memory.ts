@@ -4,7 +4,7 @@ import { MEBIBYTE } from '../../lib/internal';
 import type { RenderedRelease } from '../release';
 import { type Change, HEADROOM, type MemoryFit, maxmemory } from '../topology';
 
-const policy = ({ conf }: RenderedRelease) => conf.value('maxmemory-policy') ?? 'noeviction';
+export const policy = ({ conf }: RenderedRelease) => conf.value('maxmemory-policy') ?? 'noeviction';
 
 /** The `volatile-` policies evict only keys with a TTL. */
 export const evictsAnyKey = (release: RenderedRelease) => policy(release).startsWith('allkeys-');
@@ -15,7 +15,7 @@ export function evictsMore({ before, after }: Change): boolean {
   return !evictsAnyKey(before) && evictsAnyKey(after);
 }
 
-const backlogSize = ({ conf }: RenderedRelease) => conf.number('repl-backlog-size') ?? 0;
+export const backlogSize = ({ conf }: RenderedRelease) => conf.number('repl-backlog-size') ?? 0;
 
 const backlogGrowth = ({ before, after }: Change) =>
   Math.max(backlogSize(after) - backlogSize(before), 0);
@@ -34,7 +34,23 @@ function losesNegligibleRoom({ before, after, live }: Change): boolean {
   return getsOnlyBacklog && (evictsAnyKey(after) || live.usedMemory === undefined);
 }
 
+/**
+ * Whether a cache that keeps nothing on disk may not fit its new memory. It can evict keys until it
+ * does, and no file brings them back.
+ */
+export function evictsToFit(change: Change): boolean {
+  return canEvictToFit(change) && ['full', 'unknown'].includes(measureFit(change));
+}
+
+const canEvictToFit = ({ before, after }: Change) =>
+  !before.isDurable && before.replicas > 0 && evictsAnyKey(after);
+
+/** A cache that evicts to fit has a row of its own in the table of changes. */
 export function memoryFit(change: Change): MemoryFit {
+  return evictsToFit(change) ? 'unchanged' : measureFit(change);
+}
+
+function measureFit(change: Change): MemoryFit {
   const { usedMemory } = change.live;
   if (!losesRoom(change) || losesNegligibleRoom(change)) return 'unchanged';
   if (usedMemory === undefined) return 'unknown';

@@ -12,10 +12,12 @@ import {
   execAction,
   isMigrating,
   kubectlAction,
+  maxmemory,
   removedGroups,
   type StepType,
   type Topology,
 } from '../topology';
+import { backlogSize, policy } from './memory';
 import { changedJobs, missingSecrets, movedPasswords, servicesWithNewClass } from './predicates';
 
 /** One step of a change. A step without actions is manual. */
@@ -73,6 +75,18 @@ function deleteMemberActions(change: Change): Action[] {
     hasClaims ? [`service/${pod}`, `pvc/${claimName(pod)}`] : [`service/${pod}`],
   );
   return [deleteAction(references)];
+}
+
+/** The backlog counts toward `maxmemory`, so it shrinks too. */
+function evictKeyActions({ before, after }: Change): Action[] {
+  const settings = {
+    'maxmemory-policy': policy(after),
+    'repl-backlog-size': backlogSize(after),
+    maxmemory: maxmemory(after),
+  };
+  const words = Object.entries(settings).flat().map(String);
+  const command = redisCliCommand('-e', 'CONFIG', 'SET', ...words);
+  return before.memberNames.map((pod) => execAction(pod, command));
 }
 
 function labelVolumeActions({ before, after }: Change): Action[] {
@@ -167,6 +181,12 @@ export const ROLLOUT = {
     title: 'Moving the master to the first member',
     needs: [EXEC_PERMISSION, 'delete pods'],
     actions: ({ before }) => [{ kind: 'switchover', to: `${before.group}-0` }],
+  },
+  'evict-keys': {
+    text: 'Give the running members the new memory settings, so that they evict keys.',
+    title: 'Evicting keys',
+    needs: [EXEC_PERMISSION],
+    actions: evictKeyActions,
   },
   'lower-min-replicas': {
     text:

@@ -29,7 +29,7 @@ import {
 } from '../topology';
 import { describeEngines, losesCommands, losesHincrbyfloat, readsOldData } from './engines';
 import { findExposures } from './exposure';
-import { describeMemoryChange, evictsAnyKey, evictsMore, memoryFit } from './memory';
+import { describeMemoryChange, evictsAnyKey, evictsMore, evictsToFit, memoryFit } from './memory';
 import {
   addedModules,
   changedJobs,
@@ -387,6 +387,19 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'Choose a limit that leaves 10% of `maxmemory` free. Or first delete keys, also from the ' +
       `files: ${guide('operate/rewrite-the-data-files')}.`,
     when: (change) => memoryFit(change) === 'full',
+    describe: describeMemoryChange,
+  },
+  {
+    id: 'smaller-cache',
+    concernsOldData: true,
+    title: 'Leave less memory for a cache that keeps nothing on disk',
+    props: MEMORY_PROPS,
+    steps: ['evict-keys'],
+    reason: 'The new pods could not load all keys, so the old ones first evict what does not fit.',
+    background: 'This applies to an `allkeys` eviction policy.',
+    dataRisk: 'keys that do not fit are evicted',
+    acceptsDataRisk: ({ before }) => evictsAnyKey(before),
+    when: evictsToFit,
     describe: describeMemoryChange,
   },
   {

@@ -22,6 +22,9 @@ const unchecked = Object.values(UNCHECKED).flatMap((ids) => ids.split(' '));
 
 /** How a step is done without the command line's `apply`. */
 const COMMANDS: ByStep<string[]> = {
+  'evict-keys': [
+    `for pod in {{old-pods}}; do ${KUBECTL} exec $pod -c redis -- sh /etc/redis/cli.sh CONFIG SET {{memory-settings}}; done`,
+  ],
   'lower-min-replicas': [
     `for pod in {{pods}}; do ${KUBECTL} exec $pod -c redis -- sh /etc/redis/cli.sh CONFIG SET min-replicas-to-write {{min-replicas}}; done`,
   ],

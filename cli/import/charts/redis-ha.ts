@@ -124,6 +124,7 @@ const KEYS: Keys = {
   additionalAffinities: 'affinity',
   ...sameRule('schedulerName securityContext.sysctls', common.NEEDS_PATCH),
   labels: common.MEMBER_LABELS,
+  podAnnotations: common.MEMBER_ANNOTATIONS,
   extraLabels: stringMap('labels'),
   ...sameRule('serviceLabels configmap.labels networkPolicy', common.LABELS),
   'securityContext.runAsUser': common.RUN_AS_USER,

@@ -21,7 +21,8 @@ import {
   restartsAll,
   toFindings,
 } from '../../changes';
-import { guide } from '../../command-lines';
+import { cliCommand, guide } from '../../command-lines';
+import { CommandError } from '../../errors';
 import {
   countsOutdatedPods,
   filterKind,
@@ -93,7 +94,7 @@ export async function diffCluster(
   const { manifests } = input;
   await checkCrds(kubectl, manifests);
   const before = await readInstalled(kubectl, manifests);
-  const after = await dryRun(kubectl, before, manifests);
+  const after = await dryRun(kubectl, before, manifests).catch(explainMissingNamespace);
   const unsettled = await readUnsettledGroups(kubectl, before, after);
   const changes = await compareWithRunning(kubectl, unsettled, before, after);
 
@@ -283,3 +284,14 @@ async function findRenameRisks(
 const describeRename = ({ name, namespace }: RenderedRelease, hint = '') =>
   `${name} is not installed in ${namespace}, and would start empty. If it is a renamed or moved ` +
   `release${hint}, a sync with pruning deletes the old one. If it is new, add --allow-new.`;
+
+/** The API server says `namespaces "shop" not found`, because a dry run cannot create one. */
+function explainMissingNamespace(error: Error): never {
+  const namespace = /namespaces "([a-z0-9-]+)" not found/.exec(error.message)?.[1];
+  if (namespace === undefined) throw error;
+  const preview = cliCommand(namespace, 'apply', 'FILE', '--create-namespace', '--dry-run');
+  throw new CommandError(
+    `the namespace ${namespace} does not exist, so there is nothing to compare with. To preview ` +
+      `a first install, run \`${preview}\``,
+  );
+}

@@ -170,6 +170,15 @@ export class RedisStorage {
   private constructor(private readonly settings: StorageSettings) {}
 
   /**
+   * The arguments of the static method, for the messages that name a prop.
+   *
+   * @internal
+   */
+  public get _given(): object | undefined {
+    return this.settings.persistentVolumeClaim ?? this.settings.emptyDir;
+  }
+
+  /**
    * The user's values, for the pods and the configuration.
    *
    * @internal

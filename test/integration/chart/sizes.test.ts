@@ -14,6 +14,10 @@ const TOO_LARGE: [setting: string, values: Values][] = [
   ['auth.acl.users', { auth: { acl: { users: users(1800) } }, annotations: { a: text(100) } }],
   ['annotations', { annotations: { a: text(263) }, redisConfig: { 'syslog-ident': text(400) } }],
   ['pod.annotations', { annotations: { a: text(120) }, pod: { annotations: { b: text(150) } } }],
+  [
+    'storage.persistentVolumeClaim.annotations',
+    { storage: { persistentVolumeClaim: { size: '8Gi', annotations: { a: text(263) } } } },
+  ],
   ['services.client.annotations', { services: { client: { annotations: { a: text(263) } } } }],
 ];
 

@@ -46,6 +46,7 @@ const custom = (family: string, version: string) => ({
 });
 const OPEN = { auth: { none: {} } };
 const CACHE = { storage: { emptyDir: {} } };
+const EVICTING = { ...CACHE, maxmemoryPolicy: 'allkeys-lru' };
 const ONE = { members: 1 };
 const GROWN = { members: 3, proxy: {} };
 const READ_PORT = { services: { clientRedisPort: true } };
@@ -82,6 +83,7 @@ const PAIRS: [Values, Values][] = [
   [{}, { passwordlessDiscovery: true }],
   [{}, { name: 'other' }],
   [{}, { maxmemory: '200Mi' }],
+  [EVICTING, { ...EVICTING, ...SMALL }],
   [{ maxmemory: '200Mi' }, { maxmemory: '200Mi', redisConfig: { 'repl-backlog-size': '64mb' } }],
   [{}, { redisConfig: { databases: 4 } }],
   [{ redisConfig: SNAPSHOTS }, { redisConfig: { ...SNAPSHOTS, databases: 32 } }],

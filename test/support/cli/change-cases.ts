@@ -9,6 +9,7 @@ import {
   Engine,
   ExternalRedis,
   IpFamily,
+  MaxmemoryPolicy,
   Peer,
   ProxyTls,
   RedisModule,
@@ -275,6 +276,12 @@ export const SIBLINGS: ChangeCase[] = [
     rows: 'starts-empty',
     before: ephemeral,
     after: { ...ephemeral, maxmemory: '20Mi', engine: Engine.redis('7.4') },
+  },
+  {
+    name: 'less memory for a cache',
+    rows: 'smaller-cache',
+    before: { ...cache, maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU },
+    after: { ...cache, maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU, maxmemory: '20Mi' },
   },
   {
     name: 'no persistence for a single member',

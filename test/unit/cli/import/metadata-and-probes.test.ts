@@ -17,6 +17,11 @@ test('the metadata of volumes and of the metrics Service is converted', () => {
   });
 });
 
+test("redis-ha's pod annotations reach only the members", () => {
+  const { release } = imported(['podAnnotations: { a: b }'], { chart: 'redis-ha' });
+  expect(release.pod).toMatchObject({ memberAnnotations: { a: 'b' } });
+});
+
 test.each([
   ['periodSeconds: 20, failureThreshold: 6', { period: '20s', failureThreshold: 6 }],
   ['periodSeconds: 5, failureThreshold: 5, timeoutSeconds: 15', { timeout: '15s' }],
