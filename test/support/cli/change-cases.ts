@@ -70,6 +70,12 @@ interface ChangeCase {
 
 /** Rows that the API server, the scheduler, the kernel or a client decides, and no server. */
 export const ON_MANIFESTS: ChangeCase[] = [
+  {
+    name: 'less memory for a cache',
+    rows: 'smaller-cache',
+    before: { ...cache, maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU },
+    after: { ...cache, maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU, maxmemory: '20Mi' },
+  },
   { name: 'a larger volume', rows: 'larger-volumes', before: {}, after: claim({ size: '20Gi' }) },
   {
     name: 'labels and annotations on the volumes',
@@ -276,12 +282,6 @@ export const SIBLINGS: ChangeCase[] = [
     rows: 'starts-empty',
     before: ephemeral,
     after: { ...ephemeral, maxmemory: '20Mi', engine: Engine.redis('7.4') },
-  },
-  {
-    name: 'less memory for a cache',
-    rows: 'smaller-cache',
-    before: { ...cache, maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU },
-    after: { ...cache, maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU, maxmemory: '20Mi' },
   },
   {
     name: 'no persistence for a single member',
