@@ -1,7 +1,7 @@
 // The program: its own options, and its commands under their headings.
 
 import addCompletion from '@bomb.sh/tab/commander';
-import { Command } from '@commander-js/extra-typings';
+import { Command, type CommandUnknownOpts } from '@commander-js/extra-typings';
 import type { Command as UntypedCommand } from 'commander';
 import { closestMatch } from '../lib/internal';
 import { PACKAGE } from '../tables/files';
@@ -74,7 +74,6 @@ export function createProgram(terminal: Terminal, run: Runner): Command {
       helpWidth: HELP_WIDTH,
       showGlobalOptions: true,
       subcommandTerm: (command) => command.name(),
-      commandDescription: (command) => command.description().replaceAll(SINGLE_LINE_BREAK, ' '),
     })
     .configureOutput({
       writeOut: (text) => terminal.print(text),
@@ -86,6 +85,7 @@ export function createProgram(terminal: Terminal, run: Runner): Command {
     program.commandsGroup(heading);
     for (const addCommand of commands) addCommand(program, run);
   }
+  for (const command of program.commands) moveDescriptionToHelp(command);
   const names = program.commands.map((command) => command.name());
   // The commands above have inherited the earlier text of this option.
   program.helpOption('-h, --help', 'show help; each command has its own');
@@ -93,6 +93,17 @@ export function createProgram(terminal: Terminal, run: Runner): Command {
   addCompletionCommand(program);
   // Commander emits this event for an unknown command.
   return program.on('command:*', ([typed]) => refuseCommand(typed, names));
+}
+
+/**
+ * Shell completion prints a command's description, and takes each line for a candidate. So that
+ * becomes the summary, and only the help gets the paragraphs, which it wraps anew.
+ */
+function moveDescriptionToHelp(command: CommandUnknownOpts): void {
+  const paragraphs = command.description().replaceAll(SINGLE_LINE_BREAK, ' ');
+  command.configureHelp({ ...command.configureHelp(), commandDescription: () => paragraphs });
+  command.description(command.summary());
+  for (const subcommand of command.commands) moveDescriptionToHelp(subcommand);
 }
 
 function addCompletionCommand(program: Command): void {

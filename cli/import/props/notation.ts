@@ -1,7 +1,7 @@
 // Converts single values from the notation of a chart or of redis.conf to that of a release file.
 // A value that does not have the expected form is passed on, so that synth refuses it.
 
-import { MEBIBYTE } from '../../../lib/internal';
+import { MEBIBYTE, parseRedisSize } from '../../../lib/internal';
 
 /** Converts `'3'` to `3`. More than 15 digits stay a string, because they could lose precision. */
 export function toNumber(value: unknown): unknown {
@@ -32,23 +32,21 @@ export function toScalar(args: string): unknown {
   return toNumber(args);
 }
 
-/** A size in redis.conf: `400mb`, or `419430400` in bytes. */
-const REDIS_SIZE = /^(\d+)([a-z]*)$/i;
-
 /** The Kubernetes suffix for each unit of redis.conf. */
 const UNITS = new Map(Object.entries({ kb: 'Ki', mb: 'Mi', gb: 'Gi', k: 'k', m: 'M', g: 'G' }));
 
 /** `400mb` becomes `400Mi`, and `400m` becomes `400M`. Undefined for 0, which means no limit. */
 export function toQuantity(size: string): string | undefined {
-  const match = REDIS_SIZE.exec(size);
-  if (match === null) return size;
-  const [, digits, unit] = match;
-  if (Number(digits) === 0) return undefined;
-  if (unit !== '') return digits + (UNITS.get(unit.toLowerCase()) ?? unit);
+  const bytes = parseRedisSize(size);
+  if (bytes === undefined) return size;
+  if (bytes === 0n) return undefined;
+  const digits = size.replace(/\D+$/, '');
+  const suffix = UNITS.get(size.slice(digits.length).toLowerCase());
+  if (suffix !== undefined) return digits + suffix;
   // A size in bytes becomes megabytes if that is exact: 400000000 is `400M`. Otherwise it is
   // rounded down to mebibytes: 419430401 is `400Mi`.
   if (digits.endsWith('000000')) return digits.replace(/000000$/, 'M');
-  const mebibytes = Math.floor(Number(digits) / MEBIBYTE);
+  const mebibytes = Math.floor(Number(bytes) / MEBIBYTE);
   return `${mebibytes}Mi`;
 }
 

@@ -33,6 +33,21 @@ test('completes commands in a shell', async () => {
   expect(log.mock.calls.join('\n')).toMatch(/^rotate-password\t/m);
 });
 
+test.each([
+  [['s'], ['status', 'switchover', 'synth']],
+  [
+    ['backup', ''],
+    ['create', 'download', 'list'],
+  ],
+])('completes %j with nothing but commands', async (typed, expected) => {
+  const log = jest.spyOn(console, 'log').mockImplementation(() => {});
+  log.mockClear();
+  await run(['complete', '--', ...typed]);
+  // The last line is a directive for the shell.
+  const lines = log.mock.calls.join('\n').split('\n').slice(0, -1);
+  expect(lines.map((line) => line.split('\t')[0]).sort()).toEqual(expected);
+});
+
 test('--version prints the version', async () => {
   expect(await run(['--version'])).toEqual({ output: `${version}\n` });
 });
