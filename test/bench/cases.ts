@@ -98,7 +98,8 @@ export const CASES: Case[] = [
   { name: 'app, the same in cdk8s-plus-27', usual: 1, prepare: app('plus', 'many') },
   { name: '--version', prepare: () => [...CLI, '--version'] },
   { name: 'docs', prepare: () => [...CLI, 'docs', 'operate'] },
-  { name: 'init', prepare: () => [...CLI, 'init', '-'] },
+  // It overwrites no file, so each run names a new one after its process.
+  { name: 'init', prepare: () => ['sh', '-c', 'exec "$@" "$$.yaml"', 'sh', ...CLI, 'init'] },
   { name: 'synth, releases', usual: 1, prepare: synth(releases) },
   { name: 'synth, labels', usual: 30, prepare: synth(withLabels) },
   { name: 'synth, users', usual: 10, prepare: synth(withUsers) },
