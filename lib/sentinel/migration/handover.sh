@@ -11,6 +11,9 @@ readonly CATCH_UP_MS=1500
 readonly POLL_COUNT=35
 readonly POLL_SECONDS=0.05
 
+# A Sentinel that has lost its connection takes up to a second to open another.
+readonly RECONNECT_SECONDS=1.5
+
 # More votes than there are Sentinels.
 readonly UNREACHABLE_QUORUM=1000
 
@@ -83,9 +86,11 @@ ignore_interrupts() {
 # Fails without a list, which always has at least our own connection. The list has IPv6 addresses
 # in brackets, which the CLI does not accept.
 list_old_sentinels() {
-  local clients
-  clients=$(ask_source $1 CLIENT LIST | grep ' addr=') || return 1
-  printf '%s\n' "$clients" |
+  local first second
+  first=$(ask_source $1 CLIENT LIST | grep ' addr=') || return 1
+  sleep "$RECONNECT_SECONDS"
+  second=$(ask_source $1 CLIENT LIST | grep ' addr=') || return 1
+  printf '%s\n' "$first" "$second" |
     sed -n 's/.* addr=\([^ ]*\):[0-9]* .* name=sentinel-[^ ]*-cmd .*/\1/p' | tr -d '[]' | sort -u
 }
 
