@@ -39,20 +39,7 @@ export async function writeManifests(
     replaced = [],
   }: { isDryRun?: boolean; replaced?: readonly KubeObject[] } = {},
 ): Promise<KubeObject[]> {
-  // The plain apply goes first. It creates the objects that a changed pod template may need.
-  const plainApply: Batch = { command: APPLY, items: [] };
-  const batches = [plainApply];
-  for (const manifest of manifests) {
-    const existing = findByFullName(live, manifest);
-    const usualCommand = chooseCommand(existing, replaced);
-    const isTooLarge = usualCommand === APPLY && needsServerSideApply(manifest);
-    const command = isTooLarge ? SERVER_SIDE_APPLY : usualCommand;
-    const item = command === REPLACE ? withFinalizers(manifest, existing) : manifest;
-    const batch = batches.find((candidate) => candidate.command.join() === command.join());
-    if (batch) batch.items.push(item);
-    else batches.push({ command, items: [item] });
-  }
-
+  const batches = planBatches(live, manifests, replaced);
   const flags = isDryRun ? ['--dry-run=server'] : [];
   const stored: KubeObject[] = [];
   for (const { command, items } of batches) {
@@ -60,11 +47,38 @@ export async function writeManifests(
   }
   // Only a plain apply records a manifest in the last-applied annotation. Run one for the other
   // objects too, so that a later `kubectl apply` can remove their fields.
+  const recorded = batches.find(({ command }) => command === APPLY)?.items ?? [];
   const unrecorded = manifests.filter(
-    (manifest) => !plainApply.items.includes(manifest) && !needsServerSideApply(manifest),
+    (manifest) => !recorded.includes(manifest) && !needsServerSideApply(manifest),
   );
   if (!isDryRun && unrecorded.length > 0) await kubectl.apply(unrecorded);
   return stored;
+}
+
+/** Groups manifests by the command that writes them, in the order in which to write them. */
+function planBatches(
+  live: readonly KubeObject[],
+  manifests: readonly KubeObject[],
+  replaced: readonly KubeObject[],
+): Batch[] {
+  const largeConfigMaps: Batch = { command: SERVER_SIDE_APPLY, items: [] };
+  const batches: Batch[] = [{ command: APPLY, items: [] }];
+  for (const manifest of manifests) {
+    const existing = findByFullName(live, manifest);
+    const usualCommand = chooseCommand(existing, replaced);
+    const isTooLarge = usualCommand === APPLY && needsServerSideApply(manifest);
+    if (isTooLarge && manifest.kind === 'ConfigMap') {
+      largeConfigMaps.items.push(manifest);
+      continue;
+    }
+    const command = isTooLarge ? SERVER_SIDE_APPLY : usualCommand;
+    const item = command === REPLACE ? withFinalizers(manifest, existing) : manifest;
+    const batch = batches.find((candidate) => candidate.command.join() === command.join());
+    if (batch) batch.items.push(item);
+    else batches.push({ command, items: [item] });
+  }
+  // The first two create the objects that a changed pod template may need.
+  return [largeConfigMaps, ...batches];
 }
 
 function chooseCommand(
