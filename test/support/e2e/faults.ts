@@ -77,6 +77,11 @@ export const FAULTS = {
     inject: ({ namespace }) => run('node', [PROGRAM, 'switchover', '--yes', '-n', namespace]),
     outcome: HANDOVER,
   },
+  manual: {
+    event: '`SENTINEL FAILOVER`',
+    inject: (release, master) => (release as SentinelRelease).orderFailover(master),
+    outcome: HANDOVER,
+  },
   hangs: {
     event: 'the master hangs for 12 s',
     inject: (release, master) =>

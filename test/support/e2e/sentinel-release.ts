@@ -59,6 +59,20 @@ export class SentinelRelease extends TestRelease<RedisProps> {
     return master;
   }
 
+  /** Sends SENTINEL FAILOVER to a replica's Sentinel, and waits until the master is a replica. */
+  async orderFailover(master: string): Promise<void> {
+    const { sentinels, masterName } = this.connection;
+    const index = MEMBERS.indexOf(master);
+    await asking(sentinels[(index + 1) % MEMBERS.length], this.sentinelLogin, (sentinel) =>
+      sentinel.call('SENTINEL', 'FAILOVER', masterName),
+    );
+    await until(`${master} is a replica`, 60, async () => {
+      const address = { ...sentinels[index], port: 6379 };
+      const [role] = await asking(address, this.connection, (redis) => redis.role());
+      return role === 'slave';
+    });
+  }
+
   /** Waits until the release has settled, and neither a Redis nor a Sentinel is in a busy loop. */
   async atRest(): Promise<void> {
     await this.settled();
