@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { pages, read, root } from './repository.js';
 
 const isGenerated = (file) =>
-  /^(API|docs\/explanation\/(shard-)?measurements)\.md$/.test(file) ||
+  /^(API|docs\/explanation\/measurements)\.md$/.test(file) ||
   (file.startsWith('docs/reference/') && read(file).slice(0, 1500).includes('`npm run generate`'));
 
 const named = process.argv.slice(2);

@@ -14,6 +14,7 @@ const TITLES = {
   deleted: "The master's pod is deleted",
   rollout: 'Rolling update',
   switchover: 'The switchover command',
+  manual: 'SENTINEL FAILOVER',
   killed: "The master's Redis is killed",
   forced: "The master's pod is force-deleted",
   hangs: 'The master hangs',

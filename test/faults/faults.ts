@@ -13,16 +13,9 @@ import { findMaster } from '../support/load';
 import { asking } from '../support/load/topology';
 import { CLIENT_SETTINGS, installClients, measureClients } from './clients';
 import { GIGABYTES, LARGE_RELEASE, rollingUpdate } from './large';
-import {
-  demandSetup,
-  type Figures,
-  KEYS,
-  type Run,
-  renderJson,
-  renderPage,
-  updateResults,
-} from './page';
+import { renderPage } from './page';
 import { atRest } from './rest';
+import { demandSetup, type Figures, KEYS, type Result, type Run, renderJson, updateResults } from './results';
 import { SHARD_NAMES, SHARDS } from './shards';
 import { binaryVersion, engineNamed, measureFault, type Suite, withRelease } from './suite';
 
@@ -33,7 +26,7 @@ Injects faults into a release on the cluster that TEST_KUBECONFIG names, while f
 fast as they can. Writes docs/explanation/measurements.md and measurements.json from the runs in
 faults-report/, which must all be from one commit and one machine. Run nothing else on that machine.
 The same command resumes after an interruption. Rows without new runs keep their published figures,
-and the page names the commit of each.
+and the JSON file records the commit of each.
 
 "rest" measures an idle pod. "large" times a rolling update with up to 2 GB, once, on the first
 engine; it needs 10 GiB of memory and 25 GiB of disk. "compressed" repeats the largest with
@@ -41,7 +34,7 @@ rdbcompression. "defaults" and "advice" compare five client libraries on the fir
 them needs npm, Python, Go and Maven. "tls" needs an image that was built with TLS. "switchover"
 needs \`npm run build\`.
 
-With --shards, it measures a RedisCluster, for shard-measurements.md and .json. There, "move" times
+With --shards, it measures a RedisCluster, for shard-measurements.json. There, "move" times
 the move of 1 GB, "throughput" compares 3 shards with 6, and "round" times the manager with up to 64
 servers on loopback, from TEST_ENGINES.
 
@@ -57,14 +50,13 @@ servers on loopback, from TEST_ENGINES.
 const ROOT = join(__dirname, '..', '..');
 
 const SENTINEL: Suite = {
-  page: 'measurements',
+  results: 'measurements',
   scripts: ['lib/sentinel/scripts', 'lib/sentinel/proxy/haproxy.cfg'],
   engines: 'redis-8.8,valkey-9.1',
   names: NAMES,
   firstEngineOnly: [...CLIENT_SETTINGS, 'large', 'compressed'],
   runs: { rest: MEMBERS.length, large: GIGABYTES.length, compressed: 1 },
   measure,
-  renderPage,
 };
 
 /** The last commit of what runs in the pods. */
@@ -105,8 +97,7 @@ async function main(): Promise<void> {
   const unknown = only.find((name) => !names.includes(name));
   if (unknown !== undefined) throw new Error(`--only takes ${names.join(', ')}; got ${unknown}`);
 
-  const file = join(ROOT, 'faults-report', `${suite.page}.jsonl`);
-  const published = join(ROOT, 'docs', 'explanation', suite.page);
+  const file = join(ROOT, 'faults-report', `${suite.results}.jsonl`);
   const results = () => readRuns(file);
   const version = runtimeVersion(suite);
   mkdirSync(dirname(file), { recursive: true });
@@ -128,10 +119,15 @@ async function main(): Promise<void> {
   const onEveryEngine = names.filter((name) => !firstEngineOnly.includes(name));
   for (const engine of engines) await measureMissing(engine, onEveryEngine);
   for (const engine of engines.slice(0, 1)) await measureMissing(engine, firstEngineOnly);
-  const earlier = JSON.parse(readFileSync(`${published}.json`, 'utf8'));
-  const updated = updateResults(earlier, results());
-  writeFileSync(`${published}.md`, suite.renderPage(updated));
-  writeFileSync(`${published}.json`, renderJson(updated));
+  publish(suite, results());
+}
+
+function publish(suite: Suite, runs: readonly Run[]): void {
+  const folder = join(ROOT, 'docs', 'explanation');
+  const fileOf = ({ results }: Suite) => join(folder, `${results}.json`);
+  const read = (each: Suite): Result[] => JSON.parse(readFileSync(fileOf(each), 'utf8'));
+  writeFileSync(fileOf(suite), renderJson(updateResults(read(suite), runs)));
+  writeFileSync(join(folder, 'measurements.md'), renderPage(read(SENTINEL), read(SHARDS)));
 }
 
 /** Injects faults until no run is missing. */

@@ -3,8 +3,8 @@ import type { RedisClusterProps } from '../../lib';
 import { FAULTS, type Fault } from '../support/e2e/faults';
 import { ShardedRelease } from '../support/e2e/sharded-release';
 import { type Load, OldKeys, shardsSettled } from '../support/load';
-import { KEYS } from './page';
 import { atRest } from './rest';
+import { KEYS } from './results';
 import {
   findTags,
   measureThroughput,
@@ -13,7 +13,7 @@ import {
   timeMove,
   timeRound,
 } from './scale';
-import { EVENTS, renderShardsPage } from './shards-page';
+import { EVENTS } from './shards-page';
 import { binaryVersion, engineNamed, measureFault, type Suite, withRelease } from './suite';
 
 const SIZES = ['move', 'throughput', 'round'];
@@ -26,13 +26,12 @@ const PROPS: RedisClusterProps = {
 };
 
 export const SHARDS: Suite = {
-  page: 'shard-measurements',
+  results: 'shard-measurements',
   scripts: ['lib/cluster/scripts'],
   engines: 'valkey-9.1,redis-8.6',
   names: SHARD_NAMES,
   firstEngineOnly: SIZES,
   runs: { rest: 6, move: 1, throughput: THROUGHPUT_SIZES.length, round: ROUND_SIZES.length },
-  renderPage: renderShardsPage,
 
   async measure(engine, names, missing, add) {
     const using = (use: (release: ShardedRelease) => Promise<void>) =>

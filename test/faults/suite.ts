@@ -3,12 +3,12 @@ import { FAULTS, type Fault } from '../support/e2e/faults';
 import type { TestRelease } from '../support/e2e/test-release';
 import type { Address, Credentials, LoadOptions } from '../support/load';
 import { asking, field } from '../support/load/topology';
-import type { Figures, Result } from './page';
+import type { Figures } from './results';
 
 /** The measurements of one topology. */
 export interface Suite {
-  /** The name of its page and its data in docs/explanation/. */
-  readonly page: string;
+  /** The name of its results in docs/explanation/. */
+  readonly results: string;
   /** The paths of the scripts and configuration that it measures. */
   readonly scripts: readonly string[];
   /** The default of `--engine`. */
@@ -24,7 +24,6 @@ export interface Suite {
     missing: (name: string) => number,
     add: (run: Figures) => void,
   ): Promise<void>;
-  renderPage(results: readonly Result[]): string;
 }
 
 /** The engine for a name such as `redis-8.2`. */

@@ -15,7 +15,9 @@ import { reaches } from '../../support/network/reachability';
 import { notRun } from '../../support/not-run';
 import { read, root } from '../../support/releases';
 
-// The recipes of docs/how-to/, with the real tools.
+// The recipes of the documentation, with the real tools.
+
+const PLATFORM_NOTES = 'docs/reference/platform-notes.md';
 
 const folder = mkdtempSync(join(tmpdir(), 'tools-'));
 
@@ -167,7 +169,7 @@ test.each(['169.254.7.127', 'fd16:9254:7127:1337:ffff:ffff:ffff:ffff'])(
     const { redis } = render({ proxy: {}, metrics: { sentinel: true } }, 'redis', 'shop');
     const network = new Network(App.of(redis));
     const own = ofKind(network.objects, 'NetworkPolicy');
-    const mesh = parse(recipe('restrict-the-network.md', 'yaml', '15008'));
+    const mesh = parse(findCode(PLATFORM_NOTES, 'yaml', '15008'));
     const probed = ['redis', 'redis-proxy'].flatMap((name) =>
       podSpec(network.workload(name)).containers.flatMap((container) =>
         [container.startupProbe, container.livenessProbe, container.readinessProbe]
@@ -190,7 +192,7 @@ test.each([
 ])('the policy for $mesh admits the namespace, and no meshed pod of another', ({ port }) => {
   const { redis } = render({ proxy: {} }, 'redis', 'shop');
   const network = new Network(App.of(redis));
-  const mesh = parse(recipe('restrict-the-network.md', 'yaml', `port: ${port}`));
+  const mesh = parse(findCode(PLATFORM_NOTES, 'yaml', `port: ${port}`));
   const policies = [...ofKind(network.objects, 'NetworkPolicy'), mesh];
   const [member, proxy] = [network.pod('redis'), network.pod('redis-proxy')];
   const client = { name: 'client', namespace: 'shop' };

@@ -19,7 +19,7 @@ import { LocalRelease, PROXY } from '../../support/servers/release';
 import { withRelease } from '../../support/servers/with-release';
 
 // The clients of common frameworks, each with a user of its own: all write to one release, whose
-// master stops, crashes, and loses its node. The table in docs/how-to/connect-an-app.md says what
+// master stops, crashes, and loses its node. The table in docs/reference/clients.md says what
 // they need.
 
 const settings: RedisProps = {
@@ -151,7 +151,7 @@ else {
             await release.settled(),
             async (redis) => (await redis.llen(list)) + (await redis.hlen(hash)),
           );
-          // One job can be lost between redis and the worker: see docs/how-to/connect-an-app.md.
+          // One job can be lost between redis and the worker: see docs/reference/clients.md.
           expect(late).toBeLessThanOrEqual(inRedis + 1);
         }
       });

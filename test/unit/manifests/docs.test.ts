@@ -130,7 +130,7 @@ test.each(PROGRAMS)(
       ([prop, list]) =>
         `${prop}: ${JSON.stringify(list).replaceAll('"', "'").replaceAll(',', ', ')}`,
     );
-    expect(text('docs/how-to/connect-an-app.md')).toContain(
+    expect(text('docs/reference/clients.md')).toContain(
       `| ${proxy ? 'proxy' : 'Sentinel'} | \`${rights.join(', ')}\``,
     );
   },
@@ -149,7 +149,7 @@ test.each([
 ])('the table of frameworks has the version that is pinned for %s', (example, file, before) => {
   const [, pinned] = text(`examples/clients/${file}`).split(before);
   const [major, minor] = pinned.split('.');
-  expect(text('docs/how-to/connect-an-app.md')).toContain(`/${example}) | ${major}.${minor} `);
+  expect(text('docs/reference/clients.md')).toContain(`/${example}) | ${major}.${minor} `);
 });
 
 describe('docs/reference/objects-and-names.md', () => {

@@ -1,4 +1,5 @@
-import { demandSetup, type Run, renderPage, updateResults } from '../../../faults/page';
+import { renderPage } from '../../../faults/page';
+import { demandSetup, type Run, updateResults } from '../../../faults/results';
 
 const run = (engine: string, fault: string, stall: number, lost = 0): Run => ({
   version: 'abc',
@@ -7,7 +8,6 @@ const run = (engine: string, fault: string, stall: number, lost = 0): Run => ({
   fault,
   stall,
   lost,
-  lostByOne: Math.min(lost, 1),
 });
 
 test('the table has the stalls and the lost writes of each event, side by side', () => {
@@ -25,11 +25,8 @@ test('the table has the stalls and the lost writes of each event, side by side',
     millicores: 12.04,
     processes: 1.5,
   };
-  const page = renderPage(updateResults([], [...runs, rest]));
-  expect(page).toContain(
-    "| The master's Redis is killed | 1200 / 1250 / 1300 | 3 | 4 (1) | 1100 / 1100 / " +
-      '1100 | 1 | 0 |',
-  );
+  const page = renderPage(updateResults([], [...runs, rest]), []);
+  expect(page).toContain("| The master's Redis is killed | 1200/1250/1300 | 4 | 1100/1100/1100 | 0 |");
   expect(page).toContain("| The master's pod is deleted | not measured |");
   expect(page).toContain('| Redis 8.6 | 12.0 | 1.5 |');
 });
@@ -60,16 +57,16 @@ test('each client library has a row of its own, with its defaults beside our adv
     { ...run('redis-8.2', 'defaults', 300), client: 'ioredis', errors: 0 },
     { ...run('redis-8.2', 'advice', 120), client: 'ioredis', errors: 0 },
   ];
-  const page = renderPage(updateResults([], runs));
-  expect(page).toContain('| redis-py | 90 / 100 / 110 | 2 | 0 | 2 | not measured |');
-  expect(page).toContain('| ioredis | 300 / 300 / 300 | 1 | 0 | 0 | 120 / 120 / 120 | 1 | 0 | 0 |');
+  const page = renderPage(updateResults([], runs), []);
+  expect(page).toContain('| redis-py | 90/100/110 | 0 | 2 | not measured |');
+  expect(page).toContain('| ioredis | 300/300/300 | 0 | 0 | 120/120/120 | 0 | 0 |');
 });
 
-test('replaces only the rows that were measured again, and names their commit', () => {
+test('replaces only the rows that were measured again, and names every machine', () => {
   const setup = { engine: 'redis-8.8', cluster: 'three nodes', version: 'old', stall: 100 };
   const earlier = ['deleted', 'killed', 'forced'].map((fault) => ({ ...setup, fault }));
-  const again = { ...setup, fault: 'killed', version: 'new', stall: 500 };
+  const again = { ...setup, fault: 'killed', cluster: 'one node', stall: 500 };
   const results = updateResults(updateResults([], earlier), [again]);
   expect(results.map(({ stall }) => stall)).toEqual([100, 500, 100]);
-  expect(renderPage(results)).toMatch(/commit new,.*\n.*\n.*is killed.*\n.*other.*commit old,/);
+  expect(renderPage(results, [])).toMatch(/three nodes.*one node/);
 });
