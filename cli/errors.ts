@@ -16,3 +16,14 @@ export class CommandError extends Error {
     super(message);
   }
 }
+
+/** The input is valid, but the state of the release or the kind of change needs a decision. */
+export class NeedsAttentionError extends CommandError {
+  public constructor(message: string) {
+    super(message, ExitCode.NEEDS_ATTENTION);
+  }
+}
+
+/** The exit code of a command that has run to its end. */
+export const exitCodeFor = (findings: readonly unknown[]): ExitCode =>
+  findings.length === 0 ? ExitCode.SUCCESS : ExitCode.NEEDS_ATTENTION;

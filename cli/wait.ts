@@ -1,18 +1,19 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/**
- * Calls `poll` once a second until it returns anything but undefined or false, and returns that.
- * Returns undefined on timeout.
- */
-export async function waitFor<T>(
+/** Calls `read` once a second until `isDone` or the timeout, and returns the last reading. */
+export async function pollUntil<T>(
   seconds: number,
-  poll: () => Promise<T | undefined | false>,
-): Promise<T | undefined> {
+  read: () => Promise<T>,
+  isDone: (reading: T) => boolean,
+): Promise<T> {
   const deadline = Date.now() + seconds * 1000;
   for (;;) {
-    const result = await poll();
-    if (result !== undefined && result !== false) return result;
-    if (Date.now() >= deadline) return undefined;
+    const reading = await read();
+    if (isDone(reading) || Date.now() >= deadline) return reading;
     await sleep(1000);
   }
 }
+
+/** Polls until the result is truthy, and returns it. On timeout, the result is falsy. */
+export const waitFor = <T>(seconds: number, poll: () => Promise<T>): Promise<T> =>
+  pollUntil(seconds, poll, Boolean);

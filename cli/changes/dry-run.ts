@@ -1,7 +1,7 @@
 // Reads the objects that are on the cluster, and what an apply would make of them.
 
 import { guide } from '../command-lines';
-import { CommandError, ExitCode } from '../errors';
+import { NeedsAttentionError } from '../errors';
 import {
   firstStatefulSets,
   ignoreFailure,
@@ -53,17 +53,15 @@ function checkOwner({ before, after }: Pair): void {
   const { name } = before.metadata;
   // A migration can take over the Services of a Helm chart, but never its StatefulSet.
   if (owner === undefined && before.kind === 'StatefulSet')
-    throw new CommandError(
+    throw new NeedsAttentionError(
       `another tool created the StatefulSet ${name}; choose another name (import does so ` +
         `with --names new), and see ${guide('move-your-data')}`,
-      ExitCode.NEEDS_ATTENTION,
     );
   // Synth also checks for name conflicts, but only among the releases that it renders together.
   if (owner !== undefined && owner !== releaseName(after))
-    throw new CommandError(
+    throw new NeedsAttentionError(
       `the ${before.kind} ${name} belongs to the release ${owner}, and ${releaseName(after)} ` +
         'would replace it; choose another name',
-      ExitCode.NEEDS_ATTENTION,
     );
 }
 

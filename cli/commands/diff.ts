@@ -1,5 +1,5 @@
 import { filenameOption, formatExamples, type Parent, type Runner } from '../command';
-import { CommandError, ExitCode } from '../errors';
+import { CommandError, exitCodeFor } from '../errors';
 import { readManifests } from '../manifests';
 import { diffCluster, diffFiles, formatDiff } from '../operations/diff';
 
@@ -53,7 +53,7 @@ export function addDiff(parent: Parent, run: Runner): void {
             : await diffCluster(kubectl, newInput, allowNew === true);
           return {
             output: formatDiff(comparison, newInput),
-            code: comparison.findings.length === 0 ? ExitCode.SUCCESS : ExitCode.NEEDS_ATTENTION,
+            code: exitCodeFor(comparison.findings),
           };
         } catch (error) {
           if (error instanceof CommandError) throw error;

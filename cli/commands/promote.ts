@@ -7,7 +7,7 @@ import {
   releaseArgument,
   yesOption,
 } from '../command';
-import { CommandError, ExitCode } from '../errors';
+import { NeedsAttentionError } from '../errors';
 import { table } from '../layout';
 import { findRelease } from '../release';
 import type { Session } from '../session';
@@ -84,10 +84,7 @@ function formatCopies(copies: readonly Copy[]): string[] {
 
 function askForPod(pods: readonly string[], { terminal, yes, dryRun }: Session): Promise<string> {
   if (yes || dryRun || !terminal.isInteractive)
-    throw new CommandError(
-      `nothing was changed: choose ${pods.join(' or ')} with --to`,
-      ExitCode.NEEDS_ATTENTION,
-    );
+    throw new NeedsAttentionError(`nothing was changed: choose ${pods.join(' or ')} with --to`);
   const choices = pods.map((pod) => ({ label: pod, value: pod }));
   return terminal.select('Which copy do you want to keep?', choices);
 }

@@ -6,7 +6,7 @@ import {
   type Runner,
   yesOption,
 } from '../command';
-import { ExitCode } from '../errors';
+import { exitCodeFor } from '../errors';
 import { wrapped } from '../layout';
 import { type RotationResult, runRotation } from '../operations/rotation';
 import { formatProblems } from '../operations/status';
@@ -48,13 +48,12 @@ If it is interrupted, run it again to continue.`)
         const result = await runRotation(release, options, session);
         const isDryRun = result === undefined;
         if (isDryRun) return { json: { dryRun: true } };
-        const code = result.problems.length > 0 ? ExitCode.NEEDS_ATTENTION : ExitCode.SUCCESS;
         const { columns } = session.terminal;
         const text = wrapped(describeResult(result), columns);
         return {
           json: result,
           output: `${text}\n${formatProblems(result.problems, columns)}`,
-          code,
+          code: exitCodeFor(result.problems),
         };
       }),
     );

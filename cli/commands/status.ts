@@ -8,7 +8,7 @@ import {
   releaseArgument,
   selectOutput,
 } from '../command';
-import { CommandError, ExitCode } from '../errors';
+import { CommandError, exitCodeFor } from '../errors';
 import {
   formatOverview,
   formatStatus,
@@ -102,9 +102,7 @@ async function showAllReleases(
 }
 
 function exitCode(readings: readonly StatusReading[]): number {
-  return readings.every((reading) => hasNothingToReport(reading.status))
-    ? ExitCode.SUCCESS
-    : ExitCode.NEEDS_ATTENTION;
+  return exitCodeFor(readings.filter(({ status }) => !hasNothingToReport(status)));
 }
 
 /** Refreshes until Ctrl-C or a closed pipe, even while the release or cluster is unavailable. */

@@ -57,6 +57,7 @@ const DOCUMENT_END = /(?<=^\})\n/m;
 
 interface KubeConfig {
   readonly contexts?: { name?: string; context?: { namespace?: string } }[];
+  readonly users?: { user?: { exec?: object } }[];
 }
 
 type KubectlProcess = ChildProcessByStdio<Writable | null, Readable, Readable>;
@@ -78,12 +79,15 @@ export class Kubectl {
     return new Kubectl({ ...this.flags, namespace }, this.logIn);
   }
 
+  /** The current context of the kubeconfig, with its user. */
+  public config(options?: RunOptions): Promise<KubeConfig | undefined> {
+    return this.json(['config', 'view', '--minify'], options);
+  }
+
   /** The context and the namespace that commands target. */
   public async target(): Promise<{ readonly context: string; readonly namespace: string }> {
     // In a pod, kubectl uses the service account and has no context.
-    const config = await this.json<KubeConfig>(['config', 'view', '--minify']).catch(
-      ignoreFailure('other'),
-    );
+    const config = await this.config().catch(ignoreFailure('other'));
     const current = config?.contexts?.[0];
     return {
       context: current?.name ?? 'in-cluster',

@@ -9,10 +9,6 @@ import { ignoreFailure } from './kubectl-error';
 /** The time that a person gets to log in. */
 const LOGIN_SECONDS = 300;
 
-interface KubeConfig {
-  readonly users?: { readonly user?: { readonly exec?: object } }[];
-}
-
 /**
  * Lets the user answer the credential plugin of their kubeconfig, if it has one.
  *
@@ -21,9 +17,7 @@ interface KubeConfig {
 export async function logIn(kubectl: Kubectl, prompts: Writable): Promise<void> {
   const options = { prompts, seconds: LOGIN_SECONDS };
   // The kubectl of gcloud (1.32.4-dispatcher) already runs the plugin here.
-  const config = await kubectl
-    .json<KubeConfig>(['config', 'view', '--minify'], options)
-    .catch(ignoreFailure());
+  const config = await kubectl.config(options).catch(ignoreFailure());
   if (config?.users?.[0]?.user?.exec === undefined) return;
   // One request: a command with discovery would prompt again after each failure.
   await kubectl

@@ -125,3 +125,14 @@ function nameWithoutHash({ kind, metadata }: KubeObject): string {
 /** A StatefulSet's pod names: `podNames('redis', 1, 3)` is `redis-1` and `redis-2`. */
 export const podNames = (name: string, from: number, to: number) =>
   Array.from({ length: Math.max(0, to - from) }, (_, index) => `${name}-${from + index}`);
+
+export function findByName<T extends KubeObject>(
+  objects: readonly T[],
+  name: string | undefined,
+): T | undefined {
+  return objects.find(({ metadata }) => metadata.name === name);
+}
+
+/** Orders `redis-2` before `redis-10`. */
+export const compareNames = (left: string, right: string): number =>
+  left.localeCompare(right, 'en', { numeric: true });

@@ -7,6 +7,7 @@ import { CommandError } from '../errors';
 import { readInput } from '../files';
 import {
   checkIdentity,
+  compareNames,
   findPodSpec,
   firstStatefulSets,
   hasReleaseLabel,
@@ -167,10 +168,6 @@ function listFiles(directory: string): string[] {
   }
   return files;
 }
-
-/** Puts `redis-shard2` before `redis-shard10`. */
-const compareNames = (left: string, right: string) =>
-  left.localeCompare(right, 'en', { numeric: true });
 
 function parseObjects({ path, documents = [] }: InputFile, isOld: boolean): KubeObject[] {
   const objects = documents.filter(isMap) as unknown as KubeObject[];

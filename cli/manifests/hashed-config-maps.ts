@@ -3,7 +3,7 @@
 
 import { isNamedAfterFiles } from '../../lib/internal';
 import { guide } from '../command-lines';
-import { CommandError, ExitCode } from '../errors';
+import { NeedsAttentionError } from '../errors';
 import {
   filterKind,
   findByFullName,
@@ -43,10 +43,9 @@ function isEdited({ metadata, data = {} }: Extract<KubeObject, { kind: 'ConfigMa
 }
 
 function refuseEdited(subject: string, fix: string): never {
-  throw new CommandError(
+  throw new NeedsAttentionError(
     `the files of ${subject} do not match the hash in its name, so a tool such as envsubst has ` +
       `probably edited the manifests after synth. ${fix}: see ` +
       guide('troubleshooting/a-tool-edited-the-scripts'),
-    ExitCode.NEEDS_ATTENTION,
   );
 }

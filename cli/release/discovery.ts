@@ -3,6 +3,7 @@
 import { RELEASE_LABEL } from '../../lib/internal';
 import { CommandError } from '../errors';
 import {
+  compareNames,
   hasReleaseLabel,
   ignoreFailure,
   type Kubectl,
@@ -12,6 +13,7 @@ import {
   releaseName,
   type StatefulSet,
 } from '../kube';
+import { groupBy } from '../lists';
 import { type Descriptor, readDescriptor } from './descriptor';
 
 /** How to bring back an object that was deleted or edited. */
@@ -176,17 +178,10 @@ export function findSyncUnit({ metadata }: Pick<KubeObject, 'metadata'>): string
 
 /** The StatefulSets of each release. */
 function groupByRelease(sets: readonly StatefulSet[]): StatefulSet[][] {
-  const releases = new Map<string, StatefulSet[]>();
-  for (const set of sets.filter(hasReleaseLabel)) {
-    const key = `${set.metadata.namespace}/${releaseName(set)}`;
-    releases.set(key, [...(releases.get(key) ?? []), set]);
-  }
-  return [...releases.values()].map((releaseSets) => releaseSets.sort(compareNames));
-}
-
-/** Compares the numbers in names by value, so that 2 comes before 10. */
-function compareNames(a: StatefulSet, b: StatefulSet): number {
-  return a.metadata.name.localeCompare(b.metadata.name, 'en', { numeric: true });
+  const keyOf = (set: StatefulSet) => `${set.metadata.namespace}/${releaseName(set)}`;
+  return groupBy(sets.filter(hasReleaseLabel), keyOf).map(([, releaseSets]) =>
+    releaseSets.sort((a, b) => compareNames(a.metadata.name, b.metadata.name)),
+  );
 }
 
 function installedRelease(kubectl: Kubectl, sets: readonly StatefulSet[]): InstalledRelease {

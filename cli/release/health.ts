@@ -1,7 +1,7 @@
 import { CommandError } from '../errors';
 import type { ReadError } from '../kube';
 import type { Steps } from '../terminal';
-import { waitFor } from '../wait';
+import { pollUntil } from '../wait';
 import type { MemberStatus, Observed, ReleaseStatus } from './status';
 
 /** How long the members get to become ready after a change of master. */
@@ -48,18 +48,16 @@ function isUp({ state, ready, role, connected }: MemberStatus): boolean {
  * @param shouldGiveUp called with every status that is not healthy
  * @returns the last status, which may not be healthy
  */
-export async function pollHealth<Status extends ReleaseStatus>(
+export function pollHealth<Status extends ReleaseStatus>(
   seconds: number,
   read: () => Promise<Status>,
   shouldGiveUp: (status: Status) => boolean = () => false,
 ): Promise<Status> {
-  let lastStatus!: Status; // `waitFor` runs its callback at least once
-  await waitFor(seconds, async () => {
-    lastStatus = await read();
-    const isHealthy = lastStatus.unhealthy === undefined;
-    return isHealthy || shouldGiveUp(lastStatus);
-  });
-  return lastStatus;
+  return pollUntil(
+    seconds,
+    read,
+    (status) => status.unhealthy === undefined || shouldGiveUp(status),
+  );
 }
 
 /** After a change of master: waits until the release is healthy, or a member is stuck. */
@@ -77,7 +75,7 @@ export function waitForMembers<Status extends ReleaseStatus>(
   });
 }
 
-const hasStuckMember = ({ members }: ReleaseStatus) => members.some(({ stuck }) => stuck);
+export const hasStuckMember = ({ members }: ReleaseStatus) => members.some(({ stuck }) => stuck);
 
 /** Whether there is no problem, no work in progress, and no failure of a required read. */
 export function hasNothingToReport(status: ReleaseStatus): boolean {

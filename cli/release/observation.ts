@@ -1,12 +1,14 @@
 // Reads a release's pods, Jobs and servers into the status that all topologies share. Each
 // member is read with a probe: one `kubectl exec`, whose output has named sections.
 
+import { sumBy } from 'es-toolkit/math';
 import { ZONE_LABEL } from '../../lib/internal';
 import { cliCommand, guide, nameOr } from '../command-lines';
 import {
   type CronJob,
   containerStatuses,
   type Deployment,
+  findByName,
   findCondition,
   findPlacementConflict,
   hasNewestRevision,
@@ -219,13 +221,6 @@ async function runProbe(
   return probe;
 }
 
-function findByName<T extends { metadata: { name: string } }>(
-  objects: readonly T[],
-  name: string | undefined,
-): T | undefined {
-  return objects.find(({ metadata }) => metadata.name === name);
-}
-
 /** The distinct engines that the members run. There are two during an upgrade. */
 function listEngines(probes: readonly MemberProbe[]): string[] {
   const engines = probes.map(({ info }) => info.engine).filter((engine) => engine !== undefined);
@@ -381,7 +376,7 @@ function memberStatus(reading: MemberReading, hasAddressChanged: boolean): Membe
     logTail,
     node: pod?.spec.nodeName,
     zone: node?.metadata.labels?.[ZONE_LABEL],
-    restarts: containers.reduce((sum, { restartCount }) => sum + restartCount, 0),
+    restarts: sumBy(containers, ({ restartCount }) => restartCount),
     ...(probe && serverStatus(probe, pod)),
   };
 }

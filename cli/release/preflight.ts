@@ -2,8 +2,8 @@
 // stopping a pod unsafe. Among the problems that `status` lists, the blockers have a `risk`.
 
 import { cliCommand } from '../command-lines';
-import { CommandError, ExitCode } from '../errors';
-import { waitFor } from '../wait';
+import { NeedsAttentionError } from '../errors';
+import { pollUntil } from '../wait';
 import type { MemberStatus, Problem, ReleaseStatus } from './status';
 
 /** How long to wait for a member to return, such as after an interrupted command. */
@@ -52,10 +52,9 @@ export function checkPreflight(
   const blocker = blockers.at(0);
   if (blocker === undefined) return;
   const next = blocker.next ?? cliCommand(namespace, 'status', name);
-  throw new CommandError(
+  throw new NeedsAttentionError(
     `nothing was changed, because ${blocker.what}.\nNext: \`${next}\`\n` +
       'To stop a pod anyway, add --force.',
-    ExitCode.NEEDS_ATTENTION,
   );
 }
 
@@ -72,15 +71,12 @@ export async function waitForPreflight(
   read: () => Promise<ReleaseStatus>,
   isFixedByChange: (blocker: Problem, status: ReleaseStatus) => boolean = () => false,
 ): Promise<ReleaseStatus> {
-  // `waitFor` runs its callback at least once, so these always have the latest reading.
-  let status!: ReleaseStatus;
-  let blockers: Problem[] = [];
-  await waitFor(RECOVERY_TIMEOUT_SECONDS, async () => {
-    status = await read();
-    blockers = listBlockers(status).filter((blocker) => !isFixedByChange(blocker, status));
-    const shouldWait = blockers.length > 0 && mayClearByItself(blockers[0]);
-    return !shouldWait;
+  const listRemaining = (status: ReleaseStatus) =>
+    listBlockers(status).filter((blocker) => !isFixedByChange(blocker, status));
+  const status = await pollUntil(RECOVERY_TIMEOUT_SECONDS, read, (reading) => {
+    const [first] = listRemaining(reading);
+    return first === undefined || !mayClearByItself(first);
   });
-  checkPreflight(status, blockers);
+  checkPreflight(status, listRemaining(status));
   return status;
 }

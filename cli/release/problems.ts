@@ -3,6 +3,7 @@
 import { HIGH_RESIDENT_SHARE } from '../../lib/internal';
 import { cliCommand, helmLine, kubectlLine, nameOr } from '../command-lines';
 import type { PlacementConflict } from '../kube';
+import { groupBy } from '../lists';
 import { counted } from '../units';
 import { parseBackupName } from './backups';
 import { REDEPLOY } from './discovery';
@@ -309,9 +310,7 @@ function findRestoreProblems({ name, restore, waitsForBackup }: Observed): Probl
 /** One problem for each reason why pods do not run. A member's field `pod` has that reason. */
 function findStoppedPods(members: readonly MemberStatus[]): Problem[] {
   const stopped = members.filter(({ state }) => state !== 'running');
-  const reasons = new Set(stopped.map((member) => member.pod));
-  return [...reasons].map((reason) => {
-    const affected = stopped.filter((member) => member.pod === reason);
+  return groupBy(stopped, ({ pod: reason }) => reason).map(([, affected]) => {
     const names = affected.map(({ name }) => name).join(', ');
     const verb = affected.length > 1 ? 'are' : 'is';
     const [first] = affected;
@@ -466,11 +465,8 @@ function exceeds(usage: Usage | undefined, fraction: number): boolean {
  */
 export function countKeys(members: readonly MemberStatus[]): number | undefined {
   let total = 0;
-  for (const group of new Set(members.map((member) => member.group))) {
-    const counts = members
-      .filter((member) => member.group === group)
-      .map(({ keys }) => keys)
-      .filter((keys) => keys !== undefined);
+  for (const [, inGroup] of groupBy(members, ({ group }) => group)) {
+    const counts = inGroup.map(({ keys }) => keys).filter((keys) => keys !== undefined);
     if (counts.length === 0) return undefined;
     total += Math.max(...counts);
   }

@@ -5,6 +5,7 @@ import { Conf } from '../conf';
 import {
   type Claim,
   filterKind,
+  findByName,
   firstStatefulSets,
   isSameRelease,
   type KubeObject,
@@ -18,6 +19,7 @@ import {
   type StatefulSet,
   secretUses,
 } from '../kube';
+import { withoutDuplicates } from '../lists';
 import { type Descriptor, readDescriptor } from './descriptor';
 
 /** A key of a Secret. Without `key`, the whole Secret. */
@@ -40,7 +42,7 @@ function findVolume(pod: PodSpec, name: string) {
 /** The files in a member's ConfigMap; undefined if that is not among the objects. */
 export function findConfigFiles(pod: PodSpec, objects: readonly KubeObject[]) {
   const name = findVolume(pod, 'config')?.configMap?.name;
-  return filterKind(objects, 'ConfigMap').find(({ metadata }) => metadata.name === name)?.data;
+  return findByName(filterKind(objects, 'ConfigMap'), name)?.data;
 }
 
 /**
@@ -183,11 +185,7 @@ export class RenderedRelease {
     const required = secretUses(this.pod).filter(
       ({ name, optional }) => !optional && name !== issuedSecret,
     );
-    const distinct: SecretKey[] = [];
-    for (const key of required.flatMap(toSecretKeys)) {
-      if (!distinct.some((known) => isSameKey(known, key))) distinct.push(key);
-    }
-    return distinct;
+    return withoutDuplicates(required.flatMap(toSecretKeys));
   }
 
   /** The settings that say where the certificate comes from, to compare with another release's. */

@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { cliCommand } from '../../command-lines';
-import { CommandError, ExitCode } from '../../errors';
+import { CommandError, NeedsAttentionError } from '../../errors';
 import { type CronJob, filterKind, type Job, type KubeObject, objectNames } from '../../kube';
 import { findRelease, jobStatus, listNewestFirst } from '../../release';
 import type { Progress } from '../../terminal';
@@ -66,10 +66,9 @@ async function testBackup({ kubectl, release }: Context, progress: Progress): Pr
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     const retry = cliCommand(release.namespace, 'backup', 'create', release.name);
-    throw new CommandError(
+    throw new NeedsAttentionError(
       `${release.name} is running, but its backups do not work: ${error.message}\n` +
         `Correct "backup" in the file and apply it, or fix the store and run \`${retry}\`.`,
-      ExitCode.NEEDS_ATTENTION,
     );
   }
 }

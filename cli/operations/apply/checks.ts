@@ -1,8 +1,9 @@
 // Preflight checks that stop an apply before it changes anything. Each throws a CommandError.
 
 import { type Plan, restartsAll, stopsAll } from '../../changes';
-import { CommandError, ExitCode } from '../../errors';
+import { CommandError, NeedsAttentionError } from '../../errors';
 import {
+  findByName,
   hasNewestRevision,
   hasStartedServer,
   ignoreFailure,
@@ -142,7 +143,7 @@ function mayRepairMember(
   // Without a majority of ready members, there is an outage already.
   const isAlreadyDown = readyPods.length <= members.length / 2;
   if (isAlreadyDown) return true;
-  const pod = pods.find(({ metadata }) => metadata.name === name);
+  const pod = findByName(pods, name);
   if (isReady(pod)) return false;
   // If no ready pod runs the same revision, that revision is likely what this change fixes.
   const hasFailedRevision =
@@ -162,17 +163,15 @@ async function checkOrphans({ context, pods }: Group, { steps }: Plan): Promise<
   const { name, memberNames } = context.release;
   const isScaled = pods.every(({ metadata }) => memberNames.includes(metadata.name));
   if (isScaled && (await hasMaster(context))) return;
-  throw new CommandError(
+  throw new NeedsAttentionError(
     `the pods of ${name} have no StatefulSet; apply a file with the previous number of members ` +
       'first',
-    ExitCode.NEEDS_ATTENTION,
   );
 }
 
 const dataLossError = (cause: string) =>
-  new CommandError(
+  new NeedsAttentionError(
     `${cause}, so this change could lose data; repair it first, or use --force`,
-    ExitCode.NEEDS_ATTENTION,
   );
 
 /** Checks that a copy of the data outlives the pods that this change stops. */

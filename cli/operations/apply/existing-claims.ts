@@ -1,6 +1,6 @@
 // Protects the data on PVCs that already exist when a release is installed.
 
-import { CommandError, ExitCode } from '../../errors';
+import { NeedsAttentionError } from '../../errors';
 import { type Claim, hasReleaseLabel, type KubeObject, objectNames } from '../../kube';
 import { compareWithKeptData, type RenderedRelease } from '../../release';
 import { type Context, prerequisite, type Task } from './task';
@@ -31,10 +31,9 @@ function reuseTasks({ release, force }: Context, claims: readonly Claim[]): Task
   const comparisons = claims.map((claim) => compareWithKeptData(release, claim));
   const mismatches = new Set(comparisons.flatMap((settings) => settings ?? []));
   if (mismatches.size > 0 && !force)
-    throw new CommandError(
+    throw new NeedsAttentionError(
       `the data on ${objectNames(claims)} was written with other settings ` +
         `(${[...mismatches].join('; ')}). Install with those, and change them afterward`,
-      ExitCode.NEEDS_ATTENTION,
     );
   const areAllRecorded = comparisons.every((settings) => settings !== undefined);
   if (areAllRecorded) return [];
@@ -51,10 +50,7 @@ function checkNoDataIsLost(
   claims: readonly Claim[],
 ): void {
   const refusal = (danger: string) =>
-    new CommandError(
-      `an earlier install left ${objectNames(claims)}, and ${danger}`,
-      ExitCode.NEEDS_ATTENTION,
-    );
+    new NeedsAttentionError(`an earlier install left ${objectNames(claims)}, and ${danger}`);
   // A migration replaces its data with a copy from an external server.
   if (descriptor.migratesFrom)
     throw refusal(

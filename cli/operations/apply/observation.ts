@@ -12,11 +12,12 @@ import {
   readInstalled,
   splitByGroup,
 } from '../../changes';
-import { CommandError, ExitCode } from '../../errors';
+import { NeedsAttentionError } from '../../errors';
 import {
   type Claim,
   filterDeclared,
   filterKind,
+  findByName,
   type KubeObject,
   lastApplied,
   type Pod,
@@ -73,16 +74,15 @@ export async function observe(
   // A tool such as Argo CD or Helm could revert the apply.
   const managingTool = sets.map(findManagingTool).find(Boolean);
   if (managingTool)
-    throw new CommandError(
+    throw new NeedsAttentionError(
       `${managingTool} manages ${release.name}, so make the change there; diff shows the steps that ` +
         'it needs',
-      ExitCode.NEEDS_ATTENTION,
     );
 
   const after = hasNamespace ? await dryRun(kubectl, before, manifests) : manifests;
   const installed = release.groups.map((groupRelease) => ({
     release: groupRelease,
-    set: sets.find(({ metadata }) => metadata.name === groupRelease.group),
+    set: findByName(sets, groupRelease.group),
     objects: running,
   }));
   const changes = await compareWithRunning(kubectl, installed, before, after);

@@ -2,7 +2,7 @@
 
 import { type Changes, listChangedWorkloads, listGeneratedKeys } from '../../changes';
 import { guide } from '../../command-lines';
-import { CommandError, ExitCode } from '../../errors';
+import { CommandError, NeedsAttentionError } from '../../errors';
 import { filterKind, ignoreFailure, type KubeObject, mountedClaims } from '../../kube';
 import {
   describeMissingObject,
@@ -73,11 +73,10 @@ function checkNoObstacles({ release, force }: Context, obstacles: readonly Missi
   const fix = canForce
     ? 'Correct the name, create the object first, or use --force.'
     : 'Correct the name, or create the object first.';
-  throw new CommandError(
+  throw new NeedsAttentionError(
     `nothing was changed in the namespace ${release.namespace}, because ` +
       `${obstacles.map(describeMissingObject).join('; ')}.\n` +
       `${fix} Help: ${guide('troubleshooting/an-object-is-missing')}`,
-    ExitCode.NEEDS_ATTENTION,
   );
 }
 

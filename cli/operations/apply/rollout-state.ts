@@ -1,10 +1,12 @@
 // How far a rollout has come, judging by the release's workloads and pods.
 
+import { sumBy } from 'es-toolkit/math';
 import { CommandError } from '../../errors';
 import {
   belongsToDeployment,
   countsOutdatedPods,
   filterKind,
+  findByName,
   hasNewestRevision,
   isFinished,
   isObserved,
@@ -46,7 +48,7 @@ export function inspectRollout(
   const groups = release.groups.map((group) => inspectGroup(group, objects));
   const members = groups.flatMap((group) => group.pods);
   const expectedNames = groups.flatMap((group) => group.expectedNames);
-  const doneCount = groups.reduce((sum, group) => sum + group.doneCount, 0);
+  const doneCount = sumBy(groups, (group) => group.doneCount);
   const progress = `${doneCount} of ${expectedNames.length} done`;
   if (!groups.every((group) => group.isDone)) {
     const unreadyPods = members.filter((pod) => !isReady(pod));
@@ -68,7 +70,7 @@ export function inspectRollout(
 
 function inspectGroup(release: RenderedRelease, objects: readonly KubeObject[]): GroupState {
   const { group } = release;
-  const set = filterKind(objects, 'StatefulSet').find(({ metadata }) => metadata.name === group);
+  const set = findByName(filterKind(objects, 'StatefulSet'), group);
   if (set === undefined) throw new CommandError(`the StatefulSet ${group} was deleted`);
   const pods = release.filterPods(objects);
   const expectedNames = podNames(group, 0, set.spec.replicas).reverse();
@@ -85,7 +87,7 @@ function inspectGroup(release: RenderedRelease, objects: readonly KubeObject[]):
 
 /** Names one member (`redis-2 syncing`), but only counts several (`2 pending`). */
 function describeUnready(expectedNames: readonly string[], pods: readonly Pod[]): string[] {
-  const findPod = (name: string) => pods.find(({ metadata }) => metadata.name === name);
+  const findPod = (name: string) => findByName(pods, name);
   const unreadyNames = expectedNames.filter((name) => !isReady(findPod(name)));
   const groups = groupBy(unreadyNames, (name) => describeActivity(findPod(name)));
   return groups.map(([activity, names]) => {

@@ -5,6 +5,7 @@ import type { ContainerStatus } from 'kubernetes-types/core/v1';
 import { CommandError } from '../../errors';
 import {
   containerStatuses,
+  findByName,
   findCondition,
   hasNewestRevision,
   hasStartedServer,
@@ -63,7 +64,7 @@ export async function watchRollout(
       releaseSelector(release.name),
     );
     const rollout = inspectRollout(release, objects);
-    const awaitedPod = rollout.members.find(({ metadata }) => metadata.name === onlyPod);
+    const awaitedPod = findByName(rollout.members, onlyPod);
     if (rollout.isDone || isReady(awaitedPod)) return;
     progress(monitor.describe(rollout));
     await monitor.checkPods(rollout);

@@ -15,7 +15,7 @@ import {
   updatesClients,
 } from '../../changes';
 import { cliCommand, guide, kubectlLine } from '../../command-lines';
-import { CommandError, ExitCode } from '../../errors';
+import { CommandError, NeedsAttentionError } from '../../errors';
 import { objectNames } from '../../kube';
 import { type Problem, type RenderedRelease, waitUntilAvailable } from '../../release';
 import type { Session } from '../../session';
@@ -68,9 +68,8 @@ export async function applyRelease(
   const hasWork = steps.length > 0;
   if (changePlan?.verdict === 'impossible') {
     print(paragraphs(formatObstacles(changePlan), formatEffects(plan.changes)));
-    throw new CommandError(
+    throw new NeedsAttentionError(
       `this change to ${release.title} is not possible; nothing was changed`,
-      ExitCode.NEEDS_ATTENTION,
     );
   }
   if (hasWork) {
@@ -181,18 +180,16 @@ async function confirmPlan(
   // The user may have taken a while to answer, and an earlier rollout may have moved on meanwhile.
   const latest = await session.terminal.step(`Checking ${name} again`, makePlan);
   if (isDeepStrictEqual(listTaskTexts(latest), listTaskTexts(plan))) return true;
-  throw new CommandError(
+  throw new NeedsAttentionError(
     `${name} now needs different steps, so nothing was changed; run this command again`,
-    ExitCode.NEEDS_ATTENTION,
   );
 }
 
 async function confirmPrerequisites({ mayAsk, terminal }: Session): Promise<void> {
   const question = 'Have you done the "Up to you" steps that must come first?';
   if (mayAsk && (await terminal.agrees(question))) return;
-  throw new CommandError(
+  throw new NeedsAttentionError(
     'nothing was changed; do the "Up to you" steps, then add --checked',
-    ExitCode.NEEDS_ATTENTION,
   );
 }
 

@@ -3,9 +3,10 @@
 import { RELEASE_LABEL, secondPasswordKey } from '../../../lib/internal';
 import { formatKey, listGeneratedKeys, type Step } from '../../changes';
 import { guide, kubectlLine } from '../../command-lines';
-import { CommandError, ExitCode } from '../../errors';
+import { CommandError, NeedsAttentionError } from '../../errors';
 import {
   filterKind,
+  findByName,
   ignoreFailure,
   type Kubectl,
   type KubeObject,
@@ -87,7 +88,7 @@ async function readSecrets(
   provided: readonly KubeObject[],
 ): Promise<Secrets> {
   const entries = secretNames(keys).map(async (name) => {
-    const own = filterKind(provided, 'Secret').find(({ metadata }) => metadata.name === name);
+    const own = findByName(filterKind(provided, 'Secret'), name);
     return [name, own ? asStored(own) : await kubectl.get('secrets', name)] as const;
   });
   return new Map(await Promise.all(entries));
@@ -112,10 +113,9 @@ function checkCopy({ from, to }: PasswordCopy, secrets: Secrets): void {
   const newValue = storedValue(to, secrets);
   if (oldValue === undefined) throw new CommandError(`${formatKey(from)} does not exist`);
   if (newValue !== undefined && atob(newValue).trimEnd() !== atob(oldValue).trimEnd())
-    throw new CommandError(
+    throw new NeedsAttentionError(
       `${formatKey(to)} differs from ${formatKey(from)}, so old and new pods would reject ` +
         `each other; see ${guide('rotate-passwords')}`,
-      ExitCode.NEEDS_ATTENTION,
     );
 }
 
@@ -167,10 +167,9 @@ function checkNotInUse(
     const fix = secrets.get(key.secret)
       ? `Put it back into the Secret. This prints it:\n  \`${printCommand}\``
       : `Copy it back from a pod:\n  \`${printCommand} | ${createCommand}\``;
-    throw new CommandError(
+    throw new NeedsAttentionError(
       `nothing was changed, because ${formatKey(key)} is gone, and the running pods still use ` +
         `that password. ${fix}\nHelp: ${guide('rotate-passwords/recover-a-password')}`,
-      ExitCode.NEEDS_ATTENTION,
     );
   }
 }

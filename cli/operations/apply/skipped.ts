@@ -1,7 +1,7 @@
 // `apply` skips the user's objects that it does not create (own-objects.ts). If a release depends on
 // one, such as a Secret that lacks its password, the user must apply that object first.
 
-import { CommandError, ExitCode } from '../../errors';
+import { NeedsAttentionError } from '../../errors';
 import {
   hasReleaseLabel,
   ignoreFailure,
@@ -39,10 +39,9 @@ export async function checkSkippedObjects(
   const { title, namespace } = release;
   for (const object of skipped.filter((candidate) => isNeededBy(release, candidate))) {
     if (!(await isMissing(kubectl.in(namespace), object))) continue;
-    throw new CommandError(
+    throw new NeedsAttentionError(
       `${title} needs your ${objectTitle(object)}, which apply skips; first apply your own ` +
         `objects with kubectl${adviseApplySkipped(input, release)}`,
-      ExitCode.NEEDS_ATTENTION,
     );
   }
 }

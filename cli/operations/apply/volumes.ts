@@ -2,8 +2,15 @@
 
 import { filterAsync } from 'es-toolkit/array';
 import { resizePatch } from '../../changes';
-import { CommandError, ExitCode } from '../../errors';
-import { type Claim, ignoreFailure, KubectlError, objectNames, parseQuantity } from '../../kube';
+import { NeedsAttentionError } from '../../errors';
+import {
+  type Claim,
+  findByName,
+  ignoreFailure,
+  KubectlError,
+  objectNames,
+  parseQuantity,
+} from '../../kube';
 import { claimName, requestedSize } from '../../release';
 import type { Progress } from '../../terminal';
 import { EXEC_PERMISSION } from '../../topology';
@@ -73,10 +80,9 @@ async function checkReplaceable({ kubectl, release }: Context, claim: Claim): Pr
     ? await kubectl.get('storageclasses', className).catch(ignoreFailure('forbidden'))
     : undefined;
   const refusal = (obstacle: string) =>
-    new CommandError(
+    new NeedsAttentionError(
       `${claim.metadata.name} cannot be expanded, and ${obstacle}; keep the storage size at ` +
         `${requestedSize(claim)}, or copy the data to a second release`,
-      ExitCode.NEEDS_ATTENTION,
     );
   if (release.members === 1) throw refusal('has the only copy of the data');
   if (release.descriptor.migratesFrom)
@@ -122,7 +128,7 @@ async function replaceVolumes(
   // The last member comes first, as in a rolling update.
   let remaining: MemberVolume[] = [];
   for (const pod of context.release.memberNames.reverse()) {
-    const claim = claims.find(({ metadata }) => metadata.name === claimName(pod));
+    const claim = findByName(claims, claimName(pod));
     if (claim) remaining.push({ pod, claim });
   }
   while (remaining.length > 0) {

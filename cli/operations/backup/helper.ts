@@ -2,6 +2,7 @@
 // A helper has a lease that this program renews, and exits by itself once the renewals stop.
 
 import { randomBytes } from 'node:crypto';
+import { sumBy } from 'es-toolkit/math';
 import { MEBIBYTE } from '../../../lib/internal';
 import { CommandError } from '../../errors';
 import {
@@ -143,7 +144,7 @@ export class Helpers {
 function findDiskLimit({ spec: { containers, initContainers = [] } }: Pod): number {
   const limitOf = ({ resources }: Container) =>
     parseQuantity(resources?.limits?.['ephemeral-storage'] ?? '0');
-  const together = containers.map(limitOf).reduce((sum, limit) => sum + limit, 0);
+  const together = sumBy(containers, limitOf);
   return Math.max(together, ...initContainers.map(limitOf)) || Infinity;
 }
 

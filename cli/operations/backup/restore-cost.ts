@@ -1,5 +1,6 @@
 // What the user is told before agreeing to a restore.
 
+import { sumBy } from 'es-toolkit/math';
 import type { BackupFile, RestorePlan } from '../../topology';
 import { counted, duration } from '../../units';
 
@@ -7,8 +8,6 @@ import { counted, duration } from '../../units';
 const BYTES_PER_SECOND = 20e6;
 /** How long a restore takes without any data. */
 const OVERHEAD_SECONDS = 5;
-
-const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
 
 /**
  * @param backup undefined for `restore empty`, which brings back a lost shard without its keys
@@ -21,7 +20,7 @@ export function describeRestoreCost(
   keys: number,
   savedTo: string | undefined,
 ): string {
-  const currentKeys = sum(plan.masters.map((master) => master.keys ?? 0));
+  const currentKeys = sumBy(plan.masters, (master) => master.keys ?? 0);
   const lines = [
     `Now:        ${plan.server.volumeOf ? 'unknown' : counted(currentKeys, 'key')}`,
     `Backup:     ${describeBackup(backup, keys)}`,
@@ -56,7 +55,7 @@ function estimateDowntimeSeconds(
   backup: BackupFile | undefined,
   keys: number,
 ): number {
-  const bytesToSave = sum(masters.map(({ memory }) => memory?.used ?? 0));
+  const bytesToSave = sumBy(masters, ({ memory }) => memory?.used ?? 0);
   const bytesToLoad = backup?.bytes ?? 0;
   return OVERHEAD_SECONDS + (bytesToLoad + bytesToSave) / BYTES_PER_SECOND + keys / keysPerSecond;
 }

@@ -3,7 +3,7 @@
 import { PassThrough, type Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { SCRIPTS } from '../../../tables/cli-scripts';
-import { CommandError, ExitCode } from '../../errors';
+import { CommandError, NeedsAttentionError } from '../../errors';
 import { rewordFailure } from '../../kube';
 import {
   acceptsFewerKeys,
@@ -183,8 +183,5 @@ async function chooseLatest(
       choices,
     );
   const labels = choices.map(({ label }) => label).join(' or ');
-  throw new CommandError(
-    `the latest backup has far fewer keys; specify ${labels}`,
-    ExitCode.NEEDS_ATTENTION,
-  );
+  throw new NeedsAttentionError(`the latest backup has far fewer keys; specify ${labels}`);
 }

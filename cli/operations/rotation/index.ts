@@ -11,7 +11,7 @@
 
 import { describePauses, RESTART_SECONDS } from '../../changes';
 import { cliCommand, guide } from '../../command-lines';
-import { CommandError, ExitCode } from '../../errors';
+import { CommandError, NeedsAttentionError } from '../../errors';
 import {
   checkProbed,
   type InstalledRelease,
@@ -163,9 +163,8 @@ function checkRotatable({ name, descriptor, members, isDurable }: RenderedReleas
         guide('rotate-passwords/rotate-a-synced-secret'),
     );
   if (members === 1 && !isDurable && !force)
-    throw new CommandError(
+    throw new NeedsAttentionError(
       `the only pod of ${name} would lose its data when it restarts; add --force to accept that`,
-      ExitCode.NEEDS_ATTENTION,
     );
 }
 
@@ -182,10 +181,7 @@ async function waitUntilRestartable(
     return waitForPreflight(read, shouldIgnoreBlocker);
   });
   if (status.update && !force)
-    throw new CommandError(
-      'an update is under way; finish it or roll it back first',
-      ExitCode.NEEDS_ATTENTION,
-    );
+    throw new NeedsAttentionError('an update is under way; finish it or roll it back first');
   return status;
 }
 
@@ -196,11 +192,10 @@ async function checkCanFinish(installed: InstalledRelease, password: Password, f
   if (!password.isRotating || force) return;
   const clients = await findOldClients(installed, password);
   if (clients.length === 0) return;
-  throw new CommandError(
+  throw new NeedsAttentionError(
     'nothing was changed, because these pods started with the old password: ' +
       `${clients.join(', ')}. ` +
       'Restart them first. If they have read the new one since, add --force.',
-    ExitCode.NEEDS_ATTENTION,
   );
 }
 

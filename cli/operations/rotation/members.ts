@@ -1,10 +1,11 @@
 // Restarts the members, so that they read the changed passwords from the Secret.
 
 import { isDeepStrictEqual } from 'node:util';
-import { CommandError, ExitCode } from '../../errors';
+import { NeedsAttentionError } from '../../errors';
 import { mapFewAtATime } from '../../lists';
 import {
   findRelease,
+  hasStuckMember,
   type InstalledRelease,
   pollHealth,
   type ReleaseStatus,
@@ -60,13 +61,10 @@ export async function restartOutdatedMembers(
   const read = () => readCurrentStatus(release);
   const maxRounds = MAX_RESTARTS_PER_MEMBER * release.groups[0].pods.length;
   for (let round = 0; round < maxRounds; round++) {
-    const { members, unhealthy } = await pollHealth(SYNC_TIMEOUT_SECONDS, read, (status) =>
-      status.members.some(({ stuck }) => stuck),
-    );
+    const { members, unhealthy } = await pollHealth(SYNC_TIMEOUT_SECONDS, read, hasStuckMember);
     if (unhealthy)
-      throw new CommandError(
+      throw new NeedsAttentionError(
         `cannot continue, because ${unhealthy}; see status, then run this again`,
-        ExitCode.NEEDS_ATTENTION,
       );
     const outdated = await listOutdatedMembers(release, password);
     const next = chooseNextPods(release, outdated, members);
@@ -74,9 +72,8 @@ export async function restartOutdatedMembers(
     progress(`restarting ${next.join(', ')}`);
     await release.kubectl.delete(next.map((pod) => `pod/${pod}`));
   }
-  throw new CommandError(
+  throw new NeedsAttentionError(
     'new pods do not get the passwords from the Secret; has it changed again?',
-    ExitCode.NEEDS_ATTENTION,
   );
 }
 

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { RELEASE_LABEL, secondPasswordKey } from '../../../lib/internal';
 import { guide } from '../../command-lines';
-import { CommandError, ExitCode } from '../../errors';
+import { CommandError, NeedsAttentionError } from '../../errors';
 import type { Kubectl, Resources } from '../../kube';
 import {
   findManagingTool,
@@ -72,10 +72,9 @@ export class Password {
       throw new CommandError(`the Secret ${location.secret} has no key ${location.key}`);
     const writer = findWriter(secret);
     if (writer !== undefined)
-      throw new CommandError(
+      throw new NeedsAttentionError(
         `${writer} writes the Secret ${location.secret}, so change the password at its source; ` +
           `see ${guide('rotate-passwords/rotate-a-synced-secret')}`,
-        ExitCode.NEEDS_ATTENTION,
       );
     // The members log in to each other as the user `default`.
     const isDefault = isSameKey(location, passwords.get('default') ?? location);

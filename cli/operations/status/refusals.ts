@@ -5,6 +5,7 @@
 // prefix of a key.
 
 import { isIP } from 'node:net';
+import { sumBy } from 'es-toolkit/math';
 import type { ReadErrors } from '../../kube';
 import { groupBy, mapFewAtATime } from '../../lists';
 import { type InstalledRelease, redisCliCommand, shellCommand } from '../../release';
@@ -132,6 +133,6 @@ function merge(refusals: readonly Refusal[]): Refusal[] {
   );
   return groups.map(([, group]) => ({
     ...group[0],
-    count: group.reduce((sum, { count }) => sum + count, 0),
+    count: sumBy(group, ({ count }) => count),
   }));
 }

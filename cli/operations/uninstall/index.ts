@@ -6,7 +6,6 @@ import {
   ignoreFailure,
   type Kubectl,
   type KubeObject,
-  type Pod,
   releaseName,
   type StatefulSet,
 } from '../../kube';
@@ -20,7 +19,7 @@ import {
 import type { Session } from '../../session';
 import type { Progress } from '../../terminal';
 import { selectTopology } from '../../topology';
-import { waitFor } from '../../wait';
+import { pollUntil } from '../../wait';
 import { checkKeepsData, recordDataSettings } from './data';
 import { listIssuedSecrets, planRemoval, type Removal } from './removal';
 
@@ -132,14 +131,13 @@ async function waitForPodsToStop(
   set: StatefulSet | undefined,
   progress: Progress,
 ): Promise<void> {
-  let remaining: Pod[] = [];
   const graceSeconds = set?.spec.template.spec.terminationGracePeriodSeconds ?? 60;
-  const areGone = await waitFor(graceSeconds + 30, async () => {
-    remaining = await kubectl.list('pods', releaseSelector(name));
-    if (remaining.length > 0) progress(`${remaining.length} left`);
-    return remaining.length === 0;
+  const listPods = () => kubectl.list('pods', releaseSelector(name));
+  const remaining = await pollUntil(graceSeconds + 30, listPods, ({ length }) => {
+    if (length > 0) progress(`${length} left`);
+    return length === 0;
   });
-  if (areGone) return;
+  if (remaining.length === 0) return;
   const [{ metadata, spec }] = remaining;
   throw new CommandError(
     `${metadata.name} does not stop; when its node ${spec.nodeName} is back or removed, ` +

@@ -1,6 +1,6 @@
 // The command `promote` in a cluster. It replaces a shard's lost master with one of its replicas.
 
-import { CommandError, ExitCode } from '../../errors';
+import { CommandError, NeedsAttentionError } from '../../errors';
 import { checkProbed, type InstalledRelease, shellCommand } from '../../release';
 import type { Steps } from '../../terminal';
 import { waitFor } from '../../wait';
@@ -79,9 +79,8 @@ export async function promote(release: InstalledRelease, to: string, steps: Step
       return master === to;
     });
     if (!isAgreed)
-      throw new CommandError(
+      throw new NeedsAttentionError(
         `the other shards do not take ${to} for the master; see status`,
-        ExitCode.NEEDS_ATTENTION,
       );
   });
 }

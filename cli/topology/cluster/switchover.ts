@@ -1,6 +1,6 @@
 // A planned move of one shard's master, with CLUSTER FAILOVER.
 
-import { CommandError, ExitCode } from '../../errors';
+import { CommandError, NeedsAttentionError } from '../../errors';
 import {
   checkPreflight,
   checkProbed,
@@ -60,10 +60,7 @@ export function planSwitchover(
   // An interrupted run may have handed over already.
   if (master === wanted) return { from: master, to: master, force };
   if (areSlotsMoving(status))
-    throw new CommandError(
-      'slots are moving; try again when they have moved',
-      ExitCode.NEEDS_ATTENTION,
-    );
+    throw new NeedsAttentionError('slots are moving; try again when they have moved');
 
   const eligible = replicas.filter(({ inSync }) => inSync).map(({ name }) => name);
   const to = chooseNextMaster(eligible, wanted, `the next master of shard ${shard}`);
@@ -72,10 +69,7 @@ export function planSwitchover(
   if (!force) {
     checkPreflight(status, listBlockers(status));
     if (status.update)
-      throw new CommandError(
-        'an update is under way; see status, or add --force',
-        ExitCode.NEEDS_ATTENTION,
-      );
+      throw new NeedsAttentionError('an update is under way; see status, or add --force');
   }
   const note = 'The manager may move the master back, to spread the masters over zones and nodes.';
   return { from: master, to, force, note };
@@ -127,10 +121,7 @@ async function handOver(
 
   const { pause_ms } = parseFields(await kubectl.exec(to, shellCommand(FAIL_OVER)));
   if (pause_ms === undefined)
-    throw new CommandError(
-      `${to} did not catch up or was not elected in time; see status`,
-      ExitCode.NEEDS_ATTENTION,
-    );
+    throw new NeedsAttentionError(`${to} did not catch up or was not elected in time; see status`);
   return Number(pause_ms);
 }
 
@@ -150,10 +141,7 @@ async function waitForVotesToExpire(master: Member, progress: Progress): Promise
     return nodeTimeout !== undefined && age >= seconds;
   });
   if (!haveVotesExpired)
-    throw new CommandError(
-      `${master.pod} keeps losing its replicas; nothing was changed`,
-      ExitCode.NEEDS_ATTENTION,
-    );
+    throw new NeedsAttentionError(`${master.pod} keeps losing its replicas; nothing was changed`);
 }
 
 /**

@@ -4,7 +4,7 @@
 import { ORIGINATES_TLS_ANNOTATION, REDIS_PORT, SENTINEL_PORT } from '../../../lib/internal';
 import { guide } from '../../command-lines';
 import { Conf } from '../../conf';
-import { filterKind } from '../../kube';
+import { filterKind, findByName } from '../../kube';
 import { findConfigFiles, parseFields, type RenderedRelease, scriptCommand } from '../../release';
 import {
   CONTAINER_PROPS,
@@ -51,7 +51,7 @@ const hasMasterAddress = (release: RenderedRelease) =>
 
 /** Whether the Service `<name>` has the Redis port. Undefined if there is no such Service. */
 function hasClientRedisPort({ name, objects }: RenderedRelease): boolean | undefined {
-  const service = filterKind(objects, 'Service').find(({ metadata }) => metadata.name === name);
+  const service = findByName(filterKind(objects, 'Service'), name);
   return service?.spec.ports?.some(({ port }) => port === REDIS_PORT);
 }
 

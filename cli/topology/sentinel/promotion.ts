@@ -1,7 +1,7 @@
 // The command `promote` with Sentinel. It makes a member the master in a release whose master is
 // lost, and that Sentinel cannot fail over.
 
-import { CommandError, ExitCode } from '../../errors';
+import { CommandError, NeedsAttentionError } from '../../errors';
 import { checkProbed, type InstalledRelease, parseFields, scriptCommand } from '../../release';
 import type { Steps } from '../../terminal';
 import { waitFor } from '../../wait';
@@ -63,9 +63,8 @@ export async function promote(release: InstalledRelease, to: string, steps: Step
       return master === to;
     });
     if (!isAgreed)
-      throw new CommandError(
+      throw new NeedsAttentionError(
         `${to} is promoted, but too few Sentinels report it; see status`,
-        ExitCode.NEEDS_ATTENTION,
       );
   });
 }

@@ -2,7 +2,7 @@
 // master's pod is deleted. While that pod stops, it hands over to that replica.
 
 import { MEBIBYTE } from '../../../lib/internal';
-import { CommandError, ExitCode } from '../../errors';
+import { CommandError, NeedsAttentionError } from '../../errors';
 import { ignoreFailure } from '../../kube';
 import {
   checkPreflight,
@@ -79,9 +79,8 @@ export function planSwitchover(
     checkPreflight(status, listBlockers(status));
     const cause = findLongPauseCause(status);
     if (cause !== undefined)
-      throw new CommandError(
+      throw new NeedsAttentionError(
         `writes could stop for more than a second, because ${cause}; see status, or add --force`,
-        ExitCode.NEEDS_ATTENTION,
       );
   }
   return { from, to, force, deletesPod: true };
