@@ -5,7 +5,7 @@ import { BackupStore, Engine } from '../../../lib';
 import { IMAGES } from '../../../lib/core/images';
 import { PROGRAM } from '../../support/e2e/cli-session';
 import { run } from '../../support/e2e/command';
-import { HANDOVER } from '../../support/e2e/faults';
+import { FAULTS, type Fault, HANDOVER, throughProxy } from '../../support/e2e/faults';
 import { installedSuite } from '../../support/e2e/suite';
 import { findMaster } from '../../support/load';
 import { asking } from '../../support/load/topology';
@@ -15,7 +15,7 @@ import { until } from '../../support/servers/poll';
 
 // The settings of the release, as they change from test to test.
 let settings = { proxy: {}, redisConfig: { 'slowlog-max-len': 128 } };
-const { release, scenario, survives } = installedSuite(Engine.redis(IMAGES.redis.tag), settings);
+const { release, scenario } = installedSuite(Engine.redis(IMAGES.redis.tag), settings);
 
 /** The setting that a member runs with. */
 const setting = async (pod: string) =>
@@ -48,6 +48,19 @@ scenario('a pod in another namespace cannot connect', async () => {
   ]);
   expect(new Set(await Promise.all(members))).toEqual(new Set(['no\n']));
 });
+
+/** The promises about one of the faults that `npm run faults` also measures. */
+function survives(name: keyof typeof FAULTS): void {
+  const { event, inject, outcome }: Fault = FAULTS[name];
+  const witness = 'lostConfirmed' in outcome;
+  const workers = outcome === HANDOVER;
+  scenario(`${event}: nothing is lost${witness ? ' that WAIT confirmed' : ''}`, async () => {
+    const clients = name === 'proxy' ? await throughProxy(release) : { witness, workers };
+    const report = await release.underLoad(event, (master) => inject(release, master), clients);
+    expect(report).toMatchObject(outcome);
+    await release.atRest();
+  });
+}
 
 survives('deleted');
 survives('killed');

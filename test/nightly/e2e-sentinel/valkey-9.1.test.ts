@@ -3,9 +3,14 @@ import { Engine } from '../../../lib';
 import { installedSuite } from '../../support/e2e/suite';
 import { findMaster, readBack } from '../../support/load';
 
-const { release, scenario, survives } = installedSuite(Engine.valkey('9.1'), {});
+const { release, scenario } = installedSuite(Engine.valkey('9.1'), {});
 
-survives('forced');
+scenario("the master's pod is force-deleted: nothing is lost that WAIT confirmed", async () => {
+  const deleteMaster = (master: string) => release.deletePods([master], '--force');
+  const report = await release.underLoad('force-deleted', deleteMaster, { witness: true });
+  expect(report).toMatchObject({ isMasterNew: true, lostConfirmed: 0 });
+  await release.atRest();
+});
 
 scenario(
   'a release that its code scales to nothing comes back with all data and the same master',

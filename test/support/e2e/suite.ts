@@ -1,5 +1,4 @@
 import type { Engine, RedisProps } from '../../../lib';
-import { FAULTS, type Fault, HANDOVER, throughProxy } from './faults';
 import { SentinelRelease } from './sentinel-release';
 
 /**
@@ -26,23 +25,10 @@ export function installedSuite(engine: Engine, props: RedisProps, ...needed: obj
     throw error;
   }
 
-  /** The promises about an event. */
-  function survives(name: keyof typeof FAULTS): void {
-    const { event, inject, outcome }: Fault = FAULTS[name];
-    const witness = 'lostConfirmed' in outcome;
-    const workers = outcome === HANDOVER;
-    scenario(`${event}: nothing is lost${witness ? ' that WAIT confirmed' : ''}`, async () => {
-      const clients = name === 'proxy' ? await throughProxy(release) : { witness, workers };
-      const report = await release.underLoad(event, (master) => inject(release, master), clients);
-      expect(report).toMatchObject(outcome);
-      await release.atRest();
-    });
-  }
-
   beforeAll(async () => {
     await release.install(props, ...needed).catch(printDiagnostics);
     installed = true;
   }, 900_000);
   afterAll(() => release.delete(), 60_000);
-  return { release, scenario, survives };
+  return { release, scenario };
 }
