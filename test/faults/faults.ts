@@ -15,7 +15,15 @@ import { CLIENT_SETTINGS, installClients, measureClients } from './clients';
 import { GIGABYTES, LARGE_RELEASE, rollingUpdate } from './large';
 import { renderPage } from './page';
 import { atRest } from './rest';
-import { demandSetup, type Figures, KEYS, type Result, type Run, renderJson, updateResults } from './results';
+import {
+  demandSetup,
+  type Figures,
+  KEYS,
+  type Result,
+  type Run,
+  renderJson,
+  updateResults,
+} from './results';
 import { SHARD_NAMES, SHARDS } from './shards';
 import { binaryVersion, engineNamed, measureFault, type Suite, withRelease } from './suite';
 

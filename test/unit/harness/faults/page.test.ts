@@ -26,7 +26,9 @@ test('the table has the stalls and the lost writes of each event, side by side',
     processes: 1.5,
   };
   const page = renderPage(updateResults([], [...runs, rest]), []);
-  expect(page).toContain("| The master's Redis is killed | 1200/1250/1300 | 4 | 1100/1100/1100 | 0 |");
+  expect(page).toContain(
+    "| The master's Redis is killed | 1200/1250/1300 | 4 | 1100/1100/1100 | 0 |",
+  );
   expect(page).toContain("| The master's pod is deleted | not measured |");
   expect(page).toContain('| Redis 8.6 | 12.0 | 1.5 |');
 });
