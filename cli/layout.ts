@@ -4,9 +4,9 @@
 const WORD = /(?:`[^`]*`|[^ ])+/g;
 
 /** Wraps text into lines. A word or a `code span` is never split. */
-export function wrap(text: string, width: number, wordPattern = WORD): string[] {
+export function wrap(text: string, width: number): string[] {
   const lines: string[] = [];
-  for (const word of text.match(wordPattern) ?? []) {
+  for (const word of text.match(WORD) ?? []) {
     const lastLine = lines.at(-1);
     const fitsOnLastLine = lastLine !== undefined && lastLine.length + 1 + word.length <= width;
     if (fitsOnLastLine) lines[lines.length - 1] = `${lastLine} ${word}`;

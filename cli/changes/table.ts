@@ -323,7 +323,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     reason:
       'Members that require a client certificate reject members that do not present one, so a ' +
       'rolling update cannot finish. To avoid downtime, roll out `optional` first, then the ' +
-      'final value. You need the following steps only if you skip `optional`.',
+      'final value. You need the extra steps only if you skip `optional`.',
     when: (change) =>
       changesClientAuthentication(change, 'no', 'yes') ||
       changesClientAuthentication(change, 'yes', 'no'),
@@ -349,8 +349,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     reason:
       'Applying creates new, empty members and sends the clients to them. The data stays with ' +
       'the old members, which Argo CD or Flux may delete.',
-    background:
-      'For a change to `RedisCluster`, see [its own section](#changes-to-a-rediscluster).',
+    background: `For a change to \`RedisCluster\`, see ${guide('operate-shards/grow-from-sentinel')}.`,
     alternative: `Keep the old kind, or ${conversion}`,
     when: (change) => differs(change, ({ descriptor }) => descriptor.topology),
   },
@@ -590,7 +589,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'While the master runs Redis 8, replicas that run Redis 7, or Valkey 8.1 or older, skip ' +
       'HINCRBYFLOAT writes.',
     background:
-      'A move away from Redis 8 always needs these steps. An upgrade to ' +
+      'A move away from Redis 8 always needs the steps. An upgrade to ' +
       'Redis 8 needs them only if you use snapshots instead of the default append-only file.',
     when: (change) => readsOldData(change) && losesHincrbyfloat(change),
     describe: describeEngines,
@@ -639,7 +638,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     props: ['members'],
     steps: ['switchover', 'lower-min-replicas', 'scale-down', 'delete-members'],
     reason: 'The master must stop expecting the removed replicas first, or it would reject writes.',
-    background: 'Even with these steps, writes pause once for several seconds.',
+    background: 'Even with the steps, writes pause once for several seconds.',
     when: ({ before, after }) => after.members < before.members,
     describe: describeMemberCounts,
   },

@@ -1,5 +1,4 @@
-// docs/reference/cli.md: the help of every command, as the command line prints it. Options
-// that several commands share are listed once.
+// Generates docs/reference/cli.md: the usage, purpose and options of every command, from its help.
 
 import { run } from '../../cli';
 
@@ -7,80 +6,63 @@ const INTRODUCTION = `# Command line
 
 <!-- Generated from the help of the commands by \`npm run generate\`. -->
 
-Run the CLI as \`npx cdk8s-redis-ha\`, or as \`kubectl redis-ha\` after a global install.
-A *release* is one Redis installation, and a *member* is one of its pods. A *release file* holds a
-release's [settings](props.md) as YAML.
+Run the CLI as \`npx cdk8s-redis-ha\`, or as \`kubectl redis-ha\` after a global install. A command's
+\`--help\` explains each of its arguments and options, and has examples.
 
 Commands that talk to a cluster use your \`kubectl\`, 1.29 or later, and your permissions. They
-override the preferences in a kuberc that would change how they delete or apply, such as
-\`--interactive\` and \`--server-side\`. Before changing a release, a command asks for confirmation.
-On a terminal, a command first lets you answer the login prompt of a credential plugin. The plugin
-must cache its token, and must not have \`interactiveMode: Always\`, because a command then runs
-kubectl many times without a terminal.`;
+override kuberc preferences such as \`--interactive\` and \`--server-side\`. A credential plugin may
+prompt you at the start of a command. It must cache its token, and must not have
+\`interactiveMode: Always\`, because kubectl then runs many times without a terminal.
 
-/** Arguments and options that several commands have, by their line in the help. */
-const SHARED = [
-  {
-    line: /^ {2}name +the release; optional.*\n/m,
-    row: '`[name]` | The release name. Optional if the namespace has only one release.',
-  },
-  { line: /^ {2}-y, --yes .*\n/m, row: '`-y`, `--yes` | Do not ask for confirmation.' },
-  {
-    line: /^ {2}--dry-run .*\n/m,
-    row: '`--dry-run` | Show what would be done, and change nothing.',
-  },
-  {
-    line: /^ {2}-o, --output <format> .*"json"\)\n/m,
-    row: '`-o json`, `--output json` | Print the result as JSON.',
-  },
-];
+## Common options
 
-interface Help {
-  readonly words: string[];
-  readonly help: string;
-  readonly isGroup: boolean;
-}
+\`-n\` (\`--namespace\`), \`--context\` and \`--kubeconfig\` work with every command. Several also take these:
+
+| Argument or option | Meaning |
+|---|---|
+| \`[name]\` | The release name. Optional if the namespace has only one release. |
+| \`--yes\` | Do not ask for confirmation before changing a release. |
+| \`--dry-run\` | Show what would be done, and change nothing. |
+| \`--output <format>\` | With \`json\`, print the result as JSON. |`;
 
 /** A line such as `  status   Show ...` in a list of commands, except for `help` and `shell`. */
 const SUBCOMMAND = /^ {2}(?!help |shell )([a-z][a-z-]*) {2,}[A-Z]/gm;
 
-/** The help of a command and of its subcommands. */
-async function collectHelp(words: string[]): Promise<Help[]> {
-  const { output: help = '' } = await run([...words, '--help']);
-  const names = [...help.matchAll(SUBCOMMAND)].map(([, name]) => name);
-  const below = await Promise.all(names.map((name) => collectHelp([...words, name])));
-  return [{ words, help, isGroup: names.length > 0 }, ...below.flat()];
+/** A line such as `  -o, --output <file>   write ...`. Captures the long form. */
+const OPTION = /^ {2}(?:-\w, )?(--(?!help)[\w-]+(?: <\w+>)?)/gm;
+
+const EXIT_CODE = /exits\swith\scode|exit\scode\sis/;
+
+const readHelp = async (words: string[]) => (await run([...words, '--help'])).output ?? '';
+
+function renderCommand(words: string[], help: string): string[] {
+  const [usage, purpose, ...rest] = help.split('\n\n');
+  const optionLines = rest.find((paragraph) => paragraph.startsWith('Options:')) ?? '';
+  const options = [...optionLines.matchAll(OPTION)].map(([, option]) => `\`${option}\``);
+  return [
+    `## ${words.join(' ')}`,
+    `\`${usage.replace('Usage: ', '')}\``,
+    purpose,
+    ...rest.filter((paragraph) => EXIT_CODE.test(paragraph)),
+    ...(options.length > 0 ? [`Options: ${options.join(', ')}`] : []),
+  ];
 }
 
-const block = (text: string) => `\`\`\`text\n${text}\`\`\``;
-
-/** Removes the common options, and the headings that have nothing left below them. */
-function withoutShared(help: string): string {
-  let text = help;
-  for (const { line } of SHARED) text = text.replace(line, '');
-  return text
-    .replace(/\nGlobal Options:\n( .*\n)*/, '')
-    .replace(/^ {2}-h, --help .*\n/m, '')
-    .replaceAll(/^(Arguments|Options):\n\n/gm, '');
+/** The paragraphs about a command, or about its subcommands if it has any. */
+async function renderCommands(words: string[]): Promise<string[]> {
+  const help = await readHelp(words);
+  const names = [...help.matchAll(SUBCOMMAND)].map(([, name]) => name);
+  if (names.length === 0) return renderCommand(words, help);
+  return (await Promise.all(names.map((name) => renderCommands([...words, name])))).flat();
 }
 
 export async function renderCli() {
-  const [main, ...rest] = await collectHelp([]);
-  const leaves = rest.filter(({ isGroup }) => !isGroup);
-  const rows = SHARED.map(({ line, row }) => {
-    const commands = leaves
-      .filter(({ help }) => line.test(help))
-      .map(({ words }) => `\`${words.join(' ')}\``);
-    return `| ${row} | ${commands.join(', ')} |`;
-  });
+  const [, exitCodes] = (await readHelp([])).split('Exit codes:\n');
   const parts = [
     INTRODUCTION,
-    block(main.help),
-    '## Common options',
-    '`-n`, `--context`, `--kubeconfig` and `--help` work with every command. Several commands ' +
-      'also take\nthe following options, which their sections do not repeat:',
-    ['| Option | Meaning | Commands |', '|---|---|---|', ...rows].join('\n'),
-    ...leaves.flatMap(({ words, help }) => [`## ${words.join(' ')}`, block(withoutShared(help))]),
+    '## Exit codes',
+    `\`\`\`text\n${exitCodes}\`\`\``,
+    ...(await renderCommands([])),
   ];
   return `${parts.join('\n\n')}\n`;
 }

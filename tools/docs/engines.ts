@@ -10,8 +10,7 @@ const INTRODUCTION = `# Engine versions
 
 <!-- Generated from lib/server/engine/versions.ts by \`npm run generate\`. -->
 
-Data compatibility, security fixes and support dates for each minor version of Redis and Valkey.
-[\`lib/server/engine/versions.ts\`](../../lib/server/engine/versions.ts) lists the sources.`;
+[\`lib/server/engine/versions.ts\`](../../lib/server/engine/versions.ts) lists this table's sources.`;
 
 const IMAGE_ITEMS = Object.values(IMAGES).map(
   ({ repository, tag }) => `- \`${repository}:${tag}\``,
@@ -28,25 +27,20 @@ ${IMAGE_ITEMS.join('\n')}
 ## Data compatibility
 
 You can [change a running release](../how-to/operate.md#change-the-engine) only to a version that
-can read its data.
-
-If you use a version that is newer than those listed, the library assumes that your version can read
-data from all older versions of the same engine, and has no known vulnerabilities.
+can read its data. A version newer than those listed is assumed to read all older versions of the
+same engine, and to have no known vulnerabilities.
 
 ## Security fixes
 
-When you generate the manifests, the library warns you if your version lacks a security patch or has
-reached its end of support. If TLS is enabled, the library
-[rejects](../how-to/operate.md#security-patches) versions that have one of these remote code
-execution vulnerabilities, unless you set \`acceptRemoteCodeExecution\`:
+Synth warns if your version lacks a security patch or support. With TLS, it
+[rejects](../how-to/operate.md#security-patches) a version with one of these vulnerabilities:
 
 ${VULNERABILITY_ITEMS.join('\n')}
 
 ## Support
 
-Redis 8.8 and later are supported until six months after the next minor version is released, unless
-the vendor announces a later date. For licenses, see
-[Redis or Valkey?](../explanation/choose-an-engine.md)`;
+Redis 8.8 and later are supported until six months after the next minor version, unless the vendor
+announces a later date.`;
 
 const createEngine = (family: string, line: string) =>
   family === 'redis' ? Engine.redis(line) : Engine.valkey(line);

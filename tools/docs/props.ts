@@ -1,13 +1,12 @@
 // Generates docs/reference/props.md.
 //
-// The assembly contains the types and the docstrings of the library. Each prop of RedisProps is one
-// row of a table. A struct that a prop or a factory takes gets a separate table, a class with
-// factories (RedisStorage, Engine) a list of its factories, and an enum a list of its members.
-// Inherited props are listed once, in the section of the base struct. Tags: @default, @constraint,
-// @limit, @see.
+// The assembly contains the types and the docstrings of the library. Each struct gets a table of its
+// props, and each class (RedisStorage, Engine) a table of its factories. A row has the summary of
+// the docstring, and links to API.md for the rest. Inherited props are listed once, in the section
+// of the base struct. Tags: @default, @constraint, @limit.
 
 import type * as spec from '@jsii/spec';
-import { allProps, inSourceOrder, library, types } from '../props/assembly';
+import { allProps, factoryMethods, inSourceOrder, library, types } from '../props/assembly';
 import { describeConstraints } from '../props/limits';
 import { linkPaths } from './links';
 import { linkSyntax, renderSyntax } from './syntax';
@@ -18,22 +17,17 @@ const CLUSTER = `${library}.RedisClusterProps`;
 /** The types that get a section, in the order of their first use. */
 const sections = new Set<string>();
 
-/**
- * Enums that need no explanation, mostly those of Kubernetes. The row of the prop lists their
- * members.
- */
-const SELF_EXPLANATORY = new Set(
-  [
-    'AccessMode',
-    'EngineFamily',
-    'IpFamily',
-    'IpFamilyPolicy',
-    'PullPolicy',
-    'RedisServiceType',
-    'RelabelAction',
-    'TrafficPolicy',
-  ].map((name) => `${library}.${name}`),
-);
+const INTRODUCTION = `# Settings
+
+<!-- Generated from the docstrings in lib/ by \`npm run generate\`. -->
+
+These are the props of the \`Redis\` construct, and the keys of a
+[release file](../how-to/write-a-release-file.md). For shards, see
+[\`RedisClusterProps\`](#redisclusterprops). A prop is optional unless it is marked as required, and
+has no value unless a default is given. \`<name>\` stands for the release name.
+
+Each row has a summary. *More* leads to the full text, including any risks, which your editor also
+shows.`;
 
 /**
  * A Markdown table at the end of a docstring. It does not fit in a cell, so it follows the table of
@@ -44,7 +38,7 @@ const TABLE = /^\|.*/ms;
 /** A line break in a cell. Without the space, the site's search would join the words around it. */
 const BREAK = ' <br>';
 
-/** A type as in TypeScript. Adds each type of this library that it names to `sections`. */
+/** A type as in TypeScript. Adds each struct and class of this library in it to `sections`. */
 function typeText(type: spec.TypeReference): string {
   if ('primitive' in type) return type.primitive;
   if ('union' in type) return type.union.types.map(typeText).join(' | ');
@@ -60,7 +54,7 @@ function typeText(type: spec.TypeReference): string {
   const name = fqn.slice(fqn.indexOf('.') + 1);
   const isLibraryType = fqn in types && !name.includes('.');
   const isInterface = /^I[A-Z]/.test(name); // such as INamedSecret, which is not a struct
-  if (isLibraryType && !isInterface && !SELF_EXPLANATORY.has(fqn)) sections.add(fqn);
+  if (isLibraryType && !isInterface && types[fqn].kind !== 'enum') sections.add(fqn);
   return name;
 }
 
@@ -79,8 +73,13 @@ const cell = (text: string) =>
     .replace(/(?<!\\)\|/g, '\\|')
     .trim();
 
-const description = ({ docs: { summary = '', remarks = '' } = {} }: spec.Documentable) =>
-  linkPaths(cell(`${summary} ${remarks.replace(TABLE, '')}`));
+const linkToApi = (text: string, id: string) => `[${text}](../../API.md#${id})`;
+
+/** The summary of a docstring, and a link to its section of API.md if it has more text. */
+function description({ docs: { summary = '', remarks } = {} }: spec.Documentable, id: string) {
+  const text = linkPaths(cell(summary));
+  return remarks ? `${text} ${linkToApi('More', id)}` : text;
+}
 
 const names = (items: { name: string }[]) => items.map(({ name }) => `\`${name}\``).join(', ');
 
@@ -88,30 +87,30 @@ const linkTo = (text: string, fqn: string) => `[\`${text}\`](#${types[fqn].name.
 
 /** The default of a prop: a value, or a dash and a sentence. */
 function defaultText({ docs = {} }: spec.Property) {
-  if (docs.default === undefined) return '';
+  if (docs.default === undefined || docs.default === '- none') return '';
   return docs.default.startsWith('- ') ? cell(docs.default.slice(2)) : `\`${cell(docs.default)}\``;
 }
 
-function propRow(prop: spec.Property, index: number, props: spec.Property[]) {
-  const { see } = prop.docs ?? {};
-  // A link to the page about the same setting of the server or of Kubernetes, once in each table.
-  const isFirst = props.findIndex(({ docs }) => docs?.see === see) === index;
-  const link = see && isFirst ? ` See [${new URL(see).host}](${see}).` : '';
-  const text = cell(typeText(prop.type));
-  const fqn = elementFqn(prop.type);
-  const type = sections.has(fqn) ? linkTo(text, fqn) : `\`${text}\``;
-  const values = SELF_EXPLANATORY.has(fqn)
-    ? ` Values: ${names((types[fqn] as spec.EnumType).members)}.`
-    : '';
+function linkType(type: spec.TypeReference) {
+  const text = cell(typeText(type));
+  const fqn = elementFqn(type);
+  if (sections.has(fqn)) return linkTo(text, fqn);
+  return types[fqn]?.kind === 'enum' ? linkToApi(`\`${text}\``, fqn) : `\`${text}\``;
+}
+
+function propRow(prop: spec.Property, owner: string) {
+  const element = types[elementFqn(prop.type)];
   const fallback = linkPaths(defaultText(prop));
   const constraint = cell(describeConstraints(prop, linkSyntax));
   // Lines of one cell, because a column for each would not fit on a page.
   const lines = [
-    description(prop) + values + link,
+    description(prop, `${owner}.property.${prop.name}`),
+    element?.kind === 'enum' && `**Values:** ${names(element.members)}`,
     !prop.optional && '**Required**',
     fallback && `**Default:** ${fallback}`,
     constraint && `**Constraint:** ${constraint}`,
   ];
+  const type = linkType(prop.type);
   return `| **\`${prop.name}\`**${BREAK}${type} | ${lines.filter(Boolean).join(BREAK)} |`;
 }
 
@@ -123,20 +122,16 @@ function signature({ name, parameters = [] }: spec.Method) {
   return `${name}(${list.join(', ')})`;
 }
 
-/** The props from each struct that this one extends. */
-function describeInherited({ interfaces = [] }: spec.InterfaceType): string[] {
+/** A link to each struct that this one extends. */
+function linkBases({ interfaces = [] }: spec.InterfaceType): string[] {
   return interfaces.flatMap((fqn) => {
     sections.add(fqn);
-    const base = structOf(fqn);
-    return [
-      `${names(inSourceOrder(base.properties))} (see ${linkTo(base.name, fqn)})`,
-      ...describeInherited(base),
-    ];
+    return [linkTo(types[fqn].name, fqn), ...linkBases(structOf(fqn))];
   });
 }
 
-const propTable = (props: spec.Property[]) =>
-  ['| Prop and type | Description |', '|---|---|', ...props.map(propRow)].join('\n');
+const propTable = (props: spec.Property[], owner: string) =>
+  ['| Prop | Description |', '|---|---|', ...props.map((prop) => propRow(prop, owner))].join('\n');
 
 /** Only the props whose type or constraint is not already in the main table get a row. */
 function clusterParts() {
@@ -145,10 +140,11 @@ function clusterParts() {
   const key = (prop: spec.Property) =>
     JSON.stringify([prop.name, prop.type, describeConstraints(prop)]);
   const shared = clusterProps.filter((prop) => mainProps.map(key).includes(key(prop)));
+  const own = clusterProps.filter((prop) => !shared.includes(prop));
   const missing = mainProps.filter(({ name }) => !clusterProps.some((prop) => prop.name === name));
   return [
     'In a release file, write `kind: RedisCluster`.',
-    propTable(clusterProps.filter((prop) => !shared.includes(prop))),
+    propTable(own, CLUSTER),
     `As in ${linkTo('RedisProps', MAIN)}: ${names(shared)}.`,
     `Not supported: ${names(missing)}.`,
   ];
@@ -158,54 +154,38 @@ function structParts(struct: spec.InterfaceType) {
   if (struct.fqn === CLUSTER) return clusterParts();
   const isMain = struct.fqn === MAIN;
   const props = isMain ? allProps(struct) : inSourceOrder(struct.properties);
-  const table = propTable(props);
+  const table = propTable(props, struct.fqn);
   const docstringTables = props.flatMap(({ docs }) => TABLE.exec(docs?.remarks ?? '') ?? []);
   if (isMain || !struct.interfaces) return [table, ...docstringTables];
-  return [`Inherited props: ${describeInherited(struct).join('; ')}.`, table, ...docstringTables];
+  return [`Also has the props of ${linkBases(struct).join(' and ')}.`, table, ...docstringTables];
 }
 
-function listChoices(type: spec.ClassType | spec.EnumType): (spec.EnumMember | spec.Method)[] {
-  if (type.kind === 'enum') return type.members;
-  const { methods = [], properties = [] } = type;
-  return inSourceOrder([...methods, ...properties].filter((member) => member.static));
-}
-
-function choiceTable(owner: spec.ClassType | spec.EnumType) {
-  const rows = listChoices(owner).map((choice: spec.Method) => {
-    const usage = choice.returns ? signature(choice) : choice.name;
-    const links = (choice.parameters ?? [])
+function factoryTable(owner: spec.Type) {
+  const rows = factoryMethods(owner).map((factory) => {
+    const usage = `${owner.name}.${signature(factory)}`;
+    const links = (factory.parameters ?? [])
       .filter(({ type }) => sections.has(elementFqn(type)))
-      .map(({ type }) => ` See ${linkTo(typeText(type), elementFqn(type))}.`);
-    return `| \`${owner.name}.${usage}\` | ${description(choice)}${links.join('')} |`;
+      .map(({ type }) => `${BREAK}**Props:** ${linkType(type)}`);
+    const text = description(factory, `${owner.fqn}.${factory.name}`);
+    return `| \`${usage}\` | ${text}${links.join('')} |`;
   });
   return ['| Choice | Description |', '|---|---|', ...rows].join('\n');
 }
 
 function renderSection(fqn: string) {
   const type = types[fqn];
-  const parts = type.kind === 'interface' ? structParts(type) : [choiceTable(type)];
-  return [`## ${type.name}`, description(type), ...parts]
-    .filter((part) => part !== '')
-    .join('\n\n');
+  // A summary alone would only repeat the row that links here.
+  const lead = type.docs?.remarks ? [description(type, fqn)] : [];
+  const parts = type.kind === 'interface' ? structParts(type) : [factoryTable(type)];
+  return [`## ${type.name}`, ...lead, ...parts].join('\n\n');
 }
 
 export function renderProps() {
-  const parts = [
-    '# Settings',
-    '<!-- Generated from the docstrings in lib/ by `npm run generate`. -->',
-    'These are the props of the `Redis` construct, and the keys of a release file. The tables ' +
-      'use TypeScript notation. For YAML, see ' +
-      '[Release files](../how-to/write-a-release-file.md). For a release with shards, see ' +
-      `${linkTo('RedisClusterProps', CLUSTER)}.`,
-    'A *release* is one Redis installation, and a *member* is one of its pods. `<name>` ' +
-      'stands for the release name.',
-  ];
   // Rendering a section adds the types that it names, and a loop over a Set reaches them too.
   const rendered = new Map<string, string>();
   for (const root of [MAIN, CLUSTER]) {
     sections.add(root);
     for (const fqn of sections) if (!rendered.has(fqn)) rendered.set(fqn, renderSection(fqn));
   }
-  parts.push(...rendered.values(), renderSyntax());
-  return `${parts.join('\n\n')}\n`;
+  return `${[INTRODUCTION, ...rendered.values(), renderSyntax()].join('\n\n')}\n`;
 }

@@ -17,6 +17,8 @@ const RULES = Object.entries({
   'label values': [labelValue],
   'no reserved labels': [unreservedLabel],
   'no reserved annotations': [unreservedAnnotation],
+  'alert labels': readFormat('alertLabels'),
+  'image reference': readFormat('image'),
   'ACL patterns': readFormat('aclPattern'),
 }).map(([name, limits]) => ({ name, texts: [...new Set(limits.map(({ allowed }) => allowed))] }));
 

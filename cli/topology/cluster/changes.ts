@@ -126,7 +126,8 @@ export const revisedRows: { readonly [id: string]: Partial<Row> } = {
   'fewer-members': {
     props: ['membersPerShard'],
     steps: ['scale-down', 'delete-members'],
-    reason: 'Otherwise, Kubernetes stops a second member of each shard while it removes the first.',
+    reason:
+      'Without extra steps, Kubernetes stops a second member of each shard while it removes the first.',
     background: 'A removed master hands over before it stops.',
   },
   'engine-unreadable': {
