@@ -15,7 +15,8 @@ interface Page {
 
 function readPages(): Record<string, Page> {
   const guides = readdirSync(join(docs, 'how-to')).map((name) => `how-to/${name}`);
-  const paths = ['runbooks/README.md', 'runbooks/alerts.md', ...guides, 'reference/engines.md'];
+  const references = ['clients', 'engines', 'platform-notes'].map((name) => `reference/${name}.md`);
+  const paths = ['runbooks/README.md', 'runbooks/alerts.md', ...guides, ...references];
   const pages: Record<string, Page> = {};
   for (const path of paths) {
     const topic = basename(path, '.md').replace('README', 'troubleshooting');
