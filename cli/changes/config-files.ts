@@ -1,6 +1,7 @@
 // Describes the changes to the files in a ConfigMap.
 
 import { isDeepStrictEqual } from 'node:util';
+import { difference } from 'es-toolkit/array';
 import { Conf, codeLines, settingName } from '../conf';
 import { type Detail, differences } from './differences';
 
@@ -31,8 +32,8 @@ function describeConfigChanges(file: string, before?: string, after?: string): s
 
 /** A setting with a new value becomes `maxmemory 186mb -> 35mb`. Other lines get `-` or `+`. */
 function describeLines(before: readonly string[], after: readonly string[]): string[] {
-  const removed = before.filter((line) => !after.includes(line));
-  const added = after.filter((line) => !before.includes(line));
+  const removed = difference(before, after);
+  const added = difference(after, before);
   // A setting that occurs several times, such as `save`, has no single old and new value.
   const hasNewValue = (line: string) =>
     withSameSetting(removed, line).length === 1 && withSameSetting(added, line).length === 1;

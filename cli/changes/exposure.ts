@@ -79,7 +79,7 @@ function admitsMore(object: KubeObject, reference: KubeObject, topology: Topolog
   return !allowedPeers(object, topology).every(isCovered);
 }
 
-function listPorts(object: KubeObject): number[] {
+export function listPorts(object: KubeObject): number[] {
   if (object.kind !== 'Service') return [];
   return (object.spec.ports ?? []).map(({ port }) => port);
 }

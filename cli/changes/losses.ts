@@ -1,6 +1,7 @@
 // What a change may take away from a release's clients. This compares the text of the objects, and
 // evaluates neither ACL rules nor address ranges, so a wider rule can look like a loss.
 
+import { difference } from 'es-toolkit/array';
 import type { NetworkPolicyPeer } from 'kubernetes-types/networking/v1';
 import { allowsAllByDefault, allowsOnlyReads, CLIENT_LABEL, globCovers } from '../../lib/internal';
 import {
@@ -13,17 +14,16 @@ import {
   type Pair,
   pairObjects,
   qualifiedTitle,
-  type Resources,
+  type Service,
 } from '../kube';
 import { withoutDuplicates } from '../lists';
 import { findConfigFiles, type RenderedRelease } from '../release';
 import { type Change, removedGroups, selectTopology } from '../topology';
 import { size } from '../units';
 import { parseUsers } from './config-files';
+import { listPorts } from './exposure';
 import { ANY_PEER, allowedPeers, covers, describePeers } from './peers';
 import { isConnected, listPrefixes } from './workloads';
-
-type Service = Resources['services'];
 
 export function listLosses(change: Change, applications: readonly Pair[]): string[] {
   return [
@@ -36,10 +36,6 @@ export function listLosses(change: Change, applications: readonly Pair[]): strin
   ];
 }
 
-function subtract<T>(items: readonly T[], others: readonly T[]): T[] {
-  return items.filter((item) => !others.includes(item));
-}
-
 function findLostSettings({ before, after }: Pair, change: Change): string[] {
   if (!isConnected(before, change.before)) return [];
   if (!isConnected(after, change.after)) return [`the connection of ${qualifiedTitle(after)}`];
@@ -48,7 +44,7 @@ function findLostSettings({ before, after }: Pair, change: Change): string[] {
     const old = allContainers(findPodSpec(before)).find(({ name }) => name === container.name);
     if (old === undefined) continue;
     const kept = listSettings(after, container, change.after);
-    lost.push(...subtract(listSettings(before, old, change.before), kept));
+    lost.push(...difference(listSettings(before, old, change.before), kept));
   }
   if (lost.length === 0) return [];
   return [`${withoutDuplicates(lost).join(', ')} of ${qualifiedTitle(after)}`];
@@ -74,8 +70,6 @@ function listSettings(workload: KubeObject, container: Container, release: Rende
   });
 }
 
-const listPorts = ({ spec }: Service) => (spec.ports ?? []).map(({ port }) => port);
-
 /** Without those of a restore Job, or of a removed group, from which the servers redirect clients. */
 function listClientServices(change: Change): Service[] {
   const { before, topology } = change;
@@ -91,10 +85,10 @@ function findServiceLosses(service: Service, after: RenderedRelease): string[] {
   const title = `the ${objectTitle(service)}`;
   const kept = pairObjects([service], filterKind(after.objects, 'Service')).at(0)?.after;
   if (kept === undefined) return [title];
-  const lost = subtract(listEntrances(service), listEntrances(kept));
+  const lost = difference(listEntrances(service), listEntrances(kept));
   if (kept.spec.loadBalancerSourceRanges?.length && service.spec.type === 'LoadBalancer') {
     const { loadBalancerSourceRanges: oldRanges = ['0.0.0.0/0'] } = service.spec;
-    const ranges = subtract(oldRanges, kept.spec.loadBalancerSourceRanges);
+    const ranges = difference(oldRanges, kept.spec.loadBalancerSourceRanges);
     lost.push(...ranges.map((range) => `the source range ${range}`));
   }
   return lost.map((entrance) => `${entrance} of ${title}`);
@@ -115,7 +109,7 @@ function findLostUsers({ before, after, topology }: Change): string[] {
   const hasUsers = ({ descriptor }: RenderedRelease) => descriptor.auth === 'users';
   if (!hasUsers(before)) return hasUsers(after) ? ['the user default'] : [];
   const losses: string[] = [];
-  for (const user of subtract([...before.passwords.keys()], topology.internalUsers)) {
+  for (const user of difference([...before.passwords.keys()], topology.internalUsers)) {
     const rights = findLostRights(readUsers(before).get(user), readUsers(after).get(user));
     if (!after.passwords.has(user)) losses.push(`the user ${user}`);
     else if (rights.length > 0)
@@ -138,7 +132,7 @@ function findLostRights(before: readonly string[] = [], after: readonly string[]
   const losesWrites = allowsAllByDefault(before) && allowsOnlyReads(after);
   if (losesWrites) return ['all writes', ...revokedPatterns];
 
-  const newDenials = subtract(after, before).filter(isDenial);
+  const newDenials = difference(after, before).filter(isDenial);
   return [...revoked, ...newDenials];
 }
 
@@ -152,7 +146,7 @@ function grants(wider: string, rule: string): boolean {
 function findLostCommands({ before, after }: Change): string[] {
   const listDisabled = ({ conf }: RenderedRelease) =>
     conf.values('rename-command').map((value) => `the command ${value.split(' ')[0]}`);
-  return subtract(listDisabled(after), listDisabled(before));
+  return difference(listDisabled(after), listDisabled(before));
 }
 
 /** The largest value is a share of the memory limit, so it falls even if all data still fits. */

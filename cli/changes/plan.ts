@@ -2,6 +2,7 @@
 // describes one kind of change. The rows that match decide whether the change is possible (its
 // verdict), and which steps it needs.
 
+import { uniqBy } from 'es-toolkit/array';
 import {
   filterDeclared,
   findPodSpec,
@@ -13,7 +14,6 @@ import {
   pairObjects,
   subtractObjects,
 } from '../kube';
-import { groupBy } from '../lists';
 import { listReleases, type RenderedRelease } from '../release';
 import { type Change, type LiveState, type Row, selectTopology } from '../topology';
 import { type Effect, listEffects } from './effects';
@@ -55,7 +55,7 @@ function matchRows(rows: readonly Row[], change: Change): MatchedRow[] {
 }
 
 function uniqueRowsWorstFirst(rows: readonly MatchedRow[]): MatchedRow[] {
-  const unique = groupBy(rows, ({ id }) => id).map(([, [first]]) => first);
+  const unique = uniqBy(rows, ({ id }) => id);
   return unique.sort((a, b) => compareVerdicts(rowVerdict(a), rowVerdict(b)));
 }
 

@@ -1,7 +1,15 @@
 // Questions about a change to a release. The table of changes (table.ts) asks them to recognize
 // each kind of change, and its steps (steps.ts) to find the objects that they act on.
 
-import { allContainers, filterKind, findPodSpec, type KubeObject, pairObjects } from '../kube';
+import { difference } from 'es-toolkit/array';
+import {
+  allContainers,
+  filterKind,
+  findPodSpec,
+  findVariable,
+  type KubeObject,
+  pairObjects,
+} from '../kube';
 import { isSameKey, type RenderedRelease, type SecretKey } from '../release';
 import type { Change } from '../topology';
 import { immutableChanges, volumeGrowth } from './immutable';
@@ -73,8 +81,8 @@ export function changesPrimaryIpFamily(change: Change): boolean {
 /** How many backups a release keeps; 0 if it takes none. */
 export function retention(release: RenderedRelease): number {
   const cronJob = release.find('CronJob');
-  const variables = allContainers(cronJob && findPodSpec(cronJob)).flatMap(({ env = [] }) => env);
-  return Number(variables.find(({ name }) => name === 'RETENTION')?.value ?? 0);
+  const containers = allContainers(cronJob && findPodSpec(cronJob));
+  return Number(findVariable(containers, 'RETENTION') ?? 0);
 }
 
 interface PasswordMove {
@@ -187,8 +195,8 @@ function disabledWriteCommands({ conf }: RenderedRelease): string[] {
 export function toggledCommands(change: Change): string[] {
   const disabledBefore = disabledWriteCommands(change.before);
   const disabledAfter = disabledWriteCommands(change.after);
-  const newlyDisabled = disabledAfter.filter((command) => !disabledBefore.includes(command));
-  const newlyEnabled = disabledBefore.filter((command) => !disabledAfter.includes(command));
+  const newlyDisabled = difference(disabledAfter, disabledBefore);
+  const newlyEnabled = difference(disabledBefore, disabledAfter);
   // A replica that is not updated yet skips a newly enabled command. That is harmless if a full
   // sync repairs its data when its pod is replaced.
   return skipsFullSync(change) ? [...newlyDisabled, ...newlyEnabled] : newlyDisabled;
@@ -202,11 +210,7 @@ function moduleFiles({ conf }: RenderedRelease): string[] {
   });
 }
 
-/** The file names of the modules that `first` loads, and `second` does not. */
-function modulesOnlyIn(first: RenderedRelease, second: RenderedRelease): string[] {
-  const loadedBySecond = moduleFiles(second);
-  return moduleFiles(first).filter((file) => !loadedBySecond.includes(file));
-}
-
-export const addedModules = ({ before, after }: Change) => modulesOnlyIn(after, before);
-export const removedModules = ({ before, after }: Change) => modulesOnlyIn(before, after);
+export const addedModules = ({ before, after }: Change) =>
+  difference(moduleFiles(after), moduleFiles(before));
+export const removedModules = ({ before, after }: Change) =>
+  difference(moduleFiles(before), moduleFiles(after));

@@ -2,7 +2,7 @@
 // their IDs. `diff` prints them, and `apply` performs them.
 
 import { guide } from '../command-lines';
-import { filterKind, objectReference, podNames, type StatefulSet } from '../kube';
+import { objectReference, podNames, type StatefulSet, sharedSelectorLabels } from '../kube';
 import { withoutDuplicates } from '../lists';
 import { claimName, type RenderedRelease, redisCliCommand, requestedSize } from '../release';
 import {
@@ -12,6 +12,7 @@ import {
   execAction,
   isMigrating,
   kubectlAction,
+  listSets,
   maxmemory,
   removedGroups,
   type StepType,
@@ -36,15 +37,10 @@ const deleteAction = (references: string[]) =>
 export const resizePatch = (storage?: string) =>
   `--patch=${JSON.stringify({ spec: { resources: { requests: { storage } } } })}`;
 
-/** The terms of the selector for a group's pods and PVCs, such as `app=redis`. */
-const selectMembers = ({ spec }: StatefulSet) =>
-  Object.entries(spec.selector.matchLabels ?? {}).map(([key, value]) => `${key}=${value}`);
-
-/** A label selector for the members of all groups: the labels that their selectors share. */
-function selectAllMembers({ objects }: RenderedRelease): string {
-  const selectors = filterKind(objects, 'StatefulSet').map(selectMembers);
-  const isShared = (label: string) => selectors.every((selector) => selector.includes(label));
-  return selectors[0].filter(isShared).join(',');
+/** The flag that selects the members of these StatefulSets, and their PVCs. */
+function selectMembers(sets: readonly StatefulSet[]): string {
+  const labels = Object.entries(sharedSelectorLabels(sets));
+  return `--selector=${labels.map(([key, value]) => `${key}=${value}`).join(',')}`;
 }
 
 /**
@@ -90,7 +86,7 @@ function evictKeyActions({ before, after }: Change): Action[] {
 }
 
 function labelVolumeActions({ before, after }: Change): Action[] {
-  const selector = `--selector=${selectMembers(after.statefulSet).join(',')}`;
+  const selector = selectMembers([after.statefulSet]);
   return (['labels', 'annotations'] as const).flatMap((field) => {
     const [old, wanted] = [before, after].map(
       (side) => side.claimTemplate?.metadata?.[field] ?? {},
@@ -271,9 +267,7 @@ export const ROLLOUT = {
     needs: ['delete pods'],
     // The apply itself replaces a release's only pod.
     isNeeded: ({ after }) => after.groups.flatMap((group) => group.memberNames).length > 1,
-    actions: ({ after }) => [
-      kubectlAction('delete', 'pods', `--selector=${selectAllMembers(after)}`),
-    ],
+    actions: ({ after }) => [kubectlAction('delete', 'pods', selectMembers(listSets(after)))],
   },
   'update-clients': { text: 'Roll out the new connection settings to all clients.' },
   wait: {

@@ -3,7 +3,7 @@ import type { InputName, Mode } from './charts';
 import { containsCredentials, listPasswords } from './credentials';
 import type { Entry, Subject } from './entry';
 import { findSettings, SAME_BY_DEFAULT, type Setting } from './settings';
-import { isInSection, type Path, setValueAt, type Tree, toPath, valueAt } from './tree';
+import { isEmpty, isInSection, type Path, setValueAt, type Tree, toPath, valueAt } from './tree';
 
 /**
  * The state of one import: the release file so far, and the report's entries, which say what became
@@ -78,6 +78,14 @@ export class Conversion {
     return valueAt(this.release, prop);
   }
 
+  public has(prop: Path | string): boolean {
+    return this.get(prop) !== undefined;
+  }
+
+  public removeIfEmpty(prop: string): void {
+    if (isEmpty(this.get(prop))) this.set(prop, undefined);
+  }
+
   /** Sets a prop, and reports the keys that it comes from as converted. Undefined removes it. */
   public set(prop: Path | string, value: unknown, ...sources: (Subject | undefined)[]): void {
     const path = toPath(prop);
@@ -121,7 +129,7 @@ export class Conversion {
       entry.isChartDefault && entry.prop?.join('.') === prop;
     this.entries = this.entries.filter((entry) => !isFromChartDefault(entry));
     const change = `${after} instead of ${before}, because ${reason}`;
-    this.record({ key: prop }, { outcome: 'adjusted', reason: change });
+    this.reportAdjusted({ key: prop }, change);
   }
 
   /** Reports that a setting is left out although it had an effect. The user need not decide. */

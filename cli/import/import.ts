@@ -70,8 +70,6 @@ export interface ImportedRelease {
   readonly entries: readonly Entry[];
   /** What synth says is wrong with the release file, each with its fix. */
   readonly refusals: readonly string[];
-  /** The settings that keep our Helm chart from installing the release. */
-  readonly notInChart: readonly string[];
   /** What the user must do before applying. Each step is one line, followed by any commands. */
   readonly steps: readonly string[];
 }
@@ -118,8 +116,7 @@ export function importRelease(source: HelmRelease, options: ImportOptions = {}):
   const entries = conversion.finish().map((entry) => markIfAccepted(entry, accepted));
   const origin = `${chart.name} ${version} (${mode.name})`;
   const file = formatReleaseFile(release, entries, origin);
-  const notInChart = listPropsNotInChart(release);
-  const chartProblems = describeNotInChart(notInChart);
+  const chartProblems = describeNotInChart(listPropsNotInChart(release));
   const adoptProblems = [...chartProblems, ...listAdoptObstacles(release)];
 
   // Synth reads the release file, but with --adopt the user sees the values file. With `--at
@@ -132,7 +129,7 @@ export function importRelease(source: HelmRelease, options: ImportOptions = {}):
     ...conversion.steps,
     describeServerCheck(chart, release, roomForData),
   ];
-  const imported = { origin, release, entries, notInChart };
+  const imported = { origin, release, entries };
   if (adopt)
     return {
       ...imported,

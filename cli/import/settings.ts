@@ -3,15 +3,13 @@
 // and sets aside the keys that have no effect.
 
 import { isHarmless, type Keys, type Mode, type Rule } from './charts';
-import type { Entry } from './entry';
+import type { Entry, Subject } from './entry';
 import { isEmpty, isOn, isTree, type Leaf, leaves, type Path, setValueAt, type Tree } from './tree';
 
 /** A key of a chart, its rule, and its value, which is either the user's or the chart's default. */
-export interface Setting {
-  readonly key: string;
+export interface Setting extends Subject {
   readonly rule: Rule;
   readonly value: unknown;
-  readonly isChartDefault?: boolean;
 }
 
 export const SAME_BY_DEFAULT = 'the release does the same by default';

@@ -28,6 +28,9 @@ type Replicated = { spec: { replicas: number; template: PodTemplate } };
 
 export type Pod = Stored<core.Pod, 'spec' | 'status'>;
 export type Node = Stored<core.Node>;
+export type Service = Stored<core.Service, 'spec'>;
+export type Secret = Stored<core.Secret>;
+export type NetworkPolicy = Stored<networking.NetworkPolicy, 'spec'>;
 export type Claim = Stored<core.PersistentVolumeClaim, 'spec'>;
 export type StatefulSet = Stored<apps.StatefulSet> & Replicated;
 export type Deployment = Stored<apps.Deployment, 'status'> & Replicated;
@@ -42,9 +45,9 @@ export interface Resources {
   nodes: Node;
   namespaces: Stored<core.Namespace>;
   events: Stored<core.Event>;
-  secrets: Stored<core.Secret>;
+  secrets: Secret;
   configmaps: Stored<core.ConfigMap>;
-  services: Stored<core.Service, 'spec'>;
+  services: Service;
   serviceaccounts: Stored<core.ServiceAccount>;
   persistentvolumeclaims: Claim;
   storageclasses: Stored<storage.StorageClass>;
@@ -54,7 +57,7 @@ export interface Resources {
   'controllerrevisions.apps': Stored<apps.ControllerRevision> & { data: Replicated };
   'jobs.batch': Job;
   'cronjobs.batch': CronJob;
-  'networkpolicies.networking.k8s.io': Stored<networking.NetworkPolicy, 'spec'>;
+  'networkpolicies.networking.k8s.io': NetworkPolicy;
   'poddisruptionbudgets.policy': Opaque<'PodDisruptionBudget'>;
   'priorityclasses.scheduling.k8s.io': Opaque<'PriorityClass'>;
   'runtimeclasses.node.k8s.io': Opaque<'RuntimeClass'>;
@@ -87,3 +90,6 @@ export function parseQuantity(text: unknown): number {
   if (/^[\d.]+m$/.test(quantity)) return Number.parseFloat(quantity) / 1000;
   return toBaseUnit(quantity, SIZE_UNITS);
 }
+
+export const deletesItsClaims = ({ spec }: StatefulSet) =>
+  spec.persistentVolumeClaimRetentionPolicy?.whenDeleted === 'Delete';

@@ -28,3 +28,8 @@ export function findPodSpec(object: { kind: string; spec?: unknown }): PodSpec |
 /** The names of the Secrets that a pod or a workload uses. */
 export const usedSecrets = (object: KubeObject) =>
   secretUses(findPodSpec(object)).map(({ name }) => name);
+
+/** The value of an environment variable in the first of these containers that has it. */
+export function findVariable(containers: readonly Container[], wanted: string): string | undefined {
+  return containers.flatMap(({ env = [] }) => env).find(({ name }) => name === wanted)?.value;
+}

@@ -1,4 +1,5 @@
 import type { k8s } from '../../lib';
+import type { StatefulSet } from './objects';
 
 type Labels = Record<string, string>;
 
@@ -29,4 +30,13 @@ function satisfies(
     default:
       return operator === 'Exists';
   }
+}
+
+/** The labels that the selectors of all these StatefulSets have in common. */
+export function sharedSelectorLabels(sets: readonly StatefulSet[]): Labels {
+  const selectors = sets.map(({ spec }) => spec.selector.matchLabels ?? {});
+  const shared = Object.entries(selectors[0]).filter(([key, value]) =>
+    selectors.every((selector) => selector[key] === value),
+  );
+  return Object.fromEntries(shared);
 }

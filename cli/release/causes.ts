@@ -12,7 +12,7 @@ import {
   type Kubectl,
   type Pod,
   parseQuantity,
-  type Resources,
+  type Service,
   selects,
   shortenMessage,
   stripLogPrefix,
@@ -195,7 +195,7 @@ export function findScaledGroups({ groups }: InstalledRelease): Observed['scaled
 
 export function findBrokenServices(
   { name, descriptor }: InstalledRelease,
-  services: readonly Resources['services'][] | undefined,
+  services: readonly Service[] | undefined,
   pods: readonly Pod[],
 ): string[] {
   // A migration has no Services for clients yet.

@@ -56,8 +56,8 @@ export class Member {
     return (await this.kubectl.exec(this.pod, redisCliCommand(...command), this.options)).trim();
   }
 
-  public async info(...sections: readonly string[]): Promise<Info> {
-    return new Info(await this.send('INFO', ...sections));
+  public async info(): Promise<Info> {
+    return new Info(await this.send('INFO'));
   }
 
   /**

@@ -25,7 +25,7 @@ import {
   podRevision,
   podState,
   type ReadErrors,
-  type Resources,
+  type Service,
   type StatefulSet,
 } from '../kube';
 import { mapFewAtATime } from '../lists';
@@ -90,7 +90,7 @@ interface Observation {
   readonly probes: (MemberProbe | undefined)[];
   readonly pods: readonly Pod[];
   /** Empty if they could not be read. */
-  readonly services: readonly Resources['services'][];
+  readonly services: readonly Service[];
   /** Empty if they could not be read. */
   readonly deployments: readonly Deployment[];
 }
@@ -341,7 +341,7 @@ function isUpdated({ statefulSet, pod, node }: MemberReading): boolean {
 /** @param services undefined if they could not be read */
 function groupStatus(
   readings: readonly MemberReading[],
-  services: readonly Resources['services'][] | undefined,
+  services: readonly Service[] | undefined,
 ): MemberStatus[] {
   return readings.map((reading, ordinal) => {
     // Each member has its own Service, and a pod learns their addresses only when it starts. If the

@@ -69,7 +69,7 @@ const mayClearByItself = ({ risk }: Problem) => risk === 'member' || risk === 'f
  */
 export async function waitForPreflight(
   read: () => Promise<ReleaseStatus>,
-  isFixedByChange: (blocker: Problem, status: ReleaseStatus) => boolean = () => false,
+  isFixedByChange: (blocker: Problem, status: ReleaseStatus) => boolean,
 ): Promise<ReleaseStatus> {
   const listRemaining = (status: ReleaseStatus) =>
     listBlockers(status).filter((blocker) => !isFixedByChange(blocker, status));

@@ -455,7 +455,7 @@ function findCapacityProblems(member: MemberStatus): Problem[] {
 }
 
 /** Whether more than this fraction of the limit is used. A limit of 0 means no limit. */
-function exceeds(usage: Usage | undefined, fraction: number): boolean {
+export function exceeds(usage: Usage | undefined, fraction: number): boolean {
   return usage !== undefined && usage.limit > 0 && usage.used > fraction * usage.limit;
 }
 

@@ -12,7 +12,6 @@ import {
   ignoreSections,
   type Keys,
   sameRule,
-  seconds,
   underKey,
 } from './rule';
 
@@ -62,7 +61,7 @@ const KEYS: Keys = {
     configmap: 'redisConf',
     useAOFPersistence: directive('appendonly'),
     'containerPorts.bus': common.MANAGED,
-    terminationGracePeriodSeconds: seconds('pod.terminationGracePeriod'),
+    terminationGracePeriodSeconds: common.GRACE_PERIOD,
     hostNetwork: NO_EXTERNAL_ACCESS,
   }),
   ...underKey('cluster', {

@@ -2,7 +2,7 @@
 
 import * as common from './common';
 import { METRICS, MONITOR_LABELS } from './metrics';
-import { dangerous, harmless, type Keys, list, sameRule, seconds, text, underKey } from './rule';
+import { dangerous, harmless, type Keys, list, sameRule, text, underKey } from './rule';
 
 /** The chart's defaults that import ignores if the values repeat them. */
 export const BOILERPLATE = {
@@ -53,7 +53,7 @@ export const POD: Keys = {
 /** The StatefulSet's keys. With Sentinel they are under `sentinel`, otherwise under each role. */
 export const WORKLOAD: Keys = {
   ...common.RETENTION,
-  terminationGracePeriodSeconds: seconds('pod.terminationGracePeriod'),
+  terminationGracePeriodSeconds: common.GRACE_PERIOD,
   extraPodSpec: common.NEEDS_PATCH,
   annotations: common.LABELS,
 };

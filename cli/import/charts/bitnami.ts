@@ -1,5 +1,6 @@
 // Bitnami's Redis and Valkey charts: their versions, and the defaults of each.
 
+import { mapKeys } from 'es-toolkit/object';
 import { KEYS_BEFORE_14, KEYS_SINCE_14 } from './bitnami-keys';
 import { REDIS, REDIS_BEFORE_14, selectMode, VALKEY, VALKEY_BEFORE_2 } from './bitnami-modes';
 import type { Chart } from './chart';
@@ -68,8 +69,9 @@ const VALKEY_DEFAULTS = {
 
 /** Since version 2, the Valkey chart says "primary" where the Redis chart says "master". */
 function renameMasterToPrimary(keys: Keys): Keys {
-  const rename = (key: string) => key.replace('Master', 'Primary').replace('master', 'primary');
-  return Object.fromEntries(Object.entries(keys).map(([key, rule]) => [rename(key), rule]));
+  return mapKeys(keys, (_rule, key) =>
+    String(key).replace('Master', 'Primary').replace('master', 'primary'),
+  );
 }
 
 export const BITNAMI_VALKEY: Chart = {

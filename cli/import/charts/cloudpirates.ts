@@ -13,7 +13,6 @@ import {
   ignoreSections,
   type Keys,
   sameRule,
-  seconds,
   text,
   underKey,
 } from './rule';
@@ -78,7 +77,7 @@ const KEYS: Keys = {
   ...sameRule('volumePermissions initContainer', common.NO_SUCH_CONTAINER),
   ...common.POD,
   ...common.CONTAINER_SECURITY,
-  terminationGracePeriodSeconds: seconds('pod.terminationGracePeriod'),
+  terminationGracePeriodSeconds: common.GRACE_PERIOD,
   ...sameRule('extraEnvVars extraEnv', 'env'),
   extraPorts: common.NEEDS_PATCH,
   ...sameRule('externalMaster externalReplica', common.EXTERNAL_MASTER),

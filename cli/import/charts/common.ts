@@ -65,6 +65,7 @@ export const MOUNTS = list(
   'pod.volumeMounts',
   "the release has other paths: check that no mount holds the server's settings or data",
 );
+export const GRACE_PERIOD = seconds('pod.terminationGracePeriod');
 export const RUN_AS_USER = number('pod.securityContext.runAsUser');
 export const RUN_AS_GROUP = number('pod.securityContext.runAsGroup');
 

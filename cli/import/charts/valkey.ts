@@ -12,7 +12,6 @@ import {
   type Keys,
   list,
   sameRule,
-  seconds,
   stringMap,
   text,
   underKey,
@@ -80,7 +79,7 @@ const SHARED: Keys = {
   extraObjects: common.OTHER_OBJECTS,
   ...sameRule(
     'terminationGracePeriodSeconds replica.terminationGracePeriodSeconds',
-    seconds('pod.terminationGracePeriod'),
+    common.GRACE_PERIOD,
   ),
   deploymentStrategy: common.MANAGED,
   podDisruptionBudget: common.DISRUPTION_BUDGET,

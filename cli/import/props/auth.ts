@@ -53,7 +53,7 @@ export function convertAuth(
   if (isSentinelPasswordless(auth))
     conversion.set('passwordlessDiscovery', true, auth.sentinelToggle);
 
-  if (conversion.get('auth.acl') !== undefined) {
+  if (conversion.has('auth.acl')) {
     addAclSecretStep(conversion);
     return;
   }

@@ -41,7 +41,7 @@ function combineSaves(saves: readonly Line[]): string {
 
 /** Without maxmemory, a server ignores its eviction policy. A release always has a maxmemory. */
 export function keepEviction(conversion: Conversion, lines: readonly Line[]): void {
-  if (conversion.get('maxmemory') !== undefined) return;
+  if (conversion.has('maxmemory')) return;
   // `maxmemory 0` means no limit, so it leaves the prop unset, but it has been recorded as
   // converted. This reports it as harmless instead.
   conversion.removeUnusedProp('maxmemory', 'the release derives maxmemory from the memory limit');

@@ -41,7 +41,7 @@ function needsClientRedisPort(conversion: Conversion, keepNames: boolean): boole
   if (name === 'cluster' || conversion.get('members') === 1) return false;
   if (hosts[''] === 'discovery') return true;
   if (hosts[''] === 'anyServer' && keepNames) return true;
-  return Object.values(hosts).includes('reads') && !hasProxy(conversion);
+  return Object.values(hosts).includes('reads') && !conversion.has('proxy');
 }
 
 /** Such a chart becomes three members, so the hosts that took its writes now lead to replicas. */
@@ -60,7 +60,7 @@ function describeDirectWriters(conversion: Conversion): string {
 /** A standalone server and an adopted proxy keep a name such as valkey-primary. */
 function keepMasterServiceName(conversion: Conversion, oldName: string, adopt: boolean): void {
   const { name: modeName, masterSuffix = '-master' } = conversion.mode;
-  const keepsName = modeName === 'standalone' || (adopt && hasProxy(conversion));
+  const keepsName = modeName === 'standalone' || (adopt && conversion.has('proxy'));
   if (keepsName && masterSuffix !== '-master')
     conversion.set('services.master.name', oldName + masterSuffix);
 }
@@ -70,7 +70,7 @@ function listRenamedHosts(conversion: Conversion, oldName: string, keepNames: bo
   const renames: string[] = [];
   for (const [suffix, role] of Object.entries(conversion.mode.hosts)) {
     // The key that creates this Service in the chart also turns on the release's proxy.
-    if (role === 'optionalMaster' && !hasProxy(conversion)) continue;
+    if (role === 'optionalMaster' && !conversion.has('proxy')) continue;
     // The release has a Service of the same name, which also leads to any server.
     if (role === 'anyServer' && keepNames) continue;
     const oldHost =
@@ -91,7 +91,7 @@ function findNewHost(conversion: Conversion, role: HostRole): string {
     case 'optionalMaster':
       return findMasterHost(conversion);
     case 'reads':
-      return hasProxy(conversion) ? `${name}-replicas` : name;
+      return conversion.has('proxy') ? `${name}-replicas` : name;
     case 'discovery':
       return name;
     case 'headless':
@@ -108,10 +108,6 @@ function findNewHost(conversion: Conversion, role: HostRole): string {
 function findMasterHost(conversion: Conversion): string {
   const name = conversion.get('name');
   const host = String(conversion.get('services.master.name') ?? `${name}-master`);
-  const hasMasterService = hasProxy(conversion) || conversion.get('members') === 1;
+  const hasMasterService = conversion.has('proxy') || conversion.get('members') === 1;
   return hasMasterService ? host : `${host} (needs proxy: {})`;
-}
-
-function hasProxy(conversion: Conversion): boolean {
-  return conversion.get('proxy') !== undefined;
 }

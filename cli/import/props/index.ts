@@ -1,6 +1,5 @@
 import type { Chart } from '../charts';
 import type { Conversion } from '../conversion';
-import { isEmpty } from '../tree';
 import { convertAuth } from './auth';
 import { convertDirectives, readDirectives } from './directives';
 import { reportAddedBudget } from './disruption-budget';
@@ -43,7 +42,7 @@ export function convertProps(conversion: Conversion, chart: Chart, names: NameOp
   warnAboutProxyMetadata(conversion);
   reportAddedBudget(conversion);
   // Unlike `proxy: {}`, this empty map turns nothing on.
-  if (isEmpty(conversion.get('failover'))) conversion.set('failover', undefined);
+  conversion.removeIfEmpty('failover');
   adjustSizes(conversion);
   const { secretSuffix = '', secretKey } = chart;
   const chartSecret = { name: oldName + secretSuffix, key: secretKey, isAdopted: names.adopt };

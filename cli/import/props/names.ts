@@ -1,9 +1,9 @@
 // Chooses the release's name. hosts.ts works out what that changes for the chart's clients.
 
 import { recommendedLabels } from '../../../lib/internal';
+import { quoteForShell } from '../../command-lines';
 import type { Chart } from '../charts';
 import type { Conversion } from '../conversion';
-import { shellWord } from '../shell';
 import { toPath } from '../tree';
 
 /** What decides the names, besides the values. */
@@ -47,10 +47,10 @@ export function convertNames(
   const isOldNameGuessed = fullnameOverride === undefined && options.helmRelease === undefined;
   if (isOldNameGuessed)
     conversion.steps.push(
-      `If the chart's objects are not named ${shellWord(oldName)}..., set fullnameOverride in ` +
-        'the values and import again.',
+      `If the chart's objects are not named ${quoteForShell(oldName)}..., set ` +
+        'fullnameOverride in the values and import again.',
     );
-  if (!options.keepNames && conversion.get('auth.fromSecret.secret') === undefined)
+  if (!options.keepNames && !conversion.has('auth.fromSecret.secret'))
     conversion.removeUnusedProp('auth', 'the release uses a new Secret');
   return oldName;
 }

@@ -165,8 +165,7 @@ function mustRestrictScrapers(
     return !isOn(toggle?.value);
   }
   // The proxy always serves metrics. Without an exporter, the chart ignored `allowAnyScraper`.
-  const hasProxy = conversion.get('proxy') !== undefined;
-  return hasProxy && !isOn(allowAnyClient?.value);
+  return conversion.has('proxy') && !isOn(allowAnyClient?.value);
 }
 
 function restrictScrapers(conversion: Conversion, policy: ChartPolicy): void {

@@ -61,7 +61,7 @@ function convertSpread(conversion: Conversion, setting: Setting): void {
     } else {
       conversion.append('placement.topologySpreadConstraints', [constraint], setting);
       // The release's default is such a constraint too, and Kubernetes accepts only one.
-      const isDefault = conversion.get('placement.antiAffinity') === undefined;
+      const isDefault = !conversion.has('placement.antiAffinity');
       if (isDefault && isRequiredOverNodes(constraint))
         conversion.set('placement.antiAffinity', 'NONE', setting);
     }

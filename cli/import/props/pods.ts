@@ -89,7 +89,7 @@ function convertStorage(conversion: Conversion): void {
 export function warnAboutProxyMetadata(conversion: Conversion): void {
   const props = ['pod.memberLabels', 'pod.memberAnnotations'];
   const givenProps = props.filter((prop) => !isEmpty(conversion.get(prop)));
-  if (conversion.get('proxy') === undefined || givenProps.length === 0) return;
+  if (!conversion.has('proxy') || givenProps.length === 0) return;
   conversion.steps.push(
     `The proxy's pods don't get ${givenProps.join(' or ')}. If a service mesh or a policy needs ` +
       'an entry, move it to pod.labels or pod.annotations.',

@@ -3,7 +3,7 @@
 import { checkType, parseDuration, resolveLiveness, resolveReadiness } from '../../../lib/internal';
 import { catchRefusal } from '../../release-file';
 import type { Conversion } from '../conversion';
-import { isEmpty, toTree } from '../tree';
+import { toTree } from '../tree';
 
 /** A threshold counts periods, so neither keeps its meaning without the other. */
 const FIELD_GROUPS = [['timeout'], ['period', 'failureThreshold']];
@@ -21,10 +21,10 @@ export function adjustProbes(conversion: Conversion): void {
       for (const field of Object.keys(timings))
         conversion.removeUnusedProp(`${prop}.${field}`, `the default applies: ${refusal.reason}`);
     }
-    removeIfEmpty(conversion, prop);
+    conversion.removeIfEmpty(prop);
   }
-  removeIfEmpty(conversion, 'pod.probes');
-  removeIfEmpty(conversion, 'pod');
+  conversion.removeIfEmpty('pod.probes');
+  conversion.removeIfEmpty('pod');
 }
 
 /** The defaults are too short to affect the probes. Synth refuses a malformed value. */
@@ -37,8 +37,4 @@ function checkProbes(probes: object, downAfterMs: number): void {
   checkType('ProbesProps', 'pod.probes', probes);
   resolveLiveness(probes, downAfterMs);
   resolveReadiness(probes);
-}
-
-function removeIfEmpty(conversion: Conversion, prop: string): void {
-  if (isEmpty(conversion.get(prop))) conversion.set(prop, undefined);
 }

@@ -7,13 +7,13 @@ import { isOn } from '../tree';
 
 /** Adds a step for each setting that a scraper may need. It never admits a scraper by itself. */
 export function warnAboutScraping(conversion: Conversion, chart: Chart): void {
-  const hasMonitor = conversion.get('metrics.serviceMonitor') !== undefined;
+  const hasMonitor = conversion.has('metrics.serviceMonitor');
   if (isOn(conversion.read('proxyMetrics')?.value) && !hasMonitor)
     conversion.steps.push('To keep scraping the proxy, set `metrics: { serviceMonitor: {} }`.');
   if (conversion.get('metrics.enabled') === false) return;
 
   const hasPolicy = conversion.get('networkPolicy.enabled') !== false;
-  if (hasPolicy && conversion.get('networkPolicy.allowMetricsFrom') === undefined)
+  if (hasPolicy && !conversion.has('networkPolicy.allowMetricsFrom'))
     conversion.steps.push(
       'Scraping ends, except by a Prometheus in this namespace or `monitoring`: set ' +
         'networkPolicy.allowMetricsFrom to `[podsIn: { namespace: NAMESPACE }]`.',
@@ -23,7 +23,7 @@ export function warnAboutScraping(conversion: Conversion, chart: Chart): void {
 
 function warnAboutAnnotations(conversion: Conversion): void {
   const scrape = conversion.get(['pod', 'memberAnnotations', 'prometheus.io/scrape']);
-  const hasPort = conversion.get(['pod', 'memberAnnotations', 'prometheus.io/port']) !== undefined;
+  const hasPort = conversion.has(['pod', 'memberAnnotations', 'prometheus.io/port']);
   if (scrape === 'false' || (scrape === 'true' && hasPort)) return;
   const port = conversion.get('metrics.port') ?? DEFAULT_METRICS_PORT;
   conversion.steps.push(

@@ -2,9 +2,8 @@
 // report tell the user what to put in that Secret.
 
 import { DEFAULT_PASSWORD_KEY, userPasswordKey } from '../../../lib/internal';
-import { kubectlLine, nameOr } from '../../command-lines';
+import { kubectlLine, nameOr, quoteForShell } from '../../command-lines';
 import type { Conversion } from '../conversion';
-import { shellWord } from '../shell';
 import { treesIn } from '../tree';
 
 /** The Secret that the chart creates, and its password key. */
@@ -21,7 +20,7 @@ export interface ChartSecret {
  * @param chartSecret the chart's own Secret, if the password is in it
  */
 export function addPasswordSecretStep(conversion: Conversion, chartSecret?: ChartSecret): void {
-  if (conversion.get('auth.fromSecret.secret') !== undefined) return;
+  if (conversion.has('auth.fromSecret.secret')) return;
   if (chartSecret?.isAdopted) {
     // A Secret that the old chart created always has the chart's fixed key, such as
     // `redis-password`. The values may have set this prop through `existingSecretPasswordKey`, but
@@ -29,8 +28,8 @@ export function addPasswordSecretStep(conversion: Conversion, chartSecret?: Char
     conversion.set('auth.fromSecret.key', chartSecret.key);
     return;
   }
-  const name = shellWord(nameOr('NAME', String(conversion.get('name'))));
-  const key = shellWord(conversion.get('auth.fromSecret.key') ?? DEFAULT_PASSWORD_KEY);
+  const name = quoteForShell(nameOr('NAME', String(conversion.get('name'))));
+  const key = quoteForShell(String(conversion.get('auth.fromSecret.key') ?? DEFAULT_PASSWORD_KEY));
   if (chartSecret === undefined) {
     conversion.steps.push(`Put the server's password in the Secret ${name}, under the key ${key}.`);
     return;
@@ -42,7 +41,7 @@ export function addPasswordSecretStep(conversion: Conversion, chartSecret?: Char
     namespace === undefined ? undefined : nameOr('NAMESPACE', String(namespace)),
   );
   const output = `jsonpath='{.data.${chartSecret.key}}'`;
-  const oldSecret = shellWord(nameOr('OLD_NAME', chartSecret.name));
+  const oldSecret = quoteForShell(nameOr('OLD_NAME', chartSecret.name));
   const readCommand = `${kubectl} get secret ${oldSecret} -o ${output} | base64 -d`;
   const createCommand = `${kubectl} create secret generic ${name} --from-file=${key}=/dev/stdin`;
   const replacesChartSecret = name === chartSecret.name;
@@ -64,13 +63,13 @@ export function addAclSecretStep(conversion: Conversion): void {
   const keys: string[] = [];
   if (existingSecret === undefined) keys.push("internal-password (the default user's)");
   for (const user of treesIn(conversion.get('auth.acl.users'))) {
-    if (user.secret === undefined) keys.push(shellWord(userPasswordKey(String(user.name))));
+    if (user.secret === undefined) keys.push(quoteForShell(userPasswordKey(String(user.name))));
   }
   if (conversion.get('metrics.enabled') !== false) keys.push('exporter-password (new)');
-  if (conversion.get('proxy') !== undefined) keys.push('proxy-password (new)');
+  if (conversion.has('proxy')) keys.push('proxy-password (new)');
   if (keys.length === 0) return;
 
-  const secret = shellWord(existingSecret ?? conversion.get('name'));
+  const secret = quoteForShell(String(existingSecret ?? conversion.get('name')));
   conversion.steps.push(
     `Put these passwords in the Secret ${secret}: ${keys.join(', ')}. ` +
       "helm uninstall deletes the chart's own Secret.",

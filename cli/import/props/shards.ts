@@ -29,8 +29,7 @@ export function convertShards(conversion: Conversion): void {
     );
 
   // The chart uses the server's default, which is true. A release's default is false.
-  if (conversion.get('requireFullCoverage') === undefined)
-    conversion.setDefault('requireFullCoverage', true);
+  if (!conversion.has('requireFullCoverage')) conversion.setDefault('requireFullCoverage', true);
 
   // The upgrade is to Redis and not to the default engine, because Valkey cannot read the data of
   // Redis 7.4 or later.

@@ -6,7 +6,6 @@ import {
   checkLimits,
   type DataFiles,
   DEFAULT_MEMORY_LIMIT,
-  findRefusal,
   formatBytes,
   GIBIBYTE,
   largestRoom,
@@ -21,6 +20,7 @@ import {
   SMALLEST_ROOM,
   volumeNeeded,
 } from '../../../lib/internal';
+import { catchRefusal } from '../../release-file';
 import type { Conversion } from '../conversion';
 import { isEmpty, toTree, treesIn, valueAt } from '../tree';
 
@@ -131,7 +131,7 @@ function raiseVolume(conversion: Conversion, { volume, reason }: Needs): void {
 function needsDiskLimit(conversion: Conversion): boolean {
   const emptyDir = conversion.get('storage.emptyDir');
   const isOnDisk = emptyDir !== undefined && valueAt(emptyDir, 'medium') !== 'MEMORY';
-  if (!isOnDisk || conversion.get(DISK_LIMIT_PROP) !== undefined) return false;
+  if (!isOnDisk || conversion.has(DISK_LIMIT_PROP)) return false;
   const ownContainers = ['pod.sidecars', 'pod.initContainers'].flatMap((prop) =>
     treesIn(conversion.get(prop)),
   );
@@ -230,11 +230,5 @@ function toBytes(size: unknown): number | undefined {
 /** Whether a size is set to a value that synth refuses, such as `1GB` or `0`. */
 function isMalformed(size: unknown): boolean {
   if (size === undefined) return false;
-  try {
-    checkLimits('Size', 'size', String(size));
-    return false;
-  } catch (error) {
-    if (!findRefusal(error)) throw error;
-    return true;
-  }
+  return catchRefusal(() => checkLimits('Size', 'size', String(size))) !== undefined;
 }

@@ -25,7 +25,7 @@ export function convertTls(conversion: Conversion, oldName: string): void {
   if (isTlsPortOff) conversion.removeUnusedProp('tls', `${tlsPort.key} is not set`);
   for (const setting of [...conversion.readAll('port'), tlsPort, sentinelTlsPort])
     reportCustomPorts(conversion, setting);
-  if (conversion.get('tls') === undefined) {
+  if (!conversion.has('tls')) {
     const reason = 'only Sentinel used TLS: set tls, which covers the server too';
     if (hasSentinelTls) conversion.reportDangerous(sentinelTlsPort, reason);
     return;
@@ -38,7 +38,7 @@ export function convertTls(conversion: Conversion, oldName: string): void {
     conversion,
     hasSentinelTls ? [...serverClientAuth, ...sentinelClientAuth] : serverClientAuth,
   );
-  if (conversion.get('tls.fromSecret.secret') === undefined)
+  if (!conversion.has('tls.fromSecret.secret'))
     useGeneratedCertificate(conversion, oldName, generated);
 }
 

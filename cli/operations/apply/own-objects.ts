@@ -54,7 +54,9 @@ export async function findCreatableObjects(
   ];
   const creatable: KubeObject[] = [];
   for (const object of due) {
-    const hasHome = knownHomes.includes(homeOf(object)) || (await hasNamespace(kubectl, object));
+    const hasHome =
+      knownHomes.includes(homeOf(object)) ||
+      (await hasNamespace(kubectl, object.metadata.namespace));
     if (hasHome && (await mayCreate(kubectl, object))) creatable.push(object);
   }
   return creatable;
@@ -75,8 +77,8 @@ async function filterMissing(kubectl: Kubectl, objects: readonly KubeObject[]) {
 }
 
 /** If the user may not read the namespace, this assumes that it exists. */
-function hasNamespace(kubectl: Kubectl, { metadata }: KubeObject): Promise<boolean> {
-  return kubectl.get('namespaces', metadata.namespace).then(
+export function hasNamespace(kubectl: Kubectl, name: string): Promise<boolean> {
+  return kubectl.get('namespaces', name).then(
     (namespace) => namespace !== undefined,
     (error) => ignoreFailure('forbidden')(error) ?? true,
   );

@@ -3,7 +3,7 @@
 import { type Changes, listChangedWorkloads, listGeneratedKeys } from '../../changes';
 import { guide } from '../../command-lines';
 import { CommandError, NeedsAttentionError } from '../../errors';
-import { filterKind, ignoreFailure, type KubeObject, mountedClaims } from '../../kube';
+import { filterKind, type KubeObject, mountedClaims } from '../../kube';
 import {
   describeMissingObject,
   findMissingForChange,
@@ -12,18 +12,14 @@ import {
   type RenderedRelease,
   requestedSize,
 } from '../../release';
-import { listSyncedSecrets } from './own-objects';
+import { hasNamespace, listSyncedSecrets } from './own-objects';
 import type { Context, Task } from './task';
 
 /** The task that creates the release's namespace, if that is missing. */
 export async function namespaceTasks(context: Context, mayCreate: boolean): Promise<Task[]> {
   const { kubectl, release } = context;
   const name = String(release.namespace);
-  // If the user may not read the namespace, this assumes that it exists.
-  const isMissing = await kubectl
-    .get('namespaces', name)
-    .then((namespace) => namespace === undefined, ignoreFailure('forbidden'));
-  if (!isMissing) return [];
+  if (await hasNamespace(kubectl, name)) return [];
   if (!mayCreate) {
     const cluster = (await kubectl.target()).context;
     throw new CommandError(

@@ -16,7 +16,7 @@ import {
 } from '../../changes';
 import { cliCommand, guide, kubectlLine } from '../../command-lines';
 import { CommandError, NeedsAttentionError } from '../../errors';
-import { objectNames } from '../../kube';
+import { deletesItsClaims, objectNames } from '../../kube';
 import { type Problem, type RenderedRelease, waitUntilAvailable } from '../../release';
 import type { Session } from '../../session';
 import { selectTopology } from '../../topology';
@@ -219,8 +219,7 @@ function adviseWayBack(release: RenderedRelease, isInstall: boolean): string {
 
 /** Without --delete-data, `uninstall` refuses a release whose data it cannot keep. */
 function adviseUninstall(release: RenderedRelease): string {
-  const retention = release.statefulSet.spec.persistentVolumeClaimRetentionPolicy;
-  const keepsData = release.isDurable && retention?.whenDeleted !== 'Delete';
+  const keepsData = release.isDurable && !deletesItsClaims(release.statefulSet);
   const flags = keepsData ? [] : ['--delete-data'];
   return cliCommand(release.namespace, 'uninstall', release.name, ...flags);
 }

@@ -11,7 +11,7 @@ import {
   type Kubectl,
   type KubeObject,
   type Pod,
-  type Resources,
+  type Secret,
 } from '../../kube';
 import {
   isSameKey,
@@ -25,7 +25,7 @@ import { listSyncedSecrets } from './own-objects';
 import type { Context, Task } from './task';
 
 /** The Secrets on the cluster, by name. One that does not exist is undefined. */
-type Secrets = ReadonlyMap<string, Resources['secrets'] | undefined>;
+type Secrets = ReadonlyMap<string, Secret | undefined>;
 
 /** A password that the new manifests read from another Secret or key than the running pods do. */
 interface PasswordCopy {
@@ -95,7 +95,7 @@ async function readSecrets(
 }
 
 /** The API server moves `stringData` into `data`. */
-function asStored({ stringData = {}, ...secret }: Resources['secrets']): Resources['secrets'] {
+function asStored({ stringData = {}, ...secret }: Secret): Secret {
   const encoded = Object.entries(stringData).map(([key, text]) => [
     key,
     Buffer.from(String(text)).toString('base64'),

@@ -1,10 +1,8 @@
 // Keeps the source of a migration, such as a Helm chart's Redis, behind its NetworkPolicy.
 
 import { INSTANCE_LABEL, RELEASE_LABEL } from '../../../lib/internal';
-import { filterKind, hasReleaseLabel, type KubeObject, type Resources } from '../../kube';
+import { filterKind, hasReleaseLabel, type KubeObject, type NetworkPolicy } from '../../kube';
 import type { Context, Task } from './task';
-
-type NetworkPolicy = Resources['networkpolicies.networking.k8s.io'];
 
 /**
  * If the source and the release both have a NetworkPolicy named `redis`, the apply that ends the

@@ -21,7 +21,7 @@ import {
   writeManifests,
 } from '../../kube';
 import type { Progress } from '../../terminal';
-import { type Action, selectTopology } from '../../topology';
+import { type Action, isMigrating, selectTopology } from '../../topology';
 import { hasMaster, makeMaster } from './members';
 import {
   endsMigration,
@@ -104,7 +104,7 @@ export function canReplaceInOnePass(
   const needsOwnRollout =
     before.members !== release.members ||
     before.conf.persistence !== release.conf.persistence ||
-    before.descriptor.migratesFrom !== undefined ||
+    isMigrating(before) ||
     restartsAll(plan);
   return replacesReadyPods && !needsOwnRollout;
 }

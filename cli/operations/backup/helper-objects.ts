@@ -10,10 +10,11 @@ import {
 import {
   type Container,
   type Job,
+  type NetworkPolicy,
   type PodSpec,
   type PodTemplate,
-  type Resources,
   selects,
+  sharedSelectorLabels,
 } from '../../kube';
 import { claimName, type InstalledRelease } from '../../release';
 import type { HelperServer } from '../../topology';
@@ -173,13 +174,14 @@ export function helperPolicies(
   release: InstalledRelease,
   job: Job,
   { connectsToMembers }: HelperServer,
-  existing: readonly Resources['networkpolicies.networking.k8s.io'][],
+  existing: readonly NetworkPolicy[],
 ): object[] {
   const memberLabels = release.groups[0].statefulSet.spec.template.metadata.labels ?? {};
   const restrictedDirections = existing
     .filter(({ spec }) => selects(spec.podSelector ?? {}, memberLabels))
     .flatMap(({ spec }) => spec.policyTypes);
-  const members = { matchLabels: sharedSelectorLabels(release) };
+  const sets = release.groups.map(({ statefulSet }) => statefulSet);
+  const members = { matchLabels: sharedSelectorLabels(sets) };
   const helper = { matchLabels: { [HELPER_LABEL]: job.metadata.name } };
   const client = connectsToMembers ? helper : members;
   const server = connectsToMembers ? members : helper;
@@ -199,15 +201,6 @@ export function helperPolicies(
     );
   }
   return policies;
-}
-
-/** The labels that select the members of all groups. */
-function sharedSelectorLabels({ groups }: InstalledRelease): Record<string, string> {
-  const selectors = groups.map(({ statefulSet }) => statefulSet.spec.selector.matchLabels ?? {});
-  const shared = Object.entries(selectors[0]).filter(([key, value]) =>
-    selectors.every((selector) => selector[key] === value),
-  );
-  return Object.fromEntries(shared);
 }
 
 /** A NetworkPolicy that is deleted together with the Job. */

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { RELEASE_LABEL, secondPasswordKey } from '../../../lib/internal';
 import { guide } from '../../command-lines';
 import { CommandError, NeedsAttentionError } from '../../errors';
-import type { Kubectl, Resources } from '../../kube';
+import type { Kubectl, Secret } from '../../kube';
 import {
   findManagingTool,
   type InstalledRelease,
@@ -17,8 +17,6 @@ import {
  * so this annotation of the Secret lists the keys that are at the step `add`: `app,worker`.
  */
 const ADDED_KEYS_ANNOTATION = 'cdk8s-redis-ha/added-passwords';
-
-type Secret = Resources['secrets'];
 
 /** A user's passwords, in Base64. */
 interface PasswordValues {

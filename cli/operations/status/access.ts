@@ -6,10 +6,10 @@ import { ANY_PEER, allowedPeers, covers, describePeers } from '../../changes';
 import {
   ignoreFailure,
   type Kubectl,
+  type NetworkPolicy,
   type Pod,
   type ReadError,
   ReadErrors,
-  type Resources,
   releaseName,
   selects,
 } from '../../kube';
@@ -22,8 +22,6 @@ import { type Refusal, readRefusals } from './refusals';
 const MAX_REFUSALS = 10;
 
 const LOOPBACK_ADDRESSES = ['127.0.0.1', '::1'];
-
-type NetworkPolicy = Resources['networkpolicies.networking.k8s.io'];
 
 /** `status --output json` prints it, so the names of its fields are public. */
 export interface Access {

@@ -15,7 +15,7 @@ import {
   parseBackupName,
   type ReleaseStatus,
 } from '../../release';
-import type { SummaryLine, Topology } from '../../topology';
+import type { Summary, SummaryLine, Topology } from '../../topology';
 import { counted, duration, size } from '../../units';
 import { printable } from '../../untrusted-text';
 import type { Access } from './access';
@@ -88,7 +88,7 @@ function describeCalm(status: ReleaseStatus, access: Access | undefined): string
 /** The lines above the table, each a title and a text. One without a text is not shown. */
 function listSummaryLines(
   status: ReleaseStatus,
-  { roles, features }: ReturnType<Topology['summarize']>,
+  { roles, features }: Summary,
   context: string | undefined,
   access: Access | undefined,
 ): SummaryLine[] {

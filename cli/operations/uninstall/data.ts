@@ -4,6 +4,7 @@ import { Conf } from '../../conf';
 import { CommandError } from '../../errors';
 import {
   type Claim,
+  deletesItsClaims,
   filterKind,
   ignoreFailure,
   isUpdating,
@@ -74,9 +75,6 @@ function hasNoPersistence(spec: PodSpec, objects: readonly KubeObject[]): boolea
   const text = findConfigFiles(spec, objects)?.['redis.conf'];
   return text !== undefined && new Conf(text).persistence === 'none';
 }
-
-const deletesItsClaims = ({ spec }: StatefulSet) =>
-  spec.persistentVolumeClaimRetentionPolicy?.whenDeleted === 'Delete';
 
 function belongsToMember(claim: Claim, statefulSets: readonly StatefulSet[]): boolean {
   const members = statefulSets.flatMap((set) =>

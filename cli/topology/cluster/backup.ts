@@ -3,6 +3,7 @@
 // release, and a plain RDB file is a backup of all slots.
 
 import { EventEmitter, once } from 'node:events';
+import { difference, intersection } from 'es-toolkit/array';
 import { isOlder, MEBIBYTE, parseVersion } from '../../../lib/internal';
 import { SCRIPTS } from '../../../tables/cli-scripts';
 import { cliCommand } from '../../command-lines';
@@ -25,7 +26,7 @@ import type {
 } from '../backup-types';
 import { rejectWhenEnded, startHeartbeat } from '../heartbeat';
 import { type ClusterMember, describeOpenSlots, ownsSlots, type ShardStatus } from './observed';
-import { ALL_SLOTS, formatSlots, listSlots, parseSlots, subtractSlots } from './slots';
+import { ALL_SLOTS, formatSlots, listSlots, parseSlots } from './slots';
 import { areSlotsMoving, type ClusterStatus, readStatus } from './status';
 
 /** How long the members get to become ready after a restore. */
@@ -147,7 +148,7 @@ function findTargets(status: ClusterStatus, scope: RestoreScope): Target[] {
  */
 function divideLostSlots(status: ClusterStatus, shards: readonly ShardStatus[]): Target[] {
   const owned = listSlots(status.shards.flatMap(({ ranges }) => ranges));
-  const lost = subtractSlots(ALL_SLOTS, owned);
+  const lost = difference(ALL_SLOTS, owned);
   const start = (index: number) => Math.floor((index * lost.length) / shards.length);
   return shards.map((shard, index) => ({
     shard,
@@ -163,7 +164,7 @@ function divideLostSlots(status: ClusterStatus, shards: readonly ShardStatus[]):
 function selectFiles({ name, parts }: BackupFile, wanted: readonly number[]): string[] {
   const files = parts ?? [{ file: 'dump.rdb', slots: formatSlots(ALL_SLOTS) }];
   const available = files.flatMap(({ slots }) => parseSlots(slots));
-  const missing = subtractSlots(wanted, available);
+  const missing = difference(wanted, available);
   if (missing.length > 0) {
     const names = files.map(({ file }) => file).join(', ');
     throw new CommandError(
@@ -171,9 +172,9 @@ function selectFiles({ name, parts }: BackupFile, wanted: readonly number[]): st
         `${formatSlots(missing)}. To restore only some shards, add --shard`,
     );
   }
-  const wantedSet = new Set(wanted);
+
   return files
-    .filter(({ slots }) => parseSlots(slots).some((slot) => wantedSet.has(slot)))
+    .filter(({ slots }) => intersection(parseSlots(slots), wanted).length > 0)
     .map(({ file, slots }) => `${file}/${slots}`);
 }
 

@@ -5,6 +5,7 @@ import { COMPONENT_LABEL, MANAGER_REPORT_FILE } from '../../../lib/internal';
 import {
   type Deployment,
   filterKind,
+  findVariable,
   hasStaleStatus,
   isActive,
   podState,
@@ -80,7 +81,8 @@ export async function readManager(
   if (deployment === undefined) return { state: 'down', text: 'its Deployment is gone' };
   if (!deployment.spec.replicas) return { state: 'down', text: 'its Deployment is scaled to 0' };
 
-  const shardCount = readShardCount(deployment);
+  const { containers } = deployment.spec.template.spec;
+  const shardCount = Number(findVariable(containers, 'SHARD_COUNT'));
   const pod = filterKind(objects, 'Pod').find(isActive);
   // The field `pod` is the state in words, such as `CrashLoopBackOff`.
   const { state, pod: reason } = podState(pod);
@@ -96,11 +98,6 @@ export async function readManager(
   const report = await errors.attempt(subject, read);
   if (report === undefined) return { ...UNKNOWN, shardCount };
   return { ...parseReport(report.trim()), shardCount };
-}
-
-function readShardCount(deployment: Deployment): number {
-  const variables = deployment.spec.template.spec.containers.flatMap(({ env = [] }) => env);
-  return Number(variables.find(({ name }) => name === 'SHARD_COUNT')?.value);
 }
 
 function parseReport(line: string): ManagerStatus {

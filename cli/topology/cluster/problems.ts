@@ -3,6 +3,7 @@
 
 import { managerName, REDIS_PORT } from '../../../lib/internal';
 import { cliCommand, kubectlLine, nameOr } from '../../command-lines';
+import { groupBy } from '../../lists';
 import {
   adviseApply,
   adviseRollback,
@@ -179,10 +180,12 @@ export function findPlacementWarnings(status: ClusterObserved): string[] {
   if (hasStoppedShard(status)) return [];
   const { members, shards } = status;
   const warnings: string[] = [];
-  for (const [node, inNode] of groupByLocation(members, 'node')) {
+  for (const [node, inNode] of groupBy(members, (member) => member.node)) {
+    if (node === undefined) continue;
     warnings.push(...findFailureDomainWarnings(`the node ${node}`, inNode, shards));
   }
-  for (const [zone, inZone] of groupByLocation(members, 'zone')) {
+  for (const [zone, inZone] of groupBy(members, (member) => member.zone)) {
+    if (zone === undefined) continue;
     // If all members are in one zone, the user does not expect to survive its failure. A zone with
     // one node already has that node's warning.
     const isOnlyZone = inZone.length === members.length;
@@ -191,20 +194,6 @@ export function findPlacementWarnings(status: ClusterObserved): string[] {
     warnings.push(...findFailureDomainWarnings(`the zone ${zone}`, inZone, shards));
   }
   return warnings;
-}
-
-function groupByLocation(
-  members: readonly ClusterMember[],
-  level: 'node' | 'zone',
-): Map<string, ClusterMember[]> {
-  const groups = new Map<string, ClusterMember[]>();
-  for (const member of members) {
-    const location = member[level];
-    if (location === undefined) continue;
-    const neighbors = groups.get(location) ?? [];
-    groups.set(location, [...neighbors, member]);
-  }
-  return groups;
 }
 
 /**

@@ -2,7 +2,7 @@
 // moves the slots. Before a shard is removed, it is drained: all its slots move to other shards.
 
 import { managerName, SLOT_COUNT } from '../../../lib/internal';
-import { ignoreFailure, type Kubectl } from '../../kube';
+import { findVariable, ignoreFailure, type Kubectl } from '../../kube';
 import { findRelease, type RenderedRelease } from '../../release';
 import { counted } from '../../units';
 import { listSets } from '../change';
@@ -14,8 +14,7 @@ import { type ClusterStatus, readStatus } from './status';
 /** The value of an environment variable in the manager's Deployment. */
 export function managerVariable(release: RenderedRelease, variable: string): string | undefined {
   const containers = release.find('Deployment')?.spec.template.spec.containers ?? [];
-  const variables = containers.flatMap(({ env = [] }) => env);
-  return variables.find(({ name }) => name === variable)?.value;
+  return findVariable(containers, variable);
 }
 
 /** The number of all shards: 4 with `shards: 3` and `drainingShards: 1`. */

@@ -24,8 +24,3 @@ export function formatSlots(slots: readonly number[]): string {
   }
   return ranges.map(({ first, last }) => (first === last ? first : `${first}-${last}`)).join(',');
 }
-
-export function subtractSlots(slots: readonly number[], excluded: readonly number[]): number[] {
-  const excludedSet = new Set(excluded);
-  return slots.filter((slot) => !excludedSet.has(slot));
-}

@@ -6,6 +6,7 @@ import {
   adviseRestore,
   areMostMembersUnprobed,
   describeBrokenService,
+  exceeds,
   findProblems,
   findSeveralMasters,
   hasTooManyClients,
@@ -120,8 +121,7 @@ function findOverfullCache({ members }: SentinelObserved): Problem[] {
  * normal for such a member. `findProblems` reports the memory of members that do not evict.
  */
 function isOverfullCache({ evicts, memory }: SentinelMember): boolean {
-  if (!evicts || !memory?.limit) return false;
-  return memory.used > 1.1 * memory.limit;
+  return evicts === true && exceeds(memory, 1.1);
 }
 
 function findDemotedServer({ namespace, members, isOneServer }: SentinelObserved): Problem[] {

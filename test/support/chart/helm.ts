@@ -7,6 +7,7 @@ import { App } from 'cdk8s';
 import { parse } from 'yaml';
 import valuesSchema from '../../../chart/values.schema.json';
 import type { ImportedRelease } from '../../../cli/import';
+import { listPropsNotInChart } from '../../../cli/import/helm-values';
 import { readReleases, YamlFileError } from '../../../cli/release-file';
 import type { Fixture, Manifest, Values } from '../manifests';
 
@@ -142,8 +143,9 @@ export async function expectNoMore(values: Values): Promise<void> {
 export async function rendersImport({
   file,
   refusals,
-  notInChart,
+  release,
 }: ImportedRelease): Promise<boolean> {
+  const notInChart = listPropsNotInChart(release);
   const values: Values = { name: 'redis', ...parse(file) };
   if (notInChart.length > 0)
     expect((await template(values)).refusal).toMatch(/the chart (does not|has only)/);
