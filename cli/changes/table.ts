@@ -349,7 +349,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     reason:
       'Applying creates new, empty members and sends the clients to them. The data stays with ' +
       'the old members, which Argo CD or Flux may delete.',
-    background: `For a change to \`RedisCluster\`, see ${guide('operate-shards/grow-from-sentinel')}.`,
+    background: `For a change to \`RedisCluster\`, see ${guide('operate-shards')}.`,
     alternative: `Keep the old kind, or ${conversion}`,
     when: (change) => differs(change, ({ descriptor }) => descriptor.topology),
   },

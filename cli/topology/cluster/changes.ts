@@ -127,7 +127,8 @@ export const revisedRows: { readonly [id: string]: Partial<Row> } = {
     props: ['membersPerShard'],
     steps: ['scale-down', 'delete-members'],
     reason:
-      'Without extra steps, Kubernetes stops a second member of each shard while it removes the first.',
+      'Without extra steps, Kubernetes stops a second member of each shard while it removes the ' +
+      'first.',
     background: 'A removed master hands over before it stops.',
   },
   'engine-unreadable': {
