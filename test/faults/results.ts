@@ -16,11 +16,7 @@ export interface Figures {
   readonly client?: string;
   /** The longest time without an acknowledged write, in ms. */
   readonly stall?: number;
-  /** The same for each shard. */
-  readonly shardStalls?: readonly number[];
   readonly lost?: number;
-  /** The most writes that one connection lost. */
-  readonly lostByOne?: number;
   /** Acknowledged writes in each 100 ms. */
   readonly timeline?: readonly number[];
   readonly millicores?: number;
@@ -47,7 +43,7 @@ interface Setup {
 }
 
 /**
- * An entry of `measurements.json`: all runs of one fault on one engine. `stall`, `shardStalls` and
+ * An entry of `measurements.json`: all runs of one fault on one engine. `stall` and
  * `writesPer100Ms`, which the plots show, are those of the run with the median stall.
  */
 export interface Result extends Omit<Run, 'timeline'> {
@@ -78,7 +74,7 @@ export function updateResults(published: readonly Result[], runs: readonly Run[]
 }
 
 function summarizeRuns(runs: readonly Run[]): Result {
-  const values = (name: 'stall' | 'lost' | 'lostByOne' | 'millicores' | 'processes' | 'errors') =>
+  const values = (name: 'stall' | 'lost' | 'millicores' | 'processes' | 'errors') =>
     runs.map((run) => run[name] ?? 0);
   const stall = median(values('stall'));
   const { timeline, ...typical } = runs.find((run) => run.stall === stall) ?? runs[0];
@@ -90,7 +86,6 @@ function summarizeRuns(runs: readonly Run[]): Result {
           stalls: summarize(values('stall')),
           lost: values('lost').reduce((sum, lost) => sum + lost),
           errors: values('errors').reduce((sum, errors) => sum + errors),
-          lostByOne: Math.max(...values('lostByOne')),
           writesPer100Ms: timeline,
         };
   return { ...typical, runs: runs.length, ...figures };

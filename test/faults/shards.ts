@@ -110,8 +110,6 @@ async function measureEachShard(release: ShardedRelease, fault: Fault) {
     ...figures,
     // A probe has one slot, so only the other clients notice a pause in the slots that move.
     stall: Math.max(figures.stall, ...stalls),
-    shardStalls: stalls.map(Math.round),
     lost: reports.reduce((sum, { lost, setbacks }) => sum + lost + setbacks.length, figures.lost),
-    lostByOne: Math.max(figures.lostByOne, ...reports.map(({ lost }) => lost)),
   };
 }

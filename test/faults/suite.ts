@@ -70,7 +70,6 @@ export async function measureFault(
     lost: report.lost + report.setbacks.length,
     errors: report.errors,
     timeline: report.timeline,
-    lostByOne: Math.max(...report.lostPerWriter),
   };
 }
 
