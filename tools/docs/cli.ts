@@ -16,7 +16,8 @@ prompt you at the start of a command. It must cache its token, and must not have
 
 ## Common options
 
-\`-n\` (\`--namespace\`), \`--context\` and \`--kubeconfig\` work with every command. Several also take these:
+Select a namespace with \`-n\` (\`--namespace\`), which \`synth\`, \`docs\` and \`completion\` refuse, and a
+cluster with \`--context\` and \`--kubeconfig\`. Several commands also take these:
 
 | Argument or option | Meaning |
 |---|---|
