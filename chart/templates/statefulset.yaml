@@ -45,6 +45,9 @@ spec:
             - { name: run, mountPath: /run/redis, subPath: redis }
             {{- include "redisha.secretMounts" . | indent 12 }}
             {{- with .pod.volumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
+            {{- if .hasReplicas }}
+            - { name: run, mountPath: /run/redis/shared, subPath: shared }
+            {{- end }}
           startupProbe:
             exec: { command: [sh, /etc/redis/ready.sh] }
             periodSeconds: 1
@@ -75,6 +78,7 @@ spec:
             - { name: data, mountPath: /data }
             - { name: run, mountPath: /run/redis, subPath: sentinel }
             {{- include "redisha.secretMounts" . | indent 12 }}
+            - { name: run, mountPath: /run/redis/shared, subPath: shared }
           livenessProbe:
             exec: { command: {{ include "redisha.ping" (dict "settings" . "port" 26379) }} }
             {{- toYaml .probes.sentinelLiveness | nindent 12 }}

@@ -18,6 +18,9 @@ export interface FailoverProps {
    * `down-after-milliseconds` and `busy-reply-threshold`. It must cover your slowest script, and
    * with TLS the handshakes of all clients with a new master.
    *
+   * A master whose pod accepts no connections, as on a dead node, is replaced after about two
+   * seconds. If you set more than 4s, Sentinel waits that long for such a master too.
+   *
    * @default - 4s. With TLS, 10s, or your `timeout` if that is shorter. Always at least 1s more
    * than `minReplicasMaxLag`.
    * @limit { minimum: 4s,
@@ -42,8 +45,7 @@ export interface FailoverProps {
    * `min-replicas-to-write`. By default, the master and these replicas form a majority, so an
    * isolated master stops accepting writes before a new master is elected.
    *
-   * Below the default, a stopping master leaves the failover to Sentinel instead of promoting a
-   * replica itself, so writes pause for longer.
+   * Below the default, a master whose node is silent is replaced only after `downAfter`.
    *
    * @default - half of the members, rounded down: 1 with three members, and 2 with five
    * @limit { minimum: 0, allowed: a whole number below the number of members },

@@ -17,6 +17,8 @@ export interface FailoverSettings {
   readonly timeoutMilliseconds: number;
   readonly minReplicasToWrite: number;
   readonly minReplicasMaxLagSeconds: number;
+  /** Whether a master whose node is silent is replaced before `downAfter`. */
+  readonly isQuick: boolean;
 }
 
 /**
@@ -44,7 +46,17 @@ export function resolveFailover(
     timeoutMilliseconds: timeout,
     minReplicasToWrite,
     minReplicasMaxLagSeconds: Math.floor(maxLag / 1000),
+    isQuick: allowsQuickFailover(members, minReplicasToWrite, props),
   };
+}
+
+/**
+ * A user who asks for more patience than the default without TLS may want to ride out longer
+ * network outages. And a master that needs no majority would not stop its writes in time.
+ */
+function allowsQuickFailover(members: number, minReplicas: number, props: FailoverProps): boolean {
+  const writesNeedMajority = minReplicas >= Math.floor(members / 2);
+  return writesNeedMajority && resolveDownAfter(props, false) <= DEFAULT_DOWN_AFTER;
 }
 
 function resolveQuorum(members: number, props: FailoverProps): number {

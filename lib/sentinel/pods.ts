@@ -1,4 +1,4 @@
-import { type k8s, parseBytes, parseMillicores, SCRIPTS_PATH } from '../core';
+import { type k8s, parseBytes, parseMillicores, RUN_PATH, SCRIPTS_PATH } from '../core';
 import {
   type ContainerInputs,
   cpuText,
@@ -117,7 +117,14 @@ export function memberContainers(
     // restarting the container in the meantime.
     livenessProbe: release.isMigrating ? undefined : sentinelProbe,
   };
-  return [{ ...redis, lifecycle: preStop('sh', `${SCRIPTS_PATH}/stop-redis.sh`) }, sentinel];
+  const redisWithHook = { ...redis, lifecycle: preStop('sh', `${SCRIPTS_PATH}/stop-redis.sh`) };
+  return [redisWithHook, sentinel].map(withSharedMount);
+}
+
+/** Adds the in-memory folder that both containers see: see the signals in topology.sh. */
+function withSharedMount(container: k8s.Container): k8s.Container {
+  const shared = { name: 'run', mountPath: `${RUN_PATH}/shared`, subPath: 'shared' };
+  return { ...container, volumeMounts: [...(container.volumeMounts ?? []), shared] };
 }
 
 function preStop(...command: string[]): k8s.Lifecycle {

@@ -22,6 +22,8 @@ module.exports = {
   projects: [
     { ...project, testMatch: ['<rootDir>/test/nightly/!(e2e-*)/**/*.test.ts'] },
     restOf('changes-and-faults', '*/{changes-under-writes,faults}'),
+    restOf('triggers-redis', 'sentinel/triggers', 'redis-8.6'),
+    restOf('triggers-valkey', 'sentinel/triggers', 'valkey-9.1'),
     restOf('shards-redis', 'shards/shards', 'redis-8.6'),
     restOf('shards-valkey', 'shards/shards', 'valkey-9.1'),
     { ...clusterProject, testMatch: ['<rootDir>/test/nightly/e2e-*/**/*.test.ts'] },

@@ -47,6 +47,7 @@ list_nightly() {
   # These run again with the default version of rclone, which only the nightly jobs build.
   describe test/integration/stores
   describe nightly:changes-and-faults nightly:shards-redis nightly:shards-valkey
+  describe nightly:triggers-redis nightly:triggers-valkey
   # A cluster takes CPU from other tests, so its jobs come last.
   describe test/nightly/*/ | grep -v ' cluster$'
   describe test/nightly/*/ | grep ' cluster$'

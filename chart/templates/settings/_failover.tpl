@@ -14,8 +14,9 @@
 {{- $lag := include "redisha.milliseconds" $given.minReplicasMaxLag | int64 | default $defaultLag }}
 {{- $downAfter := include "redisha.milliseconds" $given.downAfter | int64 }}
 {{- $timeout := include "redisha.milliseconds" $given.timeout | int64 }}
+{{- $withoutTls := $downAfter | default (max $defaultDownAfter (add $lag $second)) }}
 {{- if not $downAfter }}
-  {{- $downAfter = max $defaultDownAfter (add $lag $second) }}
+  {{- $downAfter = $withoutTls }}
   {{- if .settings.hasSentinelWithTls }}
     {{- $downAfter = max $downAfter (min $defaultDownAfterWithTls ($timeout | default $defaultDownAfterWithTls)) }}
   {{- end }}
@@ -70,6 +71,7 @@
   "downAfter" $downAfter
   "timeout" $timeout
   "minReplicas" $minReplicas
+  "isQuick" (and (ge $minReplicas $minority) (le $withoutTls $defaultDownAfter))
   "maxLagSeconds" (div $lag $second)
   "electionSeconds" (div (add $downAfter (mul 2 $timeout) $second -1) $second)
 ) | toJson }}

@@ -128,7 +128,8 @@
   "stale-reads-held-back" (get .directives "replica-serve-stale-data" | default "no")
   "stale-reads-released" (get .directives "replica-serve-stale-data" | default "yes")
   "replicas-for-handover" (min (add1 .failover.minReplicas) (sub .members 1))
-  "shortcut" (ge (int .failover.minReplicas) (div .members 2))
+  "min-replicas" .failover.minReplicas
+  "quick" .failover.isQuick
   "helpers" (join " " $.helpers.redis)
   "sentinel-helpers" (join " " $.helpers.sentinel)
 )) }}

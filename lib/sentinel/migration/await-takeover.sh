@@ -1,6 +1,6 @@
 #!/bin/sh
 # Called by: Kubernetes, as the command of the container "sentinel" in a migration.
-# Changes:   waits until a member is the master, resets SENTINEL_FILE, and runs sentinel.sh.
+# Changes:   waits until a member is the master, resets SENTINEL_CONF, and runs sentinel.sh.
 #            Until then this release has no Sentinels, and no failover of its own.
 . /etc/redis/source.sh
 
@@ -27,9 +27,8 @@ epoch_at() {
 record_takeover() {
   local epoch
   epoch=$(in_parallel "$MEMBERS" epoch_at | sort -n | tail -n 1)
-  mkdir -p "${SENTINEL_FILE%/*}"
   printf 'sentinel %s %s\n' current-epoch "${epoch:-1}" "config-epoch $MASTER_NAME" "${epoch:-1}" \
-    > "$SENTINEL_FILE"
+    > "$SENTINEL_CONF"
 }
 
 main() {

@@ -93,8 +93,7 @@ redirect_back() {
 # detach_member HOST SOURCE: in one step, or reconcile.sh could release it again in between.
 # A full master of Redis 7.2 or older refuses transactions, but all members are replicas by now.
 detach_member() {
-  printf '%s\n' MULTI 'CONFIG SET replica-priority 0 replica-announced no' "REPLICAOF $2" EXEC |
-    redis "$1" > /dev/null
+  send "$1" MULTI "CONFIG SET $HELD_BACK" "REPLICAOF $2" EXEC > /dev/null
 }
 
 # address_to_follow SOURCE: as at a member's start, and as take-over.sh expects. Without Sentinels

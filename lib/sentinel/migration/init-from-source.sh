@@ -3,6 +3,7 @@
 # Changes:   as init.sh, but runs Redis as a replica of the source. Once the release has taken
 #            over, it just runs init.sh.
 . /etc/redis/source.sh
+. /etc/redis/run-redis.sh
 
 has_taken_over() {
   is_monitored || [ -n "$(current_master)" ]
@@ -15,8 +16,7 @@ print_config() {
   print_setting masterauth "$(source_password)"
   echo "replicaof $1"
   # Held back: the source's Sentinels neither promote this replica nor report it to clients.
-  echo 'replica-priority 0'
-  echo 'replica-announced no'
+  printf '%s %s\n' $HELD_BACK
   # Exit rather than skip a write that fails here: the source still has the data. A crash report
   # would contain some of that data.
   echo 'propagation-error-behavior panic-on-replicas'

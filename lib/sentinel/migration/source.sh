@@ -7,8 +7,6 @@
 . /etc/redis/disk.sh
 . /etc/redis/source.env
 
-readonly SENTINEL_FILE=/data/sentinel/sentinel.conf
-
 source_password() {
   head -n 1 /run/secrets/source/password 2> /dev/null | tr -d '\n'
 }
@@ -80,7 +78,7 @@ live_source() {
 
 # This pod's Sentinel monitors a master, so the release has taken over.
 is_monitored() {
-  grep -qs '^sentinel monitor' "$SENTINEL_FILE"
+  grep -qs '^sentinel monitor' "$(last_conf)"
 }
 
 # The takeover counts as an election, whose epoch is the current time. That outranks the elections

@@ -56,9 +56,7 @@ redirect_here() {
 
 # It was in sync a moment ago, so Sentinel may promote it from the start.
 attach_member() {
-  redis_ok "$1" REPLICAOF "$SELF" 6379 &&
-    redis_ok "$1" CONFIG SET replica-priority 100 replica-announced yes \
-      replica-serve-stale-data "$STALE_READS_RELEASED"
+  redis_ok "$1" REPLICAOF "$SELF" 6379 && release "$1" "$MEMBER_PRIORITY"
 }
 
 # A pod is ready before its first copy is on disk, and a master must be able to restart from it.

@@ -34,17 +34,19 @@ const MEMBER_FILES: FixedFile[] = [
   { name: 'topology.sh' },
   { name: 'timing.sh' },
   { name: 'init.sh' },
+  { name: 'run-redis.sh' },
   { name: 'reconcile.sh', runsIn: 'redis' },
   { name: 'ready.sh' },
   { name: 'sentinel.sh' },
   { name: 'failover.sh', runsIn: 'sentinel' },
   { name: 'fence.sh', runsIn: 'sentinel' },
+  { name: 'watch.sh', runsIn: 'sentinel' },
   { name: 'report-disk.sh', runsIn: 'sentinel' },
   { name: 'valkey.sh', when: ['valkey'], runsIn: 'sentinel' },
   { name: 'tls.sh', when: ['tls'], runsIn: 'sentinel' },
   { name: 'stop-redis.sh' },
-  { name: 'shortcut.sh' },
-  { name: 'announce.sh' },
+  { name: 'writes.sh' },
+  { name: 'promotion.sh' },
   { name: 'step-down.sh' },
   { name: 'status.sh' },
   { name: 'mark-stale.awk' },
@@ -137,16 +139,6 @@ function renderSentinelConf(
   });
 }
 
-/**
- * Whether a stopping master may promote a replica itself. If that promotion loses to a failover,
- * the promoted replica must not have accepted writes, so a master must need a majority. A migration
- * has a server outside the release, which only Sentinel would tell of the new master.
- */
-function allowsShortcut({ failover, members, isMigrating }: SentinelRelease): boolean {
-  const writesNeedMajority = failover.minReplicasToWrite >= Math.floor(members / 2);
-  return writesNeedMajority && !isMigrating;
-}
-
 /** Renders `release.env`: the release's settings as shell variables. */
 function renderReleaseEnv(
   release: SentinelRelease,
@@ -168,7 +160,8 @@ function renderReleaseEnv(
     // replicas that the new master needs to accept writes. By default, that is 2 of three members,
     // and 3 of five.
     'replicas-for-handover': Math.min(failover.minReplicasToWrite + 1, members - 1),
-    shortcut: allowsShortcut(release),
+    'min-replicas': failover.minReplicasToWrite,
+    quick: failover.isQuick,
     helpers: helperNames(files, 'redis').join(' '),
     'sentinel-helpers': helperNames(files, 'sentinel').join(' '),
   });

@@ -35,7 +35,7 @@ async function inspect(options: ConnectionOptions): Promise<Address> {
             role: 'slave',
             master_host: master.host,
             master_link_status: 'up',
-            slave_priority: '100',
+            replica_announced: '1',
           };
     for (const [name, value] of Object.entries(wanted))
       if (field(info, name) !== value)
@@ -47,7 +47,7 @@ async function inspect(options: ConnectionOptions): Promise<Address> {
     )) as string[][];
     const ready = known.filter(
       (fields) =>
-        fieldValue(fields, 'flags') === 'slave' && fieldValue(fields, 'slave-priority') === '100',
+        fieldValue(fields, 'flags') === 'slave' && fieldValue(fields, 'slave-priority') !== '0',
     ).length;
     // Valkey: valkey.sh is about to restart a Sentinel with stale votes.
     const peers = (await asking(sentinel, sentinelLogin(options), (redis) =>

@@ -7,7 +7,7 @@ import { until } from './poll';
 import type { LocalRelease } from './release';
 
 /** Writes its key, and then computes for as many milliseconds as its argument says. */
-const SLOW_SCRIPT = `redis.call('SET', KEYS[1], 1)
+export const SLOW_SCRIPT = `redis.call('SET', KEYS[1], 1)
 local function now() local time = redis.call('TIME') return time[1] * 1000 + time[2] / 1000 end
 local deadline = now() + ARGV[1]
 while now() < deadline do end

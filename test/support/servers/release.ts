@@ -130,7 +130,7 @@ export class LocalRelease extends LocalWorkloads<RedisProps> {
           (list as string[][]).filter(
             (fields) =>
               fieldValue(fields, 'flags') === 'slave' &&
-              fieldValue(fields, 'slave-priority') === '100',
+              fieldValue(fields, 'slave-priority') !== '0',
           ).length,
       );
       seen.push(`the sentinels could promote ${ready}`);
@@ -220,7 +220,6 @@ function isServingMaster(info: string, expectedReplicas: number): boolean {
   const hasRecentReports = !/,lag=([2-9]|\d\d)/.test(info);
   return (
     info.includes('role:master') &&
-    !info.includes('slave_priority:100') &&
     replicas >= expectedReplicas &&
     hasRecentReports
   );
@@ -230,6 +229,6 @@ function isElectableReplica(info: string, masterAddress: string): boolean {
   return (
     info.includes(`master_host:${masterAddress}\r`) &&
     info.includes('master_link_status:up') &&
-    info.includes('slave_priority:100')
+    !info.includes('slave_priority:0')
   );
 }

@@ -20,7 +20,7 @@ export interface Outcome {
   readonly usedReplies: string[];
 }
 
-const FOLDERS = ['/etc/redis', '/data', '/backup', '/run/redis'];
+const FOLDERS = ['/etc/redis', '/data', '/backup', '/run/redis/shared'];
 
 /** Matches the start of `/data/lock` or `/run/tls`, but nothing in `/var/run` or `s/@/backup.x/`. */
 const CONTAINER_PATH = /(?<![\w.}])\/(etc\/redis|data|backup|run)(?![\w.-])/g;
@@ -82,7 +82,7 @@ function commandsFor(script: string, { before = '', args = '', finally: last = '
     sh /etc/redis/${script} ${args} < /run/input
     echo exit $?
     ${last}
-    printf 'file %s\\n' /data/* /backup/* /run/redis/*`;
+    printf 'file %s\\n' /data/* /backup/* /run/redis/* /run/redis/shared/*`;
 }
 
 function environmentFor(root: string, { env = {}, sleeps = 12 }: Scene): NodeJS.ProcessEnv {
