@@ -152,6 +152,7 @@
   "down-after" .failover.downAfter
   "wait" (empty .tls | ternary 2000 .failover.downAfter)
   "min-replicas" .failover.minReplicas
+  "migration" false
   "tls" .tls
   "client-certificate" .tls.asksClients
   "originates-tls" .proxy.originatesTls

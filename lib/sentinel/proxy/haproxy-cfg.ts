@@ -28,6 +28,7 @@ export function renderHaproxyCfg(
     // How many milliseconds a new connection waits for a master, including the proxy's handshake.
     wait: proxy.encryption.enabled ? release.failover.downAfterMilliseconds : 2000,
     'min-replicas': release.failover.minReplicasToWrite,
+    migration: release.isMigrating,
     tls: proxy.encryption.enabled,
     'client-certificate': proxy.encryption.clientAuthentication !== ClientAuthentication.NONE,
     'originates-tls': proxy.originatesTls,

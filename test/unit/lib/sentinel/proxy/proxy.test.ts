@@ -2,6 +2,7 @@ import {
   Auth,
   ClientAuthentication,
   Engine,
+  ExternalRedis,
   type ProxyProps,
   ProxyTls,
   type RedisProps,
@@ -18,6 +19,9 @@ const configMap = (release: Rendered): string =>
   deployment(release).template.spec.volumes[0].configMap.name;
 const conf = (release: Rendered): string =>
   release.object('ConfigMap', configMap(release)).data['haproxy.cfg'];
+
+const replicaInfo = (link: string, announced: number): string =>
+  `role:slave\r\n${link}\r\nslave_read_only:1\r\nreplica_announced:${announced}\r\n`;
 
 describe('haproxy.cfg', () => {
   const readKeepalive = (release: Rendered) =>
@@ -86,8 +90,26 @@ describe('haproxy.cfg', () => {
     expect(new RegExp(check).test(`role:master\r\n${withBackup}`)).toBe(expected);
     const withMember = 'slave0:ip=backup.invalid,port=1\r\nslave1:ip=10.0.0.1,port=1\r\nmaster_';
     expect(`role:master\r\nconnected_slaves:2\r\n${withMember}`).not.toMatch(new RegExp(check));
-    expect('role:slave\r\nmaster_link_status:up\r\n').toMatch(new RegExp(check));
+    expect(replicaInfo('master_link_status:up', 1)).toMatch(new RegExp(check));
   });
+
+  const migration = { from: ExternalRedis.server({ host: 'old.example' }) };
+
+  it.each<[string, number, RedisProps, boolean]>([
+    ['master_link_status:up', 1, {}, true],
+    ['master_link_status:up', 0, {}, false],
+    ['master_link_down_since_seconds:9', 1, {}, true],
+    ['master_link_down_since_seconds:9', 0, {}, false],
+    ['master_link_down_since_seconds:10', 1, {}, false],
+    ['master_link_status:up', 0, { migration }, true],
+    ['master_link_down_since_seconds:10', 0, { migration }, false],
+  ])(
+    'sends no reader to a held-back replica: %s, announced %d, case %#',
+    (link, announced, props, expected) => {
+      const [, check] = /listen replicas.*?rstring "(.*?)"/s.exec(conf(rendered({}, props))) ?? [];
+      expect(new RegExp(check).test(replicaInfo(link, announced))).toBe(expected);
+    },
+  );
 
   it('logs in as the user proxy, or with the one password, or not at all', () => {
     const withUsers = rendered({}, { auth: Auth.acl({ users: [{ name: 'shop' }] }) });
