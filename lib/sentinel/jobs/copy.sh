@@ -29,7 +29,7 @@ ask_external() (
   shift 3
   unset REDISCLI_AUTH
   if [ -e "$SOURCE_PASSWORD" ]; then
-    IFS= read -r REDISCLI_AUTH < "$SOURCE_PASSWORD"
+    REDISCLI_AUTH=$(head -n 1 "$SOURCE_PASSWORD" | tr -d '\r')
     export REDISCLI_AUTH
   fi
   timeout "$seconds" "$CLI" $SOURCE_OPTIONS -h "$host" -p "$port" "$@" 2>&1

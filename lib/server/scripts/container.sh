@@ -80,11 +80,14 @@ print_users() {
   done
 }
 
-# A Secret often ends in a newline, which some clients send and others strip: both forms are valid.
+# A Secret often ends in LF or CRLF. Clients send all of that, or strip it, or strip only the LF, as
+# these scripts do. Each form is valid.
 print_hashes() {
-  if is_password "$1"; then
-    printf ' #%s #%s' "$(sha256 < "$1")" "$(head -n 1 "$1" | tr -d '\n' | sha256)"
-  fi
+  local line
+  is_password "$1" || return 0
+  IFS= read -r line < "$1"
+  printf ' #%s' "$(sha256 < "$1")" "$(printf %s "$line" | sha256)" \
+    "$(printf %s "${line%"$(printf '\r')"}" | sha256)"
 }
 
 sha256() {

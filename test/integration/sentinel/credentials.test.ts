@@ -48,6 +48,19 @@ test('a password changes while clients write, by restarts alone', async () => {
   });
 });
 
+test.each(['redis-8.2', 'valkey-9.1'])('%s: a password may end in CRLF', (engine) => {
+  const secrets = { redis: { 'redis-password': `${PASSWORD}\r\n` } };
+  const client = { password: `${PASSWORD}\r\n` };
+  return withRelease(engine, { secrets, client }, async (release) => {
+    // The proxy and the exporter send all of it, and the scripts drop only the LF.
+    for (const password of [PASSWORD, `${PASSWORD}\r`, `${PASSWORD}\r\n`])
+      for (const port of [6379, 26379]) {
+        const host = release.network.address(0);
+        expect(await release.askAt(host, port, (redis) => redis.ping(), { password })).toBe('PONG');
+      }
+  });
+});
+
 function createTlsSetup() {
   const authority = new Authority(mkdtempSync(join(tmpdir(), 'authority-')));
   const certificate = (serial: number) => ({

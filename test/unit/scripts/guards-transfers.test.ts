@@ -228,6 +228,10 @@ describe('copy:', () => {
       ['* copy def 0 0 0'],
       when('self GET', 'copy earlier 0 7 7'),
     )
+    .does('logs in to the source without the CRLF of its password', ['password <secret>'], {
+      before: "mkdir -p /run/secrets/source; printf 'secret\\r\\n' > /run/secrets/source/password",
+      stubs: 'timeout() { shift; record "password <$(printenv REDISCLI_AUTH)>"; "$@"; }',
+    })
     .unless('reads keys', ['source *EVAL'], {
       "the source's Sentinels disagree": when('two:26379', 'stranger\n6379'),
       'the progress is unreadable': when('self GET', 'LOADING'),
