@@ -222,7 +222,7 @@ $({{ upper . | replace "-" "_" }}_SERVICE_HOST)
 {{- $s := .settings -}}
 [{{ $s.engine.family }}-cli
 {{- if $s.tls }}, --tls, --insecure{{ end }}
-{{- if $s.tls.asksClients }}, --cert, /run/tls/tls.crt, --key, /run/tls/tls.key{{ end }}, -p, "{{ .port }}", PING]
+{{- if $s.tls.asksClients }}, --cert, /run/redis/tls/tls.crt, --key, /run/redis/tls/tls.key{{ end }}, -p, "{{ .port }}", PING]
 {{- end }}
 
 {{- define "redisha.memberPorts" -}}

@@ -1,4 +1,4 @@
-import { k8s, SCRIPTS_PATH } from '../../core';
+import { k8s, RUN_PATH, SCRIPTS_PATH } from '../../core';
 import type { Release } from '../release';
 import { cliOptions, type EncryptionSettings } from '../security';
 import type { ContainerInputs } from './containers';
@@ -12,6 +12,9 @@ export interface Probes {
 }
 
 const SECONDS_PER_DAY = 86_400;
+
+/** Where the scripts keep the certificate and key that a container's server has loaded. */
+const LOADED_TLS_PATH = `${RUN_PATH}/tls`;
 
 /**
  * The Redis probes. The startup probe succeeds once the member is the master, or a replica with its
@@ -56,7 +59,7 @@ export function exporterProbes(port: string, scheme?: 'HTTPS'): Probes {
 
 /**
  * A probe that succeeds on any reply, even an error. It accepts an expired certificate, which is no
- * reason to kill a server.
+ * reason to kill a server. Nor is a renewed one with the wrong key, so it presents the loaded one.
  */
 export function pingProbe(
   { engine }: Release,
@@ -64,6 +67,9 @@ export function pingProbe(
   port: number,
   timing: k8s.Probe,
 ): k8s.Probe {
-  const tlsOptions = cliOptions(encryption, { verifyCertificate: false });
+  const tlsOptions = cliOptions(encryption, {
+    verifyCertificate: false,
+    certificatePath: LOADED_TLS_PATH,
+  });
   return { exec: { command: [engine.cli, ...tlsOptions, '-p', String(port), 'PING'] }, ...timing };
 }

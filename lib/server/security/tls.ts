@@ -8,8 +8,6 @@ import {
   refuse,
   secretName,
   TLS_CA_FILE,
-  TLS_CERT_FILE,
-  TLS_KEY_FILE,
   TLS_PATH,
 } from '../../core';
 import type { Release } from '../release';
@@ -218,17 +216,20 @@ export function resolveEncryption(
   return tls._encryption(release, extraServices);
 }
 
-/** The redis-cli options for connecting to a member; empty without TLS. */
+/**
+ * The redis-cli options for connecting to a member; empty without TLS. The client certificate comes
+ * last, because library.sh replaces it.
+ */
 export function cliOptions(
   { enabled, clientAuthentication }: EncryptionSettings,
-  { verifyCertificate = true } = {},
+  { verifyCertificate = true, certificatePath = TLS_PATH } = {},
 ): string[] {
   if (!enabled) return [];
   const options = ['--tls'];
   if (verifyCertificate) options.push('--cacert', TLS_CA_FILE);
   else options.push('--insecure');
   if (clientAuthentication !== ClientAuthentication.NONE) {
-    options.push('--cert', TLS_CERT_FILE, '--key', TLS_KEY_FILE);
+    options.push('--cert', `${certificatePath}/tls.crt`, '--key', `${certificatePath}/tls.key`);
   }
   return options;
 }

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from 'node:tls';
 import { ClientAuthentication, RedisStorage, Tls } from '../../../lib';
 import { runAgainst } from '../../support/cli/real-pods';
+import { findLivenessCommand } from '../../support/liveness';
 import { notRun } from '../../support/not-run';
 import { Authority } from '../../support/servers/certificates';
 import { Controller } from '../../support/servers/controller';
@@ -125,6 +126,40 @@ test('a renewed certificate reaches Redis and Sentinel, and clients do not notic
     const report = await load.finish();
     expect(report.lost).toBe(0);
     expect(report.errorKinds).toEqual({});
+  });
+});
+
+test('with client certificates, a renewal with the wrong key fails no probe or script', () => {
+  const { certificate, props, serial } = createTlsSetup();
+  const clientAuthentication = ClientAuthentication.REQUIRED;
+  const redis = { tls: Tls.fromSecret('redis-tls', { clientAuthentication }) };
+  return withRelease('valkey-9.1', { ...props, redis }, async (release) => {
+    const breakKey = async () => {
+      const containers = release.numbers.flatMap((number) => release.pod(number).containers);
+      const lengths = containers.map(({ log }) => log.length);
+      release.changeSecret('redis-tls', {
+        ...certificate(8),
+        'tls.key': certificate(9)['tls.key'],
+      });
+      await until('a report from each container', 60, () =>
+        containers.every(({ log }, index) =>
+          /has not loaded|keeps its/.test(log.slice(lengths[index])),
+        ),
+      );
+      for (const container of containers) {
+        expect(await container.exec(findLivenessCommand(container))).toMatchObject({ code: 0 });
+        const { output } = await container.exec(['sh', '/etc/redis/cli.sh', 'PING']);
+        expect(output).toContain('PONG');
+      }
+      for (const number of release.numbers) expect(await release.probe(number)).toBe(true);
+    };
+    await breakKey();
+    release.changeSecret('redis-tls', certificate(2));
+    for (const number of release.numbers)
+      for (const port of [6379, 26379])
+        await until('the renewal', 60, async () => (await serial(release, port, number)) === '02');
+    await release.settled();
+    await breakKey();
   });
 });
 

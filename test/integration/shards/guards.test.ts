@@ -1,7 +1,10 @@
-import { readdirSync, rmSync, truncateSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, truncateSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Auth } from '../../../lib';
+import { Auth, ClientAuthentication, Tls } from '../../../lib';
+import { findLivenessCommand } from '../../support/liveness';
 import { findCode } from '../../support/markdown';
+import { Authority } from '../../support/servers/certificates';
 import { busybox, requireEngine } from '../../support/servers/engines';
 import { until } from '../../support/servers/poll';
 import { LocalShards } from '../../support/servers/shards';
@@ -35,6 +38,30 @@ test('a new member is held back, and admits no replica and no application as adm
     for (const user of ['app', 'exporter'])
       for (const command of ['RESET', 'FAILOVER', 'FORGET a', 'MEET a 1', 'DELSLOTS 1'])
         expect(await call(`ACL DRYRUN ${user} CLUSTER ${command}`)).toMatch(/no permissions/);
+  } finally {
+    await release.close();
+  }
+}, 120_000);
+
+test('with client certificates, a renewal with the wrong key fails no probe or script', async () => {
+  const authority = new Authority(mkdtempSync(join(tmpdir(), 'authority-')));
+  const [first, second] = [1, 2].map((serial) => authority.sign({ name: 'redis', serial }));
+  const clientAuthentication = ClientAuthentication.OPTIONAL;
+  const release = new LocalShards({
+    engine: requireEngine('valkey-9.1'),
+    redis: { auth: Auth.none(), tls: Tls.fromSecret('redis-tls', { clientAuthentication }) },
+    secrets: { 'redis-tls': { ...first } },
+    client: { tls: authority.client('redis') },
+  });
+  release.startManager = () => {};
+  try {
+    release.start(0);
+    await until('the server', 60, () => release.ask(0, (redis) => redis.ping()));
+    const container = release.pod(0).container('redis');
+    release.changeSecret('redis-tls', { ...second, 'tls.key': first['tls.key'] });
+    await until('a report', 60, () => container.log.includes('has not loaded'));
+    expect(await container.exec(findLivenessCommand(container))).toMatchObject({ code: 0 });
+    expect((await container.exec(['sh', '/etc/redis/cli.sh', 'PING'])).output).toContain('PONG');
   } finally {
     await release.close();
   }
