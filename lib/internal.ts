@@ -55,6 +55,7 @@ export {
 export { DEFAULT_METRICS_PORT } from './metrics';
 export { CLIENT_LABEL } from './network';
 export {
+  checkBusyThreshold,
   ORIGINATES_TLS_ANNOTATION,
   PROXY_CONFIG_DIRECTORY,
   resolveFailover,

@@ -106,6 +106,28 @@ export const PER_MASTER_DIRECTIVES = new Map([
   ['parallel-syncs', integerSyntax('1')],
 ]);
 
+/**
+ * Until `busy-reply-threshold`, a master in a script reads no command, so it can't be stopped before
+ * it is replaced. With 0, it never does.
+ *
+ * @throws if `redisConfig` sets it to 0, or above `downAfter`
+ */
+export function checkBusyThreshold(config: UserDirectives, downAfterMilliseconds: number): void {
+  for (const [key, value] of sortedEntries(config)) {
+    const { prop, name, args } = parseDirective(`redisConfig['${key}']`, key, value);
+    const milliseconds = Number(args[0]);
+    const isUnsafe = milliseconds === 0 || milliseconds > downAfterMilliseconds;
+    if (name !== 'busy-reply-threshold' || !isUnsafe) continue;
+    refuse({
+      prop,
+      reason: 'a master could be replaced during a script, and still acknowledge its writes',
+      got: value,
+      allowed: `1 to ${downAfterMilliseconds}, which is failover.downAfter in milliseconds`,
+      fix: 'leave it out; for longer scripts, raise failover.downAfter',
+    });
+  }
+}
+
 /** The start of a per-master directive's key, as in `sentinel parallel-syncs`. */
 const SENTINEL_PREFIX = /^\s*sentinel\s+/i;
 

@@ -1,3 +1,4 @@
+export { checkBusyThreshold } from './configuration';
 export {
   type ConnectProps,
   type EnvProps,

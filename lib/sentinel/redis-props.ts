@@ -80,7 +80,7 @@ export interface RedisProps extends CommonRedisProps {
    *
    * @default - none
    * @constraint directives and values that the engine accepts; directives that the release depends
-   * on are reserved
+   * on are reserved; with Sentinel, a `busy-reply-threshold` from 1 to `failover.downAfter`
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/config/
    */
   readonly redisConfig?: { [directive: string]: string | number | boolean };

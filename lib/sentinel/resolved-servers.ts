@@ -7,7 +7,7 @@ import {
   resolveServer,
   type SecuritySettings,
 } from '../server';
-import { parseSentinelConfig, RESERVED_IN_REDIS } from './configuration';
+import { checkBusyThreshold, parseSentinelConfig, RESERVED_IN_REDIS } from './configuration';
 import { resolveMetrics } from './monitoring';
 import { resolveSentinelResources, validateCpuLimits } from './pods';
 import type { RedisProps } from './redis-props';
@@ -46,6 +46,8 @@ export function resolveServers(release: SentinelRelease, props: RedisProps): Res
     // The one server gets a full sync only from a backup.
     receivesFullSyncs: release.hasSentinel || props.restore !== undefined,
   });
+  if (release.hasSentinel)
+    checkBusyThreshold(props.redisConfig ?? {}, release.failover.downAfterMilliseconds);
   const sentinelConfig = parseSentinelConfig(
     props.sentinelConfig ?? {},
     { engine: release.engine, modules: [] },

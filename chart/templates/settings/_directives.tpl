@@ -51,11 +51,20 @@
   "backlog" (include "redisha.confBytes" (get $redis "repl-backlog-size") | int64)
   "replicaBuffer" (include "redisha.confBytes" (get $redis "client-output-buffer-limit replica") | int64)
 }}
+{{- $downAfter := int .settings.failover.downAfter }}
+{{- $busyThreshold := get $redis "busy-reply-threshold" | default (toString $downAfter) | atoi }}
 {{- if le (get $redis "repl-timeout" | default "15" | atoi) (get $redis "repl-ping-replica-period" | default "5" | atoi) }}
   {{- include "redisha.refuse" (dict
     "path" "redisConfig['repl-timeout']"
     "reason" "replicas would keep disconnecting from an idle master"
     "fix" "raise it above repl-ping-replica-period, or lower that"
+  ) }}
+{{- else if and .settings.hasReplicas (or (le $busyThreshold 0) (gt $busyThreshold $downAfter)) }}
+  {{- include "redisha.refuse" (dict
+    "path" "redisConfig['busy-reply-threshold']"
+    "got" $busyThreshold
+    "reason" (printf "must be from 1 to %d, or a master could be replaced during a script, and still acknowledge its writes" $downAfter)
+    "fix" "leave it out, also as lua-time-limit; for longer scripts, raise failover.downAfter"
   ) }}
 {{- else if and $data.appendOnly (not $data.rewritePercentage) }}
   {{- include "redisha.refuse" (dict

@@ -13,7 +13,7 @@ import { convertPlacement } from './placement';
 import { convertPods, warnAboutProxyMetadata } from './pods';
 import { adjustProbes } from './probes';
 import { removePublicRegistry } from './public-registry';
-import { adjustRanges } from './ranges';
+import { adjustBusyThreshold, adjustRanges } from './ranges';
 import { warnAboutScraping } from './scraping';
 import { convertShards } from './shards';
 import { adjustSizes } from './sizes';
@@ -38,6 +38,7 @@ export function convertProps(conversion: Conversion, chart: Chart, names: NameOp
   convertDirectives(conversion, directives);
   convertShards(conversion);
   adjustRanges(conversion);
+  adjustBusyThreshold(conversion);
   adjustProbes(conversion);
   warnAboutProxyMetadata(conversion);
   reportAddedBudget(conversion);

@@ -1,7 +1,7 @@
 // Charts accept numbers that a release refuses. Where there is one safe replacement, import makes
 // it and tells the user. A malformed number is left for synth to refuse.
 
-import { checkType, resolveFailover } from '../../../lib/internal';
+import { checkBusyThreshold, checkType, resolveFailover } from '../../../lib/internal';
 import { catchRefusal } from '../../release-file';
 import type { Conversion } from '../conversion';
 import { type Tree, toTree } from '../tree';
@@ -50,6 +50,27 @@ export function adjustRanges(conversion: Conversion): void {
     // `timeout` also validates `downAfter`.
     if (refusal?.prop.endsWith(name))
       conversion.adjustProp(`${section}.${name}`, undefined, refusal.reason);
+  }
+}
+
+/** Resets a threshold that Sentinel's `downAfter` does not allow. Call it after `adjustRanges`. */
+export function adjustBusyThreshold(conversion: Conversion): void {
+  const members = conversion.get('members') ?? DEFAULT_MEMBERS;
+  if (conversion.mode.name === 'cluster' || typeof members !== 'number' || members === 1) return;
+  const failover = toTree(conversion.get('failover'));
+  const isWellFormed = (value: unknown) => NUMBER_OR_DURATION.test(String(value));
+  if (!Object.values(failover).every(isWellFormed)) return;
+  for (const name of ['busy-reply-threshold', 'lua-time-limit']) {
+    const value = conversion.get(`redisConfig.${name}`);
+    if (typeof value !== 'number') continue;
+    const refusal = catchRefusal(() => {
+      const { downAfterMilliseconds } = resolveFailover(members, failover, conversion.has('tls'));
+      checkBusyThreshold({ [name]: value }, downAfterMilliseconds);
+    });
+    if (!refusal?.prop.includes(name)) continue;
+    const reason = `${refusal.reason}. For longer scripts, raise failover.downAfter`;
+    conversion.adjustProp(`redisConfig.${name}`, undefined, reason);
+    conversion.removeIfEmpty('redisConfig');
   }
 }
 

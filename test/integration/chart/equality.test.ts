@@ -100,6 +100,18 @@ const RULES: Rule[] = [
     (minReplicasMaxLag) => ({ failover: { downAfter: '6s', minReplicasMaxLag } }),
   ],
   [
+    'busy-reply-threshold <= downAfter',
+    '6000',
+    '6001',
+    (limit) => ({ failover: { downAfter: '6s' }, redisConfig: { 'busy-reply-threshold': limit } }),
+  ],
+  [
+    'busy-reply-threshold is free for one server',
+    1,
+    3,
+    (members) => ({ members, redisConfig: { 'lua-time-limit': 0 } }),
+  ],
+  [
     'timeout >= downAfter',
     '6s',
     '5999ms',

@@ -34,6 +34,24 @@ master: { resources: { limits: { memory: ${memory} } }, persistence: ${volume} }
   expect(formatReport(found)).not.toContain('replication');
 });
 
+test.each([
+  ['lua-time-limit', 5000, 4000, undefined],
+  ['busy-reply-threshold', 0, 4000, undefined],
+  ['busy-reply-threshold', 30_000, 30_000, 30_000],
+])('%s %d stays only if it is safe with a downAfter of %d', (name, limit, downAfter, kept) => {
+  const text = `commonConfiguration: ${name} ${limit}
+sentinel: { downAfterMilliseconds: ${downAfter} }`;
+  const found = imported([bitnami, text]);
+  expect(valueAt(found.release, `redisConfig.${name}`)).toBe(kept);
+  expect(found.refusals).toEqual([]);
+  expect(formatReport(found).includes(name)).toBe(kept === undefined);
+});
+
+test('one server keeps any busy-reply-threshold', () => {
+  const found = imported('architecture: standalone\ncommonConfiguration: lua-time-limit 0');
+  expect(valueAt(found.release, 'redisConfig.lua-time-limit')).toBe(0);
+});
+
 test('timings that the user chose stay if they are in range', () => {
   const text = 'sentinel: { downAfterMilliseconds: 20000, failoverTimeout: 20000 }';
   expect(imported([bitnami, text]).release.failover).toEqual({ downAfter: '20s', timeout: '20s' });
