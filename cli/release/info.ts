@@ -2,7 +2,7 @@
 const FIELD_LINE = /^(\w+):(.*?)\r?$/gm;
 
 /** The value of a field such as `slave0`: `ip=10.0.0.7,port=6379,state=online,offset=42,lag=0`. */
-const REPLICA = /^ip=([^,]+),.*\boffset=(\d+)/;
+const REPLICA = /^ip=([^,]+),port=(\d+),.*\boffset=(\d+)/;
 
 /** A server's reply to INFO. It has no fields if the server sent an error or nothing. */
 export class Info {
@@ -64,11 +64,15 @@ export class Info {
    * The server's replicas. `lag` is the number of bytes that a replica has not acknowledged. It is
    * not the `lag` that INFO prints, which is in seconds.
    */
-  public get replicas(): { host: string; lag: number }[] {
+  public get replicas(): { host: string; port: number; lag: number }[] {
     const masterOffset = this.number('master_repl_offset');
     return [...this.fields.values()]
       .map((value) => REPLICA.exec(value))
       .filter((match) => match !== null)
-      .map(([, host, offset]) => ({ host, lag: masterOffset - Number(offset) }));
+      .map(([, host, port, offset]) => ({
+        host,
+        port: Number(port),
+        lag: masterOffset - Number(offset),
+      }));
   }
 }

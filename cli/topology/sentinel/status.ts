@@ -2,6 +2,7 @@
 // whole state. Its output has a named section for each piece of shell code.
 
 import { isOlder, parseVersion, SCRIPTS_PATH, SENTINEL_PORT } from '../../../lib/internal';
+import { guide } from '../../command-lines';
 import { ReadErrors } from '../../kube';
 import {
   type Diagnosis,
@@ -13,6 +14,7 @@ import {
   type MemberStatus,
   observe,
 } from '../../release';
+import { printable } from '../../untrusted-text';
 import type { SentinelMember, SentinelObserved } from './observed';
 import { findPlacementWarnings, findSentinelProblems } from './problems';
 import { readProxyConnections } from './proxy';
@@ -45,6 +47,11 @@ interface Election {
   readonly agreeingProbes: readonly MemberProbe[];
 }
 
+type ReplicaLink = Info['replicas'][number];
+
+/** The most characters in a DNS name. */
+const MAX_HOST_LENGTH = 253;
+
 /** A server without Sentinel is the master without an election. */
 const FIRST_MEMBER: Election = { ordinal: 0, agreeingProbes: [] };
 
@@ -74,6 +81,13 @@ export async function readStatus(release: InstalledRelease): Promise<SentinelSta
     const sentinelError = probe?.findError('sentinel');
     return { ...toSentinelMember(member, probe, link?.lag), seesMasterDown, sentinelError };
   });
+  // The source's servers follow the release after a takeover, under addresses that we do not know.
+  // While a release grows, a new member may be attached before its pod answers. One server has no
+  // failover that a replica could affect.
+  const expectsOthers = release.descriptor.migratesFrom !== undefined || isGrowing || isOneServer;
+  const foreignReplicas = expectsOthers
+    ? []
+    : masterLinks.filter((link) => isForeign(link, answered));
   const status: SentinelObserved = {
     ...observed,
     members,
@@ -95,6 +109,7 @@ export async function readStatus(release: InstalledRelease): Promise<SentinelSta
         findLimitWarnings(name, 'sentinel', new Info(probes[ordinal]?.section('sentinelStats'))),
       ),
       ...findPlacementWarnings(observed),
+      ...foreignReplicas.map(describeForeignReplica),
       ...new Set(answered.flatMap(findSourceWarnings)),
     ],
   };
@@ -222,4 +237,22 @@ function findSourceWarnings(probe: MemberProbe): string[] {
   const isLocalOlder = isOlder(parseVersion(localVersion), parseVersion(sourceVersion));
   if (localFamily !== sourceFamily || !isLocalOlder) return [];
   return [`the source runs ${source}, and ${local} may fail on its writes: upgrade this release`];
+}
+
+/** Whether a replica of the master is neither a member nor a backup. */
+function isForeign({ host, port }: ReplicaLink, probes: readonly MemberProbe[]): boolean {
+  const isMember = probes.some(({ addresses }) => addresses.includes(host));
+  // A backup Job announces a name in `.invalid`. A download is the CLI, which listens on no port.
+  const isBackup = host.endsWith('.invalid') || (host === '127.0.0.1' && port === 0);
+  return !isMember && !isBackup;
+}
+
+/** A replica can announce any text as its host. */
+function describeForeignReplica({ host, port }: ReplicaLink): string {
+  const address = `${printable(host.slice(0, MAX_HOST_LENGTH))}:${port}`;
+  return (
+    `${address} replicates from the master, but is not a member. It can never be promoted, yet ` +
+    'counts for WAIT and min-replicas-to-write, so a failover can lose a write that it confirmed. ' +
+    `To detach it, stop it, and see ${guide('alerts/RedisGhostReplica')}`
+  );
 }

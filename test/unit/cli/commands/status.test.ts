@@ -67,6 +67,41 @@ describe.each<[string, Faults]>([
   });
 });
 
+describe('a replica that is not a member', () => {
+  const attached = (host: string, port = 6380) => [
+    answer(0).replace('db0', `slave2:ip=${host},port=${port},state=online,offset=90\r\ndb0`),
+    answer(1),
+    answer(2),
+  ];
+  const readWarnings = async (faults: Faults): Promise<string[]> => {
+    kubectl(faults);
+    return JSON.parse(String((await run(['status', '-o', 'json'])).output)).warnings;
+  };
+
+  test('is named', async () => {
+    const warnings = await readWarnings({ answers: attached('192.0.2.7') });
+    expect(warnings).toEqual([expect.stringContaining('192.0.2.7:6380')]);
+  });
+
+  test('cannot control or flood the terminal with the name that it announces', async () => {
+    const [warning] = await readWarnings({ answers: attached(`\x1b[2J${'x'.repeat(5000)}`) });
+    expect(warning).not.toContain('\x1b');
+    expect(warning.length).toBeLessThan(1000);
+  });
+
+  test("is not named in a migration, where the source's servers follow the release", async () => {
+    const statefulSets = [statefulSet('shop', {}, { migratesFrom: 'old.example:6379/' })];
+    expect(await readWarnings({ answers: attached('192.0.2.7'), statefulSets })).toEqual([]);
+  });
+
+  test.each([
+    ['backup.invalid', 6379],
+    ['127.0.0.1', 0],
+  ])('is not named if it is a backup: %s:%d', async (host, port) => {
+    expect(await readWarnings({ answers: attached(host, port) })).toEqual([]);
+  });
+});
+
 test("gives Kubernetes' reason for pods that do not start once, and briefly", async () => {
   const image = '"docker.io/library/redis:8.2.111"';
   const message =
