@@ -39,8 +39,9 @@ and the JSON file records the commit of each.
 "rest" measures an idle pod. "large" times a rolling update with up to 2 GB, once, on the first
 engine; it needs 10 GiB of memory and 25 GiB of disk. "compressed" repeats the largest with
 rdbcompression. "defaults" and "advice" compare five client libraries on the first engine; installing
-them needs npm, Python, Go and Maven. "tls" needs an image that was built with TLS. "switchover"
-needs \`npm run build\`.
+them needs npm, Python, Go and Maven. "tls" and "tls-..." need an image that was built with TLS.
+"switchover" needs \`npm run build\`. "unplugged" and "blip" need CLUSTER_CUT_NODE and
+CLUSTER_JOIN_NODE.
 
 With --shards, it measures a RedisCluster, for shard-measurements.json. There, "move" times
 the move of 1 GB, "throughput" compares 3 shards with 6, and "round" times the manager with up to 64
@@ -155,9 +156,10 @@ async function measure(
           add({ engine, server, fault, ...figures });
       }
     });
-  const needsOwnRelease = (fault: string) => ['tls', 'throttled', 'compressed'].includes(fault);
-  const others = faults.filter((fault) => !needsOwnRelease(fault) && fault !== 'single');
-  if (others.length > 0) await measureOnOneRelease(others);
+  const needsOwnRelease = (fault: string) => ['throttled', 'compressed'].includes(fault);
+  const shared = faults.filter((fault) => !needsOwnRelease(fault) && fault !== 'single');
+  for (const group of [shared.filter((fault) => !needsTls(fault)), shared.filter(needsTls)])
+    if (group.length > 0) await measureOnOneRelease(group);
   for (const fault of faults.filter(needsOwnRelease)) await measureOnOneRelease([fault]);
   if (!faults.includes('single')) return;
   await withRelease(new SingleServerRelease(engineNamed(engine)), async (release) => {
@@ -167,13 +169,16 @@ async function measure(
   });
 }
 
+function needsTls(fault: string): boolean {
+  return fault.startsWith('tls');
+}
+
 function install(release: SentinelRelease, faults: readonly string[]): Promise<void> {
   if (faults.includes('throttled'))
     return release.install({ resources: { redis: { cpuLimit: '200m' } } });
   if (faults.includes('compressed'))
     return release.install({ ...LARGE_RELEASE, redisConfig: { rdbcompression: true } });
-  if (!faults.includes('tls'))
-    return release.install(faults.includes('large') ? LARGE_RELEASE : {});
+  if (!faults.some(needsTls)) return release.install(faults.includes('large') ? LARGE_RELEASE : {});
   const { props, secret, client } = createTlsSetup();
   release.connection = { ...release.connection, tls: client };
   return release.install(props, secret);

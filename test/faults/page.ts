@@ -31,11 +31,16 @@ ${renderShards(shards)}
 
 function renderFailover(results: readonly Result[]): string {
   const engines = [...new Set(results.map(({ engine }) => engine))];
-  const columns = engines.flatMap((engine) => [`Downtime on ${engineTitle(engine)}`, 'Lost']);
+  const columns = engines.flatMap((engine) => [
+    `Downtime on ${engineTitle(engine)}`,
+    'New master',
+    'Lost',
+    '`NOREPLICAS`',
+  ]);
   const rows = Object.entries(FAULTS).map(([name, { event }]) => [
     capitalized(event),
     ...engines.flatMap((engine) =>
-      downtimeCells(results.find((result) => result.fault === name && result.engine === engine)),
+      failoverCells(results.find((result) => result.fault === name && result.engine === engine)),
     ),
   ]);
   return `## Failover
@@ -44,11 +49,27 @@ Four ioredis clients find the master through Sentinel, write as fast as they can
 within 100 ms. When all pods are deleted or the clients use the proxy, Redis holds
 ${KEYS.toLocaleString('en')} other keys.
 
+*New master* is the time from the old master's last acknowledged write until another member takes
+one, in ms. A probe tries a write on each member every 10 ms. The clients can need longer: when a
+node fails, they wait for their own timeout of 2 s. A failed node returns after 5 s, and a busy
+master is a suspended process. \`NOREPLICAS\` counts the clients' errors of that kind.
+
 ${table(['Event', ...columns], rows)}
 
 ${describeSetup(results)}
 
 ![Writes per second around each event](../pictures/failover-all.svg)`;
+}
+
+function failoverCells(result: Result | undefined): unknown[] {
+  const [downtime, lost] = downtimeCells(result);
+  return [downtime, result && describeNewMaster(result), lost, result?.noReplicas];
+}
+
+function describeNewMaster({ newMasters = '', kept = 0, runs }: Result): string {
+  if (kept === runs) return 'kept';
+  const times = newMasters.replaceAll(' ', '');
+  return kept === 0 ? times : `${times}; kept in ${kept}`;
 }
 
 function renderClients(results: readonly Result[]): string {

@@ -16,6 +16,10 @@ export interface Figures {
   readonly client?: string;
   /** The longest time without an acknowledged write, in ms. */
   readonly stall?: number;
+  /** From the old master's last acknowledged write until another member takes one, in ms. */
+  readonly newMaster?: number;
+  /** The number of runs in which the master was neither replaced nor restarted. */
+  readonly kept?: number;
   readonly lost?: number;
   /** Acknowledged writes in each 100 ms. */
   readonly timeline?: readonly number[];
@@ -27,6 +31,8 @@ export interface Figures {
   readonly seconds?: number;
   /** The errors that the clients saw. */
   readonly errors?: number;
+  /** Those of them that were NOREPLICAS. */
+  readonly noReplicas?: number;
   /** The size of a cluster whose throughput or manager was measured. */
   readonly shards?: number;
   readonly writesPerSecond?: number;
@@ -46,10 +52,12 @@ interface Setup {
  * An entry of `measurements.json`: all runs of one fault on one engine. `stall` and
  * `writesPer100Ms`, which the plots show, are those of the run with the median stall.
  */
-export interface Result extends Omit<Run, 'timeline'> {
+export interface Result extends Omit<Run, 'timeline' | 'newMaster'> {
   readonly runs: number;
   /** "min / median / max", in ms. */
   readonly stalls?: string;
+  /** The same for `newMaster`, of the runs that have one. */
+  readonly newMasters?: string;
   readonly writesPer100Ms?: readonly number[];
 }
 
@@ -76,16 +84,24 @@ export function updateResults(published: readonly Result[], runs: readonly Run[]
 function summarizeRuns(runs: readonly Run[]): Result {
   const values = (name: 'stall' | 'lost' | 'millicores' | 'processes' | 'errors') =>
     runs.map((run) => run[name] ?? 0);
+  const recorded = (name: 'newMaster' | 'kept' | 'noReplicas') =>
+    runs.flatMap((run) => run[name] ?? []);
+  const total = (figures: readonly number[]) =>
+    figures.length === 0 ? undefined : figures.reduce((sum, figure) => sum + figure);
+  const newMasters = recorded('newMaster');
   const stall = median(values('stall'));
-  const { timeline, ...typical } = runs.find((run) => run.stall === stall) ?? runs[0];
+  const { timeline, newMaster: _, ...typical } = runs.find((run) => run.stall === stall) ?? runs[0];
   const figures =
     typical.fault === 'rest'
       ? { millicores: median(values('millicores')), processes: median(values('processes')) }
       : {
           stall: Math.round(stall),
           stalls: summarize(values('stall')),
-          lost: values('lost').reduce((sum, lost) => sum + lost),
-          errors: values('errors').reduce((sum, errors) => sum + errors),
+          newMasters: newMasters.length === 0 ? undefined : summarize(newMasters),
+          kept: total(recorded('kept')),
+          lost: total(values('lost')),
+          errors: total(values('errors')),
+          noReplicas: total(recorded('noReplicas')),
           writesPer100Ms: timeline,
         };
   return { ...typical, runs: runs.length, ...figures };

@@ -1,6 +1,6 @@
 import { strictEqual } from 'node:assert';
 import type { RedisClusterProps } from '../../lib';
-import { FAULTS, type Fault } from '../support/e2e/faults';
+import { FAULTS, type Fault, nodeFails } from '../support/e2e/faults';
 import { ShardedRelease } from '../support/e2e/sharded-release';
 import { type Load, OldKeys, shardsSettled } from '../support/load';
 import { atRest } from './rest';
@@ -15,6 +15,9 @@ import {
 } from './scale';
 import { EVENTS } from './shards-page';
 import { binaryVersion, engineNamed, measureFault, type Suite, withRelease } from './suite';
+
+/** A failed node stays away for longer than the node timeout. */
+const SHARD_FAULTS = { ...FAULTS, unplugged: nodeFails(10) };
 
 const SIZES = ['move', 'throughput', 'round'];
 
@@ -74,7 +77,7 @@ async function measureEvents(
     const isScaling = name === 'added' || name === 'removed';
     const fault = isScaling
       ? { event: EVENTS[name], inject: inject[name], outcome: {} }
-      : FAULTS[name];
+      : SHARD_FAULTS[name];
     const figures = await measureEachShard(release, fault);
     const lost = figures.lost + (await old.lost(release.connection)).length;
     if (missing(name) > 0) record(name)({ ...figures, server, lost });

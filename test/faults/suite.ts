@@ -1,9 +1,11 @@
 import { Engine } from '../../lib';
 import { FAULTS, type Fault } from '../support/e2e/faults';
-import type { TestRelease } from '../support/e2e/test-release';
+import { SentinelRelease } from '../support/e2e/sentinel-release';
+import type { FaultReport, TestRelease } from '../support/e2e/test-release';
 import type { Address, Credentials, LoadOptions } from '../support/load';
 import { asking, field } from '../support/load/topology';
 import type { Figures } from './results';
+import { TakeoverProbe } from './takeover';
 
 /** The measurements of one topology. */
 export interface Suite {
@@ -54,23 +56,48 @@ export async function measureFault(
   fault: Fault,
   clients: Partial<LoadOptions> = {},
 ) {
+  const probe =
+    release instanceof SentinelRelease ? new TakeoverProbe(release.connection) : undefined;
   let broken = '';
   const inject = async (master: string) => {
     broken = master;
+    if (probe) await startProbe(probe, release, master);
     await fault.inject(release, master);
   };
-  const report = await release.underLoad(fault.event, inject, { pauseMilliseconds: 0, ...clients });
-  if (fault.outcome.isMasterNew && !report.isMasterNew)
-    throw new Error(`${fault.event}: ${broken} stayed the master, so the fault has missed it`);
+  const report = await release
+    .underLoad(fault.event, inject, { pauseMilliseconds: 0, ...clients })
+    .finally(() => probe?.stop());
+  if (!hasHappened(fault, report))
+    throw new Error(`${fault.event}: the fault has missed ${broken}`);
   // Kubernetes waits longer before each restart of a container, up to five minutes. A new pod
   // begins anew.
-  if (fault === FAULTS.killed) await release.deletePods([broken]);
+  if (fault.inject === FAULTS.killed.inject) await release.deletePods([broken]);
   return {
     stall: report.longestStallMs,
+    newMaster: probe?.milliseconds,
+    kept: report.isMasterNew ? 0 : 1,
     lost: report.lost + report.setbacks.length,
     errors: report.errors,
+    noReplicas: report.errorKinds.NOREPLICAS ?? 0,
     timeline: report.timeline,
   };
+}
+
+async function startProbe(
+  probe: TakeoverProbe,
+  release: TestRelease,
+  master: string,
+): Promise<void> {
+  const locate = async (pod: string) => ({ host: await release.address(pod), port: 6379 });
+  const others = release.members.filter((pod) => pod !== master);
+  const [first, ...rest] = await Promise.all([master, ...others].map(locate));
+  await probe.start(first, rest);
+}
+
+function hasHappened({ outcome, leastStallMs }: Fault, report: FaultReport): boolean {
+  if (report.isMasterNew) return true;
+  if (leastStallMs !== undefined) return report.longestStallMs >= leastStallMs;
+  return !outcome.isMasterNew;
 }
 
 /** The version of the binary, which can differ from the image's tag on a test cluster. */

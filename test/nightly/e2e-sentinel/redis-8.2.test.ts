@@ -5,7 +5,7 @@ import { BackupStore, Engine } from '../../../lib';
 import { IMAGES } from '../../../lib/core/images';
 import { PROGRAM } from '../../support/e2e/cli-session';
 import { run } from '../../support/e2e/command';
-import { FAULTS, type Fault, HANDOVER, throughProxy } from '../../support/e2e/faults';
+import { FAULTS, type Fault, HANDOVER, nodeFails, throughProxy } from '../../support/e2e/faults';
 import { installedSuite } from '../../support/e2e/suite';
 import { findMaster } from '../../support/load';
 import { asking } from '../../support/load/topology';
@@ -50,8 +50,8 @@ scenario('a pod in another namespace cannot connect', async () => {
 });
 
 /** The promises about one of the faults that `npm run faults` also measures. */
-function survives(name: keyof typeof FAULTS): void {
-  const { event, inject, outcome }: Fault = FAULTS[name];
+function survives(name: keyof typeof FAULTS, fault: Fault = FAULTS[name]): void {
+  const { event, inject, outcome } = fault;
   const witness = 'lostConfirmed' in outcome;
   const workers = outcome === HANDOVER;
   scenario(`${event}: nothing is lost${witness ? ' that WAIT confirmed' : ''}`, async () => {
@@ -65,7 +65,8 @@ function survives(name: keyof typeof FAULTS): void {
 survives('deleted');
 survives('killed');
 survives('forced');
-if (process.env.CLUSTER_CUT_NODE) survives('unplugged');
+// Longer than for the measurements, so that a slow machine has its failover too.
+if (process.env.CLUSTER_CUT_NODE) survives('unplugged', nodeFails(10));
 else
   notRun(
     'a node that is cut off: CLUSTER_CUT_NODE and CLUSTER_JOIN_NODE are the commands for it, ' +

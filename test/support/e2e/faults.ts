@@ -13,6 +13,9 @@ export const HANDOVER = { isMasterNew: true, lost: 0, elections: 0 };
 /** The same after a crash, with a witness. */
 const RECOVERY = { isMasterNew: true, lostConfirmed: 0 };
 
+/** The same after a pause that is too short for a failover. */
+const KEPT = { isMasterNew: false, lost: 0 };
+
 /** Something that happens to a release while clients write. */
 export interface Fault {
   /** As the published table says it. */
@@ -20,6 +23,8 @@ export interface Fault {
   inject(release: TestRelease, master: string): Promise<unknown>;
   /** What proves that it happened, and what the release promises. */
   readonly outcome: { isMasterNew?: boolean; lost?: number; lostConfirmed?: number };
+  /** For a fault that may end before a failover: the stall that proves that it happened. */
+  readonly leastStallMs?: number;
 }
 
 const deleted: Fault = {
@@ -47,8 +52,9 @@ const rollout: Fault = {
   outcome: HANDOVER,
 };
 
-const cutOff = (seconds: number): Fault => ({
-  event: `the master's node is cut off for ${seconds} s`,
+/** The node is cut off, and returns after this long. */
+export const nodeFails = (seconds: number): Fault => ({
+  event: "the master's node fails",
   inject: async (release, master) => {
     const node = await release.field(`pod/${master}`, '.spec.nodeName');
     const address = { host: await release.address(master), port: 6379 };
@@ -61,36 +67,73 @@ const cutOff = (seconds: number): Fault => ({
     }
   },
   outcome: RECOVERY,
+  leastStallMs: 500,
 });
+
+const unplugged = nodeFails(5);
+
+const BLIP_MILLISECONDS = 800;
+
+const blip: Fault = {
+  event: 'the network is gone for 0.8 s',
+  inject: async (release, master) => {
+    const node = await release.field(`pod/${master}`, '.spec.nodeName');
+    // A command takes effect at its end, so the gap includes the time that joining takes.
+    const start = performance.now();
+    await plug('CLUSTER_JOIN_NODE', node);
+    const joinMilliseconds = performance.now() - start;
+    await plug('CLUSTER_CUT_NODE', node);
+    await sleep(Math.max(0, BLIP_MILLISECONDS - joinMilliseconds));
+    await plug('CLUSTER_JOIN_NODE', node);
+  },
+  outcome: KEPT,
+  leastStallMs: 500,
+};
+
+// As in a long command, the kernel still accepts connections. A script that counts its CPU time
+// would run longer on a busy machine.
+const busy: Fault = {
+  event: 'the master is busy for 2.8 s',
+  inject: (release, master) =>
+    release.signal(master, 'kill -STOP $pid', 'sleep 2.8', 'kill -CONT $pid'),
+  outcome: KEPT,
+  leastStallMs: 1000,
+};
+
+const forced: Fault = {
+  event: "the master's pod is force-deleted",
+  inject: (release, master) => release.deletePods([master], '--force'),
+  outcome: RECOVERY,
+};
+
+const manual: Fault = {
+  event: '`SENTINEL FAILOVER`',
+  inject: (release, master) => (release as SentinelRelease).orderFailover(master),
+  outcome: HANDOVER,
+};
+
+const withTls = (fault: Fault): Fault => ({ ...fault, event: `${fault.event} (with TLS)` });
 
 export const FAULTS = {
   deleted,
   killed,
-  forced: {
-    event: "the master's pod is force-deleted",
-    inject: (release, master) => release.deletePods([master], '--force'),
-    outcome: RECOVERY,
-  },
+  forced,
   rollout,
   switchover: {
     event: 'the `switchover` command',
     inject: ({ namespace }) => run('node', [PROGRAM, 'switchover', '--yes', '-n', namespace]),
     outcome: HANDOVER,
   },
-  manual: {
-    event: '`SENTINEL FAILOVER`',
-    inject: (release, master) => (release as SentinelRelease).orderFailover(master),
-    outcome: HANDOVER,
-  },
+  manual,
   hangs: {
     event: 'the master hangs for 12 s',
     inject: (release, master) =>
       release.signal(master, 'kill -STOP $pid', 'sleep 12', 'kill -CONT $pid'),
     outcome: RECOVERY,
   },
-  unplugged: cutOff(10),
-  // The node returns while the failover is under way, or just before it.
-  blip: { ...cutOff(5), outcome: { lostConfirmed: 0 } },
+  unplugged,
+  busy,
+  blip,
   all: {
     event: 'all pods are deleted at once',
     inject: (release) => release.deletePods(release.members),
@@ -103,7 +146,12 @@ export const FAULTS = {
   },
   proxy: { ...deleted, event: `${deleted.event} (clients use the proxy)` },
   'proxy-killed': { ...killed, event: `${killed.event} (clients use the proxy)` },
-  tls: { ...deleted, event: `${deleted.event} (with TLS)` },
+  tls: withTls(deleted),
+  'tls-killed': withTls(killed),
+  'tls-forced': withTls(forced),
+  'tls-manual': withTls(manual),
+  'tls-unplugged': withTls(unplugged),
+  'tls-busy': withTls(busy),
   throttled: { ...deleted, event: `${deleted.event} (with a CPU limit of 200m)` },
   single: { ...rollout, event: 'one server restarts (with `members: 1`)' },
 } satisfies Record<string, Fault>;

@@ -27,10 +27,24 @@ test('the table has the stalls and the lost writes of each event, side by side',
   };
   const page = renderPage(updateResults([], [...runs, rest]), []);
   expect(page).toContain(
-    "| The master's Redis is killed | 1200/1250/1300 | 4 | 1100/1100/1100 | 0 |",
+    "| The master's Redis is killed | 1200/1250/1300 |  | 4 |  | 1100/1100/1100 |  | 0 |  |",
   );
   expect(page).toContain("| The master's pod is deleted | not measured |");
   expect(page).toContain('| Redis 8.6 | 12.0 | 1.5 |');
+});
+
+test.each([
+  [[300, 100, 200], '100/200/300'],
+  [[undefined, undefined, undefined], 'kept'],
+  [[undefined, 100, 300], '100/200/300; kept in 1'],
+])('the times until a new master %j are shown as %s', (times, cell) => {
+  const runs = times.map((newMaster) => ({
+    ...run('redis-8.6', 'unplugged', 2000),
+    newMaster,
+    kept: newMaster === undefined ? 1 : 0,
+    noReplicas: 2,
+  }));
+  expect(renderPage(updateResults([], runs), [])).toContain(`| 2000/2000/2000 | ${cell} | 0 | 6 |`);
 });
 
 test.each([{ version: 'def' }, { cluster: 'a fast machine' }])(
