@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-09cd7a33
+  name: redis-config-c3e7e3db
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -26,17 +26,18 @@ data:
     EVENT                        WRITES STOP FOR                         ACKNOWLEDGED WRITES LOST
     master drained or deleted    0.1 to 1 s; 1 min if replicas lag       none
       and no replica catches up  until that pod is back                  none
-    master crash                 0.5 to 3 s; 7-13 s if OOM, CPU-starved  those not on every replica
-    master force-deleted         0.5-3 s; up to 15 s on some networks    those not on every replica
-    master hangs or is cut off   downAfter + ~3 s: ~7 s, ~13 s with TLS  those, and all it still accepts
+    master crash, forced delete  0.2 to 2 s; as a hang if it stalls      those not on every replica
+    master's node is cut off     ~2 s; as a hang in a mesh, or if        those, and what it accepts in
+                                 QUICK_FAILOVER=no in release.env        the first second
+    master hangs                 downAfter + 1 s: 5 s, 11 s with TLS     those not on every replica
     all pods restart, power cut  until a quorum with the master is up    those not on disk
     This assumes healthy replicas. If no current one can be promoted, Sentinel may promote one that was
     unreachable or frozen, and all that it missed is lost. It also assumes persistence (DURABLE=yes in
     release.env). WITHOUT IT, a deleted pod's data is gone, and a restart of all pods loses ALL data.
 
     A dead node is cut off too. Its pod waits until the node is back, deleted or tainted out-of-service.
-    MOVE THE MASTER by deleting its pod, without --force. SENTINEL FAILOVER is safe too, but slower.
-    A stopping master logs "took the shortcut" (~0.2 s), or why Sentinel has to do it (~1 s).
+    MOVE THE MASTER by deleting its pod, without --force. SENTINEL FAILOVER is safe too.
+    A stopping master logs "took the shortcut", or why it leaves the failover to Sentinel.
     A PVC'S DISK GONE FOR GOOD? Give its pod a new one: kubectl delete pvc/data-NAME-N pod/NAME-N
     CHANGE A PASSWORD, if there is one, with all pods Ready for 10 s. For its KEY in the Secret:
     1. Add NEW as KEY-other. 2. Swap the two values. 3. Move clients, remove KEY-other.
@@ -83,62 +84,6 @@ data:
       else if (candidates == 0) print "No running copy. See the logs."
       else if (candidates == 1) print "Take the newest running copy:" commands
       else print "TIE: no copy is clearly newest. Compare KEYS, run ONE of:" commands
-    }
-  announce.sh: |
-    # Sourced by: failover.sh and shortcut.sh.
-    # Changes:    nothing by itself. These are the steps that announce a promoted replica.
-    # Sentinels learn of a new master from a "hello" message with a higher epoch (failover number) than
-    # their own. That is their protocol and no documented command, so its effect is checked. Like any
-    # failover, it starts step-down.sh, which may be the first to disconnect this server's clients.
-
-    HELLO='PUBLISH __sentinel__:hello'
-
-    # A Sentinel ignores a hello in its own name, so this pod's gets them in the name of another.
-    PEER=${OTHERS##* }
-    FROM_SELF="$SELF,26379,$(sentinel_id "$SELF")"
-    FROM_PEER="$PEER,26379,$(sentinel_id "$PEER")"
-
-    # Sentinel lists only released replicas. It flags the one that it chose in a failover as promoted.
-    count_healthy_replicas() {
-      sentinel_info REPLICAS | grep -cx -e flags:slave -e flags:slave,promoted
-    }
-
-    # Sentinel may take a replica for down, or know more than this pod does, as after scaling up.
-    sentinel_sees_members() {
-      [ "$(count_healthy_replicas)" = $((MEMBER_COUNT - 1)) ]
-    }
-
-    # The highest epoch that this pod's Sentinel has seen, also in a vote. No command shows it.
-    saved_epoch() {
-      sed -n 's/^sentinel current-epoch //p' "$SAVED_CONF"
-    }
-
-    # announce HOST NEWS: sends a hello to that pod's Sentinel, and prints the master that it names.
-    # NEWS is "HIGHEST_EPOCH,MASTER_NAME,MASTER,PORT,EPOCH_OF_THAT_MASTER".
-    announce() {
-      local sender="$FROM_SELF"
-      [ "$1" != "$SELF" ] || sender=$FROM_PEER
-      printf '%s\n' "$HELLO $sender,$2" "SENTINEL GET-MASTER-ADDR-BY-NAME $MASTER_NAME" |
-        redis "$1" -p 26379
-    }
-
-    # majority_switches MASTER NEWS: tells every Sentinel directly, in case one was not listening.
-    majority_switches() {
-      local word switched=0
-      for word in $(in_parallel "$MEMBERS" announce "$2"); do
-        [ "$word" != "$1" ] || switched=$((switched + 1))
-      done
-      [ "$switched" -gt $((MEMBER_COUNT / 2)) ]
-    }
-
-    # join HOST MASTER: a replica follows the new master, and that waits for the replicas that it needs.
-    join() {
-      if [ "$1" = "$2" ]; then
-        redis "$2" WAIT $((REPLICAS_FOR_HANDOVER - 1)) "$JOIN_MS"
-      else
-        # A replica rejects WAIT. If a later failover has promoted it, the CLI times out there instead.
-        printf '%s\n' 'WAIT 99 0' "REPLICAOF $2 6379" | redis "$1"
-      fi
     }
   aof-file.sh: |
     # Sourced by: the scripts that read the append-only file (AOF).
@@ -217,7 +162,8 @@ data:
     [ "$(key_count "$(local_info)")" != 0 ] || die 'nothing changed: no keys, or no reply'
 
     # Sentinel skips a replica that lost its master long ago. The two REPLICAOFs reset that clock.
-    send MULTI 'REPLICAOF NO ONE' "REPLICAOF $master 6379" 'CONFIG SET replica-priority 1' EXEC
+    send "$LOCALHOST" MULTI 'REPLICAOF NO ONE' "REPLICAOF $master 6379" \
+      'CONFIG SET replica-priority 1' EXEC > /dev/null
     if ! retry "$PROMOTION_SECONDS" is_promoted; then
       # Otherwise Sentinel could still promote this copy, after you have chosen another.
       retry "$IDLE_SECONDS" hold_back "$LOCALHOST"
@@ -232,7 +178,7 @@ data:
 
     exec "$CLI" $CLI_OPTIONS "$@"
   container.sh: |
-    # Sourced by: the scripts that start a server.
+    # Sourced by: the scripts that start a server, or renew its certificate.
     # Changes:    nothing by itself. These are the steps of starting a server.
     . /etc/redis/library.sh
 
@@ -253,6 +199,7 @@ data:
         /data*) halt_extra_pod ;; # only the pods of a StatefulSet have that volume
       esac
       copy_passwords
+      link_certificate
       lock_directory "$1"
     }
 
@@ -281,6 +228,25 @@ data:
         mv "$PASSWORDS.new" "$PASSWORDS"
         load_password
       fi
+    }
+
+    # Until the server starts, LOADED_TLS follows the Secret, which may be renewed while a member waits.
+    link_certificate() {
+      [ -d /run/tls ] || return 0
+      mkdir -p "$LOADED_TLS"
+      ln -sf /run/tls/tls.crt /run/tls/tls.key "$LOADED_TLS"
+      use_loaded_certificate
+    }
+
+    # Once the server has loaded the Secret's files. Renaming keeps a probe from reading half a file.
+    keep_certificate() {
+      mkdir -p "$LOADED_TLS" "$LOADED_TLS.new"
+      cp -f /run/tls/tls.crt /run/tls/tls.key "$LOADED_TLS.new"
+      mv -f "$LOADED_TLS.new"/* "$LOADED_TLS"
+    }
+
+    certificate_checksum() {
+      cat /run/tls/ca.crt /run/tls/tls.crt /run/tls/tls.key | sha256
     }
 
     # After a forced deletion the old pod may still use the volume. This waits for its lock.
@@ -314,11 +280,14 @@ data:
       done
     }
 
-    # A Secret often ends in a newline, which some clients send and others strip: both forms are valid.
+    # A Secret often ends in LF or CRLF. Clients send all of that, or strip it, or strip only the LF, as
+    # these scripts do. Each form is valid.
     print_hashes() {
-      if is_password "$1"; then
-        printf ' #%s #%s' "$(sha256 < "$1")" "$(head -n 1 "$1" | tr -d '\n' | sha256)"
-      fi
+      local line
+      is_password "$1" || return 0
+      IFS= read -r line < "$1"
+      printf ' #%s' "$(sha256 < "$1")" "$(printf %s "$line" | sha256)" \
+        "$(printf %s "${line%"$(printf '\r')"}" | sha256)"
     }
 
     sha256() {
@@ -360,131 +329,65 @@ data:
   failover.sh: |
     #!/bin/sh
     # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
-    # Changes:   calls tune_sentinel. When this pod's Redis exits as master, planned or not, orders a
-    #            failover and announces its result. Sentinel would wait DOWN_AFTER_MS and hold a vote.
-    # An ordered failover needs no votes, and two failovers at once could leave two masters. So it is
-    # ordered only well before another Sentinel would start one: see timing.sh.
+    # Usage:     failover.sh SENTINEL_PID
+    # Changes:   when this pod's Redis exits as master, planned or not, takes the shortcut, or else
+    #            orders a failover. Sentinel would wait DOWN_AFTER_MS and hold an election.
+    # Neither needs votes, and two failovers at once could leave two masters. So this script acts only
+    # well before another Sentinel could start one: see timing.sh.
     . /etc/redis/library.sh
-    . /etc/redis/announce.sh
+    . /etc/redis/promotion.sh
 
-    # Logs nothing if another member is the master.
+    SENTINEL_PID=$1
+
     no_order() {
-      has "$OTHERS" "$(master_named_by "$LOCALHOST")" || log "leaving the failover to an election: $*"
+      log "leaving the failover to an election: $*"
       return 1
     }
 
-    no_announcement() {
-      log "leaving the rest of the failover to Sentinel: $*"
-      return 1
+    # Sentinel counts its own start as a reply. It has no run ID until Redis has really answered.
+    was_master_until_now() {
+      local info
+      info=$(sentinel_info MASTER)
+      ! has "$info" runid: || return
+      has "$info" "ip:$SELF" && [ "$(field "$info" last-ok-ping-reply)" -lt "$MAX_SILENCE_MS" ]
     }
 
-    # A replica reports its link to this pod as down only when it has applied all that it received.
-    sentinel_has_final_offsets() {
-      local replicas
-      replicas=$(sentinel_info REPLICAS | grep -E '^(flags|master-link-status|master-host):' |
-        paste -d ' ' - - -)
-      [ -n "$replicas" ] || return
-      ! echo "$replicas" | grep -qxF "flags:slave master-link-status:ok master-host:$SELF"
+    may_act() {
+      if has_lost_network "$KNOCK_SECONDS"; then
+        kill "$SENTINEL_PID"
+        no_order 'this pod has lost its network' || return
+      fi
+      hears_majority "$(silent_peers "$MAX_PEER_SILENCE_MS")" ||
+        no_order 'too few Sentinels are up' || return
+      was_master_until_now || no_order 'the last reply from Redis is too old'
     }
 
-    wait_for_final_offsets() {
-      local deadline=$(($(uptime_ms) + OFFSETS_MS))
-      while [ "$(uptime_ms)" -lt "$deadline" ]; do
-        sleep "$OFFSETS_POLL_SECONDS"
-        sentinel_has_final_offsets && return
-      done
-      log 'Sentinel lacks the final offset of a replica'
+    # A replica that is down, silent or unknown to this pod may be the one with the most data.
+    take_over() {
+      local classes deadline=$(($(uptime_ms) + MAX_SILENCE_MS))
+      set -- $(healthy_replicas)
+      [ $# = $((MEMBER_COUNT - 1)) ] || no_shortcut 'its healthy replicas are not the members' || return
+      classes=$(await_replicas "$OTHERS" "$SELF" final "$CATCH_UP_MS")
+      case $classes in
+        *silent:* | *behind:* | *acting:*) no_shortcut 'the members are' $classes || return ;;
+      esac
+      take_shortcut "$classes" "$(reserve_epoch)" "$deadline"
     }
 
     # Sentinel promotes the replica with the highest offset, but its figures are up to a second old.
-    refresh_offsets() {
-      tune_sentinel "$REFRESH_PERIOD_MS"
-      wait_for_final_offsets
-      tune_sentinel "$INFO_PERIOD_MS"
-    }
-
-    # Sets epoch.
     order_failover() {
-      local reply
-      hears_majority || no_order 'too few Sentinels are up' || return
+      refresh_sentinel
       was_master_until_now || no_order 'the last reply from Redis is too old' || return
-      epoch=$(($(saved_epoch) + 1))
-      : > "$ORDERED" # for fence.sh
-      reply=$(sentinel FAILOVER "$MASTER_NAME")
-      log "master exited; failover: $reply"
-      [ "$reply" = OK ] || no_announcement 'it has not accepted the order'
+      log "master exited; failover: $(sentinel FAILOVER "$MASTER_NAME")"
     }
 
-    # poll HOST [OPTION...] COMMAND...: the CLI repeats it, until its reader exits or it times out.
-    poll() {
-      local host="$1"
-      shift
-      redis "$host" -r -1 -i "$POLL_SECONDS" "$@"
-    }
-
-    # Prints the last ip before the flag "promoted".
-    wait_for_choice() {
-      poll "$LOCALHOST" -p 26379 SENTINEL REPLICAS "$MASTER_NAME" |
-        sed -n '/^ip$/ { n; h; }; /,promoted/ { g; p; q; }'
-    }
-
-    # wait_for_promotion REPLICA
-    wait_for_promotion() {
-      poll "$1" ROLE | grep -qx master # also ends when the promotion disconnects it
-      is_master "$(redis_info "$1")"
-    }
-
-    # publish_epoch REPLICA: prints its role.
-    publish_epoch() {
-      printf '%s\n' "$HELLO $FROM_SELF,$epoch,$MASTER_NAME,$SELF,6379,0" ROLE | redis "$1"
-    }
-
-    # spread_epoch REPLICAS: the Sentinels listen on the replicas, and then don't reuse the epoch.
-    spread_epoch() {
-      [ "$(in_parallel "$1" publish_epoch | grep -cx slave)" = $((MEMBER_COUNT - 2)) ]
-    }
-
-    # redirect REPLICA MASTER
-    redirect() {
-      # shellcheck disable=SC2034 # for `redis`
-      local REPLY_SECONDS="$ANNOUNCE_SECONDS"
-      has "$(join "$1" "$2")" OK || log "$1 has not confirmed that it follows $2"
-    }
-
-    # Sentinel chooses and promotes a replica, but notices that up to a second later. Our hello ends its
-    # failover, so the rest must be ready to join. On any doubt before it, Sentinel is left to finish.
-    announce_promotion() {
-      local master rest
-      sentinel_sees_members || no_announcement 'its healthy replicas are not the members' || return
-      master=$(wait_for_choice)
-      has "$OTHERS" "$master" || no_announcement 'it has not chosen a member yet' || return
-      rest=$(list_members | grep -vxF -e "$SELF" -e "$master")
-      spread_epoch "$rest" || no_announcement 'another member is silent or not a replica' || return
-      was_master_until_now || no_announcement 'it was faster, or an election may have begun' || return
-      wait_for_promotion "$master" || no_announcement "$master is not promoted yet" || return
-      # Otherwise, the choice may be another failover's.
-      [ "$(saved_epoch)" = "$epoch" ] || no_announcement "its saved epoch is not $epoch" || return
-      # Repeated, because with one long timeout, a Sentinel that hangs would hold up the majority.
-      retry "$ANNOUNCE_SECONDS" majority_switches "$master" "$epoch,$MASTER_NAME,$master,6379,$epoch" ||
-        no_announcement 'too few Sentinels have switched' || return
-      in_parallel "$rest" redirect "$master"
-      log "announced $master in epoch $epoch"
-    }
-
-    # While Redis stays down, this loop repeats a refused order, until MAX_SILENCE_MS has passed.
     exec 8>> "$ORDER_LOCK"
-    while true; do
-      until retry "$IDLE_SECONDS" tune_sentinel "$INFO_PERIOD_MS"; do
-        log 'SENTINEL DEBUG fails; safe failovers rely on it'
-      done
-      sleep "$WARM_UP_SECONDS"
-      rm -f "$ORDERED"
-      flock 8 # sentinel.sh does not exit before the failover is ordered
+    while sleep "$WARM_UP_SECONDS"; do
+      flock 8
       if ! wait_for_redis_exit; then
         log "can't lock $REDIS_LOCK: a failover has to wait for the Sentinels' vote"
-      else
-        [ -e "$CAUGHT_UP" ] || refresh_offsets
-        order_failover && announce_promotion
+      elif [ "$(named_master)" = "$SELF" ] && may_act; then
+        take_over || order_failover
       fi
       flock -u 8
     done
@@ -492,115 +395,21 @@ data:
     #!/bin/sh
     # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
     # Usage:     fence.sh SENTINEL_PID
-    # Changes:   when this pod's Sentinel leads a failover, pauses the writes of a master that still
-    #            runs, or shuts it down if it runs a script. Suspends Sentinel until the replicas have
-    #            all writes, or else restarts it, which ends that failover. Allows SENTINEL FAILOVER.
+    # Changes:   when this pod's Sentinel leads a failover, suspends it, pauses the writes of a master
+    #            that still runs, and promotes the chosen replica once that has them all. If writes
+    #            would be lost, restarts Sentinel instead, which ends the failover. In an election, ends
+    #            this pod's Redis if it is the master and hangs. Allows SENTINEL FAILOVER.
     # Sentinel promotes a replica without telling the master, which would go on acknowledging writes.
-    # step-down.sh ends the pause. If the promotion fails, the pause ends by itself.
     . /etc/redis/library.sh
+    . /etc/redis/promotion.sh
 
     SENTINEL_PID=$1
-    ANSWERS=/run/redis/master-answers # although Sentinel takes it for down
 
     # Prints three lines for each subscription and event: "subscribe" or "message", a name, and details.
     subscribe() {
-      "$CLI" $CLI_OPTIONS -p 26379 SUBSCRIBE \
-        +sdown -sdown +switch-master +elected-leader +selected-slave 2> /dev/null
-    }
-
-    # may_be_running MASTER: failover.sh orders a failover only when Redis has exited.
-    may_be_running() {
-      has "$OTHERS" "$1" || { [ "$1" = "$SELF" ] && [ ! -e "$ORDERED" ]; }
-    }
-
-    # pause_writes MASTER MILLISECONDS: sets reply to "OK master OFFSET" and the replicas, or an error.
-    pause_writes() {
-      reply=$(printf '%s\n' "CLIENT PAUSE $2 WRITE" ROLE | redis "$1")
-    }
-
-    # is_no_risk HOST OFFSET: this replica has all writes, or Sentinel won't promote it.
-    is_no_risk() {
-      local info
-      info=$(redis_info "$1")
-      has_offset "$info" "$2" || has_priority_zero "$info"
-    }
-
-    # drain MASTER: pauses it, and succeeds if its replicas have all writes by the deadline.
-    drain() {
-      local member
-      pause_writes "$1" "$DRAIN_MS"
-      set -- $reply
-      [ "${1-} ${2-}" = 'OK master' ] || return
-      for member in $MEMBERS; do
-        has "$reply" "$member" || continue
-        until is_no_risk "$member" "$3"; do
-          [ "$(uptime_ms)" -lt "$deadline" ] || return
-          sleep "$POLL_SECONDS"
-        done
-      done
-    }
-
-    # prepare_promotion MASTER: one that is silent may never answer, and a script is left to `fence`.
-    prepare_promotion() {
-      reply=''
-      wait # for the probe
-      if [ "$is_down" = no ] || [ -e "$ANSWERS" ]; then
-        drain "$1" || has "$reply" BUSY
-      fi
-    }
-
-    # end_script MASTER: a script can't be paused, and must not end, or its client would get a reply.
-    # If it has just ended, SUBSCRIBE succeeds, which blocks SHUTDOWN. --pipe sends both at once.
-    end_script() {
-      reply=$(printf '%s\n' 'SUBSCRIBE fence' 'SHUTDOWN NOSAVE NOW' UNSUBSCRIBE | redis "$1" --pipe)
-      [ $? = 1 ] || return 1 # one of the two fails, so any other status is a time-out
-      if has "$reply" ERR; then
-        drain "$1"
-      else
-        log "shut down $1, which ran a script"
-      fi
-    }
-
-    # suspend_for STEP MASTER: Sentinel would promote a replica within 0.2 s, whatever that still lacks.
-    # No command delays or cancels a failover, so signals do. Fails if it has canceled the failover.
-    suspend_for() {
-      local deadline
-      kill -STOP "$SENTINEL_PID"
-      deadline=$(($(uptime_ms) + SUSPEND_MS))
-      if "$@" && [ "$(uptime_ms)" -lt "$deadline" ]; then
-        kill -CONT "$SENTINEL_PID"
-        return
-      fi
-      log "canceling the failover, which could lose writes: $2 is slow, or a replica lags"
-      kill "$SENTINEL_PID"
-      kill -CONT "$SENTINEL_PID"
-      return 1
-    }
-
-    pause_until_step_down() {
-      # shellcheck disable=SC2034 # for `redis`
-      local REPLY_SECONDS="$FENCE_REPLY_SECONDS"
-      pause_writes "$1" "$FENCE_MS"
-      ! has "$reply" OK || log "paused the writes of $1"
-    }
-
-    # fence MASTER: keeps it from acknowledging writes until it has stepped down.
-    fence() {
-      has "$reply" BUSY || pause_until_step_down "$1"
-      if has "$reply" BUSY; then
-        suspend_for end_script "$1" && pause_until_step_down "$1"
-      fi
-    }
-
-    # probe MASTER: Sentinel also takes a master for down that answers BUSY, and that may soon go on.
-    probe() {
-      # shellcheck disable=SC2034 # for `redis`
-      local REPLY_SECONDS="$PROBE_SECONDS"
-      rm -f "$ANSWERS"
-      reply=$(redis "$1" PING)
-      if has "$reply" BUSY || has "$reply" PONG; then
-        touch "$ANSWERS"
-      fi
+      "$CLI" $CLI_OPTIONS -p 26379 SUBSCRIBE +sdown -sdown +switch-master +new-epoch +try-failover \
+        +vote-for-leader -failover-abort-not-elected -failover-abort-no-good-slave +selected-slave \
+        2> /dev/null
     }
 
     # users.acl denies SENTINEL FAILOVER, so that no order comes before the subscription.
@@ -612,23 +421,171 @@ data:
       done
     }
 
-    # The details of most events are "KIND NAME ADDRESS ...". Only +selected-slave, a tick after
-    # +elected-leader, shows that there is a replica to promote.
+    # No command delays or cancels a failover, so signals do.
+    suspend_sentinel() {
+      kill -STOP "$SENTINEL_PID"
+    }
+
+    resume_sentinel() {
+      kill -CONT "$SENTINEL_PID"
+    }
+
+    # cancel REASON: sentinel.sh starts Sentinel and this script again.
+    cancel() {
+      log "canceling the failover: $*"
+      kill "$SENTINEL_PID"
+      resume_sentinel
+      exit
+    }
+
+    # server_of MEMBER: this pod's Service may be gone before the pod is.
+    server_of() {
+      if [ "$1" = "$SELF" ]; then echo "$LOCALHOST"; else echo "$1"; fi
+    }
+
+    # guard_order MASTER: two orders at once could promote two replicas, in the same epoch.
+    guard_order() {
+      suspend_sentinel
+      case $(claim_writes "$(server_of "$1")" "$DRAIN_MS") in
+        silent | busy) cancel "$1 is slow, or another failover is under way" ;;
+      esac
+      resume_sentinel
+    }
+
+    # stop_writes MASTER IS_DOWN: prints what pause_writes does.
+    stop_writes() {
+      local offset REPLY_SECONDS="$REPLY_SECONDS"
+      if [ -e "$GONE" ]; then
+        echo silent # it has paused its own writes
+        return
+      fi
+      [ "$2" = no ] || REPLY_SECONDS=$PROBE_SECONDS
+      offset=$(pause_writes "$(server_of "$1")" "$DRAIN_MS")
+      if [ "$offset" = busy ]; then
+        sleep "$PROBE_SECONDS" # its own pod is about to end it
+        offset=$(pause_writes "$(server_of "$1")" "$DRAIN_MS")
+      fi
+      echo "$offset"
+    }
+
+    # is_member HOST PORT: after scaling up, this pod does not know the new members yet.
+    is_member() {
+      [ "$2" = 6379 ] || return
+      has "$MEMBERS" "$1" || has "$(redis_info "$1")" "slave_priority:$MEMBER_PRIORITY"
+    }
+
+    # replace MASTER SUCCESSOR EPOCH OFFSET: resumes Sentinel, which repeats or finishes these steps.
+    replace() {
+      local server
+      server=$(server_of "$1")
+      if ! promote "$2"; then
+        ! is_offset "$4" || pause_writes "$server" "$FENCE_MS" > /dev/null
+        resume_sentinel
+        return
+      fi
+      ! is_offset "$4" || pause_writes "$server" "$ENDLESS_MS" > /dev/null
+      gather_replicas "$2"
+      resume_sentinel
+      announce "$2" "$3" && is_offset "$4" && demote "$server" "$2"
+    }
+
+    # find_best MASTER CHOICE: for a master that takes no more writes. Sentinel puts priority before
+    # data, and overlooks a member that Redis's own FAILOVER, or an interrupted failover, has promoted.
+    # Prints nothing if the choice is silent, because that may have the most data.
+    find_best() {
+      local choice="$2" rivals classes
+      rivals=$(list_members | grep -vxF -e "$1" -e "$choice")
+      classes=$(in_parallel "$choice $rivals" classify "$1" any)
+      set -- $(field "$classes" acting) $(rank_successors "$classes")
+      case $classes in
+        *acting:*) echo "$1" ;;
+        *"successor:$choice ${2-} "*) echo "$choice" ;;
+        *) has "$classes" "silent:$choice" || echo "${1-}" ;;
+      esac
+    }
+
+    # overrule BEST EPOCH: the announcement outlives this script, to reach this pod's next Sentinel too.
+    overrule() {
+      promote "$1" || return
+      gather_replicas "$1"
+      (announce "$1" "$2" &)
+      cancel "$1 has newer data than Sentinel's choice, and is promoted instead"
+    }
+
+    # guard_choice MASTER CHOICE PORT EPOCH IS_DOWN: Sentinel would promote its choice at its next tick.
+    # If this script is late, a cancellation still saves the writes until Sentinel names the new master.
+    guard_choice() {
+      local master="$1" choice="$2" best="$2" offset
+      suspend_sentinel
+      if [ "$(named_master)" != "$master" ]; then
+        resume_sentinel
+        return
+      fi
+      if ! is_member "$choice" "$3"; then
+        redis "$choice" -p "$3" CONFIG SET replica-priority 0 > /dev/null
+        cancel "$choice is not a member. Its replica-priority is now 0"
+      fi
+      offset=$(stop_writes "$master" "$5")
+      if [ "$offset" = busy ] || [ "$offset $5" = 'silent no' ]; then
+        cancel "$master may go on to acknowledge writes"
+      elif ! is_offset "$offset"; then
+        best=$(find_best "$master" "$choice")
+      elif ! has_class "$(await_replicas "$choice" "$master" "$offset" "$SUSPEND_MS")" successor; then
+        send "$(server_of "$master")" "$(restore_commands repl-ping-replica-period)" > /dev/null
+        cancel "$choice lacks writes, or is silent"
+      fi
+      if [ "$best" = "$choice" ]; then
+        replace "$master" "$choice" "$4" "$offset"
+      else
+        [ -z "$best" ] || overrule "$best" "$4"
+        resume_sentinel
+      fi
+    }
+
+    # A vote comes at least two ticks before a promotion.
+    end_hung_master() {
+      local info
+      [ "$(named_master)" = "$SELF" ] || return 0
+      info=$(sentinel_info MASTER)
+      has "$info" "ip:$SELF" && [ "$(field "$info" last-ok-ping-reply)" -ge "$MAX_SILENCE_MS" ] &&
+        healthy_replicas | grep -qvx 0 && end_if_hung
+    }
+
+    # Sentinel would wait twice its failover-timeout.
+    hurry_next_election() {
+      tell_sentinel "SET $MASTER_NAME failover-timeout $QUICK_TIMEOUT_MS"
+    }
+
+    # The details of most events are "KIND NAME ADDRESS PORT ...". An order looks like an election, but
+    # the master is not down.
     follow_events() {
-      local type event kind address master='' reply='' is_down=no
-      while read -r type && read -r event && read -r kind _ address _; do
+      local type event kind address port
+      local is_down=no was_down=no master='' highest_epoch=0 epoch=0 retries=0
+      while read -r type && read -r event && read -r kind _ address port _; do
         case "$type $event $kind" in
           'subscribe +selected-slave'*) allow_orders ;;
-          'message +sdown master')
-            is_down=yes
-            probe "$address" &
+          'message +sdown master') is_down=yes ;;
+          'message +new-epoch'*) highest_epoch=$kind ;;
+          'message +try-failover'*)
+            master=$address epoch=$highest_epoch was_down=$is_down
+            [ "$is_down" = yes ] || guard_order "$master"
             ;;
-          'message -sdown master' | 'message +switch-master'*) is_down=no ;;
-          'message +elected-leader master')
-            master=$address
-            ! may_be_running "$master" || suspend_for prepare_promotion "$master"
+          'message +vote-for-leader'*)
+            end_hung_master &
+            # The short waits must not apply to the replicas, or to the next master.
+            [ ! -e "$GONE" ] && [ "$retries" = 0 ] || tune_sentinel
             ;;
-          'message +selected-slave slave') ! may_be_running "$master" || fence "$master" ;;
+          'message +selected-slave'*) guard_choice "$master" "$address" "$port" "$epoch" "$was_down" ;;
+          'message -failover-abort'*)
+            if [ -e "$GONE" ] || { [ "$is_down" = yes ] && [ "$retries" -lt "$MAX_RETRIES" ]; }; then
+              retries=$((retries + 1))
+              hurry_next_election
+            fi
+            ;;
+          'message -sdown master' | 'message +switch-master'*)
+            [ "$retries" = 0 ] || tune_sentinel
+            is_down=no retries=0
+            ;;
         esac
       done
     }
@@ -685,10 +642,12 @@ data:
 
     # --- Talking to servers.
 
-    # in_parallel HOSTS FUNCTION [ARGUMENT]: a host that does not answer delays no other.
+    # in_parallel HOSTS FUNCTION [ARGUMENT...]: a host that does not answer delays no other.
     in_parallel() (
-      for host in $1; do
-        "$2" "$host" "${3:-}" &
+      all_hosts=$1 for_each=$2
+      shift 2
+      for host in $all_hosts; do
+        "$for_each" "$host" "$@" &
       done
       wait
     )
@@ -771,6 +730,7 @@ data:
     #            and runs Redis: as a replica of the master that the Sentinels name, or as that master.
     . /etc/redis/startup.sh
     . /etc/redis/disk.sh
+    . /etc/redis/run-redis.sh
 
     # all_others TEST: every other member answers, and its INFO passes the test.
     all_others() {
@@ -872,6 +832,7 @@ data:
     REDIS_CONF=/run/redis/redis.conf # exists once init.sh has started Redis
     MOUNTED=/run/secrets/redis       # the Secret, which the kubelet updates while the pod runs
     PASSWORDS=/run/redis/passwords   # the copy of the Secret that this pod started with
+    LOADED_TLS=/run/redis/tls        # the certificate and key that this container's server has
     LOCALHOST=127.0.0.1
 
     # The CLI logs in with REDISCLI_AUTH, which stays unset in a release without passwords.
@@ -883,6 +844,13 @@ data:
           export REDISCLI_AUTH
         fi
       done
+    }
+
+    # Beside a server, the CLI presents that server's certificate: a renewed one may not fit its key.
+    use_loaded_certificate() {
+      if [ -d "$LOADED_TLS" ] && has "$CLI_OPTIONS" --cert; then
+        CLI_OPTIONS="${CLI_OPTIONS%% --cert *} --cert $LOADED_TLS/tls.crt --key $LOADED_TLS/tls.key"
+      fi
     }
 
     # is_password FILE: a blank first line, as from `echo "$UNSET" | base64`, is never a password.
@@ -919,6 +887,7 @@ data:
     }
 
     load_password
+    use_loaded_certificate
   mark-stale.awk: |
     # Reads:  the lines of `describe` in status.sh, highest offset first.
     # Prints: their first six columns, with the role "stale" for a replica that is behind another.
@@ -944,6 +913,111 @@ data:
     # Added to redis.conf on a master. Held back, in case it is replaced and returns with stale data.
     replica-priority 0
     replica-announced no
+  promotion.sh: |
+    # Sourced by: stop-redis.sh, failover.sh and fence.sh.
+    # Changes:    nothing by itself. These are the steps that give a release its next master.
+    # Sentinel would need most of a second for them, because it takes one at each tick of its timer.
+    # Sentinels learn of a new master from a "hello" message with a higher epoch (failover number) than
+    # their own. That is their protocol and no documented command, so its effect is checked.
+    . /etc/redis/writes.sh
+
+    # A Sentinel ignores a hello in its own name, so this pod's gets them in the name of another.
+    PEER=${OTHERS##* }
+    FROM_SELF="$SELF,26379,$(sentinel_id "$SELF")"
+    FROM_PEER="$PEER,26379,$(sentinel_id "$PEER")"
+
+    # hello HOST MASTER HIGHEST_EPOCH MASTER_EPOCH: tells that pod's Sentinel. Prints "ADDRESS:FLAGS" of
+    # the master that it knows afterwards.
+    hello() {
+      local host="$1" sender="$FROM_SELF"
+      if [ "$host" = "$SELF" ]; then
+        host=$LOCALHOST sender=$FROM_PEER
+      fi
+      set -- $(printf '%s\n' "PUBLISH __sentinel__:hello $sender,$3,$MASTER_NAME,$2,6379,$4" \
+        "SENTINEL MASTER $MASTER_NAME" | redis "$host" -p 26379)
+      # The reply is 1, and then name, ip, port, runid (which may be empty) and flags, with values.
+      [ "${4-}" = ip ] || return
+      host=$5
+      shift 8
+      [ "$1" = flags ] || shift
+      echo "$host:$2"
+    }
+
+    # count_matches WORDS PATTERN
+    count_matches() {
+      local word count=0
+      for word in $1; do
+        # shellcheck disable=SC2254 # a pattern
+        case $word in
+          $2) count=$((count + 1)) ;;
+        esac
+      done
+      echo "$count"
+    }
+
+    # Prints an epoch for the shortcut. Any later failover outranks it, even if this one runs late.
+    # Fails unless a majority of the Sentinels answer, and none has begun to replace this master.
+    reserve_epoch() {
+      local epoch views
+      epoch=$(sed -n 's/^sentinel current-epoch //p' "$SENTINEL_CONF")
+      epoch=$((${epoch:-0} + 1))
+      views=$(in_parallel "$MEMBERS" hello "$SELF" "$epoch" 0) # with 0, they keep their master
+      is_majority "$(count_matches "$views" "$SELF:*")" || return
+      case $views in
+        *_down* | *failover*) return 1 ;;
+      esac
+      [ "$(count_matches "$views" "$SELF:*")" = "$(count_matches "$views" '*')" ] && echo "$epoch"
+    }
+
+    # promote HOST: clients that wanted a replica are dropped, as by Sentinel; subscribers can stay.
+    promote() {
+      set -- $(send "$1" MULTI 'REPLICAOF NO ONE' 'CLIENT KILL TYPE normal' EXEC)
+      [ "${1-} ${3-} ${4-}" = 'OK QUEUED OK' ] # the replies to MULTI, its last command, and REPLICAOF
+    }
+
+    # gather_replicas MASTER: has all replicas that Sentinel knows follow it, and waits for those that
+    # it needs. Clients that learned of it earlier would get NOREPLICAS.
+    gather_replicas() {
+      local host port
+      sed -n 's/^sentinel known-replica [^ ]* //p' "$SENTINEL_CONF" | while read -r host port; do
+        [ "$host $port" != "$1 6379" ] || continue
+        # A replica rejects WAIT. If a later failover has promoted it, the CLI times out there instead.
+        printf '%s\n' 'WAIT 99 0' "REPLICAOF $1 6379" | redis "$host" -p "$port" > /dev/null &
+      done
+      redis "$1" WAIT $((REPLICAS_FOR_HANDOVER - 1)) "$JOIN_MS" > /dev/null
+    }
+
+    # majority_switches MASTER EPOCH
+    majority_switches() {
+      is_majority "$(count_matches "$(in_parallel "$MEMBERS" hello "$1" "$2" "$2")" "$1:*")"
+    }
+
+    # announce MASTER EPOCH
+    announce() {
+      retry "$ANNOUNCE_SECONDS" majority_switches "$@" && log "announced $1 in epoch $2"
+    }
+
+    no_shortcut() {
+      log "leaving the failover to Sentinel: $*"
+      return 1
+    }
+
+    # take_shortcut CLASSES EPOCH DEADLINE: call it when this pod's Redis takes no more writes. After
+    # the deadline, an election may have begun.
+    take_shortcut() {
+      local ranking master
+      ranking=$(rank_successors "$1")
+      master=${ranking%% *}
+      [ -n "$master" ] || no_shortcut 'no replica that can be promoted has all writes' || return
+      [ -n "$2" ] || no_shortcut 'too few Sentinels are up, or they doubt this master' || return
+      is_before "$3" || no_shortcut 'an election may have begun' || return
+      # Or it could win the next failover, before it has caught up.
+      ! has_class "$1" behind || in_parallel "$(field "$1" behind)" hold_back
+      promote "$master" && is_before "$3" || no_shortcut "$master was not promoted in time" || return
+      gather_replicas "$master"
+      announce "$master" "$2" || no_shortcut 'too few Sentinels have switched' || return
+      log "took the shortcut: promoted $master"
+    }
   ready.sh: |
     #!/bin/sh
     # Called by: the kubelet, as the startup and readiness probe of the container "redis".
@@ -987,19 +1061,11 @@ data:
       has_offset "$info" "$(field "$master" master_repl_offset)" && ! is_rewriting "$info"
     }
 
-    # release INFO: keeps a priority above 0 that an operator has set meanwhile.
-    release() {
-      local priority=100
+    # release_self INFO: keeps a priority above 0 that an operator has set meanwhile.
+    release_self() {
+      local priority="$MEMBER_PRIORITY"
       has_priority_zero "$1" || priority=$(field "$1" slave_priority)
-      configure replica-priority "$priority" replica-announced yes \
-        replica-serve-stale-data "$STALE_READS_RELEASED" &&
-        log 'in sync: released, Sentinel may promote this replica'
-    }
-
-    hold_back_master() {
-      configure replica-priority 0 replica-announced no \
-        replica-serve-stale-data "$STALE_READS_HELD_BACK" &&
-        log 'master: held back, in case it returns stale'
+      release "$LOCALHOST" "$priority" && log 'in sync: released, Sentinel may promote this replica'
     }
 
     # reconcile INFO PREVIOUS_INFO: fails if something is left to do.
@@ -1011,10 +1077,10 @@ data:
         rm "$LAST_WRITE"
       fi
       if is_master "$1" && ! is_master "$2"; then
-        hold_back_master
+        hold_back "$LOCALHOST" && log 'master: held back, in case it returns stale'
       elif is_held_back "$1" && replicates_member "$1"; then
         # A Sentinel that still takes our master for down would replace it with this replica.
-        is_in_sync "$1" && is_master_up && [ ! -e "$STOPPING" ] && release "$1"
+        is_in_sync "$1" && is_master_up && [ ! -e "$STOPPING" ] && release_self "$1"
       fi
     }
 
@@ -1099,8 +1165,8 @@ data:
     min-replicas-to-write 1
     min-replicas-max-lag 3
 
-    # A script blocks other clients for this long. Then they get BUSY, and the server can be stopped
-    # before it answers the script, whose writes a failover would lose.
+    # A script blocks other clients for this long. Then they get BUSY, the replicas get the writes
+    # from before the script, and Sentinel can end a script that has not written.
     busy-reply-threshold 4000
 
     # A member that has just started has old data, or none. reconcile.sh lifts this once it is in sync.
@@ -1142,12 +1208,13 @@ data:
     # Whether a replica without a link to its master answers reads: replica-serve-stale-data.
     STALE_READS_HELD_BACK=no
     STALE_READS_RELEASED=yes
-    # The next master, and the replicas that it needs to take writes.
+    # The replicas that a master needs to take writes. For a handover, the next master comes on top.
+    MIN_REPLICAS=1
     REPLICAS_FOR_HANDOVER=2
-    # Whether a stopping master may promote a replica itself.
-    SHORTCUT=yes
+    # Whether a master whose node is silent is replaced before DOWN_AFTER_MS.
+    QUICK_FAILOVER=yes
     # The scripts that run beside Sentinel.
-    SENTINEL_HELPERS='failover.sh fence.sh report-disk.sh'
+    SENTINEL_HELPERS='failover.sh fence.sh watch.sh report-disk.sh'
     # Marks a volume from a release of several members. One server does not start on it.
     HAD_MEMBERS=/data/had-members
     # The scripts that run beside Redis.
@@ -1160,14 +1227,49 @@ data:
   report-disk.sh: |
     #!/bin/sh
     # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
-    # Changes:   only the name of its own connection to Sentinel. Other pods read it with disk_report,
-    #            even while this pod's Redis can't start.
+    # Changes:   the name of its own connection to Sentinel, which other pods read with disk_report,
+    #            even while this pod's Redis can't start. Saves Sentinel's state when that has changed.
     . /etc/redis/library.sh
     . /etc/redis/disk.sh
 
+    saved=''
     while sleep "$IDLE_SECONDS"; do
       echo "CLIENT SETNAME disk:$(disk_state):$(last_write)"
+      state=$(print_state)
+      if [ "$state" != "$saved" ] && save_state 2> /dev/null; then
+        saved=$state
+      fi
     done | "$CLI" $CLI_OPTIONS -p 26379 > /dev/null 2>&1
+  run-redis.sh: |
+    # Sourced by: init.sh.
+    # Changes:    nothing by itself. This runs Redis, and ends it on SIGTERM or a line in FUSE.
+    . /etc/redis/writes.sh
+
+    # Speed: after SIGTERM, a master waits for the acknowledgment that replicas send once a second. In a
+    # forced deletion, the failover needs that second. So this ends the writes, and has WAIT ask the
+    # replicas now. If one lags, the CLI times out before the last command, and Redis waits as usual.
+    confirm_writes() {
+      [ ! -e "$HOOK_ENDED" ] || return 0
+      send "$LOCALHOST" "$STOP_LISTENING" "$DROP_CLIENTS" "$REJECT_WRITES" 'PUBLISH stopping now' \
+        "WAIT $((MEMBER_COUNT - 1)) 0" 'CONFIG SET shutdown-timeout 0 hz 100' > /dev/null
+    }
+
+    # Runs Redis with REDIS_CONF, and the HELPERS beside it. The shell stays PID 1, because Redis
+    # would not reap the orphans that BusyBox's `timeout` leaves behind.
+    run_redis() {
+      touch "$HAD_MEMBERS" # keeps a release of one server from starting on this volume
+      rm -f "$HOOK_ENDED"
+      [ -p "$FUSE" ] || mkfifo "$FUSE"
+      for helper in $HELPERS; do
+        sh "/etc/redis/$helper" 9>&- &
+      done
+      "$SERVER" "$REDIS_CONF" &
+      redis_pid=$!
+      (exec 9>&- && read -r _ <> "$FUSE" && kill -KILL "$redis_pid") &
+      trap 'confirm_writes; kill "$redis_pid"; wait "$redis_pid"; exit $?' TERM
+      wait "$redis_pid"
+      exit
+    }
   sentinel.conf: |
     # sentinel.sh fills in the addresses and down-after, and adds the users, passwords and members.
     port 26379
@@ -1189,28 +1291,28 @@ data:
     #!/bin/sh
     # Called by: Kubernetes, as the command of the container "sentinel".
     # Usage:     sentinel.sh [ENTRYPOINT]   the container's command, if that is another script
-    # Changes:   rewrites Sentinel's file on the volume, keeping the last master and the epochs. Like
-    #            any Sentinel's file, it contains the password. Runs Sentinel and the
-    #            SENTINEL_HELPERS of release.env, and stays PID 1 to hold SIGTERM back: see
-    #            exit_after_failover. A clean exit restarts Sentinel; a crash ends the container.
+    # Changes:   writes SENTINEL_CONF, keeping the last master and the epochs, and saves those on the
+    #            volume. Runs Sentinel and the SENTINEL_HELPERS of release.env, and stays PID 1 to hold
+    #            SIGTERM back: see exit_after_failover. A clean exit of Sentinel, or the end of a
+    #            helper, restarts them all; a crash of Sentinel ends the container.
     . /etc/redis/startup.sh
 
     ENTRYPOINT=${1:-$0}
-    NEW_CONF=/run/redis/sentinel.conf
+    LAST_CONF=$(last_conf)
 
     # Recreated Services have new addresses. The comment "# members", which Sentinel preserves when it
     # rewrites its file, lists the old ones: the position of the old address gives the new one.
     remembered_master() {
       local address position
-      [ -e "$SAVED_CONF" ] || return 0
-      address=$(awk '$2 == "monitor" { print $4 }' "$SAVED_CONF")
-      position=$(sed -n 's/^# members //p' "$SAVED_CONF" | tr ' ' '\n' | grep -nxF "$address")
+      [ -e "$LAST_CONF" ] || return 0
+      address=$(awk '$2 == "monitor" { print $4 }' "$LAST_CONF")
+      position=$(sed -n 's/^# members //p' "$LAST_CONF" | tr ' ' '\n' | grep -nxF "$address")
       [ -z "$position" ] || list_members | sed -n "${position%%:*}p"
     }
 
     # The saved address may be from another list, if Services were recreated or members were added.
     has_unknown_master() {
-      grep -qs '^sentinel monitor' "$SAVED_CONF" && [ -z "$(remembered_master)" ]
+      grep -qs '^sentinel monitor' "$LAST_CONF" && [ -z "$(remembered_master)" ]
     }
 
     # The last resort is a guess, pod 0: see has_witnesses in init.sh. INITIAL_MASTER is set
@@ -1226,7 +1328,7 @@ data:
     print_config() {
       local member epochs='current|config|leader'
       print_template "$1" /etc/redis/sentinel.conf |
-        sed "s/@DOWN_AFTER@/$((DOWN_AFTER_MS + ORDINAL * STAGGER_MS))/"
+        sed "s/@DOWN_AFTER@/$(own_down_after)/"
       print_users sentinel
       if [ -n "${REDISCLI_AUTH:-}" ]; then
         print_setting "sentinel auth-pass $MASTER_NAME" "$REDISCLI_AUTH"
@@ -1243,13 +1345,9 @@ data:
       # The config-epoch belongs to the saved master. With it, no Sentinel could correct a guess.
       ! has_unknown_master || epochs='current|leader'
       # The saved epochs may be under an earlier masterName.
-      grep -sE "^sentinel ($epochs)-epoch " "$SAVED_CONF" |
+      grep -sE "^sentinel ($epochs)-epoch " "$LAST_CONF" |
         sed -E "s/epoch [^ ]+ /epoch $MASTER_NAME /"
       echo "# members $MEMBERS"
-    }
-
-    no_failover_in_progress() {
-      master_flags | grep -qv failover_in_progress
     }
 
     # If this pod's Redis is the master, this Sentinel leads the failover and must outlive it.
@@ -1257,6 +1355,7 @@ data:
       wait_for_redis_exit
       flock "$ORDER_LOCK" true
       retry "$FAILOVER_END_SECONDS" no_failover_in_progress
+      save_state
       exit 0
     }
 
@@ -1282,102 +1381,42 @@ data:
       for pid in $helper_pids; do
         kill_tree "$pid"
       done
+      save_state
+      ! has_lost_network "$KNOCK_SECONDS" || exit 0
       exec sh "$ENTRYPOINT"
     }
 
+    # run_helper SCRIPT: one that ends may have left Sentinel suspended, or with shorter waits.
+    run_helper() {
+      sh "/etc/redis/$1" "$sentinel_pid"
+      kill "$sentinel_pid"
+      kill -CONT "$sentinel_pid"
+    }
+
     main() {
-      conf="$SAVED_CONF" helper_pids=''
+      helper_pids=''
       prepare_container /data/sentinel
       check_volume
       master=$(initial_master)
-      print_config "$master" > "$NEW_CONF"
-      # Without the sync, a power cut can leave an empty file, and the master would be forgotten.
-      if ! { cp "$NEW_CONF" "$conf.new" && sync "$conf.new" && mv "$conf.new" "$conf"; }; then
-        log 'the volume is full: Sentinel will not persist its state'
-        conf=$NEW_CONF
-      fi
+      print_config "$master" > "$SENTINEL_CONF.new"
+      mv "$SENTINEL_CONF.new" "$SENTINEL_CONF"
+      rm -f "$SAVED_CONF".?????? # a Sentinel that ran on this volume may have left a temporary copy
+      save_state || log "the volume is full: Sentinel's state is not saved"
 
       log "starting Sentinel; the master is $master"
       trap exit_after_failover TERM
-      "$SERVER" "$conf" --sentinel 9>&- & # step-down.sh may outlive it, and must not keep the lock
+      "$SERVER" "$SENTINEL_CONF" --sentinel 9>&- & # step-down.sh may outlive it, but not with the lock
       sentinel_pid=$!
       for helper in $SENTINEL_HELPERS; do
-        sh "/etc/redis/$helper" "$sentinel_pid" 9>&- &
+        (exec 9>&- && run_helper "$helper") &
         helper_pids="$helper_pids $!"
       done
+      sh /etc/redis/step-down.sh 9>&- &
       wait "$sentinel_pid" || exit
       restart_in_place
     }
 
     main
-  shortcut.sh: |
-    # Sourced by: stop-redis.sh, whose helpers it uses.
-    # Changes:    nothing by itself. These are the steps by which a stopping master promotes a replica.
-    #
-    # Sentinel needs most of a second for that, because it takes one step at each tick of its timer.
-    . /etc/redis/announce.sh
-
-    no_shortcut() {
-      log "leaving the failover to Sentinel: $*"
-      return 1
-    }
-
-    # Sets epoch and successor (PRIORITY:HOST), while clients are still served.
-    prepare_shortcut() {
-      [ "$SHORTCUT" = yes ] || no_shortcut 'this release has no shortcut' || return
-      # shellcheck disable=SC2034 # for `classify`
-      offset=0 # for now, a replica need not have every write
-      classify_replicas
-      can_hand_over || no_shortcut 'a member is down, or none can be promoted' || return
-      has_spare_successor || no_shortcut 'too few replicas can be promoted' || return
-      sentinel_sees_members || no_shortcut "Sentinel's replicas are not the other members" || return
-      hears_majority || no_shortcut 'too few Sentinels are up' || return
-      reserve_epoch || no_shortcut "this pod's Sentinel has not saved a new epoch" || return
-      # Last, because it holds only for a moment: no Sentinel is about to start an election.
-      is_undisputed_master || no_shortcut "this pod's Sentinel doubts this master" || return
-      # As Sentinel does, prefer the lowest priority. All will have the same writes.
-      successor=$(field "$replicas" successor | sort -n | head -n 1)
-    }
-
-    # If the promotion goes unanswered, only a failover to another replica can outrank it.
-    has_spare_successor() {
-      [ "$(field "$replicas" successor | wc -l)" -ge 2 ]
-    }
-
-    # Makes any later failover outrank this one, even if the hook is killed or the promotion runs late.
-    # The hello raises the highest epoch. Its last field, 0, makes the Sentinels keep their master.
-    reserve_epoch() {
-      epoch=$(($(saved_epoch) + 1)) # 1 if a new Sentinel has not saved one yet
-      in_parallel "$MEMBERS" announce "$epoch,$MASTER_NAME,$SELF,6379,0" > /dev/null
-      [ "$(saved_epoch)" = "$epoch" ]
-    }
-
-    is_undisputed_master() {
-      has "$(master_flags)" flags:master && was_master_until_now
-    }
-
-    # promote HOST NEWS: one transaction, so the Sentinels, which listen on every replica, hear of any
-    # promotion. Clients that wanted a replica are disconnected, as by Sentinel; subscribers can stay.
-    promote() {
-      set -- $(printf '%s\n' MULTI 'REPLICAOF NO ONE' 'CLIENT KILL TYPE normal' \
-        "$HELLO $FROM_SELF,$2" "$HELLO $FROM_PEER,$2" EXEC | redis "$1")
-      [ "${1-} ${5-} ${6-}" = 'OK QUEUED OK' ] # the replies to MULTI, its last command, and REPLICAOF
-    }
-
-    # Call it with writes paused, and only if every replica that can be promoted has them all.
-    # The new master may still lose to a failover, until a majority of the Sentinels have accepted it.
-    # So the other replicas, which let it take writes, join only then. This server may join it earlier.
-    take_shortcut() {
-      local master="${successor#*:}" news
-      news="$epoch,$MASTER_NAME,$master,6379,$epoch"
-      has "$replicas" "successor:$successor" || no_shortcut "$master was just held back" || return
-      promote "$master" "$news" || no_shortcut "$master has not confirmed its promotion" || return
-      majority_switches "$master" "$news" || no_shortcut 'too few Sentinels have switched' || return
-      in_parallel "$OTHERS" join "$master" > /dev/null
-      # Stop listening first, or a proxy would lead the disconnected clients back here.
-      send "CONFIG SET bind $LOCALHOST" 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub'
-      log "took the shortcut: promoted $master in epoch $epoch"
-    }
   startup.sh: |
     # Sourced by: the scripts that start a server in a group of several, such as init.sh.
     # Changes:    nothing by itself. This adds to container.sh what lets members compare their disks.
@@ -1476,171 +1515,148 @@ data:
     echo "$members" | print_advice "$@"
   step-down.sh: |
     #!/bin/sh
-    # Called by: this pod's Sentinel, whenever it learns of a new master (client-reconfig-script).
-    # Changes:   if this pod's Redis was the master and still acts as one, makes it a replica.
+    # Called by: this pod's Sentinel, whenever it learns of a new master (client-reconfig-script), and
+    #            sentinel.sh, without arguments, in case the previous Sentinel exited before that.
+    # Changes:   saves Sentinel's state. If this pod's Redis was the master and still acts as one, makes
+    #            it a replica, or ends it if it hangs.
     # Sentinel would wait 8 seconds to do that, and could meanwhile promote it again, with stale data.
     . /etc/redis/library.sh
+    . /etc/redis/writes.sh
 
-    OLD_MASTER="$4"
-    NEW_MASTER="$6"
-
-    # This container can't see the file STOPPING, only the setting from pause_writes in stop-redis.sh.
-    is_stopping() {
-      has "$(redis "$LOCALHOST" CONFIG GET repl-ping-replica-period)" "$NEVER_SECONDS"
+    # step_down NEW_MASTER
+    step_down() {
+      log "replaced by $1: stepping down"
+      [ ! -e "$STOPPING" ] || send "$LOCALHOST" "$STOP_LISTENING" > /dev/null
+      demote "$LOCALHOST" "$1"
     }
 
-    [ "$OLD_MASTER" = "$SELF" ] || exit 0
+    # after_switch NEW_MASTER: Sentinel kills this script after a minute, and runs it again later.
+    after_switch() {
+      local info
+      if ! info=$(local_info); then
+        end_if_hung
+        until info=$(local_info); do
+          sleep "$RETRY_SECONDS"
+        done
+      fi
+      ! is_master "$info" || [ "$(named_master)" != "$1" ] || step_down "$1"
+    }
 
-    # Redis may hang. Sentinel kills this script after a minute, and runs it again later.
-    until info=$(local_info) && named=$(master_named_by "$LOCALHOST") && [ -n "$named" ]; do
-      sleep "$RETRY_SECONDS"
-    done
+    # A replica that has just been promoted, and is about to be announced, is not held back yet.
+    after_start() {
+      local master
+      is_master "$(local_info)" || return 0
+      master=$(current_master)
+      if has "$OTHERS" "$master" && has "$(redis "$LOCALHOST" CONFIG GET replica-announced)" no; then
+        step_down "$master"
+      fi
+    }
 
-    if is_master "$info" && [ "$named" = "$NEW_MASTER" ]; then
-      log "replaced by $NEW_MASTER: stepping down"
-      hold_back "$LOCALHOST"
-      # As in shortcut.sh, or a proxy would lead the clients back here, to READONLY.
-      ! is_stopping || configure bind "$LOCALHOST"
-      # As Sentinel does: clients reconnect, and ask for the master again. One transaction, or a
-      # client in BLPOP would get the error UNBLOCKED, on which workers such as Celery's exit.
-      set -- 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub' "REPLICAOF $NEW_MASTER 6379"
-      # The pause of fence.sh would also hold up replication.
-      send MULTI "$@" 'CLIENT UNPAUSE' EXEC
-      # Above maxmemory, Redis 7.0 and 7.2 refuse every transaction.
-      ! is_master "$(local_info)" || send "$@" 'CLIENT UNPAUSE'
+    if [ $# = 0 ]; then
+      after_start
+    else
+      save_state &
+      [ "$4" != "$SELF" ] || after_switch "$6"
+      wait
     fi
   stop-redis.sh: |
     #!/bin/sh
     # Called by: the kubelet, as the preStop hook of the container "redis". SIGTERM follows.
     # Changes:   creates STOPPING and holds back this member. A master also stops taking writes, and
-    #            promotes a replica (shortcut.sh). On any doubt it holds back the replicas that lack
-    #            writes instead, and failover.sh has Sentinel promote one when Redis has exited.
-    #            Creates CAUGHT_UP if none lacks any.
-    # A forced deletion cuts this hook short after a second; confirm_writes in topology.sh then takes
+    #            takes the shortcut. On any doubt it holds back the replicas that lack writes instead,
+    #            and failover.sh goes on when Redis has exited. Creates HOOK_ENDED.
+    # A forced deletion cuts this hook short after a second; confirm_writes in run-redis.sh then takes
     # its place.
     . /etc/redis/library.sh
-    . /etc/redis/shortcut.sh
+    . /etc/redis/promotion.sh
 
     # An empty reply is a timeout, not a "no", so every step that protects data is repeated.
     START=$(now)
     # shellcheck disable=SC2034 # for `repeat`
     GIVE_UP_AT=$((START + STOP_SECONDS))
 
-    refresh_sentinel() {
-      tune_sentinel "$REFRESH_PERIOD_MS"
-      sleep "$REFRESH_SECONDS"
-      tune_sentinel "$INFO_PERIOD_MS"
-    }
-
     # A new master needs replicas of its own to take writes, so waiting for one that is restarting
     # shortens the outage. If none is left, all pods are stopping.
     is_good_moment() {
-      local healthy
       refresh_sentinel
-      healthy=$(count_healthy_replicas)
-      [ "$healthy" = 0 ] || [ "$healthy" -ge "$REPLICAS_FOR_HANDOVER" ]
+      set -- $(healthy_replicas)
+      [ $# = 0 ] || [ $# -ge "$REPLICAS_FOR_HANDOVER" ]
     }
 
-    # classify HOST: prints "successor:PRIORITY:HOST" for a replica that has all writes and may be
-    # promoted, and "stale:HOST" for one that Sentinel might promote although it lacks writes or is
-    # silent. One that was held back when it last answered has usually exited, as when all pods stop,
-    # and is not stale.
-    classify() {
-      local info
-      if { ! info=$(redis_info "$1") && has "$replicas" "held:$1"; } || has_priority_zero "$info"; then
-        echo "held:$1"
-      elif has "$info" "master_host:$SELF" && has_offset "$info" "$offset"; then
-        echo "successor:$(field "$info" slave_priority):$1"
-      else
-        echo "stale:$1"
-      fi
+    # Prints the members that answer. The others would prolong the pause.
+    list_answering() {
+      in_parallel "$OTHERS" classify "$SELF" any | sed -nE '/^silent:/! s/^[a-z]+:([^ ]+).*/\1/p'
     }
 
-    classify_replicas() {
-      replicas=$(in_parallel "$OTHERS" classify)
-      stale=$(field "$replicas" stale)
+    # Prints the last offset, or "replica".
+    insist_on_pause() {
+      local offset
+      offset=$(pause_writes "$LOCALHOST" "$ENDLESS_MS")
+      { is_offset "$offset" || [ "$offset" = replica ]; } && echo "$offset"
     }
 
-    has_successor() {
-      case $replicas in
-        *successor:*) true ;;
-        *) false ;;
-      esac
-    }
-
-    can_hand_over() {
-      has_successor && [ -z "$stale" ]
-    }
-
-    # Prints the offset of the last write. PINGs stop too: one would put a replica ahead of the next
-    # master, and that replica would need a full sync. The pause takes the place of the minimum of
-    # replicas, which Redis checks first: clients would get NOREPLICAS once the replicas have left.
-    pause_writes() {
-      set -- $(printf '%s\n' "CLIENT PAUSE $PAUSE_MS WRITE" \
-        "CONFIG SET repl-ping-replica-period $NEVER_SECONDS min-replicas-to-write 0" ROLE |
-        redis "$LOCALHOST")
-      [ "${1-} ${3-}" = 'OK master' ] && echo "$4"
+    reject_writes() {
+      [ "$(send "$LOCALHOST" "$REJECT_WRITES" | paste -s -d ' ' -)" = 'OK OK' ]
     }
 
     has_connected_member() {
       repeat local_info | grep -qF "$(printf 'ip=%s,\n' $OTHERS)"
     }
 
+    # is_wait_over OFFSET
     is_wait_over() {
-      has_connected_member || return 0
-      classify_replicas
-      has_successor
+      ! has_connected_member || has_class "$(in_parallel "$OTHERS" classify "$SELF" "$1")" successor
     }
 
-    # The slow path.
+    # catch_up OFFSET: the slow path.
     catch_up() {
+      local classes stale
       log 'rejecting writes until a replica can take over'
-      # A long pause would block Sentinel's own PUBLISH, and Sentinel would replace us too early.
-      repeat configure min-replicas-to-write 99 &&
-        repeat redis_ok "$LOCALHOST" CLIENT UNPAUSE
-      has_successor || repeat is_wait_over
+      repeat reject_writes
+      repeat is_wait_over "$1"
+      classes=$(in_parallel "$OTHERS" classify "$SELF" "$1")
+      stale="$(field "$classes" behind) $(field "$classes" silent)"
 
       # Without a successor there is then no master until this pod is back with its data. If its data
       # does not outlive it, a stale replica is the best that is left. A replica that we can't reach
       # stays promotable: waiting for it would delay every stop of all pods.
-      if [ -n "$stale" ] && { has_successor || [ "$DURABLE" = yes ]; }; then
+      if [ "$stale" != ' ' ] && { has_class "$classes" successor || [ "$DURABLE" = yes ]; }; then
         log 'holding back stale or silent replicas:' $stale
         in_parallel "$stale" hold_back
+        refresh_sentinel
         sleep "$NOTICE_SECONDS"
       fi
-      refresh_sentinel
     }
 
     hand_over() {
-      # shellcheck disable=SC2034 # epoch is for shortcut.sh
-      local epoch offset stale replicas='' successor=''
+      local replicas epoch deadline offset classes
       configure hz 100 # notice SIGTERM within 10 ms, not 100
 
-      # Speed: choose the moment. Clients are still served.
+      # Speed: choose the moment, and prepare. Clients are still served.
+      if has_lost_network "$PROBE_SECONDS"; then
+        log 'no other pod can be reached: ending Sentinel'
+        redis "$LOCALHOST" -p 26379 SHUTDOWN > /dev/null
+      fi
       if ! is_good_moment; then
         log 'waiting for a replica that the next master needs'
         retry $((START + SPARE_REPLICA_SECONDS - $(now))) is_good_moment
       fi
-      prepare_shortcut || sleep "$HEAD_START_SECONDS"
+      replicas=$(list_answering)
+      epoch=$(reserve_epoch)
+      deadline=$(($(uptime_ms) + MAX_SILENCE_MS))
 
       # Safety: from here on no write is acknowledged. Clients wait, or get errors from catch_up.
-      if ! offset=$(pause_writes); then
-        successor=''
-        no_shortcut 'Redis has stalled, so an election may have begun'
-        repeat redis_ok "$LOCALHOST" CLIENT PAUSE "$PAUSE_MS" WRITE || return
-        offset=$(field "$(repeat local_info)" master_repl_offset)
+      offset=$(claim_writes "$LOCALHOST" "$ENDLESS_MS")
+      if ! is_offset "$offset"; then
+        deadline=0 # Redis has stalled, or another failover was first
+        offset=$(repeat insist_on_pause) && is_offset "$offset" || return
       fi
-      replicas='' # a replica that was held back before the pause may have been released since
-      classify_replicas
-      if ! can_hand_over; then
-        no_shortcut 'a replica lacks writes or is silent, or none can be promoted'
-        catch_up
-      elif [ -n "$successor" ] && ! take_shortcut; then
-        classify_replicas
-        catch_up
+      classes=$(await_replicas "$replicas" "$SELF" "$offset" "$CATCH_UP_MS")
+      if take_shortcut "$classes" "$epoch" "$deadline"; then
+        send "$LOCALHOST" "$STOP_LISTENING" "$DROP_CLIENTS" > /dev/null
+      else
+        catch_up "$offset"
       fi
-      # Speed: failover.sh then has no offsets to compare, and keeps the head start. See timing.sh.
-      ! can_hand_over || touch "$CAUGHT_UP"
       configure shutdown-timeout 0 # do not wait for the replicas again
     }
 
@@ -1656,7 +1672,7 @@ data:
       if is_master "$(repeat local_info)"; then
         hand_over
       fi
-      echo ended > "$STOPPING" # see confirm_writes
+      touch "$HOOK_ENDED"
     }
 
     main
@@ -1667,7 +1683,7 @@ data:
     #
     # Each "Requires" is checked by the generator's tests. It may refer to DOWN_AFTER_MS and
     # FAILOVER_TIMEOUT_MS (release.env, at least 4000), and to GRACE_SECONDS (the pod's
-    # terminationGracePeriodSeconds, at least 60).
+    # terminationGracePeriodSeconds, at least 60). Sentinel's timer ticks at least every 100 ms.
 
     # --- SAFETY. A wrong value here can lose data.
 
@@ -1678,26 +1694,40 @@ data:
     # Requires: NOTICE_SECONDS * 1000 > INFO_PERIOD_MS + 100
     NOTICE_SECONDS=1.2
 
+    # Sentinel sends PING this often, which is how watch.sh learns of silence. Its default is 1 s. While
+    # the master is down, it passes over a replica whose INFO is five of these periods old.
+    # Requires: 5 * PING_PERIOD_MS > INFO_PERIOD_MS + 300
+    PING_PERIOD_MS=300
+
     # A connection to a Service that still pointed at a deleted pod hangs. By default Sentinel keeps
     # such a connection for 15 s, and would meanwhile replace a healthy master.
     # Requires: RECONNECT_MS * 2 < DOWN_AFTER_MS
     RECONNECT_MS=1000
 
-    # A restarted master gives Sentinel this long to promote a member that kept running.
-    # Requires: PROMOTION_SECONDS * 1000 > 2 * DOWN_AFTER_MS
-    PROMOTION_SECONDS=$((32 + DOWN_AFTER_MS / 500))
+    # watch.sh asks Sentinel this often whether a PING has been unanswered for SILENT_MS. A master that
+    # is cut off then gives its replicas CONFIRM_MS, and pauses writes for LEASE_MS at a time. That is
+    # before the others can find it gone, and it outlasts their last look.
+    # Requires: PING_PERIOD_MS + 100 + SILENT_MS + WATCH_SECONDS * 1000 + CONFIRM_MS + 100 < 1000
+    # Requires: 1000 < BLIP_MS + KNOCK_MS && LEASE_MS > KNOCK_MS + 2 * RETRY_SECONDS * 1000
+    WATCH_SECONDS=0.2
+    SILENT_MS=100
+    CONFIRM_MS=100
+    LEASE_MS=500
 
-    # failover.sh and shortcut.sh act only if Redis answered this recently. That leaves at least 2 s for
-    # their failover, which usually takes less than 1.3 s, before another Sentinel can start one. With
-    # TLS and a CPU limit, their checks alone can take 2 s.
-    # Requires: MAX_SILENCE_MS + 2000 <= DOWN_AFTER_MS
+    # A pod is gone if it has been silent for BLIP_MS, and then accepts no connection in KNOCK_MS.
+    # Sentinel's wait is then QUICK_DOWN_AFTER_MS, which a server that runs must be able to meet.
+    # Requires: KNOCK_SECONDS * 1000 == KNOCK_MS
+    BLIP_MS=850
+    KNOCK_MS=200
+    KNOCK_SECONDS=0.2
+    QUICK_DOWN_AFTER_MS=200
+
+    # The shortcut and failover.sh's order must end before an election can begin. For the usual one,
+    # Redis must have answered within MAX_SILENCE_MS, and the promotion must follow within as much. For
+    # a quick one, the other pods must have lost this one, so it must have heard from them lately.
+    # Requires: 2 * MAX_SILENCE_MS <= DOWN_AFTER_MS && 2 * MAX_PEER_SILENCE_MS < BLIP_MS + KNOCK_MS
     MAX_SILENCE_MS=$((DOWN_AFTER_MS / 2))
-
-    # After a crash, failover.sh gives Sentinel this long to read the replicas' final offsets. The last
-    # PING may be 1.1 s old by the crash, and the other steps take up to 0.5 s with a CPU limit.
-    # Requires: OFFSETS_MS > REFRESH_PERIOD_MS + 100 && OFFSETS_MS + 1100 + 500 <= MAX_SILENCE_MS
-    OFFSETS_MS=400
-    OFFSETS_POLL_SECONDS=0.05
+    MAX_PEER_SILENCE_MS=500
 
     # Sentinels announce the master to each other every 2 s. One that hears nothing may be out of date.
     # Requires: MAX_HELLO_AGE_MS > 2000 && MAX_HELLO_AGE_MS < DOWN_AFTER_MS
@@ -1707,34 +1737,34 @@ data:
     # Requires: WARM_UP_SECONDS * 1000 > MAX_HELLO_AGE_MS
     WARM_UP_SECONDS=4
 
+    # A restarted master gives Sentinel this long to promote a member that kept running.
+    # Requires: PROMOTION_SECONDS * 1000 > 2 * DOWN_AFTER_MS
+    PROMOTION_SECONDS=$((32 + DOWN_AFTER_MS / 500))
+
     # All waits of stop-redis.sh end this long after its start. Its last steps need up to 10 s.
     # Requires: STOP_SECONDS + 6 * REPLY_SECONDS + NOTICE_SECONDS + 2 < GRACE_SECONDS
     STOP_SECONDS=45
 
-    # The write pause of a stopping master must outlast it, unless catch_up rejects writes instead.
-    # Requires: PAUSE_MS > GRACE_SECONDS * 1000
-    PAUSE_MS=86400000
+    # The write pause of a master that will not take writes again, and the period of its PINGs.
+    # Requires: ENDLESS_MS > GRACE_SECONDS * 1000
+    ENDLESS_MS=86400000
+    NEVER_SECONDS=2000000
 
-    # Before a promotion, fence.sh suspends Sentinel while the replicas catch up. After 2 s without
-    # a tick, Sentinel would rest for 30 s (TILT). It also passes over a replica whose INFO is three
-    # periods old. DRAIN_MS is the write pause until Sentinel has chosen.
-    # Requires: SUSPEND_MS + 500 <= 2000 && SUSPEND_MS + 500 <= 2 * INFO_PERIOD_MS
-    # Requires: DRAIN_MS > SUSPEND_MS + REPLY_SECONDS * 1000
-    SUSPEND_MS=1500
+    # fence.sh suspends Sentinel while the chosen replica catches up. After 2 s without a tick, Sentinel
+    # would rest for 30 s (TILT). DRAIN_MS is the write pause until the promotion.
+    # Requires: SUSPEND_MS + JOIN_MS + 300 <= 2000 && DRAIN_MS > SUSPEND_MS + REPLY_SECONDS * 1000
+    SUSPEND_MS=1200
     DRAIN_MS=3000
 
-    # A master that is down gets this long to answer, which can delay the failover by as much.
-    # Requires: PROBE_SECONDS * 1000 < SUSPEND_MS
+    # A master that hangs gets FUSE_SECONDS to answer its own pod, which then ends it. The leader of the
+    # election waits for that.
+    # Requires: FUSE_SECONDS < PROBE_SECONDS && PROBE_SECONDS * 1000 < SUSPEND_MS
+    FUSE_SECONDS=0.3
     PROBE_SECONDS=0.5
 
-    # The write pause from then on outlasts the promotion, and ends before Sentinel tries another.
-    # A master that hangs gets it if it wakes up within FENCE_REPLY_SECONDS.
+    # If a promotion is left to Sentinel, the pause outlasts it, and ends before Sentinel tries another.
     # Requires: FENCE_MS > FAILOVER_TIMEOUT_MS + INFO_PERIOD_MS && FENCE_MS < 2 * FAILOVER_TIMEOUT_MS
     FENCE_MS=$((FAILOVER_TIMEOUT_MS + 2000))
-    FENCE_REPLY_SECONDS=2
-
-    # The period of a stopping master's PINGs to its replicas.
-    NEVER_SECONDS=1000000
 
     # Clocks are inexact, so status.sh and init.sh treat last writes this close together as a tie.
     TIE_SECONDS=2
@@ -1751,6 +1781,7 @@ data:
     BUSY_SECONDS=0.5
     IDLE_SECONDS=5
     REST_SECONDS=$IDLE_SECONDS # for reload-tls.sh
+    RECHECK_POLLS=10           # of watch.sh, while a pod is known to be silent
 
     # When Redis starts, its own node knows the pod. Other nodes learn of it about a second later, and
     # Linux repeats a connection attempt after 1 and 3 s. reconcile.sh closes the Sentinels' links after
@@ -1761,25 +1792,31 @@ data:
     # Sentinels that stand for election at the same moment can all lose, so each waits a bit longer.
     STAGGER_MS=200
 
+    # A Sentinel whose election has failed gets this failover-timeout until its next vote, and so tries
+    # again within 1.5 s. It does so MAX_RETRIES times, or for as long as watch.sh hastens elections.
+    QUICK_TIMEOUT_MS=250
+    RETRY_ELECTION_MS=1000
+    MAX_RETRIES=3
+
     # A stopping master keeps serving this long if its successor would have too few replicas.
     # Requires: SPARE_REPLICA_SECONDS * 3 <= STOP_SECONDS
     SPARE_REPLICA_SECONDS=15
 
-    # A promotion that failover.sh can't announce shows at Sentinel's next INFO. So stop-redis.sh has it
-    # read INFO, and stops Redis HEAD_START_SECONDS later: the next read comes just after the promotion.
+    # The shortcut waits this long for a replica that is just behind.
+    # Requires: CATCH_UP_MS + REPLY_SECONDS * 1000 < MAX_SILENCE_MS
+    CATCH_UP_MS=450
+
+    # See refresh_sentinel.
     # Requires: REFRESH_SECONDS * 1000 >= REFRESH_PERIOD_MS + 100
-    # Requires: HEAD_START_SECONDS * 1000 + 500 < INFO_PERIOD_MS
     REFRESH_PERIOD_MS=50
     REFRESH_SECONDS=0.15
-    HEAD_START_SECONDS=0.4
 
-    # A new master gets this long for its replicas to join, before the shortcut sends clients to it.
+    # A new master gets this long for its replicas to join, before clients are sent to it.
     # Requires: JOIN_MS < REPLY_SECONDS * 1000
-    JOIN_MS=300
+    JOIN_MS=500
 
-    # After its hello, only failover.sh redirects the replicas, until Sentinel's routine repair. So it
-    # waits this long for Sentinels that save to a slow disk, and then for a replica that stalls.
-    ANNOUNCE_SECONDS=4
+    # A new master is announced again for this long, while Sentinels are suspended or restart.
+    ANNOUNCE_SECONDS=3
 
     # After Redis has exited, Sentinel stays up this long for an ordered failover to end.
     FAILOVER_END_SECONDS=3
@@ -1788,48 +1825,66 @@ data:
     # Sourced by: library.sh, whose helpers it uses. Start reading here.
     # Changes:    nothing outside the shell that sources it.
     #
-    # Sentinel promotes replicas. The scripts decide which replicas it may promote, and whether a
-    # member that it names as master may start. They also make pod 0 the first master, ask for a
-    # failover as soon as the master has exited, and fence and demote a master that is replaced. Only in
-    # a planned stop does a script promote a replica itself: see shortcut.sh.
+    # Every failover has the same steps: stop the writes (writes.sh), find the best replica, promote it
+    # and announce it (promotion.sh), and let the clients go. The master's own pod takes them if it can,
+    # which is the "shortcut". Otherwise Sentinel chooses the replica, after an election or an order
+    # (SENTINEL FAILOVER), and fence.sh takes the other steps. Where that fails, Sentinel does.
     #
-    #   held back   replica-priority 0,   replica-announced no    Sentinel won't promote or list it
-    #   released    replica-priority 100, replica-announced yes
+    # Every Redis starts "held back": Sentinel won't promote or list it, and it answers reads only while
+    # it has a link to a master. It is "released" once it is in sync. An operator's priority 0 on a
+    # released replica lasts until that Redis restarts or becomes master.
     #
-    # Every Redis starts held back. Until it is released, a replica answers reads only while it has a
-    # link to a master. An operator's priority 0 on a released replica looks different (it is still
-    # announced), and lasts until that Redis restarts, becomes master, or fails to answer a stopping
-    # master.
+    #   EVENT                    CONTAINER  LISTENER        WHAT IT DOES
+    #   start                    redis      init.sh         waits until it is safe to run Redis
+    #                            sentinel   sentinel.sh     runs Sentinel, and the listeners beside it
+    #   preStop                  redis      stop-redis.sh   takes the shortcut, or prepares an order
+    #   SIGTERM                  redis      run-redis.sh    hurries a master whose hook was cut short
+    #   Redis exits              sentinel   failover.sh     takes the shortcut, or gives an order
+    #   a pod falls silent       sentinel   watch.sh        hastens an election, or pauses the writes
+    #   an election or an order  sentinel   fence.sh        stops the writes, checks and promotes
+    #   a new master             sentinel   step-down.sh    saves it, and demotes the previous one
+    #   timer                    redis      reconcile.sh    releases or holds back this member
+    #                            sentinel   report-disk.sh  tells the other pods what is on this disk
     #
-    #   CONTAINER  SCRIPT          WHEN             WHAT
-    #   redis      init.sh         start            waits until it is safe to start, runs Redis
-    #              reconcile.sh    always           releases a replica in sync, holds back a new master
-    #                              once             has the Sentinels reconnect to a new pod
-    #              ready.sh        probe            only reads
-    #              stop-redis.sh   preStop          a master hands over to a replica with every write
-    #   sentinel   sentinel.sh     start            runs Sentinel
-    #              failover.sh     Redis exits      for a master, orders and announces a failover
-    #              fence.sh        in a failover    stops the writes of a master that still runs
-    #              step-down.sh    after failover   demotes this pod's Redis if it was replaced
-    #              report-disk.sh  always           tells the other pods what is on this disk
+    #   SIGNAL         FROM                    TO                         MEANING
+    #   STOPPING       stop-redis.sh           reconcile.sh, step-down.sh the preStop hook has begun
+    #                                          and failover.sh
+    #   HOOK_ENDED     stop-redis.sh           run-redis.sh               it was not cut short
+    #   REDIS_LOCK     init.sh                 failover.sh, sentinel.sh   the container "redis" runs
+    #   ORDER_LOCK     failover.sh             sentinel.sh                Sentinel must not exit yet
+    #   GONE           watch.sh                fence.sh                   the master's pod is gone
+    #   FUSE           fence.sh, step-down.sh  run-redis.sh               kill Redis
+    #   SENTINEL_CONF  Sentinel                all                        its master, replicas and epoch
+    #   a write pause  claim_writes            claim_writes, in any pod   a failover is under way
+    #   an ACL right   fence.sh                whoever gives an order     fence.sh is listening
     #
     # timing.sh lists the scripts' waits.
     . /etc/redis/group.sh
 
-    SAVED_CONF=/data/sentinel/sentinel.conf
-    REDIS_LOCK=/data/lock            # locked for as long as the redis container runs
-    ORDER_LOCK=/run/redis/order.lock # locked while failover.sh may still order a failover
-    ORDERED=/run/redis/ordered       # failover.sh has just ordered one
-    CAUGHT_UP=/data/caught-up        # as the master stops, each promotable replica has every write
+    # Both containers see /data and /run/redis/shared. Each has its own /run/redis.
+    STOPPING=/run/redis/shared/stopping
+    HOOK_ENDED=/run/redis/hook-ended
+    REDIS_LOCK=/data/lock
+    ORDER_LOCK=/run/redis/order.lock
+    GONE=/run/redis/gone
+    FUSE=/run/redis/shared/fuse
+    SENTINEL_CONF=/run/redis/shared/sentinel.conf # in memory, because it has the password
+    SAVED_CONF=/data/sentinel/sentinel.conf       # see save_state
+
+    # Sentinel prefers the lowest priority. A stock server that someone attaches has 100.
+    MEMBER_PRIORITY=99
+    HELD_BACK="replica-priority 0 replica-announced no replica-serve-stale-data $STALE_READS_HELD_BACK"
 
     # A shared lock, because BusyBox opens the file read-only, and NFS then refuses an exclusive one.
     wait_for_redis_exit() {
       flock -s "$REDIS_LOCK" true
     }
 
-    # send COMMAND...: sends several commands to this pod's Redis, on one connection.
+    # send HOST COMMAND...: sends several commands on one connection, and prints the replies.
     send() {
-      printf '%s\n' "$@" | redis "$LOCALHOST" > /dev/null
+      local host="$1"
+      shift
+      printf '%s\n' "$@" | redis "$host"
     }
 
     # A clock in steps of 10 ms. BusyBox's `date` has only whole seconds.
@@ -1839,16 +1894,44 @@ data:
       echo "${seconds%.*}${seconds#*.}0"
     }
 
+    # is_before DEADLINE: a value of uptime_ms.
+    is_before() {
+      [ "$(uptime_ms)" -lt "$1" ]
+    }
+
     list_members() {
       printf '%s\n' $MEMBERS
     }
+
+    is_majority() {
+      [ "$1" -gt $((MEMBER_COUNT / 2)) ]
+    }
+
+    # knock HOST SECONDS: prints the ports that accept a connection. Without a login or a handshake,
+    # only the kernel has to answer, so a busy pod passes.
+    knock() (
+      unset REDISCLI_AUTH
+      for port in 6379 26379; do
+        error=$(timeout "$2" "$CLI" -h "$1" -p "$port" < /dev/null 2>&1) && [ -z "$error" ] &&
+          echo "$port" &
+      done
+      wait
+    )
+
+    # has_lost_network SECONDS: a forced deletion may leave a pod only the connections that are open. It
+    # then ends its Sentinel, so that watch.sh in the other pods finds it gone.
+    has_lost_network() {
+      [ -e "$STOPPING" ] && [ -z "$(in_parallel "$OTHERS" knock "$1")" ]
+    }
+
+    # --- Sentinel.
 
     # sentinel SUBCOMMAND...: asks this pod's Sentinel.
     sentinel() {
       redis "$LOCALHOST" -p 26379 SENTINEL "$@"
     }
 
-    # sentinel_info MASTER|REPLICAS|SENTINELS: what this pod's Sentinel knows, as name:value lines.
+    # sentinel_info MASTER|REPLICAS: what this pod's Sentinel knows, as name:value lines.
     sentinel_info() {
       sentinel "$1" "$MASTER_NAME" | paste -d : - -
     }
@@ -1867,21 +1950,33 @@ data:
       master_flags | grep -qv s_down
     }
 
-    # Sentinel counts its own start as a reply. It has no run ID until Redis has really answered.
-    was_master_until_now() {
-      local info
-      info=$(sentinel_info MASTER)
-      ! has "$info" runid: || return
-      has "$info" "ip:$SELF" && [ "$(field "$info" last-ok-ping-reply)" -lt "$MAX_SILENCE_MS" ]
+    no_failover_in_progress() {
+      master_flags | grep -qv failover_in_progress
     }
 
-    # Together with this one, the Sentinels that it has heard from lately are a majority.
+    # Prints the priority of each released replica that Sentinel hears from.
+    healthy_replicas() {
+      sentinel_info REPLICAS |
+        sed -n '/^flags:/ h; /^slave-priority:/ { G; s/.*:\(.*\)\nflags:slave$/\1/p; }'
+    }
+
+    # silent_peers MILLISECONDS: prints "ADDRESS WAIT" for each Sentinel that has left a PING of this
+    # pod's unanswered for that long, or is out of touch.
+    silent_peers() {
+      sentinel SENTINELS "$MASTER_NAME" | awk -v limit="$1" -v hello_limit="$MAX_HELLO_AGE_MS" '
+        name == "ip" { address = $0 }
+        name == "flags" { is_closed = ($0 ~ /disconnected/) }
+        name == "last-ping-sent" { wait = $0 + 0 }
+        name == "last-hello-message" && (is_closed || wait >= limit || $0 + 0 >= hello_limit) {
+          print address, wait
+        }
+        { name = $0 }'
+    }
+
+    # hears_majority SILENT_PEERS
     hears_majority() {
-      local age heard=1
-      for age in $(field "$(sentinel_info SENTINELS)" last-hello-message); do
-        [ "$age" -ge "$MAX_HELLO_AGE_MS" ] || heard=$((heard + 1))
-      done
-      [ "$heard" -gt $((MEMBER_COUNT / 2)) ]
+      set -- $1
+      is_majority $((MEMBER_COUNT - $# / 2))
     }
 
     # Stable across restarts: with a new id, a Sentinel could count its previous run as another voter.
@@ -1892,6 +1987,11 @@ data:
     # master_named_by HOST: the address that this Sentinel gives to clients.
     master_named_by() {
       redis "$1" -p 26379 SENTINEL GET-MASTER-ADDR-BY-NAME "$MASTER_NAME" | head -n 1
+    }
+
+    # The same for this pod's Sentinel, from its file, which is cheaper and works while it is suspended.
+    named_master() {
+      sed -n 's/^sentinel monitor [^ ]* \([^ ]*\) .*/\1/p' "$SENTINEL_CONF"
     }
 
     # Prints the member that a majority of the Sentinels name as master and none disputes, or nothing.
@@ -1909,13 +2009,58 @@ data:
         sed -nE 's/.* addr=127.0.0.1:.* name=disk:([a-z]+):([0-9]+).*/\1 \2/p'
     }
 
-    hold_back() {
-      redis_ok "$1" CONFIG SET replica-priority 0 replica-announced no
+    # tell_sentinel SUBCOMMAND...: succeeds if this pod's Sentinel accepts them all.
+    tell_sentinel() {
+      [ "$(printf 'SENTINEL %s\n' "$@" | redis "$LOCALHOST" -p 26379 | grep -cx OK)" = $# ]
     }
 
-    # tune_sentinel INFO_PERIOD: two settings that only SENTINEL DEBUG offers. See timing.sh.
+    own_down_after() {
+      echo $((DOWN_AFTER_MS + ORDINAL * STAGGER_MS))
+    }
+
+    # Gives Sentinel its usual timing, some of which only SENTINEL DEBUG offers. See timing.sh.
     tune_sentinel() {
-      [ "$(sentinel DEBUG info-period "$1" min-link-reconnect-period "$RECONNECT_MS")" = OK ]
+      tell_sentinel "SET $MASTER_NAME down-after-milliseconds $(own_down_after)" \
+        "SET $MASTER_NAME failover-timeout $FAILOVER_TIMEOUT_MS" \
+        "DEBUG info-period $INFO_PERIOD_MS ping-period $PING_PERIOD_MS" \
+        "DEBUG min-link-reconnect-period $RECONNECT_MS"
+    }
+
+    # Has Sentinel read each replica's priority and offset now.
+    refresh_sentinel() {
+      tell_sentinel "DEBUG info-period $REFRESH_PERIOD_MS"
+      sleep "$REFRESH_SECONDS"
+      tell_sentinel "DEBUG info-period $INFO_PERIOD_MS"
+    }
+
+    # Prints the path of the file that Sentinel's last run has left.
+    last_conf() {
+      if [ -e "$SENTINEL_CONF" ]; then echo "$SENTINEL_CONF"; else echo "$SAVED_CONF"; fi
+    }
+
+    # What the next pod needs of Sentinel's file: the master, the members and the epochs.
+    print_state() {
+      grep -E '^(sentinel (monitor|(current|config|leader)-epoch)|# members) ' "$SENTINEL_CONF"
+    }
+
+    # Without the sync, a power cut can leave an empty file, and the master would be forgotten.
+    save_state() {
+      {
+        flock 7 && print_state > "$SAVED_CONF.new" && sync "$SAVED_CONF.new" &&
+          mv "$SAVED_CONF.new" "$SAVED_CONF" && sync "${SAVED_CONF%/*}"
+      } 7>> /run/redis/save.lock
+    }
+
+    # --- Members.
+
+    hold_back() {
+      redis_ok "$1" CONFIG SET $HELD_BACK
+    }
+
+    # release HOST PRIORITY
+    release() {
+      redis_ok "$1" CONFIG SET replica-priority "$2" replica-announced yes \
+        replica-serve-stale-data "$STALE_READS_RELEASED"
     }
 
     is_held_back() {
@@ -1938,41 +2083,300 @@ data:
       shift
       sed "s/@SELF@/$SELF/; s/@MASTER@/$master/" "$@"
     }
-
-    # Speed: after SIGTERM, a master waits for the acknowledgment that replicas send once a second. In a
-    # forced deletion, the failover needs that second. So this rejects writes, and has WAIT ask the
-    # replicas now. If one lags, the CLI times out before the last command, and Redis waits as usual.
-    confirm_writes() {
-      [ ! -s "$STOPPING" ] || return 0 # the preStop hook has reached its end
-      set -- $(printf '%s\n' \
-        'CONFIG SET min-replicas-to-write 99 hz 100' \
-        'CLIENT UNPAUSE' \
-        'PUBLISH stopping now' \
-        "WAIT $((MEMBER_COUNT - 1)) 0" \
-        'CONFIG SET shutdown-timeout 0' | redis "$LOCALHOST")
-      if [ "${1-} ${4-}" = "OK $((MEMBER_COUNT - 1))" ]; then # the replies to CONFIG SET and WAIT
-        touch "$CAUGHT_UP"
-      fi
-    }
-
-    # Runs Redis with REDIS_CONF, and the HELPERS beside it. The shell stays PID 1, because Redis
-    # would not reap the orphans that BusyBox's `timeout` leaves behind.
-    run_redis() {
-      touch "$HAD_MEMBERS" # keeps a release of one server from starting on this volume
-      rm -f "$CAUGHT_UP"
-      for helper in $HELPERS; do
-        sh "/etc/redis/$helper" 9>&- &
-      done
-      "$SERVER" "$REDIS_CONF" &
-      trap 'confirm_writes; kill $!; wait $!; exit $?' TERM
-      wait $!
-      exit
-    }
   users.acl: |
     # Server, user, rights. Members and clients log in as default.
     redis    default ~* &* +@all
     # fence.sh allows SENTINEL FAILOVER as soon as it can guard one.
     sentinel default ~* &* +@all -sentinel|failover
+  watch.sh: |
+    #!/bin/sh
+    # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
+    # Changes:   tunes Sentinel: see timing.sh. While the master's pod is gone, creates GONE and shortens
+    #            Sentinel's wait. While this pod is a master that is cut off, pauses its writes.
+    # The kernel of a busy pod still accepts connections, and a dead node's does not. So Sentinel can be
+    # patient with the first, and quick with the second. It still takes a majority to replace a master.
+    . /etc/redis/library.sh
+
+    # wait_for_silence SILENT_PEERS: until another one has left a PING unanswered for SILENT_MS, which is
+    # the first number with three digits. At rest, this starts no process.
+    wait_for_silence() {
+      local known polls=-1
+      known=$(echo "$1" | cut -d ' ' -f 1 | paste -s -d '|' -)
+      [ -z "$known" ] || polls=$RECHECK_POLLS # they may come back
+      # In the background, or the pipeline would end only with the CLI's next poll.
+      ("$CLI" $CLI_OPTIONS -p 26379 -r "$polls" -i "$WATCH_SECONDS" \
+        SENTINEL SENTINELS "$MASTER_NAME" 2> /dev/null &) | sed -nE "
+          /^ip$/ { n; h; }
+          /^(flags|last-ping-sent)$/ {
+            n
+            /disconnected|^[0-9]{3}/ { g; /^(${known:--})$/! { p; q; }; }
+          }" | grep -q . || sleep "$RETRY_SECONDS"
+    }
+
+    # --- On the master.
+
+    # is_alone INFO OFFSET: it takes writes, although too few replicas have confirmed any after OFFSET.
+    is_alone() {
+      local good offset confirmed=0
+      good=$(field "$1" min_slaves_good_slaves)
+      is_master "$1" && [ "${good:--1}" -ge "$MIN_REPLICAS" ] || return
+      for offset in $(echo "$1" | sed -n 's/^slave[0-9]*:.*,offset=\([0-9]*\),.*/\1/p'); do
+        [ "$offset" -le "$2" ] || confirmed=$((confirmed + 1))
+      done
+      [ "$confirmed" -lt "$MIN_REPLICAS" ]
+    }
+
+    # Until the replicas answer, or min-replicas-to-write takes over. The pause is short and renewed,
+    # because CLIENT UNPAUSE would also end that of a failover.
+    pause_while_alone() {
+      local info offset
+      info=$(local_info)
+      offset=$(field "$info" master_repl_offset)
+      is_alone "$info" "$offset" || return
+      set -- $(send "$LOCALHOST" 'PUBLISH alone now' "WAIT $MIN_REPLICAS $CONFIRM_MS")
+      [ "${2-}" -lt "$MIN_REPLICAS" ] 2> /dev/null || return
+      "$CLI" $CLI_OPTIONS -r -1 -i "$RETRY_SECONDS" CLIENT PAUSE "$LEASE_MS" WRITE > /dev/null 2>&1 &
+      log 'cut off from the other members: pausing writes'
+      while is_alone "$(local_info)" "$offset"; do
+        sleep "$RETRY_SECONDS"
+      done
+      kill $! 2> /dev/null
+    }
+
+    # --- On a replica.
+
+    # seconds MILLISECONDS
+    seconds() {
+      printf '%d.%03d\n' $(($1 / 1000)) $(($1 % 1000))
+    }
+
+    # has_just_closed MASTER: a blip closes no connection, but an exit does.
+    has_just_closed() {
+      local info
+      info=$(local_info)
+      has "$info" "master_host:$1" &&
+        has '0 1' "$(field "$info" master_link_down_since_seconds)"
+    }
+
+    is_unreachable() {
+      [ -z "$(knock "$@")" ]
+    }
+
+    # is_gone MASTER SILENCE_MS: Linux repeats a lost attempt only after a second, so this makes many,
+    # the last when a blip would be over. One more has all that time, in case this node is starved.
+    is_gone() {
+      local rest=$((BLIP_MS - $2 % BLIP_MS)) is_last=no
+      local deadline=$(($(uptime_ms) + rest))
+      is_unreachable "$1" "$(seconds $((rest + KNOCK_MS)))" &
+      while [ "$is_last" = no ]; do
+        is_before "$deadline" || is_last=yes
+        is_unreachable "$1" "$KNOCK_SECONDS" || return
+        ! has_just_closed "$1" || return 0
+      done
+      wait $! && [ "$QUICK_FAILOVER" = yes ]
+    }
+
+    # Sentinel would also close every link that has been silent for half of that wait.
+    shorten_wait() {
+      tell_sentinel "DEBUG min-link-reconnect-period $ENDLESS_MS" \
+        "SET $MASTER_NAME down-after-milliseconds $QUICK_DOWN_AFTER_MS"
+    }
+
+    # hurry MASTER: until it is replaced or back, or the usual wait is over. fence.sh restores the wait
+    # at each vote, so it is shortened again for as long as no failover comes of that.
+    hurry() {
+      local next=0 deadline=$(($(uptime_ms) + DOWN_AFTER_MS + RETRY_ELECTION_MS))
+      log "the pod of $1 is gone: hastening the election"
+      : > "$GONE"
+      while [ "$(named_master)" = "$1" ] && is_before "$deadline"; do
+        if [ "$next" = 0 ] || { ! is_before "$next" && no_failover_in_progress; }; then
+          shorten_wait
+          next=$(($(uptime_ms) + RETRY_ELECTION_MS))
+        fi
+        sleep "$RETRY_SECONDS"
+        is_unreachable "$1" "$KNOCK_SECONDS" || break
+      done
+      rm "$GONE"
+      retry "$STOP_SECONDS" tune_sentinel || exit
+      is_before "$deadline"
+    }
+
+    main() {
+      local silent master given_up=''
+      rm -f "$GONE"
+      until retry "$IDLE_SECONDS" tune_sentinel; do
+        log 'SENTINEL DEBUG fails; safe failovers rely on it'
+      done
+      while true; do
+        silent=$(silent_peers "$SILENT_MS")
+        master=$(named_master)
+        has "$silent" "$given_up" || given_up=''
+        if [ "$master" = "$SELF" ] && ! hears_majority "$silent"; then
+          pause_while_alone || sleep "$BUSY_SECONDS"
+        elif has "$silent" "$master" && [ "$master" != "$given_up" ]; then
+          set -- ${silent##*"$master "}
+          if is_gone "$master" "$1"; then
+            hurry "$master" || given_up=$master
+          else
+            sleep "$RETRY_SECONDS"
+          fi
+        else
+          wait_for_silence "$silent"
+        fi
+      done
+    }
+
+    main
+  writes.sh: |
+    # shellcheck disable=SC2034
+    # Sourced by: the scripts that take part in a failover.
+    # Changes:    nothing by itself. This stops a master's writes, and finds the replicas that have them.
+
+    # Unlike a long pause, this does not block Sentinel's own PUBLISH, which makes a master look down.
+    REJECT_WRITES='CONFIG SET min-replicas-to-write 99
+    CLIENT UNPAUSE'
+
+    # As Sentinel does: clients reconnect, and ask for the master again.
+    DROP_CLIENTS='CLIENT KILL TYPE normal
+    CLIENT KILL TYPE pubsub'
+
+    # For a server that is about to exit, or a proxy would lead the dropped clients back to it.
+    STOP_LISTENING="CONFIG SET bind $LOCALHOST"
+
+    # pause_writes HOST MILLISECONDS [COMMAND...]: sends those commands first. Prints the offset of the
+    # last write, or else "replica", "busy" (in a script), "exited" or "silent".
+    pause_writes() {
+      local host="$1" duration="$2" reply
+      # One more PING would put a replica ahead of the next master, and it would need a full sync.
+      local settings="repl-ping-replica-period $NEVER_SECONDS"
+      shift 2
+      # Redis checks the minimum of replicas first, so clients would get NOREPLICAS once the replicas
+      # have left. Only a pause without end may take the place of that guard.
+      [ "$duration" != "$ENDLESS_MS" ] || settings="$settings min-replicas-to-write 0"
+      reply=$(send "$host" "$@" "CLIENT PAUSE $duration WRITE" "CONFIG SET $settings" ROLE)
+      case $reply in
+        *OK?OK?master?[0-9]*)
+          set -- ${reply#*OK?OK?master}
+          echo "$1"
+          ;;
+        *OK?slave*)
+          send "$host" "$(resume_commands)" > /dev/null
+          echo replica
+          ;;
+        *BUSY*) echo busy ;;
+        *refused*) echo exited ;;
+        *) echo silent ;;
+      esac
+    }
+
+    # claim_writes HOST MILLISECONDS: the same, for the first failover that asks. The pause blocks the
+    # PUBLISH of any other, to which the master is then silent.
+    claim_writes() {
+      pause_writes "$1" "$2" MULTI 'PUBLISH failover now' "CLIENT PAUSE $2 WRITE" EXEC
+    }
+
+    is_offset() {
+      case $1 in
+        [0-9]*) true ;;
+        *) false ;;
+      esac
+    }
+
+    # restore_commands DIRECTIVES: prints the commands that give these their configured values.
+    restore_commands() {
+      sed -nE "s/^($1) /CONFIG SET &/p" /etc/redis/redis.conf
+    }
+
+    # For a former master. The pause would now hold up its replication.
+    resume_commands() {
+      restore_commands 'min-replicas-to-write|repl-ping-replica-period'
+      echo 'CLIENT UNPAUSE'
+    }
+
+    # demote HOST NEW_MASTER: one transaction, or a client in BLPOP would get the error UNBLOCKED, on
+    # which workers such as Celery's exit.
+    demote() {
+      local host="$1"
+      set -- "CONFIG SET $HELD_BACK" "$DROP_CLIENTS" "REPLICAOF $2 6379" "$(resume_commands)"
+      case $(send "$host" MULTI "$@" EXEC) in
+        # Above maxmemory, Redis 7.0 and 7.2 refuse every transaction.
+        *EXECABORT*) send "$host" "$@" > /dev/null ;;
+      esac
+    }
+
+    # Has run-redis.sh kill this pod's Redis unless it answers. When a master that hangs goes on, it
+    # acknowledges the writes that were waiting, even if it has been replaced.
+    end_if_hung() {
+      local REPLY_SECONDS="$FUSE_SECONDS"
+      case $(redis "$LOCALHOST" PING) in
+        '' | BUSY*)
+          log 'Redis hangs, and is being replaced: ending it'
+          echo 1<> "$FUSE"
+          ;;
+      esac
+    }
+
+    # has_writes INFO MASTER OFFSET: OFFSET is a number, or "any", or "final" after the master's exit.
+    has_writes() {
+      has "$1" "master_host:$2" || return
+      case $3 in
+        any) true ;;
+        final) ! is_linked "$1" ;; # the link goes down once it has applied all that it received
+        *) has_offset "$1" "$3" ;;
+      esac
+    }
+
+    # classify HOST MASTER OFFSET: prints "CLASS:HOST". A "successor" has the writes, and is followed by
+    # its offset and priority. The others are "silent", "held" (priority 0), "behind", or "acting" as a
+    # master with replicas of its own.
+    classify() {
+      local info received
+      if ! info=$(redis_info "$1"); then
+        echo "silent:$1"
+      elif has_priority_zero "$info"; then
+        echo "held:$1"
+      elif has_writes "$info" "$2" "$3"; then
+        echo "successor:$1 $(field "$info" slave_repl_offset) $(field "$info" slave_priority)"
+      elif ! is_master "$info"; then
+        echo "behind:$1"
+      elif ! has "$info" connected_slaves:0; then
+        echo "acting:$1"
+      else # it was just promoted, and counts with what it had by then
+        received=$(($(field "$info" second_repl_offset) - 1))
+        if is_offset "$3" && [ "$received" -lt "$3" ]; then
+          echo "behind:$1"
+        else
+          echo "successor:$1 $received 0"
+        fi
+      fi
+    }
+
+    # has_class CLASSES CLASS
+    has_class() {
+      case $1 in
+        *"$2":*) true ;;
+        *) false ;;
+      esac
+    }
+
+    # await_replicas HOSTS MASTER OFFSET MILLISECONDS: prints their classes when none is behind, or
+    # after that time.
+    await_replicas() {
+      local classes deadline=$(($(uptime_ms) + $4))
+      while true; do
+        classes=$(in_parallel "$1" classify "$2" "$3")
+        if ! has_class "$classes" behind || ! is_before "$deadline"; then
+          break
+        fi
+        sleep "$POLL_SECONDS"
+      done
+      echo "$classes"
+    }
+
+    # rank_successors CLASSES: prints "HOST OFFSET PRIORITY", the most data and lowest priority first.
+    rank_successors() {
+      field "$1" successor | sort -k 2,2nr -k 3,3n
+    }
 immutable: true
 ---
 apiVersion: v1
@@ -2371,6 +2775,9 @@ spec:
             - mountPath: /run/secrets/redis
               name: auth
               readOnly: true
+            - mountPath: /run/redis/shared
+              name: run
+              subPath: shared
         - command:
             - sh
             - /etc/redis/sentinel.sh
@@ -2430,6 +2837,9 @@ spec:
             - mountPath: /run/secrets/redis
               name: auth
               readOnly: true
+            - mountPath: /run/redis/shared
+              name: run
+              subPath: shared
         - args:
             - --disable-scrape-endpoint
           env:
@@ -2507,7 +2917,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-09cd7a33
+            name: redis-config-c3e7e3db
           name: config
         - emptyDir:
             medium: Memory

@@ -15,7 +15,8 @@ fi
 [ "$(key_count "$(local_info)")" != 0 ] || die 'nothing changed: no keys, or no reply'
 
 # Sentinel skips a replica that lost its master long ago. The two REPLICAOFs reset that clock.
-send MULTI 'REPLICAOF NO ONE' "REPLICAOF $master 6379" 'CONFIG SET replica-priority 1' EXEC
+send "$LOCALHOST" MULTI 'REPLICAOF NO ONE' "REPLICAOF $master 6379" \
+  'CONFIG SET replica-priority 1' EXEC > /dev/null
 if ! retry "$PROMOTION_SECONDS" is_promoted; then
   # Otherwise Sentinel could still promote this copy, after you have chosen another.
   retry "$IDLE_SECONDS" hold_back "$LOCALHOST"

@@ -1,4 +1,4 @@
-# Sourced by: the scripts that start a server.
+# Sourced by: the scripts that start a server, or renew its certificate.
 # Changes:    nothing by itself. These are the steps of starting a server.
 . /etc/redis/library.sh
 
@@ -19,6 +19,7 @@ prepare_container() {
     /data*) halt_extra_pod ;; # only the pods of a StatefulSet have that volume
   esac
   copy_passwords
+  link_certificate
   lock_directory "$1"
 }
 
@@ -47,6 +48,25 @@ copy_passwords() {
     mv "$PASSWORDS.new" "$PASSWORDS"
     load_password
   fi
+}
+
+# Until the server starts, LOADED_TLS follows the Secret, which may be renewed while a member waits.
+link_certificate() {
+  [ -d /run/tls ] || return 0
+  mkdir -p "$LOADED_TLS"
+  ln -sf /run/tls/tls.crt /run/tls/tls.key "$LOADED_TLS"
+  use_loaded_certificate
+}
+
+# Once the server has loaded the Secret's files. Renaming keeps a probe from reading half a file.
+keep_certificate() {
+  mkdir -p "$LOADED_TLS" "$LOADED_TLS.new"
+  cp -f /run/tls/tls.crt /run/tls/tls.key "$LOADED_TLS.new"
+  mv -f "$LOADED_TLS.new"/* "$LOADED_TLS"
+}
+
+certificate_checksum() {
+  cat /run/tls/ca.crt /run/tls/tls.crt /run/tls/tls.key | sha256
 }
 
 # After a forced deletion the old pod may still use the volume. This waits for its lock.
@@ -80,11 +100,14 @@ print_users() {
   done
 }
 
-# A Secret often ends in a newline, which some clients send and others strip: both forms are valid.
+# A Secret often ends in LF or CRLF. Clients send all of that, or strip it, or strip only the LF, as
+# these scripts do. Each form is valid.
 print_hashes() {
-  if is_password "$1"; then
-    printf ' #%s #%s' "$(sha256 < "$1")" "$(head -n 1 "$1" | tr -d '\n' | sha256)"
-  fi
+  local line
+  is_password "$1" || return 0
+  IFS= read -r line < "$1"
+  printf ' #%s' "$(sha256 < "$1")" "$(printf %s "$line" | sha256)" \
+    "$(printf %s "${line%"$(printf '\r')"}" | sha256)"
 }
 
 sha256() {

@@ -1,115 +1,21 @@
 #!/bin/sh
 # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
 # Usage:     fence.sh SENTINEL_PID
-# Changes:   when this pod's Sentinel leads a failover, pauses the writes of a master that still
-#            runs, or shuts it down if it runs a script. Suspends Sentinel until the replicas have
-#            all writes, or else restarts it, which ends that failover. Allows SENTINEL FAILOVER.
+# Changes:   when this pod's Sentinel leads a failover, suspends it, pauses the writes of a master
+#            that still runs, and promotes the chosen replica once that has them all. If writes
+#            would be lost, restarts Sentinel instead, which ends the failover. In an election, ends
+#            this pod's Redis if it is the master and hangs. Allows SENTINEL FAILOVER.
 # Sentinel promotes a replica without telling the master, which would go on acknowledging writes.
-# step-down.sh ends the pause. If the promotion fails, the pause ends by itself.
 . /etc/redis/library.sh
+. /etc/redis/promotion.sh
 
 SENTINEL_PID=$1
-ANSWERS=/run/redis/master-answers # although Sentinel takes it for down
 
 # Prints three lines for each subscription and event: "subscribe" or "message", a name, and details.
 subscribe() {
-  "$CLI" $CLI_OPTIONS -p 26379 SUBSCRIBE \
-    +sdown -sdown +switch-master +elected-leader +selected-slave 2> /dev/null
-}
-
-# may_be_running MASTER: failover.sh orders a failover only when Redis has exited.
-may_be_running() {
-  has "$OTHERS" "$1" || { [ "$1" = "$SELF" ] && [ ! -e "$ORDERED" ]; }
-}
-
-# pause_writes MASTER MILLISECONDS: sets reply to "OK master OFFSET" and the replicas, or an error.
-pause_writes() {
-  reply=$(printf '%s\n' "CLIENT PAUSE $2 WRITE" ROLE | redis "$1")
-}
-
-# is_no_risk HOST OFFSET: this replica has all writes, or Sentinel won't promote it.
-is_no_risk() {
-  local info
-  info=$(redis_info "$1")
-  has_offset "$info" "$2" || has_priority_zero "$info"
-}
-
-# drain MASTER: pauses it, and succeeds if its replicas have all writes by the deadline.
-drain() {
-  local member
-  pause_writes "$1" "$DRAIN_MS"
-  set -- $reply
-  [ "${1-} ${2-}" = 'OK master' ] || return
-  for member in $MEMBERS; do
-    has "$reply" "$member" || continue
-    until is_no_risk "$member" "$3"; do
-      [ "$(uptime_ms)" -lt "$deadline" ] || return
-      sleep "$POLL_SECONDS"
-    done
-  done
-}
-
-# prepare_promotion MASTER: one that is silent may never answer, and a script is left to `fence`.
-prepare_promotion() {
-  reply=''
-  wait # for the probe
-  if [ "$is_down" = no ] || [ -e "$ANSWERS" ]; then
-    drain "$1" || has "$reply" BUSY
-  fi
-}
-
-# end_script MASTER: a script can't be paused, and must not end, or its client would get a reply.
-# If it has just ended, SUBSCRIBE succeeds, which blocks SHUTDOWN. --pipe sends both at once.
-end_script() {
-  reply=$(printf '%s\n' 'SUBSCRIBE fence' 'SHUTDOWN NOSAVE NOW' UNSUBSCRIBE | redis "$1" --pipe)
-  [ $? = 1 ] || return 1 # one of the two fails, so any other status is a time-out
-  if has "$reply" ERR; then
-    drain "$1"
-  else
-    log "shut down $1, which ran a script"
-  fi
-}
-
-# suspend_for STEP MASTER: Sentinel would promote a replica within 0.2 s, whatever that still lacks.
-# No command delays or cancels a failover, so signals do. Fails if it has canceled the failover.
-suspend_for() {
-  local deadline
-  kill -STOP "$SENTINEL_PID"
-  deadline=$(($(uptime_ms) + SUSPEND_MS))
-  if "$@" && [ "$(uptime_ms)" -lt "$deadline" ]; then
-    kill -CONT "$SENTINEL_PID"
-    return
-  fi
-  log "canceling the failover, which could lose writes: $2 is slow, or a replica lags"
-  kill "$SENTINEL_PID"
-  kill -CONT "$SENTINEL_PID"
-  return 1
-}
-
-pause_until_step_down() {
-  # shellcheck disable=SC2034 # for `redis`
-  local REPLY_SECONDS="$FENCE_REPLY_SECONDS"
-  pause_writes "$1" "$FENCE_MS"
-  ! has "$reply" OK || log "paused the writes of $1"
-}
-
-# fence MASTER: keeps it from acknowledging writes until it has stepped down.
-fence() {
-  has "$reply" BUSY || pause_until_step_down "$1"
-  if has "$reply" BUSY; then
-    suspend_for end_script "$1" && pause_until_step_down "$1"
-  fi
-}
-
-# probe MASTER: Sentinel also takes a master for down that answers BUSY, and that may soon go on.
-probe() {
-  # shellcheck disable=SC2034 # for `redis`
-  local REPLY_SECONDS="$PROBE_SECONDS"
-  rm -f "$ANSWERS"
-  reply=$(redis "$1" PING)
-  if has "$reply" BUSY || has "$reply" PONG; then
-    touch "$ANSWERS"
-  fi
+  "$CLI" $CLI_OPTIONS -p 26379 SUBSCRIBE +sdown -sdown +switch-master +new-epoch +try-failover \
+    +vote-for-leader -failover-abort-not-elected -failover-abort-no-good-slave +selected-slave \
+    2> /dev/null
 }
 
 # users.acl denies SENTINEL FAILOVER, so that no order comes before the subscription.
@@ -121,23 +27,171 @@ allow_orders() {
   done
 }
 
-# The details of most events are "KIND NAME ADDRESS ...". Only +selected-slave, a tick after
-# +elected-leader, shows that there is a replica to promote.
+# No command delays or cancels a failover, so signals do.
+suspend_sentinel() {
+  kill -STOP "$SENTINEL_PID"
+}
+
+resume_sentinel() {
+  kill -CONT "$SENTINEL_PID"
+}
+
+# cancel REASON: sentinel.sh starts Sentinel and this script again.
+cancel() {
+  log "canceling the failover: $*"
+  kill "$SENTINEL_PID"
+  resume_sentinel
+  exit
+}
+
+# server_of MEMBER: this pod's Service may be gone before the pod is.
+server_of() {
+  if [ "$1" = "$SELF" ]; then echo "$LOCALHOST"; else echo "$1"; fi
+}
+
+# guard_order MASTER: two orders at once could promote two replicas, in the same epoch.
+guard_order() {
+  suspend_sentinel
+  case $(claim_writes "$(server_of "$1")" "$DRAIN_MS") in
+    silent | busy) cancel "$1 is slow, or another failover is under way" ;;
+  esac
+  resume_sentinel
+}
+
+# stop_writes MASTER IS_DOWN: prints what pause_writes does.
+stop_writes() {
+  local offset REPLY_SECONDS="$REPLY_SECONDS"
+  if [ -e "$GONE" ]; then
+    echo silent # it has paused its own writes
+    return
+  fi
+  [ "$2" = no ] || REPLY_SECONDS=$PROBE_SECONDS
+  offset=$(pause_writes "$(server_of "$1")" "$DRAIN_MS")
+  if [ "$offset" = busy ]; then
+    sleep "$PROBE_SECONDS" # its own pod is about to end it
+    offset=$(pause_writes "$(server_of "$1")" "$DRAIN_MS")
+  fi
+  echo "$offset"
+}
+
+# is_member HOST PORT: after scaling up, this pod does not know the new members yet.
+is_member() {
+  [ "$2" = 6379 ] || return
+  has "$MEMBERS" "$1" || has "$(redis_info "$1")" "slave_priority:$MEMBER_PRIORITY"
+}
+
+# replace MASTER SUCCESSOR EPOCH OFFSET: resumes Sentinel, which repeats or finishes these steps.
+replace() {
+  local server
+  server=$(server_of "$1")
+  if ! promote "$2"; then
+    ! is_offset "$4" || pause_writes "$server" "$FENCE_MS" > /dev/null
+    resume_sentinel
+    return
+  fi
+  ! is_offset "$4" || pause_writes "$server" "$ENDLESS_MS" > /dev/null
+  gather_replicas "$2"
+  resume_sentinel
+  announce "$2" "$3" && is_offset "$4" && demote "$server" "$2"
+}
+
+# find_best MASTER CHOICE: for a master that takes no more writes. Sentinel puts priority before
+# data, and overlooks a member that Redis's own FAILOVER, or an interrupted failover, has promoted.
+# Prints nothing if the choice is silent, because that may have the most data.
+find_best() {
+  local choice="$2" rivals classes
+  rivals=$(list_members | grep -vxF -e "$1" -e "$choice")
+  classes=$(in_parallel "$choice $rivals" classify "$1" any)
+  set -- $(field "$classes" acting) $(rank_successors "$classes")
+  case $classes in
+    *acting:*) echo "$1" ;;
+    *"successor:$choice ${2-} "*) echo "$choice" ;;
+    *) has "$classes" "silent:$choice" || echo "${1-}" ;;
+  esac
+}
+
+# overrule BEST EPOCH: the announcement outlives this script, to reach this pod's next Sentinel too.
+overrule() {
+  promote "$1" || return
+  gather_replicas "$1"
+  (announce "$1" "$2" &)
+  cancel "$1 has newer data than Sentinel's choice, and is promoted instead"
+}
+
+# guard_choice MASTER CHOICE PORT EPOCH IS_DOWN: Sentinel would promote its choice at its next tick.
+# If this script is late, a cancellation still saves the writes until Sentinel names the new master.
+guard_choice() {
+  local master="$1" choice="$2" best="$2" offset
+  suspend_sentinel
+  if [ "$(named_master)" != "$master" ]; then
+    resume_sentinel
+    return
+  fi
+  if ! is_member "$choice" "$3"; then
+    redis "$choice" -p "$3" CONFIG SET replica-priority 0 > /dev/null
+    cancel "$choice is not a member. Its replica-priority is now 0"
+  fi
+  offset=$(stop_writes "$master" "$5")
+  if [ "$offset" = busy ] || [ "$offset $5" = 'silent no' ]; then
+    cancel "$master may go on to acknowledge writes"
+  elif ! is_offset "$offset"; then
+    best=$(find_best "$master" "$choice")
+  elif ! has_class "$(await_replicas "$choice" "$master" "$offset" "$SUSPEND_MS")" successor; then
+    send "$(server_of "$master")" "$(restore_commands repl-ping-replica-period)" > /dev/null
+    cancel "$choice lacks writes, or is silent"
+  fi
+  if [ "$best" = "$choice" ]; then
+    replace "$master" "$choice" "$4" "$offset"
+  else
+    [ -z "$best" ] || overrule "$best" "$4"
+    resume_sentinel
+  fi
+}
+
+# A vote comes at least two ticks before a promotion.
+end_hung_master() {
+  local info
+  [ "$(named_master)" = "$SELF" ] || return 0
+  info=$(sentinel_info MASTER)
+  has "$info" "ip:$SELF" && [ "$(field "$info" last-ok-ping-reply)" -ge "$MAX_SILENCE_MS" ] &&
+    healthy_replicas | grep -qvx 0 && end_if_hung
+}
+
+# Sentinel would wait twice its failover-timeout.
+hurry_next_election() {
+  tell_sentinel "SET $MASTER_NAME failover-timeout $QUICK_TIMEOUT_MS"
+}
+
+# The details of most events are "KIND NAME ADDRESS PORT ...". An order looks like an election, but
+# the master is not down.
 follow_events() {
-  local type event kind address master='' reply='' is_down=no
-  while read -r type && read -r event && read -r kind _ address _; do
+  local type event kind address port
+  local is_down=no was_down=no master='' highest_epoch=0 epoch=0 retries=0
+  while read -r type && read -r event && read -r kind _ address port _; do
     case "$type $event $kind" in
       'subscribe +selected-slave'*) allow_orders ;;
-      'message +sdown master')
-        is_down=yes
-        probe "$address" &
+      'message +sdown master') is_down=yes ;;
+      'message +new-epoch'*) highest_epoch=$kind ;;
+      'message +try-failover'*)
+        master=$address epoch=$highest_epoch was_down=$is_down
+        [ "$is_down" = yes ] || guard_order "$master"
         ;;
-      'message -sdown master' | 'message +switch-master'*) is_down=no ;;
-      'message +elected-leader master')
-        master=$address
-        ! may_be_running "$master" || suspend_for prepare_promotion "$master"
+      'message +vote-for-leader'*)
+        end_hung_master &
+        # The short waits must not apply to the replicas, or to the next master.
+        [ ! -e "$GONE" ] && [ "$retries" = 0 ] || tune_sentinel
         ;;
-      'message +selected-slave slave') ! may_be_running "$master" || fence "$master" ;;
+      'message +selected-slave'*) guard_choice "$master" "$address" "$port" "$epoch" "$was_down" ;;
+      'message -failover-abort'*)
+        if [ -e "$GONE" ] || { [ "$is_down" = yes ] && [ "$retries" -lt "$MAX_RETRIES" ]; }; then
+          retries=$((retries + 1))
+          hurry_next_election
+        fi
+        ;;
+      'message -sdown master' | 'message +switch-master'*)
+        [ "$retries" = 0 ] || tune_sentinel
+        is_down=no retries=0
+        ;;
     esac
   done
 }

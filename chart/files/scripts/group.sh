@@ -45,10 +45,12 @@ retry() {
 
 # --- Talking to servers.
 
-# in_parallel HOSTS FUNCTION [ARGUMENT]: a host that does not answer delays no other.
+# in_parallel HOSTS FUNCTION [ARGUMENT...]: a host that does not answer delays no other.
 in_parallel() (
-  for host in $1; do
-    "$2" "$host" "${3:-}" &
+  all_hosts=$1 for_each=$2
+  shift 2
+  for host in $all_hosts; do
+    "$for_each" "$host" "$@" &
   done
   wait
 )

@@ -4,6 +4,7 @@
 #            and runs Redis: as a replica of the master that the Sentinels name, or as that master.
 . /etc/redis/startup.sh
 . /etc/redis/disk.sh
+. /etc/redis/run-redis.sh
 
 # all_others TEST: every other member answers, and its INFO passes the test.
 all_others() {

@@ -9,6 +9,7 @@ set -u
 REDIS_CONF=/run/redis/redis.conf # exists once init.sh has started Redis
 MOUNTED=/run/secrets/redis       # the Secret, which the kubelet updates while the pod runs
 PASSWORDS=/run/redis/passwords   # the copy of the Secret that this pod started with
+LOADED_TLS=/run/redis/tls        # the certificate and key that this container's server has
 LOCALHOST=127.0.0.1
 
 # The CLI logs in with REDISCLI_AUTH, which stays unset in a release without passwords.
@@ -20,6 +21,13 @@ load_password() {
       export REDISCLI_AUTH
     fi
   done
+}
+
+# Beside a server, the CLI presents that server's certificate: a renewed one may not fit its key.
+use_loaded_certificate() {
+  if [ -d "$LOADED_TLS" ] && has "$CLI_OPTIONS" --cert; then
+    CLI_OPTIONS="${CLI_OPTIONS%% --cert *} --cert $LOADED_TLS/tls.crt --key $LOADED_TLS/tls.key"
+  fi
 }
 
 # is_password FILE: a blank first line, as from `echo "$UNSET" | base64`, is never a password.
@@ -56,3 +64,4 @@ escape() {
 }
 
 load_password
+use_loaded_certificate

@@ -16,19 +16,11 @@ is_in_sync() {
   has_offset "$info" "$(field "$master" master_repl_offset)" && ! is_rewriting "$info"
 }
 
-# release INFO: keeps a priority above 0 that an operator has set meanwhile.
-release() {
-  local priority=100
+# release_self INFO: keeps a priority above 0 that an operator has set meanwhile.
+release_self() {
+  local priority="$MEMBER_PRIORITY"
   has_priority_zero "$1" || priority=$(field "$1" slave_priority)
-  configure replica-priority "$priority" replica-announced yes \
-    replica-serve-stale-data "$STALE_READS_RELEASED" &&
-    log 'in sync: released, Sentinel may promote this replica'
-}
-
-hold_back_master() {
-  configure replica-priority 0 replica-announced no \
-    replica-serve-stale-data "$STALE_READS_HELD_BACK" &&
-    log 'master: held back, in case it returns stale'
+  release "$LOCALHOST" "$priority" && log 'in sync: released, Sentinel may promote this replica'
 }
 
 # reconcile INFO PREVIOUS_INFO: fails if something is left to do.
@@ -40,10 +32,10 @@ reconcile() {
     rm "$LAST_WRITE"
   fi
   if is_master "$1" && ! is_master "$2"; then
-    hold_back_master
+    hold_back "$LOCALHOST" && log 'master: held back, in case it returns stale'
   elif is_held_back "$1" && replicates_member "$1"; then
     # A Sentinel that still takes our master for down would replace it with this replica.
-    is_in_sync "$1" && is_master_up && [ ! -e "$STOPPING" ] && release "$1"
+    is_in_sync "$1" && is_master_up && [ ! -e "$STOPPING" ] && release_self "$1"
   fi
 }
 

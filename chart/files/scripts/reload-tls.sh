@@ -1,20 +1,10 @@
 #!/bin/sh
 # Called by: init.sh. Runs beside the server for as long as that runs.
-# Changes:   has the server reload its certificate and CA when they are renewed. Writes LOADED, and
-#            RELOAD_ERROR for as long as that fails.
-. /etc/redis/library.sh
+# Changes:   has the server reload its certificate and CA when they are renewed. Writes LOADED_TLS,
+#            and RELOAD_ERROR for as long as that fails.
+. /etc/redis/container.sh
 
-LOADED=/run/redis/tls             # a copy of the files that the server has
 RELOAD_ERROR=/run/redis/tls-error # for `status`
-
-checksum() {
-  cat /run/tls/ca.crt /run/tls/tls.crt /run/tls/tls.key | sha256sum
-}
-
-keep_copy() {
-  mkdir -p "$LOADED"
-  cp -f /run/tls/tls.crt /run/tls/tls.key "$LOADED"
-}
 
 # reload_with FOLDER: sets reply. The server is in this pod, and needs no verification, which would
 # fail if the CA is new.
@@ -27,7 +17,7 @@ reload_with() {
 # A server that asks for a client certificate trusts only the old CA so far. But the old certificate
 # may have expired.
 reload() {
-  reload_with /run/tls || reload_with "$LOADED"
+  reload_with /run/tls || reload_with "$LOADED_TLS"
 }
 
 report_failure() {
@@ -40,17 +30,17 @@ report_failure() {
 
 # The first reload is for a renewal while the server was starting.
 rm -f "$RELOAD_ERROR"
-keep_copy
-at_start=$(checksum)
+keep_certificate
+at_start=$(certificate_checksum)
 loaded=''
 while sleep "$REST_SECONDS"; do
-  current=$(checksum)
+  current=$(certificate_checksum)
   if [ "$current" = "$loaded" ]; then
     [ ! -e "$RELOAD_ERROR" ] || rm "$RELOAD_ERROR"
   elif reload; then
     log 'the server has loaded the current certificate'
     rm -f "$RELOAD_ERROR"
-    keep_copy
+    keep_certificate
     loaded=$current
   elif [ "$current" != "${loaded:-$at_start}" ]; then
     report_failure

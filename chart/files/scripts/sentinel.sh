@@ -1,28 +1,28 @@
 #!/bin/sh
 # Called by: Kubernetes, as the command of the container "sentinel".
 # Usage:     sentinel.sh [ENTRYPOINT]   the container's command, if that is another script
-# Changes:   rewrites Sentinel's file on the volume, keeping the last master and the epochs. Like
-#            any Sentinel's file, it contains the password. Runs Sentinel and the
-#            SENTINEL_HELPERS of release.env, and stays PID 1 to hold SIGTERM back: see
-#            exit_after_failover. A clean exit restarts Sentinel; a crash ends the container.
+# Changes:   writes SENTINEL_CONF, keeping the last master and the epochs, and saves those on the
+#            volume. Runs Sentinel and the SENTINEL_HELPERS of release.env, and stays PID 1 to hold
+#            SIGTERM back: see exit_after_failover. A clean exit of Sentinel, or the end of a
+#            helper, restarts them all; a crash of Sentinel ends the container.
 . /etc/redis/startup.sh
 
 ENTRYPOINT=${1:-$0}
-NEW_CONF=/run/redis/sentinel.conf
+LAST_CONF=$(last_conf)
 
 # Recreated Services have new addresses. The comment "# members", which Sentinel preserves when it
 # rewrites its file, lists the old ones: the position of the old address gives the new one.
 remembered_master() {
   local address position
-  [ -e "$SAVED_CONF" ] || return 0
-  address=$(awk '$2 == "monitor" { print $4 }' "$SAVED_CONF")
-  position=$(sed -n 's/^# members //p' "$SAVED_CONF" | tr ' ' '\n' | grep -nxF "$address")
+  [ -e "$LAST_CONF" ] || return 0
+  address=$(awk '$2 == "monitor" { print $4 }' "$LAST_CONF")
+  position=$(sed -n 's/^# members //p' "$LAST_CONF" | tr ' ' '\n' | grep -nxF "$address")
   [ -z "$position" ] || list_members | sed -n "${position%%:*}p"
 }
 
 # The saved address may be from another list, if Services were recreated or members were added.
 has_unknown_master() {
-  grep -qs '^sentinel monitor' "$SAVED_CONF" && [ -z "$(remembered_master)" ]
+  grep -qs '^sentinel monitor' "$LAST_CONF" && [ -z "$(remembered_master)" ]
 }
 
 # The last resort is a guess, pod 0: see has_witnesses in init.sh. INITIAL_MASTER is set
@@ -38,7 +38,7 @@ initial_master() {
 print_config() {
   local member epochs='current|config|leader'
   print_template "$1" /etc/redis/sentinel.conf |
-    sed "s/@DOWN_AFTER@/$((DOWN_AFTER_MS + ORDINAL * STAGGER_MS))/"
+    sed "s/@DOWN_AFTER@/$(own_down_after)/"
   print_users sentinel
   if [ -n "${REDISCLI_AUTH:-}" ]; then
     print_setting "sentinel auth-pass $MASTER_NAME" "$REDISCLI_AUTH"
@@ -55,13 +55,9 @@ print_config() {
   # The config-epoch belongs to the saved master. With it, no Sentinel could correct a guess.
   ! has_unknown_master || epochs='current|leader'
   # The saved epochs may be under an earlier masterName.
-  grep -sE "^sentinel ($epochs)-epoch " "$SAVED_CONF" |
+  grep -sE "^sentinel ($epochs)-epoch " "$LAST_CONF" |
     sed -E "s/epoch [^ ]+ /epoch $MASTER_NAME /"
   echo "# members $MEMBERS"
-}
-
-no_failover_in_progress() {
-  master_flags | grep -qv failover_in_progress
 }
 
 # If this pod's Redis is the master, this Sentinel leads the failover and must outlive it.
@@ -69,6 +65,7 @@ exit_after_failover() {
   wait_for_redis_exit
   flock "$ORDER_LOCK" true
   retry "$FAILOVER_END_SECONDS" no_failover_in_progress
+  save_state
   exit 0
 }
 
@@ -94,29 +91,37 @@ restart_in_place() {
   for pid in $helper_pids; do
     kill_tree "$pid"
   done
+  save_state
+  ! has_lost_network "$KNOCK_SECONDS" || exit 0
   exec sh "$ENTRYPOINT"
 }
 
+# run_helper SCRIPT: one that ends may have left Sentinel suspended, or with shorter waits.
+run_helper() {
+  sh "/etc/redis/$1" "$sentinel_pid"
+  kill "$sentinel_pid"
+  kill -CONT "$sentinel_pid"
+}
+
 main() {
-  conf="$SAVED_CONF" helper_pids=''
+  helper_pids=''
   prepare_container /data/sentinel
   check_volume
   master=$(initial_master)
-  print_config "$master" > "$NEW_CONF"
-  # Without the sync, a power cut can leave an empty file, and the master would be forgotten.
-  if ! { cp "$NEW_CONF" "$conf.new" && sync "$conf.new" && mv "$conf.new" "$conf"; }; then
-    log 'the volume is full: Sentinel will not persist its state'
-    conf=$NEW_CONF
-  fi
+  print_config "$master" > "$SENTINEL_CONF.new"
+  mv "$SENTINEL_CONF.new" "$SENTINEL_CONF"
+  rm -f "$SAVED_CONF".?????? # a Sentinel that ran on this volume may have left a temporary copy
+  save_state || log "the volume is full: Sentinel's state is not saved"
 
   log "starting Sentinel; the master is $master"
   trap exit_after_failover TERM
-  "$SERVER" "$conf" --sentinel 9>&- & # step-down.sh may outlive it, and must not keep the lock
+  "$SERVER" "$SENTINEL_CONF" --sentinel 9>&- & # step-down.sh may outlive it, but not with the lock
   sentinel_pid=$!
   for helper in $SENTINEL_HELPERS; do
-    sh "/etc/redis/$helper" "$sentinel_pid" 9>&- &
+    (exec 9>&- && run_helper "$helper") &
     helper_pids="$helper_pids $!"
   done
+  sh /etc/redis/step-down.sh 9>&- &
   wait "$sentinel_pid" || exit
   restart_in_place
 }

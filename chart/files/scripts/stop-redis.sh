@@ -1,134 +1,100 @@
 #!/bin/sh
 # Called by: the kubelet, as the preStop hook of the container "redis". SIGTERM follows.
 # Changes:   creates STOPPING and holds back this member. A master also stops taking writes, and
-#            promotes a replica (shortcut.sh). On any doubt it holds back the replicas that lack
-#            writes instead, and failover.sh has Sentinel promote one when Redis has exited.
-#            Creates CAUGHT_UP if none lacks any.
-# A forced deletion cuts this hook short after a second; confirm_writes in topology.sh then takes
+#            takes the shortcut. On any doubt it holds back the replicas that lack writes instead,
+#            and failover.sh goes on when Redis has exited. Creates HOOK_ENDED.
+# A forced deletion cuts this hook short after a second; confirm_writes in run-redis.sh then takes
 # its place.
 . /etc/redis/library.sh
-. /etc/redis/shortcut.sh
+. /etc/redis/promotion.sh
 
 # An empty reply is a timeout, not a "no", so every step that protects data is repeated.
 START=$(now)
 # shellcheck disable=SC2034 # for `repeat`
 GIVE_UP_AT=$((START + STOP_SECONDS))
 
-refresh_sentinel() {
-  tune_sentinel "$REFRESH_PERIOD_MS"
-  sleep "$REFRESH_SECONDS"
-  tune_sentinel "$INFO_PERIOD_MS"
-}
-
 # A new master needs replicas of its own to take writes, so waiting for one that is restarting
 # shortens the outage. If none is left, all pods are stopping.
 is_good_moment() {
-  local healthy
   refresh_sentinel
-  healthy=$(count_healthy_replicas)
-  [ "$healthy" = 0 ] || [ "$healthy" -ge "$REPLICAS_FOR_HANDOVER" ]
+  set -- $(healthy_replicas)
+  [ $# = 0 ] || [ $# -ge "$REPLICAS_FOR_HANDOVER" ]
 }
 
-# classify HOST: prints "successor:PRIORITY:HOST" for a replica that has all writes and may be
-# promoted, and "stale:HOST" for one that Sentinel might promote although it lacks writes or is
-# silent. One that was held back when it last answered has usually exited, as when all pods stop,
-# and is not stale.
-classify() {
-  local info
-  if { ! info=$(redis_info "$1") && has "$replicas" "held:$1"; } || has_priority_zero "$info"; then
-    echo "held:$1"
-  elif has "$info" "master_host:$SELF" && has_offset "$info" "$offset"; then
-    echo "successor:$(field "$info" slave_priority):$1"
-  else
-    echo "stale:$1"
-  fi
+# Prints the members that answer. The others would prolong the pause.
+list_answering() {
+  in_parallel "$OTHERS" classify "$SELF" any | sed -nE '/^silent:/! s/^[a-z]+:([^ ]+).*/\1/p'
 }
 
-classify_replicas() {
-  replicas=$(in_parallel "$OTHERS" classify)
-  stale=$(field "$replicas" stale)
+# Prints the last offset, or "replica".
+insist_on_pause() {
+  local offset
+  offset=$(pause_writes "$LOCALHOST" "$ENDLESS_MS")
+  { is_offset "$offset" || [ "$offset" = replica ]; } && echo "$offset"
 }
 
-has_successor() {
-  case $replicas in
-    *successor:*) true ;;
-    *) false ;;
-  esac
-}
-
-can_hand_over() {
-  has_successor && [ -z "$stale" ]
-}
-
-# Prints the offset of the last write. PINGs stop too: one would put a replica ahead of the next
-# master, and that replica would need a full sync. The pause takes the place of the minimum of
-# replicas, which Redis checks first: clients would get NOREPLICAS once the replicas have left.
-pause_writes() {
-  set -- $(printf '%s\n' "CLIENT PAUSE $PAUSE_MS WRITE" \
-    "CONFIG SET repl-ping-replica-period $NEVER_SECONDS min-replicas-to-write 0" ROLE |
-    redis "$LOCALHOST")
-  [ "${1-} ${3-}" = 'OK master' ] && echo "$4"
+reject_writes() {
+  [ "$(send "$LOCALHOST" "$REJECT_WRITES" | paste -s -d ' ' -)" = 'OK OK' ]
 }
 
 has_connected_member() {
   repeat local_info | grep -qF "$(printf 'ip=%s,\n' $OTHERS)"
 }
 
+# is_wait_over OFFSET
 is_wait_over() {
-  has_connected_member || return 0
-  classify_replicas
-  has_successor
+  ! has_connected_member || has_class "$(in_parallel "$OTHERS" classify "$SELF" "$1")" successor
 }
 
-# The slow path.
+# catch_up OFFSET: the slow path.
 catch_up() {
+  local classes stale
   log 'rejecting writes until a replica can take over'
-  # A long pause would block Sentinel's own PUBLISH, and Sentinel would replace us too early.
-  repeat configure min-replicas-to-write 99 &&
-    repeat redis_ok "$LOCALHOST" CLIENT UNPAUSE
-  has_successor || repeat is_wait_over
+  repeat reject_writes
+  repeat is_wait_over "$1"
+  classes=$(in_parallel "$OTHERS" classify "$SELF" "$1")
+  stale="$(field "$classes" behind) $(field "$classes" silent)"
 
   # Without a successor there is then no master until this pod is back with its data. If its data
   # does not outlive it, a stale replica is the best that is left. A replica that we can't reach
   # stays promotable: waiting for it would delay every stop of all pods.
-  if [ -n "$stale" ] && { has_successor || [ "$DURABLE" = yes ]; }; then
+  if [ "$stale" != ' ' ] && { has_class "$classes" successor || [ "$DURABLE" = yes ]; }; then
     log 'holding back stale or silent replicas:' $stale
     in_parallel "$stale" hold_back
+    refresh_sentinel
     sleep "$NOTICE_SECONDS"
   fi
-  refresh_sentinel
 }
 
 hand_over() {
-  # shellcheck disable=SC2034 # epoch is for shortcut.sh
-  local epoch offset stale replicas='' successor=''
+  local replicas epoch deadline offset classes
   configure hz 100 # notice SIGTERM within 10 ms, not 100
 
-  # Speed: choose the moment. Clients are still served.
+  # Speed: choose the moment, and prepare. Clients are still served.
+  if has_lost_network "$PROBE_SECONDS"; then
+    log 'no other pod can be reached: ending Sentinel'
+    redis "$LOCALHOST" -p 26379 SHUTDOWN > /dev/null
+  fi
   if ! is_good_moment; then
     log 'waiting for a replica that the next master needs'
     retry $((START + SPARE_REPLICA_SECONDS - $(now))) is_good_moment
   fi
-  prepare_shortcut || sleep "$HEAD_START_SECONDS"
+  replicas=$(list_answering)
+  epoch=$(reserve_epoch)
+  deadline=$(($(uptime_ms) + MAX_SILENCE_MS))
 
   # Safety: from here on no write is acknowledged. Clients wait, or get errors from catch_up.
-  if ! offset=$(pause_writes); then
-    successor=''
-    no_shortcut 'Redis has stalled, so an election may have begun'
-    repeat redis_ok "$LOCALHOST" CLIENT PAUSE "$PAUSE_MS" WRITE || return
-    offset=$(field "$(repeat local_info)" master_repl_offset)
+  offset=$(claim_writes "$LOCALHOST" "$ENDLESS_MS")
+  if ! is_offset "$offset"; then
+    deadline=0 # Redis has stalled, or another failover was first
+    offset=$(repeat insist_on_pause) && is_offset "$offset" || return
   fi
-  replicas='' # a replica that was held back before the pause may have been released since
-  classify_replicas
-  if ! can_hand_over; then
-    no_shortcut 'a replica lacks writes or is silent, or none can be promoted'
-    catch_up
-  elif [ -n "$successor" ] && ! take_shortcut; then
-    classify_replicas
-    catch_up
+  classes=$(await_replicas "$replicas" "$SELF" "$offset" "$CATCH_UP_MS")
+  if take_shortcut "$classes" "$epoch" "$deadline"; then
+    send "$LOCALHOST" "$STOP_LISTENING" "$DROP_CLIENTS" > /dev/null
+  else
+    catch_up "$offset"
   fi
-  # Speed: failover.sh then has no offsets to compare, and keeps the head start. See timing.sh.
-  ! can_hand_over || touch "$CAUGHT_UP"
   configure shutdown-timeout 0 # do not wait for the replicas again
 }
 
@@ -144,7 +110,7 @@ main() {
   if is_master "$(repeat local_info)"; then
     hand_over
   fi
-  echo ended > "$STOPPING" # see confirm_writes
+  touch "$HOOK_ENDED"
 }
 
 main

@@ -2,14 +2,10 @@
 # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
 # Usage:     tls.sh SENTINEL_PID
 # Changes:   when the certificate is renewed, stops Sentinel, which reads a certificate only at its
-#            start. sentinel.sh starts it again at once.
+#            start. sentinel.sh starts it again at once. Writes LOADED_TLS.
 # If the CA is new too, a restarted Sentinel can't connect to a member that still has the old
 # certificate, and would replace a healthy master. So it keeps its connections until none is left.
-. /etc/redis/library.sh
-
-checksum() {
-  cat /run/tls/ca.crt /run/tls/tls.crt /run/tls/tls.key | sha256sum
-}
+. /etc/redis/container.sh
 
 # try_certificate HOST: prints the CLI's error if it does not trust that Redis, or can't use the
 # files, which would keep Sentinel from starting. A member that is down is no obstacle.
@@ -20,10 +16,11 @@ try_certificate() {
     sed -nE "/verify failed|Invalid/ s/^/$1: /p"
 }
 
-at_start=$(checksum)
+keep_certificate
+at_start=$(certificate_checksum)
 logged=''
 while sleep "$IDLE_SECONDS"; do
-  [ "$(checksum)" != "$at_start" ] || continue
+  [ "$(certificate_checksum)" != "$at_start" ] || continue
   obstacle=$(in_parallel "$MEMBERS" try_certificate | sort | head -n 1)
   if [ -z "$obstacle" ]; then
     log 'restarting Sentinel with the renewed certificate'

@@ -2,48 +2,66 @@
 # Sourced by: library.sh, whose helpers it uses. Start reading here.
 # Changes:    nothing outside the shell that sources it.
 #
-# Sentinel promotes replicas. The scripts decide which replicas it may promote, and whether a
-# member that it names as master may start. They also make pod 0 the first master, ask for a
-# failover as soon as the master has exited, and fence and demote a master that is replaced. Only in
-# a planned stop does a script promote a replica itself: see shortcut.sh.
+# Every failover has the same steps: stop the writes (writes.sh), find the best replica, promote it
+# and announce it (promotion.sh), and let the clients go. The master's own pod takes them if it can,
+# which is the "shortcut". Otherwise Sentinel chooses the replica, after an election or an order
+# (SENTINEL FAILOVER), and fence.sh takes the other steps. Where that fails, Sentinel does.
 #
-#   held back   replica-priority 0,   replica-announced no    Sentinel won't promote or list it
-#   released    replica-priority 100, replica-announced yes
+# Every Redis starts "held back": Sentinel won't promote or list it, and it answers reads only while
+# it has a link to a master. It is "released" once it is in sync. An operator's priority 0 on a
+# released replica lasts until that Redis restarts or becomes master.
 #
-# Every Redis starts held back. Until it is released, a replica answers reads only while it has a
-# link to a master. An operator's priority 0 on a released replica looks different (it is still
-# announced), and lasts until that Redis restarts, becomes master, or fails to answer a stopping
-# master.
+#   EVENT                    CONTAINER  LISTENER        WHAT IT DOES
+#   start                    redis      init.sh         waits until it is safe to run Redis
+#                            sentinel   sentinel.sh     runs Sentinel, and the listeners beside it
+#   preStop                  redis      stop-redis.sh   takes the shortcut, or prepares an order
+#   SIGTERM                  redis      run-redis.sh    hurries a master whose hook was cut short
+#   Redis exits              sentinel   failover.sh     takes the shortcut, or gives an order
+#   a pod falls silent       sentinel   watch.sh        hastens an election, or pauses the writes
+#   an election or an order  sentinel   fence.sh        stops the writes, checks and promotes
+#   a new master             sentinel   step-down.sh    saves it, and demotes the previous one
+#   timer                    redis      reconcile.sh    releases or holds back this member
+#                            sentinel   report-disk.sh  tells the other pods what is on this disk
 #
-#   CONTAINER  SCRIPT          WHEN             WHAT
-#   redis      init.sh         start            waits until it is safe to start, runs Redis
-#              reconcile.sh    always           releases a replica in sync, holds back a new master
-#                              once             has the Sentinels reconnect to a new pod
-#              ready.sh        probe            only reads
-#              stop-redis.sh   preStop          a master hands over to a replica with every write
-#   sentinel   sentinel.sh     start            runs Sentinel
-#              failover.sh     Redis exits      for a master, orders and announces a failover
-#              fence.sh        in a failover    stops the writes of a master that still runs
-#              step-down.sh    after failover   demotes this pod's Redis if it was replaced
-#              report-disk.sh  always           tells the other pods what is on this disk
+#   SIGNAL         FROM                    TO                         MEANING
+#   STOPPING       stop-redis.sh           reconcile.sh, step-down.sh the preStop hook has begun
+#                                          and failover.sh
+#   HOOK_ENDED     stop-redis.sh           run-redis.sh               it was not cut short
+#   REDIS_LOCK     init.sh                 failover.sh, sentinel.sh   the container "redis" runs
+#   ORDER_LOCK     failover.sh             sentinel.sh                Sentinel must not exit yet
+#   GONE           watch.sh                fence.sh                   the master's pod is gone
+#   FUSE           fence.sh, step-down.sh  run-redis.sh               kill Redis
+#   SENTINEL_CONF  Sentinel                all                        its master, replicas and epoch
+#   a write pause  claim_writes            claim_writes, in any pod   a failover is under way
+#   an ACL right   fence.sh                whoever gives an order     fence.sh is listening
 #
 # timing.sh lists the scripts' waits.
 . /etc/redis/group.sh
 
-SAVED_CONF=/data/sentinel/sentinel.conf
-REDIS_LOCK=/data/lock            # locked for as long as the redis container runs
-ORDER_LOCK=/run/redis/order.lock # locked while failover.sh may still order a failover
-ORDERED=/run/redis/ordered       # failover.sh has just ordered one
-CAUGHT_UP=/data/caught-up        # as the master stops, each promotable replica has every write
+# Both containers see /data and /run/redis/shared. Each has its own /run/redis.
+STOPPING=/run/redis/shared/stopping
+HOOK_ENDED=/run/redis/hook-ended
+REDIS_LOCK=/data/lock
+ORDER_LOCK=/run/redis/order.lock
+GONE=/run/redis/gone
+FUSE=/run/redis/shared/fuse
+SENTINEL_CONF=/run/redis/shared/sentinel.conf # in memory, because it has the password
+SAVED_CONF=/data/sentinel/sentinel.conf       # see save_state
+
+# Sentinel prefers the lowest priority. A stock server that someone attaches has 100.
+MEMBER_PRIORITY=99
+HELD_BACK="replica-priority 0 replica-announced no replica-serve-stale-data $STALE_READS_HELD_BACK"
 
 # A shared lock, because BusyBox opens the file read-only, and NFS then refuses an exclusive one.
 wait_for_redis_exit() {
   flock -s "$REDIS_LOCK" true
 }
 
-# send COMMAND...: sends several commands to this pod's Redis, on one connection.
+# send HOST COMMAND...: sends several commands on one connection, and prints the replies.
 send() {
-  printf '%s\n' "$@" | redis "$LOCALHOST" > /dev/null
+  local host="$1"
+  shift
+  printf '%s\n' "$@" | redis "$host"
 }
 
 # A clock in steps of 10 ms. BusyBox's `date` has only whole seconds.
@@ -53,16 +71,44 @@ uptime_ms() {
   echo "${seconds%.*}${seconds#*.}0"
 }
 
+# is_before DEADLINE: a value of uptime_ms.
+is_before() {
+  [ "$(uptime_ms)" -lt "$1" ]
+}
+
 list_members() {
   printf '%s\n' $MEMBERS
 }
+
+is_majority() {
+  [ "$1" -gt $((MEMBER_COUNT / 2)) ]
+}
+
+# knock HOST SECONDS: prints the ports that accept a connection. Without a login or a handshake,
+# only the kernel has to answer, so a busy pod passes.
+knock() (
+  unset REDISCLI_AUTH
+  for port in 6379 26379; do
+    error=$(timeout "$2" "$CLI" -h "$1" -p "$port" < /dev/null 2>&1) && [ -z "$error" ] &&
+      echo "$port" &
+  done
+  wait
+)
+
+# has_lost_network SECONDS: a forced deletion may leave a pod only the connections that are open. It
+# then ends its Sentinel, so that watch.sh in the other pods finds it gone.
+has_lost_network() {
+  [ -e "$STOPPING" ] && [ -z "$(in_parallel "$OTHERS" knock "$1")" ]
+}
+
+# --- Sentinel.
 
 # sentinel SUBCOMMAND...: asks this pod's Sentinel.
 sentinel() {
   redis "$LOCALHOST" -p 26379 SENTINEL "$@"
 }
 
-# sentinel_info MASTER|REPLICAS|SENTINELS: what this pod's Sentinel knows, as name:value lines.
+# sentinel_info MASTER|REPLICAS: what this pod's Sentinel knows, as name:value lines.
 sentinel_info() {
   sentinel "$1" "$MASTER_NAME" | paste -d : - -
 }
@@ -81,21 +127,33 @@ is_master_up() {
   master_flags | grep -qv s_down
 }
 
-# Sentinel counts its own start as a reply. It has no run ID until Redis has really answered.
-was_master_until_now() {
-  local info
-  info=$(sentinel_info MASTER)
-  ! has "$info" runid: || return
-  has "$info" "ip:$SELF" && [ "$(field "$info" last-ok-ping-reply)" -lt "$MAX_SILENCE_MS" ]
+no_failover_in_progress() {
+  master_flags | grep -qv failover_in_progress
 }
 
-# Together with this one, the Sentinels that it has heard from lately are a majority.
+# Prints the priority of each released replica that Sentinel hears from.
+healthy_replicas() {
+  sentinel_info REPLICAS |
+    sed -n '/^flags:/ h; /^slave-priority:/ { G; s/.*:\(.*\)\nflags:slave$/\1/p; }'
+}
+
+# silent_peers MILLISECONDS: prints "ADDRESS WAIT" for each Sentinel that has left a PING of this
+# pod's unanswered for that long, or is out of touch.
+silent_peers() {
+  sentinel SENTINELS "$MASTER_NAME" | awk -v limit="$1" -v hello_limit="$MAX_HELLO_AGE_MS" '
+    name == "ip" { address = $0 }
+    name == "flags" { is_closed = ($0 ~ /disconnected/) }
+    name == "last-ping-sent" { wait = $0 + 0 }
+    name == "last-hello-message" && (is_closed || wait >= limit || $0 + 0 >= hello_limit) {
+      print address, wait
+    }
+    { name = $0 }'
+}
+
+# hears_majority SILENT_PEERS
 hears_majority() {
-  local age heard=1
-  for age in $(field "$(sentinel_info SENTINELS)" last-hello-message); do
-    [ "$age" -ge "$MAX_HELLO_AGE_MS" ] || heard=$((heard + 1))
-  done
-  [ "$heard" -gt $((MEMBER_COUNT / 2)) ]
+  set -- $1
+  is_majority $((MEMBER_COUNT - $# / 2))
 }
 
 # Stable across restarts: with a new id, a Sentinel could count its previous run as another voter.
@@ -106,6 +164,11 @@ sentinel_id() {
 # master_named_by HOST: the address that this Sentinel gives to clients.
 master_named_by() {
   redis "$1" -p 26379 SENTINEL GET-MASTER-ADDR-BY-NAME "$MASTER_NAME" | head -n 1
+}
+
+# The same for this pod's Sentinel, from its file, which is cheaper and works while it is suspended.
+named_master() {
+  sed -n 's/^sentinel monitor [^ ]* \([^ ]*\) .*/\1/p' "$SENTINEL_CONF"
 }
 
 # Prints the member that a majority of the Sentinels name as master and none disputes, or nothing.
@@ -123,13 +186,58 @@ disk_report() {
     sed -nE 's/.* addr=127.0.0.1:.* name=disk:([a-z]+):([0-9]+).*/\1 \2/p'
 }
 
-hold_back() {
-  redis_ok "$1" CONFIG SET replica-priority 0 replica-announced no
+# tell_sentinel SUBCOMMAND...: succeeds if this pod's Sentinel accepts them all.
+tell_sentinel() {
+  [ "$(printf 'SENTINEL %s\n' "$@" | redis "$LOCALHOST" -p 26379 | grep -cx OK)" = $# ]
 }
 
-# tune_sentinel INFO_PERIOD: two settings that only SENTINEL DEBUG offers. See timing.sh.
+own_down_after() {
+  echo $((DOWN_AFTER_MS + ORDINAL * STAGGER_MS))
+}
+
+# Gives Sentinel its usual timing, some of which only SENTINEL DEBUG offers. See timing.sh.
 tune_sentinel() {
-  [ "$(sentinel DEBUG info-period "$1" min-link-reconnect-period "$RECONNECT_MS")" = OK ]
+  tell_sentinel "SET $MASTER_NAME down-after-milliseconds $(own_down_after)" \
+    "SET $MASTER_NAME failover-timeout $FAILOVER_TIMEOUT_MS" \
+    "DEBUG info-period $INFO_PERIOD_MS ping-period $PING_PERIOD_MS" \
+    "DEBUG min-link-reconnect-period $RECONNECT_MS"
+}
+
+# Has Sentinel read each replica's priority and offset now.
+refresh_sentinel() {
+  tell_sentinel "DEBUG info-period $REFRESH_PERIOD_MS"
+  sleep "$REFRESH_SECONDS"
+  tell_sentinel "DEBUG info-period $INFO_PERIOD_MS"
+}
+
+# Prints the path of the file that Sentinel's last run has left.
+last_conf() {
+  if [ -e "$SENTINEL_CONF" ]; then echo "$SENTINEL_CONF"; else echo "$SAVED_CONF"; fi
+}
+
+# What the next pod needs of Sentinel's file: the master, the members and the epochs.
+print_state() {
+  grep -E '^(sentinel (monitor|(current|config|leader)-epoch)|# members) ' "$SENTINEL_CONF"
+}
+
+# Without the sync, a power cut can leave an empty file, and the master would be forgotten.
+save_state() {
+  {
+    flock 7 && print_state > "$SAVED_CONF.new" && sync "$SAVED_CONF.new" &&
+      mv "$SAVED_CONF.new" "$SAVED_CONF" && sync "${SAVED_CONF%/*}"
+  } 7>> /run/redis/save.lock
+}
+
+# --- Members.
+
+hold_back() {
+  redis_ok "$1" CONFIG SET $HELD_BACK
+}
+
+# release HOST PRIORITY
+release() {
+  redis_ok "$1" CONFIG SET replica-priority "$2" replica-announced yes \
+    replica-serve-stale-data "$STALE_READS_RELEASED"
 }
 
 is_held_back() {
@@ -151,34 +259,4 @@ print_template() {
   local master="$1"
   shift
   sed "s/@SELF@/$SELF/; s/@MASTER@/$master/" "$@"
-}
-
-# Speed: after SIGTERM, a master waits for the acknowledgment that replicas send once a second. In a
-# forced deletion, the failover needs that second. So this rejects writes, and has WAIT ask the
-# replicas now. If one lags, the CLI times out before the last command, and Redis waits as usual.
-confirm_writes() {
-  [ ! -s "$STOPPING" ] || return 0 # the preStop hook has reached its end
-  set -- $(printf '%s\n' \
-    'CONFIG SET min-replicas-to-write 99 hz 100' \
-    'CLIENT UNPAUSE' \
-    'PUBLISH stopping now' \
-    "WAIT $((MEMBER_COUNT - 1)) 0" \
-    'CONFIG SET shutdown-timeout 0' | redis "$LOCALHOST")
-  if [ "${1-} ${4-}" = "OK $((MEMBER_COUNT - 1))" ]; then # the replies to CONFIG SET and WAIT
-    touch "$CAUGHT_UP"
-  fi
-}
-
-# Runs Redis with REDIS_CONF, and the HELPERS beside it. The shell stays PID 1, because Redis
-# would not reap the orphans that BusyBox's `timeout` leaves behind.
-run_redis() {
-  touch "$HAD_MEMBERS" # keeps a release of one server from starting on this volume
-  rm -f "$CAUGHT_UP"
-  for helper in $HELPERS; do
-    sh "/etc/redis/$helper" 9>&- &
-  done
-  "$SERVER" "$REDIS_CONF" &
-  trap 'confirm_writes; kill $!; wait $!; exit $?' TERM
-  wait $!
-  exit
 }

@@ -8,7 +8,7 @@
 . /etc/redis/source.env
 
 source_password() {
-  head -n 1 /run/secrets/source/password 2> /dev/null | tr -d '\n'
+  head -n 1 /run/secrets/source/password 2> /dev/null | tr -d '\r\n'
 }
 
 # ask_source HOST PORT COMMAND...: queries any server, using the source's password.

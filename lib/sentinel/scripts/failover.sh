@@ -1,11 +1,14 @@
 #!/bin/sh
 # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
+# Usage:     failover.sh SENTINEL_PID
 # Changes:   when this pod's Redis exits as master, planned or not, takes the shortcut, or else
 #            orders a failover. Sentinel would wait DOWN_AFTER_MS and hold an election.
 # Neither needs votes, and two failovers at once could leave two masters. So this script acts only
 # well before another Sentinel could start one: see timing.sh.
 . /etc/redis/library.sh
 . /etc/redis/promotion.sh
+
+SENTINEL_PID=$1
 
 no_order() {
   log "leaving the failover to an election: $*"
@@ -20,14 +23,11 @@ was_master_until_now() {
   has "$info" "ip:$SELF" && [ "$(field "$info" last-ok-ping-reply)" -lt "$MAX_SILENCE_MS" ]
 }
 
-# After a forced deletion, the network may allow only the connections that are open. This pod then
-# exits at once, so that watch.sh in the others finds it gone.
-can_connect() {
-  [ ! -e "$STOPPING" ] || [ -n "$(in_parallel "$OTHERS" knock "$KNOCK_SECONDS")" ]
-}
-
 may_act() {
-  can_connect || no_order 'this pod has lost its network' || return
+  if has_lost_network "$KNOCK_SECONDS"; then
+    kill "$SENTINEL_PID"
+    no_order 'this pod has lost its network' || return
+  fi
   hears_majority "$(silent_peers "$MAX_PEER_SILENCE_MS")" ||
     no_order 'too few Sentinels are up' || return
   was_master_until_now || no_order 'the last reply from Redis is too old'

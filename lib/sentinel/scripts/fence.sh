@@ -159,7 +159,7 @@ end_hung_master() {
 
 # Sentinel would wait twice its failover-timeout.
 hurry_next_election() {
-  sentinel SET "$MASTER_NAME" failover-timeout "$QUICK_TIMEOUT_MS" > /dev/null
+  tell_sentinel "SET $MASTER_NAME failover-timeout $QUICK_TIMEOUT_MS"
 }
 
 # The details of most events are "KIND NAME ADDRESS PORT ...". An order looks like an election, but
@@ -179,7 +179,7 @@ follow_events() {
       'message +vote-for-leader'*)
         end_hung_master &
         # The short waits must not apply to the replicas, or to the next master.
-        [ ! -e "$GONE" ] && [ "$retries" = 0 ] || restore_waits
+        [ ! -e "$GONE" ] && [ "$retries" = 0 ] || tune_sentinel
         ;;
       'message +selected-slave'*) guard_choice "$master" "$address" "$port" "$epoch" "$was_down" ;;
       'message -failover-abort'*)
@@ -189,7 +189,7 @@ follow_events() {
         fi
         ;;
       'message -sdown master' | 'message +switch-master'*)
-        [ "$retries" = 0 ] || restore_waits
+        [ "$retries" = 0 ] || tune_sentinel
         is_down=no retries=0
         ;;
     esac

@@ -95,6 +95,8 @@ take_shortcut() {
   [ -n "$master" ] || no_shortcut 'no replica that can be promoted has all writes' || return
   [ -n "$2" ] || no_shortcut 'too few Sentinels are up, or they doubt this master' || return
   is_before "$3" || no_shortcut 'an election may have begun' || return
+  # Or it could win the next failover, before it has caught up.
+  ! has_class "$1" behind || in_parallel "$(field "$1" behind)" hold_back
   promote "$master" && is_before "$3" || no_shortcut "$master was not promoted in time" || return
   gather_replicas "$master"
   announce "$master" "$2" || no_shortcut 'too few Sentinels have switched' || return

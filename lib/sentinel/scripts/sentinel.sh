@@ -38,7 +38,7 @@ initial_master() {
 print_config() {
   local member epochs='current|config|leader'
   print_template "$1" /etc/redis/sentinel.conf |
-    sed "s/@DOWN_AFTER@/$((DOWN_AFTER_MS + ORDINAL * STAGGER_MS))/"
+    sed "s/@DOWN_AFTER@/$(own_down_after)/"
   print_users sentinel
   if [ -n "${REDISCLI_AUTH:-}" ]; then
     print_setting "sentinel auth-pass $MASTER_NAME" "$REDISCLI_AUTH"
@@ -92,6 +92,7 @@ restart_in_place() {
     kill_tree "$pid"
   done
   save_state
+  ! has_lost_network "$KNOCK_SECONDS" || exit 0
   exec sh "$ENTRYPOINT"
 }
 

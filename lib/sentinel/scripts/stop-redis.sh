@@ -71,6 +71,10 @@ hand_over() {
   configure hz 100 # notice SIGTERM within 10 ms, not 100
 
   # Speed: choose the moment, and prepare. Clients are still served.
+  if has_lost_network "$PROBE_SECONDS"; then
+    log 'no other pod can be reached: ending Sentinel'
+    redis "$LOCALHOST" -p 26379 SHUTDOWN > /dev/null
+  fi
   if ! is_good_moment; then
     log 'waiting for a replica that the next master needs'
     retry $((START + SPARE_REPLICA_SECONDS - $(now))) is_good_moment

@@ -37,11 +37,11 @@ LEASE_MS=500
 
 # A pod is gone if it has been silent for BLIP_MS, and then accepts no connection in KNOCK_MS.
 # Sentinel's wait is then QUICK_DOWN_AFTER_MS, which a server that runs must be able to meet.
-# Requires: KNOCK_SECONDS * 1000 == KNOCK_MS && QUICK_DOWN_AFTER_MS > PING_PERIOD_MS
+# Requires: KNOCK_SECONDS * 1000 == KNOCK_MS
 BLIP_MS=850
 KNOCK_MS=200
 KNOCK_SECONDS=0.2
-QUICK_DOWN_AFTER_MS=400
+QUICK_DOWN_AFTER_MS=200
 
 # The shortcut and failover.sh's order must end before an election can begin. For the usual one,
 # Redis must have answered within MAX_SILENCE_MS, and the promotion must follow within as much. For

@@ -95,6 +95,12 @@ knock() (
   wait
 )
 
+# has_lost_network SECONDS: a forced deletion may leave a pod only the connections that are open. It
+# then ends its Sentinel, so that watch.sh in the other pods finds it gone.
+has_lost_network() {
+  [ -e "$STOPPING" ] && [ -z "$(in_parallel "$OTHERS" knock "$1")" ]
+}
+
 # --- Sentinel.
 
 # sentinel SUBCOMMAND...: asks this pod's Sentinel.
@@ -180,17 +186,28 @@ disk_report() {
     sed -nE 's/.* addr=127.0.0.1:.* name=disk:([a-z]+):([0-9]+).*/\1 \2/p'
 }
 
-# Has Sentinel read each replica's priority and offset now.
-refresh_sentinel() {
-  sentinel DEBUG info-period "$REFRESH_PERIOD_MS" > /dev/null
-  sleep "$REFRESH_SECONDS"
-  sentinel DEBUG info-period "$INFO_PERIOD_MS" > /dev/null
+# tell_sentinel SUBCOMMAND...: succeeds if this pod's Sentinel accepts them all.
+tell_sentinel() {
+  [ "$(printf 'SENTINEL %s\n' "$@" | redis "$LOCALHOST" -p 26379 | grep -cx OK)" = $# ]
 }
 
-# Undoes the shorter waits of watch.sh and fence.sh.
-restore_waits() {
-  redis_ok "$LOCALHOST" -p 26379 SENTINEL SET "$MASTER_NAME" failover-timeout \
-    "$FAILOVER_TIMEOUT_MS" down-after-milliseconds $((DOWN_AFTER_MS + ORDINAL * STAGGER_MS))
+own_down_after() {
+  echo $((DOWN_AFTER_MS + ORDINAL * STAGGER_MS))
+}
+
+# Gives Sentinel its usual timing, some of which only SENTINEL DEBUG offers. See timing.sh.
+tune_sentinel() {
+  tell_sentinel "SET $MASTER_NAME down-after-milliseconds $(own_down_after)" \
+    "SET $MASTER_NAME failover-timeout $FAILOVER_TIMEOUT_MS" \
+    "DEBUG info-period $INFO_PERIOD_MS ping-period $PING_PERIOD_MS" \
+    "DEBUG min-link-reconnect-period $RECONNECT_MS"
+}
+
+# Has Sentinel read each replica's priority and offset now.
+refresh_sentinel() {
+  tell_sentinel "DEBUG info-period $REFRESH_PERIOD_MS"
+  sleep "$REFRESH_SECONDS"
+  tell_sentinel "DEBUG info-period $INFO_PERIOD_MS"
 }
 
 # Prints the path of the file that Sentinel's last run has left.

@@ -6,11 +6,6 @@
 # patient with the first, and quick with the second. It still takes a majority to replace a master.
 . /etc/redis/library.sh
 
-tune_sentinel() {
-  redis_ok "$LOCALHOST" -p 26379 SENTINEL DEBUG info-period "$INFO_PERIOD_MS" \
-    ping-period "$PING_PERIOD_MS" min-link-reconnect-period "$RECONNECT_MS"
-}
-
 # wait_for_silence SILENT_PEERS: until another one has left a PING unanswered for SILENT_MS, which is
 # the first number with three digits. At rest, this starts no process.
 wait_for_silence() {
@@ -72,24 +67,28 @@ has_just_closed() {
     has '0 1' "$(field "$info" master_link_down_since_seconds)"
 }
 
-# outlasts_blip HOST SILENCE_MS: one attempt starts now, and has time even on a starved node. Linux
-# repeats a lost one only after a second, so another starts when a blip would be over.
-outlasts_blip() {
-  local rest=$((BLIP_MS - $2 % BLIP_MS))
-  [ -z "$(
-    knock "$1" "$(seconds $((rest + KNOCK_MS)))" &
-    sleep "$(seconds "$rest")"
-    knock "$1" "$KNOCK_SECONDS"
-  )" ]
+is_unreachable() {
+  [ -z "$(knock "$@")" ]
 }
 
-# is_gone MASTER SILENCE_MS
+# is_gone MASTER SILENCE_MS: Linux repeats a lost attempt only after a second, so this makes many,
+# the last when a blip would be over. One more has all that time, in case this node is starved.
 is_gone() {
-  if has_just_closed "$1"; then
-    [ -z "$(knock "$1" "$KNOCK_SECONDS")" ]
-  else
-    outlasts_blip "$1" "$2" && [ "$QUICK_FAILOVER" = yes ]
-  fi
+  local rest=$((BLIP_MS - $2 % BLIP_MS)) is_last=no
+  local deadline=$(($(uptime_ms) + rest))
+  is_unreachable "$1" "$(seconds $((rest + KNOCK_MS)))" &
+  while [ "$is_last" = no ]; do
+    is_before "$deadline" || is_last=yes
+    is_unreachable "$1" "$KNOCK_SECONDS" || return
+    ! has_just_closed "$1" || return 0
+  done
+  wait $! && [ "$QUICK_FAILOVER" = yes ]
+}
+
+# Sentinel would also close every link that has been silent for half of that wait.
+shorten_wait() {
+  tell_sentinel "DEBUG min-link-reconnect-period $ENDLESS_MS" \
+    "SET $MASTER_NAME down-after-milliseconds $QUICK_DOWN_AFTER_MS"
 }
 
 # hurry MASTER: until it is replaced or back, or the usual wait is over. fence.sh restores the wait
@@ -100,14 +99,14 @@ hurry() {
   : > "$GONE"
   while [ "$(named_master)" = "$1" ] && is_before "$deadline"; do
     if [ "$next" = 0 ] || { ! is_before "$next" && no_failover_in_progress; }; then
-      sentinel SET "$MASTER_NAME" down-after-milliseconds "$QUICK_DOWN_AFTER_MS" > /dev/null
+      shorten_wait
       next=$(($(uptime_ms) + RETRY_ELECTION_MS))
     fi
     sleep "$RETRY_SECONDS"
-    [ -z "$(knock "$1" "$KNOCK_SECONDS")" ] || break
+    is_unreachable "$1" "$KNOCK_SECONDS" || break
   done
   rm "$GONE"
-  retry "$STOP_SECONDS" restore_waits || exit
+  retry "$STOP_SECONDS" tune_sentinel || exit
   is_before "$deadline"
 }
 
@@ -125,7 +124,11 @@ main() {
       pause_while_alone || sleep "$BUSY_SECONDS"
     elif has "$silent" "$master" && [ "$master" != "$given_up" ]; then
       set -- ${silent##*"$master "}
-      ! is_gone "$master" "$1" || hurry "$master" || given_up=$master
+      if is_gone "$master" "$1"; then
+        hurry "$master" || given_up=$master
+      else
+        sleep "$RETRY_SECONDS"
+      fi
     else
       wait_for_silence "$silent"
     fi

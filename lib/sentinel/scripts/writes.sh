@@ -29,7 +29,10 @@ pause_writes() {
       set -- ${reply#*OK?OK?master}
       echo "$1"
       ;;
-    *OK?slave*) echo replica ;;
+    *OK?slave*)
+      send "$host" "$(resume_commands)" > /dev/null
+      echo replica
+      ;;
     *BUSY*) echo busy ;;
     *refused*) echo exited ;;
     *) echo silent ;;
@@ -54,12 +57,17 @@ restore_commands() {
   sed -nE "s/^($1) /CONFIG SET &/p" /etc/redis/redis.conf
 }
 
+# For a former master. The pause would now hold up its replication.
+resume_commands() {
+  restore_commands 'min-replicas-to-write|repl-ping-replica-period'
+  echo 'CLIENT UNPAUSE'
+}
+
 # demote HOST NEW_MASTER: one transaction, or a client in BLPOP would get the error UNBLOCKED, on
-# which workers such as Celery's exit. A pause would now hold up replication.
+# which workers such as Celery's exit.
 demote() {
   local host="$1"
-  set -- "CONFIG SET $HELD_BACK" "$DROP_CLIENTS" "REPLICAOF $2 6379" \
-    "$(restore_commands 'min-replicas-to-write|repl-ping-replica-period')" 'CLIENT UNPAUSE'
+  set -- "CONFIG SET $HELD_BACK" "$DROP_CLIENTS" "REPLICAOF $2 6379" "$(resume_commands)"
   case $(send "$host" MULTI "$@" EXEC) in
     # Above maxmemory, Redis 7.0 and 7.2 refuse every transaction.
     *EXECABORT*) send "$host" "$@" > /dev/null ;;

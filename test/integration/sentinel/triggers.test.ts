@@ -48,7 +48,11 @@ const STATES = {
     const { release, odd } = scene;
     await STATES.preferred(scene);
     await release.ask(odd, (redis) =>
-      redis.multi().config('SET', 'masterauth', 'x').call('CLIENT', 'KILL', 'TYPE', 'master').exec(),
+      redis
+        .multi()
+        .config('SET', 'masterauth', 'x')
+        .call('CLIENT', 'KILL', 'TYPE', 'master')
+        .exec(),
     );
     return () => release.ask(odd, (redis) => redis.config('SET', 'masterauth', PASSWORD));
   },

@@ -218,11 +218,7 @@ function isServingMaster(info: string, expectedReplicas: number): boolean {
   // After a short cut, TCP sends the replicas' reports again only seconds later. Until they come,
   // the master may still begin to refuse writes.
   const hasRecentReports = !/,lag=([2-9]|\d\d)/.test(info);
-  return (
-    info.includes('role:master') &&
-    replicas >= expectedReplicas &&
-    hasRecentReports
-  );
+  return info.includes('role:master') && replicas >= expectedReplicas && hasRecentReports;
 }
 
 function isElectableReplica(info: string, masterAddress: string): boolean {
