@@ -63,13 +63,13 @@ describe(engine, () => {
     expect(expectRecovery(release, () => undefined)).rejects.toThrow('missed the master'));
 });
 
-// Only the order is slow. If the checks before it are too, they race with MAX_SILENCE_MS, after
+// Only the last step is slow. If the checks before it are too, they race with MAX_SILENCE_MS, after
 // which failover.sh rightly leaves the failover to an election.
 if (!isNightly)
-  test('a stopping Sentinel waits for the order to fail over, even if that is slow', async () => {
+  test('a stopping Sentinel waits for failover.sh, even if that is slow', async () => {
     const programs = mkdtempSync(join(tmpdir(), 'slow-cli-'));
     const cli = join(requireEngine('redis-8.2').programs, 'redis-cli');
-    const script = `#!/bin/sh\ncase $* in *FAILOVER*) sleep 0.25 ;; esac\nexec ${cli} "$@"\n`;
+    const script = `#!/bin/sh\ncase $* in *WAIT*) sleep 0.25 ;; esac\nexec ${cli} "$@"\n`;
     writeFileSync(join(programs, 'redis-cli'), script, { mode: 0o755 });
     await withRelease('redis-8.2', { programs }, async (release) => {
       disableShortcut(release);

@@ -1,6 +1,11 @@
 // A master that Sentinel replaces while it runs must stop acknowledging writes, and step down.
 
-import { expectDrill, expectHonestScript, orderFailover } from '../../support/servers/fence';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { awaitSuccessor } from '../../support/servers/events';
+import { expectDrill, orderFailover, SLOW_SCRIPT } from '../../support/servers/fence';
+import { ForeignReplica } from '../../support/servers/foreign-replica';
+import { until } from '../../support/servers/poll';
+import { amendFile } from '../../support/servers/shortcut';
 import { withRelease } from '../../support/servers/with-release';
 
 test("SENTINEL FAILOVER loses nothing, on the master's Sentinel and on a replica's", () =>
@@ -9,10 +14,73 @@ test("SENTINEL FAILOVER loses nothing, on the master's Sentinel and on a replica
     await expectDrill(release, ((await release.settled()) + 1) % 3);
   }));
 
-test('a script that outlasts downAfter keeps its write, or its client gets an error', () =>
+// All six used to get OK, and vanish.
+test('pipelined scripts that outlast downAfter keep their writes, or get errors', () =>
   withRelease('valkey-9.1', {}, async (release) => {
-    await expectHonestScript(release, 7000);
-    expect(release.elections).toBeGreaterThan(0);
+    const master = await release.settled();
+    const keys = ['a', 'b', 'c', 'd', 'e', 'f'];
+    const commands = keys.map((key) => ['eval', SLOW_SCRIPT, 1, key, 1500]);
+    const replies = await release.ask(
+      master,
+      (redis) => redis.ping().then(() => redis.pipeline(commands).exec()),
+      { commandTimeout: 60_000 },
+    );
+    await awaitSuccessor(release, master);
+    const kept = await release.ask(await release.settled(), (redis) => redis.keys('?'));
+    const acknowledged = keys.filter((_, index) => replies?.[index][1] === 'done');
+    expect(kept).toEqual(expect.arrayContaining(acknowledged));
+  }));
+
+test('a foreign replica never wins, even if Sentinel prefers it', () =>
+  withRelease('redis-8.2', {}, async (release) => {
+    const master = await release.settled();
+    const foreigner = await ForeignReplica.attach(release, master, '--replica-priority', '1');
+    try {
+      await sleep(1200); // until Sentinel has read that priority
+      await release.askSentinel(master, 'FAILOVER', 'redis');
+      await until('the refusal', 60, async () => (await foreigner.info()).includes('priority:0'));
+      expect(await foreigner.info()).toContain('role:slave');
+    } finally {
+      await foreigner.end();
+    }
+    await until('the same master', 60, async () => (await release.named(master)) === master);
+  }));
+
+test('a fence that runs after the promotion cancels it, and saves the writes', () =>
+  withRelease('redis-8.2', {}, async (release) => {
+    const master = await release.settled();
+    const leader = (master + 1) % 3;
+    const sentinel = release.pod(leader).container('sentinel');
+    const signalSubscriber = (signal: string) =>
+      sentinel.exec(['pkill', `-${signal}`, '-f', 'SUBSCRIBE .sdown']);
+    const load = await release.load();
+    expect(await signalSubscriber('STOP')).toMatchObject({ code: 0 });
+    // Sentinel notices a promotion at its next INFO, so the order follows one.
+    await release.askSentinel(leader, 'DEBUG', 'info-period', '1');
+    await sleep(200);
+    await release.askSentinel(leader, 'FAILOVER', 'redis');
+    const hasPromoted = () => sentinel.log.includes('+failover-state-wait-promotion');
+    await until('the promotion', 60, hasPromoted, undefined, 5);
+    await signalSubscriber('CONT');
+    expect(await release.settled()).toBe(master);
+    await load.steady();
+    expect((await load.finish()).lost).toBe(0);
+  }));
+
+test('a former master steps down if its Sentinel restarts before it has demoted it', () =>
+  withRelease('redis-8.2', {}, async (release) => {
+    const master = await release.settled();
+    const others = release.numbers.filter((ordinal) => ordinal !== master);
+    const sentinel = release.pod(master).container('sentinel');
+    amendFile(release, master, 'library.sh', 'case "$0 $#" in *step-down.sh?[1-9]) exit ;; esac');
+    release.network.cut(master, others);
+    await awaitSuccessor(release, master);
+    release.network.heal();
+    await until('its Sentinel knows', 60, async () => (await release.named(master)) !== master);
+    await sentinel.exec(['sh', '/etc/redis/cli.sh', '-p', '26379', 'SHUTDOWN']);
+    await release.settled();
+    // Sentinel alone would do that too, but only eight seconds later.
+    expect(sentinel.log).toContain('stepping down');
   }));
 
 test('a full master steps down, although Redis 7.0 refuses its transactions', () =>

@@ -18,6 +18,7 @@ import { LocalRelease } from '../../support/servers/release';
 // Faults in a random order, several at once, under load. After each round one master is there, and
 // nothing is lost that was promised.
 //   RANDOM_MINUTES=15 TEST_SEED=7 npm run test:nightly -- random
+// With RANDOM_ONLY=away, the only faults are cuts and hangs.
 
 const FAULTS: Record<string, Fault<LocalRelease>> = {
   ...COMMON_FAULTS,
@@ -60,6 +61,7 @@ async function stopsUnderLag(
   for (const ordinal of replicas) release.network.unthrottle(ordinal);
 }
 
+const isOnlyAway = process.env.RANDOM_ONLY === 'away';
 const LAG = 'lags while the master stops';
 
 test.each(['valkey-9.1', 'redis-8.2'])(
@@ -137,9 +139,10 @@ interface Planned {
 /** One to three members, each with a fault of its own, within five seconds. */
 function pick(random: () => number): Planned[] {
   const members = [0, 1, 2].sort(() => random() - 0.5);
-  if (random() < 0.1) return [{ ordinal: members[0], name: 'loses its volume', delay: 0 }];
-  if (random() < 0.15) return [{ ordinal: members[0], name: LAG, delay: 0 }];
-  const names = Object.keys(FAULTS);
+  if (!isOnlyAway && random() < 0.1)
+    return [{ ordinal: members[0], name: 'loses its volume', delay: 0 }];
+  if (!isOnlyAway && random() < 0.15) return [{ ordinal: members[0], name: LAG, delay: 0 }];
+  const names = isOnlyAway ? AWAY : Object.keys(FAULTS);
   const count = [1, 1, 2, 2, 3][Math.floor(random() * 5)];
   const plan = members.slice(0, count).map((ordinal) => ({
     ordinal,

@@ -1,4 +1,4 @@
-// Faults while failover.sh announces a promotion. Unless a test prevents it, the old master's
+// Faults while failover.sh takes the shortcut. Unless a test prevents it, the old master's
 // container restarts at once. test/unit/scripts/guards-shortcut.test.ts has a test of each guard.
 
 import { execFileSync } from 'node:child_process';
@@ -18,52 +18,50 @@ async function setPriorities({ release, replicas }: Crash, priority: number): Pr
     await release.ask(ordinal, (redis) => redis.config('SET', 'replica-priority', priority));
 }
 
-test('Sentinel refuses the order', () =>
+test('no replica can be promoted, and Sentinel refuses the order', () =>
   withCrash(async (crash) => {
     await setPriorities(crash, 0);
     const readReplicas = () => crash.release.askSentinel(crash.master, 'REPLICAS', 'redis');
-    await until('priority 0', 60, async () => !`${await readReplicas()}`.includes('priority,100'));
+    await until('priority 0', 60, async () => !`${await readReplicas()}`.includes('priority,99'));
     await crash.run();
-    await setPriorities(crash, 100);
+    await setPriorities(crash, 99);
     expect(crash.hasSentHello).toBe(false);
     return crash.log.includes('failover: NOGOODSLAVE');
   }));
 
-test('Sentinel aborts the failover', () =>
+test('the promotion fails, and Sentinel aborts its failover too', () =>
   withCrash(async (crash) => {
-    const setRule = async (rule: string) => {
+    const setRules = async (sign: string) => {
       for (const ordinal of crash.replicas)
-        await crash.release.ask(ordinal, (redis) => redis.acl('SETUSER', 'default', rule));
+        await crash.release.ask(ordinal, (redis) =>
+          redis.acl('SETUSER', 'default', `${sign}slaveof`, `${sign}replicaof`),
+        );
     };
-    await setRule('-slaveof');
-    const isStopped = await crash.runUntil('check of the role');
-    if (isStopped) await until('the abort', 60, () => crash.log.includes('-failover-abort'));
-    await setRule('+slaveof');
+    await setRules('-');
+    await crash.run();
+    const hasOrdered = crash.log.includes('failover: OK');
+    if (hasOrdered) await until('the abort', 60, () => crash.log.includes('-failover-abort'));
+    await setRules('+');
     await awaitMasterBesides(crash.release, crash.master, crash.master);
-    if (isStopped) await crash.resume();
     expect(crash.hasSentHello).toBe(false);
-    return isStopped;
+    return hasOrdered;
   }));
 
-test.each<Call>(['order', 'check of the role'])('another election begins before the %s', (call) =>
+test('an order at another Sentinel begins before the reservation of the epoch', () =>
   withCrash(async (crash) => {
-    if (!(await crash.runUntil(call))) return false;
-    const { release, master } = crash;
-    const epoch = String(100 * (release.failovers + 1));
-    const request = [release.network.address(master), '6379', epoch, 'a'.repeat(40)];
-    await release.askSentinel(master, 'IS-MASTER-DOWN-BY-ADDR', ...request);
+    if (!(await crash.runUntil('reservation of the epoch'))) return false;
+    await crash.release.askSentinel(crash.replicas[0], 'FAILOVER', 'redis');
     await crash.resume();
-    if (!crash.log.includes(`+new-epoch ${epoch}`)) return false;
-    expect(crash.hasSentHello).toBe(false);
+    expect(crash.log).not.toContain('took the shortcut');
     return true;
-  }),
-);
+  }));
 
 describe.each<Call>(['hello', 'REPLICAOF'])('before the %s', (call) => {
   test('the promoted replica hangs', () =>
     withCrash(async (crash) => {
       if (!(await crash.runUntil(call))) return false;
-      const { release, master, chosen } = crash;
+      const { release, master } = crash;
+      const [chosen] = await crash.findPromoted();
       const hanging = release.pod(chosen).container('redis');
       hanging.signal('STOP');
       await crash.resume();
@@ -75,66 +73,47 @@ describe.each<Call>(['hello', 'REPLICAOF'])('before the %s', (call) => {
   test('the promoted replica dies', () =>
     withCrash(async (crash) => {
       if (!(await crash.runUntil(call))) return false;
-      await crash.release.killRedis(crash.chosen);
+      await crash.release.killRedis((await crash.findPromoted())[0]);
       await crash.resume();
       return crash.wasFirst;
     }));
 });
 
-test('only the ordering Sentinel hears the hello, and the old master stays down', () =>
+test('only its own Sentinel hears the hello, and the old master stays down', () =>
   withCrash(async (crash) => {
-    const { release, master, replicas } = crash;
+    const { release, master } = crash;
     const redis = release.pod(master).container('redis');
     redis.shouldRestart = false;
-    crash.intercept('hello', `[ "$4" = ${release.network.address(master)} ] || exit 124`);
+    crash.intercept('hello', '[ "$4" = 127.0.0.1 ] || exit 124');
     await crash.run();
     const successor = await awaitMasterBesides(release, master, master);
     await until('a write', 60, () => release.ask(successor, (client) => client.set('a', 'b')));
-    const logs = [master, ...replicas].map((each) => release.pod(each).container('sentinel').log);
     redis.run();
-    // It has dropped its failover, so the other replica waited for Sentinel's routine repair.
-    return !crash.log.includes('+promoted-slave') && logs.join().includes('+fix-slave-config');
+    return crash.hasSentHello;
   }));
 
-test('the other replica stalls, and Sentinel tells it of the new master', () =>
+test('the other replica stalls before its REPLICAOF, and follows later', () =>
   withCrash(async (crash) => {
-    if (!(await crash.runUntil('reservation of the epoch'))) return false;
-    const [other] = crash.replicas.filter((ordinal) => ordinal !== crash.chosen);
+    if (!(await crash.runUntil('REPLICAOF'))) return false;
+    const [, other] = await crash.findPromoted();
     const stalled = crash.release.pod(other).container('redis');
     stalled.signal('STOP');
     await crash.resume();
+    await sleep(1500);
     stalled.signal('CONT');
-    expect(crash.hasSentHello).toBe(false);
-    await until("Sentinel's REPLICAOF", 60, () => crash.log.includes('+slave-reconf-sent'));
-    return true;
+    return crash.wasFirst;
   }));
 
-/** After the hello, Sentinel would leave the other replica to its routine repair, seconds later. */
-async function expectRedirect(crash: Crash, stalled: number[], name: string): Promise<boolean> {
-  const { release, replicas, chosen } = crash;
-  const containers = stalled.map((ordinal) => release.pod(ordinal).container(name));
-  for (const container of containers) container.signal('STOP');
-  const resuming = crash.resume();
-  await sleep(1500);
-  for (const container of containers) container.signal('CONT');
-  await resuming;
-  const [other] = replicas.filter((ordinal) => ordinal !== chosen);
-  const [, followed] = await until('ROLE', 60, () => release.ask(other, (redis) => redis.role()));
-  expect(followed).toBe(release.network.address(chosen));
-  return crash.wasFirst;
-}
-
-test('the other Sentinels answer the hello late, as on slow disks', () =>
+test('the other Sentinels answer the hello late', () =>
   withCrash(async (crash) => {
     if (!(await crash.runUntil('hello'))) return false;
-    return expectRedirect(crash, crash.replicas, 'sentinel');
-  }));
-
-test('the other replica stalls after the hello', () =>
-  withCrash(async (crash) => {
-    if (!(await crash.runUntil('REPLICAOF'))) return false;
-    const others = crash.replicas.filter((ordinal) => ordinal !== crash.chosen);
-    return expectRedirect(crash, others, 'redis');
+    const stalled = crash.replicas.map((each) => crash.release.pod(each).container('sentinel'));
+    for (const container of stalled) container.signal('STOP');
+    const resuming = crash.resume();
+    await sleep(1500);
+    for (const container of stalled) container.signal('CONT');
+    await resuming;
+    return crash.wasFirst;
   }));
 
 test('the old master is back before the hello', () =>
@@ -147,12 +126,11 @@ test('the old master is back before the hello', () =>
     return crash.isAnnounced;
   }));
 
-test('Sentinel cannot save its file', () =>
+test("Sentinel's state cannot be saved on the volume", () =>
   withCrash(async (crash) => {
     const folder = join(crash.release.dataDirectory(crash.master), 'sentinel');
     execFileSync('chattr', ['+i', folder]);
     await crash.run();
     execFileSync('chattr', ['-i', folder]);
-    expect(crash.hasSentHello).toBe(false);
-    return crash.log.includes('not able to save') && crash.log.includes('failover: OK');
+    return crash.wasFirst;
   }, VOLUMES));

@@ -23,7 +23,7 @@ test.each([
   ['valkey-9.1', 'the defaults', {}],
 ])('%s with %s announces a crash', (engine, _, props) => withCrash(announcesFirst, props, engine));
 
-test('in a migration, Sentinel still points the source at the new master', async () => {
+test('in a migration, the source follows the new master', async () => {
   const { release, servers } = createWithSource('redis-8.2', 'redis-8.2', 'server');
   try {
     await withLogs(release, async () => {
@@ -32,10 +32,11 @@ test('in a migration, Sentinel still points the source at the new master', async
       await until('the takeover', 60, async () => (await takeOver()).code === 0);
       await expectSafeCrash(release, async (crash) => {
         await crash.run();
-        expect(crash.isAnnounced).toBe(false);
-        const countTold = () => crash.log.split('+slave-reconf-sent').length - 1;
-        await until('the other member and the source', 60, () => countTold() === 2);
-        return crash.log.includes('failover: OK');
+        const [promoted] = await crash.findPromoted();
+        const hasBoth = async () =>
+          (await release.ask(promoted, (redis) => redis.info())).match(/state=online/g)?.length;
+        await until('the other member and the source', 60, async () => Number(await hasBoth()) > 1);
+        return crash.log.includes('fence.sh: announced');
       });
     });
   } finally {

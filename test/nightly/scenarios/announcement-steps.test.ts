@@ -1,4 +1,4 @@
-// failover.sh can end at any step, or stall at any step after its order.
+// failover.sh can end at any step, or stall at any step.
 
 import {
   awaitMasterBesides,
@@ -8,7 +8,6 @@ import {
 } from '../../support/servers/announcement';
 
 const STEPS = Object.keys(CALLS) as Call[];
-const AFTER_ORDER = STEPS.slice(STEPS.indexOf('order') + 1);
 
 test.each(STEPS)('before the %s the script is killed', (call) =>
   withCrash(async (crash) => {
@@ -18,7 +17,7 @@ test.each(STEPS)('before the %s the script is killed', (call) =>
   }),
 );
 
-describe.each(AFTER_ORDER)('before the %s', (call) => {
+describe.each(STEPS)('before the %s', (call) => {
   test('the script stalls until after a second failover', () =>
     withCrash(async (crash) => {
       if (!(await crash.runUntil(call))) return false;

@@ -160,16 +160,17 @@ test('a release takes writes again by itself if the promotion fails', () =>
   withRelease('redis-8.2', {}, async (release) => {
     const master = await release.settled();
     const replicas = release.numbers.filter((number) => number !== master);
-    const allowPromotion = async (rule: string) => {
+    const allowPromotion = async (sign: string) => {
+      const rules = [`${sign}slaveof`, `${sign}replicaof`];
       for (const replica of replicas)
-        await release.ask(replica, (redis) => redis.acl('SETUSER', 'default', rule));
+        await release.ask(replica, (redis) => redis.acl('SETUSER', 'default', ...rules));
     };
     const load = await release.load();
-    await allowPromotion('-slaveof');
+    await allowPromotion('-');
     await release.askSentinel(replicas[0], 'FAILOVER', 'redis');
     const log = () => release.pod(replicas[0]).container('sentinel').log;
     await until('the abort', 60, () => log().includes('-failover-abort'));
-    await allowPromotion('+slaveof');
+    await allowPromotion('+');
     await load.steady();
     await release.settled();
     expect((await load.finish()).lost).toBe(0);
@@ -183,7 +184,7 @@ test.each([
   withRelease(engine, {}, (release) => expectHonestScript(release, duration)),
 );
 
-test('an isolated master stops taking writes early, also with a long downAfter', () =>
+test('with a long downAfter, an isolated master stops taking writes early, and is kept', () =>
   withRelease('redis-8.2', { redis: { failover: { downAfter: '20s' } } }, async (release) => {
     const master = await release.settled();
     const others = release.numbers.filter((number) => number !== master);
@@ -192,6 +193,8 @@ test('an isolated master stops taking writes early, also with a long downAfter',
     await until('NOREPLICAS', 60, async () => (await refusal()).includes('NOREPLICAS'));
     const info = await release.ask(master, (redis) => redis.info('replication'));
     expect(Number(/,lag=(\d+)/.exec(info)?.[1])).toBeLessThan(10);
+    release.network.heal();
+    expect(await release.settled()).toBe(master);
   }));
 
 test("Valkey's Sentinel drops a stale vote while a member stays down", () =>

@@ -4,9 +4,7 @@ import { dirname } from 'node:path';
 import { openReconnectingWriter } from '../../support/load';
 import { expectHandover } from '../../support/servers/events';
 import { until } from '../../support/servers/poll';
-import type { LocalRelease } from '../../support/servers/release';
 import {
-  disableShortcut,
   expectShortcut,
   repeatUntilLogged,
   replicasOf,
@@ -15,27 +13,13 @@ import {
 import { createWithSource, startMigration } from '../../support/servers/source-servers';
 import { withLogs, withRelease } from '../../support/servers/with-release';
 
-const NO_SHORTCUT = 'this release has no shortcut';
-
-async function expectOrderedFailover(release: LocalRelease): Promise<void> {
-  const container = release.pod(await release.settled()).container('redis');
-  const { failovers } = release;
-  await expectHandover(release);
-  expect(container.log).toContain(NO_SHORTCUT);
-  expect(release.failovers).toBe(failovers + 1);
-}
-
 test.each([
   ['five members', { members: 5 }],
+  ['minReplicasToWrite 0', { failover: { minReplicasToWrite: 0, allowMinorityWrites: true } }],
   ['minReplicasToWrite 2 of three members', { failover: { minReplicasToWrite: 2 } }],
 ])('a planned stop with %s takes the shortcut', (_, redis) =>
   withRelease('redis-8.2', { redis }, expectShortcut),
 );
-
-test('with minReplicasToWrite 0, Sentinel promotes the replica', () => {
-  const failover = { minReplicasToWrite: 0, allowMinorityWrites: true };
-  return withRelease('redis-8.2', { redis: { failover } }, expectOrderedFailover);
-});
 
 test.each([
   ['a preferred replica, as for `switchover`', 3, 1, 10],
@@ -51,7 +35,7 @@ test.each([
         await release.stop(master);
         const successor = await until('a master', 60, async () => (await release.masters())[0]);
         expect(successor).toBe(replicas[1]);
-        await setPriority(replicas[0], 100);
+        await setPriority(replicas[0], 99);
         release.start(master);
       }),
     ),
@@ -71,28 +55,14 @@ test('clients of the proxy lose nothing in the shortcut', () => {
   });
 });
 
-test('a rollout from scripts without the shortcut loses nothing', () =>
-  withRelease('redis-8.2', {}, async (release) => {
-    disableShortcut(release);
-    const load = await release.load();
-    for (const ordinal of replicasOf(release, await release.settled())) {
-      await release.restart(ordinal);
-      await release.settled();
-    }
-    await expectOrderedFailover(release);
-    await expectShortcut(release);
-    await load.steady();
-    expect((await load.finish()).lost).toBe(0);
-  }));
-
-test('a migration that has taken over leaves a planned stop to Sentinel', async () => {
+test('a migration that has taken over takes the shortcut', async () => {
   const { release, servers } = createWithSource('redis-8.2', 'redis-8.2', 'server');
   try {
     await withLogs(release, async () => {
       await startMigration(release, servers);
       const takeOver = () => release.script(0, 'take-over.sh');
       await until('the takeover', 60, async () => (await takeOver()).code === 0);
-      await expectOrderedFailover(release);
+      await expectShortcut(release);
     });
   } finally {
     await servers.close();

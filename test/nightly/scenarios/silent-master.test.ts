@@ -1,4 +1,4 @@
-// With TLS, failover.sh may order a failover until the master has been silent for 5 s.
+// With TLS, failover.sh may replace a master until the master has been silent for 5 s.
 
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -33,15 +33,15 @@ async function crashAfterSilence(crash: Crash, milliseconds: number): Promise<vo
   await awaitSuccessor(release, master);
 }
 
-test('a master that hangs for 2 s and then crashes is replaced by an order', () =>
+test('a master that hangs for 2 s and then crashes needs no election', () =>
   withTlsCrash(async (crash) => {
     await crashAfterSilence(crash, 2000);
-    return crash.log.includes('failover: OK');
+    return crash.wasFirst;
   }));
 
 test('a master that hangs for half of downAfter and then crashes is left to an election', () =>
   withTlsCrash(async (crash) => {
     await crashAfterSilence(crash, 5000);
-    expect(crash.log).not.toContain('master exited; failover');
+    expect(crash.log).not.toMatch(/master exited; failover|took the shortcut/);
     return crash.log.includes('the last reply from Redis is too old');
   }));

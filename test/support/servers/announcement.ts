@@ -1,4 +1,4 @@
-// For tests that attack failover.sh while it announces the replica that Sentinel has promoted.
+// For tests that attack failover.sh while it takes the shortcut after a crash.
 
 import assert from 'node:assert/strict';
 import { mkdtempSync, writeFileSync } from 'node:fs';
@@ -12,18 +12,17 @@ import { fieldValue, type LocalRelease, type LocalReleaseProps } from './release
 import { amendFile, replicasOf } from './shortcut';
 import { withRelease } from './with-release';
 
-/** On a starved machine, Sentinel can be faster than the script, which then never gets to a step. */
+/** On a starved machine, the script may decline the shortcut, and never get to a step. */
 const MAX_CRASHES = 6;
 
 /** The script's calls of the CLI, in their order, as shell patterns. */
 export const CALLS = {
-  'check of the offsets': '*REPLICAS*',
-  order: '*FAILOVER*',
-  'list of replicas': '*-i*REPLICAS*',
+  'check of the Sentinels': '*SENTINELS*',
+  'check of the offsets': '*INFO*',
   'reservation of the epoch': '*,6379,0*',
-  'check of the role': '*-i*ROLE*',
+  promotion: '*NO?ONE*',
+  REPLICAOF: '*WAIT?99*',
   hello: '*,6379,[1-9]*',
-  REPLICAOF: '*REPLICAOF*',
 };
 
 export type Call = keyof typeof CALLS;
@@ -52,7 +51,7 @@ export class Crash {
     this.intercept('hello', 'echo sending a hello >> /proc/1/fd/2');
   }
 
-  /** What the ordering Sentinel and its script have logged in this crash. */
+  /** What the Sentinel and the scripts of its pod have logged in this crash. */
   get log(): string {
     return this.sentinel.log.slice(this.logStart);
   }
@@ -65,18 +64,18 @@ export class Crash {
     return this.log.includes('sending a hello');
   }
 
-  /** Whether the script's hello came before Sentinel had noticed the promotion. */
+  /** Whether the script has replaced the master without a failover by Sentinel. */
   get wasFirst(): boolean {
-    const [beforeSwitch] = this.log.split('+switch-master');
-    return this.isAnnounced && !beforeSwitch.includes('+promoted-slave');
+    return this.isAnnounced && !this.log.includes('+try-failover');
   }
 
-  /** The replica that Sentinel chose. */
-  get chosen(): number {
-    const [, address] = /\+selected-slave slave (\S+):6379/.exec(this.log) ?? [];
-    const chosen = this.replicas.find((each) => this.release.network.address(each) === address);
-    assert(chosen !== undefined, 'Sentinel has chosen no replica');
-    return chosen;
+  /** The replica that the script has promoted, and the other one. */
+  async findPromoted(): Promise<[promoted: number, other: number]> {
+    const isReplica = (ordinal: number) => this.replicas.includes(ordinal);
+    const promoted = await until('a promotion', 60, async () =>
+      (await this.release.masters()).find(isReplica),
+    );
+    return [promoted, this.replicas.filter((ordinal) => ordinal !== promoted)[0]];
   }
 
   /** Runs shell code before a call. There, `$4` is the host, and `exit` skips the call. */

@@ -23,7 +23,7 @@ export async function orderFailover(release: LocalRelease, sentinel: number): Pr
   return release.settled(90);
 }
 
-/** The usual drill, under writes. It loses nothing. */
+/** The usual drill, under writes. It loses nothing, and no client gets NOREPLICAS. */
 export async function expectDrill(release: LocalRelease, sentinel: number): Promise<LoadReport> {
   const master = await release.settled();
   const load = await release.load();
@@ -32,6 +32,7 @@ export async function expectDrill(release: LocalRelease, sentinel: number): Prom
   await load.steady();
   const report = await load.finish();
   assert.equal(report.lost, 0, `${report.lost} acknowledged writes were lost`);
+  assert.equal(report.errorKinds.NOREPLICAS, undefined, 'a client got NOREPLICAS');
   return report;
 }
 

@@ -249,11 +249,16 @@ export class Container {
   /**
    * A fault. TERM and KILL go to the container's first process. STOP and CONT go to its server.
    *
-   * @throws if that process does not run
+   * @throws if that process does not run, except for CONT: a master that hangs may have been ended
    */
   signal(signal: 'TERM' | 'KILL' | 'STOP' | 'CONT'): void {
-    const toServer = signal === 'STOP' || signal === 'CONT';
-    const id = toServer ? this.serverProcessId() : this.mainProcessId();
+    if (signal === 'CONT') {
+      try {
+        process.kill(Number(this.serverProcessId()), 'SIGCONT');
+      } catch {}
+      return;
+    }
+    const id = signal === 'STOP' ? this.serverProcessId() : this.mainProcessId();
     if (id === undefined) throw new Error(`${this.pod} ${this.name} does not run`);
     process.kill(Number(id), `SIG${signal}`);
   }

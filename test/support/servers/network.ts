@@ -131,6 +131,12 @@ export class Network {
     this.addRulesBetween(host, others, 'ipproto tcp dport 6379 prohibit');
   }
 
+  /** Until `heal`, nobody reaches the host's servers, but it still reaches the others'. */
+  dropIncoming(host: number): void {
+    const rule = (port: number) => `to ${this.address(host)} ipproto tcp dport ${port} blackhole`;
+    this.addRules([6379, 26379].map(rule));
+  }
+
   /** Until `heal`, one connection hangs, as when a Service has sent it to a pod that is gone. */
   dropConnection(address: string, port: string): void {
     this.addRules([`from ${address} ipproto tcp sport ${port} blackhole`]);

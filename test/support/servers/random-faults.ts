@@ -29,9 +29,9 @@ export const COMMON_FAULTS: Record<string, Fault> = {
     release.start(number);
   },
   'is cut off': (release, number, random) => cutOff(release, [number], random() * 12_000),
-  // A failover begins after 4 to 4.4 s, and takes about a second.
+  // Sentinels replace a master after 1 to 2 s, and shards after 4 to 6 s.
   'is cut off until the failover': (release, number, random) =>
-    cutOff(release, [number], 4000 + random() * 2000),
+    cutOff(release, [number], 900 + random() * (random() < 0.5 ? 1200 : 5100)),
 };
 
 /** The faults after which a member goes on with what it had in memory. */

@@ -22,9 +22,10 @@ export function amendFile(release: LocalRelease, ordinal: number, name: string, 
   appendFileSync(join(pod.volume(scripts.name), name), `${text}\n`);
 }
 
-/** The pods that run now will leave the failover to Sentinel. */
+/** The hooks of the pods that run now will leave the failover to failover.sh. */
 export function disableShortcut(release: LocalRelease): void {
-  for (const ordinal of release.running) amendFile(release, ordinal, 'release.env', 'SHORTCUT=no');
+  const declines = 'take_shortcut() { false; }';
+  for (const ordinal of release.running) amendFile(release, ordinal, 'promotion.sh', declines);
 }
 
 /**
@@ -35,11 +36,11 @@ export function disableShortcut(release: LocalRelease): void {
 export function interceptHook(release: LocalRelease, ordinal: number, code: string): void {
   const wrapper = `redis() {
     local input=''
-    case $* in "$1" | "$1 -p 26379") input=$(cat) ;; esac
+    case $* in "$1" | "$1 -p 6379" | "$1 -p 26379") input=$(cat) ;; esac
     ${code}
     printf '%s\\n' "$input" | (. /etc/redis/library.sh && redis "$@")
   }`;
-  amendFile(release, ordinal, 'shortcut.sh', wrapper);
+  amendFile(release, ordinal, 'promotion.sh', wrapper);
 }
 
 /** Repeats a scenario that stops the master, until the hook gets far enough to log this text. */
@@ -96,7 +97,7 @@ async function stopAndInspect(release: LocalRelease, master: number): Promise<vo
 
   // Before the old master is back, because that always needs a full sync.
   const successor = await release.settled();
-  assert(log.includes(`promoted ${release.network.address(successor)} `), 'another is master');
+  assert(log.includes(`promoted ${release.network.address(successor)}\n`), 'another is master');
   assert.equal(release.failovers, failovers, 'a Sentinel ran a failover too');
   assert.equal(await countFullSyncs(release, replicas), fullSyncs, 'a replica needed a full sync');
   const reader = readers[replicas.indexOf(successor)];
