@@ -4,6 +4,7 @@
 //
 //   peer CONFIG SET ...        a command to Redis; "private" is the server of a Job
 //   peer:26379 SENTINEL ...    a command to another port
+//   peer connect               a connection without a command
 //   server, sh FILE, sleep N   what the script started
 //   exit N, file PATH          how it ended, and what is in /data, /backup and /run/redis
 //
@@ -59,6 +60,11 @@ export function stage(files: Files, script: string, base: Scene) {
     /** The trace has these lines, in this order. */
     does(what: string, lines: string[], scene: Scene = {}) {
       define(what, scene, (trace) => expect(trace).toMatch(inOrder(lines)));
+      return tests;
+    },
+    /** The trace does not have these lines in this order. Another test must show that it can. */
+    never(what: string, lines: string[], scene: Scene = {}) {
+      define(`never ${what}`, scene, (trace) => expect(trace).not.toMatch(inOrder(lines)));
       return tests;
     },
     /** The base scene leads to these lines, and each obstacle alone prevents that. */

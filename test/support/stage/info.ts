@@ -24,6 +24,7 @@ const SECTIONS = {
     'slave_priority',
     'replica_announced',
     'connected_slaves',
+    'min_slaves_good_slaves',
     'slave0',
     'master_failover_state',
     'master_replid',
@@ -90,7 +91,7 @@ export function replica(changes: Fields = {}): Info {
     master_host: 'self',
     master_link_status: 'up',
     slave_repl_offset: 100,
-    slave_priority: 100,
+    slave_priority: 99,
     replica_announced: 1,
     ...changes,
   });

@@ -21,7 +21,7 @@ export interface Scene {
   readonly before?: string;
   /** Shell commands that run last, and may add to the trace. */
   readonly finally?: string;
-  /** Shell code to add to library.sh. */
+  /** Shell code to add to library.sh. A wait that it sets to `forever` ends the script. */
   readonly stubs?: string;
   readonly env?: Record<string, string>;
   readonly args?: string;

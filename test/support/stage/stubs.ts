@@ -22,13 +22,14 @@ now() { local count; read -r count < /run/sleeps; echo $((${NOW} + 10 * count));
 uptime_ms() { local count; read -r count < /run/sleeps; echo $((100 * count)); }
 sleep() {
   local count
+  [ "$1" != forever ] || exit
   record sleep "$1"
   read -r count < /run/sleeps
   echo $((count + 1)) 1<> /run/sleeps # without emptying the file, which others may be reading
   [ "$count" -lt "$SLEEPS" ] || { command kill -9 $$; exit; }
 }
 cli() {
-  local host=self port='' line status=0
+  local host=self port='' line status=0 is_idle=yes
   while true; do
     case \${1-} in
       -h) [ "$2" = 127.0.0.1 ] || host=$2; shift ;;
@@ -43,8 +44,18 @@ cli() {
     shift
   done
   [ $# = 0 ] || { answer_command "$host$port" "$*"; return; }
-  while read -r line; do answer_command "$host$port" "$line" || return; done
+  while read -r line; do
+    is_idle=no
+    answer_command "$host$port" "$line" || return
+  done
+  [ "$is_idle $status" != 'yes 0' ] || { answer_connection "$host$port"; return; }
   return "$status"
+}
+# answer_connection ADDRESS: the CLI prints nothing unless it fails.
+answer_connection() {
+  local answer
+  answer=$(reply "$1 connect") || return
+  [ "$answer" = OK ] || echo "$answer"
 }
 # answer_command ADDRESS COMMAND
 answer_command() {

@@ -15,13 +15,20 @@ import {
   WITH_DATA,
   when,
 } from '../../support/stage';
+import {
+  FUSE_BLOWN,
+  HOLD_BACK,
+  monitoring,
+  NAMED,
+  REFUSED,
+  SENTINEL_CONF,
+  TRACED_KILL,
+} from '../../support/stage/sentinel';
 
 // What the scripts of a Sentinel release's members refuse to do. support/stage/ explains the notation.
 
 const { files } = render({ engine: Engine.valkey('9.1') });
 
-const NAMED = 'SENTINEL GET-MASTER-ADDR';
-const HOLD_BACK = 'CONFIG SET replica-priority 0 replica-announced no';
 const NOTICE = 'sleep 1.2';
 const MASTER_DOWN = when('* SENTINEL MASTER', 'flags\ns_down,master');
 const MASTER_UP = when('* SENTINEL MASTER', 'flags\nmaster');
@@ -52,9 +59,8 @@ stage(files, 'init.sh', {
     before: 'touch /run/redis/redis.conf',
   })
   .does('marks the volume, so that one server refuses it', ['file /data/had-members'])
-  .does('forgets that the replicas had caught up at its last stop', ['forgotten'], {
-    before: 'touch caught-up',
-    finally: '[ -e /data/caught-up ] || echo forgotten',
+  .does('kills Redis when the fuse blows', ['kill -KILL'], {
+    stubs: `${TRACED_KILL}; server() { echo > "$FUSE"; until is_traced kill; do :; done; }`,
   })
   .does('starts a master held back', ['replica-priority 0'], {
     finally: 'cat /run/redis/redis.conf',
@@ -107,8 +113,11 @@ stage(files, 'reconcile.sh', {
     'it follows a stranger': when('self INFO', follower({ master_host: 'stranger' })),
     'Sentinel takes its master for down': MASTER_DOWN,
     'Sentinel is silent': when('* SENTINEL MASTER', null),
-    'it is stopping': { before: 'touch /run/redis/stopping' },
+    'it is stopping': { before: 'touch /run/redis/shared/stopping' },
   })
+  .does('gives it a better priority than a stock server has', [
+    'self CONFIG SET replica-priority 99 ',
+  ])
   .does('holds back a new master', [`self ${HOLD_BACK}`], when('self INFO', master()))
   .does(
     'marks a stalled AOF',
@@ -136,153 +145,76 @@ stage(files, 'ready.sh', when('self INFO', replica())).unless('lets a rollout go
   'it is held back': when('self INFO', follower()),
 });
 
-const lagging = replica({ slave_repl_offset: 99 });
+const SIGTERM = '. /etc/redis/library.sh; . /etc/redis/run-redis.sh; confirm_writes';
 
-// Sentinel promotes the replica here. guards-shortcut.test.ts has the other way.
-stage(files, 'stop-redis.sh', {
-  before: 'touch /run/redis/redis.conf',
-  stubs: 'SHORTCUT=no',
-  replies: { 'self ROLE': 'master\n100', 'self INFO': master(), '* INFO': replica() },
-})
-  .unless('spares failover.sh the comparison of offsets', ['file /data/caught-up'], {
-    'a replica lags': when('peer INFO', lagging),
-  })
-  .does('keeps reconcile.sh from releasing it', ['file /run/redis/stopping'])
-  .does(
-    'lets Sentinel see a replica held back',
-    [`self ${HOLD_BACK}`, NOTICE],
-    when('self INFO', replica()),
-  )
-  .does(
-    'hands over if it was promoted meanwhile',
-    ['self CLIENT PAUSE'],
-    when('self INFO', { first: replica(), after: NOTICE, later: master() }),
-  )
-  .does(
-    'repeats a pause that timed out',
-    ['self CLIENT PAUSE', 'self CLIENT PAUSE'],
-    when('self CLIENT PAUSE', null),
-  )
-  .does(
-    'rejects writes before it ends the pause',
-    ['self CONFIG SET min-replicas-to-write 99', 'self CLIENT UNPAUSE'],
-    when('peer INFO', lagging),
-  )
-  .does('holds back a lagging replica', [`peer ${HOLD_BACK}`, NOTICE], when('peer INFO', lagging))
-  .does(
-    "holds back another master's replica",
-    [`peer ${HOLD_BACK}`],
-    when('peer INFO', replica({ master_host: 'third' })),
-  )
-  .does(
-    'holds back all if its disk alone has the last write',
-    [`peer ${HOLD_BACK}`],
-    when('self ROLE', { first: 'master\n100', after: 'self CLIENT PAUSE', later: 'master\n101' }),
-  )
-  .does('reads the last offset again if it has stalled', [`peer ${HOLD_BACK}`], {
-    replies: {
-      'self ROLE': null,
-      'self INFO': {
-        first: master(),
-        after: 'self CLIENT PAUSE',
-        later: master({ master_repl_offset: 101 }),
-      },
-    },
-  })
-  .does(
-    'repeats a pause that was refused',
-    ['self CLIENT PAUSE', 'self CLIENT PAUSE'],
-    when('self CLIENT PAUSE', 'BUSY'),
-  );
-
-stage({ ...files, SIGTERM: '. /etc/redis/library.sh; confirm_writes' }, 'SIGTERM', {
-  replies: { 'self WAIT 2': '2' },
-}).unless('in a forced deletion spares the comparison of offsets', ['file /data/caught-up'], {
-  'a replica lags': when('self WAIT 2', null),
-  'it is a replica': when('self WAIT 2', 'ERR WAIT cannot be used with replica instances'),
-  'it still takes writes': when('self CONFIG SET min-replicas', 'BUSY'),
-});
-
-const seen = (host: string, age: number, runId = 'abc') =>
-  `ip\n${host}\nrunid\n${runId}\nlast-ok-ping-reply\n${age}`;
-
-const linked = (status: string, flags = 'slave') =>
-  `flags\n${flags}\nmaster-link-status\n${status}\nmaster-host\nself`;
-const REPLICAS = 'self:26379 SENTINEL REPLICAS';
-const ORDER = '* SENTINEL FAILOVER';
-
-const EXITED = {
-  before: 'mkdir sentinel; touch sentinel/sentinel.conf',
-  replies: {
-    '* SENTINEL MASTER': seen('self', 10),
-    '* SENTINEL SENTINELS': 'last-hello-message\n10',
-    [REPLICAS]: `${linked('err')}\n${linked('ok', 's_down,slave')}`,
-  },
-  sleeps: 2,
-} satisfies Scene;
-
-const SLOW_CHECKS = {
-  ...EXITED,
-  replies: { ...EXITED.replies, '* SENTINEL MASTER': seen('self', 4500) },
-};
-
-stage(render({ failover: { downAfter: '10s' } }).files, 'failover.sh', SLOW_CHECKS).unless(
-  'with a longer downAfter orders a failover after slow checks',
-  [ORDER],
+stage({ ...files, SIGTERM }, 'SIGTERM', when('self WAIT 2', '2')).unless(
+  'in a forced deletion ends the writes, and then has Redis exit at once',
+  [
+    'self CONFIG SET min-replicas-to-write 99',
+    'self WAIT 2 0',
+    'self CONFIG SET shutdown-timeout 0',
+  ],
   {
-    'an election may be near': when('* SENTINEL MASTER', seen('self', 5000)),
-    'Redis has never answered its new Sentinel': when('* SENTINEL MASTER', seen('self', 4500, '')),
+    'a replica lags': when('self WAIT 2', null),
+    'the hook has ended': { before: 'touch /run/redis/hook-ended' },
   },
 );
 
-stage(files, 'failover.sh', EXITED)
-  .unless(
-    'has Sentinel read the final offsets first',
-    ['*info-period 50 ', REPLICAS, '*info-period 1000 ', '* SENTINEL MASTER', ORDER],
-    {
-      'they are known to be equal': {
-        before: 'mkdir sentinel; touch sentinel/sentinel.conf caught-up',
-      },
-    },
-  )
-  .does('gives up on a replica that stalls', ['*lacks the final offset', ORDER], {
-    ...when(REPLICAS, linked('ok')),
-    sleeps: 5,
-  })
-  .unless('orders without more waiting', [ORDER], {
-    'a replica has not seen the end of its link': when(REPLICAS, linked('ok')),
-    'Sentinel has not answered': when(REPLICAS, null),
-  })
+const REPLACED = `mkdir sentinel; ${monitoring('peer')}`;
+const hangs = (ping: string | null): Scene => ({
+  replies: { 'self INFO': { first: null, after: 'sleep', later: master() }, 'self PING': ping },
+});
+
+const SWITCHED = {
+  args: 'redis observer start self 6379 peer 6379',
+  before: REPLACED,
+  replies: { 'self INFO': master() },
+} satisfies Scene;
+
+stage(files, 'step-down.sh', SWITCHED)
+  .does('holds back the old master first', [`self ${HOLD_BACK}`, 'self REPLICAOF'])
+  .does('restores the minimum of replicas before it ends a pause', [
+    'self REPLICAOF',
+    'self CONFIG SET min-replicas-to-write 1',
+    'self CLIENT UNPAUSE',
+  ])
   .does(
-    'logs why it gives no order',
-    ['*leaving the failover to an election: the last reply'],
-    when('* SENTINEL MASTER', seen('self', 4000)),
+    'demotes without a transaction above maxmemory',
+    ['self EXEC', 'self REPLICAOF peer'],
+    when('self EXEC', 'EXECABORT'),
   )
-  .does('has Sentinel read priorities every second', ['* SENTINEL DEBUG info-period 1000 '])
-  .unless('orders a failover', [ORDER], {
-    'another member is the master': when('* SENTINEL MASTER', seen('peer', 10)),
-    'an election may have begun': when('* SENTINEL MASTER', seen('self', 4000)),
-    'its Sentinel is cut off': when('* SENTINEL SENTINELS', 'last-hello-message\n4000'),
-    'its Sentinel has just started': { sleeps: 0 },
-    'it cannot wait for the lock of Redis': { stubs: 'flock() { ! has "$*" "$REDIS_LOCK"; }' },
+  .does('asks a silent Redis again', ['self REPLICAOF peer'], hangs('PONG'))
+  .does('ends a master that hangs', [FUSE_BLOWN], hangs(null))
+  .never('ends a master that answers again', [FUSE_BLOWN], hangs('PONG'))
+  .never('ends a master that has exited', [FUSE_BLOWN], hangs(REFUSED))
+  .does('saves the new master', ['sentinel monitor redis peer '], {
+    finally: 'cat sentinel/sentinel.conf',
+  })
+  .unless('demotes a master', ['self REPLICAOF peer'], {
+    'it was elected again': { before: `mkdir sentinel; ${monitoring('self')}` },
+    'it is a replica already': when('self INFO', replica()),
+    'another member was the master': { args: 'redis observer start third 6379 peer 6379' },
   });
 
 stage(files, 'step-down.sh', {
-  args: 'redis observer start self 6379 peer 6379',
-  replies: { 'self CONFIG GET': 'period\n1000000', 'self INFO': master(), [`* ${NAMED}`]: 'peer' },
-})
-  .does('holds back the old master first', [`self ${HOLD_BACK}`, 'self REPLICAOF'])
-  .does(
-    'asks a silent Sentinel again',
-    ['self REPLICAOF peer'],
-    when(`* ${NAMED}`, { first: null, after: 'sleep', later: 'peer' }),
-  )
-  .unless('stops listening first', ['self CONFIG SET bind', 'self CLIENT KILL'], {
-    'its Redis keeps running': when('self CONFIG GET', 'period\n10'),
-  })
-  .unless('demotes a master', ['self REPLICAOF peer'], {
-    'it was elected again': when(`* ${NAMED}`, 'self'),
-  });
+  ...SWITCHED,
+  before: `${REPLACED}; touch /run/redis/shared/stopping`,
+}).unless('stops listening first', ['self CONFIG SET bind', 'self CLIENT KILL'], {
+  'its Redis keeps running': { before: REPLACED },
+});
+
+stage(files, 'step-down.sh', {
+  replies: {
+    'self INFO': master(),
+    'self CONFIG GET': 'replica-announced\nno',
+    [`* ${NAMED}`]: 'peer',
+  },
+}).unless("demotes a former master after Sentinel's start", ['self REPLICAOF'], {
+  'it is still the master': when(`* ${NAMED}`, 'self'),
+  'the Sentinels disagree': when(`third:26379 ${NAMED}`, 'self'),
+  'it has just been promoted': when('self CONFIG GET', 'replica-announced\nyes'),
+  'it is a replica': when('self INFO', replica()),
+});
 
 stage(files, 'choose-copy.sh', {
   replies: { ...MASTER_DOWN.replies, 'self INFO': unlinked(HELD_BACK), [`* ${NAMED}`]: 'peer' },
@@ -319,16 +251,38 @@ stage(files, 'sentinel.sh', ONE_START)
 
 // Unlike ext4, XFS does not flush a file that replaces another, so a power cut leaves it empty.
 stage(files, 'sentinel.sh', { stubs: `${TRACED_DISK}; server() { record server "$1"; false; }` })
-  .does('flushes its file before that replaces the old one', [
+  .does('flushes its state before that replaces the old one', [
     'sync /data/sentinel/sentinel.conf.new$',
     'mv /data/sentinel/sentinel.conf.new',
-    'server /data/sentinel/sentinel.conf$',
+    'sync /data/sentinel$',
+    `server ${SENTINEL_CONF}$`,
   ])
-  .does('starts, and keeps the old file, if the flush fails', ['server /run/redis/', 'old$'], {
+  .does('starts, and keeps the old state, if the flush fails', ['server /run/redis/', 'old$'], {
     ...when('sync', null),
     before: 'mkdir sentinel; echo old > sentinel/sentinel.conf',
     finally: 'cat sentinel/sentinel.conf',
   });
+
+/** A volume of format 1 has Sentinel's whole file, and maybe a temporary copy. */
+const FORMAT_1 = `mkdir sentinel
+  printf '%s\\n' 'sentinel monitor redis peer 6379 2' 'sentinel auth-pass redis hunter2' \\
+    'sentinel config-epoch redis 7' '# members self peer third' > sentinel/sentinel.conf
+  cp sentinel/sentinel.conf sentinel/sentinel.conf.a1B2c3`;
+
+const FIND_PASSWORD = { finally: 'grep -rl hunter2 /data /run/redis/shared' };
+
+stage(files, 'sentinel.sh', { ...ONE_START, env: { REDISCLI_AUTH: 'hunter2' } })
+  .does('gives Sentinel the password', [SENTINEL_CONF], FIND_PASSWORD)
+  .never('saves the password', ['/data/'], FIND_PASSWORD)
+  .never('leaves the password on a volume of format 1', ['/data/'], {
+    ...FIND_PASSWORD,
+    before: FORMAT_1,
+  })
+  .does(
+    'keeps the master and its epoch from a volume of format 1',
+    ['sentinel monitor * peer ', 'sentinel config-epoch * 7', '# members self peer third'],
+    { before: FORMAT_1 },
+  );
 
 const saved = (address: string) => `mkdir sentinel
   printf '%s\\n' 'sentinel monitor redis ${address} 6379 2' 'sentinel config-epoch redis 7' \\
@@ -355,82 +309,6 @@ stage(files, 'sentinel.sh', {
     ['* SENTINEL MASTER', 'sleep', 'exit 0'],
     when('* SENTINEL MASTER', null),
   );
-
-const TRACED_KILL = 'set -- 7; kill() { record kill "$@"; }';
-
-/** What the CLI prints for these events of Sentinel, which all concern the master "peer". */
-function events(...names: string[]): string {
-  const details = (name: string) => (name.endsWith('slave') ? 'slave third' : 'master redis peer');
-  return names.map((name) => `message\n${name}\n${details(name)} 6379`).join('\n');
-}
-
-const FENCE = {
-  stubs: TRACED_KILL,
-  replies: {
-    'self* SUBSCRIBE': events('+elected-leader', '+selected-slave'),
-    'peer ROLE': 'master\n100\nthird\n6379\n90',
-    '* INFO': replica(),
-  },
-};
-const IS_DOWN = when('self* SUBSCRIBE', events('+sdown', '+elected-leader', '+selected-slave'));
-
-stage(files, 'fence.sh', { ...FENCE, sleeps: 20 })
-  .does('lets Sentinel go on when a replica has all writes', [
-    'kill -STOP 7',
-    'peer CLIENT PAUSE',
-    'third INFO',
-    'kill -CONT 7',
-  ])
-  .does(
-    'cancels if a replica lags',
-    ['kill 7'],
-    when('third INFO', replica({ slave_repl_offset: 9 })),
-  )
-  .does('cancels if the master is silent', ['kill 7'], when('peer CLIENT PAUSE', null));
-
-stage(files, 'fence.sh', { ...FENCE, sleeps: 0 }).unless('suspends Sentinel', ['kill -STOP 7'], {
-  'the master is outside the release': { env: { MEMBERS: 'self second third' } },
-  'failover.sh gave the order': {
-    env: { MEMBERS: 'peer second third' },
-    before: 'touch /run/redis/ordered',
-  },
-});
-
-stage(files, 'fence.sh', {
-  ...FENCE,
-  replies: { ...FENCE.replies, ...IS_DOWN.replies, 'peer PING': 'BUSY', 'peer CLIENT PAUSE': null },
-  sleeps: 0,
-}).unless('cancels for a master that is down, and answered just now', ['kill 7'], {
-  'it has been silent all along': when('peer PING', null),
-});
-
-const BUSY = {
-  ...FENCE,
-  replies: {
-    ...FENCE.replies,
-    ...IS_DOWN.replies,
-    'peer PING': 'BUSY',
-    'peer CLIENT PAUSE': 'BUSY',
-  },
-  sleeps: 0,
-};
-
-stage(files, 'fence.sh', BUSY)
-  .does('cancels if a shutdown gets no answer', ['kill 7'], when('peer SHUTDOWN', null))
-  .does(
-    'waits for the replicas if the script has just ended',
-    ['peer SHUTDOWN', 'third INFO', 'kill -CONT 7'],
-    {
-      replies: {
-        'peer SHUTDOWN': 'ERR',
-        'peer CLIENT PAUSE': { first: 'BUSY', after: 'peer SHUTDOWN', later: 'OK' },
-      },
-    },
-  )
-  .unless('shuts down a master', ['peer SHUTDOWN NOSAVE'], {
-    'its script has ended': when('peer CLIENT PAUSE', 'OK'),
-    'no replica can be promoted': when('self* SUBSCRIBE', events('+sdown', '+elected-leader')),
-  });
 
 stage(files, 'valkey.sh', {
   stubs: `${TRACED_KILL}; now() { echo "$ORDINAL"; }`,

@@ -1,4 +1,3 @@
-import { ExternalRedis, type RedisProps } from '../../../lib';
 import { render } from '../../support';
 import {
   type Fields,
@@ -11,161 +10,107 @@ import {
   unlinked,
   when,
 } from '../../support/stage';
+import {
+  entries,
+  HELLO,
+  HOLD_BACK,
+  heard,
+  listed,
+  monitoring,
+  PROMOTE,
+  PROMOTION,
+  SENTINEL_CONF,
+  seen,
+  TRACED_KILL,
+  withStubs,
+} from '../../support/stage/sentinel';
 
-// When a stopping master promotes a replica itself, and when it leaves that to Sentinel.
-// Also when failover.sh announces the replica that Sentinel has promoted.
-// support/stage/ explains the notation.
+// When the master's own pod promotes a replica, in a planned stop or after a crash, and when it
+// leaves that to Sentinel. support/stage/ explains the notation.
 
 const { files } = render({ masterName: 'redis' });
 
-const NAMED = 'SENTINEL GET-MASTER-ADDR';
-const HELLO = 'PUBLISH __sentinel__:hello';
-const HOLD_BACK = 'CONFIG SET replica-priority 0 replica-announced no';
 const PAUSE = 'self CLIENT PAUSE';
-const PROMOTE = 'REPLICAOF NO ONE';
+const CLAIM = 'self PUBLISH failover';
 const REJECT_WRITES = 'self CONFIG SET min-replicas-to-write 99';
-const FALLBACK = '*leaving the failover to Sentinel:';
+const TOOK_SHORTCUT = '*took the shortcut';
+const NOTICE = 'sleep 1.2';
+const REPLICAS = '* SENTINEL REPLICAS';
+const RUNNING = 'touch /run/redis/redis.conf';
 
-/** This pod's Sentinel saves the epoch of a hello that is not in its own name. */
-const SAVES_EPOCH = `record() {
-  printf '%s\\n' "$*" >> /run/trace
-  case $* in
-    *"${HELLO} $SELF,"*) ;;
-    "$SELF:26379 ${HELLO}"*)
-      echo "$*" | sed -E 's/([^,]*,){3}([0-9]+).*/sentinel current-epoch \\2/' > "$SAVED_CONF" ;;
-  esac
-}`;
+/** A Sentinel that accepts the announcement of this successor. */
+const switchesTo = (successor: string, from = 'self') => ({
+  first: seen(from),
+  after: `${successor} EXEC`,
+  later: seen(successor),
+});
 
-/** What this pod's Sentinel knows about the master. */
-function seen({ ip = 'self', flags = 'master', silence = 10 } = {}): string {
-  return `ip\n${ip}\nflags\n${flags}\nlast-ok-ping-reply\n${silence}\nconfig-epoch\n3`;
-}
+/** The clock jumps by ten seconds when the trace gets this line. */
+const stallsAt = (line: string) =>
+  `uptime_ms() { if is_traced '${line}'; then echo 10000; else echo 0; fi; }`;
 
-/** The ages of the other Sentinels' last messages. */
-const heard = (...ages: number[]) => ages.map((age) => `last-hello-message\n${age}`).join('\n');
-
-/** What this pod's Sentinel thinks of each replica. */
-const listed = (...flags: string[]) => flags.map((flag) => `flags\n${flag}`).join('\n');
-
-const RUNNING = 'touch /run/redis/redis.conf; mkdir sentinel';
-
-/** Sentinel has voted in epoch 7, since the failover of epoch 3. */
 const HEALTHY = {
-  before: `${RUNNING}; echo sentinel current-epoch 7 > sentinel/sentinel.conf`,
-  stubs: SAVES_EPOCH,
+  before: `${RUNNING}; ${monitoring('self')}`,
   replies: {
     'self ROLE': 'master\n100',
     'self INFO': master(),
     '* INFO': replica(),
-    '* SENTINEL MASTER': seen(),
-    '* SENTINEL SENTINELS': heard(10, 10),
-    '* SENTINEL REPLICAS': listed('slave', 'slave'),
-    [`* ${NAMED}`]: 'peer\n6379',
-    [`*:26379 ${HELLO}`]: '1',
-    [`* ${HELLO}`]: 'QUEUED',
-    '* EXEC': 'OK\n0\n3\n3',
+    '* SENTINEL MASTER': switchesTo('peer'),
+    [REPLICAS]: entries(listed(), listed()),
+    [`* ${HELLO}`]: '1',
+    ...PROMOTION,
   },
+  sleeps: 20,
 } satisfies Scene;
 
 /** A replica that is healthy until writes are paused. */
 const oncePaused = (host: string, later: Reply) =>
   when(`${host} INFO`, { first: replica(), after: PAUSE, later });
 
+const bothReplicas = (reply: Reply) => ({ replies: { 'peer INFO': reply, 'third INFO': reply } });
+
 const lagging = replica({ slave_repl_offset: 99 });
 const pinned = replica({ slave_priority: 0 });
 
 const NOT_SWITCHED = {
-  replies: { [`peer:26379 ${NAMED}`]: 'self', [`third:26379 ${NAMED}`]: null },
+  replies: { 'peer:26379 SENTINEL MASTER': seen('self'), 'third:26379': null },
+};
+const NO_NETWORK = when('* connect', null);
+
+/** What keeps a pod from reserving an epoch. */
+const DOUBTS: Record<string, Scene> = {
+  'its Sentinel alone answers': { replies: { 'peer:26379': null, 'third:26379': null } },
+  'a Sentinel names another master': when('third:26379 SENTINEL MASTER', seen('third')),
+  'a Sentinel takes the master for down': when(
+    'third:26379 SENTINEL MASTER',
+    seen('self', { flags: 's_down,master' }),
+  ),
+  'a failover is in progress': when(
+    'third:26379 SENTINEL MASTER',
+    seen('self', { flags: 'master,failover_in_progress' }),
+  ),
 };
 
 stage(files, 'stop-redis.sh', HEALTHY)
   .unless('promotes a replica', [`* ${PROMOTE}`], {
+    ...DOUBTS,
     'it is a replica itself': when('self INFO', replica()),
-    'the successor lacks writes': when('peer INFO', lagging),
-    'another replica lacks writes': when('third INFO', lagging),
     'the last write came just before the pause': when('self ROLE', 'master\n101'),
-    'a replica is silent': when('third INFO', null),
-    'a replica was silent just before the pause': when('third INFO', {
-      first: null,
-      after: PAUSE,
-      later: replica(),
-    }),
-    'a replica falls silent': oncePaused('third', null),
-    'a replica that was held back falls silent': when('third INFO', {
-      first: replica(HELD_BACK),
-      after: PAUSE,
-      later: null,
-    }),
-    'a replica has no link': when('third INFO', unlinked()),
-    'a replica follows another master': when('third INFO', replica({ master_host: 'peer' })),
-    'another member is a master too': when('third INFO', master()),
-    'an operator has ruled out all': { replies: { 'peer INFO': pinned, 'third INFO': pinned } },
-    'no other replica could outrank a late promotion': when('third INFO', pinned),
-    'its Sentinel takes both replicas for down': when(
-      '* SENTINEL REPLICAS',
-      listed('s_down,slave', 's_down,slave'),
-    ),
-    'members were added that this pod does not know': when(
-      '* SENTINEL REPLICAS',
-      listed('slave', 'slave', 'slave', 'slave'),
-    ),
-    'the successor has begun to stop': oncePaused('peer', replica(HELD_BACK)),
-    'its Sentinel is cut off': when('* SENTINEL SENTINELS', heard(4000, 4000)),
-    'its Sentinel is silent': when('self:26379', null),
-    'its Sentinel drops the hello': { stubs: '' },
-    'its Sentinel has seen a later epoch meanwhile': {
-      stubs: SAVES_EPOCH.replace('current-epoch \\2', 'current-epoch 9'),
-    },
-    'its Sentinel names another master': when('* SENTINEL MASTER', seen({ ip: 'third' })),
-    'a failover is in progress': when(
-      '* SENTINEL MASTER',
-      seen({ flags: 'master,failover_in_progress' }),
-    ),
-    'an election may have begun': when('* SENTINEL MASTER', seen({ silence: 4000 })),
-    'the first pause was refused': when(PAUSE, { first: 'BUSY', after: 'self ROLE', later: 'OK' }),
-    'Redis stalled after the first pause': when('self ROLE', null),
+    'an operator has ruled out all': bothReplicas(pinned),
+    'an election may have begun': { stubs: stallsAt(PAUSE) },
+    'another failover has claimed the writes': when(CLAIM, null),
+    'Redis stalled after the pause': when('self ROLE', null),
     'it was demoted before the pause': when('self ROLE', 'slave\n100'),
   })
-  .does('lets paused clients wait instead of getting NOREPLICAS', [
-    'self CLIENT PAUSE',
-    'self CONFIG SET *min-replicas-to-write 0',
-    'third REPLICAOF',
-  ])
-  .unless('points the others at the successor', ['third REPLICAOF peer 6379'], {
-    'the promotion timed out': when('peer EXEC', null),
-    'the promotion was aborted': when('peer EXEC', 'EXECABORT Transaction discarded'),
-    'the promotion failed': when('peer EXEC', 'ERR\n0\n3\n3'),
-    'only one Sentinel has switched': NOT_SWITCHED,
-  })
-  .unless('tells a Sentinel of the successor', [`third:26379 ${HELLO} *,peer,6379,`], {
-    'the promotion timed out': when('peer EXEC', null),
-  })
-  .does('promotes and announces in one transaction, which disconnects readers', [
-    'peer MULTI',
-    `peer ${PROMOTE}`,
-    'peer CLIENT KILL TYPE normal',
-    `peer ${HELLO} self,26379,*,8,redis,peer,6379,8$`,
-    `peer ${HELLO} third,26379,*,8,redis,peer,6379,8$`,
-    'peer EXEC',
-  ])
-  .does('stops its PINGs, which would put a replica ahead of the successor', [
-    'self CONFIG SET repl-ping-replica-period 1000000',
-    'self ROLE',
-    `peer ${PROMOTE}`,
-  ])
-  .does('disconnects its clients last, when they cannot come back', [
-    PAUSE,
-    'peer WAIT 1 ',
-    'self CONFIG SET bind 127.0.0.1$',
-    'self CLIENT KILL TYPE normal',
-    'self CLIENT KILL TYPE pubsub',
-    '*took the shortcut: promoted peer in epoch 8',
-  ])
-  .does('starts with epoch 1', ['*promoted peer in epoch 1'], {
-    before: `${RUNNING}; touch sentinel/sentinel.conf`,
-  })
-  .does('needs only a majority of the Sentinels', ['*took the shortcut'], {
-    replies: { 'third:26379': null, '* SENTINEL SENTINELS': heard(10, 4000) },
+  .unless('chooses a replica', [`peer ${PROMOTE}`], {
+    'it lacks writes': when('peer INFO', lagging),
+    'it is silent': when('peer INFO', null),
+    'it falls silent': oncePaused('peer', null),
+    'it has no link': when('peer INFO', unlinked()),
+    'it follows another master': when('peer INFO', replica({ master_host: 'third' })),
+    'it is a master with older data': when('peer INFO', master({ connected_slaves: 0 })),
+    'an operator has ruled it out': when('peer INFO', pinned),
+    'it has begun to stop': oncePaused('peer', replica(HELD_BACK)),
   })
   .does(
     "prefers an operator's choice",
@@ -173,170 +118,268 @@ stage(files, 'stop-redis.sh', HEALTHY)
     when('third INFO', replica({ slave_priority: 20 })),
   )
   .does(
-    'holds back a lagging replica instead',
-    [`${FALLBACK} a replica lacks writes`, `third ${HOLD_BACK}`],
+    'waits for a replica that is just behind',
+    [`peer ${PROMOTE}`],
+    when('peer INFO', { first: lagging, after: 'sleep 0.01', later: replica() }),
+  )
+  .unless(
+    'turns min-replicas-to-write off only behind an endless pause',
+    [`${PAUSE} 86400000 WRITE`, 'self CONFIG SET *min-replicas-to-write 0', 'third REPLICAOF'],
+    {
+      'the pause timed out': when(PAUSE, null),
+    },
+  )
+  .unless('points the others at the successor', ['third REPLICAOF peer 6379'], {
+    'the promotion timed out': when('peer EXEC', null),
+    'the promotion was aborted': when('peer EXEC', 'EXECABORT Transaction discarded'),
+    'the promotion failed': when('peer EXEC', 'ERR\n0'),
+    'one has become a master': when('third WAIT 99 0', null),
+  })
+  .unless('tells a Sentinel of the successor', [`third:26379 ${HELLO} *,peer,6379,`], {
+    'the promotion timed out': when('peer EXEC', null),
+    'an election may have begun during the promotion': { stubs: stallsAt('peer EXEC') },
+  })
+  .does('disconnects readers in the transaction that promotes', [
+    'peer MULTI',
+    `peer ${PROMOTE}`,
+    'peer CLIENT KILL TYPE normal',
+    'peer EXEC',
+  ])
+  .does('stops its PINGs, which would put a replica ahead of the successor', [
+    'self CONFIG SET repl-ping-replica-period 2000000',
+    'self ROLE',
+    `peer ${PROMOTE}`,
+  ])
+  .does('disconnects its clients last, when they cannot come back', [
+    PAUSE,
+    TOOK_SHORTCUT,
+    'self CONFIG SET bind 127.0.0.1$',
+    'self CLIENT KILL TYPE normal',
+    'self CLIENT KILL TYPE pubsub',
+  ])
+  .does('starts with epoch 1', [`* ${HELLO} *,1,redis,peer,6379,1$`], {
+    before: `${RUNNING}; touch ${SENTINEL_CONF}`,
+  })
+  .does('needs only a majority of the Sentinels', [TOOK_SHORTCUT], when('third:26379', null))
+  .does(
+    "reads a Sentinel that does not know the successor's run ID yet",
+    [TOOK_SHORTCUT],
+    when('* SENTINEL MASTER', { ...switchesTo('peer'), later: seen('peer', { runid: '' }) }),
+  )
+  .does(
+    'holds back a lagging replica before it promotes the other',
+    [`third ${HOLD_BACK}`, `peer ${PROMOTE}`],
     when('third INFO', lagging),
   )
   .does(
-    'holds back a successor that hangs',
-    [`${FALLBACK} peer has not confirmed`, REJECT_WRITES, `peer ${HOLD_BACK}`],
-    {
-      replies: {
-        'peer MULTI': null,
-        'peer INFO': { first: replica(), after: 'peer MULTI', later: null },
-      },
-    },
+    "holds back another master's replica",
+    [`peer ${HOLD_BACK}`],
+    when('peer INFO', replica({ master_host: 'third' })),
   )
-  .does(
-    'falls back if the Sentinels do not switch',
-    [`${FALLBACK} too few Sentinels have switched`, REJECT_WRITES],
-    NOT_SWITCHED,
+  .does('holds back a successor that hangs', [REJECT_WRITES, `peer ${HOLD_BACK}`, NOTICE], {
+    replies: {
+      'peer MULTI': null,
+      'peer INFO': { first: replica(), after: 'peer MULTI', later: null },
+    },
+  })
+  .does('falls back if the Sentinels do not switch', ['peer EXEC', REJECT_WRITES], NOT_SWITCHED)
+  .does('ends its Sentinel if it has lost its network', ['self:26379 SHUTDOWN'], NO_NETWORK)
+  .never(
+    'ends its Sentinel if another pod can be reached',
+    ['* SHUTDOWN'],
+    when('peer* connect', null),
   );
 
 for (const host of ['self', 'peer', 'third'])
   stage(files, 'stop-redis.sh', HEALTHY).does(
-    `reserves the epoch on the Sentinel of ${host} before the pause, and tells it of the successor`,
+    `reserves the epoch at ${host} before the pause, and announces once the replicas have joined`,
     [
       `${host}:26379 ${HELLO} *,8,redis,self,6379,0$`,
       PAUSE,
       'peer EXEC',
-      `${host}:26379 ${HELLO} *,8,redis,peer,6379,8$`,
-      'third REPLICAOF peer',
+      'peer WAIT 1 ',
+      `${host}:26379 ${HELLO} ${host === 'self' ? 'third' : 'self'},*,8,redis,peer,6379,8$`,
     ],
   );
 
-stage(render({ members: 5 }).files, 'stop-redis.sh', {
+// Without a majority of the Sentinels, the hook only prepares the order.
+stage(files, 'stop-redis.sh', {
   ...HEALTHY,
-  env: { MEMBERS: 'self peer third unit4 unit5' },
+  replies: { 'peer:26379': null, 'third:26379': null, ...HEALTHY.replies },
+})
+  .does('keeps reconcile.sh from releasing it', ['file /run/redis/shared/stopping'])
+  .does(
+    'lets Sentinel see a replica held back',
+    [`self ${HOLD_BACK}`, NOTICE],
+    when('self INFO', replica()),
+  )
+  .does(
+    'hands over if it was promoted meanwhile',
+    [PAUSE],
+    when('self INFO', { first: replica(), after: NOTICE, later: master() }),
+  )
+  .does('repeats a pause that timed out', [PAUSE, 'sleep', PAUSE], when(PAUSE, null))
+  .does('repeats a pause that was refused', [PAUSE, 'sleep', PAUSE], {
+    replies: { [PAUSE]: 'BUSY', 'self ROLE': 'BUSY' },
+  })
+  .does('rejects writes before it ends the pause', [REJECT_WRITES, 'self CLIENT UNPAUSE'])
+  .does('holds back a lagging replica', [`peer ${HOLD_BACK}`, NOTICE], when('peer INFO', lagging))
+  .does(
+    'holds back all if its disk alone has the last write',
+    [`peer ${HOLD_BACK}`],
+    when('self ROLE', 'master\n101'),
+  )
+  .does(
+    'reads the last offset again if it has stalled',
+    [`peer ${HOLD_BACK}`],
+    when('self ROLE', { first: null, after: 'sleep 0.1', later: 'master\n101' }),
+  );
+
+const FIVE = ['self', 'peer', 'third', 'unit4', 'unit5'];
+
+stage(render({ masterName: 'redis', members: 5 }).files, 'stop-redis.sh', {
+  ...HEALTHY,
+  before: `${RUNNING}; ${monitoring('self', FIVE)}`,
+  env: { MEMBERS: FIVE.join(' ') },
   replies: {
     'unit4:26379': null,
     'unit5:26379': null,
     ...HEALTHY.replies,
-    '* SENTINEL REPLICAS': listed('slave', 'slave', 'slave', 'slave'),
+    [REPLICAS]: entries(listed(), listed(), listed(), listed()),
   },
-})
-  .does('passes over priority 0', [`third ${PROMOTE}`], when('peer INFO', pinned))
-  .unless('takes the shortcut with three of five Sentinels', ['*took the shortcut'], {
-    'its Sentinel takes a replica for down': when(
-      '* SENTINEL REPLICAS',
-      listed('s_down,slave', 'slave', 'slave', 'slave'),
-    ),
-    'only two are heard': when('* SENTINEL SENTINELS', heard(10, 4000, 4000, 4000)),
-    'only two switch': when(`third:26379 ${NAMED}`, 'self'),
-    'the last replica lacks writes': when('unit5 INFO', lagging),
-  });
+}).unless('takes the shortcut with three of five Sentinels', ['peer WAIT 2 ', TOOK_SHORTCUT], {
+  'only two answer': when('third:26379', null),
+  'only two switch': when('third:26379 SENTINEL MASTER', seen('self')),
+});
 
+const IPV6 = ['fd00::1', 'fd00::2', 'fd00::3'];
 const overIpv6 = (changes: Fields = {}) => replica({ master_host: 'fd00::1', ...changes });
 
 stage(files, 'stop-redis.sh', {
   ...HEALTHY,
-  env: { MEMBERS: 'fd00::1 fd00::2 fd00::3' },
+  before: `${RUNNING}; ${monitoring('fd00::1', IPV6)}`,
+  env: { MEMBERS: IPV6.join(' ') },
   replies: {
     ...HEALTHY.replies,
     '* INFO': overIpv6(),
-    '* SENTINEL MASTER': seen({ ip: 'fd00::1' }),
-    [`* ${NAMED}`]: 'fd00::2\n6379',
+    '* SENTINEL MASTER': switchesTo('fd00::2', 'fd00::1'),
   },
 }).unless(
   'takes the shortcut with IPv6',
-  [
-    `fd00::2 ${HELLO} fd00::1,26379,*,8,redis,fd00::2,6379,8$`,
-    'fd00::3 REPLICAOF fd00::2 6379',
-    '*took the shortcut',
-  ],
+  [`fd00::2:26379 ${HELLO} fd00::1,26379,*,8,redis,fd00::2,6379,8$`, TOOK_SHORTCUT],
   {
-    'a replica follows a similar address': when(
-      'fd00::3 INFO',
+    'the successor follows a similar address': when(
+      'fd00::2 INFO',
       overIpv6({ master_host: 'fd00::11' }),
     ),
-    'the Sentinels name a similar address': when(`* ${NAMED}`, 'fd00::22\n6379'),
+    'the Sentinels name a similar address': when('* SENTINEL MASTER', {
+      ...switchesTo('fd00::2', 'fd00::1'),
+      later: seen('fd00::22'),
+    }),
   },
 );
 
-const passwordSecret = { secret: 'source', key: 'password' };
-const from = ExternalRedis.server({ host: '10.0.0.1', passwordSecret });
-
-const WITHOUT_SHORTCUT: Record<string, RedisProps> = {
-  'minReplicasToWrite 0': { failover: { minReplicasToWrite: 0, allowMinorityWrites: true } },
-  'writes on the minority side': {
-    members: 5,
-    failover: { minReplicasToWrite: 1, allowMinorityWrites: true },
-  },
-  'a migration': { migration: { from } },
-};
-
-for (const [name, props] of Object.entries(WITHOUT_SHORTCUT))
-  stage(render(props).files, 'stop-redis.sh', HEALTHY).does(`has no shortcut with ${name}`, [
-    `${FALLBACK} this release has no shortcut`,
-    PAUSE,
-  ]);
-
 const ORDER = 'self:26379 SENTINEL FAILOVER';
-
-/** Sentinel saves this epoch when it gets the order. */
-const savesOnOrder = (epoch: number) => `record() {
-  printf '%s\\n' "$*" >> /run/trace
-  case $* in '${ORDER}'*) echo sentinel current-epoch ${epoch} > "$SAVED_CONF" ;; esac
-}`;
-
-const chosen = (flags: string, host = 'peer') =>
-  `ip\nthird\n${listed('slave')}\nip\n${host}\n${listed(flags)}`;
+const OWN_VIEW = 'self:26379 SENTINEL MASTER';
+const PEERS = '* SENTINEL SENTINELS';
 
 const CRASHED = {
   ...HEALTHY,
-  stubs: savesOnOrder(8),
-  sleeps: 3,
+  // The script ends when it has dealt with one exit of Redis.
+  stubs: `${TRACED_KILL}; flock() { [ "$1" != -u ] || exit; }`,
   replies: {
-    'peer ROLE': 'Error: Server closed the connection',
-    'peer INFO': master(),
-    'third ROLE': 'slave',
     ...HEALTHY.replies,
-    '* SENTINEL REPLICAS': chosen('slave,promoted'),
+    '* INFO': unlinked(),
+    [PEERS]: entries(heard('peer'), heard('third')),
   },
 } satisfies Scene;
 
-const DOUBTS: Record<string, Scene> = {
-  'Sentinel refuses the order': when(ORDER, 'INPROG Failover already in progress'),
-  'the order times out': when(ORDER, null),
-  'Sentinel has chosen none': when('* SENTINEL REPLICAS', chosen('slave')),
-  'it is not promoted yet': when('peer INFO', replica()),
-  'it is silent': when('peer INFO', null),
-  'the other replica is silent': when(`third ${HELLO}`, null),
-  'that is a master too': when('third ROLE', 'master'),
-  'Sentinel has not saved the epoch': { stubs: '' },
-  'another election has begun': { stubs: savesOnOrder(9) },
-  'the epoch may have spread too late': when('* SENTINEL MASTER', {
-    first: seen(),
-    after: 'third ROLE',
-    later: seen({ silence: 4000 }),
-  }),
-  'Sentinel has another replica to tell': when(
-    '* SENTINEL REPLICAS',
-    `${listed('slave')}\n${chosen('slave,promoted')}`,
+const bothPeers = (state: Parameters<typeof heard>[1]) =>
+  when(PEERS, entries(heard('peer', state), heard('third', state)));
+
+/** What leaves the failover to an election. */
+const TOO_LATE: Record<string, Scene> = {
+  'another member is the master': { before: monitoring('peer') },
+  'an election may have begun': when(OWN_VIEW, seen('self', { silence: 2000 })),
+  'Redis has never answered its new Sentinel': when(OWN_VIEW, seen('self', { runid: '' })),
+  'its Sentinel is silent': when('self:26379', null),
+  'its Sentinel hears no hellos': bothPeers({ hello: 4000 }),
+  'the other pods may have found it gone': bothPeers({ ping: 500 }),
+  'its Sentinel has just started': { sleeps: 0 },
+  'it cannot wait for the lock of Redis': withStubs(CRASHED, 'wait_for_redis_exit() { false; }'),
+};
+
+/** What leaves the choice of a replica to Sentinel. */
+const UNKNOWN_DATA: Record<string, Scene> = {
+  'a replica is silent': when('third INFO', null),
+  'a replica has not seen the end of its link': when('third INFO', replica()),
+  'another member acts as a master': when('third INFO', master()),
+  'its Sentinel takes a replica for down': when(
+    REPLICAS,
+    entries(listed(), listed({ flags: 's_down,slave' })),
+  ),
+  'members were added that this pod does not know': when(
+    REPLICAS,
+    entries(listed(), listed(), listed(), listed()),
   ),
 };
 
-for (const [doubt, scene] of Object.entries({ ...DOUBTS, 'few Sentinels switch': NOT_SWITCHED }))
-  stage(files, 'failover.sh', CRASHED).does(
-    `logs why it does not announce if ${doubt}`,
-    ['*leaving the rest of the failover to Sentinel: [a-z]'],
-    scene,
-  );
+const STOPPING = `${monitoring('self')}; touch /run/redis/shared/stopping`;
 
 stage(files, 'failover.sh', CRASHED)
-  .unless('announces a replica', [`* ${HELLO} *,6379,[1-9]`], DOUBTS)
-  .unless(
-    'points the others at it',
-    [`third:26379 ${HELLO} *,8,redis,peer,6379,8$`, 'third REPLICAOF peer 6379'],
-    {
-      'only one Sentinel has switched': NOT_SWITCHED,
-      'one has become a master': when('third WAIT 99 0', null),
-    },
-  )
-  .does('announces an IPv6 address', [`* ${HELLO} *,fd00::2,6379,8$`], {
-    env: { MEMBERS: 'self fd00::2 third' },
+  .unless('promotes a replica', [`* ${PROMOTE}`], { ...TOO_LATE, ...UNKNOWN_DATA, ...DOUBTS })
+  .does('announces it once the replicas have joined', [
+    'peer EXEC',
+    'peer WAIT 1 ',
+    `third:26379 ${HELLO} *,8,redis,peer,6379,8$`,
+    TOOK_SHORTCUT,
+  ])
+  .does('prefers the most data to the best priority', [`third ${PROMOTE}`], {
     replies: {
-      'fd00::2 INFO': master(),
-      '* SENTINEL REPLICAS': chosen('slave,promoted', 'fd00::2'),
+      'peer INFO': unlinked({ slave_priority: 1 }),
+      'third INFO': unlinked({ slave_repl_offset: 101 }),
     },
+  })
+  .does('orders a failover if the promotion fails', [ORDER], {
+    replies: { 'peer EXEC': null, [OWN_VIEW]: seen('self') },
   });
+
+stage(files, 'failover.sh', {
+  ...CRASHED,
+  before: STOPPING,
+  replies: { ...NO_NETWORK.replies, ...CRASHED.replies },
+}).unless('ends the Sentinel of a pod that has lost its network', ['kill 7'], {
+  'the pod is not stopping': { before: monitoring('self') },
+  'one port of one other pod can be reached': when('third:26379 connect', 'OK'),
+});
+
+const ORDERS = {
+  ...CRASHED,
+  replies: { 'third INFO': null, ...CRASHED.replies },
+} satisfies Scene;
+
+stage(files, 'failover.sh', ORDERS)
+  .does('has Sentinel read the final offsets first', [
+    '*info-period 50$',
+    'sleep',
+    '*info-period 1000$',
+    ORDER,
+  ])
+  .does('gives up on a replica that stalls', [ORDER], when('third INFO', replica()))
+  .unless('orders a failover', [ORDER], {
+    ...TOO_LATE,
+    'it has taken the shortcut': when('third INFO', unlinked()),
+    'its checks were slow': when(OWN_VIEW, {
+      first: seen('self'),
+      after: 'third INFO',
+      later: seen('self', { silence: 2000 }),
+    }),
+    'its pod has lost its network': { ...NO_NETWORK, before: STOPPING },
+  });
+
+stage(render({ masterName: 'redis', failover: { downAfter: '10s' } }).files, 'failover.sh', {
+  ...ORDERS,
+  replies: { [OWN_VIEW]: seen('self', { silence: 4500 }), ...ORDERS.replies },
+}).unless('with a longer downAfter orders a failover after slow checks', [ORDER], {
+  'an election may be near': when(OWN_VIEW, seen('self', { silence: 5000 })),
+});

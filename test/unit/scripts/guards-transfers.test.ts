@@ -198,7 +198,7 @@ describe('backup and restore:', () => {
       'Sentinel is silent': when(`* ${NAMED}`, { first: 'self', after: REPLACE, later: null }),
     })
     .unless('resumes writes', ['self CONFIG SET min-replicas-to-write 1 '], {
-      'it is stopping': { before: 'touch /run/redis/stopping' },
+      'it is stopping': { before: 'touch /run/redis/shared/stopping' },
     })
     .unless('succeeds', ['exit 0'], {
       'a disk lacks the data': when('peer INFO', replica({ aof_rewrite_in_progress: 1 })),

@@ -43,6 +43,30 @@ describe('explicit values replace derived ones', () => {
   });
 });
 
+describe('a master whose node is silent is replaced before down-after', () => {
+  it.each<[RedisProps, boolean]>([
+    [{}, true],
+    [{ members: 5 }, true],
+    [{ failover: { downAfter: '4s' } }, true],
+    [{ failover: { downAfter: '4001ms' } }, false],
+    [{ failover: { minReplicasMaxLag: '3s' } }, true],
+    [{ failover: { minReplicasMaxLag: '4s' } }, false],
+    [{ failover: { minReplicasToWrite: 2 } }, true],
+    [{ failover: { allowMinorityWrites: true } }, true],
+    [{ failover: { allowMinorityWrites: true, minReplicasToWrite: 0 } }, false],
+    [{ members: 5, failover: { allowMinorityWrites: true, minReplicasToWrite: 1 } }, false],
+  ])('%j: %s, with and without TLS', (props, isQuick) => {
+    expect(createRelease(props).failover.isQuick).toBe(isQuick);
+    const tls = Tls.fromSecret('redis-tls');
+    expect(createRelease({ ...props, tls }).failover.isQuick).toBe(isQuick);
+  });
+
+  it('not if the user sets the 10 s that TLS has by default', () => {
+    const props = { tls: Tls.fromSecret('redis-tls'), failover: { downAfter: '10s' } };
+    expect(createRelease(props).failover.isQuick).toBe(false);
+  });
+});
+
 describe('with TLS', () => {
   const tls = Tls.fromSecret('redis-tls');
 
