@@ -32,7 +32,8 @@ export interface FailoverProps {
   readonly downAfter?: Duration | string;
 
   /**
-   * Sentinel's `failover-timeout`. An election without a winner is retried after twice this time.
+   * Sentinel's `failover-timeout`. An election without a winner is repeated at once, up to three
+   * times, and then after twice this time.
    *
    * @default - 5s, or `downAfter` if it is longer
    * @constraint from `downAfter` to 10s; equal to `downAfter` if that is above 10s
@@ -58,7 +59,7 @@ export interface FailoverProps {
   /**
    * The maximum time since a replica's last acknowledgment for it to count as healthy. Sets
    * `min-replicas-max-lag`. Replicas acknowledge once per second, so `1s` causes occasional
-   * spurious write errors.
+   * spurious write errors. More than 3s raises `downAfter`, also for a master on a dead node.
    *
    * @default - 3s
    * @limit { minimum: 1s, reason: the duration is too short }

@@ -3,7 +3,7 @@
 import { isUnseen, type MemberStatus, type Observed, type Usage } from '../../release';
 
 export interface SentinelMember extends MemberStatus {
-  /** A replica's `replica-priority`. Sentinel prefers 10 to 100, and never promotes 0. */
+  /** A replica's `replica-priority`. Sentinel prefers 10 to 99, and never promotes 0. */
   readonly priority?: number;
   /** Whether Sentinel may promote a replica. */
   readonly promotable?: boolean;

@@ -171,7 +171,7 @@ async function withPreferredReplica<T>(
 }
 
 /**
- * A priority that Sentinel prefers to those of the rivals: 10 if they have 100, and 4 if one has 5.
+ * A priority that Sentinel prefers to those of the rivals: 10 if they have 99, and 4 if one has 5.
  * If one has 1, the result is 1 too, because 0 would mean never.
  */
 function choosePreferredPriority(rivals: SentinelStatus['members']): number {
