@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-c3e7e3db
+  name: redis-config-a10028f3
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -27,8 +27,7 @@ data:
     master drained or deleted    0.1 to 1 s; 1 min if replicas lag       none
       and no replica catches up  until that pod is back                  none
     master crash, forced delete  0.2 to 2 s; as a hang if it stalls      those not on every replica
-    master's node is cut off     ~2 s; as a hang in a mesh, or if        those, and what it accepts in
-                                 QUICK_FAILOVER=no in release.env        the first second
+    master's node is cut off     ~2 s; as a hang without QUICK_FAILOVER  those, and its last second
     master hangs                 downAfter + 1 s: 5 s, 11 s with TLS     those not on every replica
     all pods restart, power cut  until a quorum with the master is up    those not on disk
     This assumes healthy replicas. If no current one can be promoted, Sentinel may promote one that was
@@ -178,7 +177,7 @@ data:
 
     exec "$CLI" $CLI_OPTIONS "$@"
   container.sh: |
-    # Sourced by: the scripts that start a server, or renew its certificate.
+    # Sourced by: the scripts that start a server.
     # Changes:    nothing by itself. These are the steps of starting a server.
     . /etc/redis/library.sh
 
@@ -236,17 +235,6 @@ data:
       mkdir -p "$LOADED_TLS"
       ln -sf /run/tls/tls.crt /run/tls/tls.key "$LOADED_TLS"
       use_loaded_certificate
-    }
-
-    # Once the server has loaded the Secret's files. Renaming keeps a probe from reading half a file.
-    keep_certificate() {
-      mkdir -p "$LOADED_TLS" "$LOADED_TLS.new"
-      cp -f /run/tls/tls.crt /run/tls/tls.key "$LOADED_TLS.new"
-      mv -f "$LOADED_TLS.new"/* "$LOADED_TLS"
-    }
-
-    certificate_checksum() {
-      cat /run/tls/ca.crt /run/tls/tls.crt /run/tls/tls.key | sha256
     }
 
     # After a forced deletion the old pod may still use the volume. This waits for its lock.
@@ -489,18 +477,20 @@ data:
       announce "$2" "$3" && is_offset "$4" && demote "$server" "$2"
     }
 
-    # find_best MASTER CHOICE: for a master that takes no more writes. Sentinel puts priority before
-    # data, and overlooks a member that Redis's own FAILOVER, or an interrupted failover, has promoted.
-    # Prints nothing if the choice is silent, because that may have the most data.
+    # find_best MASTER CHOICE STATE: for a master that takes no more writes. Sentinel puts priority
+    # before data, and overlooks a member that Redis's own FAILOVER, or an interrupted failover, has
+    # promoted. Prints nothing on a doubt, as when the choice is silent: it may have the most data.
     find_best() {
-      local choice="$2" rivals classes
+      local choice="$2" state="$3" rivals classes acting
       rivals=$(list_members | grep -vxF -e "$1" -e "$choice")
       classes=$(in_parallel "$choice $rivals" classify "$1" any)
-      set -- $(field "$classes" acting) $(rank_successors "$classes")
-      case $classes in
-        *acting:*) echo "$1" ;;
-        *"successor:$choice ${2-} "*) echo "$choice" ;;
-        *) has "$classes" "silent:$choice" || echo "${1-}" ;;
+      acting=$(field "$classes" acting)
+      set -- $(rank_successors "$classes")
+      case "$state $classes" in
+        replica*acting:*) echo "$acting" ;;
+        *"successor:$choice ${2-} "*) echo "$choice" ;; # it has as much data as the first
+        *"successor:$choice "*) echo "$1" ;;
+        *) echo "$acting" ;;
       esac
     }
 
@@ -515,7 +505,7 @@ data:
     # guard_choice MASTER CHOICE PORT EPOCH IS_DOWN: Sentinel would promote its choice at its next tick.
     # If this script is late, a cancellation still saves the writes until Sentinel names the new master.
     guard_choice() {
-      local master="$1" choice="$2" best="$2" offset
+      local master="$1" choice="$2" best="$2" deadline offset
       suspend_sentinel
       if [ "$(named_master)" != "$master" ]; then
         resume_sentinel
@@ -525,19 +515,21 @@ data:
         redis "$choice" -p "$3" CONFIG SET replica-priority 0 > /dev/null
         cancel "$choice is not a member. Its replica-priority is now 0"
       fi
+      deadline=$(($(uptime_ms) + PROMOTE_WITHIN_MS))
       offset=$(stop_writes "$master" "$5")
       if [ "$offset" = busy ] || [ "$offset $5" = 'silent no' ]; then
         cancel "$master may go on to acknowledge writes"
       elif ! is_offset "$offset"; then
-        best=$(find_best "$master" "$choice")
-      elif ! has_class "$(await_replicas "$choice" "$master" "$offset" "$SUSPEND_MS")" successor; then
+        best=$(find_best "$master" "$choice" "$offset")
+      elif ! has_class "$(await_replicas "$choice" "$master" "$offset" "$SUSPEND_MS")" successor ||
+        ! is_before "$deadline"; then
         send "$(server_of "$master")" "$(restore_commands repl-ping-replica-period)" > /dev/null
         cancel "$choice lacks writes, or is silent"
       fi
       if [ "$best" = "$choice" ]; then
         replace "$master" "$choice" "$4" "$offset"
       else
-        [ -z "$best" ] || overrule "$best" "$4"
+        ! has "$MEMBERS" "$best" || overrule "$best" "$4"
         resume_sentinel
       fi
     }
@@ -1166,7 +1158,7 @@ data:
     min-replicas-max-lag 3
 
     # A script blocks other clients for this long. Then they get BUSY, the replicas get the writes
-    # from before the script, and Sentinel can end a script that has not written.
+    # from before the script, and a script that has not written can be killed.
     busy-reply-threshold 4000
 
     # A member that has just started has old data, or none. reconcile.sh lifts this once it is in sync.
@@ -1515,8 +1507,8 @@ data:
     echo "$members" | print_advice "$@"
   step-down.sh: |
     #!/bin/sh
-    # Called by: this pod's Sentinel, whenever it learns of a new master (client-reconfig-script), and
-    #            sentinel.sh, without arguments, in case the previous Sentinel exited before that.
+    # Called by: this pod's Sentinel, whenever it learns of a new master (client-reconfig-script).
+    # Usage:     without arguments by sentinel.sh, in case the previous Sentinel exited before that
     # Changes:   saves Sentinel's state. If this pod's Redis was the master and still acts as one, makes
     #            it a replica, or ends it if it hangs.
     # Sentinel would wait 8 seconds to do that, and could meanwhile promote it again, with stale data.
@@ -1608,19 +1600,23 @@ data:
       ! has_connected_member || has_class "$(in_parallel "$OTHERS" classify "$SELF" "$1")" successor
     }
 
-    # catch_up OFFSET: the slow path.
+    # catch_up OFFSET CLASSES_AT_PAUSE: the slow path.
     catch_up() {
-      local classes stale
+      local classes stale host
       log 'rejecting writes until a replica can take over'
       repeat reject_writes
       repeat is_wait_over "$1"
       classes=$(in_parallel "$OTHERS" classify "$SELF" "$1")
-      stale="$(field "$classes" behind) $(field "$classes" silent)"
+      stale=$(field "$classes" behind)
+      for host in $(field "$classes" silent); do
+        # One that was held back has usually exited, as when all pods stop.
+        has "$2" "held:$host" || stale="$stale $host"
+      done
 
       # Without a successor there is then no master until this pod is back with its data. If its data
       # does not outlive it, a stale replica is the best that is left. A replica that we can't reach
       # stays promotable: waiting for it would delay every stop of all pods.
-      if [ "$stale" != ' ' ] && { has_class "$classes" successor || [ "$DURABLE" = yes ]; }; then
+      if [ -n "$stale" ] && { has_class "$classes" successor || [ "$DURABLE" = yes ]; }; then
         log 'holding back stale or silent replicas:' $stale
         in_parallel "$stale" hold_back
         refresh_sentinel
@@ -1655,7 +1651,7 @@ data:
       if take_shortcut "$classes" "$epoch" "$deadline"; then
         send "$LOCALHOST" "$STOP_LISTENING" "$DROP_CLIENTS" > /dev/null
       else
-        catch_up "$offset"
+        catch_up "$offset" "$classes"
       fi
       configure shutdown-timeout 0 # do not wait for the replicas again
     }
@@ -1750,15 +1746,18 @@ data:
     ENDLESS_MS=86400000
     NEVER_SECONDS=2000000
 
-    # fence.sh suspends Sentinel while the chosen replica catches up. After 2 s without a tick, Sentinel
-    # would rest for 30 s (TILT). DRAIN_MS is the write pause until the promotion.
-    # Requires: SUSPEND_MS + JOIN_MS + 300 <= 2000 && DRAIN_MS > SUSPEND_MS + REPLY_SECONDS * 1000
-    SUSPEND_MS=1200
+    # fence.sh pauses writes for DRAIN_MS, and suspends Sentinel while the chosen replica catches up.
+    # After TILT_MS without a tick, Sentinel would rest for 30 s. Its default is 2 s.
+    # Requires: SUSPEND_MS < PROMOTE_WITHIN_MS && PROMOTE_WITHIN_MS + REPLY_SECONDS * 1000 <= DRAIN_MS
+    # Requires: PROMOTE_WITHIN_MS + JOIN_MS + 300 < TILT_MS && TILT_MS < DOWN_AFTER_MS
+    SUSPEND_MS=1500
+    PROMOTE_WITHIN_MS=2000
     DRAIN_MS=3000
+    TILT_MS=3000
 
     # A master that hangs gets FUSE_SECONDS to answer its own pod, which then ends it. The leader of the
     # election waits for that.
-    # Requires: FUSE_SECONDS < PROBE_SECONDS && PROBE_SECONDS * 1000 < SUSPEND_MS
+    # Requires: FUSE_SECONDS < PROBE_SECONDS && (PROBE_SECONDS + REPLY_SECONDS) * 1000 <= SUSPEND_MS
     FUSE_SECONDS=0.3
     PROBE_SECONDS=0.5
 
@@ -1847,13 +1846,12 @@ data:
     #                            sentinel   report-disk.sh  tells the other pods what is on this disk
     #
     #   SIGNAL         FROM                    TO                         MEANING
-    #   STOPPING       stop-redis.sh           reconcile.sh, step-down.sh the preStop hook has begun
-    #                                          and failover.sh
-    #   HOOK_ENDED     stop-redis.sh           run-redis.sh               it was not cut short
+    #   STOPPING       stop-redis.sh           all                        the preStop hook has begun
+    #   HOOK_ENDED     stop-redis.sh           run-redis.sh, end_if_hung  it was not cut short
     #   REDIS_LOCK     init.sh                 failover.sh, sentinel.sh   the container "redis" runs
     #   ORDER_LOCK     failover.sh             sentinel.sh                Sentinel must not exit yet
     #   GONE           watch.sh                fence.sh                   the master's pod is gone
-    #   FUSE           fence.sh, step-down.sh  run-redis.sh               kill Redis
+    #   FUSE           end_if_hung             run-redis.sh               kill Redis
     #   SENTINEL_CONF  Sentinel                all                        its master, replicas and epoch
     #   a write pause  claim_writes            claim_writes, in any pod   a failover is under way
     #   an ACL right   fence.sh                whoever gives an order     fence.sh is listening
@@ -1863,7 +1861,7 @@ data:
 
     # Both containers see /data and /run/redis/shared. Each has its own /run/redis.
     STOPPING=/run/redis/shared/stopping
-    HOOK_ENDED=/run/redis/hook-ended
+    HOOK_ENDED=/run/redis/shared/hook-ended
     REDIS_LOCK=/data/lock
     ORDER_LOCK=/run/redis/order.lock
     GONE=/run/redis/gone
@@ -2023,7 +2021,7 @@ data:
       tell_sentinel "SET $MASTER_NAME down-after-milliseconds $(own_down_after)" \
         "SET $MASTER_NAME failover-timeout $FAILOVER_TIMEOUT_MS" \
         "DEBUG info-period $INFO_PERIOD_MS ping-period $PING_PERIOD_MS" \
-        "DEBUG min-link-reconnect-period $RECONNECT_MS"
+        "DEBUG min-link-reconnect-period $RECONNECT_MS tilt-trigger $TILT_MS"
     }
 
     # Has Sentinel read each replica's priority and offset now.
@@ -2091,14 +2089,14 @@ data:
   watch.sh: |
     #!/bin/sh
     # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
-    # Changes:   tunes Sentinel: see timing.sh. While the master's pod is gone, creates GONE and shortens
-    #            Sentinel's wait. While this pod is a master that is cut off, pauses its writes.
+    # Changes:   tunes Sentinel: see timing.sh. While the master's pod is gone, creates GONE and
+    #            shortens Sentinel's wait. While this pod is a cut-off master, pauses its writes.
     # The kernel of a busy pod still accepts connections, and a dead node's does not. So Sentinel can be
     # patient with the first, and quick with the second. It still takes a majority to replace a master.
     . /etc/redis/library.sh
 
-    # wait_for_silence SILENT_PEERS: until another one has left a PING unanswered for SILENT_MS, which is
-    # the first number with three digits. At rest, this starts no process.
+    # wait_for_silence SILENT_PEERS: until another one has left a PING unanswered for SILENT_MS, which
+    # is the first number with three digits. At rest, this starts no process.
     wait_for_silence() {
       local known polls=-1
       known=$(echo "$1" | cut -d ' ' -f 1 | paste -s -d '|' -)
@@ -2230,7 +2228,7 @@ data:
   writes.sh: |
     # shellcheck disable=SC2034
     # Sourced by: the scripts that take part in a failover.
-    # Changes:    nothing by itself. This stops a master's writes, and finds the replicas that have them.
+    # Changes:    nothing by itself. This stops a master's writes, and finds the replicas with them.
 
     # Unlike a long pause, this does not block Sentinel's own PUBLISH, which makes a master look down.
     REJECT_WRITES='CONFIG SET min-replicas-to-write 99
@@ -2308,6 +2306,7 @@ data:
     # acknowledges the writes that were waiting, even if it has been replaced.
     end_if_hung() {
       local REPLY_SECONDS="$FUSE_SECONDS"
+      [ ! -e "$HOOK_ENDED" ] || return 0 # it takes no more writes, and may be saving its data
       case $(redis "$LOCALHOST" PING) in
         '' | BUSY*)
           log 'Redis hangs, and is being replaced: ending it'
@@ -2772,12 +2771,12 @@ spec:
             - mountPath: /run/redis
               name: run
               subPath: redis
-            - mountPath: /run/secrets/redis
-              name: auth
-              readOnly: true
             - mountPath: /run/redis/shared
               name: run
               subPath: shared
+            - mountPath: /run/secrets/redis
+              name: auth
+              readOnly: true
         - command:
             - sh
             - /etc/redis/sentinel.sh
@@ -2834,12 +2833,12 @@ spec:
             - mountPath: /run/redis
               name: run
               subPath: sentinel
-            - mountPath: /run/secrets/redis
-              name: auth
-              readOnly: true
             - mountPath: /run/redis/shared
               name: run
               subPath: shared
+            - mountPath: /run/secrets/redis
+              name: auth
+              readOnly: true
         - args:
             - --disable-scrape-endpoint
           env:
@@ -2917,7 +2916,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-c3e7e3db
+            name: redis-config-a10028f3
           name: config
         - emptyDir:
             medium: Memory

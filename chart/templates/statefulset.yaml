@@ -43,11 +43,11 @@ spec:
             - { name: config, mountPath: /etc/redis, readOnly: true }
             - { name: data, mountPath: /data }
             - { name: run, mountPath: /run/redis, subPath: redis }
-            {{- include "redisha.secretMounts" . | indent 12 }}
-            {{- with .pod.volumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
             {{- if .hasReplicas }}
             - { name: run, mountPath: /run/redis/shared, subPath: shared }
             {{- end }}
+            {{- include "redisha.secretMounts" . | indent 12 }}
+            {{- with .pod.volumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
           startupProbe:
             exec: { command: [sh, /etc/redis/ready.sh] }
             periodSeconds: 1
@@ -77,8 +77,8 @@ spec:
             - { name: config, mountPath: /etc/redis, readOnly: true }
             - { name: data, mountPath: /data }
             - { name: run, mountPath: /run/redis, subPath: sentinel }
-            {{- include "redisha.secretMounts" . | indent 12 }}
             - { name: run, mountPath: /run/redis/shared, subPath: shared }
+            {{- include "redisha.secretMounts" . | indent 12 }}
           livenessProbe:
             exec: { command: {{ include "redisha.ping" (dict "settings" . "port" 26379) }} }
             {{- toYaml .probes.sentinelLiveness | nindent 12 }}

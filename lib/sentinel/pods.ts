@@ -1,4 +1,11 @@
-import { type k8s, parseBytes, parseMillicores, RUN_PATH, SCRIPTS_PATH } from '../core';
+import {
+  type k8s,
+  type PodPart,
+  parseBytes,
+  parseMillicores,
+  RUN_PATH,
+  SCRIPTS_PATH,
+} from '../core';
 import {
   type ContainerInputs,
   cpuText,
@@ -85,13 +92,19 @@ export function validateCpuLimits(
   return warnings;
 }
 
+/** The in-memory folder that both containers see: see the signals in topology.sh. */
+const SHARED_FOLDER: PodPart = {
+  memberMounts: [{ name: 'run', mountPath: `${RUN_PATH}/shared`, subPath: 'shared' }],
+};
+
 /** Builds a member pod's `redis` container, and its `sentinel` container if it has one. */
 export function memberContainers(
-  inputs: ContainerInputs & { readonly release: SentinelRelease },
+  given: ContainerInputs & { readonly release: SentinelRelease },
   encryption: EncryptionSettings,
   resources: Record<'redis' | 'sentinel', k8s.ResourceRequirements>,
 ): k8s.Container[] {
-  const { release } = inputs;
+  const { release } = given;
+  const inputs = release.hasSentinel ? { ...given, parts: [SHARED_FOLDER, ...given.parts] } : given;
   const redis = {
     ...redisContainer(inputs),
     resources: resources.redis,
@@ -117,14 +130,7 @@ export function memberContainers(
     // restarting the container in the meantime.
     livenessProbe: release.isMigrating ? undefined : sentinelProbe,
   };
-  const redisWithHook = { ...redis, lifecycle: preStop('sh', `${SCRIPTS_PATH}/stop-redis.sh`) };
-  return [redisWithHook, sentinel].map(withSharedMount);
-}
-
-/** Adds the in-memory folder that both containers see: see the signals in topology.sh. */
-function withSharedMount(container: k8s.Container): k8s.Container {
-  const shared = { name: 'run', mountPath: `${RUN_PATH}/shared`, subPath: 'shared' };
-  return { ...container, volumeMounts: [...(container.volumeMounts ?? []), shared] };
+  return [{ ...redis, lifecycle: preStop('sh', `${SCRIPTS_PATH}/stop-redis.sh`) }, sentinel];
 }
 
 function preStop(...command: string[]): k8s.Lifecycle {

@@ -46,19 +46,23 @@ is_wait_over() {
   ! has_connected_member || has_class "$(in_parallel "$OTHERS" classify "$SELF" "$1")" successor
 }
 
-# catch_up OFFSET: the slow path.
+# catch_up OFFSET CLASSES_AT_PAUSE: the slow path.
 catch_up() {
-  local classes stale
+  local classes stale host
   log 'rejecting writes until a replica can take over'
   repeat reject_writes
   repeat is_wait_over "$1"
   classes=$(in_parallel "$OTHERS" classify "$SELF" "$1")
-  stale="$(field "$classes" behind) $(field "$classes" silent)"
+  stale=$(field "$classes" behind)
+  for host in $(field "$classes" silent); do
+    # One that was held back has usually exited, as when all pods stop.
+    has "$2" "held:$host" || stale="$stale $host"
+  done
 
   # Without a successor there is then no master until this pod is back with its data. If its data
   # does not outlive it, a stale replica is the best that is left. A replica that we can't reach
   # stays promotable: waiting for it would delay every stop of all pods.
-  if [ "$stale" != ' ' ] && { has_class "$classes" successor || [ "$DURABLE" = yes ]; }; then
+  if [ -n "$stale" ] && { has_class "$classes" successor || [ "$DURABLE" = yes ]; }; then
     log 'holding back stale or silent replicas:' $stale
     in_parallel "$stale" hold_back
     refresh_sentinel
@@ -93,7 +97,7 @@ hand_over() {
   if take_shortcut "$classes" "$epoch" "$deadline"; then
     send "$LOCALHOST" "$STOP_LISTENING" "$DROP_CLIENTS" > /dev/null
   else
-    catch_up "$offset"
+    catch_up "$offset" "$classes"
   fi
   configure shutdown-timeout 0 # do not wait for the replicas again
 }

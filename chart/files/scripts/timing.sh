@@ -71,15 +71,18 @@ STOP_SECONDS=45
 ENDLESS_MS=86400000
 NEVER_SECONDS=2000000
 
-# fence.sh suspends Sentinel while the chosen replica catches up. After 2 s without a tick, Sentinel
-# would rest for 30 s (TILT). DRAIN_MS is the write pause until the promotion.
-# Requires: SUSPEND_MS + JOIN_MS + 300 <= 2000 && DRAIN_MS > SUSPEND_MS + REPLY_SECONDS * 1000
-SUSPEND_MS=1200
+# fence.sh pauses writes for DRAIN_MS, and suspends Sentinel while the chosen replica catches up.
+# After TILT_MS without a tick, Sentinel would rest for 30 s. Its default is 2 s.
+# Requires: SUSPEND_MS < PROMOTE_WITHIN_MS && PROMOTE_WITHIN_MS + REPLY_SECONDS * 1000 <= DRAIN_MS
+# Requires: PROMOTE_WITHIN_MS + JOIN_MS + 300 < TILT_MS && TILT_MS < DOWN_AFTER_MS
+SUSPEND_MS=1500
+PROMOTE_WITHIN_MS=2000
 DRAIN_MS=3000
+TILT_MS=3000
 
 # A master that hangs gets FUSE_SECONDS to answer its own pod, which then ends it. The leader of the
 # election waits for that.
-# Requires: FUSE_SECONDS < PROBE_SECONDS && PROBE_SECONDS * 1000 < SUSPEND_MS
+# Requires: FUSE_SECONDS < PROBE_SECONDS && (PROBE_SECONDS + REPLY_SECONDS) * 1000 <= SUSPEND_MS
 FUSE_SECONDS=0.3
 PROBE_SECONDS=0.5
 

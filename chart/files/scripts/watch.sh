@@ -1,13 +1,13 @@
 #!/bin/sh
 # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
-# Changes:   tunes Sentinel: see timing.sh. While the master's pod is gone, creates GONE and shortens
-#            Sentinel's wait. While this pod is a master that is cut off, pauses its writes.
+# Changes:   tunes Sentinel: see timing.sh. While the master's pod is gone, creates GONE and
+#            shortens Sentinel's wait. While this pod is a cut-off master, pauses its writes.
 # The kernel of a busy pod still accepts connections, and a dead node's does not. So Sentinel can be
 # patient with the first, and quick with the second. It still takes a majority to replace a master.
 . /etc/redis/library.sh
 
-# wait_for_silence SILENT_PEERS: until another one has left a PING unanswered for SILENT_MS, which is
-# the first number with three digits. At rest, this starts no process.
+# wait_for_silence SILENT_PEERS: until another one has left a PING unanswered for SILENT_MS, which
+# is the first number with three digits. At rest, this starts no process.
 wait_for_silence() {
   local known polls=-1
   known=$(echo "$1" | cut -d ' ' -f 1 | paste -s -d '|' -)

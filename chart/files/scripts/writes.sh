@@ -1,6 +1,6 @@
 # shellcheck disable=SC2034
 # Sourced by: the scripts that take part in a failover.
-# Changes:    nothing by itself. This stops a master's writes, and finds the replicas that have them.
+# Changes:    nothing by itself. This stops a master's writes, and finds the replicas with them.
 
 # Unlike a long pause, this does not block Sentinel's own PUBLISH, which makes a master look down.
 REJECT_WRITES='CONFIG SET min-replicas-to-write 99
@@ -78,6 +78,7 @@ demote() {
 # acknowledges the writes that were waiting, even if it has been replaced.
 end_if_hung() {
   local REPLY_SECONDS="$FUSE_SECONDS"
+  [ ! -e "$HOOK_ENDED" ] || return 0 # it takes no more writes, and may be saving its data
   case $(redis "$LOCALHOST" PING) in
     '' | BUSY*)
       log 'Redis hangs, and is being replaced: ending it'

@@ -95,18 +95,20 @@ replace() {
   announce "$2" "$3" && is_offset "$4" && demote "$server" "$2"
 }
 
-# find_best MASTER CHOICE: for a master that takes no more writes. Sentinel puts priority before
-# data, and overlooks a member that Redis's own FAILOVER, or an interrupted failover, has promoted.
-# Prints nothing if the choice is silent, because that may have the most data.
+# find_best MASTER CHOICE STATE: for a master that takes no more writes. Sentinel puts priority
+# before data, and overlooks a member that Redis's own FAILOVER, or an interrupted failover, has
+# promoted. Prints nothing on a doubt, as when the choice is silent: it may have the most data.
 find_best() {
-  local choice="$2" rivals classes
+  local choice="$2" state="$3" rivals classes acting
   rivals=$(list_members | grep -vxF -e "$1" -e "$choice")
   classes=$(in_parallel "$choice $rivals" classify "$1" any)
-  set -- $(field "$classes" acting) $(rank_successors "$classes")
-  case $classes in
-    *acting:*) echo "$1" ;;
-    *"successor:$choice ${2-} "*) echo "$choice" ;;
-    *) has "$classes" "silent:$choice" || echo "${1-}" ;;
+  acting=$(field "$classes" acting)
+  set -- $(rank_successors "$classes")
+  case "$state $classes" in
+    replica*acting:*) echo "$acting" ;;
+    *"successor:$choice ${2-} "*) echo "$choice" ;; # it has as much data as the first
+    *"successor:$choice "*) echo "$1" ;;
+    *) echo "$acting" ;;
   esac
 }
 
@@ -121,7 +123,7 @@ overrule() {
 # guard_choice MASTER CHOICE PORT EPOCH IS_DOWN: Sentinel would promote its choice at its next tick.
 # If this script is late, a cancellation still saves the writes until Sentinel names the new master.
 guard_choice() {
-  local master="$1" choice="$2" best="$2" offset
+  local master="$1" choice="$2" best="$2" deadline offset
   suspend_sentinel
   if [ "$(named_master)" != "$master" ]; then
     resume_sentinel
@@ -131,19 +133,21 @@ guard_choice() {
     redis "$choice" -p "$3" CONFIG SET replica-priority 0 > /dev/null
     cancel "$choice is not a member. Its replica-priority is now 0"
   fi
+  deadline=$(($(uptime_ms) + PROMOTE_WITHIN_MS))
   offset=$(stop_writes "$master" "$5")
   if [ "$offset" = busy ] || [ "$offset $5" = 'silent no' ]; then
     cancel "$master may go on to acknowledge writes"
   elif ! is_offset "$offset"; then
-    best=$(find_best "$master" "$choice")
-  elif ! has_class "$(await_replicas "$choice" "$master" "$offset" "$SUSPEND_MS")" successor; then
+    best=$(find_best "$master" "$choice" "$offset")
+  elif ! has_class "$(await_replicas "$choice" "$master" "$offset" "$SUSPEND_MS")" successor ||
+    ! is_before "$deadline"; then
     send "$(server_of "$master")" "$(restore_commands repl-ping-replica-period)" > /dev/null
     cancel "$choice lacks writes, or is silent"
   fi
   if [ "$best" = "$choice" ]; then
     replace "$master" "$choice" "$4" "$offset"
   else
-    [ -z "$best" ] || overrule "$best" "$4"
+    ! has "$MEMBERS" "$best" || overrule "$best" "$4"
     resume_sentinel
   fi
 }

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Called by: this pod's Sentinel, whenever it learns of a new master (client-reconfig-script), and
-#            sentinel.sh, without arguments, in case the previous Sentinel exited before that.
+# Called by: this pod's Sentinel, whenever it learns of a new master (client-reconfig-script).
+# Usage:     without arguments by sentinel.sh, in case the previous Sentinel exited before that
 # Changes:   saves Sentinel's state. If this pod's Redis was the master and still acts as one, makes
 #            it a replica, or ends it if it hangs.
 # Sentinel would wait 8 seconds to do that, and could meanwhile promote it again, with stale data.

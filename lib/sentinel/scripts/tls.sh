@@ -5,7 +5,7 @@
 #            start. sentinel.sh starts it again at once. Writes LOADED_TLS.
 # If the CA is new too, a restarted Sentinel can't connect to a member that still has the old
 # certificate, and would replace a healthy master. So it keeps its connections until none is left.
-. /etc/redis/container.sh
+. /etc/redis/certificate.sh
 
 # try_certificate HOST: prints the CLI's error if it does not trust that Redis, or can't use the
 # files, which would keep Sentinel from starting. A member that is down is no obstacle.

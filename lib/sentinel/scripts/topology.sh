@@ -24,13 +24,12 @@
 #                            sentinel   report-disk.sh  tells the other pods what is on this disk
 #
 #   SIGNAL         FROM                    TO                         MEANING
-#   STOPPING       stop-redis.sh           reconcile.sh, step-down.sh the preStop hook has begun
-#                                          and failover.sh
-#   HOOK_ENDED     stop-redis.sh           run-redis.sh               it was not cut short
+#   STOPPING       stop-redis.sh           all                        the preStop hook has begun
+#   HOOK_ENDED     stop-redis.sh           run-redis.sh, end_if_hung  it was not cut short
 #   REDIS_LOCK     init.sh                 failover.sh, sentinel.sh   the container "redis" runs
 #   ORDER_LOCK     failover.sh             sentinel.sh                Sentinel must not exit yet
 #   GONE           watch.sh                fence.sh                   the master's pod is gone
-#   FUSE           fence.sh, step-down.sh  run-redis.sh               kill Redis
+#   FUSE           end_if_hung             run-redis.sh               kill Redis
 #   SENTINEL_CONF  Sentinel                all                        its master, replicas and epoch
 #   a write pause  claim_writes            claim_writes, in any pod   a failover is under way
 #   an ACL right   fence.sh                whoever gives an order     fence.sh is listening
@@ -40,7 +39,7 @@
 
 # Both containers see /data and /run/redis/shared. Each has its own /run/redis.
 STOPPING=/run/redis/shared/stopping
-HOOK_ENDED=/run/redis/hook-ended
+HOOK_ENDED=/run/redis/shared/hook-ended
 REDIS_LOCK=/data/lock
 ORDER_LOCK=/run/redis/order.lock
 GONE=/run/redis/gone
@@ -200,7 +199,7 @@ tune_sentinel() {
   tell_sentinel "SET $MASTER_NAME down-after-milliseconds $(own_down_after)" \
     "SET $MASTER_NAME failover-timeout $FAILOVER_TIMEOUT_MS" \
     "DEBUG info-period $INFO_PERIOD_MS ping-period $PING_PERIOD_MS" \
-    "DEBUG min-link-reconnect-period $RECONNECT_MS"
+    "DEBUG min-link-reconnect-period $RECONNECT_MS tilt-trigger $TILT_MS"
 }
 
 # Has Sentinel read each replica's priority and offset now.

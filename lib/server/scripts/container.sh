@@ -1,4 +1,4 @@
-# Sourced by: the scripts that start a server, or renew its certificate.
+# Sourced by: the scripts that start a server.
 # Changes:    nothing by itself. These are the steps of starting a server.
 . /etc/redis/library.sh
 
@@ -56,17 +56,6 @@ link_certificate() {
   mkdir -p "$LOADED_TLS"
   ln -sf /run/tls/tls.crt /run/tls/tls.key "$LOADED_TLS"
   use_loaded_certificate
-}
-
-# Once the server has loaded the Secret's files. Renaming keeps a probe from reading half a file.
-keep_certificate() {
-  mkdir -p "$LOADED_TLS" "$LOADED_TLS.new"
-  cp -f /run/tls/tls.crt /run/tls/tls.key "$LOADED_TLS.new"
-  mv -f "$LOADED_TLS.new"/* "$LOADED_TLS"
-}
-
-certificate_checksum() {
-  cat /run/tls/ca.crt /run/tls/tls.crt /run/tls/tls.key | sha256
 }
 
 # After a forced deletion the old pod may still use the volume. This waits for its lock.

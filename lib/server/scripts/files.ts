@@ -43,6 +43,7 @@ export const SHARED_SCRIPTS: FixedFile[] = [
   { name: 'startup.sh', when: ['replicas'] },
   { name: 'aof.sh', when: ['replicas', 'append-only'] },
   { name: 'snapshots.sh', when: ['replicas'], unless: ['append-only'] },
+  { name: 'certificate.sh', when: ['tls'] },
   { name: 'reload-tls.sh', when: ['tls'], runsIn: 'redis' },
   { name: 'defrag.sh', when: ['defrag'], runsIn: 'redis' },
 ];

@@ -2,7 +2,7 @@
 # Called by: init.sh. Runs beside the server for as long as that runs.
 # Changes:   has the server reload its certificate and CA when they are renewed. Writes LOADED_TLS,
 #            and RELOAD_ERROR for as long as that fails.
-. /etc/redis/container.sh
+. /etc/redis/certificate.sh
 
 RELOAD_ERROR=/run/redis/tls-error # for `status`
 

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { awaitSuccessor } from '../../support/servers/events';
 import { TEST_HOST } from '../../support/servers/network';
 import { until } from '../../support/servers/poll';
 import { type LocalRelease, PASSWORD } from '../../support/servers/release';
@@ -95,12 +96,10 @@ test('the Sentinels agree on the new master if the old one wakes up mid-failover
     await release.pod(other).container('redis').exec(['sh', '-c', ghost]);
     expect(await release.askSentinel(other, 'REPLICAS', 'redis')).toHaveLength(3);
     const redis = release.pod(old).container('redis');
-    const leads = async (ordinal: number) =>
-      String(await release.askSentinel(ordinal, 'MASTER', 'redis')).includes('reconf_slaves');
     redis.signal('STOP');
-    await until('the promotion', 60, async () => {
-      return (await Promise.all([0, 1, 2].map(leads))).includes(true);
-    }).finally(() => redis.signal('CONT'));
+    await until('the election', 60, () => release.failovers > 0, undefined, 10);
+    redis.signal('CONT');
+    await awaitSuccessor(release, old);
     expect(await release.settled(40)).not.toBe(old);
   });
 });

@@ -58,6 +58,7 @@ test('a fence that runs after the promotion cancels it, and saves the writes', (
     // Sentinel notices a promotion at its next INFO, so the order follows one.
     await release.askSentinel(leader, 'DEBUG', 'info-period', '1');
     await sleep(200);
+    await release.askSentinel(leader, 'DEBUG', 'info-period', '1000');
     await release.askSentinel(leader, 'FAILOVER', 'redis');
     const hasPromoted = () => sentinel.log.includes('+failover-state-wait-promotion');
     await until('the promotion', 60, hasPromoted, undefined, 5);

@@ -168,7 +168,7 @@ else {
       const master = await release.settled();
       const [heldBack, released] = release.numbers.filter((number) => number !== master);
       // With this file, the scripts do not release the member again.
-      await release.pod(heldBack).container('redis').exec(['touch', '/run/redis/stopping']);
+      await release.pod(heldBack).container('redis').exec(['touch', '/run/redis/shared/stopping']);
       await release.ask(heldBack, (redis) => redis.config('SET', 'replica-announced', 'no'));
       await awaitServers(release, 'replicas', 1);
       const runId = await release.runId(released);

@@ -11,8 +11,6 @@ async function isFailingOver(release: LocalRelease): Promise<boolean> {
   return String(replies).includes('failover_in_progress');
 }
 
-// Sentinels hang too, while they save their votes, and enter TILT mode. One that has won the
-// election replaces the healthy master 30 s later. The writes of that second are not promised.
 test('when all volumes hang for ten seconds, writes wait, and no confirmed one is lost', () =>
   withRelease('redis-8.2', VOLUMES, async (release) => {
     const load = await release.load({ witness: true });

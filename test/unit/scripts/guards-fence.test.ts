@@ -203,6 +203,7 @@ stage(files, 'fence.sh', ELECTION)
     'another replica has more data': when('self INFO', orphan(101)),
   })
   .never('cancels an election for a silent master', [CANCEL])
+  .does('passes over a former master', [`third ${PROMOTE}`], when('self INFO', master()))
   .never(
     'overrules a silent choice, which may have the most data',
     [`* ${PROMOTE}`],
@@ -225,7 +226,12 @@ stage(files, 'fence.sh', ELECTION)
 
 const BETTER: Record<string, Scene> = {
   'has more data': when('self INFO', orphan(101)),
-  'acts as the master already': when('self INFO', master()),
+  'acts as the master already': {
+    replies: { 'self INFO': master(), 'third INFO': replica({ master_host: 'self' }) },
+  },
+  "is the master's master, as after Redis's own FAILOVER": {
+    replies: { 'self INFO': master(), [PAUSE]: 'OK', 'peer ROLE': 'slave' },
+  },
 };
 
 for (const [reason, scene] of Object.entries(BETTER))
@@ -251,6 +257,9 @@ stage(files, 'fence.sh', {
   .unless('ends its own master that hangs in an election', [FUSE_BLOWN], {
     'it answers again': when('self PING', 'PONG'),
     'it has exited': when('self PING', REFUSED),
+    'it has handed over, and saves its data': {
+      before: `${monitoring('self')}; touch /run/redis/shared/hook-ended`,
+    },
     'it answered Sentinel just now': when('* SENTINEL MASTER', seen('self')),
     'it is a replica': { before: monitoring('peer') },
     'Sentinel has switched meanwhile': when('* SENTINEL MASTER', seen('peer', { silence: 4000 })),

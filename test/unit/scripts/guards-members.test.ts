@@ -1,5 +1,4 @@
-import { Engine } from '../../../lib';
-import { textFile } from '../../../lib/core';
+import { Engine, Tls } from '../../../lib';
 import { render } from '../../support';
 import {
   EMPTY,
@@ -156,7 +155,7 @@ stage({ ...files, SIGTERM }, 'SIGTERM', when('self WAIT 2', '2')).unless(
   ],
   {
     'a replica lags': when('self WAIT 2', null),
-    'the hook has ended': { before: 'touch /run/redis/hook-ended' },
+    'the hook has ended': { before: 'touch /run/redis/shared/hook-ended' },
   },
 );
 
@@ -322,8 +321,8 @@ stage(files, 'valkey.sh', {
   'the master is down': MASTER_DOWN,
 });
 
-stage({ ...files, 'tls.sh': textFile('sentinel/scripts', 'tls.sh') }, 'tls.sh', {
-  stubs: TRACED_KILL,
+stage(render({ tls: Tls.fromSecret('redis-tls') }).files, 'tls.sh', {
+  stubs: `${TRACED_KILL}; CLI_OPTIONS=''`,
   // The certificate changes with the clock.
   before: 'mkdir /run/tls; cd /run/tls; touch ca.crt tls.key; ln -s /run/sleeps tls.crt',
   replies: { '* PING': 'PONG' },

@@ -22,7 +22,7 @@ it('each script begins with who calls it and what it changes', () => {
 });
 
 it.each<[string, RedisProps]>([
-  ['reload-tls.sh tls.sh', { tls: Tls.fromSecret('redis-tls') }],
+  ['certificate.sh reload-tls.sh tls.sh', { tls: Tls.fromSecret('redis-tls') }],
   ['valkey.sh', { engine: Engine.valkey('9.1') }],
   ['snapshots.sh', { redisConfig: { appendonly: false, save: '60 1' } }],
 ])('only a release that needs %s carries it', (files, props) => {
