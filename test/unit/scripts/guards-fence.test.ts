@@ -195,6 +195,8 @@ const ELECTION = changed(ORDER, {
   },
 });
 
+const asOwn = (event: string) => event.replace('peer', 'self');
+
 const ANSWERS_AGAIN = { replies: { [PAUSE]: 'OK', 'third INFO': lagging } };
 
 stage(files, 'fence.sh', ELECTION)
@@ -223,6 +225,15 @@ stage(files, 'fence.sh', ELECTION)
     [CANCEL],
     events(DOWN, UP, ...START, chooses('third')),
   );
+
+stage(files, 'fence.sh', {
+  ...changed(ELECTION, events(...[DOWN, ...START].map(asOwn), chooses('third'))),
+  before: monitoring('self'),
+}).does(
+  'ends its own master before the promotion, although it has suspended Sentinel',
+  [SUSPEND, FUSE_BLOWN],
+  when('self PING', null),
+);
 
 const BETTER: Record<string, Scene> = {
   'has more data': when('self INFO', orphan(101)),
