@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-a10028f3
+  name: redis-config-a9230d91
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -440,17 +440,16 @@ data:
       resume_sentinel
     }
 
-    # stop_writes MASTER IS_DOWN: prints what pause_writes does.
+    # stop_writes MASTER: prints what pause_writes does.
     stop_writes() {
-      local offset REPLY_SECONDS="$REPLY_SECONDS"
+      local offset
       if [ -e "$GONE" ]; then
         echo silent # it has paused its own writes
         return
       fi
-      [ "$2" = no ] || REPLY_SECONDS=$PROBE_SECONDS
       offset=$(pause_writes "$(server_of "$1")" "$DRAIN_MS")
       if [ "$offset" = busy ]; then
-        sleep "$PROBE_SECONDS" # its own pod is about to end it
+        sleep "$FUSE_WAIT_SECONDS" # its own pod is about to end it
         offset=$(pause_writes "$(server_of "$1")" "$DRAIN_MS")
       fi
       echo "$offset"
@@ -515,8 +514,10 @@ data:
         redis "$choice" -p "$3" CONFIG SET replica-priority 0 > /dev/null
         cancel "$choice is not a member. Its replica-priority is now 0"
       fi
+      # end_hung_master may have come too late to ask this Sentinel.
+      [ "$master $5" != "$SELF yes" ] || end_if_hung
       deadline=$(($(uptime_ms) + PROMOTE_WITHIN_MS))
-      offset=$(stop_writes "$master" "$5")
+      offset=$(stop_writes "$master")
       if [ "$offset" = busy ] || [ "$offset $5" = 'silent no' ]; then
         cancel "$master may go on to acknowledge writes"
       elif ! is_offset "$offset"; then
@@ -543,13 +544,19 @@ data:
         healthy_replicas | grep -qvx 0 && end_if_hung
     }
 
+    # is_hurried RETRIES: Sentinel's waits are shortened.
+    is_hurried() {
+      [ -e "$GONE" ] || [ "$1" -gt 0 ]
+    }
+
     # Sentinel would wait twice its failover-timeout.
     hurry_next_election() {
+      wait # for tune_sentinel
       tell_sentinel "SET $MASTER_NAME failover-timeout $QUICK_TIMEOUT_MS"
     }
 
     # The details of most events are "KIND NAME ADDRESS PORT ...". An order looks like an election, but
-    # the master is not down.
+    # the master is not down. What can wait runs in the background, or this script would be late.
     follow_events() {
       local type event kind address port
       local is_down=no was_down=no master='' highest_epoch=0 epoch=0 retries=0
@@ -565,7 +572,7 @@ data:
           'message +vote-for-leader'*)
             end_hung_master &
             # The short waits must not apply to the replicas, or to the next master.
-            [ ! -e "$GONE" ] && [ "$retries" = 0 ] || tune_sentinel
+            ! is_hurried "$retries" || tune_sentinel &
             ;;
           'message +selected-slave'*) guard_choice "$master" "$address" "$port" "$epoch" "$was_down" ;;
           'message -failover-abort'*)
@@ -574,8 +581,12 @@ data:
               hurry_next_election
             fi
             ;;
-          'message -sdown master' | 'message +switch-master'*)
-            [ "$retries" = 0 ] || tune_sentinel
+          'message -sdown master') # also after the vote of a quick election
+            [ "$retries" = 0 ] || tune_sentinel &
+            is_down=no retries=0
+            ;;
+          'message +switch-master'*)
+            ! is_hurried "$retries" || tune_sentinel &
             is_down=no retries=0
             ;;
         esac
@@ -1629,7 +1640,7 @@ data:
       configure hz 100 # notice SIGTERM within 10 ms, not 100
 
       # Speed: choose the moment, and prepare. Clients are still served.
-      if has_lost_network "$PROBE_SECONDS"; then
+      if has_lost_network "$LOST_NETWORK_SECONDS"; then
         log 'no other pod can be reached: ending Sentinel'
         redis "$LOCALHOST" -p 26379 SHUTDOWN > /dev/null
       fi
@@ -1755,11 +1766,11 @@ data:
     DRAIN_MS=3000
     TILT_MS=3000
 
-    # A master that hangs gets FUSE_SECONDS to answer its own pod, which then ends it. The leader of the
+    # A master that hangs gets this long to answer its own pod, which then ends it. The leader of the
     # election waits for that.
-    # Requires: FUSE_SECONDS < PROBE_SECONDS && (PROBE_SECONDS + REPLY_SECONDS) * 1000 <= SUSPEND_MS
+    # Requires: FUSE_SECONDS < FUSE_WAIT_SECONDS && FUSE_SECONDS < REPLY_SECONDS
     FUSE_SECONDS=0.3
-    PROBE_SECONDS=0.5
+    FUSE_WAIT_SECONDS=0.5
 
     # If a promotion is left to Sentinel, the pause outlasts it, and ends before Sentinel tries another.
     # Requires: FENCE_MS > FAILOVER_TIMEOUT_MS + INFO_PERIOD_MS && FENCE_MS < 2 * FAILOVER_TIMEOUT_MS
@@ -1796,6 +1807,9 @@ data:
     QUICK_TIMEOUT_MS=250
     RETRY_ELECTION_MS=1000
     MAX_RETRIES=3
+
+    # A stopping master that reaches no other pod for this long has been deleted by force.
+    LOST_NETWORK_SECONDS=0.5
 
     # A stopping master keeps serving this long if its successor would have too few replicas.
     # Requires: SPARE_REPLICA_SECONDS * 3 <= STOP_SECONDS
@@ -2180,6 +2194,10 @@ data:
         "SET $MASTER_NAME down-after-milliseconds $QUICK_DOWN_AFTER_MS"
     }
 
+    is_still_master() {
+      no_failover_in_progress && [ "$(named_master)" = "$1" ]
+    }
+
     # hurry MASTER: until it is replaced or back, or the usual wait is over. fence.sh restores the wait
     # at each vote, so it is shortened again for as long as no failover comes of that.
     hurry() {
@@ -2187,7 +2205,7 @@ data:
       log "the pod of $1 is gone: hastening the election"
       : > "$GONE"
       while [ "$(named_master)" = "$1" ] && is_before "$deadline"; do
-        if [ "$next" = 0 ] || { ! is_before "$next" && no_failover_in_progress; }; then
+        if [ "$next" = 0 ] || { ! is_before "$next" && is_still_master "$1"; }; then
           shorten_wait
           next=$(($(uptime_ms) + RETRY_ELECTION_MS))
         fi
@@ -2215,8 +2233,10 @@ data:
           set -- ${silent##*"$master "}
           if is_gone "$master" "$1"; then
             hurry "$master" || given_up=$master
-          else
+          elif [ "$1" -lt "$DOWN_AFTER_MS" ]; then
             sleep "$RETRY_SECONDS"
+          else # the pod is there, but its Sentinel is down
+            sleep "$BUSY_SECONDS"
           fi
         else
           wait_for_silence "$silent"
@@ -2916,7 +2936,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-a10028f3
+            name: redis-config-a9230d91
           name: config
         - emptyDir:
             medium: Memory

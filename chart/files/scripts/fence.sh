@@ -58,17 +58,16 @@ guard_order() {
   resume_sentinel
 }
 
-# stop_writes MASTER IS_DOWN: prints what pause_writes does.
+# stop_writes MASTER: prints what pause_writes does.
 stop_writes() {
-  local offset REPLY_SECONDS="$REPLY_SECONDS"
+  local offset
   if [ -e "$GONE" ]; then
     echo silent # it has paused its own writes
     return
   fi
-  [ "$2" = no ] || REPLY_SECONDS=$PROBE_SECONDS
   offset=$(pause_writes "$(server_of "$1")" "$DRAIN_MS")
   if [ "$offset" = busy ]; then
-    sleep "$PROBE_SECONDS" # its own pod is about to end it
+    sleep "$FUSE_WAIT_SECONDS" # its own pod is about to end it
     offset=$(pause_writes "$(server_of "$1")" "$DRAIN_MS")
   fi
   echo "$offset"
@@ -133,8 +132,10 @@ guard_choice() {
     redis "$choice" -p "$3" CONFIG SET replica-priority 0 > /dev/null
     cancel "$choice is not a member. Its replica-priority is now 0"
   fi
+  # end_hung_master may have come too late to ask this Sentinel.
+  [ "$master $5" != "$SELF yes" ] || end_if_hung
   deadline=$(($(uptime_ms) + PROMOTE_WITHIN_MS))
-  offset=$(stop_writes "$master" "$5")
+  offset=$(stop_writes "$master")
   if [ "$offset" = busy ] || [ "$offset $5" = 'silent no' ]; then
     cancel "$master may go on to acknowledge writes"
   elif ! is_offset "$offset"; then
@@ -161,13 +162,19 @@ end_hung_master() {
     healthy_replicas | grep -qvx 0 && end_if_hung
 }
 
+# is_hurried RETRIES: Sentinel's waits are shortened.
+is_hurried() {
+  [ -e "$GONE" ] || [ "$1" -gt 0 ]
+}
+
 # Sentinel would wait twice its failover-timeout.
 hurry_next_election() {
+  wait # for tune_sentinel
   tell_sentinel "SET $MASTER_NAME failover-timeout $QUICK_TIMEOUT_MS"
 }
 
 # The details of most events are "KIND NAME ADDRESS PORT ...". An order looks like an election, but
-# the master is not down.
+# the master is not down. What can wait runs in the background, or this script would be late.
 follow_events() {
   local type event kind address port
   local is_down=no was_down=no master='' highest_epoch=0 epoch=0 retries=0
@@ -183,7 +190,7 @@ follow_events() {
       'message +vote-for-leader'*)
         end_hung_master &
         # The short waits must not apply to the replicas, or to the next master.
-        [ ! -e "$GONE" ] && [ "$retries" = 0 ] || tune_sentinel
+        ! is_hurried "$retries" || tune_sentinel &
         ;;
       'message +selected-slave'*) guard_choice "$master" "$address" "$port" "$epoch" "$was_down" ;;
       'message -failover-abort'*)
@@ -192,8 +199,12 @@ follow_events() {
           hurry_next_election
         fi
         ;;
-      'message -sdown master' | 'message +switch-master'*)
-        [ "$retries" = 0 ] || tune_sentinel
+      'message -sdown master') # also after the vote of a quick election
+        [ "$retries" = 0 ] || tune_sentinel &
+        is_down=no retries=0
+        ;;
+      'message +switch-master'*)
+        ! is_hurried "$retries" || tune_sentinel &
         is_down=no retries=0
         ;;
     esac

@@ -75,7 +75,7 @@ hand_over() {
   configure hz 100 # notice SIGTERM within 10 ms, not 100
 
   # Speed: choose the moment, and prepare. Clients are still served.
-  if has_lost_network "$PROBE_SECONDS"; then
+  if has_lost_network "$LOST_NETWORK_SECONDS"; then
     log 'no other pod can be reached: ending Sentinel'
     redis "$LOCALHOST" -p 26379 SHUTDOWN > /dev/null
   fi

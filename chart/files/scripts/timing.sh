@@ -80,11 +80,11 @@ PROMOTE_WITHIN_MS=2000
 DRAIN_MS=3000
 TILT_MS=3000
 
-# A master that hangs gets FUSE_SECONDS to answer its own pod, which then ends it. The leader of the
+# A master that hangs gets this long to answer its own pod, which then ends it. The leader of the
 # election waits for that.
-# Requires: FUSE_SECONDS < PROBE_SECONDS && (PROBE_SECONDS + REPLY_SECONDS) * 1000 <= SUSPEND_MS
+# Requires: FUSE_SECONDS < FUSE_WAIT_SECONDS && FUSE_SECONDS < REPLY_SECONDS
 FUSE_SECONDS=0.3
-PROBE_SECONDS=0.5
+FUSE_WAIT_SECONDS=0.5
 
 # If a promotion is left to Sentinel, the pause outlasts it, and ends before Sentinel tries another.
 # Requires: FENCE_MS > FAILOVER_TIMEOUT_MS + INFO_PERIOD_MS && FENCE_MS < 2 * FAILOVER_TIMEOUT_MS
@@ -121,6 +121,9 @@ STAGGER_MS=200
 QUICK_TIMEOUT_MS=250
 RETRY_ELECTION_MS=1000
 MAX_RETRIES=3
+
+# A stopping master that reaches no other pod for this long has been deleted by force.
+LOST_NETWORK_SECONDS=0.5
 
 # A stopping master keeps serving this long if its successor would have too few replicas.
 # Requires: SPARE_REPLICA_SECONDS * 3 <= STOP_SECONDS

@@ -91,6 +91,10 @@ shorten_wait() {
     "SET $MASTER_NAME down-after-milliseconds $QUICK_DOWN_AFTER_MS"
 }
 
+is_still_master() {
+  no_failover_in_progress && [ "$(named_master)" = "$1" ]
+}
+
 # hurry MASTER: until it is replaced or back, or the usual wait is over. fence.sh restores the wait
 # at each vote, so it is shortened again for as long as no failover comes of that.
 hurry() {
@@ -98,7 +102,7 @@ hurry() {
   log "the pod of $1 is gone: hastening the election"
   : > "$GONE"
   while [ "$(named_master)" = "$1" ] && is_before "$deadline"; do
-    if [ "$next" = 0 ] || { ! is_before "$next" && no_failover_in_progress; }; then
+    if [ "$next" = 0 ] || { ! is_before "$next" && is_still_master "$1"; }; then
       shorten_wait
       next=$(($(uptime_ms) + RETRY_ELECTION_MS))
     fi
@@ -126,8 +130,10 @@ main() {
       set -- ${silent##*"$master "}
       if is_gone "$master" "$1"; then
         hurry "$master" || given_up=$master
-      else
+      elif [ "$1" -lt "$DOWN_AFTER_MS" ]; then
         sleep "$RETRY_SECONDS"
+      else # the pod is there, but its Sentinel is down
+        sleep "$BUSY_SECONDS"
       fi
     else
       wait_for_silence "$silent"

@@ -1,6 +1,7 @@
 // The ways in which a shortcut that runs late after a crash could do harm.
 // test/nightly/scenarios/announcement-*.test.ts have the other faults.
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import { awaitMasterBesides, withCrash } from '../../support/servers/announcement';
 import { until } from '../../support/servers/poll';
 import type { LocalRelease } from '../../support/servers/release';
@@ -30,6 +31,7 @@ test('a REPLICAOF that comes after a second failover does not demote the new mas
     await confirmWrite(release, other);
 
     await crash.resume();
+    await sleep(1500); // that call runs in the background
     expect(await release.settled()).toBe(other);
     expect(await readConfirmed(release)).toBe('yes');
     return true;

@@ -93,15 +93,16 @@ export class Crash {
   /** Kills the master, and stops the script before a call. False if it never gets there. */
   async runUntil(call: Call): Promise<boolean> {
     const wait = 'until [ -e /etc/redis/resume ]; do sleep 0.05; done';
-    this.intercept(call, `echo intercepted >> /proc/1/fd/2; ${wait}`);
+    this.intercept(call, `echo intercepted >> /proc/1/fd/2; ${wait}; echo resumed >> /proc/1/fd/2`);
     await this.release.killRedis(this.master);
     const isStopped = () => this.log.includes('intercepted');
     return until(call, 10, isStopped, undefined, 5).catch(() => false);
   }
 
-  /** Call this only if `runUntil` returned true. Otherwise, it can wait forever for the lock. */
+  /** Call this only if `runUntil` returned true. */
   async resume(): Promise<void> {
     amendFile(this.release, this.master, 'resume', '');
+    await until('the stopped call', 60, () => this.log.includes('resumed'), undefined, 5);
     await this.awaitScript();
   }
 
@@ -111,8 +112,8 @@ export class Crash {
   }
 
   private async awaitScript(): Promise<void> {
-    const { code } = await this.sentinel.exec(['flock', '/run/redis/order.lock', 'true']);
-    assert.equal(code, 0, 'failover.sh has not finished');
+    const lastWords = /took the shortcut|master exited; failover|failover to an election/;
+    await until('the end of failover.sh', 60, () => lastWords.test(this.log), undefined, 5);
   }
 }
 
