@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-a9230d91
+  name: redis-config-f921416b
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -1261,8 +1261,8 @@ data:
     # would not reap the orphans that BusyBox's `timeout` leaves behind.
     run_redis() {
       touch "$HAD_MEMBERS" # keeps a release of one server from starting on this volume
-      rm -f "$HOOK_ENDED"
-      [ -p "$FUSE" ] || mkfifo "$FUSE"
+      rm -f "$HOOK_ENDED" "$FUSE"
+      mkfifo "$FUSE"
       for helper in $HELPERS; do
         sh "/etc/redis/$helper" 9>&- &
       done
@@ -1537,7 +1537,9 @@ data:
     after_switch() {
       local info
       if ! info=$(local_info); then
-        end_if_hung
+        case $info in
+          '' | BUSY*) end_if_hung ;; # not one that is only starting
+        esac
         until info=$(local_info); do
           sleep "$RETRY_SECONDS"
         done
@@ -1801,6 +1803,10 @@ data:
 
     # Sentinels that stand for election at the same moment can all lose, so each waits a bit longer.
     STAGGER_MS=200
+
+    # Sentinel waits this long for votes, plus up to a second. The first is its default.
+    ELECTION_MS=10000
+    QUICK_ELECTION_MS=400
 
     # A Sentinel whose election has failed gets this failover-timeout until its next vote, and so tries
     # again within 1.5 s. It does so MAX_RETRIES times, or for as long as watch.sh hastens elections.
@@ -2188,9 +2194,10 @@ data:
       wait $! && [ "$QUICK_FAILOVER" = yes ]
     }
 
-    # Sentinel would also close every link that has been silent for half of that wait.
+    # Sentinel would also close every link that has been silent for half of that wait. And after a split
+    # vote, it would go on waiting for votes for seconds.
     shorten_wait() {
-      tell_sentinel "DEBUG min-link-reconnect-period $ENDLESS_MS" \
+      tell_sentinel "DEBUG min-link-reconnect-period $ENDLESS_MS election-timeout $QUICK_ELECTION_MS" \
         "SET $MASTER_NAME down-after-milliseconds $QUICK_DOWN_AFTER_MS"
     }
 
@@ -2214,6 +2221,7 @@ data:
       done
       rm "$GONE"
       retry "$STOP_SECONDS" tune_sentinel || exit
+      tell_sentinel "DEBUG election-timeout $ELECTION_MS"
       is_before "$deadline"
     }
 
@@ -2936,7 +2944,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-a9230d91
+            name: redis-config-f921416b
           name: config
         - emptyDir:
             medium: Memory

@@ -116,6 +116,10 @@ RENEW_LINKS_SECONDS=5
 # Sentinels that stand for election at the same moment can all lose, so each waits a bit longer.
 STAGGER_MS=200
 
+# Sentinel waits this long for votes, plus up to a second. The first is its default.
+ELECTION_MS=10000
+QUICK_ELECTION_MS=400
+
 # A Sentinel whose election has failed gets this failover-timeout until its next vote, and so tries
 # again within 1.5 s. It does so MAX_RETRIES times, or for as long as watch.sh hastens elections.
 QUICK_TIMEOUT_MS=250

@@ -15,8 +15,8 @@ confirm_writes() {
 # would not reap the orphans that BusyBox's `timeout` leaves behind.
 run_redis() {
   touch "$HAD_MEMBERS" # keeps a release of one server from starting on this volume
-  rm -f "$HOOK_ENDED"
-  [ -p "$FUSE" ] || mkfifo "$FUSE"
+  rm -f "$HOOK_ENDED" "$FUSE"
+  mkfifo "$FUSE"
   for helper in $HELPERS; do
     sh "/etc/redis/$helper" 9>&- &
   done

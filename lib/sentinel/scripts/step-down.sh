@@ -18,7 +18,9 @@ step_down() {
 after_switch() {
   local info
   if ! info=$(local_info); then
-    end_if_hung
+    case $info in
+      '' | BUSY*) end_if_hung ;; # not one that is only starting
+    esac
     until info=$(local_info); do
       sleep "$RETRY_SECONDS"
     done

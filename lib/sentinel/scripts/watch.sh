@@ -85,9 +85,10 @@ is_gone() {
   wait $! && [ "$QUICK_FAILOVER" = yes ]
 }
 
-# Sentinel would also close every link that has been silent for half of that wait.
+# Sentinel would also close every link that has been silent for half of that wait. And after a split
+# vote, it would go on waiting for votes for seconds.
 shorten_wait() {
-  tell_sentinel "DEBUG min-link-reconnect-period $ENDLESS_MS" \
+  tell_sentinel "DEBUG min-link-reconnect-period $ENDLESS_MS election-timeout $QUICK_ELECTION_MS" \
     "SET $MASTER_NAME down-after-milliseconds $QUICK_DOWN_AFTER_MS"
 }
 
@@ -111,6 +112,7 @@ hurry() {
   done
   rm "$GONE"
   retry "$STOP_SECONDS" tune_sentinel || exit
+  tell_sentinel "DEBUG election-timeout $ELECTION_MS"
   is_before "$deadline"
 }
 

@@ -57,6 +57,10 @@ stage(files, 'init.sh', {
   .does('lets Sentinel forget a crashed process first', [NOTICE, 'server'], {
     before: 'touch /run/redis/redis.conf',
   })
+  .does('replaces a fuse that was blown while no Redis ran', ['fifo'], {
+    before: 'echo > /run/redis/shared/fuse',
+    finally: 'stat -c %F /run/redis/shared/fuse',
+  })
   .does('marks the volume, so that one server refuses it', ['file /data/had-members'])
   .does('kills Redis when the fuse blows', ['kill -KILL'], {
     stubs: `${TRACED_KILL}; server() { echo > "$FUSE"; until is_traced kill; do :; done; }`,
@@ -186,6 +190,10 @@ stage(files, 'step-down.sh', SWITCHED)
   .does('ends a master that hangs', [FUSE_BLOWN], hangs(null))
   .never('ends a master that answers again', [FUSE_BLOWN], hangs('PONG'))
   .never('ends a master that has exited', [FUSE_BLOWN], hangs(REFUSED))
+  .never('ends a Redis that is only starting', [FUSE_BLOWN], {
+    replies: { 'self INFO': { first: REFUSED, after: 'sleep', later: replica() } },
+    stubs: 'FUSE_SECONDS=0; timeout() { [ "$1" != 0 ] && shift && "$@"; }',
+  })
   .does('saves the new master', ['sentinel monitor redis peer '], {
     finally: 'cat sentinel/sentinel.conf',
   })

@@ -71,7 +71,7 @@ stage(files, 'watch.sh', DEAD_NODE)
   )
   .does('tells fence.sh that the pod is gone', ['file /run/redis/gone'])
   .does("keeps Sentinel's links open during the short wait", [
-    '* SENTINEL DEBUG min-link-reconnect-period 86400000',
+    '* SENTINEL DEBUG min-link-reconnect-period 86400000 election-timeout 400',
     SHORT_WAIT,
   ])
   .does(
