@@ -33,9 +33,9 @@ may_act() {
   was_master_until_now || no_order 'the last reply from Redis is too old'
 }
 
-# A replica that is down, silent or unknown to this pod may be the one with the most data.
+# take_over DEADLINE: a replica that is down, silent or unknown to this pod may have the most data.
 take_over() {
-  local classes deadline=$(($(uptime_ms) + MAX_SILENCE_MS))
+  local classes deadline="$1"
   set -- $(healthy_replicas)
   [ $# = $((MEMBER_COUNT - 1)) ] || no_shortcut 'its healthy replicas are not the members' || return
   classes=$(await_replicas "$OTHERS" "$SELF" final "$CATCH_UP_MS")
@@ -45,9 +45,11 @@ take_over() {
   take_shortcut "$classes" "$(reserve_epoch)" "$deadline"
 }
 
-# Sentinel promotes the replica with the highest offset, but its figures are up to a second old.
+# order_failover DEADLINE: Sentinel promotes the replica with the highest offset, but its figures
+# are up to a second old. If this script has stalled, this member may be the master again.
 order_failover() {
   refresh_sentinel
+  is_before "$1" || no_order 'this script is late' || return
   was_master_until_now || no_order 'the last reply from Redis is too old' || return
   log "master exited; failover: $(sentinel FAILOVER "$MASTER_NAME")"
 }
@@ -58,7 +60,8 @@ while sleep "$WARM_UP_SECONDS"; do
   if ! wait_for_redis_exit; then
     log "can't lock $REDIS_LOCK: a failover has to wait for the Sentinels' vote"
   elif [ "$(named_master)" = "$SELF" ] && may_act; then
-    take_over || order_failover
+    deadline=$(($(uptime_ms) + MAX_SILENCE_MS))
+    take_over "$deadline" || order_failover "$deadline"
   fi
   flock -u 8
 done
