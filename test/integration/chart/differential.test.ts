@@ -120,16 +120,14 @@ test.concurrent.each(HELMS)('%s: no values', async (program) => {
 });
 
 test.each([
-  { members: 3, minReplicasToWrite: 0 },
-  { members: 5, minReplicasToWrite: 1 },
-])(
-  'a release without the shortcut for a planned stop: %j',
-  async ({ members, minReplicasToWrite }) => {
-    const values = { members, failover: { minReplicasToWrite, allowMinorityWrites: true } };
-    expect(JSON.stringify(synth(values).objects)).toContain('SHORTCUT=no');
-    expect(await expectSame(values)).toBe('equal');
-  },
-);
+  { members: 3, failover: { minReplicasToWrite: 0, allowMinorityWrites: true } },
+  { members: 5, failover: { minReplicasToWrite: 1, allowMinorityWrites: true } },
+  { failover: { downAfter: '10s' } },
+  { failover: { downAfter: '10s' }, tls: { fromSecret: 'certificate' } },
+])('a release without the quick failover: %j', async (values) => {
+  expect(JSON.stringify(synth(values).objects)).toContain('QUICK_FAILOVER=no');
+  expect(await expectSame(values)).toBe('equal');
+});
 
 test.concurrent.each(importFixtures())('the import of $file', async ({ result }) => {
   await rendersImport(result);
