@@ -538,7 +538,7 @@ function findBackupProblems({ name, namespace, backups }: Observed): Problem[] {
   if (result?.undeleted) {
     const undeleted = counted(result.undeleted, 'old backup');
     problems.push({
-      what: `the last backup could not delete ${undeleted}, so the store grows`,
+      what: `the last backup could not read or delete ${undeleted}, so the store grows`,
       page: 'back-up/create-list-and-download-backups',
     });
   }

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { BackupStore } from '../../../lib';
 import { notRun } from '../../support/not-run';
@@ -53,6 +53,17 @@ function stores(): void {
   test('the backups of an earlier version are listed, restored and rotated', async () => {
     cpSync(EARLIER_FOLDER, store, { recursive: true });
     await expectEarlierBackupsToWork(client);
+  });
+
+  test('the last backup of the previous engine outlasts the retention', async () => {
+    const written = ['REDIS0012 a', 'REDIS0012 b', 'REDIS0013 c', 'REDIS0013 d', 'REDIS0013 e'];
+    for (const content of written) await backUp(PROD, 100, content);
+    expect(contents()).toEqual(['REDIS0012 b', 'REDIS0013 d', 'REDIS0013 e']);
+
+    const [wayBack] = files();
+    renameSync(join(store, wayBack), join(store, wayBack.replace(/\.\d{4}-/, '.2020-')));
+    await backUp(PROD, 100, 'REDIS0013 f');
+    expect(contents()).toEqual(['REDIS0013 e', 'REDIS0013 f']);
   });
 
   test('releases that share a store delete and restore only their own backups', async () => {

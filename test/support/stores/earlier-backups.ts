@@ -26,6 +26,7 @@ export async function expectEarlierBackupsToWork(client: StoreClient): Promise<v
 
   const loss = await client.backUp(5, 'a loss');
   expect(loss.lastGood).toBe(newestGood);
-  const good = await client.backUp(12, 'good again');
+  // In the same data format, so that no backup is spared as the way back from an upgrade.
+  const good = await client.backUp(12, 'REDIS0012 good again');
   expect(await client.list()).toEqual([newestGood, suspect, loss.file, good.file]);
 }

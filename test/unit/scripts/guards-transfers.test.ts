@@ -73,7 +73,13 @@ describe('backup and restore:', () => {
   const old = 'shop.redis.abcdef01.2026-01-01T00-00-00Z.100-keys.rdb';
   const store = `${files['store.sh']}
     . /etc/redis/library.sh
-    rclone() { reply "rclone $*"; }
+    rclone() {
+      case $1 in
+        copyto) basename "$4" > /backup/uploaded ;;
+        lsf) [ -n "\${HIDES_UPLOAD-}" ] || cat /backup/uploaded 2> /dev/null ;;
+      esac
+      reply "rclone $*"
+    }
     sync() { reply sync; }
     sha256sum() { echo abcdef01; }`;
   const dumped = (keys: number, ca = 'ca') =>
@@ -92,7 +98,11 @@ describe('backup and restore:', () => {
       'its cluster is unknown': { before: dumped(100, '') },
       'it cannot compare it with the last': when('rclone lsf', null),
     })
-    .unless('deletes the old backup', ['rclone deletefile'], {
+    .unless('reports success', ['exit 0'], {
+      'the next listing lacks the file': { env: { HIDES_UPLOAD: 'yes' } },
+    })
+    .unless('deletes the old backup', [`rclone deletefile /data/${old}`], {
+      'the next listing lacks the new one': { env: { HIDES_UPLOAD: 'yes' } },
       'the upload fails': when('rclone copyto', null),
       'the new one is not on disk': when('sync', null),
       'the new one has the same name': {

@@ -290,7 +290,7 @@ test.each<[string, Faults, RegExp]>([
     suspect(4001),
     /the release has 7 keys, and the backup 2026-12-24T02-00-09Z has 4001.*drained.*\n {2}Help/,
   ],
-  ['old backups that remain', backedUp({ undeleted: 2 }), /not delete 2 old backups/],
+  ['old backups that remain', backedUp({ undeleted: 2 }), /delete 2 old backups/],
   [
     'a restore without its Secret',
     {
