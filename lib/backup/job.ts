@@ -141,14 +141,10 @@ export function jobManifests(
     podLabels,
     job.traffic,
   );
-  const givenAnnotations = { ...job.podAnnotations, ...shared.pod.annotations };
-  // A Job that runs once is unlikely to meet a Velero backup, but a scheduled one may each night.
-  const podAnnotations =
-    job.schedule === undefined ? givenAnnotations : withVeleroExclusion(givenAnnotations);
   const podTemplate = {
     metadata: {
       labels: { ...metadata.labels, ...shared.pod.labels },
-      annotations: Object.keys(podAnnotations).length > 0 ? podAnnotations : undefined,
+      annotations: withVeleroExclusion({ ...job.podAnnotations, ...shared.pod.annotations }),
     },
     spec: jobPodSpec(release, name, shared, job),
   };

@@ -15,9 +15,8 @@ spec:
     metadata:
       {{- /* It joins the old members, so a mesh or a policy must treat it as a member. */}}
       labels: {{- merge dict .adopt.labels (.pod.memberLabels | default dict) (.pod.labels | default dict) .labels | toYaml | nindent 8 }}
-      {{- with merge dict (.pod.memberAnnotations | default dict) (.pod.annotations | default dict) }}
-      annotations: {{- toYaml . | nindent 8 }}
-      {{- end }}
+      {{- $annotations := merge dict (.pod.memberAnnotations | default dict) (.pod.annotations | default dict) }}
+      annotations: {{- mergeOverwrite $annotations (include "redisha.veleroExclusion" $annotations | fromJson) | toYaml | nindent 8 }}
     spec:
       {{- include "redisha.jobPodDefaults" . | nindent 6 }}
       {{- /* The volume may stay where this pod runs, so member 0 must be allowed there. */}}

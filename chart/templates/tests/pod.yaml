@@ -1,6 +1,8 @@
 {{- include "redisha.resolve" . }}
 {{- with .settings }}
-{{- $own := dict "labels" .pod.labels "annotations" (merge (dict "helm.sh/hook" "test") (.pod.annotations | default dict)) }}
+{{- $annotations := merge (dict "helm.sh/hook" "test") (.pod.annotations | default dict) }}
+{{- $annotations = mergeOverwrite $annotations (include "redisha.veleroExclusion" $annotations | fromJson) }}
+{{- $own := dict "labels" .pod.labels "annotations" $annotations }}
 apiVersion: v1
 kind: Pod
 metadata: {{- include "redisha.metadata" (dict "settings" . "name" (print .name "-test") "component" "verification" "own" $own) | nindent 2 }}

@@ -3,14 +3,14 @@ import { createChart, findPodTemplate, render } from '../../../../support';
 
 const EXCLUDES = 'backup.velero.io/backup-volumes-excludes';
 
-test('Velero skips the copy of the passwords in members, the manager and scheduled backups', () => {
+test('Velero skips the copy of the passwords in members, the manager and all Jobs', () => {
   const backup = { schedule: '@daily', to: BackupStore.volume('backups') };
   const chart = createChart('shop');
   new Redis(chart, 'redis', { backup });
-  new Redis(chart, 'one', { members: 1 });
+  new Redis(chart, 'one', { members: 1, restore: { from: backup.to }, verification: {} });
   new RedisCluster(chart, 'shards', { backup });
   const pods = chart.toJson().flatMap((object) => findPodTemplate(object) ?? []);
-  expect(pods).toHaveLength(8);
+  expect(pods).toHaveLength(10);
   for (const { metadata, spec } of pods) {
     const inMemory = spec.volumes.filter(({ emptyDir }) => emptyDir?.medium === 'Memory');
     expect(inMemory.map(({ name }) => name)).toEqual([metadata.annotations?.[EXCLUDES]]);
