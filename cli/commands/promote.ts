@@ -9,6 +9,7 @@ import {
 } from '../command';
 import { NeedsAttentionError } from '../errors';
 import { table } from '../layout';
+import { saveCopies } from '../operations/backup';
 import { findRelease } from '../release';
 import type { Session } from '../session';
 import { type Copy, selectShard, selectTopology } from '../topology';
@@ -21,7 +22,8 @@ export function addPromote(parent: Parent, run: Runner): void {
     .description(
       'Promote a member when there is no master, because the most recent master is lost for good. ' +
         "The new master's data overwrites the data of all other members.\n\n" +
-        'The command shows what data each member has, and asks you to choose a member. To move a ' +
+        'The command shows what data each member has, and asks you to choose a member. It first ' +
+        'saves the other copies that it can reach to this machine. To move a ' +
         'healthy master, use switchover.\n\n' +
         'In a release with shards, choose one with --shard. A shard needs this command if its master ' +
         'is lost while its replicas are held back, as they are while it receives slots.',
@@ -29,6 +31,7 @@ export function addPromote(parent: Parent, run: Runner): void {
     .addArgument(releaseArgument())
     .option('--to <pod>', 'the member to promote')
     .option('--shard <number>', 'the shard, in a release that has several')
+    .option('--no-save', 'do not save the other copies first')
     .addOption(jsonOption())
     .addOption(yesOption())
     .addOption(dryRunOption())
@@ -40,7 +43,7 @@ export function addPromote(parent: Parent, run: Runner): void {
       }),
     )
     .action(
-      run(async (session, name, { to, shard, output }) => {
+      run(async (session, name, { to, shard, save, output }) => {
         const { terminal } = session;
         const release = await findRelease(session.kubectl, name);
         const topology = selectTopology(release.descriptor);
@@ -65,8 +68,10 @@ export function addPromote(parent: Parent, run: Runner): void {
         const confirmation = { namespace: release.namespace, nameToType: release.name };
         if (!(await session.confirm(action, confirmation))) return {};
 
+        const others = copies.filter((copy) => copy.pod !== pod);
+        const saved = save ? await saveCopies(release, status, others, terminal) : [];
         await topology.promote(release, pod, terminal);
-        return { json: { master: pod }, output: `${pod} is the master now.\n` };
+        return { json: { master: pod, saved }, output: `${pod} is the master now.\n` };
       }),
     );
 }

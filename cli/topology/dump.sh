@@ -1,7 +1,7 @@
 #!/bin/sh
-# Called by: `cdk8s-redis-ha backup download` and `restore`, in a member, after library.sh.
-# Changes:   prints a snapshot of this pod's Redis. Valkey writes it to DUMP first, where it stays
-#            only if the release keeps snapshots. Otherwise, DUMP is afterward what it was before.
+# Called by: `backup download`, `restore` and `promote`, in a member, after library.sh.
+# Changes:   prints a snapshot of this pod's Redis. The server may write it to DUMP first, where it
+#            stays only if the release keeps snapshots. Otherwise, DUMP is afterward what it was.
 
 DUMP=/data/dump.rdb
 # A second name for a user's DUMP. It is unique, because a pod that was killed may have left one.
@@ -17,10 +17,23 @@ wait_until_not_saving() {
   done
 }
 
-# BGSAVE is refused while another child process runs.
+# BGSAVE is refused while another child process runs, and by a replica that serves no stale data.
 start_saving() {
   inode=$(stat -c %i "$DUMP" 2> /dev/null)
-  [ "$(redis "$LOCALHOST" BGSAVE)" = 'Background saving started' ]
+  reply=$(redis "$LOCALHOST" BGSAVE)
+  case $reply in
+    *MASTERDOWN*) reply=$(save_stale_data) ;;
+  esac
+  case $reply in
+    *'Background saving started'*) ;;
+    *) false ;;
+  esac
+}
+
+# One process sends all three, so that a lost connection cannot leave the setting on.
+save_stale_data() {
+  printf '%s\n' 'CONFIG SET replica-serve-stale-data yes' BGSAVE \
+    'CONFIG SET replica-serve-stale-data no' | redis "$LOCALHOST"
 }
 
 # The server never writes into DUMP, but renames a new file to it (Valkey 9.1, rdbSave in
@@ -74,8 +87,9 @@ save_and_print() {
   cat
 }
 
-# Valkey streams an old format to its CLI, and fails if a hash field has an expiry.
-if [ "$SERVER" = valkey-server ]; then
+# Valkey streams an old format to its CLI, and fails if a hash field has an expiry. A replica
+# without a master streams nothing.
+if [ "$SERVER" = valkey-server ] || has "$(redis_info "$LOCALHOST")" master_link_status:down; then
   # In a separate process, which cleans up even if the connection is lost.
   trap '' HUP INT
   save_and_print &

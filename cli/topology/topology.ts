@@ -94,6 +94,8 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
   readonly backupExtension: 'rdb' | 'tar';
   /** The snapshots that together have all data. */
   backupSources(status: Status): readonly BackupSource[];
+  /** Prints a snapshot of the server in whose pod it runs, even of a replica without a master. */
+  dumpCommand(): string[];
   /** Throws if the snapshots that were just taken do not fit together. */
   checkSnapshots?(release: InstalledRelease, sources: readonly BackupSource[]): Promise<void>;
   /** What the user should know about each backup. */
@@ -197,6 +199,8 @@ export type Row<StepId extends string = string> = {
   readonly describeCost?: (change: Change) => string;
   /** The risk to the data that remains even if the steps are followed. */
   readonly dataRisk?: string;
+  /** Whether that risk is the deletion of keys or backups, which `apply` must have confirmed. */
+  readonly deletesData?: boolean;
   /** Whether the release's own settings accept that risk, so that it needs no approval. */
   readonly acceptsDataRisk?: (change: Change) => boolean;
   /** Whether it is only about carrying the data over, which a server that starts empty does not. */
@@ -211,6 +215,9 @@ export type Row<StepId extends string = string> = {
 export type Action =
   | { readonly kind: 'kubectl'; readonly args: readonly string[] }
   | { readonly kind: 'apply'; readonly serverSide?: boolean }
+  /** kubectl commands, of which each may run only if the one before it has succeeded. */
+  | { readonly kind: 'sequence'; readonly commands: readonly (readonly string[])[] }
+  | { readonly kind: 'backup' }
   | { readonly kind: 'switchover'; readonly to: string }
   /**
    * Waits until `readPending` finds nothing. `args` is a similar kubectl command, such as `rollout

@@ -204,7 +204,7 @@ async function addParts(
   archive.finalize();
 }
 
-function saveMember(
+export function saveMember(
   { kubectl }: InstalledRelease,
   { pod, command }: BackupSource,
   file: string,

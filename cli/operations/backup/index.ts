@@ -1,3 +1,4 @@
+export { saveCopies } from './copies';
 export { createBackup, findBlockedJobs, takeBackup } from './create';
 export { downloadCurrent, downloadStored, listBackups } from './download';
 export { checkFileIsNew } from './dump';

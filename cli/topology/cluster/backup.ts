@@ -48,10 +48,12 @@ function toBackupSource(
   const memory = findMaster(status, shard).memory?.used ?? 0;
   return {
     pod: String(pod),
-    command: shellCommand(SCRIPTS['dump.sh'], 'dump.sh'),
+    command: dumpCommand(),
     part: { file: `shard${shard.shard}.rdb`, memory, slots: formatSlots(listSlots(shard.ranges)) },
   };
 }
+
+export const dumpCommand = (): string[] => shellCommand(SCRIPTS['dump.sh'], 'dump.sh');
 
 /** A restore takes only a shard's own slots from its file, and so would skip the keys that moved. */
 function checkNoOpenSlots(status: ClusterStatus): void {

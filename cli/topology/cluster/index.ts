@@ -2,7 +2,13 @@ import { REDIS_PORT } from '../../../lib/internal';
 import type { ExecOptions, Pod } from '../../kube';
 import { type InstalledRelease, parseFields, shellCommand } from '../../release';
 import type { Topology } from '../topology';
-import { backupSources, checkSnapshots, findRestoreObstacle, planRestore } from './backup';
+import {
+  backupSources,
+  checkSnapshots,
+  dumpCommand,
+  findRestoreObstacle,
+  planRestore,
+} from './backup';
 import {
   changeRows,
   changeSteps,
@@ -83,6 +89,7 @@ export const cluster: Topology<ClusterStatus> = {
 
   backupExtension: 'tar',
   backupSources,
+  dumpCommand,
   checkSnapshots,
   backupNote: 'The shards were copied one after another, so the backup is not one moment.',
   findRestoreObstacle,

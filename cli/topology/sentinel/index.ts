@@ -3,7 +3,13 @@ import { CommandError } from '../../errors';
 import { type ExecOptions, isReady, type Pod } from '../../kube';
 import { type InstalledRelease, shellCommand } from '../../release';
 import type { Topology } from '../topology';
-import { backupSources, findOfflineMember, findRestoreObstacle, planRestore } from './backup';
+import {
+  backupSources,
+  dumpCommand,
+  findOfflineMember,
+  findRestoreObstacle,
+  planRestore,
+} from './backup';
 import {
   accessRequirements,
   changeRows,
@@ -75,6 +81,7 @@ export const sentinel: Topology<SentinelStatus> = {
   addressVariable: /^(.*?)(?:SPRING_DATA_)?REDIS_(?:HOST|SENTINELS|SENTINEL_NODES)$/,
   backupExtension: 'rdb',
   backupSources,
+  dumpCommand,
   findOfflineMember,
   findRestoreObstacle,
   planRestore,

@@ -49,7 +49,7 @@ describe('promote', () => {
 
   it('shows all copies, and promotes the one that the user picks', async () => {
     const calls: Call[] = [];
-    const { screen, code } = await inTerminal(['promote'], {
+    const { screen, code } = await inTerminal(['promote', '--no-save'], {
       kubectl: cluster({ isMasterLost: true, instead: (call) => void calls.push(call) }),
       keys: [
         [/want to keep/, DOWN + ENTER],

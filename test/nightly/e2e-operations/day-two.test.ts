@@ -279,6 +279,7 @@ step('`promote` keeps the copy that the user picks when the master is lost for g
   const { screen, code } = await inTerminal(['promote', '-n', release.namespace], { keys });
   expect({ screen, code }).toEqual({ screen: expect.not.stringContaining('kubectl'), code: 0 });
   expect(screen).toMatch(new RegExp(`^${second} +replica +\\d+ .* complete$`, 'm'));
+  expect(screen).toMatch(new RegExp(`${first}-before-promote-\\S+\\.rdb`));
   expect(await release.settled()).toBe(second);
   for (const { host } of release.connection.sentinels)
     expect((await readBack(load.ledger, { host, port: 6379 }, release.connection)).lost).toBe(0);

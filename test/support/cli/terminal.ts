@@ -76,7 +76,7 @@ export async function inTerminal(
   const PATH = kubectl ? `${folder}:${process.env.PATH}` : process.env.PATH;
   const shell = ['sh', '-c', `stty cols ${columns} rows 50 && exec "$@"`, 'sh'];
   const child = spawn('python3', ['-c', PTY, ...shell, ...command], {
-    cwd,
+    cwd: cwd ?? folder, // where commands save data
     env: { ...inherited, PATH, TERM: 'xterm-256color', TEST_SOCKET: socket },
     timeout: seconds * 1000,
   });

@@ -574,8 +574,29 @@ describe('promote', () => {
         ? failed('error: unable to upgrade connection: container not found ("redis")\n')
         : undefined;
     const calls = fakeKubectl(cluster({ isMasterLost: true, instead }));
-    await run(['promote', '--yes', '--to', 'redis-1']);
+    await run(['promote', '--yes', '--to', 'redis-1', '--no-save']);
     expect(chosen(calls)).toEqual(['redis-1']);
+  });
+
+  it('first saves the other snapshots, and the files of a server that waits', async () => {
+    const table = COPIES.replace('down     -', 'down - - complete');
+    const instead = ({ line }: Call) => (line.includes('/status.sh') ? table : undefined);
+    const probe = (text: string, pod: string) => (pod === 'redis-0' ? '=== members\n' : text);
+    fakeKubectl(cluster({ isMasterLost: true, instead, probe }));
+    const cwd = process.cwd();
+    process.chdir(folder);
+    await run(['promote', '--yes', '--to', 'redis-1']).finally(() => process.chdir(cwd));
+    const saved = readdirSync(folder).filter((file) => file.includes('before-promote'));
+    expect(saved.join()).toMatch(/^redis-0-\S+\.tar,redis-2-\S+\.rdb$/);
+    expect(readFileSync(at(saved[1]))).toEqual(RDB);
+  });
+
+  it('overwrites no copy that it could not save', async () => {
+    const instead = ({ args, line }: Call) =>
+      args[1] === 'redis-2' && line.includes('dump.sh') ? failed('no space left') : undefined;
+    const calls = fakeKubectl(cluster({ isMasterLost: true, instead }));
+    expect((await run(['promote', '--yes', '--to', 'redis-1'])).stderr).toContain('--no-save');
+    expect(chosen(calls)).toEqual([]);
   });
 });
 
