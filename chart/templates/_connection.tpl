@@ -6,8 +6,8 @@ For a parent chart: the variables with which a container connects, as a YAML lis
 
 `style` is host, sentinel or spring. The default is host for one member, and otherwise sentinel. With
 a proxy, it is required. The host stays the same when one member grows into three with a proxy.
-`user` is an ACL user, and required if there are several. `database` is the number of a logical
-database. `prefix` goes before each name.
+`user` is an ACL user, and required if auth.acl has several. `database` is the number of a logical
+database. `prefix` goes before each name. With `url` set to false, the style host has no REDIS_URL.
 */}}
 {{- define "redisha.env" }}
 {{- $chart := .chart | default . }}
@@ -23,13 +23,14 @@ database. `prefix` goes before each name.
 {{- $style := .style | default (ternary "host" "sentinel" $s.hasMasterService) }}
 {{- $usesHost := and $s.hasMasterService (ne $style "sentinel") }}
 {{- $prefix := print (.prefix | default "") (eq $style "spring" | ternary "SPRING_DATA_REDIS_" "REDIS_") }}
-{{- $login := empty $s.auth.users | ternary (and (eq $s.auth.mode "password") $s.auth.own) nil }}
-{{- if and (not .user) (gt (len ($s.auth.users | default list)) 1) }}
+{{- $isShared := and (eq $s.auth.mode "password") (not .user) }}
+{{- $login := and $isShared $s.auth.own }}
+{{- if and (not .user) (not $isShared) (gt (len ($s.auth.users | default list)) 1) }}
   {{- include "redisha.refuse" (dict
     "path" "redisha.env"
     "got" ""
     "reason" "the release has several users, so the application must name its own"
-    "fix" "pass a user of auth.acl.users"
+    "fix" "pass one of the users in auth"
   ) }}
 {{- end }}
 {{- $database := kindIs "invalid" .database | ternary "" (toString .database) }}
@@ -42,13 +43,13 @@ database. `prefix` goes before each name.
     "fix" (printf "pass a number below %d, or raise redisConfig.databases" $databases)
   ) }}
 {{- end }}
-{{- range $s.auth.users }}{{ if eq .name ($.user | default .name) }}{{ $login = . }}{{ end }}{{ end }}
+{{- range $s.auth.users }}{{ if and (not $isShared) (eq .name ($.user | default .name)) }}{{ $login = . }}{{ end }}{{ end }}
 {{- if and (or .user (eq $s.auth.mode "users")) (not (has $login $s.auth.users)) }}
   {{- include "redisha.refuse" (dict
     "path" "redisha.env"
     "got" (.user | default "")
     "reason" "the release has no such user"
-    "fix" "name a user of auth.acl.users"
+    "fix" "name one of the users in auth"
   ) }}
 {{- end }}
 {{- $domain := printf ".%s.svc" $s.namespace }}
@@ -90,10 +91,10 @@ database. `prefix` goes before each name.
   ) }}
 {{- end }}
 
-{{- $asksSentinel := and (not $usesHost) (or $s.auth.users (not $s.auth.discovery)) }}
+{{- $asksSentinel := and (not $usesHost) (not (and $isShared $s.auth.discovery)) }}
 {{- if $login }}
 {{- range $asksSentinel | empty | ternary (list $prefix) (list $prefix (print $prefix "SENTINEL_")) }}
-{{- if $s.auth.users }}
+{{- if not $isShared }}
 - { name: {{ . }}USERNAME, value: {{ quote $login.name }} }
 {{- end }}
 {{ include "redisha.secretEnv" (dict "name" (print . "PASSWORD") "secret" $login.secret "key" $login.key) }}
@@ -110,14 +111,33 @@ database. `prefix` goes before each name.
 {{ include "redisha.secretEnv" (dict "name" (print $prefix "TLS_CA") "secret" $s.tls.secret "key" $s.tls.caKey) }}
 {{- end }}
 
-{{- if eq $style "host" }}
+{{- if and (hasKey . "url") (ne $style "host") }}
+  {{- include "redisha.refuse" (dict "path" "redisha.env" "reason" "this style has no REDIS_URL" "fix" "leave url out") }}
+{{- end }}
+{{- if and (eq $style "host") (ne (toString .url) "false") }}
+{{- with $login }}{{ include "redisha.checkUrlPassword" (dict "settings" $s "login" . "given" ($chart.Values.auth).password) }}{{ end }}
 - name: {{ $prefix }}URL
   value: "redis{{ if $hasTls }}s{{ end }}://
-  {{- with $login }}{{ if $s.auth.users }}{{ .name }}{{ else }}default{{ end }}:$({{ $prefix }}PASSWORD)@{{ end }}
+  {{- with $login }}{{ .name }}:$({{ $prefix }}PASSWORD)@{{ end }}
   {{- $s.services.master.name }}{{ $domain }}:6379{{ with $database }}/{{ . }}{{ end }}"
 {{- end }}
 {{- with $database }}
 - { name: {{ $prefix }}{{ eq $style "spring" | ternary "DATABASE" "DB" }}, value: {{ quote . }} }
+{{- end }}
+{{- end }}
+
+{{/*
+Refuses a password that would break REDIS_URL, where Kubernetes inserts it without encoding. Takes
+(dict settings login given), where `given` is auth.password.
+*/}}
+{{- define "redisha.checkUrlPassword" }}
+{{- $stored := get ((lookup "v1" "Secret" .settings.namespace .login.secret).data | default dict) .login.key }}
+{{- if regexMatch `[^\w.~=-]` (print (.given | default "") (b64dec $stored)) }}
+  {{- include "redisha.refuse" (dict
+    "path" "redisha.env"
+    "reason" (printf "%s in the Secret %s would break REDIS_URL, because it has a line break or another character besides letters, digits and -_.~=" .login.key .login.secret)
+    "fix" "change the password as in docs/how-to/rotate-passwords.md, or pass url false if the application does not read REDIS_URL"
+  ) }}
 {{- end }}
 {{- end }}
 

@@ -27,6 +27,8 @@ the StatefulSet. Takes the chart's context.
   "disabled" $disabled
   "modules" $modules
   "maxmemory" .memory.maxmemory
+  "policy" .maxmemoryPolicy
+  "hasBackups" (not (empty .backup))
   "room" (sub .memory.maxmemory .memory.backlog)
   "size" (include "redisha.bytes" $claim.size | int64)
   "volume" (pick $claim "storageClassName" "accessModes")
@@ -107,6 +109,8 @@ where a side is a descriptor together with its state.
 {{- $locksChange := or $restarts.password $restarts.tls $restarts.discovery (ne (eq $old.clientAuthentication "yes") (eq $new.clientAuthentication "yes")) }}
 {{- $gainsRedisPort := and $new.clientRedisPort (not $old.clientRedisPort) (not $isSingle) }}
 {{- $losesData := and (not $new.isDurable) (or $restartsAll (and $isSingle $differs.pods)) }}
+{{- $needsVolumes := or $differs.volume (lt $new.size $old.size) }}
+{{- $movesVolumes := and $needsVolumes (not $isSingle) (not $wasSingle) }}
 {{- $others := dict
   "name" (ne $old.group.name $new.group.name)
   "password-source" (and $moved (not $differs.auth))
@@ -118,21 +122,26 @@ where a side is a descriptor together with its state.
   "proxy-tls" (and $keepsTls $keepsHost (ne (eq $old.proxy "originate") (eq $new.proxy "originate")))
   "memory-unknown" (and $shrinks (not $canEvict))
   "smaller-cache" (and $shrinks $canEvict)
+  "eviction" (or (and (eq $old.policy "noeviction") $differs.policy) (and $new.evictsAnyKey (not (hasPrefix "allkeys-" $old.policy))))
   "more-databases" (and $resumes (gt $new.databases $old.databases))
   "persistence-single" (and $differs.persistence $new.isDurable $isSingle)
   "persistence-off" (and $differs.persistence (eq $new.persistence "none") (not $isSingle))
   "starts-empty" (and $losesData (not $old.isDurable))
   "volatile" (and $losesData $old.isDurable)
+  "engine-upgrade" (and $reads (not (has $lines.new.id (get .facts.engines $lines.old.id).reads)))
   "engine-unreadable" (not $reads)
   "remove-module" $unloads
   "fewer-members" (lt $new.group.members $old.group.members)
   "growth-without-proxy" (and $grows (not $new.proxy))
   "client-redis-port" (and $old.clientRedisPort (not $new.clientRedisPort))
   "back-to-one" $goesBack
-  "combined" (gt (list $scales $differs.persistence $restartsAll $replays | compact | len) 1)
-  "larger-volumes" (and $old.size (gt $new.size $old.size))
+  "combined" (gt (list $scales $differs.persistence $restartsAll $replays $movesVolumes | compact | len) 1)
+  "larger-volumes" (and $old.size (gt $new.size $old.size) (not $needsVolumes))
   "volume-metadata" (not (empty $new.claimEdits))
-  "other-volumes" (or $differs.volume (lt $new.size $old.size))
+  "first-volumes" (and $movesVolumes (not $old.size))
+  "new-volumes" (and $movesVolumes $old.size $new.size)
+  "no-volumes" (and $movesVolumes (not $new.size))
+  "other-volumes" (and $needsVolumes (not $movesVolumes))
   "file-owner" (and $old.size $differs.runAsUser)
 }}
 {{- range $id, $applies := merge dict $restarts $history $others }}
@@ -182,6 +191,7 @@ installed service): the installed StatefulSet, and the Service of the same name.
 
 {{- /* The upgrade itself replaces a release's only pod. */}}
 {{- if not $s.hasReplicas }}{{ $steps = without $steps "restart-all" }}{{ end }}
+{{- $steps = without $steps (ternary "save-data" "upgrade-backup" $old.hasBackups) }}
 {{- $turnsPersistenceOff := and $old.isDurable (not $new.isDurable) }}
 {{- if and $turnsPersistenceOff (not $s.hasReplicas) }}{{ $steps = append $steps "delete-volume" }}{{ end }}
 

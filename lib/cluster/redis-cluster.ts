@@ -6,6 +6,7 @@ import {
   createObject,
   createOptionalObject,
   listRequiredSecrets,
+  namingConstruct,
   printWarnings,
   type RequiredSecret,
   VersionedConfigMap,
@@ -88,7 +89,9 @@ export class RedisCluster extends Construct {
 
   public constructor(scope: Construct, id: string, props: RedisClusterProps = {}) {
     // Validate before super() adds this construct to the chart, so an error leaves nothing behind.
-    const resolved = resolveProps(id, Chart.of(scope).namespace, props);
+    const resolved = namingConstruct(`${scope.node.path}/${id}`, () =>
+      resolveProps(id, Chart.of(scope).namespace, props),
+    );
     super(scope, id);
     const { release, manager, security, network, metrics, monitoring, backup } = resolved;
     const addOptional = (childId: string, manifest?: ApiObjectProps) =>
@@ -167,7 +170,7 @@ export class RedisCluster extends Construct {
    * new RedisCluster(chart, 'cache').connect(deployment);
    */
   public connect(workload: IConstruct, props: CommonConnectProps = {}): void {
-    this.access.connect(workload, props);
+    namingConstruct(this.node.path, () => this.access.connect(workload, props));
   }
 
   // biome-ignore-start lint/suspicious/noExplicitAny: cdk8s-plus' types have private members

@@ -39,6 +39,7 @@ const UNSUPPORTED_PROPS: { readonly [prop: string]: { reason: string; fix: strin
   },
   members: { reason: 'each shard has its own members', fix: 'set shards and membersPerShard' },
   database: { reason: ONLY_DATABASE_ZERO, fix: 'leave it out, and give your keys a prefix' },
+  url: { reason: 'a cluster has no REDIS_URL', fix: 'leave it out' },
   masterName: NO_SENTINEL,
   sentinelConfig: NO_SENTINEL,
   passwordlessDiscovery: NO_SENTINEL,

@@ -69,6 +69,19 @@ export function refuse(given: Refusal): never {
   throw error;
 }
 
+/** Runs code for one construct, and puts its path before any refusal: `shop/queue: members: …`. */
+export function namingConstruct<T>(path: string, work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    const refusal = findRefusal(error);
+    if (refusal === undefined) throw error;
+    const named = new Error(`${path}: ${refusalText(refusal)}`);
+    refusalsByError.set(named, refusal);
+    throw named;
+  }
+}
+
 /** Formats a refusal: `prop: reason (got ..., allowed: ...); fix`. */
 export function refusalText(refusal: Refusal): string {
   const { redactedProp, explanation } = refusalParts(refusal);

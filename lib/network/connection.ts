@@ -106,10 +106,10 @@ export abstract class CommonConnection implements ICommonConnection {
     ];
   }
 
-  /** The account of an ACL user, by default the only one. Without ACL users, the shared password. */
+  /** The account of an ACL user. By default, the shared password, or else the only user. */
   protected account(user?: string): Account {
     const { users, secret } = this.security.credentials;
-    const aclUser = selectUser(users, user);
+    const aclUser = secret && user === undefined ? undefined : selectUser(users, user);
     if (aclUser === undefined) return { secret };
     return { username: aclUser.name, secret: aclUser.secret };
   }

@@ -6,6 +6,7 @@ import {
   createObject,
   createOptionalObject,
   listRequiredSecrets,
+  namingConstruct,
   printWarnings,
   type RequiredSecret,
   VersionedConfigMap,
@@ -135,7 +136,9 @@ export class Redis extends Construct implements IRedis {
 
   public constructor(scope: Construct, id: string, props: RedisProps = {}) {
     // Validate before super() adds this construct to the chart, so an error leaves nothing behind.
-    const resolved = resolveProps(id, Chart.of(scope).namespace, props);
+    const resolved = namingConstruct(`${scope.node.path}/${id}`, () =>
+      resolveProps(id, Chart.of(scope).namespace, props),
+    );
     super(scope, id);
     const { release, members, security, network, services, metrics, monitoring } = resolved;
     const { proxy, backup, restore, copy, verification, keepaliveSeconds } = resolved;
@@ -247,7 +250,7 @@ export class Redis extends Construct implements IRedis {
    * redis.connect(deployment);
    */
   public connect(workload: IConstruct, props: ConnectProps = {}): void {
-    this.access.connect(workload, props);
+    namingConstruct(this.node.path, () => this.access.connect(workload, props));
   }
 
   // biome-ignore-start lint/suspicious/noExplicitAny: cdk8s-plus' types have private members

@@ -79,7 +79,8 @@ export function refusal(build: () => unknown): string {
   try {
     build();
   } catch (error) {
-    return (error as Error).message;
+    // Without the path of the release, which comes first.
+    return (error as Error).message.replace(/^[\w-]*(\/[\w.-]+)+: /, '');
   }
   throw new Error('nothing was refused');
 }

@@ -13,6 +13,7 @@ type ByStep<T> = Partial<Record<string, T>>;
 const UNCHECKED = {
   'the chart creates the keys, or refuses without them': 'new-secret',
   'it does not know the size of the data': 'memory-below-data encodings',
+  'it cannot compare two schedules': 'fewer-backups',
   'the API server refuses it': 'load-balancer-class',
   'no values make this change':
     'kind stop-deletes-volumes add-restore job ip-family missing-members selector ' +
@@ -20,8 +21,17 @@ const UNCHECKED = {
 };
 const unchecked = Object.values(UNCHECKED).flatMap((ids) => ids.split(' '));
 
+function forEachMember(command: string): string {
+  const wait = `${KUBECTL} wait statefulset/{{name}} --for='jsonpath={.status.readyReplicas}={{members}}' --timeout=15m`;
+  return `for pod in {{pods}}; do ${wait} && ${command} || break; done`;
+}
+
 /** How a step is done without the command line's `apply`. */
 const COMMANDS: ByStep<string[]> = {
+  'upgrade-backup': [
+    `job=$(${KUBECTL} create job {{name}}-backup-$(date +%s) --from=cronjob/{{name}}-backup -o name)`,
+    `${KUBECTL} wait $job --for=condition=complete --timeout=1h`,
+  ],
   'evict-keys': [
     `for pod in {{old-pods}}; do ${KUBECTL} exec $pod -c redis -- sh /etc/redis/cli.sh CONFIG SET {{memory-settings}}; done`,
   ],
@@ -40,6 +50,11 @@ const COMMANDS: ByStep<string[]> = {
   'restart-all': [
     `${KUBECTL} delete pods -l cdk8s-redis-ha/release={{name}},app.kubernetes.io/component=database`,
   ],
+  'restart-in-order': [forEachMember(`${KUBECTL} delete pod $pod`)],
+  'replace-volumes': [
+    forEachMember(`${KUBECTL} delete pvc data-$pod --wait=false && ${KUBECTL} delete pod $pod`),
+  ],
+  'delete-claims': [`for pod in {{pods}}; do ${KUBECTL} delete pvc data-$pod; done`],
   wait: [`${KUBECTL} rollout status statefulset/{{name}} --timeout=15m`],
   'delete-snapshots': [
     `for pod in {{pods}}; do ${KUBECTL} exec $pod -c redis -- rm -f /data/dump.rdb; done`,
@@ -82,9 +97,9 @@ export function describeChanges() {
   const rows = listRows(sentinel)
     .filter(({ id }) => !unchecked.includes(id))
     .filter(
-      // Helm has no preview, so it also asks before a release starts empty.
-      ({ id, steps, alternative }) =>
-        steps !== undefined || alternative !== undefined || id === 'starts-empty',
+      // Helm has no preview, so it also asks before it deletes data.
+      ({ steps, alternative, deletesData }) =>
+        steps !== undefined || alternative !== undefined || deletesData,
     );
   const steps = listSteps(sentinel).map(([id, { text }]) => {
     const sentences = [TEXTS[id] ?? text, INSTRUCTIONS[id]].filter(Boolean).join(' ');

@@ -7,6 +7,10 @@
 # Kubernetes copies this file into the pod status, where `cdk8s-redis-ha status` reads it.
 readonly RESULT=/backup/result
 readonly PUSH_TIMEOUT_SECONDS=10
+readonly WAY_BACK_DAYS=30
+readonly HEADER=/backup/header
+# In an archive, the first RDB file follows the list of slots, which has at most 100 kB.
+readonly HEADER_BYTES=131072
 
 fail() {
   log "No backup: $*. Earlier backups are unchanged."
@@ -43,22 +47,59 @@ expired_by_suspect() {
   done | tail -n "+$RETENTION"
 }
 
-# delete BACKUP...: prints how many remain. They do not fail the Job, whose retry would add a file.
-delete() {
-  remaining=$#
-  for backup in "$@"; do
-    if rclone deletefile "$STORE/$backup" >&2; then
-      log "deleted $backup"
-      remaining=$((remaining - 1))
-    fi
-  done
-  echo "$remaining"
+# data_format: reads the start of a backup, and prints the first RDB header, such as REDIS0012.
+data_format() {
+  head -c "$HEADER_BYTES" | tr -c A-Z0-9 '\n' | grep -oE 'REDIS[0-9]{4}|VALKEY[0-9]{3}' | head -n 1
 }
 
-# has_other_backups FILE: rclone 1.76.0 takes any reply with status 200 for a listing, even a
-# maintenance page. FILE was then compared with no earlier backup, and might replace them all.
-has_other_backups() {
-  backups_in "$(list_store)" "$cluster" | grep -qvxF "$1"
+delete() {
+  rclone deletefile "$STORE/$1" >&2 && log "deleted $1"
+}
+
+# is_recent BACKUP
+is_recent() {
+  oldest_day=$(date -u -d "@$(($(date +%s) - WAY_BACK_DAYS * 86400))" +%Y%m%d)
+  [ "$(echo "$1" | cut -d . -f 4 | cut -c 1-10 | tr -d -)" -ge "$oldest_day" ]
+}
+
+# prune BACKUP...: deletes them, except the newest in another data format, which is the way back
+# after an upgrade of the engine. Prints how many it could not read or delete. They do not fail the
+# Job, whose retry would add a file.
+prune() {
+  failures=0
+  way_back=''
+  current_format=$(data_format < "$DUMP")
+  for backup in "$@"; do
+    if [ -z "$way_back" ] && is_recent "$backup"; then
+      if ! rclone cat --count "$HEADER_BYTES" "$STORE/$backup" > "$HEADER"; then
+        failures=$((failures + 1))
+        continue
+      elif [ "$(data_format < "$HEADER")" != "$current_format" ]; then
+        way_back=$backup
+        log "keeping $backup, the last one from before the engine changed"
+        continue
+      fi
+    fi
+    delete "$backup" || failures=$((failures + 1))
+  done
+  echo "$failures"
+}
+
+# check_stored FILE EARLIER_BACKUPS: rclone 1.76.0 takes any reply with status 200 for a listing,
+# even a maintenance page. FILE was then compared with no earlier backup, and might replace them.
+check_stored() {
+  listed=$(backups_in "$(list_store)" "$cluster")
+  if ! echo "$listed" | grep -qxF "$1"; then
+    withdraw "$1" 'the store accepted the file, but does not list it'
+  elif [ -z "$2" ] && [ "$listed" != "$1" ]; then
+    withdraw "$1" 'the store was listed as empty, but is not'
+  fi
+}
+
+# withdraw FILE REASON
+withdraw() {
+  delete "$1"
+  fail "$2"
 }
 
 # report FILE KEYS SECONDS UNDELETED LAST_GOOD: LAST_GOOD is empty unless the file is suspect.
@@ -105,12 +146,9 @@ main() {
   if [ -d "$STORE" ]; then
     sync "$STORE/$file" || fail 'the volume did not accept the file'
   fi
-  if [ -z "$earlier" ] && has_other_backups "$file"; then
-    delete "$file" > /dev/null
-    fail 'the store was listed as empty, but is not'
-  fi
+  check_stored "$file" "$earlier"
   # shellcheck disable=SC2046 # one name per word
-  undeleted=$(delete $(echo "$expired" | grep -vxF "$file"))
+  undeleted=$(prune $(echo "$expired" | grep -vxF "$file"))
   if files=$(list_store); then
     log 'the backups of this release, newest first:'
     backups_in "$files" "$cluster" >&2

@@ -45,3 +45,16 @@ Takes (dict overrides groups values).
 {{- end }}
 {{- $closest }}
 {{- end }}
+
+{{/* An alert's expression with its own threshold, or the user's. Takes (dict alert override). */}}
+{{- define "redisha.withThreshold" }}
+{{- $path := printf "metrics.alerts.overrides.%s.threshold" .alert.name }}
+{{- $own := .alert.threshold | default dict }}
+{{- $value := .override | default $own.value | int }}
+{{- if and .override (not $own) }}
+  {{- include "redisha.refuse" (dict "path" $path "got" $value "reason" "this alert has no threshold" "fix" "leave it out") }}
+{{- else if and $own.isPercentage (ge $value 100) }}
+  {{- include "redisha.refuse" (dict "path" $path "got" $value "reason" "the threshold of this alert is a percentage" "fix" "write a number from 1 to 99") }}
+{{- end }}
+{{- replace "$threshold" (toString ($own.isPercentage | empty | ternary $value (divf $value 100))) .alert.expression }}
+{{- end }}

@@ -55,7 +55,7 @@ spec:
           {{- $_ := set $ownLabels $key (include "redisha.escapeTemplate" $value) }}
         {{- end }}
         - alert: {{ .name }}
-          expr: {{ quote .expression }}
+          expr: {{ include "redisha.withThreshold" (dict "alert" . "override" $override.threshold) | quote }}
           {{- with hasKey $override "duration" | ternary (include "redisha.seconds" $override.duration | int) .seconds }}
           for: {{ . }}s
           {{- end }}

@@ -44,7 +44,7 @@ Takes (dict settings path global own), where `own` is auth.password.
 {{- $s := .settings }}
 {{- $valid := compact (list .own) }}
 {{- $unseen := list }}
-{{- range $s.auth.users | default (compact (list $s.auth.own)) }}
+{{- range append $s.auth.users (and (eq $s.auth.mode "password") $s.auth.own) | compact }}
   {{- $stored := include "redisha.storedPasswords" (dict "settings" $s "login" .) | fromJsonArray }}
   {{- $valid = concat $valid $stored }}
   {{- $isGenerated := and $s.auth.isGenerated (eq .secret $s.auth.secret) }}

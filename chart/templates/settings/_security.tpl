@@ -68,15 +68,18 @@ the exporter and the proxy, and `client` the one that applications use by defaul
   {{- end }}
 
   {{- $users := list }}
-  {{- if $isAcl }}
-    {{- $app := dict "name" "app" "passwordKey" "redis-password" "keys" (list "*") "channels" (list "*") }}
-    {{- range $index, $user := dig "users" (list $app) $given }}
-      {{- $user = merge (deepCopy $user) (dict "secret" $secret "key" ($user.passwordKey | default (print $user.name "-password"))) }}
-      {{- $resolved := include "redisha.resolveUser" (dict "user" $user "path" (printf "auth.acl.users[%d]" $index) "settings" $.settings "facts" $.facts) | mustFromJson }}
-      {{- $users = append $users (merge $user (pick $resolved "rules" "onRedis")) }}
-      {{- $warnings = concat $warnings $resolved.warnings }}
-    {{- end }}
-    {{- include "redisha.checkLogins" (concat (list $own $auth.logins.exporter $auth.logins.proxy) $users) }}
+  {{- $path := print "auth." $given.choice }}
+  {{- $app := dict "name" "app" "passwordKey" "redis-password" "keys" (list "*") "channels" (list "*") }}
+  {{- range $index, $user := dig "users" (ternary (list $app) list $isAcl) $given }}
+    {{- $user = merge (deepCopy $user) (dict "secret" $secret "key" ($user.passwordKey | default (print $user.name "-password"))) }}
+    {{- $resolved := include "redisha.resolveUser" (dict "user" $user "path" (printf "%s.users[%d]" $path $index) "settings" $.settings "facts" $.facts) | mustFromJson }}
+    {{- $users = append $users (merge $user (pick $resolved "rules" "onRedis")) }}
+    {{- $warnings = concat $warnings $resolved.warnings }}
+  {{- end }}
+  {{- if or $isAcl $users }}
+    {{- $reserved := list $own }}
+    {{- range list "exporter" "proxy" }}{{ $reserved = append $reserved (dict "name" . "secret" $secret "key" (print . "-password")) }}{{ end }}
+    {{- include "redisha.checkLogins" (dict "path" $path "logins" (concat $reserved $users)) }}
   {{- end }}
   {{- $auth = mergeOverwrite $auth (dict
     "secret" $secret
@@ -84,7 +87,7 @@ the exporter and the proxy, and `client` the one that applications use by defaul
     "own" $own
     "users" $users
     "passwords" (concat $passwords $users)
-    "client" (first $users | default $own)
+    "client" (and $isAcl (first $users) | default $own)
   ) }}
 {{- else if $auth.discovery }}
   {{- include "redisha.refuse" (dict
@@ -97,14 +100,14 @@ the exporter and the proxy, and `client` the one that applications use by defaul
 {{- dict "auth" $auth "warnings" $warnings | toJson }}
 {{- end }}
 
-{{/* Refuses a name or a password that two logins would share. Takes the logins. */}}
+{{/* Refuses a name or a password that two logins would share. Takes (dict path logins). */}}
 {{- define "redisha.checkLogins" }}
 {{- $names := dict }}
 {{- $usersByKey := dict }}
-{{- range $login := . }}
+{{- range $login := .logins }}
   {{- if hasKey $names .name }}
     {{- include "redisha.refuse" (dict
-      "path" "auth.acl.users"
+      "path" (print $.path ".users")
       "got" .name
       "reason" "two users have this name"
       "fix" "rename or remove one of them"
@@ -115,7 +118,7 @@ the exporter and the proxy, and `client` the one that applications use by defaul
     {{- $key := print $login.secret "/" . }}
     {{- with get $usersByKey $key }}
       {{- include "redisha.refuse" (dict
-        "path" "auth.acl"
+        "path" $.path
         "reason" (printf "the users %s and %s would share a password, so each could log in as the other" . $login.name)
         "fix" "give each user its own key, or its own Secret"
       ) }}

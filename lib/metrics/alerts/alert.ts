@@ -14,6 +14,8 @@ export interface Alert extends Conditional {
   readonly severity: 'critical' | 'warning';
   /** The PromQL expression. */
   readonly expression: string;
+  /** The default of `THRESHOLD` in the expression, which the user may override. */
+  readonly threshold?: Threshold;
   /** How long the expression must hold before the alert fires: a number or a `releaseValue()`. */
   readonly seconds: number | string;
   /** What is wrong, in a few words. */
@@ -21,6 +23,15 @@ export interface Alert extends Conditional {
   /** The impact on clients, and what to check first. */
   readonly description: string;
 }
+
+export interface Threshold {
+  readonly value: number;
+  /** Whether the expression compares a ratio, and so gets 0.9 for the value 90. */
+  readonly isPercentage: boolean;
+}
+
+export const percentage = (value: number): Threshold => ({ value, isPercentage: true });
+export const count = (value: number): Threshold => ({ value, isPercentage: false });
 
 /** A rule group. */
 export interface AlertGroup {

@@ -87,6 +87,16 @@ export interface AlertOverrideProps {
   readonly duration?: Duration | string;
 
   /**
+   * The percentage or count at which the alert fires. docs/how-to/monitor.md lists the alerts that
+   * have one.
+   *
+   * @default - the alert's own
+   * @limit { minimum: 1 }, { maximum: 100000 }
+   * @constraint below 100 for a percentage
+   */
+  readonly threshold?: number;
+
+  /**
    * Labels added to this alert. They override those in `alertLabels`.
    *
    * @default - none

@@ -13,6 +13,7 @@ import { monitoringMetadata, requireNamespace } from '../monitoring-object';
 import type { Alert, AlertGroup, AlertRules } from './alert';
 import { AlertFormat, type AlertOverrideProps, type AlertsProps } from './alerts-props';
 import { checkOverrides } from './overrides';
+import { THRESHOLD } from './placeholders';
 import { runbookUrl } from './runbooks';
 
 const PROP = 'metrics.alerts';
@@ -98,6 +99,7 @@ function buildRule(alert: Alert, settings: RuleSettings): Rule {
   const {
     severity = alert.severity,
     duration,
+    threshold,
     labels: ownLabels,
   } = settings.overrides[alert.name] ?? {};
   const seconds =
@@ -105,7 +107,7 @@ function buildRule(alert: Alert, settings: RuleSettings): Rule {
   const fill = (text: string) => fillTemplate(text, values);
   return {
     alert: alert.name,
-    expr: fill(alert.expression),
+    expr: fill(withThreshold(alert, threshold)),
     for: seconds === 0 ? undefined : fill(`${seconds}s`),
     labels: { severity, ...labels, ...escapeLabels(ownLabels) },
     annotations: {
@@ -114,6 +116,12 @@ function buildRule(alert: Alert, settings: RuleSettings): Rule {
       runbook_url: escapeTemplate(runbookUrl(alert.name, runbooks)),
     },
   };
+}
+
+function withThreshold({ expression, threshold }: Alert, override?: number): string {
+  if (threshold === undefined) return expression;
+  const value = override ?? threshold.value;
+  return expression.replace(THRESHOLD, String(threshold.isPercentage ? value / 100 : value));
 }
 
 function escapeLabels(labels: StringMap = {}): StringMap {

@@ -1,14 +1,16 @@
-// Checks the names in `metrics.alerts.overrides`.
+// Checks `metrics.alerts.overrides`.
 
 import { closestMatch, refuse, selectEntries } from '../../core';
-import type { AlertRules } from './alert';
+import type { Alert, AlertRules } from './alert';
 import type { AlertsProps } from './alerts-props';
 
 /** @throws if an override is for an unknown alert, or changes one that the release does not have */
 export function checkOverrides({ overrides = {} }: AlertsProps, rules: AlertRules): void {
   const alerts = rules.groups.flatMap((group) => group.alerts);
   const knownNames = alerts.map(({ name }) => name);
-  const ownNames = selectEntries(alerts, rules.values).map(({ name }) => name);
+  const ownAlerts = selectEntries(alerts, rules.values);
+  const ownNames = ownAlerts.map(({ name }) => name);
+  for (const alert of ownAlerts) checkThreshold(alert, overrides[alert.name]?.threshold, ownAlerts);
   for (const [name, { enabled }] of Object.entries(overrides)) {
     if (ownNames.includes(name)) continue;
     const isKnown = knownNames.includes(name);
@@ -22,6 +24,29 @@ export function checkOverrides({ overrides = {} }: AlertsProps, rules: AlertRule
       fix: isKnown ? 'leave it out' : suggestName(name, knownNames),
     });
   }
+}
+
+function checkThreshold(alert: Alert, given: number | undefined, ownAlerts: Alert[]): void {
+  if (given === undefined) return;
+  const prop = `metrics.alerts.overrides['${alert.name}'].threshold`;
+  if (alert.threshold === undefined) {
+    const names = ownAlerts.filter(({ threshold }) => threshold).map(({ name }) => name);
+    refuse({
+      prop,
+      reason: 'this alert has no threshold',
+      got: given,
+      allowed: `a threshold for ${names.join(', ')}`,
+      fix: 'leave it out',
+    });
+  }
+  if (alert.threshold.isPercentage && given >= 100)
+    refuse({
+      prop,
+      reason: 'the threshold of this alert is a percentage',
+      got: given,
+      allowed: '1 to 99',
+      fix: `write it like ${alert.threshold.value}`,
+    });
 }
 
 function suggestName(name: string, knownNames: string[]): string {

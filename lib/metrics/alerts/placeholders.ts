@@ -14,3 +14,6 @@ export const REPLICAS = releaseValue('replicas');
 
 /** How long a failover may take, plus two scrapes for Prometheus to see that it has ended. */
 export const FAILOVER_SECONDS = releaseValue('failover-seconds + 2 * scrape-seconds');
+
+/** An alert's own threshold, or the user's. */
+export const THRESHOLD = '$threshold';

@@ -1,10 +1,16 @@
 // The alerts that every topology has.
 
 import { HIGH_RESIDENT_SHARE } from '../../server';
-import { type Alert, redisSeries as redis, serviceSeries } from './alert';
+import { type Alert, count, percentage, redisSeries as redis, serviceSeries } from './alert';
 import { BACKUP_ALERTS } from './backup';
 import { CERTIFICATE_ALERTS } from './certificate';
-import { FAILOVER_SECONDS, METRICS_SERVICE, NAMESPACE, releaseValue } from './placeholders';
+import {
+  FAILOVER_SECONDS,
+  METRICS_SERVICE,
+  NAMESPACE,
+  releaseValue,
+  THRESHOLD,
+} from './placeholders';
 
 /** Selects the series of all exporters in the member pods. */
 const exporters = serviceSeries(METRICS_SERVICE);
@@ -62,7 +68,8 @@ export const SERVER_ALERTS: Alert[] = [
     name: 'RedisMemoryNearLimit',
     unless: ['evicts-any-key'],
     severity: 'warning',
-    expression: `max(${MEMORY_USAGE}) > 0.9`,
+    expression: `max(${MEMORY_USAGE}) > ${THRESHOLD}`,
+    threshold: percentage(90),
     seconds: 600,
     summary: '{{ $value | humanizePercentage }} of maxmemory is in use',
     description:
@@ -72,7 +79,8 @@ export const SERVER_ALERTS: Alert[] = [
   {
     name: 'RedisResidentMemoryHigh',
     severity: 'warning',
-    expression: `${RESIDENT_MEMORY} / ${releaseValue('memory-limit')} > ${HIGH_RESIDENT_SHARE}`,
+    expression: `${RESIDENT_MEMORY} / ${releaseValue('memory-limit')} > ${THRESHOLD}`,
+    threshold: percentage(Math.round(100 * HIGH_RESIDENT_SHARE)),
     seconds: 300,
     summary: '{{ $labels.pod }} occupies {{ $value | humanizePercentage }} of its memory limit',
     description:
@@ -94,11 +102,12 @@ export const SERVER_ALERTS: Alert[] = [
   {
     name: 'RedisConnectionsRejected',
     severity: 'warning',
-    // Also fires at 90% of maxclients, because at the limit the server rejects the exporter too.
+    // Also fires near maxclients, because at the limit the server rejects the exporter too.
     expression: [
       `sum by (pod) (increase(${redis('redis_rejected_connections_total')}[${RATE_WINDOW}])) > 0`,
-      `max by (pod) (${redis('redis_connected_clients')} / ${redis('redis_max_clients')}) > 0.9`,
+      `max by (pod) (${redis('redis_connected_clients')} / ${redis('redis_max_clients')}) > ${THRESHOLD}`,
     ].join(' or '),
+    threshold: percentage(90),
     seconds: 0,
     summary: '{{ $labels.pod }} is at or near maxclients',
     description:
@@ -126,7 +135,8 @@ export const SERVER_ALERTS: Alert[] = [
     severity: 'warning',
     expression:
       `kubelet_volume_stats_available_bytes${CLAIM_SELECTOR} / ` +
-      `kubelet_volume_stats_capacity_bytes${CLAIM_SELECTOR} < 0.1`,
+      `kubelet_volume_stats_capacity_bytes${CLAIM_SELECTOR} < ${THRESHOLD}`,
+    threshold: percentage(10),
     seconds: 900,
     summary:
       'the volume {{ $labels.persistentvolumeclaim }} has {{ $value | humanizePercentage }} left',
@@ -137,7 +147,8 @@ export const SERVER_ALERTS: Alert[] = [
     name: 'RedisPasswordsRefused',
     when: ['password'],
     severity: 'warning',
-    expression: `sum(increase(${exporters('redis_acl_access_denied_auth_total')}[10m])) > 10`,
+    expression: `sum(increase(${exporters('redis_acl_access_denied_auth_total')}[10m])) > ${THRESHOLD}`,
+    threshold: count(10),
     seconds: 900,
     summary: '{{ printf "%.0f" $value }} logins failed within ten minutes',
     description:

@@ -52,11 +52,16 @@ export class Connection extends CommonConnection implements IConnection {
 
   public env(props: EnvProps = {}): k8s.EnvVar[] {
     checkType('EnvProps', 'env', props);
-    const { style = this.onlyStyle(), user, prefix = '', database } = props;
+    const { style = this.onlyStyle(), user, prefix = '', database, url } = props;
+    checkUrlIsUsed(style, url);
     const databaseEnv = (name: string) => this.databaseEnv(`${prefix}${name}`, database);
     switch (style) {
       case EnvStyle.HOST:
-        return [...this.hostEnv(prefix, user, database), ...databaseEnv('REDIS_DB')];
+        return [
+          ...this.hostEnv(prefix, user),
+          ...(url === false ? [] : [this.urlVariable(prefix, user, database)]),
+          ...databaseEnv('REDIS_DB'),
+        ];
       case EnvStyle.SPRING:
         return [...this.springEnv(prefix, user), ...databaseEnv('SPRING_DATA_REDIS_DATABASE')];
       default:
@@ -143,7 +148,7 @@ export class Connection extends CommonConnection implements IConnection {
   }
 
   /** One server and a proxy give the same variables, so that growth restarts no application. */
-  private hostEnv(prefix: string, user?: string, database?: number): k8s.EnvVar[] {
+  private hostEnv(prefix: string, user?: string): k8s.EnvVar[] {
     if (this.masterAddress === undefined) {
       refuse({
         prop: 'env.style',
@@ -154,24 +159,25 @@ export class Connection extends CommonConnection implements IConnection {
         fix: 'set proxy: {} on the release, or leave the style out for a Sentinel-aware client',
       });
     }
-    // With an empty username in a URL, redis-cli gets WRONGPASS.
-    const { username = 'default', secret } = this.account(user);
-    // `$(NAME)` is a reference to another environment variable, which Kubernetes expands.
-    const urlCredentials = secret ? `${username}:$(${prefix}REDIS_PASSWORD)@` : '';
-    const tlsEnv = this.hostUsesTls ? this.tlsEnv(prefix) : [];
-    const scheme = this.hostUsesTls ? 'rediss' : 'redis';
-    const path = database === undefined ? '' : `/${database}`;
     return [
       { name: `${prefix}REDIS_HOST`, value: this.masterAddress },
       { name: `${prefix}REDIS_PORT`, value: String(this.port) },
       ...this.accountEnv(`${prefix}REDIS_`, user),
-      ...tlsEnv,
-      // Kubernetes expands the password only if its variable is defined before this one.
-      {
-        name: `${prefix}REDIS_URL`,
-        value: `${scheme}://${urlCredentials}${this.masterAddress}:${this.port}${path}`,
-      },
+      ...(this.hostUsesTls ? this.tlsEnv(prefix) : []),
     ];
+  }
+
+  /** It must follow the password's variable, or Kubernetes would not expand `$(NAME)`. */
+  private urlVariable(prefix: string, user?: string, database?: number): k8s.EnvVar {
+    // With an empty username in a URL, redis-cli gets WRONGPASS.
+    const { username = 'default', secret } = this.account(user);
+    const credentials = secret ? `${username}:$(${prefix}REDIS_PASSWORD)@` : '';
+    const scheme = this.hostUsesTls ? 'rediss' : 'redis';
+    const path = database === undefined ? '' : `/${database}`;
+    return {
+      name: `${prefix}REDIS_URL`,
+      value: `${scheme}://${credentials}${this.masterAddress}:${this.port}${path}`,
+    };
   }
 
   private springEnv(prefix: string, user?: string): k8s.EnvVar[] {
@@ -209,11 +215,22 @@ export class Connection extends CommonConnection implements IConnection {
 
   /** The username and password variables for Redis and, if it needs them, for Sentinel. */
   private redisAndSentinelLoginEnv(prefix: string, user?: string): k8s.EnvVar[] {
-    const { users } = this.security.credentials;
     const redisLoginEnv = this.accountEnv(prefix, user);
-    // With passwordless discovery and no ACL users, clients must not log in to Sentinel.
-    const sentinelRejectsPasswords = users.length === 0 && this.release.passwordlessDiscovery;
+    // With passwordless discovery, only ACL users may log in to Sentinel.
+    const sentinelRejectsPasswords =
+      this.account(user).username === undefined && this.release.passwordlessDiscovery;
     if (sentinelRejectsPasswords) return redisLoginEnv;
     return [...redisLoginEnv, ...this.accountEnv(`${prefix}SENTINEL_`, user)];
   }
+}
+
+function checkUrlIsUsed(style: EnvStyle, url?: boolean): void {
+  if (url === undefined || style === EnvStyle.HOST) return;
+  refuse({
+    prop: 'env.url',
+    reason: 'this style has no REDIS_URL',
+    got: url,
+    allowed: 'url with EnvStyle.HOST',
+    fix: 'leave it out',
+  });
 }

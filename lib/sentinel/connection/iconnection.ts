@@ -25,8 +25,7 @@ export enum EnvStyle {
    * - `REDIS_HOST` and `REDIS_PORT`;
    * - with a password, `REDIS_PASSWORD` from the Secret; with ACL users, `REDIS_USERNAME`;
    * - with TLS, unless the proxy originates it, the `REDIS_TLS...` variables;
-   * - `REDIS_URL`, such as `redis://default:PASSWORD@redis-master:6379`. It is valid only if the
-   *   password consists of letters, digits, `-`, `_`, `.` and `~`.
+   * - `REDIS_URL`, such as `redis://default:PASSWORD@redis-master:6379`. See `EnvProps.url`.
    */
   HOST = 'host',
   /**
@@ -56,6 +55,16 @@ export interface EnvProps extends CommonEnvProps {
    * @constraint below the release's `databases` directive, which is 16 by default
    */
   readonly database?: number;
+
+  /**
+   * Whether `EnvStyle.HOST` includes `REDIS_URL`. Kubernetes cannot encode the password in it, which
+   * may therefore have only letters, digits and `-_.~=`. With any other password, `apply` and the
+   * Helm chart refuse, and `diff` and `status` report a problem.
+   *
+   * @default true
+   * @constraint only with `EnvStyle.HOST`
+   */
+  readonly url?: boolean;
 }
 
 /** Options for connecting a workload to a release. */

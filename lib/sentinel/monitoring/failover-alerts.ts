@@ -2,16 +2,19 @@
 
 import {
   type Alert,
+  count,
   DOWN_ALERT,
   FAILOVER_SECONDS,
   MEMBERS,
   METRICS_SERVICE,
   NAMESPACE,
+  percentage,
   RELEASE_NAME,
   REPLICAS,
   redisSeries,
   releaseValue,
   serviceSeries,
+  THRESHOLD,
 } from '../../metrics';
 import { SENTINEL_ENDPOINT } from './metrics';
 
@@ -112,7 +115,8 @@ export const FAILOVER_ALERTS: Alert[] = [
     severity: 'warning',
     // Each failover raises the config epoch. A rolling update causes at most two failovers, so two
     // updates within an hour don't trigger this alert.
-    expression: `changes(max(${CONFIG_EPOCH})[1h:${releaseValue('scrape-seconds')}s]) > 4`,
+    expression: `changes(max(${CONFIG_EPOCH})[1h:${releaseValue('scrape-seconds')}s]) > ${THRESHOLD}`,
+    threshold: count(4),
     seconds: 0,
     summary: 'the master changed {{ $value }} times within an hour',
     description:
@@ -154,7 +158,8 @@ export const PROXY_ALERTS: Alert[] = [
     name: 'RedisProxyFull',
     when: ['proxy'],
     severity: 'warning',
-    expression: `max by (pod) (${PROXY_USAGE}) > 0.9`,
+    expression: `max by (pod) (${PROXY_USAGE}) > ${THRESHOLD}`,
+    threshold: percentage(90),
     seconds: 0,
     summary: '{{ $labels.pod }} is at {{ $value | humanizePercentage }} of its connection limit',
     description:

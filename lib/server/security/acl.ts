@@ -1,4 +1,4 @@
-// Resolves and checks the application users of `Auth.acl()`.
+// Resolves and checks the application users in `auth`.
 
 import { indexOfDuplicate, refuse, secretName } from '../../core';
 import { AclAccess, type AclRights } from './access';
@@ -105,7 +105,7 @@ export function selectUser(
     prop: 'user',
     reason: 'the release has no such user',
     got: userName,
-    allowed: names.length > 0 ? names.join(', ') : 'none: without Auth.acl() there are no users',
+    allowed: names.length > 0 ? names.join(', ') : 'none, because auth has no users',
     fix: 'name a user defined in auth',
   });
 }

@@ -11,7 +11,7 @@ import {
 } from '../../core';
 import type { Release } from '../release';
 import { type ApplicationUser, resolveApplicationUsers } from './acl';
-import type { AclProps } from './acl-props';
+import type { AclProps, AclUserProps } from './acl-props';
 import { DEFAULT_PASSWORD_KEY, userPasswordKey } from './secret-keys';
 import type { SecretReference } from './secret-reference';
 import type { EncryptionSettings } from './tls';
@@ -32,6 +32,15 @@ export interface AuthProps {
    * @limit secretKey
    */
   readonly key?: string;
+
+  /**
+   * ACL users beside the shared password, which a rolling update can add to a running release.
+   * `connect()` gives an application the shared password unless it names one of them.
+   *
+   * @default - none
+   * @constraint unique names
+   */
+  readonly users?: AclUserProps[];
 }
 
 /** Where the password of the `default` user is, and which other users exist. */
@@ -39,8 +48,10 @@ interface PasswordSource {
   /** Undefined for the Secret named after the release. */
   readonly secretName?: string;
   readonly key: string;
-  /** Undefined if everyone shares one password. */
-  readonly acl?: AclProps;
+  /** Whether applications may log in as `default` too. */
+  readonly isShared: boolean;
+  /** The application users. */
+  readonly acl: AclProps;
 }
 
 /** Authentication: a single password, ACL users, or none. Passwords are read from Secrets. */
@@ -64,7 +75,8 @@ export class Auth {
     checkType('AuthProps', 'auth', props);
     const name = secret === undefined ? undefined : secretName(secret);
     const key = props.key ?? DEFAULT_PASSWORD_KEY;
-    return new Auth({ secretName: name, key }, { secret });
+    const acl = { users: props.users ?? [] };
+    return new Auth({ secretName: name, key, isShared: true, acl }, { secret, ...props });
   }
 
   /**
@@ -88,10 +100,7 @@ export class Auth {
     checkType('AclProps', 'auth', props);
     const name = props.secret === undefined ? undefined : secretName(props.secret);
     const key = props.internalKey ?? 'internal-password';
-    // Resolve the users now only to report their errors early. The Secret's name defaults to the
-    // release name, which is not known yet, so the empty name stands in for it.
-    resolveApplicationUsers(props, { name: name ?? '', key });
-    return new Auth({ secretName: name, key, acl: props }, props);
+    return new Auth({ secretName: name, key, isShared: false, acl: props }, props);
   }
 
   /**
@@ -114,7 +123,12 @@ export class Auth {
      * @internal
      */
     public readonly _given?: object,
-  ) {}
+  ) {
+    // Resolve the users now only to report their errors early. The Secret's name defaults to the
+    // release name, which is not known yet, so the empty name stands in for it.
+    if (source)
+      resolveApplicationUsers(source.acl, { name: source.secretName ?? '', key: source.key });
+  }
 
   /**
    * The passwords and users for a release.
@@ -130,22 +144,24 @@ export class Auth {
       return { mode: 'none', users: [], passwords: [], logins: {}, podPart: {} };
     }
     const secret = { name: source.secretName ?? release.name, key: source.key };
-    if (source.acl === undefined) return sharedCredentials(secret, internalUser, components);
-    return aclCredentials(source.acl, secret, internalUser, components);
+    const users = resolveApplicationUsers(source.acl, secret);
+    const build = source.isShared ? sharedCredentials : aclCredentials;
+    return build(users, secret, internalUser, components);
   }
 }
 
-/** One password for everyone: applications, members, and components such as the exporter. */
+/** One password for members, components such as the exporter, and applications without a user. */
 function sharedCredentials(
+  users: ApplicationUser[],
   secret: SecretReference,
   internalUser: string,
   components: string[],
 ): CredentialSettings {
-  const passwords = passwordsOfInternalUsers(secret, internalUser);
+  const passwords = [...passwordsOfInternalUsers(secret, internalUser), ...users.map(toPassword)];
   const login = { user: internalUser, secret };
   return {
     mode: 'password',
-    users: [],
+    users,
     secret,
     internalPassword: secret,
     passwords,
@@ -156,12 +172,11 @@ function sharedCredentials(
 
 /** A user and a password for each application and each component. */
 function aclCredentials(
-  acl: AclProps,
+  users: ApplicationUser[],
   internalPassword: SecretReference,
   internalUser: string,
   components: string[],
 ): CredentialSettings {
-  const users = resolveApplicationUsers(acl, internalPassword);
   const componentLogins = components.map((component) => ({
     user: component,
     secret: { name: internalPassword.name, key: userPasswordKey(component) },
@@ -169,7 +184,7 @@ function aclCredentials(
   const passwords = [
     ...passwordsOfInternalUsers(internalPassword, internalUser),
     ...componentLogins,
-    ...users.map(({ name, secret }) => ({ user: name, secret })),
+    ...users.map(toPassword),
   ];
   return {
     mode: 'users',
@@ -186,6 +201,8 @@ function passwordsOfInternalUsers(secret: SecretReference, internalUser: string)
   const users = new Set(['default', internalUser]);
   return [...users].map((user) => ({ user, secret }));
 }
+
+const toPassword = ({ name, secret }: ApplicationUser): Password => ({ user: name, secret });
 
 function passwordPodPart(passwords: Password[]): PodPart {
   return { volumes: [passwordVolume(passwords)], memberMounts: [PASSWORD_MOUNT] };
@@ -209,7 +226,7 @@ export interface InternalUsers {
 /** The resolved `auth` prop. */
 export interface CredentialSettings {
   readonly mode: Descriptor['auth'];
-  /** The application users; empty without `Auth.acl()`. */
+  /** The application users. */
   readonly users: ApplicationUser[];
   /** The shared client password; undefined with `Auth.none()` or `Auth.acl()`. */
   readonly secret?: SecretReference;

@@ -92,6 +92,8 @@ const RELEASES: (Values & { auth?: Values })[] = [
   { auth: { none: {} }, ...TLS, proxy: {} },
   { passwordlessDiscovery: true, ...TLS, proxy: { tls: 'originate' } },
   { ...USERS, passwordlessDiscovery: true },
+  { auth: { fromSecret: USERS.auth.acl }, passwordlessDiscovery: true },
+  { auth: { fromSecret: USERS.auth.acl }, proxy: {} },
   { ...USERS, ...TLS, members: 1 },
 ];
 const STYLES = [undefined, ...Object.values(EnvStyle)];
@@ -108,7 +110,8 @@ async function readParentEnv(connect: Values, queue: Values): Promise<unknown> {
 test.concurrent.each(
   RELEASES.flatMap((release) => STYLES.map((style) => [style, release] as const)),
 )('a parent gets the variables that connect() gives: %s, %j', async (style, release) => {
-  const user = release.auth?.acl ? 'report' : undefined;
+  const user =
+    release.auth?.acl || (release.auth?.fromSecret && release.proxy) ? 'report' : undefined;
   const connect = { style, prefix: 'MY_', user, database: release.tls ? 2 : undefined };
   const file = JSON.stringify({ ...release, name: 'redis-queue', namespace: 'shop' });
   const [{ redis }] = readReleases(file, 'values.yaml', new App());
@@ -132,6 +135,15 @@ test.each([
 ])('a parent cannot connect with %j', async (connect, reason) => {
   const { refusal } = await template({ connect, queue: USERS }, { chart: parent });
   expect(refusal).toMatch(reason);
+});
+
+test('a parent gets no URL that its password would break', async () => {
+  const queue = { members: 1, auth: { password: 'one/two' } };
+  const { refusal } = await template({ connect: { style: 'host' }, queue }, { chart: parent });
+  expect(refusal).toMatch(/REDIS_URL/);
+  expect(refusal).not.toContain('one/two');
+  const env = await readParentEnv({ url: false }, queue);
+  expect(JSON.stringify(env)).toMatch(/^(?!.*REDIS_URL).*REDIS_PASSWORD/);
 });
 
 test.each<Values>([

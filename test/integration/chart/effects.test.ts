@@ -92,6 +92,16 @@ test.each<Values>([
   },
   { labels: { a: 'b' }, pod: { labels: { a: 'c' }, memberLabels: { a: 'd' } } },
   { failover: { downAfter: '95s' }, pod: { probes: { liveness: { period: '7500ms' } } } },
+  {
+    metrics: {
+      alerts: {
+        overrides: {
+          RedisMemoryNearLimit: { threshold: 57 },
+          RedisPasswordsRefused: { threshold: 100000 },
+        },
+      },
+    },
+  },
   { metrics: { alerts: { overrides: { RedisDown: { enabled: false }, RedisNoMaster: {} } } } },
   { annotations: { [EXCLUDES]: 'a' }, pod: { annotations: { [EXCLUDES]: 'run,data' } } },
 ])('%j has the same effect as in synth', async (values) => {

@@ -147,6 +147,10 @@ const PAIRS: [Values, Values][] = [
   [claim('8Gi', { annotations: { a: 'b' } }), claim('16Gi', { annotations: { a: '' } })],
   [claim('8Gi'), claim('8Gi', { storageClassName: 'fast' })],
   [{}, CACHE],
+  [ONE, SINGLE],
+  [{}, { ...CACHE, members: 5 }],
+  [{}, { maxmemoryPolicy: 'volatile-lru' }],
+  [{ maxmemoryPolicy: 'volatile-lru' }, { maxmemoryPolicy: 'allkeys-lru' }],
   [{}, { pod: { securityContext: { runAsUser: 1001 } } }],
 ];
 const CHANGES = PAIRS.flatMap(([one, other]) => [
@@ -224,16 +228,26 @@ test('going back to one member cannot be confirmed', async () => {
 });
 
 test('a change that is not possible cannot be confirmed', async () => {
-  const refusal = await upgrade({}, { ...CACHE, confirmRevision: 1 });
+  const refusal = await upgrade(SINGLE, { ...ONE, confirmRevision: 1 });
   expect(refusal).toMatch(/other-volumes/);
   expect(refusal).not.toMatch(/confirmRevision/);
 });
 
+test.each([
+  [{}, /roll-back-an-upgrade/],
+  [{ backup: { schedule: '@daily', to: { volume: 'backups' } } }, /create job/],
+])('an upgrade of the engine asks for a backup first: %j', async (both, step) => {
+  expect(await upgrade({ ...both, ...redis('7.2') }, both)).toMatch(step);
+});
+
 // As a subchart, the only Helm release is the application, with its own PVCs.
-test('the way out of a wrong StorageClass deletes only the StatefulSet and its PVCs', async () => {
-  const withClass = (storageClassName: string) => claim('8Gi', { storageClassName });
+test('the way out of a wrong StorageClass deletes only the StatefulSet and its PVC', async () => {
+  const withClass = (storageClassName: string) => ({
+    ...ONE,
+    ...claim('8Gi', { storageClassName }),
+  });
   const refusal = await upgrade(withClass('typo'), withClass('local'));
-  expect(refusal).toMatch(/If the release has PVCs.*delete only its StatefulSet/);
+  expect(refusal).toMatch(/Pending.*delete only the StatefulSet/);
   expect(refusal).not.toMatch(/uninstall/i);
 });
 

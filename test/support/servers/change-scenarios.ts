@@ -253,6 +253,11 @@ export const SCENARIOS: readonly Scenario[] = [
     name: 'users',
     engine: 'valkey-9.1',
     changes: [
+      {
+        rows: ['new-secret'],
+        to: { auth: Auth.fromSecret(undefined, { users: [{ name: 'early', keys: ['early:*'] }] }) },
+        check: async (context) => expect(await asUser(context, 'early', 'early:1')).toBeNull(),
+      },
       { rows: ['acl'], to: users('orders') },
       {
         rows: ['new-secret'],

@@ -208,7 +208,9 @@ describe('a worker with two releases of one name from another repository', () =>
 
   test('waits for both, and then migrates', () => {
     expect(names(initContainers)).toEqual(['wait-for-redis-2', 'wait-for-redis', 'migrate']);
-    expect(initContainers[0].env).toEqual(cache.connection.env({ style: EnvStyle.HOST }));
+    expect(initContainers[0].env).toEqual(
+      cache.connection.env({ style: EnvStyle.HOST, url: false }),
+    );
     expect(initContainers[1].env).toEqual(queue.connection.env());
   });
 

@@ -35,3 +35,10 @@ test.each(inputs)(
       expect(chart.node.root.node.findAll().filter((each) => !Chart.isChart(each))).toHaveLength(1);
   },
 );
+
+test.each([library.Redis, library.RedisCluster])('a refusal names its release', (Release) => {
+  const chart = new Chart(new App(), 'staging');
+  expect(() => new Release(chart, 'queue', { maxmemory: '1' })).toThrow(/^staging\/queue: maxm/);
+  const release = new Release(chart, 'cache');
+  expect(() => release.connect(chart)).toThrow(/^staging\/cache: connect/);
+});
