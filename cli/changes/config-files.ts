@@ -2,8 +2,9 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { difference } from 'es-toolkit/array';
+import { parse } from 'yaml';
 import { Conf, codeLines, settingName } from '../conf';
-import { type Detail, differences } from './differences';
+import { type Detail, describeDifference, differences } from './differences';
 
 type Files = { readonly [name: string]: string | undefined };
 
@@ -15,6 +16,10 @@ export function describeFileChanges(before: Files = {}, after: Files = {}): Deta
   return differences(before, after).flatMap(({ path: file }) => {
     // The README in the pods is help for people on call, and does not affect the servers.
     if (file === 'README') return [];
+    if (file.endsWith('.rules.yaml'))
+      return differences(parse(before[file] ?? ''), parse(after[file] ?? '')).map(
+        describeDifference,
+      );
     const changes = describeConfigChanges(file, before[file], after[file]);
     if (changes.length === 0) return { field: `files.${file}`, change: 'changed' };
     return changes.map((change) => ({ field: file, change }));

@@ -34,8 +34,8 @@ function namedParts(value: unknown): Map<string, unknown> | undefined {
   const elements = new Map<string, unknown>();
   for (const element of value) {
     // A volume mount goes by its path, because one volume can be mounted twice. A container or a
-    // variable has a `name`, and a PVC template has a `metadata.name`.
-    const name = element?.mountPath ?? element?.name ?? element?.metadata?.name;
+    // variable has a `name`, a PVC template has a `metadata.name`, and an alerting rule an `alert`.
+    const name = element?.mountPath ?? element?.name ?? element?.metadata?.name ?? element?.alert;
     if (name === undefined || elements.has(name)) return undefined;
     elements.set(name, element);
   }
@@ -43,7 +43,8 @@ function namedParts(value: unknown): Map<string, unknown> | undefined {
 }
 
 /** The start of a path, which the output omits for brevity: `spec.template.spec.containers.` */
-const PATH_PREFIX = /^((spec|jobTemplate|template|metadata|containers|initContainers)\.)+/;
+const PATH_PREFIX =
+  /^((spec|jobTemplate|template|metadata|containers|initContainers|groups\..+?\.rules)\.)+/;
 
 /** The value of an environment variable, `env.TZ.value`. Captures `env.TZ`. */
 const ENV_VALUE = /(\benv\.\w+)\.value$/;

@@ -3,10 +3,13 @@
 import { guide } from '../command-lines';
 import { NeedsAttentionError } from '../errors';
 import {
+  filterKind,
   firstStatefulSets,
   ignoreFailure,
   type Kubectl,
+  KubectlError,
   type KubeObject,
+  lastApplied,
   type Pair,
   pairObjects,
   releaseName,
@@ -16,7 +19,9 @@ import {
 import { checkKeptConfigMaps } from '../manifests';
 import { listSupportedKinds, releaseSelector } from '../release';
 import { differences } from './differences';
-import { relabelsVolumes, volumeGrowth, withImmutableFields } from './immutable';
+import { changesClaimTemplate, withDataVolume, withImmutableFields } from './immutable';
+import { compare } from './plan';
+import { formatObstacles, paragraphs } from './preview';
 
 const SHOW_MANAGED_FIELDS = '--show-managed-fields';
 
@@ -75,25 +80,42 @@ export async function dryRun(
   // If the API server rejects one change, kubectl prints no objects at all. So the dry run keeps
   // the installed values of immutable fields, and the result gets the new values back. For example,
   // if the volumes grow from 1Gi to 2Gi, the dry run sends 1Gi, and this function returns 2Gi.
-  const acceptableManifests = manifests.map((manifest) => {
-    const live = pairs.find(({ after }) => after === manifest)?.before;
-    return withImmutableFields(manifest, live ?? manifest);
-  });
+  const liveObjects = new Map(pairs.map(({ before, after }) => [after, before]));
+  const acceptableManifests = manifests.map((manifest) =>
+    withFixedFields(manifest, liveObjects.get(manifest) ?? manifest),
+  );
   // A new PVC template recreates the StatefulSet, so the dry run must replace it too. The new one
   // lacks fields that an apply would keep, such as the annotation from `kubectl rollout restart`.
   // Losing such a field replaces the pods, and the comparison has to show that.
   const replaced = pairs
-    .filter(
-      ({ before, after }) => volumeGrowth(before, after) !== 0 || relabelsVolumes(before, after),
-    )
+    .filter(({ before, after }) => changesClaimTemplate(before, after))
     .map(({ before }) => before);
   const stored = await writeManifests(kubectl.in(undefined), installed, acceptableManifests, {
     isDryRun: true,
     replaced,
-  });
+  }).catch((error) => explainRefusal(error, installed, manifests));
   return pairObjects(manifests, stored).map(({ before: manifest, after: result }) =>
-    withImmutableFields(result, manifest),
+    withFixedFields(result, manifest),
   );
+}
+
+/** Without a PVC template, the pods need an emptyDir in its place. */
+const withFixedFields = (object: KubeObject, source: KubeObject): KubeObject =>
+  withDataVolume(withImmutableFields(object, source), source);
+
+/** Puts our advice before the reasons of the API server, if the table of changes has any. */
+function explainRefusal(
+  error: unknown,
+  installed: readonly KubeObject[],
+  manifests: readonly KubeObject[],
+): never {
+  if (!(error instanceof KubectlError) || error.failure !== 'invalid') throw error;
+  // Only the last applied manifests compare with new ones, which lack the API server's defaults.
+  if (!filterKind(installed, 'StatefulSet').every(lastApplied)) throw error;
+  const applied = installed.map((object) => JSON.parse(lastApplied(object) ?? 'null') ?? object);
+  const plans = compare(applied, manifests).plans.filter(({ verdict }) => verdict === 'impossible');
+  if (plans.length === 0) throw error;
+  throw new NeedsAttentionError(paragraphs(...plans.map(formatObstacles), error.message));
 }
 
 /** Those of the user's objects that are on the cluster, as they are and after an apply. */

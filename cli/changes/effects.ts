@@ -1,5 +1,7 @@
 // Describes what an apply does to each object, whether or not the change is safe.
 
+import { sortBy } from 'es-toolkit/array';
+import { isPlainObject } from 'es-toolkit/predicate';
 import type { NetworkPolicyPeer, NetworkPolicyPort } from 'kubernetes-types/networking/v1';
 import { COMPONENT_LABEL, DESCRIPTOR_ANNOTATION, RELEASE_LABEL } from '../../lib/internal';
 import { isHashedConfigMap, type KubeObject, objectTitle, type Pair } from '../kube';
@@ -130,5 +132,9 @@ function describePeer(peer: NetworkPolicyPeer): string {
   const labels = peer.podSelector?.matchLabels ?? {};
   const isOwn = RELEASE_LABEL in labels && peer.namespaceSelector === undefined;
   if (isOwn) return `${labels[RELEASE_LABEL]}-${labels[COMPONENT_LABEL] ?? 'pods'}`;
-  return JSON.stringify(peer).replaceAll('"', '');
+  return JSON.stringify(peer, withSortedKeys).replaceAll('"', '');
 }
+
+/** A replacer for `JSON.stringify`, because tools reorder the keys of a map. */
+const withSortedKeys = (_key: string, value: unknown): unknown =>
+  isPlainObject(value) ? Object.fromEntries(sortBy(Object.entries(value), [0])) : value;

@@ -1,5 +1,6 @@
 // The fields that the API server does not let an apply change.
 
+import { DATA_VOLUME } from '../../lib/internal';
 import { type KubeObject, lastApplied, type Pair, parseQuantity } from '../kube';
 import { requestedSize } from '../release';
 import { type Difference, differences } from './differences';
@@ -53,20 +54,34 @@ export function volumeGrowth(before: KubeObject, after: KubeObject): number {
   return Number.isNaN(growth) ? 0 : growth;
 }
 
-/** Whether the labels or annotations in a StatefulSet's PVC template change. */
-export function relabelsVolumes(before: KubeObject, after: KubeObject): boolean {
-  if (before.kind !== 'StatefulSet' || after.kind !== 'StatefulSet') return false;
-  const [old, wanted] = [before, after].map(({ spec }) => {
-    const { labels = {}, annotations = {} } = spec.volumeClaimTemplates?.[0].metadata ?? {};
-    return { labels, annotations };
+/** Whether a manifest changes the PVC template of a live StatefulSet, which has more defaults. */
+export function changesClaimTemplate(live: KubeObject, manifest: KubeObject): boolean {
+  if (live.kind !== 'StatefulSet' || manifest.kind !== 'StatefulSet') return false;
+  const [old, wanted] = [live, manifest].map(({ spec }) => {
+    const { metadata, spec: claim } = spec.volumeClaimTemplates?.[0] ?? {};
+    const { labels = {}, annotations = {} } = metadata ?? {};
+    return { labels, annotations, modes: claim?.accessModes, class: claim?.storageClassName };
   });
-  return differences(old, wanted).length > 0;
+  return volumeGrowth(live, manifest) !== 0 || differences(old, wanted).length > 0;
 }
 
 /** A copy of an object that has the immutable fields of `source`. */
 export function withImmutableFields<T extends KubeObject>(object: T, source: T): T {
   if (!('spec' in object)) return object;
   return { ...object, spec: { ...mutableSpec(object), ...immutableSpec(source) } };
+}
+
+/** A copy of a StatefulSet whose pods have the emptyDir for data that `source` has, or none. */
+export function withDataVolume(object: KubeObject, source: KubeObject): KubeObject {
+  if (object.kind !== 'StatefulSet' || source.kind !== 'StatefulSet') return object;
+  const { template } = object.spec;
+  const { volumes: own = [] } = template.spec;
+  const { volumes: theirs = [] } = source.spec.template.spec;
+  const isData = ({ name }: { name: string }) => name === DATA_VOLUME;
+  if (own.some(isData) === theirs.some(isData)) return object;
+  const volumes = [...own.filter((volume) => !isData(volume)), ...theirs.filter(isData)];
+  const spec = { ...object.spec, template: { ...template, spec: { ...template.spec, volumes } } };
+  return { ...object, spec };
 }
 
 /** The changes to an object that the API server rejects. */

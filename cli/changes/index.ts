@@ -6,7 +6,7 @@ export * from './dry-run';
 export { immutableChanges } from './immutable';
 export * from './peers';
 export * from './plan';
-export { canGenerate, listGeneratedKeys } from './predicates';
+export { canGenerate, listGeneratedKeys, needsNewVolumes } from './predicates';
 export * from './preview';
 export * from './running';
 export * from './steps';

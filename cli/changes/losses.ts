@@ -18,12 +18,12 @@ import {
 } from '../kube';
 import { withoutDuplicates } from '../lists';
 import { findConfigFiles, type RenderedRelease } from '../release';
-import { type Change, removedGroups, selectTopology } from '../topology';
+import { type Change, removedGroups } from '../topology';
 import { size } from '../units';
 import { parseUsers } from './config-files';
 import { listPorts } from './exposure';
 import { ANY_PEER, allowedPeers, covers, describePeers } from './peers';
-import { isConnected, listPrefixes } from './workloads';
+import { isConnected, listPrefixes, listVariables } from './workloads';
 
 export function listLosses(change: Change, applications: readonly Pair[]): string[] {
   return [
@@ -50,18 +50,10 @@ function findLostSettings({ before, after }: Pair, change: Change): string[] {
   return [`${withoutDuplicates(lost).join(', ')} of ${qualifiedTitle(after)}`];
 }
 
-const isConnectVariable = (name: string, prefix: string, { descriptor }: RenderedRelease) =>
-  name.startsWith(prefix) &&
-  selectTopology(descriptor).connectVariables.some((pattern) =>
-    pattern.test(name.slice(prefix.length)),
-  );
-
 /** The variables that `connect()` has set for this release, and the user and database in them. */
 function listSettings(workload: KubeObject, container: Container, release: RenderedRelease) {
   return listPrefixes(workload, container, release).flatMap((prefix) => {
-    const variables = (container.env ?? []).filter(({ name }) =>
-      isConnectVariable(name, prefix, release),
-    );
+    const variables = listVariables(container, prefix, release);
     const findValue = (pattern: RegExp) => variables.find(({ name }) => pattern.test(name))?.value;
     const database = findValue(/_(DB|DATABASE)$/) ?? '0';
     const user = findValue(/_USERNAME$/);
@@ -106,9 +98,8 @@ const readUsers = ({ pod, objects }: RenderedRelease) =>
   parseUsers(findConfigFiles(pod, objects)?.['users.acl']);
 
 function findLostUsers({ before, after, topology }: Change): string[] {
-  const hasUsers = ({ descriptor }: RenderedRelease) => descriptor.auth === 'users';
-  if (!hasUsers(before)) return hasUsers(after) ? ['the user default'] : [];
-  const losses: string[] = [];
+  const losesSharedLogin = before.descriptor.auth !== 'users' && after.descriptor.auth === 'users';
+  const losses = losesSharedLogin ? ['the user default'] : [];
   for (const user of difference([...before.passwords.keys()], topology.internalUsers)) {
     const rights = findLostRights(readUsers(before).get(user), readUsers(after).get(user));
     if (!after.passwords.has(user)) losses.push(`the user ${user}`);

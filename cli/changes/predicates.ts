@@ -2,14 +2,7 @@
 // each kind of change, and its steps (steps.ts) to find the objects that they act on.
 
 import { difference } from 'es-toolkit/array';
-import {
-  allContainers,
-  filterKind,
-  findPodSpec,
-  findVariable,
-  type KubeObject,
-  pairObjects,
-} from '../kube';
+import { filterKind, type KubeObject, pairObjects } from '../kube';
 import { isSameKey, type RenderedRelease, type SecretKey } from '../release';
 import type { Change } from '../topology';
 import { immutableChanges, volumeGrowth } from './immutable';
@@ -76,13 +69,6 @@ export function changesPrimaryIpFamily(change: Change): boolean {
     const newFamily = after.spec.ipFamilies?.[0];
     return newFamily !== undefined && newFamily !== oldFamily;
   });
-}
-
-/** How many backups a release keeps; 0 if it takes none. */
-export function retention(release: RenderedRelease): number {
-  const cronJob = release.find('CronJob');
-  const containers = allContainers(cronJob && findPodSpec(cronJob));
-  return Number(findVariable(containers, 'RETENTION') ?? 0);
 }
 
 interface PasswordMove {

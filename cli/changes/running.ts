@@ -23,6 +23,7 @@ import {
   subtractObjects,
 } from '../kube';
 import {
+  hasEmptyDir,
   Member,
   type RenderedRelease,
   releaseSelector,
@@ -163,10 +164,8 @@ async function reconstructSets(
   const replicas = set?.spec.replicas ?? Math.max(pods.length, release.members);
   const templates = await readRunningTemplates(kubectl.in(release.namespace), installed, pods);
   return templates.map((template) => {
-    // Without the StatefulSet, `claimTemplates` may come from the new manifests. A pod that defines
-    // the volume `data` itself uses an emptyDir, and so had no PVC template.
-    const hasEmptyDir = template.spec.volumes?.some(({ name }) => name === 'data');
-    const volumeClaimTemplates = set === undefined && hasEmptyDir ? undefined : claimTemplates;
+    // A pod that defines the volume `data` itself uses an emptyDir, whatever the StatefulSet says.
+    const volumeClaimTemplates = hasEmptyDir(template.spec) ? undefined : claimTemplates;
     return { ...base, spec: { ...base.spec, replicas, template, volumeClaimTemplates } };
   });
 }

@@ -18,6 +18,7 @@ import {
   type StepType,
   type Topology,
 } from '../topology';
+import { retention } from './backups';
 import { backlogSize, policy } from './memory';
 import { changedJobs, missingSecrets, movedPasswords, servicesWithNewClass } from './predicates';
 
@@ -58,6 +59,19 @@ function applyActions({ before, after }: Change): Action[] {
 
 const waitAction = ({ group }: RenderedRelease) =>
   kubectlAction('rollout', 'status', `statefulset/${group}`, '--timeout=15m');
+
+const canBackUp = ({ before }: Change) => retention(before) > 0 && before.replicas > 0;
+
+/** Runs commands for one member after another. A replica is ready only once it has all data. */
+function forEachMember(
+  { group, members, memberNames }: RenderedRelease,
+  listCommands: (pod: string) => string[][],
+): Action {
+  const condition = `--for=jsonpath={.status.readyReplicas}=${members}`;
+  const wait = ['wait', `statefulset/${group}`, condition, '--timeout=15m'];
+  const commands = memberNames.flatMap((pod) => [...listCommands(pod), wait]);
+  return { kind: 'sequence', commands: [wait, ...commands] };
+}
 
 function deleteSnapshotActions({ after }: Change): Action[] {
   if (!after.claimTemplate) return [];
@@ -114,6 +128,10 @@ function deleteGroupAction({ group, memberNames, objects }: RenderedRelease): Ac
 /** The steps that prepare for a change, before anything is applied, in execution order. */
 const PREPARATION = {
   backup: { text: 'Take a backup, unless the data is disposable.' },
+  'save-data': {
+    text: `Save the data, which is the only way back: ${guide('operate/roll-back-an-upgrade')}.`,
+    isNeeded: (change) => !canBackUp(change),
+  },
   'check-memory': {
     text:
       'Check that `used_memory` in `INFO memory` is at least 10% below the new `maxmemory`. If ' +
@@ -172,6 +190,13 @@ const PREPARATION = {
 
 /** The steps that change the release, in execution order. */
 export const ROLLOUT = {
+  'upgrade-backup': {
+    text: 'Take a backup, which is the only way back. Pruning spares it for 30 days.',
+    title: 'Taking a backup',
+    needs: ['create jobs.batch'],
+    isNeeded: canBackUp,
+    actions: () => [{ kind: 'backup' }],
+  },
   switchover: {
     text: 'Make member 0 the master, unless it already is.',
     title: 'Moving the master to the first member',
@@ -270,9 +295,30 @@ export const ROLLOUT = {
     actions: ({ after }) => [kubectlAction('delete', 'pods', selectMembers(listSets(after)))],
   },
   'update-clients': { text: 'Roll out the new connection settings to all clients.' },
+  'restart-in-order': {
+    text: 'Replace the pods in this order, each once all members are ready.',
+    actions: ({ after }) => [forEachMember(after, (pod) => [['delete', 'pod', pod]])],
+  },
   wait: {
     text: 'Wait for the rollout.',
     actions: ({ after }) => [waitAction(after)],
+  },
+  'replace-volumes': {
+    text:
+      'Replace the PVC and the pod of each member, once all members are ready. First delete any ' +
+      'PVC that is still `Pending`, as after a wrong StorageClass, and its pod: it has no data.',
+    actions: ({ after }) => [
+      forEachMember(after, (pod) => [
+        ['delete', 'pvc', claimName(pod), '--wait=false'],
+        ['delete', 'pod', pod],
+      ]),
+    ],
+  },
+  'delete-claims': {
+    text: 'Delete the old PVCs, unless you need them.',
+    actions: ({ before }) => [
+      deleteAction(before.memberNames.map((pod) => `pvc/${claimName(pod)}`)),
+    ],
   },
   'delete-snapshots': {
     text:

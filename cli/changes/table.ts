@@ -27,6 +27,7 @@ import {
   staysOn,
   type Topology,
 } from '../topology';
+import { describeHistories, keepsLessHistory, retention } from './backups';
 import { describeEngines, losesCommands, losesHincrbyfloat, readsOldData } from './engines';
 import { findExposures } from './exposure';
 import { describeMemoryChange, evictsAnyKey, evictsMore, evictsToFit, memoryFit } from './memory';
@@ -42,7 +43,6 @@ import {
   movedPasswords,
   needsNewVolumes,
   removedModules,
-  retention,
   servicesWithNewClass,
   skipsFullSync,
   toggledCommands,
@@ -61,6 +61,14 @@ const DEFAULT_DATABASES = 16;
 const databaseCount = ({ conf }: RenderedRelease) => conf.number('databases') ?? DEFAULT_DATABASES;
 const hasRestore = (release: RenderedRelease) => release.hasService(`${release.name}-restore`);
 const changesPersistence = (change: Change) => differs(change, ({ conf }) => conf.persistence);
+
+const hasClaims = ({ claimTemplate }: RenderedRelease) => claimTemplate !== undefined;
+
+/** Whether the members need new volumes, and each can copy the data from another. */
+function movesVolumes(change: Change): boolean {
+  const hasReplicas = (side: RenderedRelease) => side.replicas > 1 && !isMigrating(side);
+  return needsNewVolumes(change) && staysOn(change, hasReplicas);
+}
 
 /** Whether the master accepts writes only while every replica is connected. */
 const requiresAllReplicas = ({ members, minReplicas }: RenderedRelease) =>
@@ -103,6 +111,7 @@ function listExclusiveParts(change: Change): string[] {
   if (after.members !== before.members) parts.push('members');
   if (changesPersistence(change)) parts.push('persistence');
   if (differs(change, isMigrating)) parts.push('migration');
+  if (movesVolumes(change)) parts.push('new volumes');
   if (needsStep(change, 'restart-all')) parts.push('a restart of all pods');
   if (replaysWrongly(change)) parts.push('fewer databases or commands');
   if (changesPersistence(change) && isStopped) parts.push('a stopped release');
@@ -174,7 +183,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'metrics.serviceMonitor.{enabled,namespace,labels,interval,scrapeTimeout}',
       'metrics.serviceMonitor.{honorLabels,relabelings,metricRelabelings}',
       'metrics.alerts.{enabled,namespace,labels,format,alertLabels,scrapeInterval,runbooks}',
-      'metrics.alerts.overrides.{enabled,severity,duration,labels}',
+      'metrics.alerts.overrides.{enabled,severity,duration,threshold,labels}',
       'metrics.serviceAnnotations',
       'metrics.dashboard.{enabled,namespace,labels,folder}',
       'tls.certManager.{duration,renewBefore,clusterDomain,dnsNames,ipAddresses}',
@@ -217,7 +226,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     steps: FULL_RESTART_STEPS,
     reason:
       'Clients need another login. With several members, the change also replaces the password ' +
-      'that they use to log in to each other, so a rolling update stops at the first pod.',
+      'that they use to log in to each other, so a rolling update stops at the first pod. To add ' +
+      'users without downtime, give `fromSecret` a list of `users` instead.',
     when: (change) =>
       staysOn(change, hasAuth) && differs(change, ({ descriptor }) => descriptor.auth),
   },
@@ -227,7 +237,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     props: [
       'auth.fromSecret.{secret,key}',
       'auth.acl.{secret,internalKey}',
-      'auth.acl.users.{secret,passwordKey}',
+      'auth.{acl,fromSecret}.users.{secret,passwordKey}',
     ],
     steps: ['copy-passwords'],
     reason:
@@ -238,7 +248,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   {
     id: 'password-reuse',
     title: "Reuse one user's Secret key for another user",
-    props: ['auth.acl.{secret,internalKey}', 'auth.acl.users.{secret,passwordKey}'],
+    props: ['auth.acl.{secret,internalKey}', 'auth.{acl,fromSecret}.users.{secret,passwordKey}'],
     reason:
       "The key still holds the previous user's password. Both users would have the same " +
       'password, and each could log in as the other.',
@@ -251,7 +261,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   {
     id: 'new-secret',
     title: 'Use a new Secret key',
-    props: ['auth.acl.users.name', '{proxy,metrics}.enabled', 'pod.{env,volumes}'],
+    props: ['auth.{acl,fromSecret}.users.name', '{proxy,metrics}.enabled', 'pod.{env,volumes}'],
     steps: ['create-secrets'],
     reason: 'A pod does not start until all its Secret keys exist.',
     background: 'A new user is one example. If the keys exist, a rolling update is enough.',
@@ -260,7 +270,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   {
     id: 'permissions',
     title: "Change a user's permissions, or remove a user",
-    props: ['auth.acl.users.{name,access,keys,readableKeys,channels}'],
+    props: ['auth.{acl,fromSecret}.users.{name,access,keys,readableKeys,channels}'],
     reason: 'Each member enforces the new rules once its pod is replaced.',
   },
 
@@ -397,6 +407,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     reason: 'The new pods could not load all keys, so the old ones first evict what does not fit.',
     background: 'This applies to an `allkeys` eviction policy.',
     dataRisk: 'keys that do not fit are evicted',
+    deletesData: true,
     acceptsDataRisk: ({ before }) => evictsAnyKey(before),
     when: evictsToFit,
     describe: describeMemoryChange,
@@ -407,6 +418,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     props: ['maxmemoryPolicy'],
     reason: 'A full server deletes keys instead of rejecting writes.',
     dataRisk: 'keys are evicted once memory is full',
+    deletesData: true,
     when: evictsMore,
   },
   {
@@ -524,8 +536,9 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'This applies if you scale to zero, or if a change replaces the only pod or needs a full ' +
       'restart. One such server also takes any other engine, memory limit or modules, because it ' +
       'has no data to load. For a cache with an `allkeys` eviction policy, which may lose any key ' +
-      'anyway, `diff` does not count the loss against its exit code.',
+      'anyway, neither `diff` nor `apply` asks you to confirm the loss.',
     dataRisk: 'the release starts empty',
+    deletesData: true,
     acceptsDataRisk: ({ before }) => evictsAnyKey(before),
     when: startsEmpty,
   },
@@ -599,9 +612,10 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     concernsOldData: true,
     title: 'Upgrade to an engine with a newer data format',
     props: ['engine'],
+    steps: ['upgrade-backup', 'save-data'],
     reason:
-      'Take a backup first. Once the master runs the new engine there is no rollback, because ' +
-      'the old engine cannot read the new format.',
+      'Once the master runs the new engine, only a backup from before leads back, because the old ' +
+      'engine cannot read the new format.',
     dataRisk: 'the old engine cannot read it afterward',
     when: (change) => readsOldData(change) && !change.before.engine._canRead(change.after.engine),
     describe: describeEngines,
@@ -648,8 +662,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     props: ['members', 'placement.antiAffinity', 'redisConfig', 'engine'],
     reason: 'These changes cannot be part of the same rollout.',
     background:
-      'A rollout can do only one of the following: change `members`, change persistence, end a ' +
-      'migration, or restart all pods at once, as turning a password or TLS on or off ' +
+      'A rollout can do only one of the following: change `members`, persistence or the kind ' +
+      'of volumes, end a migration, or restart all pods at once, as turning a password or TLS on or off ' +
       'does. A rollout that turns off the ' +
       'append-only file cannot also lower `databases`, disable a write command, or change to an ' +
       'engine with fewer commands. To add members and drop a required anti-affinity, drop it in ' +
@@ -668,7 +682,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     steps: ['expand-volumes', 'orphan-pods'],
     reason: 'The StatefulSet must be recreated, because its PVC template is immutable.',
     background: DEFAULT_SIZE_NOTE,
-    when: enlargesVolumes,
+    when: (change) => enlargesVolumes(change) && !needsNewVolumes(change),
   },
   {
     id: 'volume-metadata',
@@ -680,21 +694,51 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     when: changesClaimMetadata,
   },
   {
+    id: 'first-volumes',
+    title: 'Move from an emptyDir to PVCs',
+    props: ['storage.emptyDir'],
+    steps: ['orphan-pods', 'restart-in-order'],
+    reason: 'The StatefulSet must be recreated, and does not replace these pods by itself.',
+    when: (change) => movesVolumes(change) && !change.before.claimTemplate,
+  },
+  {
+    id: 'new-volumes',
+    title: 'Shrink the volumes, or change their class or access modes',
+    props: ['storage.persistentVolumeClaim.{size,storageClassName,accessModes}', ...MEMORY_PROPS],
+    steps: ['orphan-pods', 'replace-volumes'],
+    reason: 'One member at a time gets a new PVC, and copies the data from the master.',
+    background: DEFAULT_SIZE_NOTE,
+    when: (change) => movesVolumes(change) && staysOn(change, hasClaims),
+  },
+  {
+    id: 'no-volumes',
+    title: 'Move from PVCs to an emptyDir',
+    props: ['storage.emptyDir'],
+    steps: ['orphan-pods', 'delete-claims'],
+    reason:
+      'The data survives the rollout, but from then on it is lost whenever all pods are down at ' +
+      'once.',
+    dataRisk: 'no longer kept on disk',
+    deletesData: true,
+    acceptsDataRisk: ({ before }) => !before.isDurable,
+    when: (change) => movesVolumes(change) && !change.after.claimTemplate,
+  },
+  {
     id: 'other-volumes',
-    title: 'Shrink the volumes, or change their class, access modes or type',
+    title: 'Shrink or replace the volumes without a running master to copy from',
     props: [
       'storage.persistentVolumeClaim.{size,storageClassName,accessModes}',
       'storage.emptyDir',
       ...MEMORY_PROPS,
     ],
-    reason: 'The API server rejects these changes to a StatefulSet and to its PVCs.',
+    reason:
+      'A new volume starts empty. This applies to one server, a stopped release and a migration.',
     background: DEFAULT_SIZE_NOTE,
     alternative:
       `Set the old value in \`storage\`, or ${dataTransfer} ` +
-      'If the release has PVCs and all of them are still `Pending`, as after a wrong ' +
-      'StorageClass, they have no data: delete only its StatefulSets and those PVCs, and deploy ' +
-      'again.',
-    when: needsNewVolumes,
+      'If the PVC of one server is still `Pending`, as after a wrong StorageClass, it has no ' +
+      'data: delete only the StatefulSet and that PVC, and deploy again.',
+    when: (change) => needsNewVolumes(change) && !movesVolumes(change),
   },
   {
     id: 'file-owner',
@@ -713,12 +757,16 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   {
     id: 'fewer-backups',
     keepsMembers: true,
-    title: 'Keep fewer backups',
-    props: ['backup.retention'],
+    title: 'Keep fewer backups, or a shorter history',
+    props: ['backup.{retention,schedule}'],
     reason: 'First download the older backups that you still need.',
-    dataRisk: 'the next backup deletes older ones',
-    when: ({ before, after }) => retention(after) > 0 && retention(after) < retention(before),
-    describe: ({ before, after }) => `${retention(before)} -> ${retention(after)}`,
+    background:
+      '`retention` is a count, so an hourly schedule instead of a daily one turns 14 days of ' +
+      'backups into 14 hours.',
+    dataRisk: 'the next backups delete older ones',
+    deletesData: true,
+    when: keepsLessHistory,
+    describe: describeHistories,
   },
   {
     id: 'remove-backup',

@@ -5,8 +5,8 @@ import { withoutDuplicates } from '../lists';
 import { replacesPods } from '../topology';
 import { counted } from '../units';
 import { listLosses } from './losses';
-import { type Plan, restartsAll, splitByGroup } from './plan';
-import { enlargesVolumes } from './predicates';
+import { type Plan, restartsAll, splitByGroup, updatesClients } from './plan';
+import { needsNewVolumes } from './predicates';
 import { startsEmpty, stopsAll } from './table';
 import { changesPodTemplate } from './workloads';
 
@@ -38,13 +38,19 @@ export const listTexts = (findings: readonly Finding[], kind: Finding['kind']) =
 export function listFindings(plan: Plan, applications: readonly Pair[] = []): Finding[] {
   const { verdict, change } = plan;
   if (verdict === 'impossible') return [{ kind: verdict, plan }];
-  const rows = plan.rows.filter((row) => !row.acceptsDataRisk?.(change));
   return [
     ...(verdict === 'steps' ? [{ kind: verdict, plan }] : []),
-    ...toFindings('dataRisk', listDataRisks(rows), plan),
+    ...toFindings('dataRisk', listDataRisks(listUnacceptedRows(plan)), plan),
     ...toFindings('loss', listLosses(change, applications), plan),
   ];
 }
+
+const listUnacceptedRows = ({ rows, change }: Plan) =>
+  rows.filter((row) => !row.acceptsDataRisk?.(change));
+
+/** The keys or backups that a change deletes, unless the release's settings allow that. */
+export const listDeletions = (plan: Plan): string[] =>
+  listDataRisks(listUnacceptedRows(plan).filter(({ deletesData }) => deletesData));
 
 const listDataRisks = (rows: Plan['rows']) => rows.flatMap(({ dataRisk }) => dataRisk ?? []);
 
@@ -72,15 +78,19 @@ export function describeCost(
 ): string[] {
   const dataRisks = withoutDuplicates([...listDataRisks(plan.rows), ...moreDataRisks]);
   const handovers = volumes?.handovers;
-  const mayReplaceVolumes = volumes === undefined && enlargesVolumes(plan.change);
+  const mayReplaceVolumes =
+    volumes === undefined && plan.steps.some(({ id }) => id === 'expand-volumes');
   const condition = mayReplaceVolumes ? ', if the StorageClass can expand volumes' : '';
   const { before, after } = plan.change;
   const restartingGroups = splitByGroup(plan.change).filter(
-    (group) => before.replicas > 0 && (handovers !== undefined || replacesPods(group)),
+    (group) =>
+      before.replicas > 0 &&
+      (handovers !== undefined || replacesPods(group) || needsNewVolumes(group)),
   );
+  const lockout = updatesClients(plan) ? '; then until clients are updated' : '';
   const keptMembers = restartingGroups.length > 0 ? Math.min(before.members, after.members) : 0;
   return [
-    `Downtime: ${describeDowntime(plan, handovers ?? keptMembers)}${condition}`,
+    `Downtime: ${describeDowntime(plan, handovers ?? keptMembers)}${condition}${lockout}`,
     `Restarts: ${describeRestarts(plan, restartingGroups.length * keptMembers)}${condition}`,
     `Data:     ${describeDataRisk(plan, dataRisks)}`,
   ];

@@ -1,5 +1,7 @@
 // Which workloads restart: those of a release, and the user's applications that connect to it.
 
+import { isDeepStrictEqual } from 'node:util';
+import type { EnvVar } from 'kubernetes-types/core/v1';
 import {
   allContainers,
   type Container,
@@ -8,14 +10,15 @@ import {
   type KubeObject,
   type Pair,
 } from '../kube';
-import type { RenderedRelease } from '../release';
-import { selectTopology } from '../topology';
+import type { Manifests } from '../manifests';
+import { listReleases, type RenderedRelease } from '../release';
+import { type Change, selectTopology } from '../topology';
 import { differences } from './differences';
 
 export type Workload = Extract<KubeObject, { kind: 'StatefulSet' | 'Deployment' }>;
 
 /** Whether a new pod template restarts an object's pods. Those of a Job run to their end. */
-const isWorkload = (object: KubeObject): object is Workload =>
+export const isWorkload = (object: KubeObject): object is Workload =>
   ['Deployment', 'StatefulSet', 'DaemonSet'].includes(object.kind);
 
 export const changesPodTemplate = ({ before, after }: Pair) =>
@@ -42,3 +45,51 @@ export const isConnected = (workload: KubeObject, release: RenderedRelease) =>
   allContainers(findPodSpec(workload)).some(
     (container) => listPrefixes(workload, container, release).length > 0,
   );
+
+/** The user's workloads that connect to any release of the same input. */
+export function listClients({ manifests, applications }: Manifests): KubeObject[] {
+  const releases = listReleases(manifests);
+  return applications.filter((workload) =>
+    releases.some((release) => isConnected(workload, release)),
+  );
+}
+
+/** The variables that one `connect()` has set in a container. */
+export function listVariables(
+  { env = [] }: Container,
+  prefix: string,
+  { descriptor }: RenderedRelease,
+): EnvVar[] {
+  const { connectVariables } = selectTopology(descriptor);
+  return env.filter(
+    ({ name }) =>
+      name.startsWith(prefix) &&
+      connectVariables.some((pattern) => pattern.test(name.slice(prefix.length))),
+  );
+}
+
+/** The variables with which a workload connects to a release. Empty if it does not. */
+export const listConnection = (workload: KubeObject, release: RenderedRelease): EnvVar[] =>
+  allContainers(findPodSpec(workload)).flatMap((container) =>
+    listPrefixes(workload, container, release).flatMap((prefix) =>
+      listVariables(container, prefix, release),
+    ),
+  );
+
+export const changesConnection = (
+  workload: Pair,
+  { before, after }: Pick<Change, 'before' | 'after'>,
+): boolean =>
+  !isDeepStrictEqual(
+    listConnection(workload.before, before),
+    listConnection(workload.after, after),
+  );
+
+export const egressPrefix = ({ kind, metadata }: KubeObject) =>
+  `${kind.toLowerCase()}.${metadata.name}.egress-to.`;
+
+/** Whether an object is a policy that `connect()` has made for this client. */
+export const isEgressPolicyOf = ({ kind, metadata }: KubeObject, client: KubeObject) =>
+  kind === 'NetworkPolicy' &&
+  metadata.namespace === client.metadata.namespace &&
+  metadata.name.startsWith(egressPrefix(client));

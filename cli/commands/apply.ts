@@ -38,12 +38,13 @@ export function addApply(parent: Parent, run: Runner): void {
     .summary('Install or change a release')
     .description(
       'Install or change a release: preview, confirm, apply, and wait for the pods. It performs ' +
-        'any extra steps, such as expanding volumes, removing members, draining shards, or ' +
+        'any extra steps, such as a backup before an upgrade, replacing volumes, removing members, draining shards, or ' +
         'restarting all pods for an auth or TLS change. It creates missing passwords and a missing ' +
         'backup PVC, and deletes objects that the release no longer has. New backup settings get a ' +
         'first backup.\n\nThe first apply of an app also creates your own objects in the file, the ' +
         'workloads last. Later ones create only a Secret, PVC or NetworkPolicy that a release needs. ' +
-        'It never updates your objects, and ends with what is left for you to do.\n\nIf it is interrupted, run it again to continue. To undo a change, or to ' +
+        'They also update a workload whose connection settings change, but none of your other ' +
+        'objects, and end with what is left for you to do.\n\nIf it is interrupted, run it again to continue. To undo a change, or to ' +
         'repair a stuck update, apply the previous file. It does not change a release that Argo CD, ' +
         'Flux or Helm manages.',
     )
@@ -75,7 +76,8 @@ export function addApply(parent: Parent, run: Runner): void {
           throw new CommandError(
             'apply needs one file or directory; init writes a release file to start with',
           );
-        return applyAll(await readTargets(files[0], session), options, session);
+        const targets = await readTargets(files[0], options.force === true, session);
+        return applyAll(targets, options, session);
       }),
     );
 }

@@ -3,6 +3,7 @@ export * from './kubectl';
 export * from './kubectl-error';
 export * from './login';
 export * from './manifest';
+export * from './network-policy';
 export * from './objects';
 export { isAllowed } from './permissions';
 export * from './pod-spec';

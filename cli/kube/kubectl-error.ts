@@ -23,8 +23,11 @@ const LOG_LINE = /^[EIW]\d{4} /;
 /** `command terminated with exit code 3` */
 const POD_EXIT_LINE = /^command terminated with exit code (\d+)/m;
 
-/** `StatefulSet "redis" is invalid: spec: Forbidden: …` */
-const INVALID_OBJECT = /\w+ "[^"]*" is invalid: .*/g;
+/**
+ * `StatefulSet "redis" is invalid: spec: Forbidden: …`. Several reasons follow on lines of their
+ * own, each after `* `: statusCausesToAggrError in k8s.io/kubectl 0.37, pkg/cmd/util/helpers.go.
+ */
+const INVALID_OBJECT = /\w+ "[^"]*" is invalid:.*(?:\n\* .*)*/g;
 
 /**
  * `admission webhook "check.example.com" denied the request: …`, with a reason of any number of

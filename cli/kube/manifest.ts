@@ -1,6 +1,7 @@
 // Names, selects and matches the objects of releases, in manifests or on a cluster.
 
 import { COMPONENT_LABEL, RELEASE_LABEL } from '../../lib/internal';
+import { groupBy } from '../lists';
 import { filterKind, type KubeObject, type StatefulSet } from './objects';
 
 /** The name of the release that an object belongs to. */
@@ -73,9 +74,10 @@ export function pairObjects<T extends KubeObject>(
   before: readonly T[],
   after: readonly T[],
 ): Pair<T>[] {
+  const findEarlier = indexObjects(before);
   const pairs: Pair<T>[] = [];
   for (const object of after) {
-    const earlier = before.find((candidate) => isSameObject(candidate, object));
+    const earlier = findEarlier(object);
     if (earlier !== undefined) pairs.push({ before: earlier, after: object });
   }
   return pairs;
@@ -93,7 +95,16 @@ export function subtractObjects<T extends KubeObject>(
   objects: readonly T[],
   excluded: readonly KubeObject[],
 ): T[] {
-  return objects.filter((object) => !excluded.some((candidate) => isSameObject(object, candidate)));
+  const findExcluded = indexObjects(excluded);
+  return objects.filter((object) => findExcluded(object) === undefined);
+}
+
+/** Returns a function that finds the same object among these, without reading all of them. */
+function indexObjects<T extends KubeObject>(objects: readonly T[]) {
+  const keyOf = (object: KubeObject) => `${object.kind}/${nameWithoutHash(object)}`;
+  const byName = new Map(groupBy(objects, keyOf));
+  return (wanted: KubeObject): T | undefined =>
+    byName.get(keyOf(wanted))?.find((candidate) => inSameNamespace(candidate, wanted));
 }
 
 /** The first StatefulSet of each release. A sharded release has one for each shard. */

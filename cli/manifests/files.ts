@@ -94,7 +94,7 @@ export async function readManifests(
   const warnings = parsed.flatMap((file) => file.warnings);
   const input = splitObjects(path, files);
   if (isOld) checkHasConfigMaps(path, input.manifests);
-  else checkNewConfigMaps(input.manifests);
+  else checkNewConfigMaps(path, input.manifests);
   return { ...input, isReleaseFile, warnings };
 }
 

@@ -7,15 +7,36 @@ import { NeedsAttentionError } from '../errors';
 import {
   filterKind,
   findByFullName,
+  findPodSpec,
   isHashedConfigMap,
   type KubeObject,
   qualifiedTitle,
+  qualify,
 } from '../kube';
+import { printable } from '../untrusted-text';
 
-/** @throws CommandError if a tool has edited the files of a ConfigMap that is to be applied */
-export function checkNewConfigMaps(manifests: readonly KubeObject[]): void {
+/** @throws CommandError if a tool has dropped or edited a ConfigMap that is to be applied */
+export function checkNewConfigMaps(path: string, manifests: readonly KubeObject[]): void {
+  const missing = findMissingConfigMap(manifests);
+  if (missing)
+    throw new NeedsAttentionError(
+      `${path} lacks the ConfigMap ${missing}, without which its pods cannot start. Keep all ` +
+        'objects of a release together, as synth wrote them',
+    );
   const edited = filterKind(manifests, 'ConfigMap').filter(isHashedConfigMap).find(isEdited);
   if (edited) refuseEdited(`the new ${qualifiedTitle(edited)}`, 'Deploy them as synth wrote them');
+}
+
+/** The name of a ConfigMap with scripts or settings that a release's pods mount, but that is not among these. */
+export function findMissingConfigMap(manifests: readonly KubeObject[]): string | undefined {
+  const declared = new Set(filterKind(manifests, 'ConfigMap').map(qualifiedTitle));
+  for (const workload of manifests) {
+    const name = findPodSpec(workload)?.volumes?.find((volume) => volume.name === 'config')
+      ?.configMap?.name;
+    if (name === undefined) continue;
+    if (!declared.has(qualify(`ConfigMap ${name}`, workload))) return printable(name);
+  }
+  return undefined;
 }
 
 /**

@@ -2,8 +2,9 @@
 // addresses and a status, none of which an apply would remove.
 
 import { CommandError } from '../errors';
-import { filterKind, hasReleaseLabel, type KubeObject, lastApplied, objectTitle } from '../kube';
+import { hasReleaseLabel, type KubeObject, lastApplied, objectTitle } from '../kube';
 import { printable } from '../untrusted-text';
+import { findMissingConfigMap } from './hashed-config-maps';
 
 /** Only the API server sets a UID. */
 const isLive = ({ metadata }: KubeObject): boolean => metadata.uid !== undefined;
@@ -62,14 +63,10 @@ export function checkNotLive(path: string, objects: readonly KubeObject[]): void
  * @throws CommandError if the old manifests lack the ConfigMap that their members mount
  */
 export function checkHasConfigMaps(path: string, manifests: readonly KubeObject[]): void {
-  const names = new Set(filterKind(manifests, 'ConfigMap').map(({ metadata }) => metadata.name));
-  for (const { spec } of filterKind(manifests, 'StatefulSet')) {
-    const name = spec.template.spec.volumes?.find((each) => each.name === 'config')?.configMap
-      ?.name;
-    if (name === undefined || names.has(name)) continue;
-    throw new CommandError(
-      `${path} lacks the ConfigMap ${printable(name)}, which has the old settings; to compare ` +
-        'with the cluster, give diff only the new file',
-    );
-  }
+  const missing = findMissingConfigMap(manifests);
+  if (missing === undefined) return;
+  throw new CommandError(
+    `${path} lacks the ConfigMap ${missing}, which has the old settings; to compare with the ` +
+      'cluster, give diff only the new file',
+  );
 }

@@ -87,15 +87,30 @@ export async function findReleases(kubectl: Kubectl, ...flags: string[]) {
  * @throws CommandError if there is no such release
  */
 export async function findRelease(kubectl: Kubectl, name?: string): Promise<InstalledRelease> {
+  const found = await selectReleases(kubectl, name);
+  if (found.length === 1) return found[0];
+  const names = found.map((release) => release.name).join(', ');
+  throw new CommandError(
+    `${await describeTarget(kubectl)} has several releases; specify one of ${names}`,
+  );
+}
+
+async function describeTarget(kubectl: Kubectl): Promise<string> {
+  const { context, namespace } = await kubectl.target();
+  return `the namespace ${namespace} of ${context}`;
+}
+
+/**
+ * @param name undefined for all releases in the namespace
+ * @throws CommandError if there is none
+ */
+export async function selectReleases(kubectl: Kubectl, name?: string): Promise<InstalledRelease[]> {
   const sets = await kubectl.list('statefulsets.apps', '--show-managed-fields');
   const releases = groupByRelease(sets);
   const found = releases.filter(([set]) => name === undefined || releaseName(set) === name);
-  if (found.length === 1) return installedRelease(kubectl, found[0]);
+  if (found.length > 0) return found.map((releaseSets) => installedRelease(kubectl, releaseSets));
 
-  const { context, namespace } = await kubectl.target();
-  const where = `the namespace ${namespace} of ${context}`;
-  if (found.length > 1)
-    throw new CommandError(`${where} has several releases; specify one of ${listNames(found)}`);
+  const where = await describeTarget(kubectl);
   const selector = name === undefined ? `--selector=${RELEASE_LABEL}` : releaseSelector(name);
   const [service] = (await kubectl.list('services', selector).catch(ignoreFailure())) ?? [];
   if (service !== undefined)

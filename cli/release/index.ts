@@ -15,4 +15,6 @@ export * from './probe';
 export * from './problems';
 export { describeMissingObject, findMissingForChange, isNeededByMembers } from './references';
 export * from './rendered-release';
+export * from './secrets';
 export * from './status';
+export * from './urls';

@@ -39,6 +39,9 @@ function findVolume(pod: PodSpec, name: string) {
   return pod.volumes?.find((volume) => volume.name === name);
 }
 
+export const hasEmptyDir = (pod: PodSpec): boolean =>
+  findVolume(pod, DATA_VOLUME)?.emptyDir !== undefined;
+
 /** The files in a member's ConfigMap; undefined if that is not among the objects. */
 export function findConfigFiles(pod: PodSpec, objects: readonly KubeObject[]) {
   const name = findVolume(pod, 'config')?.configMap?.name;

@@ -74,13 +74,11 @@ export function describeLogins(
   internalUsers: readonly string[],
 ): string[][] {
   const describePlace = ({ secret, key }: SecretKey) => `in the Secret ${secret}, key ${key}`;
-  if (release.descriptor.auth === 'password') {
-    const password = release.passwords.get('default');
-    return password ? [['Password', describePlace(password)]] : [];
-  }
-  return [...release.passwords]
+  const shared = release.descriptor.auth === 'password' && release.passwords.get('default');
+  const users = [...release.passwords]
     .filter(([user]) => !internalUsers.includes(user))
     .map(([user, password]) => ['User', `${user}, password ${describePlace(password)}`]);
+  return shared ? [['Password', describePlace(shared)], ...users] : users;
 }
 
 /** The members' pod template, without the nulls that the API server returns for unset fields. */

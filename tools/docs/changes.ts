@@ -12,12 +12,14 @@ const INTRODUCTION = `# Changes to an installed release
 
 <!-- Generated from the table of changes in cli/ by \`npm run generate\`. -->
 
-Each change to a release's [settings](props.md) has one of four verdicts. The first two rows cover
+Each change to a release's [settings](props.md) has one of five verdicts. The first two rows cover
 any change that no later row describes.
 
 - **Rolling update:** \`kubectl apply\` is enough, and loses no acknowledged write. A release with one
   member is down while its pod is replaced.
 - **No restart:** \`kubectl apply\` is enough, and restarts no member.
+- **Loses data:** \`kubectl apply\` is enough, but deletes keys or backups. \`diff\` exits with 2, and
+  \`apply\` needs \`--checked\`.
 - **Extra steps:** a rolling update is not enough. \`diff\` and the Helm chart print the steps, and
   [\`apply\`](../how-to/operate.md#change-the-configuration) performs those that it can.
 - **Not possible:** \`diff\` and the chart say what to do instead, which is often to
@@ -40,8 +42,6 @@ const LIMITS = `## What diff does not judge
   manages it. Nor a removed object in another namespace, such as a dashboard, which \`apply\` leaves
   behind too. Compare two files to see these.
 - Whether a new backup store or prefix has your earlier backups.
-- How far back your backups reach: \`retention\` is a count, so an hourly schedule instead of a daily
-  one turns 14 days of backups into 14 hours.
 - What ACL rules and address ranges mean. \`May remove\` compares their text, so it also lists a rule
   that you replace with a wider one.`;
 
@@ -52,6 +52,7 @@ const VERDICTS = { rolls: 'Rolling update', steps: 'Extra steps', impossible: 'N
 function describeVerdict(row: Row): string {
   if (row.steps?.includes('restart-all'))
     return `**Extra steps:** a [full restart](#${slug(RESTART)}).`;
+  if (row.deletesData && rowVerdict(row) === 'rolls') return '**Loses data.**';
   return `**${row.keepsMembers ? 'No restart' : VERDICTS[rowVerdict(row)]}.**`;
 }
 

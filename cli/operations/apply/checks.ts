@@ -20,20 +20,22 @@ import { hasMaster, readCurrentStatus } from './members';
 import { checkNodes } from './nodes';
 import type { Group } from './observation';
 import type { Context, Task } from './task';
+import type { VolumeTasks } from './volumes';
 
 /** Checks that the new members can start, and that the old ones can be stopped. */
 export async function checkGroups(
   context: Context,
   groups: readonly Group[],
   plan: Plan | undefined,
-  replacesVolumes: boolean,
+  volumes: VolumeTasks,
 ): Promise<void> {
+  const replacesVolumes = volumes.replace.length > 0;
   if (!context.force) {
     await checkCapacity(context, groups, replacesVolumes);
     const stopsMembers = groups.some(
       (group) => group.set && (group.replacesPods || replacesVolumes),
     );
-    if (plan && stopsMembers) await checkMembers(context, plan);
+    if (plan && stopsMembers && !volumes.repairsMember) await checkMembers(context, plan);
   }
   if (plan === undefined) return;
   for (const group of groups) {

@@ -1,5 +1,6 @@
 // Protects the data on PVCs that already exist when a release is installed.
 
+import type { Plan } from '../../changes';
 import { NeedsAttentionError } from '../../errors';
 import { type Claim, hasReleaseLabel, type KubeObject, objectNames } from '../../kube';
 import { compareWithKeptData, type RenderedRelease } from '../../release';
@@ -19,6 +20,12 @@ export async function existingClaimTasks(
   const keptClaims = context.release.filterAllClaims(objects);
   const reuse = keptClaims.length > 0 ? reuseTasks(context, keptClaims) : [];
   return [...reuse, ...(await foreignClaimTasks(context))];
+}
+
+/** What the user must check before a release on an emptyDir gets PVCs. */
+export async function firstClaimTasks(context: Context, { change }: Plan): Promise<Task[]> {
+  const getsClaims = !change.before.claimTemplate && change.after.claimTemplate;
+  return getsClaims ? foreignClaimTasks(context) : [];
 }
 
 /**

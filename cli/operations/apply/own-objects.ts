@@ -1,5 +1,6 @@
 // The user's own objects in a file: those that belong to no release. `apply` creates them with the
-// first install, so that one command deploys a whole app. It never changes one that exists.
+// first install, so that one command deploys a whole app. Of those that exist, it changes only the
+// workloads whose connection changes (clients.ts).
 
 import { isConnected, listGeneratedKeys } from '../../changes';
 import {
@@ -14,6 +15,7 @@ import {
   subtractObjects,
 } from '../../kube';
 import { findMissingForChange, type RenderedRelease } from '../../release';
+import type { Client } from './clients';
 import { isNeededBy } from './skipped';
 import type { Context, Task } from './task';
 
@@ -23,6 +25,8 @@ export interface OwnObjects {
   readonly prerequisites: readonly KubeObject[];
   /** Created last, because their pods need the release and its passwords. */
   readonly workloads: readonly KubeObject[];
+  /** The existing workloads that get new connection settings. */
+  readonly clients: readonly Client[];
 }
 
 const isWorkload = (object: KubeObject): boolean => findPodSpec(object) !== undefined;
@@ -94,6 +98,7 @@ export function selectOwnObjects(
   release: RenderedRelease,
   allReleases: readonly RenderedRelease[],
   creatable: readonly KubeObject[],
+  clients: readonly Client[],
 ): OwnObjects {
   const share = creatable.filter((object) => {
     const related = allReleases.filter(
@@ -107,6 +112,7 @@ export function selectOwnObjects(
   return {
     prerequisites: [...namespaces, ...subtractObjects(prerequisites, namespaces)],
     workloads: share.filter(isWorkload),
+    clients: clients.filter((client) => client.releases.at(-1) === release),
   };
 }
 

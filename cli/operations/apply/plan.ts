@@ -1,6 +1,6 @@
 // Works out the tasks of an apply and their order. Nothing here changes the cluster.
 
-import { type Changes, checkCrds, findKeptServiceSettings } from '../../changes';
+import { type Changes, checkCrds, findKeptServiceSettings, listDeletions } from '../../changes';
 import { guide } from '../../command-lines';
 import {
   type Claim,
@@ -15,7 +15,8 @@ import { releaseSelector, waitUntilAvailable } from '../../release';
 import { removedGroups, selectTopology } from '../../topology';
 import { backupTasks } from './backups';
 import { checkGroups, checkPermissions } from './checks';
-import { existingClaimTasks } from './existing-claims';
+import { clientTasks } from './clients';
+import { existingClaimTasks, firstClaimTasks } from './existing-claims';
 import { leftoverTasks } from './leftovers';
 import { minReplicasTasks } from './min-replicas';
 import { endsMigration, type Observation, observe, replacesExistingPods } from './observation';
@@ -36,7 +37,7 @@ export interface ApplyPlan {
   readonly handovers?: number;
   /** The existing PVCs whose data an install starts with. */
   readonly reusedClaims: readonly Claim[];
-  /** The names of the PVCs that outlive the members that this apply removes. */
+  /** The names of the PVCs that no member uses after this apply. */
   readonly keptClaims: readonly string[];
 }
 
@@ -49,7 +50,7 @@ export interface ApplyPlan {
 export async function planApply(
   context: Context,
   manifests: readonly KubeObject[],
-  { prerequisites, workloads }: OwnObjects,
+  { prerequisites, workloads, clients }: OwnObjects,
   mayCreateNamespace: boolean,
 ): Promise<ApplyPlan> {
   const { kubectl, release } = context;
@@ -74,7 +75,9 @@ export async function planApply(
     return { changes, tasks: [], reusedClaims: [], keptClaims: [] };
 
   const isInstall = plan === undefined;
-  const checkExistingClaims = isInstall ? await existingClaimTasks(context, running) : [];
+  const checkExistingClaims = isInstall
+    ? await existingClaimTasks(context, running)
+    : await firstClaimTasks(context, plan);
   const pods = groups.flatMap((group) => group.pods);
   const [createSecrets, createBackupClaims, volumes, restoreMinReplicas] = await Promise.all([
     secretTasks(context, plan?.steps ?? [], pods, provided),
@@ -82,14 +85,16 @@ export async function planApply(
     volumeTasks(groups),
     Promise.all(groups.map(minReplicasTasks)),
   ]);
-  const replacesVolumes = volumes.replace.length > 0;
-  await checkGroups(context, groups, plan, replacesVolumes);
+  await checkGroups(context, groups, plan, volumes);
   // After the checks, which may have waited for a member to become ready.
   if (replacesExistingPods(observation)) await waitUntilAvailable(kubectl, release.name);
 
   const needsUpdate = !isUpToDate(context, observation);
   // `updateTasks` includes the expansion of the volumes, which may also be all that is left to do.
-  const update = needsUpdate ? updateTasks(context, observation, volumes) : volumes.expand;
+  const reconnect = clientTasks(context, clients, needsUpdate ? plan : undefined);
+  const update = needsUpdate
+    ? updateTasks(context, observation, volumes, reconnect.during)
+    : volumes.expand;
   const waitForData = await waitForDataTasks(context, needsUpdate);
   // If pods and volumes are replaced in one pass, `updateTasks` includes the replacement too.
   const replaceVolumes = canReplaceInOnePass(context, observation, volumes) ? [] : volumes.replace;
@@ -97,15 +102,18 @@ export async function planApply(
   const tasks = [
     ...checkExistingClaims,
     ...takeoverTasks(observation),
+    ...(plan && needsUpdate ? listDeletions(plan) : []).map(acceptLossTask),
     ...findKeptServiceSettings(before, manifests).map(prerequisite),
     ...createNamespace,
     ...ownObjectTasks(context, prerequisites),
     ...createSecrets,
     ...createBackupClaims,
+    ...reconnect.before,
     ...update,
     // Later tasks delete volumes and StatefulSets, such as those of a removed shard. Its keys must
     // have moved to the other shards by then.
     ...waitForData,
+    ...reconnect.after,
     ...snapshotTasks(context, observation),
     ...restoreMinReplicas.flat(),
     ...replaceVolumes,
@@ -124,6 +132,9 @@ export async function planApply(
     keptClaims: findKeptClaims(observation, claims),
   };
 }
+
+const acceptLossTask = (loss: string): Task =>
+  prerequisite(`Check that you accept this loss: ${loss}.`);
 
 /** Asks the user to check the objects of another owner that the manifests replace. */
 function takeoverTasks(observation: Observation): Task[] {
@@ -170,14 +181,18 @@ function countHandovers(
   if (volumes.replace.length === 0) return undefined;
   const hasSeparateRollout =
     replacesExistingPods(observation) && !canReplaceInOnePass(context, observation, volumes);
-  return hasSeparateRollout ? context.release.members + 1 : 1;
+  if (hasSeparateRollout) return context.release.members + 1;
+  // Pods on an emptyDir are replaced in their order, so the master may have to move twice.
+  return observation.plan?.change.before.claimTemplate ? 1 : 2;
 }
 
-/** The names of the PVCs that outlive the members that a change removes. */
+/** The names of the PVCs that no member uses after a change. */
 function findKeptClaims({ plan, running }: Observation, stillUsed: readonly Claim[]): string[] {
   if (plan === undefined) return [];
   const removedNames = removedGroups(plan.change).map(({ group }) => group);
   return plan.change.before.groups.flatMap((oldGroup) => {
+    if (oldGroup.claimTemplate && !plan.change.after.claimTemplate)
+      return oldGroup.filterClaims(running).map(({ metadata }) => metadata.name);
     const policy = oldGroup.statefulSet.spec.persistentVolumeClaimRetentionPolicy;
     const isRemoved = removedNames.includes(oldGroup.group);
     const retention = isRemoved ? policy?.whenDeleted : policy?.whenScaled;

@@ -134,11 +134,11 @@ function listRemaining(
   const remaining: string[] = [];
   if (changes.plans.some(updatesClients))
     remaining.push(
-      `Roll out the new connection settings to all clients of ${title}: ${guide('connect-an-app')}`,
+      `Roll out the new connection settings to any client of ${title} that lacks them: ${guide('connect-an-app')}`,
     );
   if (keptClaims.length > 0)
     remaining.push(
-      'Delete the PVCs of the removed members, unless you need them: ' +
+      'Delete the PVCs that no member uses now, unless you need them: ' +
         `\`${kubectlLine(namespace, 'delete', 'pvc', ...keptClaims)}\``,
     );
   return remaining;
@@ -203,6 +203,7 @@ async function runTasks(
     for (const task of tasks) {
       if (task.run) await terminal.step(task.title ?? task.text, task.run);
       else terminal.info(describeTask(task));
+      if (task.describeResult) terminal.info(task.describeResult());
     }
   } catch (error) {
     if (!(error instanceof StuckError)) throw error;

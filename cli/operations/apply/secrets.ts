@@ -14,6 +14,7 @@ import {
   type Secret,
 } from '../../kube';
 import {
+  asStored,
   isSameKey,
   listPasswords,
   printPasswordArguments,
@@ -92,15 +93,6 @@ async function readSecrets(
     return [name, own ? asStored(own) : await kubectl.get('secrets', name)] as const;
   });
   return new Map(await Promise.all(entries));
-}
-
-/** The API server moves `stringData` into `data`. */
-function asStored({ stringData = {}, ...secret }: Secret): Secret {
-  const encoded = Object.entries(stringData).map(([key, text]) => [
-    key,
-    Buffer.from(String(text)).toString('base64'),
-  ]);
-  return { ...secret, data: { ...secret.data, ...Object.fromEntries(encoded) } };
 }
 
 /** The value of a key on the cluster, in Base64. */

@@ -1,11 +1,19 @@
 // Reads the releases that `apply` is to install.
 
-import { filterUnapplied } from '../../changes';
-import { CommandError } from '../../errors';
-import { type KubeObject, qualifiedTitle, releaseName, subtractObjects } from '../../kube';
-import { readManifests } from '../../manifests';
-import { listReleases, type RenderedRelease } from '../../release';
+import { filterUnapplied, listClients } from '../../changes';
+import { guide } from '../../command-lines';
+import { CommandError, NeedsAttentionError } from '../../errors';
+import {
+  type Kubectl,
+  type KubeObject,
+  qualifiedTitle,
+  releaseName,
+  subtractObjects,
+} from '../../kube';
+import { type Manifests, readManifests } from '../../manifests';
+import { BROKEN_URL_PAGE, listReleases, type RenderedRelease, readBrokenUrls } from '../../release';
 import type { Session } from '../../session';
+import { findChangedClients } from './clients';
 import {
   findCreatableObjects,
   listUnmetNeeds,
@@ -28,27 +36,43 @@ export interface Targets {
   readonly remaining: readonly string[];
 }
 
-export async function readTargets(file: string, { kubectl, terminal }: Session): Promise<Targets> {
+/** @param force whether to go on although a workload would get a broken URL */
+export async function readTargets(
+  file: string,
+  force: boolean,
+  { kubectl, terminal }: Session,
+): Promise<Targets> {
   const { namespace } = await kubectl.target();
   const input = await readManifests(file, kubectl.flags.namespace, { namespace });
   terminal.warn(...input.warnings);
   const releases = listReleases(input.manifests);
   if (releases.length === 0) throw new CommandError(`${file} contains no release StatefulSet`);
+  if (!force) await checkUrls(kubectl, input);
   const creatable = await findCreatableObjects(kubectl, input.others, releases);
-  const others = subtractObjects(input.others, creatable);
+  const clients = await findChangedClients(kubectl, input, releases);
+  const handled = [...creatable, ...clients.flatMap(({ objects }) => objects)];
+  const others = subtractObjects(input.others, handled);
   for (const release of releases) await checkSkippedObjects(kubectl, input, others, release);
   const targets = releases.map((release) => ({
     release,
     manifests: selectManifests(release, releases, input.manifests),
-    ownObjects: selectOwnObjects(release, releases, creatable),
+    ownObjects: selectOwnObjects(release, releases, creatable, clients),
   }));
   const unapplied = await filterUnapplied(kubectl, others);
   const needs = await listUnmetNeeds(kubectl, creatable, releases);
   if (unapplied.length === 0) return { targets, remaining: needs };
   const skipped = unapplied.map(qualifiedTitle).join(', ');
-  terminal.info(`Skipping ${skipped}: this command updates only releases.`);
+  terminal.info(`Skipping ${skipped}: this command updates only releases and connections.`);
   const advice = adviseApplySkipped(input, releases[0]);
   return { targets, remaining: [...needs, `Apply ${skipped}, which this command skips${advice}`] };
+}
+
+async function checkUrls(kubectl: Kubectl, input: Manifests): Promise<void> {
+  const [brokenUrl] = await readBrokenUrls(kubectl, listClients(input), input.others);
+  if (brokenUrl === undefined) return;
+  throw new NeedsAttentionError(
+    `nothing was changed, because ${brokenUrl}. See ${guide(BROKEN_URL_PAGE)}`,
+  );
 }
 
 /**

@@ -30,6 +30,8 @@ export interface Task {
   readonly needs?: readonly string[];
   /** Absent for a manual step. */
   readonly run?: (progress: Progress) => Promise<unknown>;
+  /** What the user must know once it has run, even if a later task fails. */
+  readonly describeResult?: () => string;
   /**
    * True for a task that needs no mention, such as "Apply the manifests." If a change has only such
    * tasks, its preview omits the list of steps.

@@ -1,6 +1,7 @@
 // The tasks that update a release: the steps from the table of changes (changes/table.ts), the apply
 // itself, and the wait for its rollout.
 
+import { identity } from 'es-toolkit/function';
 import {
   immutableChanges,
   joinSteps,
@@ -20,8 +21,10 @@ import {
   SERVER_SIDE,
   writeManifests,
 } from '../../kube';
+import { listReleases, type RenderedRelease } from '../../release';
 import type { Progress } from '../../terminal';
 import { type Action, isMigrating, selectTopology } from '../../topology';
+import { upgradeBackupTask } from './backups';
 import { hasMaster, makeMaster } from './members';
 import {
   endsMigration,
@@ -34,10 +37,14 @@ import { watchPending, watchRollout } from './rollout';
 import { inspectRollout } from './rollout-state';
 import { sourcePolicyTasks } from './source-policy';
 import type { Context, Task } from './task';
+import { markMove } from './volume-moves';
 import type { VolumeTasks } from './volumes';
 
 /** The steps that remove members. */
 const SCALING_STEPS: readonly string[] = ['switchover', 'lower-min-replicas', 'scale-down'];
+
+/** The steps that save the data in the format of the old engine. */
+const UPGRADE_STEPS: readonly string[] = ['upgrade-backup', 'save-data'];
 
 /** The steps that run between the apply and the end of its rollout. */
 const STEPS_DURING_ROLLOUT: readonly string[] = ['restart-all', 'update-clients'];
@@ -52,7 +59,10 @@ const SEPARATELY_PLANNED_STEPS: readonly string[] = [
   'expand-volumes',
   'orphan-pods',
   'apply',
+  'restart-in-order',
   'wait',
+  'replace-volumes',
+  'delete-claims',
   'delete-snapshots',
   'delete-members',
   'delete-groups',
@@ -67,8 +77,14 @@ function listDueSteps({ release }: Context, observation: Observation): Step[] {
     // A step that ends a migration comes before the apply. So if the StatefulSet has
     // the new pod template already, the step is no longer due.
     if (step.endsMigration) return replacesExistingPods(observation);
+    if (UPGRADE_STEPS.includes(step.id)) return hasOldEngine(release, observation);
     return !SEPARATELY_PLANNED_STEPS.includes(step.id);
   });
+}
+
+/** Once the manifests are applied, a backup would have the new format, whatever the master runs. */
+function hasOldEngine({ engine }: RenderedRelease, { before }: Observation): boolean {
+  return listReleases(before).some((installed) => !installed.engine._canRead(engine));
 }
 
 /** Whether the steps that remove members, if the change has any, are still due for a group. */
@@ -96,6 +112,7 @@ export function canReplaceInOnePass(
   { plan, groups }: Observation,
   volumes: VolumeTasks,
 ): boolean {
+  if (volumes.isMove) return true;
   if (plan === undefined || !volumes.replacesAll) return false;
   const { before } = plan.change;
   const replacesReadyPods = groups.every(
@@ -109,11 +126,16 @@ export function canReplaceInOnePass(
   return replacesReadyPods && !needsOwnRollout;
 }
 
-/** The tasks from the first step until the end of the rollout. */
+/**
+ * The tasks from the first step until the end of the rollout.
+ *
+ * @param updateClients for a change after which the clients' old settings stop working
+ */
 export function updateTasks(
   context: Context,
   observation: Observation,
   volumes: VolumeTasks,
+  updateClients: readonly Task[],
 ): Task[] {
   const { manifests } = observation;
   const steps = listDueSteps(context, observation);
@@ -129,12 +151,13 @@ export function updateTasks(
   tasks.push(...groupTasks(context, 'orphan-pods', recreatedGroups));
   if (canReplaceInOnePass(context, observation, volumes)) {
     const text = 'Apply the manifests, but hold the rollout.';
-    tasks.push(applyTask(context, observation, manifests.map(holdRollout), text));
+    const held = manifests.map(holdRollout).map(volumes.isMove ? markMove : identity);
+    tasks.push(applyTask(context, observation, held, text));
     tasks.push(...volumes.replace);
   }
   tasks.push(applyTask(context, observation, manifests, ROLLOUT.apply.text));
   tasks.push(...stepsDuring.map((step) => stepTask(context, step)));
-  tasks.push(waitTask(context));
+  tasks.push(...updateClients, waitTask(context));
   return tasks;
 }
 
@@ -199,6 +222,7 @@ function groupTasks(context: Context, id: StepId, groups: readonly Group[]): Tas
 /** Converts a step from the table of changes into a task. */
 function stepTask(context: Context, step: Step): Task {
   const { id, text, title, needs, actions } = step;
+  if (id === 'upgrade-backup') return upgradeBackupTask(context, step);
   const isManual = actions.length === 0;
   if (isManual) return { text, isPrerequisite: !STEPS_DURING_ROLLOUT.includes(id) };
   return {

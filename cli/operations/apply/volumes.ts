@@ -1,4 +1,4 @@
-// Enlarges the members' PVCs. If their StorageClass cannot expand them, they are replaced.
+// Plans the changes to the members' volumes: PVCs are expanded if possible, and otherwise replaced.
 
 import { filterAsync } from 'es-toolkit/array';
 import { resizePatch } from '../../changes';
@@ -12,12 +12,11 @@ import {
   parseQuantity,
 } from '../../kube';
 import { claimName, requestedSize } from '../../release';
-import type { Progress } from '../../terminal';
 import { EXEC_PERMISSION } from '../../topology';
-import { findMaster, makeMaster, waitUntilHealthy } from './members';
 import type { Group } from './observation';
-import { watchRollout } from './rollout';
 import type { Context, Task } from './task';
+import { listMovingMembers } from './volume-moves';
+import { type MemberVolume, replaceVolumes } from './volume-replacement';
 
 /** These tasks depend only on the PVCs, so a later apply resumes an interrupted one. */
 export interface VolumeTasks {
@@ -27,6 +26,10 @@ export interface VolumeTasks {
   readonly replace: readonly Task[];
   /** Whether every member gets a new PVC. */
   readonly replacesAll: boolean;
+  /** Whether members get another kind of volume, instead of only a larger one. */
+  readonly isMove: boolean;
+  /** Whether a member that cannot start is among those that these tasks replace. */
+  readonly repairsMember: boolean;
 }
 
 /** @throws CommandError if a PVC can be neither expanded nor replaced */
@@ -36,10 +39,25 @@ export async function volumeTasks(groups: readonly Group[]): Promise<VolumeTasks
     expand: byGroup.flatMap(({ expand }) => expand),
     replace: byGroup.flatMap(({ replace }) => replace),
     replacesAll: byGroup.every(({ replacesAll }) => replacesAll),
+    isMove: byGroup.some(({ isMove }) => isMove),
+    repairsMember: byGroup.some(({ repairsMember }) => repairsMember),
   };
 }
 
-async function groupVolumeTasks({ context, claims }: Group): Promise<VolumeTasks> {
+function groupVolumeTasks(group: Group): Promise<VolumeTasks> | VolumeTasks {
+  const moving = listMovingMembers(group);
+  if (moving.length === 0) return growthTasks(group);
+  const pods = moving.map(({ pod }) => pod).join(', ');
+  return {
+    expand: [],
+    replace: [replaceTask(group.context, `Give ${pods} new volumes.`, moving)],
+    replacesAll: moving.length === group.context.release.members,
+    isMove: true,
+    repairsMember: moving.some(({ isStuck }) => isStuck),
+  };
+}
+
+async function growthTasks({ context, claims }: Group): Promise<VolumeTasks> {
   const size = parseQuantity(wantedSize(context));
   const tooSmall = claims.filter(
     (claim) => claim.status?.phase === 'Bound' && parseQuantity(requestedSize(claim)) < size,
@@ -49,8 +67,10 @@ async function groupVolumeTasks({ context, claims }: Group): Promise<VolumeTasks
   if (toReplace.length > 0) await checkReplaceable(context, toReplace[0]);
   return {
     expand: toExpand.length > 0 ? [expandTask(context, toExpand)] : [],
-    replace: toReplace.length > 0 ? [replaceTask(context, toReplace)] : [],
+    replace: toReplace.length > 0 ? [enlargeTask(context, toReplace)] : [],
     replacesAll: toReplace.length === context.release.members,
+    isMove: false,
+    repairsMember: false,
   };
 }
 
@@ -102,78 +122,24 @@ function expandTask(context: Context, claims: readonly Claim[]): Task {
   };
 }
 
-function replaceTask(context: Context, claims: readonly Claim[]): Task {
-  const size = wantedSize(context);
+function enlargeTask(context: Context, claims: readonly Claim[]): Task {
+  const summary =
+    `Replace ${objectNames(claims)} with volumes of ${wantedSize(context)}, because their ` +
+    'StorageClass cannot expand them.';
+  const volumes = context.release.memberNames.flatMap((pod) => {
+    const claim = findByName(claims, claimName(pod));
+    return claim ? { pod, claim, isOnEmptyDir: false } : [];
+  });
+  return replaceTask(context, summary, volumes);
+}
+
+function replaceTask(context: Context, summary: string, volumes: readonly MemberVolume[]): Task {
   return {
     text:
-      `Replace ${objectNames(claims)} with volumes of ${size}, because their StorageClass cannot ` +
-      'expand them. One replica at a time loses its PVC and copies the data from the master, and ' +
-      'only while all other members are in sync.',
+      `${summary} One replica at a time loses its old volume and copies the data from the master, ` +
+      'and only while all other members are in sync.',
     title: 'Replacing the volumes',
     needs: [EXEC_PERMISSION, 'delete pods', 'delete persistentvolumeclaims'],
-    run: (progress) => replaceVolumes(context, claims, progress),
+    run: (progress) => replaceVolumes(context, volumes, progress),
   };
-}
-
-interface MemberVolume {
-  readonly pod: string;
-  readonly claim: Claim;
-}
-
-async function replaceVolumes(
-  context: Context,
-  claims: readonly Claim[],
-  progress: Progress,
-): Promise<void> {
-  // The last member comes first, as in a rolling update.
-  let remaining: MemberVolume[] = [];
-  for (const pod of context.release.memberNames.reverse()) {
-    const claim = findByName(claims, claimName(pod));
-    if (claim) remaining.push({ pod, claim });
-  }
-  while (remaining.length > 0) {
-    const master = findMaster(context, await waitUntilHealthy(context));
-    const next = chooseNextVolume(remaining, master);
-    await replaceVolume(context, next, master, progress);
-    remaining = remaining.filter((volume) => volume !== next);
-  }
-}
-
-function chooseNextVolume(volumes: readonly MemberVolume[], master?: string): MemberVolume {
-  // A PVC that an interrupted run deleted disappears with its pod, so it must go next.
-  const terminating = volumes.find(({ claim }) => claim.metadata.deletionTimestamp);
-  // The master comes last, so that it hands over only once.
-  const replicaVolume = volumes.find(({ pod }) => pod !== master);
-  return terminating ?? replicaVolume ?? volumes[0];
-}
-
-async function replaceVolume(
-  context: Context,
-  { pod, claim }: MemberVolume,
-  master: string | undefined,
-  progress: Progress,
-): Promise<void> {
-  const { kubectl, release } = context;
-  const { name, uid } = claim.metadata;
-  const deleteClaimAndPod = async () => {
-    progress(`deleting ${name}`);
-    await kubectl.delete([`persistentvolumeclaim/${name}`], '--wait=false');
-    await kubectl.delete([`pod/${pod}`]);
-  };
-  // If an interrupted run has deleted the PVC, Kubernetes may have replaced it by now.
-  const stillExists = (await kubectl.get('persistentvolumeclaims', name))?.metadata.uid === uid;
-  if (stillExists && pod === master) {
-    // The master must keep its volume until another member is the master. The switchover may itself
-    // delete the pod, which then comes back with the old PVC. So the pod is deleted in any case.
-    const [successor] = release.memberNames.filter((member) => member !== master);
-    await makeMaster(context, {
-      to: successor,
-      // Replacing the volumes must not stop halfway.
-      acceptsLongPause: true,
-      afterHandover: deleteClaimAndPod,
-    });
-  } else if (stillExists) {
-    await deleteClaimAndPod();
-  }
-  await watchRollout(context, (text) => progress(`${name}: ${text}`), pod);
 }

@@ -1,7 +1,7 @@
 // What connected workloads need besides the release: copies of its Secrets, and a network path.
 
 import { isDeepStrictEqual } from 'node:util';
-import { isConnected } from '../../changes';
+import { egressPrefix, isConnected } from '../../changes';
 import {
   filterKind,
   findPodSpec,
@@ -97,15 +97,6 @@ function findIngressRisks({ before, after }: Change, { others }: Manifests): str
       'blocked.',
   ];
 }
-
-const egressPrefix = ({ kind, metadata }: KubeObject) =>
-  `${kind.toLowerCase()}.${metadata.name}.egress-to.`;
-
-/** Whether an object is a policy that `connect()` has made for this client. */
-export const isEgressPolicyOf = ({ kind, metadata }: KubeObject, client: KubeObject) =>
-  kind === 'NetworkPolicy' &&
-  metadata.namespace === client.metadata.namespace &&
-  metadata.name.startsWith(egressPrefix(client));
 
 /** Warns of each client that had a policy from `connect()` among `before`, and no longer has one. */
 function findEgressRisks(

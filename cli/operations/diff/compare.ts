@@ -3,6 +3,7 @@
 // release that a GitOps sync would delete.
 
 import { isDeepStrictEqual } from 'node:util';
+import { upperFirst } from 'es-toolkit/string';
 import {
   type Changes,
   checkCrds,
@@ -15,6 +16,7 @@ import {
   findAvailabilityRisks,
   findKeptServiceSettings,
   type GroupOnCluster,
+  listClients,
   listFindings,
   type Plan,
   readInstalled,
@@ -43,11 +45,14 @@ import {
 import type { Manifests } from '../../manifests';
 import { checkKeptConfigMaps } from '../../manifests';
 import {
+  BROKEN_URL_PAGE,
+  findBrokenUrls,
   findRelease,
   findStatefulSets,
   findSyncUnit,
   listReleases,
   RenderedRelease,
+  readBrokenUrls,
   releaseSelector,
 } from '../../release';
 import { readStatus, replacesPods } from '../../topology';
@@ -68,6 +73,12 @@ export interface Comparison {
 const listPossiblePlans = ({ plans }: Changes) =>
   plans.filter(({ verdict }) => verdict !== 'impossible');
 
+const toUrlFindings = (brokenUrls: readonly string[]): Finding[] =>
+  toFindings(
+    'warning',
+    brokenUrls.map((text) => `${upperFirst(text)}. See ${guide(BROKEN_URL_PAGE)}.`),
+  );
+
 export function diffFiles(before: Manifests, after: Manifests): Comparison {
   checkKeptConfigMaps(before.manifests, after.manifests);
   const changes = compare(before.manifests, after.manifests);
@@ -75,12 +86,14 @@ export function diffFiles(before: Manifests, after: Manifests): Comparison {
   const findings = [
     ...changes.plans.flatMap((plan) => listFindings(plan, applications)),
     ...toFindings('warning', [...findRemovalRisks(changes), ...findNamespaceRisks(changes)]),
+    ...toUrlFindings(findBrokenUrls(listClients(after), after.others)),
     ...listPossiblePlans(changes).flatMap((plan) =>
       toFindings('warning', findClientRisks(plan.change, before, after), plan),
     ),
   ];
+  const oldObjects = new Map(before.others.map((object) => [qualifiedTitle(object), object]));
   const unapplied = after.others.filter(
-    (object) => !before.others.some((old) => isDeepStrictEqual(old, object)),
+    (object) => !isDeepStrictEqual(oldObjects.get(qualifiedTitle(object)), object),
   );
   return { changes, applications, unapplied, findings };
 }
@@ -110,6 +123,7 @@ export async function diffCluster(
     ...newReleases.flatMap(findReusedClaimRisks),
     ...(allowsNew ? [] : await findRenameRisks(kubectl, newReleases, after)),
   ]);
+  findings.push(...toUrlFindings(await readBrokenUrls(kubectl, listClients(input), input.others)));
   findings.push(...changes.plans.flatMap((plan) => listFindings(plan, applications)));
   for (const release of listReleases(after))
     findings.push(...(await findMissingObjectRisks(kubectl, release, changes, input.others)));

@@ -1,13 +1,18 @@
 // Arranges the steps of all releases in an input, and finds the user's objects that they skip.
 
 import type { Changes, Plan } from '../../changes';
-import { isConnected, joinSteps, listInstallSteps, type Step } from '../../changes';
+import {
+  isConnected,
+  isEgressPolicyOf,
+  joinSteps,
+  listInstallSteps,
+  type Step,
+} from '../../changes';
 import { findPodSpec, hasReleaseLabel, isSameRelease, type KubeObject } from '../../kube';
 import type { Manifests } from '../../manifests';
 import { findScope, type Scope } from '../../manifests';
 import { listReleases, type RenderedRelease } from '../../release';
 import { selectTopology } from '../../topology';
-import { isEgressPolicyOf } from './client-risks';
 import type { Comparison } from './compare';
 
 interface Rollout {

@@ -4,6 +4,7 @@ import type { Step } from '../../changes';
 import {
   type Changes,
   canGenerate,
+  changesConnection,
   changesPodTemplate,
   describeCost,
   type Finding,
@@ -33,6 +34,7 @@ import {
   objectReference,
   qualify,
   SERVER_SIDE,
+  subtractObjects,
 } from '../../kube';
 import type { Manifests } from '../../manifests';
 import {
@@ -45,6 +47,9 @@ import { findManagingTool, type RenderedRelease } from '../../release';
 import type { Action } from '../../topology';
 import type { Comparison } from './compare';
 import { findHomeRelease, findSkippedObjects, listProcedures, type Procedure } from './procedures';
+
+/** Of a command, below its numbered step. */
+const INDENT = '       ';
 
 interface Report extends Comparison {
   readonly input: Manifests;
@@ -185,7 +190,7 @@ function formatSteps({ steps, releases }: Procedure, scope: Scope): string {
   const [first] = releases;
   const lines = steps.flatMap((step, index) => [
     numberedStep(step.text, index),
-    ...step.actions.map((action) => `       ${formatAction(action, first, scope)}`),
+    ...step.actions.map((action) => INDENT + formatAction(action, first, scope)),
   ]);
   const names = releases.map(({ name }) => name).join(', ');
   return section(`Steps for ${qualify(names, first.statefulSet)}:`, lines);
@@ -201,7 +206,11 @@ function formatLeftovers(release: RenderedRelease, { leftBehind }: Changes): str
 }
 
 /** Empty if another tool is known to manage the release, or `apply` would change others too. */
-function formatApplyCommand({ change, steps }: Plan, scope: Scope, { qualifier }: Report): string {
+function formatApplyCommand(
+  { change, steps }: Plan,
+  scope: Scope,
+  { qualifier, applications }: Report,
+): string {
   const changesOthers =
     scope.selector !== undefined || firstStatefulSets(scope.manifests).length > 1;
   if (findManagingTool(change.before.statefulSet) !== undefined || changesOthers) return '';
@@ -212,7 +221,12 @@ function formatApplyCommand({ change, steps }: Plan, scope: Scope, { qualifier }
     isUpToUser(step, change.after) ? `step ${index + 1}` : [],
   );
   if (remaining.length > 0) lines.push(item('It leaves to you: ', remaining.join(', ')));
-  if (others.length > 0) lines.push(item('It does not update: ', listTitles(others, qualifier)));
+  const reconnected = applications.filter((pair) => changesConnection(pair, change));
+  const skipped = subtractObjects(
+    others,
+    reconnected.map(({ after }) => after),
+  );
+  if (skipped.length > 0) lines.push(item('It does not update: ', listTitles(skipped, qualifier)));
   return section('Unless Argo CD, Flux or Helm manages the release, you can also run:', lines);
 }
 
@@ -231,6 +245,10 @@ function formatAction(action: Action, release: RenderedRelease, scope: Scope): s
       return kubectlLine(namespace, ...action.args);
     case 'apply':
       return formatKubectlApply(scope, namespace, action.serverSide ? SERVER_SIDE : []);
+    case 'sequence':
+      return action.commands.map((args) => kubectlLine(namespace, ...args)).join(` &&\n${INDENT}`);
+    case 'backup':
+      return cliCommand(namespace, 'backup', 'create', name, '--yes');
     case 'switchover':
       return cliCommand(namespace, 'switchover', name, '--to', action.to, '--yes');
     case 'secret':

@@ -68,7 +68,8 @@ export async function runRotation(
   const isAlreadyFinished = finish && !password.isRotating && !hasOutdatedMembers;
   if (isAlreadyFinished) return { ...result, problems: status.problems };
 
-  const owner = release.descriptor.auth === 'password' ? name : `the user ${user}`;
+  const isShared = release.descriptor.auth === 'password' && user === 'default';
+  const owner = isShared ? name : `the user ${user}`;
   const restarts = countRestarts(password, hasOutdatedMembers, finish);
   const cost = `Cost: ${describeRestarts(release, installed, restarts)}.\n`;
   if (finish) {

@@ -1,5 +1,5 @@
 // Answers "why can't my application connect?": whom the network admits, and whom the servers have
-// refused. None of it is a problem of the release, so it never changes the exit code of `status`.
+// refused. Neither is a problem of the release, so neither changes the exit code of `status`.
 
 import { COMPONENT_LABEL, MEMBER_COMPONENT } from '../../../lib/internal';
 import { ANY_PEER, allowedPeers, covers, describePeers } from '../../changes';
@@ -14,7 +14,17 @@ import {
   selects,
 } from '../../kube';
 import { withoutDuplicates } from '../../lists';
-import type { InstalledRelease, ReleaseStatus } from '../../release';
+import {
+  BROKEN_URL_PAGE,
+  type InstalledRelease,
+  isSameKey,
+  listPasswords,
+  listUrlPasswords,
+  type Problem,
+  type ReleaseStatus,
+  readBrokenUrls,
+  type SecretKey,
+} from '../../release';
 import type { Topology } from '../../topology';
 import { type Refusal, readRefusals } from './refusals';
 
@@ -36,11 +46,12 @@ export interface Access {
   readonly moreRefusals: number;
 }
 
+/** Its `problems` are those of clients that are certain to fail, or to leak their password. */
 export async function readAccess(
   release: InstalledRelease,
   { members }: ReleaseStatus,
   topology: Topology,
-): Promise<{ access: Access; readErrors: readonly ReadError[] }> {
+): Promise<{ access: Access; problems: readonly Problem[]; readErrors: readonly ReadError[] }> {
   const { kubectl } = release;
   const errors = new ReadErrors();
   const isOptional = true;
@@ -64,7 +75,20 @@ export async function readAccess(
     refusals: await Promise.all(named),
     moreRefusals: refusals.length - named.length,
   };
-  return { access, readErrors: errors.list };
+  return { access, problems: await findUrlProblems(release, pods), readErrors: errors.list };
+}
+
+async function findUrlProblems(
+  { kubectl, groups }: InstalledRelease,
+  pods: readonly Pod[],
+): Promise<Problem[]> {
+  const isOwn = (used: SecretKey) =>
+    [...listPasswords(groups[0].statefulSet.spec.template.spec).values()].some((own) =>
+      isSameKey(own, used),
+    );
+  const isClient = (pod: Pod) => listUrlPasswords(pod).some(isOwn);
+  const brokenUrls = await readBrokenUrls(kubectl, pods.filter(isClient), []);
+  return brokenUrls.map((what) => ({ what, page: BROKEN_URL_PAGE }));
 }
 
 /** Whether a pod passes the connections of the release's clients on to the members. */

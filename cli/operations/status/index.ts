@@ -3,6 +3,7 @@ import { selectTopology } from '../../topology';
 import { readAccess } from './access';
 import type { StatusReading } from './text';
 
+export { checkClient, formatClientChecks } from './client';
 export * from './text';
 
 export async function readReleaseStatus(release: InstalledRelease): Promise<StatusReading> {
@@ -13,10 +14,14 @@ export async function readReleaseStatus(release: InstalledRelease): Promise<Stat
 /** The same with who may connect, and who was refused. */
 export async function readStatusWithAccess(release: InstalledRelease): Promise<StatusReading> {
   const { topology, status } = await readReleaseStatus(release);
-  const { access, readErrors } = await readAccess(release, status, topology);
+  const { access, problems, readErrors } = await readAccess(release, status, topology);
   return {
     topology,
     access,
-    status: { ...status, readErrors: [...status.readErrors, ...readErrors] },
+    status: {
+      ...status,
+      problems: [...status.problems, ...problems],
+      readErrors: [...status.readErrors, ...readErrors],
+    },
   };
 }

@@ -120,7 +120,8 @@ export const conversion =
 export const changeSteps: { readonly [id: string]: StepType } = {
   'leave-client-redis-port': {
     text:
-      'Move any client of port 6379 on the Service `<name>` to Sentinel or to `<name>-master`: ' +
+      "Move any client of port 6379 on the release's own Service to Sentinel, or add the proxy and " +
+      'use its Service: ' +
       `${guide('connect-an-app')}.`,
   },
   'check-source': {

@@ -8,7 +8,9 @@ import {
   cluster,
   file,
   install,
+  interrupt,
   succeed,
+  verbs,
 } from '../../support/cli/apply';
 
 test('creates a missing backup PVC once, without the label of the release', async () => {
@@ -58,4 +60,35 @@ describe('backups', () => {
       expect(jobs()).toEqual([metadata.name, expect.not.stringMatching(/-1$/)]);
     },
   );
+});
+
+describe('an upgrade to a newer data format', () => {
+  const UPGRADED = { engine: { redis: '8.6.6' } };
+
+  test('takes one backup, before it changes anything, also if it is interrupted', async () => {
+    await install(BACKUPS);
+    advanceClock(1000);
+    await interrupt({ ...BACKUPS, ...UPGRADED }, /^apply/);
+    expect(cluster.all('Job')).toHaveLength(2);
+    expect(JSON.stringify(cluster.all('Job'))).not.toContain('8.6.6');
+    await succeed({ ...BACKUPS, ...UPGRADED });
+    expect(verbs()).not.toContain('create');
+  });
+
+  test('names that backup', async () => {
+    await install(BACKUPS);
+    advanceClock(1000);
+    const { output, stderr } = await succeed({ ...BACKUPS, ...UPGRADED });
+    expect(output + String(stderr)).toContain('2026-12-24T02-00-10Z');
+  });
+
+  test('stops if that backup fails, or if there is none', async () => {
+    await install();
+    expect((await apply(UPGRADED)).code).toBe(2);
+    await install(BACKUPS);
+    advanceClock(1000);
+    cluster.backupError = 'no such bucket';
+    expect((await apply({ ...BACKUPS, ...UPGRADED })).code).toBe(1);
+    expect(verbs()).toEqual(['create']);
+  });
 });

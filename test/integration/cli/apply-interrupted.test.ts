@@ -2,16 +2,20 @@ import '../../support/cli/apply'; // first, because it mocks modules of the comm
 import { writeFileSync } from 'node:fs';
 import { stringify } from 'yaml';
 import { run } from '../../../cli';
+import { hasEmptyDir } from '../../../cli/release';
 import {
   BASE,
   cluster,
   DOUBLED,
+  EMPTY_DIR,
   file,
+  inClass,
   install,
   inventory,
   rendered,
   sabotage,
   secret,
+  sized,
   sizes,
   succeed,
   USERS,
@@ -40,6 +44,21 @@ const CHANGES: { readonly [name: string]: Change } = {
     to: DOUBLED,
     check: () => expect(sizes()).toEqual(['2Gi', '2Gi', '2Gi']),
   },
+  'smaller volumes': {
+    from: sized('256Mi', '2Gi'),
+    to: {},
+    check: () => expect(sizes()).toEqual(['1Gi', '1Gi', '1Gi']),
+  },
+  'another StorageClass': {
+    to: inClass('fast'),
+    check: () =>
+      expect(JSON.stringify(cluster.all('PersistentVolumeClaim'))).not.toMatch(/standard/),
+  },
+  'from an emptyDir to PVCs': {
+    from: EMPTY_DIR,
+    to: {},
+    check: () => expect(cluster.all('Pod').filter(({ spec }) => hasEmptyDir(spec))).toEqual([]),
+  },
   'fewer members': {
     from: { members: 5 },
     to: { members: 3 },
@@ -56,6 +75,7 @@ test.each(Object.keys(CHANGES))(
   '%s: continues after an interruption at any write',
   async (name) => {
     const { from, to, canExpand = false, check } = CHANGES[name];
+    cluster.add('StorageClass', 'fast');
     await install(from);
     const installed = JSON.stringify(cluster.objects);
     const reset = () => {

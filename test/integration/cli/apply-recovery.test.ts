@@ -39,11 +39,13 @@ test.each([
   expect(cluster.created).toEqual([]);
 });
 
+const CHECKED = ['--yes', '--checked'];
+
 describe('an interruption, and then another file:', () => {
   test.each<[RegExp, object]>([
     [/add --checked/, { ...DOUBLED, redisConfig: { databases: 4 } }],
     [/is not possible/, { ...DOUBLED, members: 1 }],
-    [/is not possible/, { storage: { emptyDir: {} } }],
+    [/add --checked/, { storage: { emptyDir: {} } }],
   ])('pods without their StatefulSet get every verdict: %s', async (message, settings) => {
     cluster.canExpand = true;
     await install();
@@ -172,7 +174,7 @@ test.each([
   // A volume that was replaced together with the first pod stays larger.
   const read = () => inventory().filter((each) => !each.includes('data-redis-2'));
   const before = read();
-  const { stderr, code } = await apply({ ...from, ...to, engine: { redis: '8.6.99' } });
+  const { stderr, code } = await apply({ ...from, ...to, engine: { redis: '8.6.99' } }, CHECKED);
   expect(stderr).toMatch(
     /stuck at redis-\d: no such image\n.*\n.* apply PREVIOUS_FILE -n shop`\n$/,
   );
@@ -186,14 +188,15 @@ test('the last file that worked heals two stuck upgrades in a row', async () => 
   await install();
   const before = inventory();
   for (const redis of ['8.2.99', '8.6.99'])
-    expect((await apply({ engine: { redis } })).code).toBe(1);
+    expect((await apply({ engine: { redis } }, CHECKED)).code).toBe(1);
   await succeed();
   expect(inventory()).toEqual(before);
 });
 
 test('the previous file is refused once its engine cannot read the data', async () => {
   await install();
-  await install({ engine: { redis: '8.6.2' } });
+  await succeed({ engine: { redis: '8.6.2' } }, CHECKED);
+  cluster.writes.length = 0;
   expect(await apply()).toMatchObject({
     code: 2,
     output: expect.stringContaining('cannot read the data'),

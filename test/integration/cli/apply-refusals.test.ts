@@ -27,6 +27,23 @@ test('--yes does not vouch for a step that is up to the user', async () => {
   await succeed(cache, ['--yes', '--checked']);
 });
 
+const ONE_IN_MEMORY = { members: 1, storage: { emptyDir: {} } };
+const backups = (schedule: string) => ({ backup: { schedule, to: { volume: 'backups' } } });
+
+test.each([
+  [ONE_IN_MEMORY, { labels: { a: 'b' } }, 2],
+  [{ ...ONE_IN_MEMORY, maxmemoryPolicy: 'volatile-lru' }, { labels: { a: 'b' } }, 2],
+  [{ ...ONE_IN_MEMORY, maxmemoryPolicy: 'allkeys-lru' }, { labels: { a: 'b' } }, undefined],
+  [{ storage: { emptyDir: {} } }, { masterName: 'other' }, 2],
+  [{}, { maxmemoryPolicy: 'allkeys-lru' }, 2],
+  [backups('@daily'), backups('@hourly'), 2],
+])('--yes alone deletes nothing that the release must keep: %j with %j', async (from, to, code) => {
+  await install(from);
+  expect((await apply({ ...from, ...to })).code).toBe(code);
+  expect(cluster.writes.length > 0).toBe(code === undefined);
+  expect((await apply({ ...from, ...to }, ['--yes', '--checked'])).code).toBeUndefined();
+});
+
 test('--dry-run, and a missing --yes, change nothing', async () => {
   await install();
   const { output = '' } = await succeed(DOUBLED, ['--dry-run', '-o', 'json']);

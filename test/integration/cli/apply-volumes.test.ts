@@ -5,7 +5,9 @@ import {
   CACHE,
   cluster,
   DOUBLED,
+  EMPTY_DIR,
   file,
+  inClass,
   install,
   interrupt,
   SNAPSHOTS,
@@ -35,7 +37,8 @@ describe('larger volumes after kubectl rollout restart', () => {
     );
     cluster.restart();
     const restarted = pods();
-    expect((await succeed({ ...settings, ...LARGER })).output).toMatch(/^Data: .*starts empty/m);
+    const { output } = await succeed({ ...settings, ...LARGER }, ['--yes', '--checked']);
+    expect(output).toMatch(/^Data: .*starts empty/m);
     expect(pods()).not.toEqual(restarted);
   });
 
@@ -101,4 +104,33 @@ test('more memory and larger volumes restart each pod once', async () => {
   expect(cluster.created).toEqual(['redis-2', 'redis-1', 'redis-0']);
   expect(output).toContain('writes pause once');
   expect(cluster.find('StatefulSet', 'redis').spec.updateStrategy.type).toBe('RollingUpdate');
+});
+
+test('a PVC that was expanded by hand stays', async () => {
+  await install();
+  const claim = cluster.find('PersistentVolumeClaim', 'data-redis-1');
+  Object.assign(claim.spec, { resources: { requests: { storage: '5Gi' } } });
+  await succeed({ redisConfig: { hz: 20 } });
+  expect(sizes()).toContain('5Gi');
+});
+
+test.each([{}, EMPTY_DIR])(
+  'the previous file leads back from a class that provisions nothing: %j',
+  async (previous) => {
+    cluster.add('StorageClass', 'broken');
+    await install(previous);
+    expect((await apply(inClass('broken'))).code).toBe(1);
+    await succeed(previous);
+    expect(cluster.state.unhealthy).toBeUndefined();
+    expect(cluster.violations).toEqual([]);
+  },
+);
+
+test('a move to an emptyDir needs --checked, and keeps the PVCs', async () => {
+  await install();
+  expect((await apply(EMPTY_DIR)).code).toBe(2);
+  expect(cluster.writes).toEqual([]);
+  const { output } = await succeed(EMPTY_DIR, ['--yes', '--checked']);
+  expect(output).toMatch(/delete pvc data-redis-0 data-redis-1 data-redis-2/);
+  expect(sizes()).toHaveLength(3);
 });

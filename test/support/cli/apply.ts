@@ -64,6 +64,10 @@ export function advanceClock(milliseconds: number): void {
 }
 
 export const BASE = { name: 'redis', engine: { redis: '8.2.11' }, ...sized('256Mi', '1Gi') };
+export const EMPTY_DIR = { storage: { emptyDir: {} } };
+export const inClass = (storageClassName: string) => ({
+  storage: { persistentVolumeClaim: { size: '1Gi', storageClassName } },
+});
 export const DOUBLED = sized('512Mi', '2Gi');
 export const USERS = { auth: { acl: {} } };
 

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { findProblems, listPasswords } from '../../../cli/release';
+import { findProblems, hasEmptyDir, listPasswords } from '../../../cli/release';
 import { RELEASE_LABEL } from '../../../lib/internal';
 import {
   type Fixture,
@@ -226,9 +226,11 @@ export class FakeCluster {
     const name = `${set.metadata.name}-${ordinal}`;
     const { template, volumeClaimTemplates } = set.spec;
     if (this.find('Pod', name)) return this.find('Pod', name);
-    if (!this.find('PersistentVolumeClaim', `data-${name}`)) {
-      const spec = { ...volumeClaimTemplates[0].spec, storageClassName: 'standard' };
-      this.add('PersistentVolumeClaim', `data-${name}`, { spec, status: { phase: 'Bound' } });
+    if (volumeClaimTemplates && !this.find('PersistentVolumeClaim', `data-${name}`)) {
+      const { storageClassName = 'standard' } = volumeClaimTemplates[0].spec;
+      const spec = { ...volumeClaimTemplates[0].spec, storageClassName };
+      const phase = spec.storageClassName === 'broken' ? 'Pending' : 'Bound';
+      this.add('PersistentVolumeClaim', `data-${name}`, { spec, status: { phase } });
     }
     this.created.push(name);
     const users = [...listPasswords(template.spec).keys()];
@@ -247,6 +249,8 @@ export class FakeCluster {
       Object.assign(pod.status, { containerStatuses: [{ name: 'redis', state: { waiting } }] });
       return;
     }
+    const claim = this.find('PersistentVolumeClaim', `data-${pod.metadata.name}`);
+    if (claim?.status?.phase === 'Pending' && !hasEmptyDir(pod.spec)) return;
     const isRejected = this.all('Pod').some(
       (each) => isReady(each) && this.memberPassword(each) !== this.memberPassword(pod),
     );
@@ -276,19 +280,37 @@ export class FakeCluster {
 
   protected delete(object: Manifest, _isOrphaning = false): void {
     const { kind, metadata } = object;
-    if (kind === 'Pod') this.stop(object);
+    if (kind === 'Pod') this.deletePod(object);
     else if (kind !== 'PersistentVolumeClaim') this.remove(object);
     else {
       const pod = `redis-${parseOrdinal(object)}`;
       const others = this.state.members.filter(({ name }) => name !== pod);
       const isDoomed = (each: Manifest) => each !== object && each.metadata.deletionTimestamp;
       const isSurplus = parseOrdinal(object) >= this.set.spec.replicas;
-      if (pod === this.master || others.some(({ ready }) => !ready))
+      const hasData = object.status?.phase !== 'Pending';
+      if (hasData && (pod === this.master || others.some(({ ready }) => !ready)))
         this.violations.push(`${metadata.name} was deleted while it was needed`);
-      if (!isSurplus && this.all(kind).some(isDoomed))
+      if (hasData && !isSurplus && this.all(kind).some(isDoomed))
         this.violations.push('two PVCs are being deleted');
       metadata.deletionTimestamp = 'now';
     }
+  }
+
+  private deletePod(pod: Manifest<'Pod'>): void {
+    const movesToClaim = pod.spec && hasEmptyDir(pod.spec) && this.set?.spec.volumeClaimTemplates;
+    if (movesToClaim) this.checkMove(pod);
+    this.stop(pod);
+  }
+
+  private checkMove(pod: Manifest<'Pod'>): void {
+    const [first] = this.all('Pod')
+      .filter(({ spec }) => hasEmptyDir(spec))
+      .sort((a, b) => parseOrdinal(a) - parseOrdinal(b));
+    // The real controller would not create it again.
+    if (pod !== first) this.violations.push(`${pod.metadata.name} went too early`);
+    const others = this.state.members.filter(({ name }) => name !== pod.metadata.name);
+    if (pod.metadata.name === this.master || others.some(({ ready }) => !ready))
+      this.violations.push(`${pod.metadata.name} was deleted while it was needed`);
   }
 
   private apply(item: Manifest) {
@@ -302,6 +324,7 @@ export class FakeCluster {
     this.remove(old);
     const metadata = { ...item.metadata, generation: (old?.metadata.generation ?? 0) + 1 };
     const added = this.add(item.kind, metadata.name, { ...item, metadata });
+    if (old) added.metadata.creationTimestamp = old.metadata.creationTimestamp;
     Object.assign(added, { status: old && 'status' in old ? old.status : undefined });
     added.metadata.labels = { ...metadata.labels };
     return added;
@@ -376,7 +399,7 @@ export class FakeCluster {
     if (verb === 'api-resources') return [...KNOWN, ...this.crds].join('\n');
     if (verb === 'auth') return this.denied.test(line) ? Object.assign(failed(''), NO) : 'yes';
     if (verb === 'get') return this.handleGet(request);
-    if (verb === 'logs') return '';
+    if (verb === 'logs' || verb === 'rollout') return '';
     if (verb === 'exec') return this.handleExec(request);
     if (line.startsWith('patch pvc') && !this.canExpand)
       return failed('Error from server (Forbidden): the storageclass must support resize');

@@ -171,7 +171,7 @@ test('a first password ends with 2, and with the commands in their order', async
 });
 
 test('an impossible change ends with 2, and with no command', async () => {
-  const { output, code } = await diff('proxy: {}', 'storage: { emptyDir: {} }');
+  const { output, code } = await diff('proxy: {}', 'members: 1');
   expect(output).toContain('For redis in shop, this change is not possible.');
   expect(output).not.toContain('kubectl');
   expect(code).toBe(2);
@@ -308,16 +308,57 @@ describe('the output of kubectl get', () => {
   });
 });
 
-test("the order of a port's fields is no change", async () => {
-  const text = readFileSync(plain, 'utf8');
-  const swapped = text.replaceAll(/- (port: \d+)(\n +)(protocol: TCP)/g, '- $3$2$1');
-  expect(swapped).not.toBe(text);
-  expect((await run(['diff', plain, written(swapped)])).output).toMatch(/^No change/);
+test('the order of the keys in a map is no change', async () => {
+  const reverse = (_: string, value: unknown) =>
+    value?.constructor === Object ? Object.fromEntries(Object.entries(value).reverse()) : value;
+  const items = readObjects(plain);
+  const reversed = JSON.stringify({ apiVersion: 'v1', kind: 'List', items }, reverse);
+  expect((await run(['diff', plain, written(reversed)])).output).toMatch(/^No change/);
 });
+
+test.each(['members: 1', 'proxy: {}', 'kind: RedisCluster'])(
+  'refuses a new file that lacks any one ConfigMap: %s',
+  async (release) => {
+    const whole = manifests('whole', `namespace: shop\n${release}`);
+    const objects = readObjects(whole);
+    for (const dropped of objects.filter(({ kind }) => kind === 'ConfigMap')) {
+      const items = objects.filter((object) => object !== dropped);
+      const partial = written(JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
+      expect(await run(['diff', whole, partial])).toEqual({
+        stderr: expect.stringContaining(dropped.metadata.name),
+        code: 2,
+      });
+    }
+  },
+);
+
+test.each([
+  ['@daily', 14, '@hourly', 14, 2],
+  ['@daily', 14, '@hourly', 336, 0],
+  ['@hourly', 14, '@daily', 14, 0],
+  ['0 2 * * *', 14, '30 23 ? * *', 14, 0],
+  ['0 2 * * Mon-Fri', 14, '0 2 * * *', 14, 2],
+  ['@every 1h30m', 14, '5/15 * * * *', 14, 2],
+  ['@weekly', 4, '0 0 * JAN-dec sun', 4, 0],
+])('backups from %s × %d to %s × %d end with %d', async (from, kept, to, retention, code) => {
+  const backups = (schedule: string, retention: number) =>
+    stringify({ backup: { schedule, retention, to: { volume: 'backups' } } });
+  expect((await diff(backups(from, kept), backups(to, retention))).code).toBe(code);
+});
+
+test.each(['PrometheusRule', 'ConfigMap'])(
+  'names the alerts that change in a %s',
+  async (format) => {
+    const alerts = (overrides: object) => stringify({ metrics: { alerts: { format, overrides } } });
+    const changed = { RedisDown: { enabled: false }, RedisMemoryNearLimit: { threshold: 70 } };
+    const { output } = await diff(alerts({}), alerts(changed));
+    expect(output.match(/Redis[A-Z]\w+/g)?.sort()).toEqual(Object.keys(changed));
+  },
+);
 
 test('warns once of an engine upgrade without rollback, also with a verification Job', async () => {
   const { output } = await diff('verification: {}', "verification: {}\nengine: { redis: '8.12' }");
-  expect(output.match(/rollback/g)).toHaveLength(1);
+  expect(output.match(/newer data format/g)).toHaveLength(1);
 });
 
 test('only commands are wider than 80 columns', async () => {
@@ -372,8 +413,8 @@ test.each<[string, object, object?]>([
   ['not enough.*20 s.*at once.*new connection.*web', { tls: Tls.fromSecret('tls') }],
   ['not enough.*stop once.*1 member.*no risk.*none', { proxy: {} }, { members: 1 }],
   ['not enough.*stop once.*new connection.*web', {}, { members: 1 }],
-  ['pause.*cannot read', {}, { engine: Engine.redis('7.2') }],
-  ['Data: .*deletes older', { backup: { ...BACKUP, retention: 2 } }, { backup: BACKUP }],
+  ['not enough.*pause.*cannot read', {}, { engine: Engine.redis('7.2') }],
+  ['Data: .*delete older', { backup: { ...BACKUP, retention: 2 } }, { backup: BACKUP }],
   ['Data: +no longer backed up', {}, { backup: BACKUP }],
   ['pause.*evicted', EVICTS_ANY],
   ['pause.*evicted', EVICTS_VOLATILE],
@@ -390,9 +431,12 @@ test.each<[string, object, object?]>([
     const changes = lines.filter((line) => line.startsWith('  - '));
     expect(changes).toEqual([...new Set(changes)]);
     expect(output).not.toContain('ingress: changed');
-    // `apply` skips the application, so it is offered only for steps, and with what it leaves.
+    // `apply` updates only the application's connection, so it is offered only for steps.
     expect(output.includes('ha apply')).toBe(verdict.startsWith('not enough'));
-    expect(output).not.toMatch(/ha apply(?!.*Deployment shop-web)/s);
+    if (output.includes('ha apply'))
+      expect(/ha apply.*Deployment shop-web/s.test(output)).toBe(
+        !verdict.includes('new connection'),
+      );
     expect(/you: step 1, step 4/.test(output)).toBe('tls' in to);
   },
 );
@@ -677,6 +721,22 @@ describe('with the cluster', () => {
       stderr: `cdk8s-redis-ha: Kubernetes refuses:\n  ${reason}\n`,
       code: 2,
     });
+  });
+
+  test("prints all of the API server's reasons for one object", async () => {
+    const reasons = '* spec.a: Not found: "one"\n* spec.b: Not found: "two"';
+    cluster([], { '^apply': failed(`The StatefulSet "redis" is invalid: \n${reasons}\n`) });
+    expect((await run(['diff', plain])).stderr).toMatch(/"one".*"two"/s);
+  });
+
+  test('gives its own advice before a refusal of the API server', async () => {
+    const recorded = readObjects(plain).map((object) => {
+      const record = { 'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(object) };
+      return { ...object, metadata: { ...object.metadata, annotations: record } };
+    });
+    cluster(recorded, { '^apply': failed('Service "redis" is invalid: spec.ipFamilies[0]') });
+    const next = manifests('ipv6', 'namespace: shop\nservices: { ipFamilies: [IPv6] }');
+    expect((await run(['diff', next])).stderr).toMatch(/primary IP family.*spec.ipFamilies/s);
   });
 
   test("prints every webhook's whole reason, and not the patch before it", async () => {

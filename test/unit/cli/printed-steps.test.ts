@@ -5,7 +5,7 @@ import { ApiObject, Chart } from 'cdk8s';
 import fc from 'fast-check';
 import { run } from '../../../cli';
 import { hasReleaseLabel, qualifiedTitle } from '../../../cli/kube';
-import { Auth, EnvStyle, Redis, RedisCluster, type RedisProps, RedisStorage } from '../../../lib';
+import { Auth, EnvStyle, Redis, RedisCluster, type RedisProps } from '../../../lib';
 import type { Manifest } from '../../support';
 import { addWeb, type Layout, listApplied, readObjects, synthesize } from '../../support/cli/apps';
 
@@ -14,7 +14,7 @@ const EDITS = {
   rolls: { redisConfig: { hz: 20 } },
   steps: { redisConfig: { databases: 4 } },
   stepsAndClient: { auth: Auth.fromSecret('renamed') },
-  impossible: { storage: RedisStorage.emptyDir() },
+  impossible: { members: 5, redisConfig: { appendonly: 'no' } },
 } satisfies Record<string, RedisProps>;
 
 /** An edit of an environment with the releases `queue` and `cache`, and an application. */

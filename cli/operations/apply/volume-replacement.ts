@@ -1,0 +1,99 @@
+// Replaces the volumes of one member after another. Each copies the data from the master.
+
+import { CommandError } from '../../errors';
+import type { Claim } from '../../kube';
+import { claimName } from '../../release';
+import type { Progress } from '../../terminal';
+import { findMaster, makeMaster, readCurrentStatus, waitUntilHealthy } from './members';
+import { watchRollout } from './rollout';
+import type { Context } from './task';
+
+export interface MemberVolume {
+  readonly pod: string;
+  /** The PVC to delete. Undefined if there is none. */
+  readonly claim?: Claim;
+  readonly isOnEmptyDir: boolean;
+  /** Whether it cannot start, so that the release is not healthy until it is replaced. */
+  readonly isStuck?: boolean;
+}
+
+/** @param volumes in the order of the members */
+export async function replaceVolumes(
+  context: Context,
+  volumes: readonly MemberVolume[],
+  progress: Progress,
+): Promise<void> {
+  const stuck = volumes.filter(({ isStuck }) => isStuck);
+  for (const volume of stuck) await deleteStuckVolume(context, volume, progress);
+  for (const { pod } of stuck) await watchRollout(context, progress, pod);
+  let remaining = volumes.filter(({ isStuck }) => !isStuck);
+  while (remaining.length > 0) {
+    const master = findMaster(context, await waitUntilHealthy(context));
+    const next = chooseNextVolume(remaining, master);
+    await replaceVolume(context, next, master, progress);
+    remaining = remaining.filter((volume) => volume !== next);
+  }
+}
+
+/** The member may have started since the plan was made. */
+async function deleteStuckVolume(
+  context: Context,
+  volume: MemberVolume,
+  progress: Progress,
+): Promise<void> {
+  const claim = await context.kubectl.get('persistentvolumeclaims', claimName(volume.pod));
+  if (claim?.status?.phase === 'Bound') {
+    const master = findMaster(context, await readCurrentStatus(context));
+    if (master === undefined || master === volume.pod)
+      throw new CommandError(`no other member is the master, so ${volume.pod} keeps its volume`);
+  }
+  await deleteVolume(context, volume, progress);
+}
+
+function chooseNextVolume(volumes: readonly MemberVolume[], master?: string): MemberVolume {
+  // The controller fails at the first pod that lacks the PVC of the template, and may then create no
+  // later one (Kubernetes 1.37, processReplica in pkg/controller/statefulset/stateful_set_control.go).
+  const firstOnEmptyDir = volumes.find(({ isOnEmptyDir }) => isOnEmptyDir);
+  // A PVC that an interrupted run deleted disappears with its pod, so it must go next.
+  const terminating = volumes.find(({ claim }) => claim?.metadata.deletionTimestamp);
+  // The master comes last, so that it hands over only once.
+  const lastReplica = volumes.filter(({ pod }) => pod !== master).at(-1);
+  return firstOnEmptyDir ?? terminating ?? lastReplica ?? volumes[0];
+}
+
+async function replaceVolume(
+  context: Context,
+  volume: MemberVolume,
+  master: string | undefined,
+  progress: Progress,
+): Promise<void> {
+  const { pod } = volume;
+  if (pod === master) {
+    // The master must keep its volume until another member is the master. The switchover may itself
+    // delete the pod, which then comes back with the old PVC. So the pod is deleted in any case.
+    const [successor] = context.release.memberNames.filter((member) => member !== master);
+    await makeMaster(context, {
+      to: successor,
+      // Replacing the volumes must not stop halfway.
+      acceptsLongPause: true,
+      afterHandover: () => deleteVolume(context, volume, progress),
+    });
+  } else {
+    await deleteVolume(context, volume, progress);
+  }
+  await watchRollout(context, (text) => progress(`${pod}: ${text}`), pod);
+}
+
+async function deleteVolume(
+  { kubectl }: Context,
+  { pod, claim, isOnEmptyDir }: MemberVolume,
+  progress: Progress,
+): Promise<void> {
+  progress(`deleting the volume of ${pod}`);
+  const { name = '', uid } = claim?.metadata ?? {};
+  // If an interrupted run has deleted the PVC, Kubernetes may have replaced it by now.
+  const stillExists =
+    claim && (await kubectl.get('persistentvolumeclaims', name))?.metadata.uid === uid;
+  if (stillExists) await kubectl.delete([`persistentvolumeclaim/${name}`], '--wait=false');
+  if (stillExists || isOnEmptyDir) await kubectl.delete([`pod/${pod}`]);
+}

@@ -1,0 +1,97 @@
+// What `apply`, `diff` and `status` do for the workloads that connect to a release.
+
+import '../../support/cli/apply'; // first, because it mocks modules of the command line
+import { ApiObject, Chart, Testing } from 'cdk8s';
+import { Deployment } from 'cdk8s-plus-34';
+import { run } from '../../../cli';
+import { Auth, type ConnectProps, EnvStyle, Redis, type RedisProps } from '../../../lib';
+import { calls, cluster } from '../../support/cli/apply';
+import type { Manifest } from '../../support/manifests';
+
+interface Shop {
+  readonly props?: RedisProps;
+  readonly connect?: ConnectProps;
+  readonly image?: string;
+  /** Declared in the app, if it is set. */
+  readonly password?: string;
+}
+
+function synthesize({ props, connect, image = 'web:1', password }: Shop): string {
+  const app = Testing.app();
+  const chart = new Chart(app, 'data', { namespace: 'shop' });
+  const web = new Deployment(chart, 'web', { metadata: { name: 'web' }, containers: [{ image }] });
+  new Redis(chart, 'redis', props).connect(web, connect);
+  const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'redis' } };
+  const stringData = { 'redis-password': password };
+  if (password) new ApiObject(chart, 'secret', { ...secret, stringData });
+  app.synth();
+  return app.outdir;
+}
+
+const apply = (shop: Shop, ...flags: string[]) =>
+  run(['apply', synthesize(shop), '--yes', ...flags]);
+
+/** The writes to the release and the workload, and the waits for the workload, in their order. */
+async function listEvents(from: Shop, to: Shop): Promise<string[]> {
+  await apply(from);
+  calls.length = 0;
+  const result = await apply(to);
+  expect(result).not.toHaveProperty('code');
+  return calls.flatMap(({ line, input }) => {
+    if (line.startsWith('rollout status deployment/web')) return 'wait';
+    if (line.startsWith('delete pods')) return 'restart';
+    if (!line.startsWith('apply') || line.includes('--dry-run=server')) return [];
+    const names = JSON.parse(input).items.map(({ metadata }: Manifest) => metadata.name);
+    return names.includes('web') ? 'web' : 'redis';
+  });
+}
+
+const users = (user: string, ...others: string[]): Shop => ({
+  props: { auth: Auth.acl({ users: [user, ...others].map((name) => ({ name, keys: ['*'] })) }) },
+  connect: { user },
+});
+const PROXIED: Shop = { props: { proxy: {} }, connect: { style: EnvStyle.HOST } };
+
+test.each<[string, Shop, Shop, string[]]>([
+  ['the proxy is added', {}, PROXIED, ['redis', 'web']],
+  ['the proxy is removed', PROXIED, {}, ['web', 'wait', 'redis']],
+  ['it gets a new user', users('a'), users('b', 'a'), ['redis', 'web']],
+  ['its old user is removed', users('a', 'b'), users('b'), ['web', 'wait', 'redis']],
+  ['all pods restart', {}, { props: { masterName: 'other' } }, ['redis', 'restart', 'web']],
+  ['only its database changes', {}, { connect: { database: 2 } }, ['web']],
+  ['only its image changes', {}, { props: { labels: { a: 'b' } }, image: 'web:2' }, ['redis']],
+])('a workload is updated when it must be, if %s', async (_, from, to, events) => {
+  expect(await listEvents(from, to)).toEqual(events);
+});
+
+test('a workload that the user may not change is left to them', async () => {
+  await apply({});
+  cluster.denied = /patch deployment\/web/;
+  expect((await apply(PROXIED)).output).toMatch(/Still to do:.*Deployment web/s);
+});
+
+describe.each(['one/two', 'p@ss#word', '%41bc', 'one+two', 'secret\n'])(
+  'the password %j',
+  (password) => {
+    const expectCaught = (result: Awaited<ReturnType<typeof run>>) => {
+      expect(result.code).toBe(2);
+      expect(JSON.stringify(result)).toMatch(/URL/);
+      expect(JSON.stringify(result)).not.toContain(password.trim());
+    };
+
+    test('stops apply and diff, if a workload has it in a URL', async () => {
+      expectCaught(await apply({ ...PROXIED, password }));
+      expectCaught(await run(['diff', synthesize(PROXIED), synthesize({ ...PROXIED, password })]));
+      cluster.add('Secret', 'redis', { data: { 'redis-password': btoa(password) } });
+      expectCaught(await apply(PROXIED));
+      expectCaught(await run(['diff', synthesize(PROXIED)]));
+      expect(cluster.writes).toEqual([]);
+    });
+
+    test('works without the URL', async () => {
+      const connect = { style: EnvStyle.HOST, url: false };
+      cluster.add('Secret', 'redis', { data: { 'redis-password': btoa(password) } });
+      expect(await apply({ ...PROXIED, connect })).not.toHaveProperty('code');
+    });
+  },
+);
