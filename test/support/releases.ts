@@ -22,9 +22,9 @@ export interface Synthesized {
   readonly objects: readonly Manifest[];
 }
 
-/** The names of the examples. */
+/** The names of the examples that have one release, as an app and as a release file. */
 export const examples = readdirSync(join(root, 'examples')).filter((name) =>
-  existsSync(join(root, 'examples', name, 'main.ts')),
+  existsSync(join(root, 'examples', name, 'release.yaml')),
 );
 
 /** Runs an app in a separate process, as users do. `main` is its path without `.ts`. */

@@ -1,11 +1,13 @@
-// A BullMQ producer and worker. It prints `wrote 3` once Redis has the job, `unconfirmed 3` if WAIT
-// has not confirmed it, and `did 3`. It adds no more jobs once the file `stop` exists.
+// A BullMQ producer and worker. It prints `wrote 3` once it has added a job, `unconfirmed 3` each time
+// that WAIT does not confirm it, and `did 3`. It adds no new jobs once the file `stop` exists.
 
 import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Queue, Worker } from 'bullmq';
 import { Redis } from 'ioredis';
 import { addJob } from './add-job.mjs';
+
+const KEPT_SECONDS = 3600;
 
 const { env } = process;
 const report = ({ message }) => console.error(message);
@@ -34,16 +36,30 @@ const backlog = Array.from({ length: Number(env.BACKLOG) }, (_, index) => index 
 await queue.addBulk(backlog.map((data) => ({ name: 'job', data, opts: { ...options, delay } })));
 for (const number of backlog) console.log('wrote', number);
 
+/** As the recipe says: the same ID, and finished jobs that stay for longer than the retries. */
+async function add(number) {
+  const jobOptions = { jobId: `job-${number}`, removeOnComplete: { age: KEPT_SECONDS } };
+  const isConfirmed = await addJob(queue, redis, 'job', number, jobOptions).catch(report);
+  if (!isConfirmed) console.log('unconfirmed', number);
+  return isConfirmed;
+}
+
+let unconfirmed = [];
 for (let number = backlog.length + 1; !existsSync('stop'); number++) {
-  try {
-    const jobId = `job-${number}`;
-    const isConfirmed = await addJob(queue, redis, 'job', number, { ...options, jobId });
-    if (!isConfirmed) console.log('unconfirmed', number);
-    console.log('wrote', number);
-  } catch (error) {
-    report(error);
-  }
+  const isConfirmed = await add(number);
+  console.log('wrote', number);
+  if (!isConfirmed) unconfirmed.push(number);
+  else unconfirmed = await addAgain(unconfirmed);
   await sleep(50);
 }
+while (unconfirmed.length > 0) unconfirmed = await addAgain(unconfirmed);
+
+async function addAgain(numbers) {
+  const left = [];
+  for (const number of numbers) if (!(await add(number))) left.push(number);
+  return left;
+}
+
+await queue.clean(0, 0, 'completed');
 await queue.promoteJobs();
 console.log('stopped');

@@ -1,18 +1,17 @@
 // The examples cache, queue and sessions, each with a real client, through a planned stop, a crash
 // and a resize. The app installs a release, and the release file resizes it.
 
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Redis as Client } from 'ioredis';
 import { parse, stringify } from 'yaml';
 import { Engine } from '../../../lib';
 import { Running } from '../../support/clients/running';
+import { installQueueClients, readVariables, renderApp } from '../../support/e2e/applications';
 import { sessionWith } from '../../support/e2e/cli-session';
 import { kubectl } from '../../support/e2e/command';
 import { SentinelRelease } from '../../support/e2e/sentinel-release';
-import type { Manifest } from '../../support/manifests';
 import { root, synthesize } from '../../support/releases';
-import { runWith } from '../../support/run';
 import { until } from '../../support/servers/poll';
 
 const { release, folder, attempt, command, step } = sessionWith(
@@ -28,36 +27,13 @@ afterAll(() => {
   for (const client of clients) client.end();
 });
 
-/** An example's application has no image, so this stands in for it, with the same variables. */
-function withStandIn(object: Manifest): Manifest {
-  if (object.kind !== 'Deployment' || object.metadata.labels?.['cdk8s-redis-ha/release'])
-    return object;
-  const { template } = object.spec;
-  const { name, env, securityContext } = template.spec.containers[0];
-  const { image } = release.engine;
-  const containers = [{ name, env, securityContext, image, command: ['sleep', 'infinity'] }];
-  const spec = { ...template.spec, containers, terminationGracePeriodSeconds: 0 };
-  return {
-    ...object,
-    spec: { ...object.spec, replicas: 1, template: { ...template, spec } },
-  } as Manifest;
-}
-
 /** Installs a whole app with one command, and returns the variables in its application's pod. */
 async function install(name: string, workload: string): Promise<Record<string, string>> {
   const { objects } = synthesize(name, `examples/${name}/main`);
-  const documents = objects.map(withStandIn).map((object) => stringify(object, { version: '1.1' }));
-  const text = documents.join('---\n').replaceAll(/\bshop\b/g, release.namespace);
+  const text = renderApp(objects, release).replaceAll(/\bshop\b/g, release.namespace);
   writeFileSync(join(folder, 'app.k8s.yaml'), text);
   expect(await command('apply', 'app.k8s.yaml', '--yes')).not.toContain('Still to do');
-  await release.kubectl(`rollout status deployment/${workload} --timeout=120s`);
-
-  // The clients run on this machine, which reaches the Services, but does not know their names.
-  let variables = await release.kubectl(`exec deployment/${workload} -- env`);
-  for (const [host, service] of variables.matchAll(/([\w-]+)\.[\w-]+\.svc/g))
-    variables = variables.replace(host, await release.address(service));
-  const pairs = [...variables.matchAll(/^(REDIS_\w+)=(.*)$/gm)];
-  return Object.fromEntries(pairs.map(([, key, value]) => [key, value]));
+  return readVariables(release, workload);
 }
 
 function start(name: string, program: string, env: Record<string, string>): Running {
@@ -128,19 +104,14 @@ async function runEvents(name: string, client: Running): Promise<(write: number)
 const uninstall = (name: string) => command('uninstall', name, '--delete-data', '--yes');
 
 step('the clients and the pods for crashes are installed', async () => {
-  cpSync(join(root, 'examples/clients/package.json'), join(folder, 'package.json'));
-  cpSync(join(root, 'examples/queue/add-job.mjs'), join(folder, 'add-job.mjs'));
-  for (const file of ['queue.mjs', 'keys.mjs']) cpSync(join(__dirname, file), join(folder, file));
-  // A cluster's network may have no registry. .ci/nightly fills npm's cache for that.
-  const flags = ['--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund'];
-  runWith(folder, {}, 'npm', 'install', ...flags);
+  installQueueClients(folder);
   const labels = { 'pod-security.kubernetes.io/enforce': 'privileged' };
   const metadata = { name: release.outside.namespace, labels };
   await kubectl('create -f -', { apiVersion: 'v1', kind: 'Namespace', metadata });
   await release.outside.install(release.engine.image);
 });
 
-step('the queue loses no job, and a backup after a drain is the latest', async () => {
+step('the queue runs each job once, and a backup after a drain is the latest', async () => {
   const env = await install('queue', 'worker');
   const client = start('BullMQ', 'queue.mjs', { ...env, BACKLOG: String(BACKLOG) });
   const isInCrash = await runEvents('queue', client);
@@ -150,9 +121,7 @@ step('the queue loses no job, and a backup after a drain is the latest', async (
 
   writeFileSync(join(folder, 'stop'), '');
   await until('the last job', 60, () => client.errors.includes('stopped\n'));
-  const mayBeLost = (job: number) =>
-    isInCrash(job) && client.errors.includes(`unconfirmed ${job}\n`);
-  const listUndone = () => client.wrote.filter((job) => !client.did.has(job) && !mayBeLost(job));
+  const listUndone = () => client.wrote.filter((job) => !client.did.has(job));
   // BullMQ takes up to a minute to redeliver a job whose reply was lost.
   await until(
     'all jobs',
@@ -160,7 +129,8 @@ step('the queue loses no job, and a backup after a drain is the latest', async (
     () => listUndone().length === 0,
     () => `not done: ${listUndone()}`,
   );
-  expect(client.wrote.filter((job) => isInCrash(job) && !mayBeLost(job))).not.toEqual([]);
+  expect(client.errors).toMatch(/^unconfirmed/m);
+  expect(client.repeated.filter((job) => !isInCrash(job))).toEqual([]);
   process.stderr.write(`figure: queue: ${client.wrote.length} jobs, ${client.did.size} done\n`);
 
   const drained = await backUp();

@@ -9,6 +9,8 @@ import type { ClientProgram } from './programs';
 export class Running {
   readonly wrote: number[] = [];
   readonly did = new Set<number>();
+  /** The jobs that ran more than once. */
+  readonly repeated: number[] = [];
   /** When it wrote the last one, in ms. */
   private last = 0;
   /** The longest time between two, in ms. */
@@ -41,6 +43,7 @@ export class Running {
   private read(line: string): void {
     const [, what, digits] = /\b(wrote|did) (\d+)/.exec(line) ?? [];
     if (what === undefined) this.errors += `${line}\n`;
+    if (what === 'did' && this.did.has(Number(digits))) this.repeated.push(Number(digits));
     if (what === 'did') this.did.add(Number(digits));
     if (what !== 'wrote') return;
     const now = performance.now();
