@@ -64,14 +64,17 @@ export async function measureFault(
     if (probe) await startProbe(probe, release, master);
     await fault.inject(release, master);
   };
+  // Any other fault needs only a settled release, which saves a third of the time.
+  const mayRoll = release instanceof SentinelRelease ? fault === FAULTS.rollout : true;
   const report = await release
-    .underLoad(fault.event, inject, { pauseMilliseconds: 0, ...clients })
+    .underLoad(fault.event, inject, { pauseMilliseconds: 0, ...clients }, { mayRoll })
     .finally(() => probe?.stop());
   if (!hasHappened(fault, report))
     throw new Error(`${fault.event}: the fault has missed ${broken}`);
   // Kubernetes waits longer before each restart of a container, up to five minutes. A new pod
   // begins anew.
-  if (fault.inject === FAULTS.killed.inject) await release.deletePods([broken]);
+  if ([FAULTS.killed.inject, FAULTS.hangs.inject].includes(fault.inject))
+    await release.deletePods([broken]);
   return {
     stall: report.longestStallMs,
     newMaster: probe?.milliseconds,

@@ -127,8 +127,9 @@ export const FAULTS = {
   manual,
   hangs: {
     event: 'the master hangs for 12 s',
+    // Once it is replaced, it is killed.
     inject: (release, master) =>
-      release.signal(master, 'kill -STOP $pid', 'sleep 12', 'kill -CONT $pid'),
+      release.signal(master, 'kill -STOP $pid', 'sleep 12', '! kill -0 $pid || kill -CONT $pid'),
     outcome: RECOVERY,
   },
   unplugged,

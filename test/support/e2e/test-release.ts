@@ -160,8 +160,9 @@ export abstract class TestRelease<Props = object> {
     name: string,
     fault: (master: string) => Promise<unknown>,
     options: Partial<LoadOptions> = {},
+    { mayRoll = true } = {},
   ): Promise<FaultReport> {
-    await this.available();
+    if (mayRoll) await this.available();
     const master = await this.settled();
     const id = await this.replicationId(master);
     const load = await this.load(options);
