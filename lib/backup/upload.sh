@@ -62,27 +62,33 @@ is_recent() {
   [ "$(echo "$1" | cut -d . -f 4 | cut -c 1-10 | tr -d -)" -ge "$oldest_day" ]
 }
 
-# prune BACKUP...: deletes them, except the newest in another data format, which is the way back
+# prune BACKUP...: deletes them, except the newest in each other data format, which is the way back
 # after an upgrade of the engine. Prints how many it could not read or delete. They do not fail the
 # Job, whose retry would add a file.
 prune() {
   failures=0
-  way_back=''
-  current_format=$(data_format < "$DUMP")
+  kept_formats="[$(data_format < "$DUMP")]"
   for backup in "$@"; do
-    if [ -z "$way_back" ] && is_recent "$backup"; then
-      if ! rclone cat --count "$HEADER_BYTES" "$STORE/$backup" > "$HEADER"; then
-        failures=$((failures + 1))
-        continue
-      elif [ "$(data_format < "$HEADER")" != "$current_format" ]; then
-        way_back=$backup
-        log "keeping $backup, the last one from before the engine changed"
-        continue
-      fi
-    fi
-    delete "$backup" || failures=$((failures + 1))
+    if ! is_recent "$backup"; then
+      delete "$backup"
+    elif rclone cat --count "$HEADER_BYTES" "$STORE/$backup" > "$HEADER"; then
+      delete_unless_last "$backup" "$(data_format < "$HEADER")"
+    else
+      false
+    fi || failures=$((failures + 1))
   done
   echo "$failures"
+}
+
+# delete_unless_last BACKUP FORMAT
+delete_unless_last() {
+  case $kept_formats in
+    *"[$2]"*) delete "$1" ;;
+    *)
+      kept_formats="${kept_formats}[$2]"
+      log "keeping $1, the last one from before the engine changed"
+      ;;
+  esac
 }
 
 # check_stored FILE EARLIER_BACKUPS: rclone 1.76.0 takes any reply with status 200 for a listing,

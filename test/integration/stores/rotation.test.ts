@@ -55,15 +55,15 @@ function stores(): void {
     await expectEarlierBackupsToWork(client);
   });
 
-  test('the last backup of the previous engine outlasts the retention', async () => {
-    const written = ['REDIS0012 a', 'REDIS0012 b', 'REDIS0013 c', 'REDIS0013 d', 'REDIS0013 e'];
+  test('the last backup of each earlier engine outlasts the retention', async () => {
+    const written = ['REDIS0011 a', 'REDIS0011 b', 'REDIS0012 c', 'REDIS0013 d', 'REDIS0013 e'];
     for (const content of written) await backUp(PROD, 100, content);
-    expect(contents()).toEqual(['REDIS0012 b', 'REDIS0013 d', 'REDIS0013 e']);
+    expect(contents()).toEqual(['REDIS0011 b', 'REDIS0012 c', 'REDIS0013 d', 'REDIS0013 e']);
 
     const [wayBack] = files();
     renameSync(join(store, wayBack), join(store, wayBack.replace(/\.\d{4}-/, '.2020-')));
     await backUp(PROD, 100, 'REDIS0013 f');
-    expect(contents()).toEqual(['REDIS0013 e', 'REDIS0013 f']);
+    expect(contents()).toEqual(['REDIS0012 c', 'REDIS0013 e', 'REDIS0013 f']);
   });
 
   test('releases that share a store delete and restore only their own backups', async () => {
