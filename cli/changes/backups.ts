@@ -23,12 +23,23 @@ export function retention(release: RenderedRelease): number {
 const findSchedule = (release: RenderedRelease): string =>
   release.find('CronJob')?.spec.schedule ?? '';
 
+/** How many values each field of a schedule has. */
+const FIELD_SIZES = [60, 24, 31, 12, 7];
+
+/** To Kubernetes, `?` means `*`, and a step past a field's end leaves only its first value. */
+function toCronerSyntax(schedule: string): string {
+  const fields = schedule.replaceAll('?', '*').split(/ +/);
+  const limitSteps = (field: string, index: number) =>
+    field.replaceAll(/(?<=\/)\d+/g, (step) => String(Math.min(Number(step), FIELD_SIZES[index])));
+  return fields.map(limitSteps).join(' ');
+}
+
 /** The average time from one run to the next. NaN for a schedule that never runs. */
 function intervalSeconds(schedule: string): number {
   if (schedule.startsWith('@every '))
     return sumBy(schedule.match(/\d+[smh]/g) ?? [], (part) => parseDuration(part) / 1000);
-  // Like Kubernetes, `sloppyRanges` takes `5/15`. To both, `?` is the same as `*`.
-  const cron = new Cron(schedule.replaceAll('?', '*'), { sloppyRanges: true, utcOffset: 0 });
+  // Like Kubernetes, `sloppyRanges` takes `5/15`.
+  const cron = new Cron(toCronerSyntax(schedule), { sloppyRanges: true, utcOffset: 0 });
   const runs = cron.nextRuns(SAMPLED_RUNS, new Date(0));
   return (Number(runs.at(-1)) - Number(runs[0])) / (runs.length - 1) / 1000;
 }

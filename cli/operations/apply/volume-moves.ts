@@ -30,7 +30,9 @@ export function markMove(object: KubeObject): KubeObject {
 
 export function listMovingMembers(group: Group): MemberVolume[] {
   const { context, change, pods, claims } = group;
-  if (change === undefined || context.release.claimTemplate === undefined) return [];
+  const { claimTemplate, members, descriptor } = context.release;
+  const hasSourceOfData = members > 1 && descriptor.migratesFrom === undefined;
+  if (change === undefined || claimTemplate === undefined || !hasSourceOfData) return [];
   return context.release.memberNames.flatMap((pod) => {
     const spec = findByName(pods, pod)?.spec;
     const isOnEmptyDir = spec !== undefined && hasEmptyDir(spec);
@@ -50,12 +52,13 @@ function isOutdated(claim: Claim, group: Group, isOnEmptyDir: boolean): boolean 
   const isUnderWay = set.metadata.annotations?.[MOVE_ANNOTATION] !== undefined;
   const predatesMove =
     isUnderWay && claim.metadata.creationTimestamp < set.metadata.creationTimestamp;
-  if (!predatesMove && !changesKindOfVolume(group)) return false;
+  if (!isUnderWay && !changesKindOfVolume(group)) return false;
   // A PVC does not show whether its class is the default one.
   const wantsDefaultClass = context.release.claimTemplate?.spec?.storageClassName === undefined;
   const hadOwnClass = set.spec.volumeClaimTemplates?.[0].spec?.storageClassName !== undefined;
   const mayHaveOtherClass = wantsDefaultClass && (predatesMove || hadOwnClass);
-  return isLeftOver || mayHaveOtherClass || differs(claim, group);
+  const isSmaller = bytes(claim) < bytes(context.release.claimTemplate);
+  return isLeftOver || mayHaveOtherClass || isSmaller || differs(claim, group);
 }
 
 /** Whether a member has never started, as after a wrong StorageClass or image, and is not needed. */
@@ -74,6 +77,8 @@ function changesKindOfVolume({ set, newSet, context }: Group): boolean {
   return needsNewVolumes({ before, after, topology, live: {} });
 }
 
+const bytes = (claim?: Partial<Pick<Claim, 'spec'>>): number => parseQuantity(requestedSize(claim));
+
 /** Whether a PVC is certainly not what the template asks for, even after an expansion. */
 function differs({ spec }: Claim, { context }: Group): boolean {
   const { claimTemplate } = context.release;
@@ -81,6 +86,6 @@ function differs({ spec }: Claim, { context }: Group): boolean {
   return (
     storageClassName !== spec.storageClassName ||
     !isDeepStrictEqual(accessModes, spec.accessModes) ||
-    parseQuantity(requestedSize({ spec })) > parseQuantity(requestedSize(claimTemplate))
+    bytes({ spec }) > bytes(claimTemplate)
   );
 }

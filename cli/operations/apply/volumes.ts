@@ -44,9 +44,10 @@ export async function volumeTasks(groups: readonly Group[]): Promise<VolumeTasks
   };
 }
 
-function groupVolumeTasks(group: Group): Promise<VolumeTasks> | VolumeTasks {
+async function groupVolumeTasks(group: Group): Promise<VolumeTasks> {
   const moving = listMovingMembers(group);
   if (moving.length === 0) return growthTasks(group);
+  if (!group.context.force) await checkProvisioner(group);
   const pods = moving.map(({ pod }) => pod).join(', ');
   return {
     expand: [],
@@ -94,11 +95,28 @@ async function canExpand(context: Context, claim: Claim): Promise<boolean> {
   }
 }
 
-async function checkReplaceable({ kubectl, release }: Context, claim: Claim): Promise<void> {
-  const className = claim.spec.storageClassName;
-  const storageClass = className
-    ? await kubectl.get('storageclasses', className).catch(ignoreFailure('forbidden'))
-    : undefined;
+/** Without one, a new PVC gets a volume only if someone has prepared it. */
+async function hasProvisioner({ kubectl }: Context, className = ''): Promise<boolean> {
+  if (className === '') return false;
+  const storageClass = await kubectl
+    .get('storageclasses', className)
+    .catch(ignoreFailure('forbidden'));
+  return storageClass?.provisioner !== 'kubernetes.io/no-provisioner';
+}
+
+async function checkProvisioner({ context, claims }: Group): Promise<void> {
+  const className =
+    context.release.claimTemplate?.spec?.storageClassName ?? claims.at(0)?.spec.storageClassName;
+  // Before the first PVC, nothing names the default class.
+  if (className === undefined || (await hasProvisioner(context, className))) return;
+  throw new NeedsAttentionError(
+    `the StorageClass "${className}" provisions no volumes; prepare a PersistentVolume for each ` +
+      'member, and then add --force',
+  );
+}
+
+async function checkReplaceable(context: Context, claim: Claim): Promise<void> {
+  const { release } = context;
   const refusal = (obstacle: string) =>
     new NeedsAttentionError(
       `${claim.metadata.name} cannot be expanded, and ${obstacle}; keep the storage size at ` +
@@ -107,7 +125,7 @@ async function checkReplaceable({ kubectl, release }: Context, claim: Claim): Pr
   if (release.members === 1) throw refusal('has the only copy of the data');
   if (release.descriptor.migratesFrom)
     throw refusal('belongs to a migration, which has no master to copy from');
-  if (!className || storageClass?.provisioner === 'kubernetes.io/no-provisioner')
+  if (!(await hasProvisioner(context, claim.spec.storageClassName)))
     throw refusal('has no provisioner that could replace it');
 }
 

@@ -63,10 +63,12 @@ function describeFullestShard({ after, live: { memoryAfterMove = 0 } }: Change):
 /** Whether slots move between shards while the pods or the volumes of the members change. */
 function movesSlotsDuringRollout(change: Change): boolean {
   const movesSlots = differs(change, activeShardCount) || removesSlots(change);
-  const resizesVolumes = differs(change, ({ claimTemplate }) =>
+  const changesVolumes = differs(change, ({ claimTemplate }) => [
     parseQuantity(requestedSize(claimTemplate)),
-  );
-  return movesSlots && (replacesPods(change) || resizesVolumes);
+    claimTemplate?.spec?.storageClassName,
+    claimTemplate?.spec?.accessModes,
+  ]);
+  return movesSlots && (replacesPods(change) || changesVolumes);
 }
 
 /**

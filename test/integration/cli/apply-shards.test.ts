@@ -138,6 +138,12 @@ test.each<[object, object, number, string]>([
   [{ drainingShards: 1 }, SLOWLOG, 0, 'Remove drained shards'],
   [{ shards: 4, drainingShards: 1 }, {}, 2, 'Remove shards that own slots'],
   [{}, { shards: 4, ...SLOWLOG }, 2, 'together with the members'],
+  [
+    {},
+    { shards: 4, storage: { persistentVolumeClaim: { size: '8Gi', storageClassName: 'fast' } } },
+    2,
+    'together with the members',
+  ],
   [{}, { membersPerShard: 3 }, 0, 'Add members'],
   [{ membersPerShard: 3 }, { membersPerShard: 1, development: true }, 2, 'two members'],
   [{}, { failover: { nodeTimeout: '8s' }, requireFullCoverage: true }, 0, 'is enough'],

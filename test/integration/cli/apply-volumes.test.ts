@@ -126,6 +126,32 @@ test.each([{}, EMPTY_DIR])(
   },
 );
 
+test('one server keeps its larger PVC when an interrupted enlargement is undone', async () => {
+  cluster.canExpand = true;
+  await install({ members: 1 });
+  await interrupt({ members: 1, ...sized('256Mi', '2Gi') }, /--cascade=orphan/);
+  await succeed({ members: 1 });
+  expect(sizes()).toEqual(['2Gi']);
+});
+
+test('an interrupted shrink can be undone', async () => {
+  const large = sized('256Mi', '2Gi');
+  await install(large);
+  await interrupt({}, /delete pod/);
+  for (let tick = 0; tick < 30; tick++) cluster.tick();
+  expect(sizes()).toContain('1Gi');
+  await succeed(large);
+  expect(sizes()).toEqual(['2Gi', '2Gi', '2Gi']);
+  expect(cluster.violations).toEqual([]);
+});
+
+test('no PVC is deleted for a class without a provisioner', async () => {
+  cluster.add('StorageClass', 'static', { provisioner: 'kubernetes.io/no-provisioner' } as object);
+  await install();
+  expect((await apply(inClass('static'))).code).toBe(2);
+  expect(cluster.writes).toEqual([]);
+});
+
 test('a move to an emptyDir needs --checked, and keeps the PVCs', async () => {
   await install();
   expect((await apply(EMPTY_DIR)).code).toBe(2);

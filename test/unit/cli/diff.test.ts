@@ -339,6 +339,7 @@ test.each([
   ['0 2 * * *', 14, '30 23 ? * *', 14, 0],
   ['0 2 * * Mon-Fri', 14, '0 2 * * *', 14, 2],
   ['@every 1h30m', 14, '5/15 * * * *', 14, 2],
+  ['0 */48 * * *', 14, '*/90 * * * *', 14, 2],
   ['@weekly', 4, '0 0 * JAN-dec sun', 4, 0],
 ])('backups from %s × %d to %s × %d end with %d', async (from, kept, to, retention, code) => {
   const backups = (schedule: string, retention: number) =>
