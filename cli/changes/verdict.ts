@@ -1,6 +1,7 @@
 // What speaks against a change, and what it costs: downtime, restarts, and risk to the data.
 
-import { filterKind, objectTitle, type Pair, pairObjects } from '../kube';
+import { filterKind, type KubeObject, objectTitle, type Pair, pairObjects } from '../kube';
+import { withPrefix } from '../layout';
 import { withoutDuplicates } from '../lists';
 import { replacesPods } from '../topology';
 import { counted } from '../units';
@@ -64,17 +65,23 @@ export function formatHeadline(subject: string, findings: readonly Finding[]): s
 /** A generous estimate of the time from the stop of all pods until a master accepts writes. */
 export const RESTART_SECONDS = 20;
 
-/**
- * The lines with which `diff` and the preview of `apply` begin.
- *
- * @param volumes what `apply` has learned from the StorageClass, which `diff` does not read. With
- *   `handovers`, it replaces the volumes, and the master changes that often.
- * @param moreDataRisks besides the plan's, such as those that follow from the state of the cluster
- */
+/** What the plan alone does not show. */
+interface CostFacts {
+  /**
+   * What `apply` has learned from the StorageClass, which `diff` does not read. With `handovers`,
+   * it replaces the volumes, and the master changes that often.
+   */
+  readonly volumes?: { readonly handovers?: number };
+  /** Such as those that follow from the state of the cluster. */
+  readonly moreDataRisks?: readonly string[];
+  /** The workloads whose old settings stop working before they get the new ones. */
+  readonly lockedOut?: readonly KubeObject[];
+}
+
+/** The lines with which `diff` and the preview of `apply` begin. */
 export function describeCost(
   plan: Plan,
-  volumes?: { readonly handovers?: number },
-  moreDataRisks: readonly string[] = [],
+  { volumes, moreDataRisks = [], lockedOut = [] }: CostFacts = {},
 ): string[] {
   const dataRisks = withoutDuplicates([...listDataRisks(plan.rows), ...moreDataRisks]);
   const handovers = volumes?.handovers;
@@ -91,10 +98,19 @@ export function describeCost(
   const keptMembers = restartingGroups.length > 0 ? Math.min(before.members, after.members) : 0;
   return [
     `Downtime: ${describeDowntime(plan, handovers ?? keptMembers)}${condition}${lockout}`,
+    ...lockedOut.map(describeLockout),
     `Restarts: ${describeRestarts(plan, restartingGroups.length * keptMembers)}${condition}`,
     `Data:     ${describeDataRisk(plan, dataRisks)}`,
   ];
 }
+
+const describeLockout = (workload: KubeObject): string =>
+  withPrefix(
+    '          ',
+    `${objectTitle(workload)} is locked out until it is updated. To avoid that, change one release ` +
+      'at a time, and add a user or an address before you remove the old one',
+    80,
+  );
 
 function describeDowntime(plan: Plan, handovers: number): string {
   const { before, after } = plan.change;

@@ -11,9 +11,10 @@ import {
   type Pair,
 } from '../kube';
 import type { Manifests } from '../manifests';
-import { listReleases, type RenderedRelease } from '../release';
+import { isSameKey, listReleases, type RenderedRelease } from '../release';
 import { type Change, selectTopology } from '../topology';
 import { differences } from './differences';
+import { movedPasswords } from './predicates';
 
 export type Workload = Extract<KubeObject, { kind: 'StatefulSet' | 'Deployment' }>;
 
@@ -69,7 +70,7 @@ export function listVariables(
 }
 
 /** The variables with which a workload connects to a release. Empty if it does not. */
-export const listConnection = (workload: KubeObject, release: RenderedRelease): EnvVar[] =>
+const listConnection = (workload: KubeObject, release: RenderedRelease): EnvVar[] =>
   allContainers(findPodSpec(workload)).flatMap((container) =>
     listPrefixes(workload, container, release).flatMap((prefix) =>
       listVariables(container, prefix, release),
@@ -93,3 +94,23 @@ export const isEgressPolicyOf = ({ kind, metadata }: KubeObject, client: KubeObj
   kind === 'NetworkPolicy' &&
   metadata.namespace === client.metadata.namespace &&
   metadata.name.startsWith(egressPrefix(client));
+
+/** Whether the addresses and logins with which a workload uses one revision exist in another. */
+function worksWith(workload: KubeObject, own: RenderedRelease, other: RenderedRelease): boolean {
+  const variables = listConnection(workload, own);
+  const hasAddresses = listConnection(workload, other).length === variables.length;
+  const usedKeys = variables.flatMap(({ valueFrom }) => valueFrom?.secretKeyRef ?? []);
+  const logins = [...own.passwords].filter(([, password]) =>
+    usedKeys.some(({ name = '', key }) => isSameKey(password, { secret: name, key })),
+  );
+  const hasLogins = logins.every(([user]) => other.passwords.has(user));
+  return hasAddresses && hasLogins;
+}
+
+/** Whether a workload's old settings stop working in a change. */
+export const losesConnection = ({ before: workload }: Pair, { before, after }: Change): boolean =>
+  !worksWith(workload, before, after);
+
+/** Whether a workload's new settings work before a change, which may first copy a password. */
+export const canGoFirst = ({ after: workload }: Pair, change: Change): boolean =>
+  worksWith(workload, change.after, change.before) && movedPasswords(change).length === 0;

@@ -1,41 +1,44 @@
-// Updates the user's workloads whose connection settings change, at the step where they need it.
+// Finds the user's workloads whose connection settings change.
 
 import {
   changesConnection,
   dryRunOthers,
+  filterUnapplied,
   isConnected,
   isEgressPolicyOf,
-  isWorkload,
-  listConnection,
-  type Plan,
   readInstalled,
-  updatesClients,
 } from '../../changes';
 import {
+  configMapUses,
+  findPodSpec,
   ignoreFailure,
   isAllowed,
   type Kubectl,
   type KubeObject,
+  mountedClaims,
   objectReference,
   type Pair,
   pairObjects,
-  qualifiedTitle,
+  usedSecrets,
 } from '../../kube';
 import type { Manifests } from '../../manifests';
-import { findManagingTool, isSameKey, listReleases, type RenderedRelease } from '../../release';
-import type { Context, Task } from './task';
+import { findManagingTool, listReleases, type RenderedRelease } from '../../release';
+import { isNeededBy } from './skipped';
 
-/** A workload on the cluster whose connection settings differ from those in the file. */
+/** A workload on the cluster that does not run with the connection settings of the file. */
 export interface Client {
   readonly workload: Pair;
-  /** The manifests to apply: the workload's egress policies, and then the workload. */
+  /**
+   * The manifests to apply: the workload, after its new or changed dependencies. Empty if it has
+   * been applied, and only its rollout is unfinished.
+   */
   readonly objects: readonly KubeObject[];
-  /** The releases whose settings change in it, in the order of the file. */
+  /** The releases that this concerns, in the order of the file. */
   readonly releases: readonly RenderedRelease[];
 }
 
 /** Leaves out a workload that another tool manages, or that the user may not read or change. */
-export async function findChangedClients(
+export async function findClients(
   kubectl: Kubectl,
   input: Manifests,
   releases: readonly RenderedRelease[],
@@ -52,13 +55,37 @@ export async function findChangedClients(
   const clients: Client[] = [];
   for (const workload of workloads) {
     const changed = changes.filter((change) => changesConnection(workload, change));
-    if (changed.length === 0 || !(await mayUpdate(kubectl, workload.before))) continue;
-    const [{ before: manifest }] = pairObjects(manifests, [workload.after]);
-    const policies = input.others.filter((object) => isEgressPolicyOf(object, manifest));
-    const objects = [...policies, manifest];
-    clients.push({ workload, objects, releases: changed.map(({ after }) => after) });
+    if (changed.length === 0 && hasOldPods(workload.before)) {
+      const connected = releases.filter((release) => isConnected(workload.after, release));
+      clients.push({ workload, objects: [], releases: connected });
+    } else if (changed.length > 0 && (await mayUpdate(kubectl, workload.before))) {
+      const [{ before: manifest }] = pairObjects(manifests, [workload.after]);
+      // The Secret of a release changes only by a rotation.
+      const dependencies = input.others
+        .filter((object) => isDependency(object, manifest))
+        .filter((object) => !releases.some((release) => hasSecretOf(release, object)));
+      const objects = [...(await filterUnapplied(kubectl, dependencies)), manifest];
+      clients.push({ workload, objects, releases: changed.map(({ after }) => after) });
+    }
   }
   return clients;
+}
+
+const hasSecretOf = (release: RenderedRelease, object: KubeObject): boolean =>
+  object.kind === 'Secret' && isNeededBy(release, object);
+
+function hasOldPods(workload: KubeObject): boolean {
+  switch (workload.kind) {
+    case 'Deployment':
+    case 'StatefulSet':
+      return (workload.status?.updatedReplicas ?? 0) < (workload.status?.replicas ?? 0);
+    case 'DaemonSet': {
+      const { updatedNumberScheduled = 0, currentNumberScheduled = 0 } = workload.status ?? {};
+      return updatedNumberScheduled < currentNumberScheduled;
+    }
+    default:
+      return false;
+  }
 }
 
 async function mayUpdate(kubectl: Kubectl, live: KubeObject): Promise<boolean> {
@@ -66,75 +93,21 @@ async function mayUpdate(kubectl: Kubectl, live: KubeObject): Promise<boolean> {
   return isAllowed(kubectl.in(live.metadata.namespace), `patch ${objectReference(live)}`);
 }
 
-/** The same tasks at the three moments of a release's update. */
-export interface ClientTasks {
-  /** For new settings that work already, because the update may take the old ones away. */
-  readonly before: readonly Task[];
-  /** For a change, such as a first password, after which only the new settings work. */
-  readonly during: readonly Task[];
-  /** For new settings that need the update, such as a new user or the proxy. */
-  readonly after: readonly Task[];
-}
-
-/** @param plan undefined if the release needs no update, or is new */
-export function clientTasks(
-  context: Context,
-  clients: readonly Client[],
-  plan: Plan | undefined,
-): ClientTasks {
-  if (plan && updatesClients(plan))
-    return { before: [], during: updateTasks(context, clients), after: [] };
-  const early = clients.filter((client) => plan && worksAlready(client, plan));
-  const late = clients.filter((client) => !early.includes(client));
-  return {
-    before: [...updateTasks(context, early), ...waitTasks(context, early)],
-    during: [],
-    after: updateTasks(context, late),
-  };
-}
-
-function worksAlready({ workload, releases }: Client, { change }: Plan): boolean {
-  // Another release may be new, and the NetworkPolicy admits a new client only after the update.
-  if (releases.length > 1 || !isConnected(workload.before, change.before)) return false;
-  const variables = listConnection(workload.after, change.after);
-  const hasAddresses = listConnection(workload.after, change.before).length === variables.length;
-  const [oldLogins, newLogins] = [change.before, change.after].map(({ passwords }) => passwords);
-  const hasLogins = variables.every(({ name, valueFrom }) => {
-    if (!name.endsWith('_PASSWORD')) return true;
-    const { name: secret = '', key } = valueFrom?.secretKeyRef ?? {};
-    return [...newLogins]
-      .filter(([, password]) => isSameKey(password, { secret, key }))
-      .every(([user, password]) => isSameKey(oldLogins.get(user) ?? { secret: '' }, password));
-  });
-  return hasAddresses && hasLogins;
-}
-
-const listTitles = (clients: readonly Client[]): string =>
-  clients.map(({ workload }) => qualifiedTitle(workload.after)).join(', ');
-
-function updateTasks({ kubectl }: Context, clients: readonly Client[]): Task[] {
-  if (clients.length === 0) return [];
-  return [
-    {
-      text: `Apply your ${listTitles(clients)}, whose connection settings change.`,
-      title: 'Updating your workloads',
-      run: () => kubectl.in(undefined).apply(clients.flatMap(({ objects }) => objects)),
-    },
-  ];
-}
-
-function waitTasks({ kubectl, timeoutSeconds }: Context, clients: readonly Client[]): Task[] {
-  const rolling = clients.filter(({ workload }) => isWorkload(workload.after));
-  if (rolling.length === 0) return [];
-  const wait = (workload: KubeObject) =>
-    kubectl
-      .in(workload.metadata.namespace)
-      .run(['rollout', 'status', objectReference(workload)], { seconds: timeoutSeconds });
-  return [
-    {
-      text: `Wait until no pod of ${listTitles(rolling)} has the old settings.`,
-      title: 'Waiting for your workloads',
-      run: () => Promise.all(rolling.map(({ workload }) => wait(workload.after))),
-    },
-  ];
+/** Whether a workload's new pods need this object as the file has it. */
+function isDependency(object: KubeObject, workload: KubeObject): boolean {
+  const { name, namespace } = object.metadata;
+  if (namespace !== workload.metadata.namespace) return false;
+  const pod = findPodSpec(workload);
+  switch (object.kind) {
+    case 'ConfigMap':
+      return configMapUses(pod).some((use) => use.name === name);
+    case 'Secret':
+      return usedSecrets(workload).includes(name);
+    case 'PersistentVolumeClaim':
+      return mountedClaims(workload).includes(name);
+    case 'ServiceAccount':
+      return pod?.serviceAccountName === name;
+    default:
+      return isEgressPolicyOf(object, workload);
+  }
 }

@@ -25,7 +25,7 @@ export interface OwnObjects {
   readonly prerequisites: readonly KubeObject[];
   /** Created last, because their pods need the release and its passwords. */
   readonly workloads: readonly KubeObject[];
-  /** The existing workloads that get new connection settings. */
+  /** The existing workloads that get new connection settings, or are still getting them. */
   readonly clients: readonly Client[];
 }
 
@@ -112,7 +112,7 @@ export function selectOwnObjects(
   return {
     prerequisites: [...namespaces, ...subtractObjects(prerequisites, namespaces)],
     workloads: share.filter(isWorkload),
-    clients: clients.filter((client) => client.releases.at(-1) === release),
+    clients: clients.filter((client) => client.releases.includes(release)),
   };
 }
 

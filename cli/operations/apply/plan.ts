@@ -15,7 +15,7 @@ import { releaseSelector, waitUntilAvailable } from '../../release';
 import { removedGroups, selectTopology } from '../../topology';
 import { backupTasks } from './backups';
 import { checkGroups, checkPermissions } from './checks';
-import { clientTasks } from './clients';
+import { clientTasks } from './client-tasks';
 import { existingClaimTasks, firstClaimTasks } from './existing-claims';
 import { leftoverTasks } from './leftovers';
 import { minReplicasTasks } from './min-replicas';
@@ -35,6 +35,8 @@ export interface ApplyPlan {
   readonly tasks: readonly Task[];
   /** How often the master changes. Set only if volumes are replaced. */
   readonly handovers?: number;
+  /** The user's workloads that cannot connect for a while. */
+  readonly lockedOut?: readonly KubeObject[];
   /** The existing PVCs whose data an install starts with. */
   readonly reusedClaims: readonly Claim[];
   /** The names of the PVCs that no member uses after this apply. */
@@ -128,6 +130,7 @@ export async function planApply(
     changes,
     tasks,
     handovers: countHandovers(context, observation, volumes),
+    lockedOut: reconnect.lockedOut,
     reusedClaims: isInstall ? claims : [],
     keptClaims: findKeptClaims(observation, claims),
   };

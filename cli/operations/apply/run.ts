@@ -101,14 +101,15 @@ export async function applyRelease(
 
 const listTaskTexts = ({ tasks }: ApplyPlan) => tasks.map(({ text }) => text);
 
-function formatPlan({ changes, tasks, handovers, reusedClaims }: ApplyPlan): string {
+function formatPlan({ changes, tasks, handovers, lockedOut, reusedClaims }: ApplyPlan): string {
   const effects = formatEffects(changes);
   const showsSteps = effects === '' || tasks.some(({ isRoutine }) => !isRoutine);
   const text = paragraphs(
     ...changes.plans.map((changePlan) =>
-      [...describeCost(changePlan, { handovers }), ...formatLosses(listFindings(changePlan))].join(
-        '\n',
-      ),
+      [
+        ...describeCost(changePlan, { volumes: { handovers }, lockedOut }),
+        ...formatLosses(listFindings(changePlan)),
+      ].join('\n'),
     ),
     reusedClaims.length > 0
       ? `The release starts with the data on ${objectNames(reusedClaims)}.`

@@ -13,7 +13,7 @@ import {
 import { type Manifests, readManifests } from '../../manifests';
 import { BROKEN_URL_PAGE, listReleases, type RenderedRelease, readBrokenUrls } from '../../release';
 import type { Session } from '../../session';
-import { findChangedClients } from './clients';
+import { findClients } from './clients';
 import {
   findCreatableObjects,
   listUnmetNeeds,
@@ -49,7 +49,7 @@ export async function readTargets(
   if (releases.length === 0) throw new CommandError(`${file} contains no release StatefulSet`);
   if (!force) await checkUrls(kubectl, input);
   const creatable = await findCreatableObjects(kubectl, input.others, releases);
-  const clients = await findChangedClients(kubectl, input, releases);
+  const clients = await findClients(kubectl, input, releases);
   const handled = [...creatable, ...clients.flatMap(({ objects }) => objects)];
   const others = subtractObjects(input.others, handled);
   for (const release of releases) await checkSkippedObjects(kubectl, input, others, release);

@@ -4,6 +4,7 @@ import type { Step } from '../../changes';
 import {
   type Changes,
   canGenerate,
+  canGoFirst,
   changesConnection,
   changesPodTemplate,
   describeCost,
@@ -18,6 +19,7 @@ import {
   item,
   listTexts,
   listTitles,
+  losesConnection,
   numberedStep,
   type Plan,
   paragraphs,
@@ -32,6 +34,7 @@ import {
   isUpdating,
   type KubeObject,
   objectReference,
+  type Pair,
   qualify,
   SERVER_SIDE,
   subtractObjects,
@@ -103,13 +106,22 @@ function isAffected(plan: Plan, report: Report): boolean {
 function formatVerdict(plan: Plan, report: Report): string {
   if (plan.verdict === 'impossible') return formatObstacles(plan);
   const findings = report.findings.filter((finding) => !finding.plan || finding.plan === plan);
+  const lockedOut = listCutOff(plan, report)
+    .filter((client) => !canGoFirst(client, plan.change))
+    .map(({ after }) => after);
   return section(formatHeadline(plan.change.before.title, findings), [
-    ...describeCost(plan, undefined, listTexts(findings, 'dataRisk')),
+    ...describeCost(plan, { moreDataRisks: listTexts(findings, 'dataRisk'), lockedOut }),
     item('Clients:  ', describeClients(plan, report)),
     ...formatLosses(findings),
     ...formatWarnings(findings, plan),
     ...plan.rows.map(formatRow),
   ]);
+}
+
+/** The clients whose old settings stop working, unless the plan says that for all of them. */
+function listCutOff(plan: Plan, report: Report): Pair[] {
+  if (updatesClients(plan)) return [];
+  return findClients(plan, report).filter((client) => losesConnection(client, plan.change));
 }
 
 function formatWarnings(findings: readonly Finding[], plan: Plan | undefined): string[] {
@@ -122,7 +134,13 @@ function describeClients(plan: Plan, report: Report): string {
   const clients = findClients(plan, report);
   if (clients.length === 0) return `${need}no connected workload was found`;
   const restarting = clients.filter(changesPodTemplate).map(({ after }) => after);
-  return `${need}${listTitles(restarting, report.qualifier) || 'none in the file'} will restart`;
+  const early = listCutOff(plan, report)
+    .filter((client) => canGoFirst(client, plan.change))
+    .map(({ after }) => after);
+  const order =
+    early.length > 0 ? `; finish the rollout of ${listTitles(early, report.qualifier)} first` : '';
+  const titles = listTitles(restarting, report.qualifier) || 'none in the file';
+  return `${need}${titles} will restart${order}`;
 }
 
 /** With several releases, even a plain apply is a step, because it must stay in its environment. */

@@ -2,24 +2,28 @@
 
 import '../../support/cli/apply'; // first, because it mocks modules of the command line
 import { ApiObject, Chart, Testing } from 'cdk8s';
-import { Deployment } from 'cdk8s-plus-34';
+import { ConfigMap, Deployment, Env } from 'cdk8s-plus-34';
 import { run } from '../../../cli';
 import { Auth, type ConnectProps, EnvStyle, Redis, type RedisProps } from '../../../lib';
-import { calls, cluster } from '../../support/cli/apply';
+import { calls, cluster, sabotage } from '../../support/cli/apply';
+import { failed } from '../../support/cli/kubectl';
 import type { Manifest } from '../../support/manifests';
 
 interface Shop {
   readonly props?: RedisProps;
   readonly connect?: ConnectProps;
   readonly image?: string;
+  readonly hasSettings?: boolean;
   /** Declared in the app, if it is set. */
   readonly password?: string;
 }
 
-function synthesize({ props, connect, image = 'web:1', password }: Shop): string {
+function synthesize({ props, connect, image = 'web:1', hasSettings, password }: Shop): string {
   const app = Testing.app();
   const chart = new Chart(app, 'data', { namespace: 'shop' });
   const web = new Deployment(chart, 'web', { metadata: { name: 'web' }, containers: [{ image }] });
+  if (hasSettings)
+    web.containers[0].env.copyFrom(Env.fromConfigMap(new ConfigMap(chart, 'settings')));
   new Redis(chart, 'redis', props).connect(web, connect);
   const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'redis' } };
   const stringData = { 'redis-password': password };
@@ -62,6 +66,44 @@ test.each<[string, Shop, Shop, string[]]>([
   ['only its image changes', {}, { props: { labels: { a: 'b' } }, image: 'web:2' }, ['redis']],
 ])('a workload is updated when it must be, if %s', async (_, from, to, events) => {
   expect(await listEvents(from, to)).toEqual(events);
+});
+
+test('a workload gets the new objects that it needs', async () => {
+  await apply({});
+  const { output } = await apply({ ...PROXIED, hasSettings: true });
+  expect(output).not.toContain('Still to do');
+  expect(cluster.all('ConfigMap').map(({ metadata }) => metadata.name)).toContainEqual(
+    expect.stringContaining('settings'),
+  );
+});
+
+test('no apply removes a user while a workload is still leaving it', async () => {
+  await apply(users('a', 'b'));
+  const revision = () => JSON.stringify(cluster.find('StatefulSet', 'redis').spec);
+  const installed = revision();
+  sabotage.override = ({ line }) => line.startsWith('rollout status') && failed('timed out');
+  for (const _ of ['first', 'second']) {
+    expect(await apply(users('b'))).toMatchObject({
+      code: 1,
+      stderr: expect.stringMatching(/web/),
+    });
+    Object.assign(cluster.find('Deployment', 'web'), {
+      status: { replicas: 2, updatedReplicas: 1 },
+    });
+  }
+  expect(revision()).toBe(installed);
+});
+
+test('both previews say that a renamed user is locked out, and a moved one is not', async () => {
+  await apply(users('a', 'b'));
+  for (const [user, isLockedOut] of [
+    ['c', true],
+    ['b', false],
+  ] as const) {
+    const files = [users('a', 'b'), users(user)].map(synthesize);
+    for (const { output } of [await apply(users(user), '--dry-run'), await run(['diff', ...files])])
+      expect(/web is locked out/.test(String(output))).toBe(isLockedOut);
+  }
 });
 
 test('a workload that the user may not change is left to them', async () => {

@@ -4,7 +4,7 @@ import { run } from '../../../../cli';
 import { type ConnectProps, EnvStyle, Redis, RedisCluster } from '../../../../lib';
 import { cluster, statefulSet } from '../../../support/cli/cluster';
 import { fakeKubectl, isSelected } from '../../../support/cli/kubectl';
-import { type Manifest, ofKind } from '../../../support/manifests';
+import { type Fixture, type Manifest, ofKind } from '../../../support/manifests';
 
 const CLOSED = { networkPolicy: { allowFrom: [] } };
 const KINDS = { statefulsets: 'StatefulSet', networkpolicies: 'NetworkPolicy', secrets: 'Secret' };
@@ -40,7 +40,7 @@ function install({ kind, connect, edit, password = 'secret', more = [] }: Scene)
         },
         spec: template.spec,
         status: { podIPs: [{ ip: '10.1.0.7' }], conditions: [{ type: 'Ready', status: 'True' }] },
-      }) as Manifest<'Pod'>,
+      }) as Fixture as Manifest<'Pod'>,
   );
   for (const pod of pods) if (pod.metadata.name === 'web-0') edit?.(pod);
   const secret = (name: string, value: string) => ({
