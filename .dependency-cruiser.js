@@ -47,7 +47,7 @@ module.exports = {
   forbidden: rules.map((rule) => ({ ...rule, severity: 'error' })),
   options: {
     doNotFollow: { path: '^(?!lib/|cli/)' },
-    tsPreCompilationDeps: true, // type-only imports count too
+    parser: 'swc', // TypeScript 7 has no parser to import. Type-only imports count too.
     skipAnalysisNotInRules: true,
   },
 };

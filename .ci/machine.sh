@@ -11,11 +11,6 @@ install_programs() {
   export PATH=$programs/bin:$PATH TEST_HELMS=helm,helm3 TEST_VALUES=$here/../shared/values
 }
 
-# The tools of the site need a newer Node.js than the library.
-with_node22() {
-  PATH=$programs/node/bin:$PATH "$@"
-}
-
 # The cluster's images also have HAProxy and the exporter. On a new machine, preparing the cluster
 # takes a quarter of an hour.
 install_servers() {

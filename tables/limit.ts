@@ -37,6 +37,4 @@ export interface Limit {
 
 /** One of a prop's declared limits: a format's name, a format for one field, or a limit of its own. */
 export type Declaration =
-  | string
-  | { readonly field: string; readonly format: string }
-  | Partial<Limit>;
+  string | { readonly field: string; readonly format: string } | Partial<Limit>;

@@ -26,7 +26,7 @@ body:
     attributes:
       label: Versions
       description: This library, cdk8s, Node or the other language, the engine with its whole version, Kubernetes.
-      placeholder: cdk8s-redis-ha 0.1.0, cdk8s 2.70.1, Node 22.14, redis 8.6.7, Kubernetes 1.36.3
+      placeholder: cdk8s-redis-ha 0.1.0, cdk8s 2.70.1, Node 26.15, redis 8.6.7, Kubernetes 1.36.3
     validations:
       required: true
   - type: textarea

@@ -2,7 +2,7 @@
 
 import { type KubeObject, objectTitle } from '../kube';
 import { withPrefix } from '../layout';
-import { groupBy, withoutDuplicates } from '../lists';
+import { withoutDuplicates } from '../lists';
 import type { SecretKey } from '../release';
 import { printable } from '../untrusted-text';
 import type { Detail } from './differences';
@@ -38,11 +38,11 @@ export function formatEffects({ effects, added }: Changes, qualifier = unqualifi
   const changes = effects.flatMap(({ object, title, details }) =>
     formatDetails(details).map((line) => ({ title: qualifier(title, object), line })),
   );
-  const distinct = groupBy(changes, ({ line }) => line).map(([line, occurrences]) => ({
+  const distinct = [...Map.groupBy(changes, ({ line }) => line)].map(([line, occurrences]) => ({
     line,
     titles: occurrences.map(({ title }) => title).join(', '),
   }));
-  const sections = groupBy(distinct, ({ titles }) => titles).map(([titles, group]) =>
+  const sections = [...Map.groupBy(distinct, ({ titles }) => titles)].map(([titles, group]) =>
     section(
       item('', `${titles}:`),
       group.map(({ line }) => item('  - ', line)),
@@ -72,7 +72,7 @@ function formatDetails(details: readonly Detail[]): string[] {
 
 /** Fields that change in the same way share a line, such as the images of two containers. */
 function joinFields(details: readonly Detail[]): string[] {
-  return groupBy(details, ({ change }) => change).map(([change, group]) => {
+  return [...Map.groupBy(details, ({ change }) => change)].map(([change, group]) => {
     const fields = withoutDuplicates(group.map(({ field }) => field));
     return `${fields.join(', ')}: ${change}`;
   });

@@ -1,7 +1,6 @@
 // The report that `import` prints: what became of each key, and what the user must do next.
 
 import { wrap } from '../layout';
-import { groupBy } from '../lists';
 import { printable } from '../untrusted-text';
 import type { Entry, Outcome } from './entry';
 import type { ImportedRelease } from './import';
@@ -85,7 +84,7 @@ function formatItem(item: string, width: number): string[] {
 
 /** Formats one list item for each reason, with all the keys that share it. */
 function formatByReason(entries: readonly Entry[], outcome: Outcome, width: number): string[] {
-  return groupBy(selectEntries(entries, outcome), ({ reason }) => String(reason)).flatMap(
+  return [...Map.groupBy(selectEntries(entries, outcome), ({ reason }) => String(reason))].flatMap(
     ([reason, group]) => {
       const keys = group.map(formatKey).join(', ');
       return formatItem(printable(`${keys}: ${reason}`), width);

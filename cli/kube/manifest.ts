@@ -1,7 +1,6 @@
 // Names, selects and matches the objects of releases, in manifests or on a cluster.
 
 import { COMPONENT_LABEL, RELEASE_LABEL } from '../../lib/internal';
-import { groupBy } from '../lists';
 import { filterKind, type KubeObject, type StatefulSet } from './objects';
 
 /** The name of the release that an object belongs to. */
@@ -102,7 +101,7 @@ export function subtractObjects<T extends KubeObject>(
 /** Returns a function that finds the same object among these, without reading all of them. */
 function indexObjects<T extends KubeObject>(objects: readonly T[]) {
   const keyOf = (object: KubeObject) => `${object.kind}/${nameWithoutHash(object)}`;
-  const byName = new Map(groupBy(objects, keyOf));
+  const byName = Map.groupBy(objects, keyOf);
   return (wanted: KubeObject): T | undefined =>
     byName.get(keyOf(wanted))?.find((candidate) => inSameNamespace(candidate, wanted));
 }

@@ -13,7 +13,6 @@ import {
   releaseName,
   type StatefulSet,
 } from '../kube';
-import { groupBy } from '../lists';
 import { type Descriptor, readDescriptor } from './descriptor';
 
 /** How to bring back an object that was deleted or edited. */
@@ -194,7 +193,7 @@ export function findSyncUnit({ metadata }: Pick<KubeObject, 'metadata'>): string
 /** The StatefulSets of each release. */
 function groupByRelease(sets: readonly StatefulSet[]): StatefulSet[][] {
   const keyOf = (set: StatefulSet) => `${set.metadata.namespace}/${releaseName(set)}`;
-  return groupBy(sets.filter(hasReleaseLabel), keyOf).map(([, releaseSets]) =>
+  return [...Map.groupBy(sets.filter(hasReleaseLabel), keyOf)].map(([, releaseSets]) =>
     releaseSets.sort((a, b) => compareNames(a.metadata.name, b.metadata.name)),
   );
 }

@@ -3,7 +3,6 @@
 import { HIGH_RESIDENT_SHARE } from '../../lib/internal';
 import { cliCommand, helmLine, kubectlLine, nameOr } from '../command-lines';
 import type { PlacementConflict } from '../kube';
-import { groupBy } from '../lists';
 import { counted } from '../units';
 import { parseBackupName } from './backups';
 import { REDEPLOY } from './discovery';
@@ -310,7 +309,7 @@ function findRestoreProblems({ name, restore, waitsForBackup }: Observed): Probl
 /** One problem for each reason why pods do not run. A member's field `pod` has that reason. */
 function findStoppedPods(members: readonly MemberStatus[]): Problem[] {
   const stopped = members.filter(({ state }) => state !== 'running');
-  return groupBy(stopped, ({ pod: reason }) => reason).map(([, affected]) => {
+  return [...Map.groupBy(stopped, ({ pod: reason }) => reason)].map(([, affected]) => {
     const names = affected.map(({ name }) => name).join(', ');
     const verb = affected.length > 1 ? 'are' : 'is';
     const [first] = affected;
@@ -465,7 +464,7 @@ export function exceeds(usage: Usage | undefined, fraction: number): boolean {
  */
 export function countKeys(members: readonly MemberStatus[]): number | undefined {
   let total = 0;
-  for (const [, inGroup] of groupBy(members, ({ group }) => group)) {
+  for (const [, inGroup] of Map.groupBy(members, ({ group }) => group)) {
     const counts = inGroup.map(({ keys }) => keys).filter((keys) => keys !== undefined);
     if (counts.length === 0) return undefined;
     total += Math.max(...counts);

@@ -15,7 +15,7 @@ import {
   type ReadErrors,
   secretUses,
 } from '../kube';
-import { groupBy, withoutDuplicates } from '../lists';
+import { withoutDuplicates } from '../lists';
 import type { InstalledRelease } from './discovery';
 import { isSameKey, type SecretKey } from './rendered-release';
 import type { MissingObject } from './status';
@@ -156,7 +156,7 @@ function findComponent({ kind, metadata }: KubeObject): string {
 }
 
 function groupByObject(references: readonly Reference[]): NeededObject[] {
-  return groupBy(references, ({ kind, name }) => `${kind}/${name}`).map(([, group]) => ({
+  return [...Map.groupBy(references, ({ kind, name }) => `${kind}/${name}`)].map(([, group]) => ({
     kind: group[0].kind,
     name: group[0].name,
     references: group,

@@ -9,7 +9,7 @@ import {
   type KubeObject,
   qualifiedTitle,
 } from '../kube';
-import { groupBy, mapFewAtATime } from '../lists';
+import { mapFewAtATime } from '../lists';
 import { printable } from '../untrusted-text';
 import type { SecretKey } from './rendered-release';
 import { readSecretIfAllowed, secretValue } from './secrets';
@@ -46,7 +46,7 @@ function groupByPassword(workloads: readonly KubeObject[]): UrlPassword[] {
       workload,
     })),
   );
-  return groupBy(uses, ({ password }) => JSON.stringify(password)).map(([, group]) => ({
+  return [...Map.groupBy(uses, ({ password }) => JSON.stringify(password))].map(([, group]) => ({
     ...group[0].password,
     workloads: [...new Set(group.map(({ workload }) => workload))],
   }));

@@ -32,13 +32,13 @@ const project = {
   ],
   // These packages are ES modules, which Jest can't require as they are.
   transformIgnorePatterns: [
-    '/node_modules/(?!commander/|@clack/|@bomb|github-slugger/|sisteransi/|fast-(string|wrap)-)',
+    '/node_modules/(?!commander/|@commander-js/|fast-check/|pure-rand/|@clack/|@bomb|github-slugger/|sisteransi/|fast-(string|wrap)-)',
   ],
   transform: {
     '\\.ts$|node_modules/.*\\.m?js$': [
       '@swc/jest',
       {
-        jsc: { parser: { syntax: 'typescript' }, target: 'es2022' },
+        jsc: { parser: { syntax: 'typescript' }, target: 'esnext' },
         module: { type: 'commonjs' },
         // Not inline, where each test file would scan them again with the code.
         sourceMaps: true,

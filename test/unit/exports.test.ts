@@ -27,7 +27,8 @@ test('no name collides with one of cdk8s-plus', () => {
 });
 
 test('no name shadows a global of Node.js or of a browser', () => {
-  const browser = read(packageFolder('typescript'), 'lib', 'lib.dom.d.ts');
+  // TypeScript 7 keeps this file in a package for each platform. jsii still has TypeScript 6.
+  const browser = read(packageFolder('jsii'), 'node_modules/typescript/lib/lib.dom.d.ts');
   const declarations = [...browser.matchAll(/^(?:interface|type|declare var) (\w+)/gm)];
   const declared = new Set(declarations.map(([, name]) => name));
   const isGlobal = (name: string) => name in globalThis || declared.has(name);

@@ -3,7 +3,7 @@
 
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import ts from 'typescript';
+import { transformSync } from '@swc/core';
 import { read, root, runOrExit, write } from '../repository';
 import { embeddedModule } from './embed';
 
@@ -28,9 +28,12 @@ function removeLimitTags(): void {
  * a second pass, because `removeComments` in tsconfig.lib.json would remove them from both.
  */
 function removeCommentsFromJavaScript(): void {
-  const compilerOptions = { removeComments: true, target: ts.ScriptTarget.ESNext };
+  const jsc = {
+    target: 'esnext',
+    minify: { compress: false, format: { comments: false } },
+  } as const;
   for (const path of [...listCompiled('lib', '.js'), ...listCompiled('imports', '.js')]) {
-    write(path, ts.transpileModule(read(path), { compilerOptions, fileName: path }).outputText);
+    write(path, transformSync(read(path), { jsc, isModule: false }).code);
   }
 }
 

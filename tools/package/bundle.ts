@@ -18,7 +18,7 @@ export async function bundle(outfile: string) {
     // An alias resolves from the root, so cdk8s gets our version of yaml, and not a second copy.
     alias: { yaml: 'yaml' },
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     minify: true,
     keepNames: true, // messages name classes
     metafile: true,

@@ -37,7 +37,6 @@ ln -sf ../prometheus/usr/bin/promtool bin
 create_environment main actionlint=1.7.12 go-shfmt=3.13.1 kubernetes-client=1.34.3 \
   kubernetes-helm=4.2.0 kustomize=5.8.1 shellcheck=0.11.0
 create_environment helm3 kubernetes-helm=3.19.0
-create_environment node nodejs=22.22.3
 create_environment redis redis-server=8.6.2
 for program in actionlint helm kustomize shellcheck shfmt; do
   ln -sf "../main/bin/$program" bin

@@ -3,7 +3,6 @@
 
 import { applyMirror, IMAGES, maskPasswords } from '../../../lib/internal';
 import { guide } from '../../command-lines';
-import { groupBy } from '../../lists';
 import { printable } from '../../untrusted-text';
 import type { Chart } from '../charts';
 import type { Conversion } from '../conversion';
@@ -79,7 +78,7 @@ export function warnAboutMirrors(conversion: Conversion, chart: Chart): void {
     const text = findWarning(conversion, chart, image);
     if (text !== undefined) warnings.push({ key: image.key, text });
   }
-  for (const [text, group] of groupBy(warnings, (warning) => warning.text)) {
+  for (const [text, group] of Map.groupBy(warnings, (warning) => warning.text)) {
     const keys = group.map(({ key }) => key).join(', ');
     conversion.steps.push(printable(`${keys}: ${text}`));
   }

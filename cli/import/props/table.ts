@@ -1,7 +1,6 @@
 // Each chart has a table with a rule for each of its keys (see charts/rule.ts). This file applies
 // the rules that need no other setting. The other files in this folder convert the rest.
 
-import { groupBy } from '../../lists';
 import type { Copied, Dangerous, Rule } from '../charts';
 import type { Conversion } from '../conversion';
 import { looksLikeSecretKey } from '../credentials';
@@ -51,7 +50,7 @@ export function applyTable(conversion: Conversion): void {
     else if (needsNoCopy(rule, value)) conversion.reportHarmless(setting, NO_EFFECT);
     else toCopy.push({ ...setting, rule });
   }
-  for (const [, settings] of groupBy(toCopy, ({ rule }) => rule.prop))
+  for (const [, settings] of Map.groupBy(toCopy, ({ rule }) => rule.prop))
     copyToProp(conversion, settings);
   reportUnsharedSelectors(conversion);
 }

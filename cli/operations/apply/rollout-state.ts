@@ -17,7 +17,6 @@ import {
   podNames,
   type StatefulSet,
 } from '../../kube';
-import { groupBy } from '../../lists';
 import type { RenderedRelease } from '../../release';
 
 export interface RolloutState {
@@ -89,8 +88,8 @@ function inspectGroup(release: RenderedRelease, objects: readonly KubeObject[]):
 function describeUnready(expectedNames: readonly string[], pods: readonly Pod[]): string[] {
   const findPod = (name: string) => findByName(pods, name);
   const unreadyNames = expectedNames.filter((name) => !isReady(findPod(name)));
-  const groups = groupBy(unreadyNames, (name) => describeActivity(findPod(name)));
-  return groups.map(([activity, names]) => {
+  const groups = Map.groupBy(unreadyNames, (name) => describeActivity(findPod(name)));
+  return [...groups].map(([activity, names]) => {
     const subject = names.length === 1 ? names[0] : names.length;
     return `${subject} ${activity}`;
   });

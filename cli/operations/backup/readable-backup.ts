@@ -48,7 +48,7 @@ export async function openLocalBackup(file: string): Promise<ReadableBackup | un
   return {
     ...(await parseHeader(file, start)),
     name: file,
-    bytes: stats.size,
+    bytes: Number(stats.size),
     read: (output, signal) => pipeline(createReadStream(file), output, { signal }),
   };
 }

@@ -20,7 +20,7 @@ import {
   selects,
 } from '../../kube';
 import { withPrefix } from '../../layout';
-import { groupBy, mapFewAtATime, withoutDuplicates } from '../../lists';
+import { mapFewAtATime, withoutDuplicates } from '../../lists';
 import {
   CLIENTS_PAGE,
   findBrokenUrls,
@@ -208,7 +208,7 @@ const VERDICTS = { fails: 'cannot connect', unknown: 'may be able to connect', o
 const SUBJECT_WIDTH = 19;
 
 export function formatClientChecks(checks: readonly ClientCheck[], columns: number): string {
-  const sections = groupBy(checks, ({ release }) => release).map(([release, own]) => {
+  const sections = [...Map.groupBy(checks, ({ release }) => release)].map(([release, own]) => {
     const [, verdict] =
       Object.entries(VERDICTS).find(([worst]) => own.some(({ result }) => result === worst)) ?? [];
     const lines = own.map(({ subject, result, text }) =>

@@ -7,7 +7,7 @@
 import { isIP } from 'node:net';
 import { sumBy } from 'es-toolkit/math';
 import type { ReadErrors } from '../../kube';
-import { groupBy, mapFewAtATime } from '../../lists';
+import { mapFewAtATime } from '../../lists';
 import { type InstalledRelease, redisCliCommand, shellCommand } from '../../release';
 
 /** Older entries are probably fixed, and another pod may have their address by now. */
@@ -128,10 +128,10 @@ function describeObject({ reason, object }: Entry): string | undefined {
 
 function merge(refusals: readonly Refusal[]): Refusal[] {
   const newestFirst = [...refusals].sort((a, b) => a.secondsAgo - b.secondsAgo);
-  const groups = groupBy(newestFirst, ({ user, reason, object, address }) =>
+  const groups = Map.groupBy(newestFirst, ({ user, reason, object, address }) =>
     JSON.stringify([user, reason, object, address]),
   );
-  return groups.map(([, group]) => ({
+  return [...groups].map(([, group]) => ({
     ...group[0],
     count: sumBy(group, ({ count }) => count),
   }));

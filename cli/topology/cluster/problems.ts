@@ -3,7 +3,6 @@
 
 import { managerName, REDIS_PORT } from '../../../lib/internal';
 import { cliCommand, kubectlLine, nameOr } from '../../command-lines';
-import { groupBy } from '../../lists';
 import {
   adviseApply,
   adviseRollback,
@@ -180,11 +179,11 @@ export function findPlacementWarnings(status: ClusterObserved): string[] {
   if (hasStoppedShard(status)) return [];
   const { members, shards } = status;
   const warnings: string[] = [];
-  for (const [node, inNode] of groupBy(members, (member) => member.node)) {
+  for (const [node, inNode] of Map.groupBy(members, (member) => member.node)) {
     if (node === undefined) continue;
     warnings.push(...findFailureDomainWarnings(`the node ${node}`, inNode, shards));
   }
-  for (const [zone, inZone] of groupBy(members, (member) => member.zone)) {
+  for (const [zone, inZone] of Map.groupBy(members, (member) => member.zone)) {
     if (zone === undefined) continue;
     // If all members are in one zone, the user does not expect to survive its failure. A zone with
     // one node already has that node's warning.

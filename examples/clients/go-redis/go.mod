@@ -1,5 +1,5 @@
 module example
 
-go 1.25
+go 1.27
 
 require github.com/redis/go-redis/v9 v9.24.1

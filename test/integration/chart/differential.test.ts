@@ -1,22 +1,20 @@
 import { expectSame, HELMS, rendersImport, synth, template } from '../../support/chart/helm';
-import { sampleValues } from '../../support/chart/values';
+import { listRuns, sampleValues } from '../../support/chart/values';
 import { importFixtures } from '../../support/import';
 import type { Values } from '../../support/manifests';
 
 // `helm template` and `synth` render the same objects, or both refuse.
 
-const sample = sampleValues(120);
+const runs = listRuns(120);
+let sample: Values[];
 
-const cases = sample.map((values, index) => ({
-  index,
-  keys: Object.keys(values).join(', ') || 'no keys',
-  values,
-  program: HELMS[index % HELMS.length],
-}));
+beforeAll(async () => {
+  sample = await sampleValues(runs.length);
+});
 
-test.concurrent.each(cases)('generated values $index, with $keys', async ({ values, program }) => {
+test.concurrent.each(runs)('generated values %i', async (run) => {
   // With these flags, Helm always checks the schema itself.
-  await expectSame(values, { program, flags: ['--skip-tests'] });
+  await expectSame(sample[run], { program: HELMS[run % HELMS.length], flags: ['--skip-tests'] });
 });
 
 test('most of the generated values are valid', () => {

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { run } from '../../../cli';
 import { readFiles } from '../../../cli/import';
 import { readManifests } from '../../../cli/manifests';
@@ -33,11 +33,9 @@ const numeric = fc
   )
   .map((parts) => parts.join(''));
 
-const WORDS = [...new Set([...KNOWN_WORDS.split(' '), ...fc.sample(numeric, 1500)])];
-
 /** Each word bare and in quotes, and the forms of a map in which parsers differ. */
-const BODY = `words:
-${WORDS.map((word, index) => `  bare${index}: ${word}\n  quoted${index}: "${word}"`).join('\n')}
+const formatBody = (words: string[]) => `words:
+${words.map((word, index) => `  bare${index}: ${word}\n  quoted${index}: "${word}"`).join('\n')}
 flow: { a: [yes, 0400, "no", ~], b: { c: 60_000 } }
 keys: { y: a, off: b, 010: c }
 first: &first { a: 1, b: 1 }
@@ -65,12 +63,21 @@ function readWithHelm(program: string, text: string) {
   return JSON.parse(atob(String(/^values: (.*)/m.exec(output)?.[1])));
 }
 
-const ANNOTATIONS = Object.fromEntries(WORDS.map((word, index) => [`word${index}`, word]));
+let body: string;
+let annotations: Record<string, string>;
+
+beforeAll(async () => {
+  const words = [
+    ...new Set([...KNOWN_WORDS.split(' '), ...(await fc.sample(numeric, { numRuns: 1500 }))]),
+  ];
+  body = formatBody(words);
+  annotations = Object.fromEntries(words.map((word, index) => [`word${index}`, word]));
+});
 
 test('a manifest means what it means to kubectl, and so does its JSON stream', async () => {
   const manifest = (name: string) =>
     `apiVersion: example.com/v1\nkind: Words\n` +
-    `metadata: { name: ${name}, labels: { ${RELEASE_LABEL}: redis } }\n${BODY}`;
+    `metadata: { name: ${name}, labels: { ${RELEASE_LABEL}: redis } }\n${body}`;
   const file = saved('manifests.yaml', `${manifest('a')}---\n${manifest('b')}`);
   const { stream, objects } = readWithKubectl(file);
   for (const path of [file, saved('stream.json', stream)])
@@ -78,22 +85,22 @@ test('a manifest means what it means to kubectl, and so does its JSON stream', a
 });
 
 test('kubectl reads the texts that synth writes', async () => {
-  const release = saved('release.yaml', JSON.stringify({ pod: { annotations: ANNOTATIONS } }));
+  const release = saved('release.yaml', JSON.stringify({ pod: { annotations } }));
   const { output = '' } = await run(['synth', release]);
   const { objects } = readWithKubectl(saved('redis.k8s.yaml', output));
   const { spec } = objects.find(({ kind }) => kind === 'StatefulSet');
-  expect(spec.template.metadata.annotations).toMatchObject(ANNOTATIONS);
+  expect(spec.template.metadata.annotations).toMatchObject(annotations);
 });
 
 describe.each(HELMS)('%s', (program) => {
   test('values mean what they mean to Helm', () => {
-    const { values } = readFiles([{ name: 'values.yaml', text: BODY }]);
-    expect(asJson(values)).toEqual(asJson(readWithHelm(program, BODY)));
+    const { values } = readFiles([{ name: 'values.yaml', text: body }]);
+    expect(asJson(values)).toEqual(asJson(readWithHelm(program, body)));
   });
 
   test('Helm reads the texts that import writes', async () => {
-    const values = saved('old.yaml', JSON.stringify({ master: { podAnnotations: ANNOTATIONS } }));
+    const values = saved('old.yaml', JSON.stringify({ master: { podAnnotations: annotations } }));
     const { output = '' } = await run(['import', values, '--chart', 'bitnami/redis@20.1.0']);
-    expect(readWithHelm(program, output).pod.memberAnnotations).toEqual(ANNOTATIONS);
+    expect(readWithHelm(program, output).pod.memberAnnotations).toEqual(annotations);
   });
 });

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import Client from 'ioredis';
 import { imported, synthesize } from '../../support/import';
 import { installedEngine } from '../../support/servers/engines';
@@ -102,7 +102,7 @@ async function allowed(rules: readonly string[] | undefined): Promise<string[]> 
 test('an imported user may do no more than before, and less only with a warning', async () => {
   let kept = 0;
   await fc.assert(
-    fc.asyncProperty(fc.constantFrom(...PLACES), fields, async (place, given) => {
+    fc.property(fc.constantFrom(...PLACES), fields, async (place, given) => {
       const [chart, values, rules] = place(given);
       const before = await allowed(rules).catch(() => undefined);
       // The chart's server would not start with these rules.

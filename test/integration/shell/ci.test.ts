@@ -18,7 +18,7 @@ case $* in
   *) echo 'Tests:       5 passed, 5 total' ;;
 esac
 `;
-const SETUP = ['install_programs', 'install_servers', 'start_cluster', 'with_node22'];
+const SETUP = ['install_programs', 'install_servers', 'start_cluster'];
 
 cpSync(join(root, '.ci'), join(folder, '.ci'), { recursive: true });
 const machine = SETUP.map((name) => `${name}() { step ${name}; }\n`).join('');

@@ -26,7 +26,7 @@ language('Go', there('go', 'version'), () => {
       join(cwd, 'go.mod'),
       `module example
 
-go 1.25
+go 1.27
 
 require (
 	cdk8s-redis-ha-go/cdk8sredisha v0.1.0

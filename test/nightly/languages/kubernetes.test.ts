@@ -15,7 +15,7 @@ language('Kubernetes 1.38', there('go', 'version'), () => {
     cpSync(join(__dirname, 'kubernetes', 'main.go'), join(cwd, 'main.go'));
     writeFileSync(
       join(cwd, 'go.mod'),
-      'module kubernetes\n\ngo 1.25\n\nrequire k8s.io/api v0.38.0\n',
+      'module kubernetes\n\ngo 1.27\n\nrequire k8s.io/api v0.38.0\n',
     );
     run(cwd, go, 'go', 'mod', 'tidy');
     run(cwd, go, 'go', 'build', '-o', 'read', '.');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { COMMANDS, outcome } from '../../support/cli/any-input';
 import { PLACES } from '../../support/cli/release-files';
 
@@ -12,7 +12,7 @@ describe.each(Object.entries(COMMANDS))('%s', (_, args) => {
     );
     const texts = fc.array(token, { maxLength: 14 }).map((tokens) => tokens.join(''));
     await fc.assert(
-      fc.asyncProperty(texts, async (text) => {
+      fc.property(texts, async (text) => {
         await outcome(args, text);
       }),
       { numRuns: 300 },
@@ -40,7 +40,7 @@ test('synth answers any value at any place', async () => {
     ),
   }));
   await fc.assert(
-    fc.asyncProperty(fc.constantFrom(...PLACES), value, async (place, given) => {
+    fc.property(fc.constantFrom(...PLACES), value, async (place, given) => {
       await outcome(COMMANDS.synth, JSON.stringify(place.with(given)));
     }),
     { numRuns: 400 },

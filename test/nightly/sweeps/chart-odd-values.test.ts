@@ -1,6 +1,7 @@
-import fc from 'fast-check';
+import { set } from 'es-toolkit/compat';
+import * as fc from 'fast-check';
 import { expectNoMore, synth } from '../../support/chart/helm';
-import { sampleValues } from '../../support/chart/values';
+import { listRuns, sampleValues } from '../../support/chart/values';
 
 // With one odd value among valid ones, the chart accepts no more than synth.
 
@@ -16,16 +17,22 @@ const listPaths = (value: unknown, parent: string[] = []): string[][] =>
     ...listPaths(child, [...parent, key]),
   ]);
 
-const mutants = sampleValues(100)
-  .filter((values) => Object.keys(values).length > 0 && synth(values).objects)
-  .map((valid, seed) => {
-    const choice = fc.tuple(fc.constantFrom(...listPaths(valid)), fc.constantFrom<unknown>(...ODD));
-    const [[path, odd]] = fc.sample(fc.noBias(choice), { seed, numRuns: 1 });
-    const values = JSON.parse(JSON.stringify(valid));
-    path.slice(0, -1).reduce((parent, key) => parent[key], values)[path[path.length - 1]] = odd;
-    return { values, title: `${path.join('.')} is ${JSON.stringify(odd)}` };
-  });
-
-test.concurrent.each(mutants)('valid values, except that $title', ({ values }) =>
-  expectNoMore(values),
-);
+test('valid values, except for one', async () => {
+  const sample = await sampleValues(listRuns(100).length);
+  const usable = sample.filter((values) => Object.keys(values).length > 0 && synth(values).objects);
+  const mutations = fc
+    .constantFrom(...usable)
+    .chain((valid) =>
+      fc.tuple(
+        fc.constant(valid),
+        fc.constantFrom(...listPaths(valid)),
+        fc.constantFrom<unknown>(...ODD),
+      ),
+    );
+  await fc.assert(
+    fc.property(fc.noBias(mutations), async ([valid, path, odd]) => {
+      await expectNoMore(set(structuredClone(valid), path, odd));
+    }),
+    { numRuns: usable.length, endOnFailure: true },
+  );
+}, 1_800_000);

@@ -1,4 +1,5 @@
-import fc from 'fast-check';
+import { range } from 'es-toolkit/math';
+import * as fc from 'fast-check';
 
 // Values with every setting of the chart. Some combinations are invalid, on purpose.
 
@@ -353,10 +354,12 @@ const SINGLE_SERVER = record(
   },
 );
 
-/** `TEST_SEED` and `CHART_RUNS` change the sample. */
-export function sampleValues(runs: number): Fields[] {
+/** The numbers of the runs: this many, or as many as `CHART_RUNS` says. */
+export const listRuns = (count: number): number[] => range(Number(process.env.CHART_RUNS ?? count));
+
+/** `TEST_SEED` changes the sample. */
+export function sampleValues(numRuns: number): Promise<Fields[]> {
   const mixed = fc.tuple(some(SETTINGS), EXTRAS).map((parts) => Object.assign({}, ...parts));
   const values = fc.oneof({ arbitrary: mixed, weight: 3 }, { arbitrary: SINGLE_SERVER, weight: 1 });
-  const { CHART_RUNS = runs } = process.env;
-  return fc.sample(fc.noBias(values), { numRuns: Number(CHART_RUNS) });
+  return fc.sample(fc.noBias(values), { numRuns });
 }

@@ -1,6 +1,6 @@
 import { deepStrictEqual } from 'node:assert';
 import { randomBytes } from 'node:crypto';
-import { type IntervalHistogram, monitorEventLoopDelay } from 'node:perf_hooks';
+import { type ELDHistogram, monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ConnectionOptions, Writer } from './connection';
 import { Ledger, now } from './ledger';
@@ -76,7 +76,7 @@ export class Load {
   private readonly workers?: Workers;
   private readonly connections: Writer[];
   private readonly loops: Promise<void>[];
-  private readonly delays: IntervalHistogram;
+  private readonly delays: ELDHistogram;
   private attempted = 0;
   private running = true;
   private firstFailure?: unknown;
@@ -205,7 +205,7 @@ export class Load {
 
   private async loop(connection: Writer, writer: number): Promise<void> {
     const pause = this.options.pauseMilliseconds ?? 8;
-    for (let sequence = 0; this.running; ) {
+    for (let sequence = 0; this.running;) {
       this.attempted = Math.max(this.attempted, sequence + 1);
       const key = this.ledger.key(writer, sequence);
       const error = await connection.write(key, key).then(

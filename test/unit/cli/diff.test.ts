@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { App, Chart, JsonPatch } from 'cdk8s';
 import { Deployment } from 'cdk8s-plus-34';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseAllDocuments, stringify } from 'yaml';
 import { run } from '../../../cli';
 import { readReleases } from '../../../cli/release-file';
@@ -792,7 +792,7 @@ test('no value in any field gives a stack trace', async () => {
   const before = written(items);
   const values = fc.constantFrom<unknown>(null, 1e12, 'constructor', [null], {}, { toString: 1 });
   await fc.assert(
-    fc.asyncProperty(fc.nat(items.split('":').length), values, async (position, value) => {
+    fc.property(fc.nat(items.split('":').length), values, async (position, value) => {
       let field = 0;
       const after = JSON.parse(items, (_, each) => (field++ === position ? value : each));
       await run(['diff', before, written(JSON.stringify(after))]);

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { type App, Chart } from 'cdk8s';
 import { EnvValue, Job } from 'cdk8s-plus-34';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { run } from '../../../cli';
 import { filterDeclared } from '../../../cli/kube';
 import {
@@ -98,8 +98,9 @@ test('with any two edits, the exit code agrees with the headline, and steps stay
     'FILE_PER_CHART',
     'FOLDER_PER_CHART_FILE_PER_RESOURCE',
   );
+  const cases = fc.tuple(edit, edit, layout, fc.constantFrom('redis', 'queue'));
   await fc.assert(
-    fc.asyncProperty(edit, edit, layout, fc.constantFrom('redis', 'queue'), async (...values) => {
+    fc.property(cases, async (values) => {
       await checkEdits(...values);
     }),
     { numRuns: 12 },

@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { ApiObject, Chart } from 'cdk8s';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { run } from '../../../cli';
 import { hasReleaseLabel, qualifiedTitle } from '../../../cli/kube';
 import { Auth, EnvStyle, Redis, RedisCluster, type RedisProps } from '../../../lib';
@@ -117,7 +117,7 @@ test('the steps apply or name every new or changed object, in time and in its na
   });
   const layout = fc.constantFrom<Layout>('FILE_PER_CHART', 'FOLDER_PER_CHART_FILE_PER_RESOURCE');
   const edits = fc.oneof(fc.record({ shop: edit }), fc.record({ staging: edit, production: edit }));
-  await fc.assert(fc.asyncProperty(edits, layout, checkSteps), { numRuns: 12, endOnFailure: true });
+  await fc.assert(fc.property(edits, layout, checkSteps), { numRuns: 12, endOnFailure: true });
 }, 240_000);
 
 test.each<Record<string, Edit>>([

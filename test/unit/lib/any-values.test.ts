@@ -1,5 +1,5 @@
 import { Lazy } from 'cdk8s';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Engine, type k8s, type RedisProps } from '../../../lib';
 import { STRUCTS } from '../../../tables/props';
 import { refusal, render } from '../../support';
@@ -118,8 +118,8 @@ describe('arbitrary values', () => {
 
   test.each(Object.keys(STRUCTS.RedisProps))(
     '%s: a refusal with its path, or YAML that the API server accepts',
-    (prop) => {
-      fc.assert(
+    async (prop) => {
+      await fc.assert(
         fc.property(values, (value) => {
           const rendered = attempt({ [prop]: value });
           if (typeof rendered !== 'string') expect(rendered.objects.flatMap(faults)).toEqual([]);

@@ -24,7 +24,7 @@ const guides = [...listPages('docs/tutorial'), ...listPages('docs/how-to')].filt
 /** Runs a block in a new chart, with the library's exports in scope, and returns its release. */
 function runConstruct(typescript: string): IConstruct {
   const { code } = transformSync(typescript, {
-    jsc: { parser: { syntax: 'typescript' }, target: 'es2022' },
+    jsc: { parser: { syntax: 'typescript' }, target: 'esnext' },
     module: { type: 'commonjs' },
   });
   const chart = createChart();

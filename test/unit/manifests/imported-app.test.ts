@@ -21,7 +21,7 @@ function run(app: string): string {
   try {
     process.env.CDK8S_OUTDIR = outdir;
     const { code } = transformSync(app, {
-      jsc: { parser: { syntax: 'typescript' }, target: 'es2022' },
+      jsc: { parser: { syntax: 'typescript' }, target: 'esnext' },
       module: { type: 'commonjs' },
     });
     new Function('require', 'exports', code)(

@@ -16,7 +16,7 @@ for (const { 1: code, index } of page.matchAll(/^```ts\n(.*?)^```$/gms)) {
     // A snapshot here would only repeat what other tests compare.
     const own = code.replace('.toMatchSnapshot()', ".toContain('kind: StatefulSet')");
     const compiled = transformSync(own, {
-      jsc: { parser: { syntax: 'typescript' }, target: 'es2022' },
+      jsc: { parser: { syntax: 'typescript' }, target: 'esnext' },
       module: { type: 'commonjs' },
     });
     new Function('require', 'exports', 'jest', compiled.code)(require, {}, jest);

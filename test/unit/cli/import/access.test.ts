@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { formatReport, type ImportedRelease, needsDecision } from '../../../../cli/import';
 import { merge, type Tree, valueAt } from '../../../../cli/import/tree';
 import { refusal } from '../../../support';
@@ -165,7 +165,7 @@ test('client certificates stay required if the server or Sentinel asked for them
   expect(release).toHaveProperty('tls.fromSecret.clientAuthentication', 'REQUIRED');
 });
 
-test('a NetworkPolicy admits a peer to the server or the metrics only if the rules did', () => {
+test('a NetworkPolicy admits a peer to the server or the metrics only if the rules did', async () => {
   const peers = ['a', 'b', 'c', 'not valid'];
   const ports = [undefined, 6379, 9121, 26379, 8080];
   const rule = fc.record({ app: fc.constantFrom(...peers), port: fc.constantFrom(...ports) });
@@ -173,7 +173,7 @@ test('a NetworkPolicy admits a peer to the server or the metrics only if the rul
     ['valkey-io/valkey@0.9.0', 'ingress', 'from', at('metrics.enabled', true)],
     ['redis-ha', 'ingressRules', 'selectors', at('exporter.enabled', true)],
   );
-  fc.assert(
+  await fc.assert(
     fc.property(charts, fc.array(rule, { minLength: 1, maxLength: 3 }), (chart, rules) => {
       const [name, key, from, base] = chart;
       const given = rules.map(({ app, port }) => ({

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { CHARTS, formatReport, formatTypescript } from '../../../../cli/import';
 import { isEmpty, leaves, merge, nest } from '../../../../cli/import/tree';
 import { imported } from '../../../support/import';
@@ -72,10 +72,10 @@ test.each(
   ),
 )(
   '%s: a release file, and a report that accounts for the values',
-  (name, chart, range) => {
+  async (name, chart, range) => {
     const keys = MODES.flatMap((mode) => Object.keys(chart.selectMode(range, mode).keys));
     const settings = fc.array(fc.tuple(fc.constantFrom(...keys), value), { maxLength: 40 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...MODES), settings, (mode, given) => {
         const values = merge(mode, ...given.map(([key, own]) => nest(key.split('.'), own)));
         const found = imported(JSON.stringify(values), { chart: name });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { needsDecision } from '../../../../cli/import';
 import { merge, type Tree } from '../../../../cli/import/tree';
 import { dangerousKeys, imported, synthesize } from '../../../support/import';
@@ -308,9 +308,9 @@ const EXAMPLES: { [title: string]: Case[] } = {
 
 test.each(Object.entries(MODELS))(
   '%s: the release is as safe as the chart, or the report says that it is not',
-  (title, model) => {
+  async (title, model) => {
     const examples = (EXAMPLES[title] ?? []).map((each): [Case] => [each]);
-    fc.assert(
+    await fc.assert(
       fc.property(cases, (given) => expect(weaknesses(model, given)).toEqual([])),
       { examples, numRuns: examples.length + Number(process.env.ANY_RUNS ?? 4) },
     );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   formatBytes,
   formatExactBytes,
@@ -66,8 +66,8 @@ describe('parseBytes', () => {
     expect(formatExactBytes(bytes)).toBe(text);
   });
 
-  it('reads back what formatBytes writes, rounded up to a mebibyte', () => {
-    fc.assert(
+  it('reads back what formatBytes writes, rounded up to a mebibyte', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 2 ** 50 }), (bytes) => {
         const back = parseBytes(formatBytes(bytes));
         expect(back).toBeGreaterThanOrEqual(bytes);

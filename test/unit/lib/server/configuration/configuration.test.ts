@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   Redis,
   RedisModule,
@@ -65,8 +65,8 @@ test.each<[string, RedisProps, string]>([
   expect(sizes(props)).toBe(expected);
 });
 
-test('a volume that is too small for the given memory is refused with sizes that fit', () => {
-  fc.assert(
+test('a volume that is too small for the given memory is refused with sizes that fit', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 250, max: 50_000 }), fc.nat(2), (size, persistence) => {
       const redisConfig = [{}, cache.redisConfig, { appendonly: false, save: '60 1' }][persistence];
       const props = { ...limit('128Gi'), storage: claim(`${size}Mi`), redisConfig } as RedisProps;

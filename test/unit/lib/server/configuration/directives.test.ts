@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   canonicalName,
   type Directive,
@@ -110,8 +110,8 @@ describe('parseDirective', () => {
     expect(text.startsWith(`redisConfig['${key}']: `)).toBe(true);
   });
 
-  it('never lets a value become a second line', () => {
-    fc.assert(
+  it('never lets a value become a second line', async () => {
+    await fc.assert(
       fc.property(fc.string(), (value) => {
         try {
           expect(line(parse('x', value))).not.toMatch(/[\r\n]/);

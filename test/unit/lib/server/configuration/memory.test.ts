@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { MaxmemoryPolicy } from '../../../../../lib';
 import { MEBIBYTE } from '../../../../../lib/core/kubernetes';
 import {
@@ -30,9 +30,9 @@ describe('the memory rule', () => {
     );
   });
 
-  it('gives data half the limit minus 8 MiB, for any persistence and number of members', () => {
+  it('gives data half the limit minus 8 MiB, for any persistence and number of members', async () => {
     const limits = fc.integer({ min: 64, max: 1e6 });
-    fc.assert(
+    await fc.assert(
       fc.property(limits, fc.boolean(), fc.boolean(), (limit, isSingleServer, appendOnly) => {
         const inputs = { isSingleServer, files: { ...files, appendOnly } };
         expect(room(limit, inputs)).toBe(Math.floor(limit / 2) - 8);
@@ -41,10 +41,10 @@ describe('the memory rule', () => {
     );
   });
 
-  it('finds the least memory for any room and buffers', () => {
+  it('finds the least memory for any room and buffers', async () => {
     const size = fc.integer({ min: 25, max: 4096 }).map((mebibytes) => mebibytes * MEBIBYTE);
     const anyBuffers = fc.record({ backlog: size, replicaBuffer: size }, { requiredKeys: [] });
-    fc.assert(
+    await fc.assert(
       fc.property(size, anyBuffers, (wanted, buffers) => {
         const memory = memoryNeeded(wanted, buffers);
         expect(roomForData(memory, buffers)).toBe(wanted);
@@ -88,7 +88,7 @@ describe('the memory rule', () => {
     expect(() => plan(1024, { maxmemory: nearest })).not.toThrow();
   });
 
-  it('accepts only a maxmemory and buffers that fit beside a volume in memory', () => {
+  it('accepts only a maxmemory and buffers that fit beside a volume in memory', async () => {
     const mebibytes = fc.integer({ min: 1, max: 1024 });
     const size = mebibytes.map((count) => count * MEBIBYTE);
     const anyInputs = fc.record({
@@ -98,7 +98,7 @@ describe('the memory rule', () => {
         { nil: undefined },
       ),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(mebibytes, anyInputs, (free, inputs) => {
         const volume = { prop: 'storage', size: 8192 * MEBIBYTE, inMemory: true };
         let memory: MemorySettings;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { findRefusal } from '../../../../../lib/internal';
 import { render } from '../../../../support';
 
@@ -16,7 +16,7 @@ const timings = fc.record(
 const patience = (probe: { periodSeconds: number; failureThreshold: number }) =>
   probe.periodSeconds * (probe.failureThreshold - 1);
 
-test('no accepted timings kill a master before its failover, or hide a lost sync for long', () => {
+test('no accepted timings kill a master before its failover, or hide a lost sync for long', async () => {
   let accepted = 0;
   const downAfters = fc.integer({ min: 5, max: 120 });
   const property = fc.property(timings, timings, downAfters, (liveness, readiness, downAfter) => {
@@ -40,6 +40,6 @@ test('no accepted timings kill a master before its failover, or hide a lost sync
     expect(`${livenessProbe.periodSeconds}s`).toBe(liveness.period ?? '30s');
     expect(`${startupProbe.timeoutSeconds}s`).toBe(readiness.timeout ?? '5s');
   });
-  fc.assert(property, { numRuns: 60 });
+  await fc.assert(property, { numRuns: 60 });
   expect(accepted).toBeGreaterThan(0);
 });

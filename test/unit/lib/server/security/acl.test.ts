@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   AclAccess,
   type AclProps,
@@ -314,8 +314,8 @@ describe('the channel that sentinels trust', () => {
   const channels = (pattern: string) =>
     render({ auth: Auth.acl({ users: [{ name: 'shop', channels: [pattern] }] }) });
 
-  it('is out of reach by any pattern', () => {
-    fc.assert(
+  it('is out of reach by any pattern', async () => {
+    await fc.assert(
       fc.property(fc.stringMatching(/^[_a-z*?:[\]^\\-]{1,12}$/), (pattern) => {
         // The rest of the channel's name may be spelled out, so that most patterns come close.
         const long = pattern.replaceAll('a', '__sentinel__:hello');
