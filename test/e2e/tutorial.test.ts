@@ -26,7 +26,8 @@ async function createApp(): Promise<void> {
   };
   writeFileSync(join(app, 'package.json'), JSON.stringify(manifest));
   cpSync(join(ROOT, 'package-lock.json'), join(app, 'package-lock.json'));
-  edit(app, 'cdk8s.yaml', 'npx ts-node main.ts', 'npx tsc --skipLibCheck && node main.js');
+  const compileAndRun = 'npx tsc --skipLibCheck --types jest,node && node main.js';
+  edit(app, 'cdk8s.yaml', 'npx ts-node main.ts', compileAndRun);
   edit(app, 'jest.config.js', 'ts-jest', '@swc/jest');
   // Its scripts would rebuild the checkout, which other tests are using.
   await shell(ROOT, `npm pack --ignore-scripts --pack-destination "${tools}"`);

@@ -41,11 +41,11 @@ export function notices(inputs: string[]): string {
 
 function readNotices(folder: string): string[] {
   const read = (file: string) => fs.readFileSync(path.join(root, folder, file), 'utf8');
-  const { name, license, author } = JSON.parse(read('package.json'));
+  const { name } = JSON.parse(read('package.json'));
   const texts = fs
     .readdirSync(path.join(root, folder))
     .filter((file) => /^(licen[cs]e|notice)/i.test(file))
     .map(read);
-  if (texts.length === 0) texts.push(`License: ${license}\nAuthor: ${author?.name ?? author}\n`);
+  if (texts.length === 0) throw new Error(`${name} has no license file to bundle with its code`);
   return texts.map((text) => `\n/* ${name}\n\n${text.replaceAll('*/', '* /')}*/\n`);
 }

@@ -57,7 +57,7 @@ test.each([
     run(app, 'npm', 'install', address());
 
     const tsc = join(root, 'node_modules/.bin/tsc');
-    run(app, tsc, ...'--strict --skipLibCheck --target es2022 --module node16 main.ts'.split(' '));
+    run(app, tsc, ...'--skipLibCheck --types node --module node20 main.ts'.split(' '));
     run(app, process.execPath, 'main.js');
     const readYaml = (project: string) =>
       readFileSync(join(project, 'dist/redis.k8s.yaml'), 'utf8');

@@ -60,10 +60,11 @@ test('its type declarations have no @limit tags, and keep their other tags', () 
 
 describe('a ten-line app with the pinned peers', () => testApp(app));
 
-test('its command has our license, and that of a package without a license file', () => {
+test('its command has our license, and that of a bundled package', () => {
   const code = readFileSync(join(app, 'node_modules', '.bin', name), 'utf8');
   expect(code.includes(`${name}\n\n${readFileSync(join(root, 'LICENSE'))}`)).toBe(true);
-  expect(code.includes('@bomb.sh/tab\n\nLicense: MIT')).toBe(true);
+  const bundled = readFileSync(join(root, 'node_modules/@bomb.sh/tab/LICENSE'));
+  expect(code.includes(`@bomb.sh/tab\n\n${bundled}`)).toBe(true);
 });
 
 test('its command has the guides', () => {
