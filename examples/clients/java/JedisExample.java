@@ -3,7 +3,7 @@ import java.util.stream.Collectors;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
-import redis.clients.jedis.JedisSentineled;
+import redis.clients.jedis.RedisSentinelClient;
 
 public class JedisExample {
   static JedisClientConfig login(String prefix) {
@@ -18,7 +18,8 @@ public class JedisExample {
   public static void main(String[] arguments) throws InterruptedException {
     var sentinels = Arrays.stream(System.getenv("REDIS_SENTINELS").split(",")).map(HostAndPort::from).collect(Collectors.toSet());
     var master = System.getenv("REDIS_SENTINEL_MASTER");
-    try (var redis = new JedisSentineled(master, login("REDIS_"), sentinels, login("REDIS_SENTINEL_"))) {
+    var builder = RedisSentinelClient.builder().masterName(master).sentinels(sentinels);
+    try (var redis = builder.clientConfig(login("REDIS_")).sentinelClientConfig(login("REDIS_SENTINEL_")).build()) {
       for (int n = 1; ; n++) {
         try {
           redis.set("jedis:" + n, String.valueOf(n));
