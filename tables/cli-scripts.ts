@@ -9,14 +9,17 @@ const read = (path: string) => readFileSync(join(__dirname, '..', path), 'utf8')
 /** The scripts that the command line sends to pods, which do not mount them. */
 export const SCRIPTS = {
   'dump.sh': read('cli/topology/dump.sh'),
+  'restore-mark.sh': read('cli/topology/restore-mark.sh'),
   'load.sh': read('cli/topology/sentinel/load.sh'),
   'replace.sh': read('cli/topology/sentinel/replace.sh'),
   'replace-files.sh': read('cli/topology/sentinel/replace-files.sh'),
   'gate.sh': read('cli/topology/cluster/gate.sh'),
   'distribute.sh': read('cli/topology/cluster/distribute.sh'),
   'distribute.lua': read('cli/topology/cluster/distribute.lua'),
+  'large-key.lua': read('cli/topology/cluster/large-key.lua'),
   // The library's functions that those call.
   'group.sh': read('lib/server/scripts/group.sh'),
+  'pieces.lua': read('lib/backup/pieces.lua'),
   'server.sh': read('lib/backup/server.sh'),
   'store.sh': read('lib/backup/store.sh'),
 };

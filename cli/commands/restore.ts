@@ -37,6 +37,7 @@ has lost all its volumes, it also gets its slots back; "empty" does that without
     )
     .option('--from <name>', 'read the backup from the store of another release in the namespace')
     .option('--shard <numbers>', 'restore only this shard, or these: 1,2')
+    .option('--allow-empty-shards', 'restore although a shard gets no keys, and another gets many')
     .addOption(jsonOption())
     .addOption(yesOption())
     .addOption(dryRunOption())
@@ -52,11 +53,12 @@ has lost all its volumes, it also gets its slots back; "empty" does that without
       }),
     )
     .action(
-      run(async (session, backupName, name, { saveTo, shard, from, output }) => {
+      run(async (session, backupName, name, { saveTo, shard, from, allowEmptyShards, output }) => {
         const release = await findRelease(session.kubectl, name);
         const options = {
           saveTo,
           shards: shard,
+          allowEmptyShards,
           from: from === undefined ? undefined : await findRelease(session.kubectl, from),
         };
         const result = await restoreRelease(release, backupName, options, session);

@@ -419,6 +419,7 @@ function serverStatus(probe: MemberProbe, pod: Pod | undefined): Partial<MemberS
     residentMemory: { used: info.number('used_memory_rss'), limit: memoryLimit(pod) },
     clients: { used: info.number('connected_clients'), limit: info.number('maxclients') },
     largestValue: Number(probe.section('largestValue')) || undefined,
+    hasUnfinishedRestore: probe.section('unfinished') !== '' || undefined,
     persistenceFails: WRITE_STATUS_FIELDS.some((field) => info.get(field) === 'err'),
     // It is also off while a server loads its data, and during a replica's full sync.
     isAofTurnedOff:

@@ -55,6 +55,8 @@ done`,
   started: '[ -e "$REDIS_CONF" ] || echo no',
   // The socket exists only while the member waits for a backup or loads it.
   restore: `[ ! -S ${RUN_PATH}/socket ] || echo waits`,
+  // The mark of restore-mark.sh.
+  unfinished: 'query FUNCTION LIST LIBRARYNAME unfinished_restore | grep -x unfinished_restore',
   volume: 'df -Pk /data | tail -n 1',
   certificate: `cat ${TLS_CERT_FILE} 2> /dev/null; echo`,
   // Why the server has not loaded a renewed certificate, from reload-tls.sh.

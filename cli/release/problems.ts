@@ -82,6 +82,7 @@ export function findProblems(status: Observed, topology: TopologyProblems): Prob
     ...findStuckUpdate(status),
     ...findClaimProblems(status),
     ...findRestoreProblems(status),
+    ...findUnfinishedRestore(status),
     ...topology.rootCauses,
   ];
   // A release that is waiting for its backup is expected to have no master.
@@ -304,6 +305,21 @@ function findRestoreProblems({ name, restore, waitsForBackup }: Observed): Probl
     });
   }
   return problems;
+}
+
+/** It names no command, because only the user knows which backup was meant. */
+export function findUnfinishedRestore({ members }: Observed): Problem[] {
+  const marked = members.filter(
+    (member) => member.role === 'master' && member.hasUnfinishedRestore,
+  );
+  if (marked.length === 0) return [];
+  const names = marked.map(({ name }) => name).join(', ');
+  return [
+    {
+      what: `a restore has not finished, so keys are missing in ${names}. Unless it is still running, run it again`,
+      page: 'back-up/an-unfinished-restore',
+    },
+  ];
 }
 
 /** One problem for each reason why pods do not run. A member's field `pod` has that reason. */

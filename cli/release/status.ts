@@ -139,6 +139,8 @@ export interface MemberStatus extends PodState {
   readonly clients?: Usage;
   /** `proto-max-bulk-len`. */
   readonly largestValue?: number;
+  /** Whether a restore into it is running, or has stopped halfway. */
+  readonly hasUnfinishedRestore?: boolean;
   /** Whether the last AOF or RDB write failed. */
   readonly persistenceFails?: boolean;
   /** Whether it is a master that no longer writes the append-only file that it would start from. */

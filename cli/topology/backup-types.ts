@@ -67,7 +67,7 @@ export interface RestorePlan {
   readonly server: HelperServer;
   /**
    * Test-loads the backup from standard input, in the helper. Prints keys=COUNT, and
-   * used_memory=BYTES for the fullest master.
+   * used_memory=BYTES for the fullest master. With shards, master_keys=COUNT,COUNT,... follows.
    */
   readonly loadCommand: readonly string[];
   /** The slots of each master. If a later plan has another layout, the test load is out of date. */

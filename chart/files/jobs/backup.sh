@@ -76,6 +76,8 @@ sync_from() {
 save() {
   [ "$(private_slow EXISTS cdk8s-redis-ha:copy)" = 0 ] ||
     fail 'a copy into the release has not finished, so keys are missing'
+  ! private_slow FUNCTION LIST LIBRARYNAME unfinished_restore | grep -qx unfinished_restore ||
+    fail 'a restore has not finished, so keys are missing'
   [ "$(private_slow SAVE)" = OK ] || fail "$(last_warnings)"
 }
 

@@ -3,7 +3,8 @@
 import { rmSync } from 'node:fs';
 import { extname } from 'node:path';
 import type { Writable } from 'node:stream';
-import type { InstalledRelease } from '../../release';
+import { CommandError } from '../../errors';
+import { findUnfinishedRestore, type InstalledRelease } from '../../release';
 import type { Steps } from '../../terminal';
 import { selectTopology } from '../../topology';
 import { checkFileIsNew, saveData, saveDump, timestamp } from './dump';
@@ -26,7 +27,10 @@ export async function downloadCurrent(
   outputFile?: string,
 ) {
   const topology = selectTopology(release.descriptor);
-  const sources = topology.backupSources(await topology.readStatus(release));
+  const status = await topology.readStatus(release);
+  const [unfinished] = findUnfinishedRestore(status);
+  if (unfinished) throw new CommandError(unfinished.what);
+  const sources = topology.backupSources(status);
   const file = outputFile ?? `${release.name}-${timestamp()}.${topology.backupExtension}`;
   const bytes = await steps.step('Downloading', (progress) =>
     saveData(release, sources, file, progress),

@@ -3,6 +3,7 @@
 import { sumBy } from 'es-toolkit/math';
 import type { BackupFile, RestorePlan } from '../../topology';
 import { counted, duration } from '../../units';
+import type { TestLoad } from './test-load';
 
 /** A rough rate for the download, the sync and the load, which all happen while writes fail. */
 const BYTES_PER_SECOND = 20e6;
@@ -11,19 +12,19 @@ const OVERHEAD_SECONDS = 5;
 
 /**
  * @param backup undefined for `restore empty`, which brings back a lost shard without its keys
- * @param keys the number of keys in the backup
  * @param savedTo the file for the current data; undefined if there is none to save
  */
 export function describeRestoreCost(
   plan: RestorePlan,
   backup: BackupFile | undefined,
-  keys: number,
+  { keys, masterKeys }: TestLoad,
   savedTo: string | undefined,
 ): string {
   const currentKeys = sumBy(plan.masters, (master) => master.keys ?? 0);
   const lines = [
     `Now:        ${plan.server.volumeOf ? 'unknown' : counted(currentKeys, 'key')}`,
     `Backup:     ${describeBackup(backup, keys)}`,
+    ...(masterKeys.length > 1 ? describeShards(plan, masterKeys) : []),
     '',
   ];
   if (savedTo) {
@@ -40,6 +41,12 @@ export function describeRestoreCost(
     lines.push('Every key that it had stays lost.');
   }
   return [...lines, ...plan.notes, ''].join('\n');
+}
+
+function describeShards({ masters }: RestorePlan, masterKeys: readonly number[]): string[] {
+  return masters.map(
+    ({ group, keys = 0 }, index) => `  ${group}: ${keys} now, ${masterKeys[index]} afterwards`,
+  );
 }
 
 function describeBackup(backup: BackupFile | undefined, keys: number): string {

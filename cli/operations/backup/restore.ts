@@ -32,6 +32,9 @@ import { testLoad } from './test-load';
 const SETTLE_SECONDS = 60;
 /** Given instead of a backup's name, it brings back a lost shard without its keys. */
 const EMPTY = 'empty';
+/** By chance alone, no shard gets none of the keys while another gets this many. */
+const MANY_KEYS = 100;
+const ALLOW_EMPTY_SHARDS = '--allow-empty-shards';
 
 export interface RestoreOptions {
   /** The new file in which the current data is saved before it is replaced. */
@@ -40,6 +43,7 @@ export interface RestoreOptions {
   readonly shards?: string;
   /** The release whose store has the backup, if it is another one. */
   readonly from?: InstalledRelease;
+  readonly allowEmptyShards?: boolean;
 }
 
 export interface RestoreResult {
@@ -51,7 +55,7 @@ export interface RestoreResult {
 }
 
 /** A restore whose arguments have been checked. */
-interface RestoreRequest extends Pick<RestoreOptions, 'shards'> {
+interface RestoreRequest extends Pick<RestoreOptions, 'shards' | 'allowEmptyShards'> {
   readonly release: InstalledRelease;
   readonly scope: RestoreScope;
   readonly saveTo: string;
@@ -66,7 +70,7 @@ export async function restoreRelease(
   options: RestoreOptions,
   session: Session,
 ): Promise<RestoreResult> {
-  const { shards, from } = options;
+  const { shards, from, allowEmptyShards } = options;
   const { backupExtension } = selectTopology(release.descriptor);
   const saveTo =
     options.saveTo ?? `${release.name}-before-restore-${timestamp()}.${backupExtension}`;
@@ -79,7 +83,7 @@ export async function restoreRelease(
     throw new CommandError(`${backupName} is not a stored backup of ${from.name}; omit --from`);
 
   const initialStatus = await waitUntilRestorable(release, scope, session.terminal);
-  const request = { release, scope, shards, saveTo, initialStatus, session };
+  const request = { release, scope, shards, allowEmptyShards, saveTo, initialStatus, session };
   return Helpers.during(release, (helpers) => {
     if (!isStored) return restore(request, localBackup, helpers);
     // The store may belong to another release, so the helper that reads it is managed separately.
@@ -111,9 +115,10 @@ async function restore(
   const topology = selectTopology(release.descriptor);
   const testedPlan = topology.planRestore(release, initialStatus, scope, backup);
   const title = backup ? 'Test-loading the backup' : 'Starting a helper pod';
-  const { helper, keys } = await terminal.step(title, (progress) =>
+  const loaded = await terminal.step(title, (progress) =>
     testLoad(backup, testedPlan, helpers, progress),
   );
+  const { helper, keys, masterKeys } = loaded;
 
   // The release can change during the test load and while the user is asked to confirm, so the plan
   // is made again after each of them.
@@ -121,7 +126,13 @@ async function restore(
   const hasDataToSave = testedPlan.sources.length > 0;
   const savedTo = hasDataToSave ? saveTo : undefined;
   const result = { backup: backup?.name, keys, saved: savedTo, dryRun: session.dryRun };
-  terminal.info(describeRestoreCost(afterLoad.plan, backup, keys, savedTo));
+  terminal.info(describeRestoreCost(afterLoad.plan, backup, loaded, savedTo));
+  if (hasEmptyShard(masterKeys) && !request.allowEmptyShards)
+    throw new CommandError(
+      `nothing was changed: ${backup?.name} leaves ${testedPlan.masters[masterKeys.indexOf(0)].group} ` +
+        'empty beside full shards, as if it lacked a file. To restore only some shards, add ' +
+        `--shard. If your keys really share few hash tags, add ${ALLOW_EMPTY_SHARDS}`,
+    );
   const action = `Replace ${testedPlan.subject}`;
   const confirmation = { namespace: release.namespace, nameToType: release.name };
   if (!(await session.confirm(action, confirmation))) return result;
@@ -136,13 +147,17 @@ async function restore(
   await withBackupsSuspended(release, status, () =>
     plan.replace({ helper, save, savedTo }, terminal),
   );
-  printNextSteps(request, status, savedTo);
+  printNextSteps(request, status, plan, savedTo);
   await terminal.step('Waiting for the pods', async () => {
     // A member that has loaded data for long is unready until its next probe.
     await pollHealth(SETTLE_SECONDS, () => topology.readStatus(release));
     await waitUntilAvailable(release.kubectl, release.name);
   });
   return result;
+}
+
+function hasEmptyShard(keysOfShards: readonly number[]): boolean {
+  return keysOfShards.includes(0) && keysOfShards.some((keys) => keys >= MANY_KEYS);
 }
 
 /**
@@ -167,11 +182,13 @@ async function planAgain(
 function printNextSteps(
   request: RestoreRequest,
   status: ReleaseStatus,
+  { masters }: RestorePlan,
   savedTo: string | undefined,
 ): void {
   const { release, shards, session } = request;
   if (savedTo) {
     const flags = shards ? [`--shard=${shards}`] : [];
+    if (hasEmptyShard(masters.map(({ keys = 0 }) => keys))) flags.push(ALLOW_EMPTY_SHARDS);
     const undo = cliCommand(release.namespace, 'restore', savedTo, release.name, ...flags);
     session.terminal.info(`To undo this restore: \`${undo}\``);
   }

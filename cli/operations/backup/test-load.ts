@@ -19,6 +19,8 @@ export interface TestLoad {
   /** The helper pod, which keeps running with the loaded data. */
   readonly helper: Helper;
   readonly keys: number;
+  /** With shards, the keys that each of the plan's masters gets. Otherwise empty. */
+  readonly masterKeys: readonly number[];
 }
 
 /**
@@ -73,5 +75,5 @@ export async function testLoad(
         `a master needs ${size(memory)} and maxmemory is ${size(limit)}; raise the memory limit`,
       ),
     );
-  return { helper, keys };
+  return { helper, keys, masterKeys: fields.master_keys?.match(/\d+/g)?.map(Number) ?? [] };
 }

@@ -213,6 +213,11 @@ function helperMemory(master: ClusterMember, backup?: BackupFile): string | unde
   return `${withHeadroom}Mi`;
 }
 
+/** A master holds what arrives in one command several times over, beside its data. */
+function largestUnsplitValue({ largestValue = 0, memory }: ClusterMember): number {
+  return Math.max(largestValue, Math.floor((memory?.limit ?? 0) / 4));
+}
+
 /** @param backup undefined for `restore empty`, which goes on without the keys of a lost shard */
 export function planRestore(
   release: InstalledRelease,
@@ -228,8 +233,13 @@ export function planRestore(
   const wantedSlots = targets.flatMap(({ slots }) => slots).sort((a, b) => a - b);
   const files = backup ? selectFiles(backup, wantedSlots) : [];
   const masters = targets.map(({ shard }) => findMaster(status, shard));
+  const replicas = listReplicas(status, masters);
 
-  const variables = { FILES: files.join(' '), TARGETS: formatTargets(status, targets) };
+  const variables = {
+    FILES: files.join(' '),
+    TARGETS: formatTargets(status, targets),
+    LARGEST: String(Math.min(...masters.map(largestUnsplitValue))),
+  };
   const isPlainRdb = backup !== undefined && backup.parts === undefined;
   const loadCommand = distributeCommand('check', {
     ...variables,
@@ -243,7 +253,7 @@ export function planRestore(
     // Whether the masters must first take the slots, because those have no owner.
     CLAIM: restoresLostShard ? 'yes' : 'no',
     MEMBERS: formatAddresses(status.members),
-    REPLICAS: formatAddresses(listReplicas(status, masters)),
+    REPLICAS: formatAddresses(replicas),
   });
 
   const numbers = targets.map(({ shard }) => shard.shard).join(', ');
@@ -271,7 +281,7 @@ export function planRestore(
     loadCommand,
     layout: targets.map(({ slots }) => formatSlots(slots)).join(' '),
     replace: (replacement, steps) =>
-      replaceData(release, masters, replaceCommand, replacement, steps),
+      replaceData(release, { masters, replicas }, replaceCommand, replacement, steps),
   };
 }
 
@@ -296,11 +306,14 @@ function listReplicas(
   return members.filter((member) => groups.includes(member.group) && !masters.includes(member));
 }
 
+/** As INFO names it. */
+type Role = 'master' | 'slave';
+
 // The scripts of the next two commands are not mounted in the pods, so each command includes the
 // text of its script.
 
-export function gateCommand(): string[] {
-  return shellCommand(SCRIPTS['gate.sh'], 'gate.sh', LOADER);
+export function gateCommand(role: Role): string[] {
+  return shellCommand(SCRIPTS['gate.sh'], 'gate.sh', LOADER, role);
 }
 
 /**
@@ -311,8 +324,12 @@ export function distributeCommand(
   task: string,
   variables: { readonly [name: string]: string },
 ): string[] {
-  const environment = { ...variables, LUA: SCRIPTS['distribute.lua'] };
-  const scripts = [SCRIPTS['server.sh'], SCRIPTS['distribute.sh']];
+  const environment = {
+    ...variables,
+    LUA: SCRIPTS['pieces.lua'] + SCRIPTS['distribute.lua'],
+    LARGE_KEY_LUA: SCRIPTS['pieces.lua'] + SCRIPTS['large-key.lua'],
+  };
+  const scripts = [SCRIPTS['server.sh'], SCRIPTS['restore-mark.sh'], SCRIPTS['distribute.sh']];
   return [
     'env',
     ...Object.entries(environment).map(([name, value]) => `${name}=${value}`),
@@ -320,7 +337,7 @@ export function distributeCommand(
   ];
 }
 
-/** A running gate.sh, which keeps the clients of one master away from its keys. */
+/** A running gate.sh, which keeps the clients of one member away from its keys. */
 interface Gate {
   /** Resolves once the clients are blocked. */
   readonly closed: Promise<unknown>;
@@ -329,13 +346,13 @@ interface Gate {
   open(): Promise<void>;
 }
 
-/** Blocks a master's clients until `open` is called, or this process ends. */
-function closeGate({ kubectl }: InstalledRelease, pod: string): Gate {
+/** Blocks a member's clients until `open` is called, or this process ends. */
+function closeGate({ kubectl }: InstalledRelease, pod: string, role: Role): Gate {
   const heartbeat = startHeartbeat();
   // The script prints `state=closed` once the clients are blocked.
   const states = new EventEmitter();
   const closed = once(states, 'closed');
-  const ended = kubectl.exec(pod, gateCommand(), {
+  const ended = kubectl.exec(pod, gateCommand(role), {
     input: heartbeat.input,
     seconds: Infinity,
     onLine: (line) => states.emit(parseFields(line).state ?? ''),
@@ -354,14 +371,16 @@ function closeGate({ kubectl }: InstalledRelease, pod: string): Gate {
 /** Blocks the clients and saves the current data, and only then has the helper replace it. */
 async function replaceData(
   release: InstalledRelease,
-  masters: readonly ClusterMember[],
+  { masters, replicas }: Record<'masters' | 'replicas', readonly ClusterMember[]>,
   command: readonly string[],
   { helper, save, savedTo }: Replacement,
   steps: Steps,
 ): Promise<void> {
-  const gates = masters.map(({ name }) => closeGate(release, name));
+  const masterGates = masters.map(({ name }) => closeGate(release, name, 'master'));
+  const gates = [...masterGates, ...replicas.map(({ name }) => closeGate(release, name, 'slave'))];
+  // A replica that restarts is no reason to leave the restore unfinished: it copies its master.
   const whileGatesClosed = (work: Promise<unknown>) =>
-    Promise.race([work, ...gates.map(({ failed }) => failed)]);
+    Promise.race([work, ...masterGates.map(({ failed }) => failed)]);
   const abort = new AbortController();
 
   // What a failure means changes with each step.
@@ -372,7 +391,7 @@ async function replaceData(
     await steps.step(
       savedTo === undefined ? 'Blocking clients' : 'Blocking clients and saving the current data',
       async (progress) => {
-        await whileGatesClosed(Promise.all(gates.map(({ closed }) => closed)));
+        await Promise.all(gates.map(({ closed, failed }) => Promise.race([closed, failed])));
         await whileGatesClosed(save(progress));
       },
       'Interrupted. Nothing was changed, and clients are served again.',

@@ -167,11 +167,12 @@ export const changeRows: readonly Row[] = [
   {
     id: 'drain-fits',
     keepsMembers: true,
-    title: 'Drain shards into others that have room',
+    title: 'Drain shards into others that should have room',
     props: ['shards', 'drainingShards'],
     reason:
       'The manager moves their slots to the remaining shards, and is ready when it has finished. ' +
-      'While a shard receives slots, it has no automatic failover.',
+      'The data fits if it is spread evenly over the slots. Otherwise, the manager stops at the ' +
+      'slot that does not fit. While a shard receives slots, it has no automatic failover.',
     when: (change) => drainFit(change) === 'fits',
     describe: describeShardCounts,
   },

@@ -1,13 +1,15 @@
 #!/bin/sh
-# Called by: `cdk8s-redis-ha restore`, in its helper pod, after library.sh and server.sh.
+# Called by: `restore`, in its helper pod, after library.sh, server.sh and restore-mark.sh.
 # Usage:     distribute.sh check|replace
-# Changes:   check changes nothing, and prints keys=COUNT and used_memory=BYTES of the fullest
-#            target. replace REPLACES all keys and functions of the targets, and prints keys=COUNT
-#            as it goes. It writes only as LOADER, so only while clients are blocked.
+# Changes:   check changes nothing, and prints keys=COUNT, master_keys=COUNT,COUNT,... and
+#            used_memory=BYTES of the fullest target. replace REPLACES all keys and functions of
+#            the targets, and prints keys=COUNT as it goes. It writes only as LOADER, so only while
+#            clients are blocked.
 # It reads these variables:
 #   FILES      words of FILE/SLOTS: the RDB files, and the slots that each stands for
 #   TARGETS    words of ADDRESS/SLOTS: the masters, and the slots that each is to have
-#   LUA        distribute.lua
+#   LUA        distribute.lua, and LARGE_KEY_LUA large-key.lua
+#   LARGEST    the most bytes in what cannot be split: an element, or a key of a module's type
 #   check      The backup is on standard input: an archive, or if BYTES is set, a dump.rdb.
 #              UNREADABLE is the message for a file that does not load.
 #   replace    LOADER is the user that gate.sh has added. With CLAIM=yes, the slots have no living
@@ -49,26 +51,61 @@ load() {
   die "${UNREADABLE:-$1 does not load}: $(last_warnings)"
 }
 
-# scan SLOTS [send]: adds the replies of distribute.lua to the file "counts".
+# fail_with REPLY: the error of a script.
+fail_with() {
+  local reason="${1%% script: *}"
+  is_server_running || exit 137
+  case $reason in
+    TOOLARGE*) die "${reason#TOOLARGE }; raise the memory limit" ;;
+    *) die "$reason" ;;
+  esac
+}
+
+# send_piece ADDRESS: sends the commands on standard input. Without a LOADER, it only reads them.
+send_piece() {
+  local reply
+  if [ -z "${LOADER:-}" ]; then
+    cat > /dev/null
+  else
+    reply=$(as_loader "$1" --pipe) || die "$1 replied: $(echo "$reply" | sed -n 2p)"
+  fi
+}
+
+# send_large_key ADDRESS KEY: the key is in hexadecimal.
+send_large_key() {
+  local position=0 line
+  until [ "$position" = end ]; do
+    line=$(private_slow EVAL "$LARGE_KEY_LUA" 0 "$2" "$position" "$LARGEST" | {
+      IFS= read -r line
+      printf '%s\n' "$line"
+      [ "${line%% *}" != at ] || send_piece "$1"
+    }) || exit
+    [ "${line%% *}" = at ] || fail_with "$line"
+    position=${line#at }
+  done
+}
+
+# scan SLOTS: counts the keys in the file "counts", and sends them if there is a LOADER.
 scan() {
-  local cursor=0 reply
+  local cursor=0 address key
   while true; do
-    if [ $# = 1 ]; then
-      reply=$(private_slow EVAL "$LUA" 0 "$cursor" "$1" "$TARGETS")
-    else
-      reply=$(printf %s "${REDISCLI_AUTH:-none}" |
-        private_slow -x EVAL "$LUA" 0 "$cursor" "$1" "$TARGETS" "$LOADER")
-    fi
-    cursor=$(echo "$reply" | head -n 1 | grep -xE '[0-9]+') || die "${reply%% script: *}"
-    echo "$reply" | sed 1d >> counts
-    [ $# = 1 ] || print_counts
+    printf %s "${REDISCLI_AUTH:-none}" |
+      private_slow -x EVAL "$LUA" 0 "$cursor" "$1" "$TARGETS" "$LARGEST" "${LOADER:-}" > page
+    cursor=$(head -n 1 page | grep -xE '[0-9]+') || fail_with "$(cat page)"
+    sed -n 's/^count //p' page >> counts
+    sed -n 's/^large //p' page > large-keys
+    while read -r address key; do
+      send_large_key "$address" "$key" < /dev/null
+    done < large-keys
+    [ -z "${LOADER:-}" ] || print_counts
     [ "$cursor" != 0 ] || return 0
   done
 }
 
 print_counts() {
-  awk '{ keys += $2; bytes[$1] += $3; if (bytes[$1] > most) most = bytes[$1] }
-    END { printf "keys=%.0f\nused_memory=%.0f\n", keys, most }' counts
+  awk '{ all += $2; keys[$1] += $2; bytes[$1] += $3; if (bytes[$1] > most) most = bytes[$1] }
+    END { printf "keys=%.0f\nused_memory=%.0f\nmaster_keys=", all, most
+      for (n = 1; n in keys; n++) printf "%s%.0f", (n > 1 ? "," : ""), keys[n]; print "" }' counts
 }
 
 receive() {
@@ -98,8 +135,9 @@ check_reachable() {
     die "the helper pod can't reach the master $1: $(redis "$1" PING)"
 }
 
+# This reads every key as `replace` will, so that whatever would fail there fails here.
 check() {
-  local file
+  local file LOADER=''
   receive
   for file in $FILES; do
     load "${file%/*}"
@@ -155,10 +193,20 @@ expect_ok() {
   [ "$reply" = OK ] || die "$1 replied: ${reply:-nothing}"
 }
 
+# mark HOST: the mark replaces all functions in one step, so that an earlier mark never lapses.
+mark() {
+  local reply
+  retry "$TIMEOUT_SECONDS" is_serving "$1" || die "$1 says that the cluster is down"
+  reply=$(printf '%s\n' MULTI 'FUNCTION FLUSH' "FUNCTION LOAD $MARK_LIBRARY" EXEC | as_loader "$1")
+  has "$reply" "$MARK" || die "$1 replied: ${reply:-nothing}"
+}
+
+unmark() {
+  expect_ok "$1" FUNCTION DELETE "$MARK"
+}
+
 erase() {
   local cursor=0
-  retry "$TIMEOUT_SECONDS" is_serving "$1" || die "$1 says that the cluster is down"
-  expect_ok "$1" FUNCTION FLUSH
   while true; do
     cursor=$(as_loader "$1" EVAL "$UNLINK_PAGE" 0 "$cursor")
     echo "$cursor" | grep -qxE '[0-9]+' || die "$1 replied: ${cursor:-nothing}"
@@ -191,18 +239,20 @@ replace() {
   local file replica
   for_each_target check_unchanged
   [ "$CLAIM" != yes ] || for_each_target claim
+  for_each_target mark
   for_each_target erase
   for file in $FILES; do
     load "${file%/*}"
     private_slow -D '' FUNCTION DUMP > functions
     for_each_target send_functions
-    scan "${file#*/}" send
+    scan "${file#*/}"
     stop_server
   done
   for replica in $REPLICAS; do
     retry "$CATCH_UP_SECONDS" has_caught_up "$replica"
   done
   for_each_target check_unchanged
+  for_each_target unmark
 }
 
 umask 077

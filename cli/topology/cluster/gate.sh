@@ -1,16 +1,17 @@
 #!/bin/sh
-# Called by: `cdk8s-redis-ha restore`, in the pod of each master, after library.sh.
-# Usage:     gate.sh LOADER
+# Called by: `cdk8s-redis-ha restore`, in the pod of each member, after library.sh.
+# Usage:     gate.sh LOADER ROLE, where ROLE is master or slave, as in INFO
 # Changes:   takes the keys away from all users, adds the user LOADER for distribute.sh, and prints
 #            state=closed. Undoes that when the dots on standard input stop, however the caller
-#            exits. Nothing here outlives the master's process.
+#            exits. Nothing here outlives the server's process.
 
 LOADER="$1"
+ROLE="$2"
 TIMEOUT_SECONDS=20
 # shellcheck disable=SC2034 # for `redis`: no failover is waiting for these replies
 REPLY_SECONDS=10
 
-# RESTORE brings each key as one value, however large. Without maxmemory, none is evicted.
+# A string may be longer than a client could send. Without maxmemory, none is evicted.
 LIFTED='maxmemory 0 maxmemory-clients 0 proto-max-bulk-len 1000gb client-query-buffer-limit 1000gb'
 
 # Sends the commands on standard input, which keeps password hashes out of the arguments.
@@ -30,8 +31,8 @@ save_settings() {
     limits=$(redis "$LOCALHOST" CONFIG GET $(printf '%s %.0s' $LIFTED)) && has "$limits" maxmemory
 }
 
-# The manager orders no failover and no move while a member is held back, and reconcile.sh does not
-# release one while RESTORE_LOCK is locked.
+# No replica is elected while it is held back, and the manager orders no failover and no move.
+# reconcile.sh releases no member while RESTORE_LOCK is locked.
 close_gate() {
   {
     print_users | sed -n "s/^ACL SETUSER \"default\"/ACL SETUSER $LOADER/p"
@@ -52,7 +53,7 @@ main() {
   exec 8> "$RESTORE_LOCK"
   retry "$TIMEOUT_SECONDS" flock -n 8 || die 'another restore is running'
   retry "$TIMEOUT_SECONDS" save_settings || die "$POD_NAME does not answer"
-  is_master "$(local_info)" || die "$POD_NAME is no longer a master"
+  has "$(local_info)" "role:$ROLE" || die "$POD_NAME has changed its role"
   trap open_gate EXIT
   close_gate || die "$POD_NAME can't block its clients"
   echo state=closed

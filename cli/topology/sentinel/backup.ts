@@ -43,7 +43,7 @@ export function loadCommand(bytes: number): string[] {
 
 /** @param source the address of the helper pod, which the master syncs from */
 export function replaceCommand(source: string): string[] {
-  return sendScripts([SCRIPTS['replace.sh']], 'replace.sh', source);
+  return sendScripts([SCRIPTS['restore-mark.sh'], SCRIPTS['replace.sh']], 'replace.sh', source);
 }
 
 /** Prefers the replica with the least lag, which spares the master a fork. */

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Called by: `cdk8s-redis-ha restore`, in the master's pod, after library.sh.
+# Called by: `cdk8s-redis-ha restore`, in the master's pod, after library.sh and restore-mark.sh.
 # Usage:     replace.sh SOURCE, the address of the Redis that load.sh has started
 # Changes:   stops writes and prints state=frozen, so that the caller can save the data. On "r"
 #            from standard input, the master replicates from SOURCE, which REPLACES the data of
@@ -134,6 +134,17 @@ stop_replicating() {
   [ "$named" = "$SELF" ] && redis_ok "$LOCALHOST" REPLICAOF NO ONE
 }
 
+# A load that fails has discarded the old data. A frozen master would refuse the mark.
+mark_if_emptied() {
+  insist read_info && [ "$(key_count "$info")" = 0 ] || return 0
+  thaw
+  insist mark
+}
+
+mark() {
+  has "$(printf '%s\n' "FUNCTION LOAD REPLACE $MARK_LIBRARY" | redis "$LOCALHOST")" "$MARK"
+}
+
 replace() {
   local old_id code
   insist is_the_master || die 'the master has changed'
@@ -153,7 +164,9 @@ replace() {
   until stop_replicating; do
     sleep "$BUSY_SECONDS"
   done
-  [ "$code" = 0 ] || die "the master could not copy the backup; see the log of $POD_NAME"
+  [ "$code" != 0 ] || return 0
+  mark_if_emptied
+  die "the master could not copy the backup; see the log of $POD_NAME"
 }
 
 # Every member has the data on its disk, and Sentinel could promote any replica.

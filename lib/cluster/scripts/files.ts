@@ -27,8 +27,8 @@ const MANAGER_SCRIPTS = [
   'overlap.awk',
   'spread.awk',
   'move.sh',
-  'size-move.awk',
-  'has-room.awk',
+  'size-move.lua',
+  'room.awk',
 ];
 /** Valkey redirects blocked clients by itself. */
 const BLOCKED_CLIENTS = { name: 'blocked-clients.sh', when: ['redis'] };

@@ -9,6 +9,8 @@
 # move. Meanwhile it has no automatic failover, which is why each move is small.
 
 MOVE_BYTES=$((128 * 1024 * 1024))
+# Valkey deletes the keys of a move in one blocking step, which takes about 0.2 s for this many.
+MOVE_KEYS=100000
 FULL_PERCENT=90
 ATTEMPTS=3
 
@@ -37,48 +39,51 @@ report_moving() {
   fi
 }
 
-read_memory() {
-  redis "$1" INFO memory keyspace | tr -d '\r'
+# read_room TARGET: prints bytes.
+read_room() {
+  redis "$1" INFO memory | tr -d '\r' | awk -v percent="$FULL_PERCENT" -f /etc/redis/room.awk
 }
 
-# size_move SOURCE FIRST LAST: prints how many of these slots to move, from the last one down, and
-# an estimate of their bytes, which takes all keys to be of one size.
+# size_move SOURCE FIRST LAST ROOM: prints how many of these slots to move, from the last one down,
+# and the number of their keys. Prints nothing if the source does not answer.
 size_move() {
-  local info size
-  info=$(read_memory "$1")
-  has "$info" Memory || return
-  size=$(($(field "$info" used_memory) / ($(key_count "$info") + 1)))
-  redis "$1" CLUSTER SLOT-STATS SLOTSRANGE "$2" "$3" |
-    awk '/^key-count$/ { getline; print slot, $0 } { slot = $0 }' | sort -rn |
-    awk -v key_bytes="$size" -v most_bytes="$MOVE_BYTES" -f /etc/redis/size-move.awk
+  local reply="at $3"
+  while [ "${reply%% *}" = at ]; do
+    reply=$(redis "$1" -X script EVAL script 0 "$2" "$MOVE_KEYS" "$MOVE_BYTES" "$4" ${reply#at } \
+      < /etc/redis/size-move.lua)
+  done
+  [ "${reply%% *}" != move ] || echo "${reply#move }"
 }
 
-# has_room TARGET BYTES
-has_room() {
-  read_memory "$1" | awk -v bytes="$2" -v percent="$FULL_PERCENT" -f /etc/redis/has-room.awk
-}
-
-# hold_back_shard SHARD: fails unless every member has confirmed it.
-hold_back_shard() {
-  local member
-  for member in $(pick address "shard == $1"); do
-    hold_back "$member" appendfsync always || report waiting "shard $1 does not answer" || return
+# hold_back_shards SHARD...: fails unless every member has confirmed it.
+hold_back_shards() {
+  local shard member
+  for shard in "$@"; do
+    for member in $(pick address "shard == $shard"); do
+      hold_back "$member" appendfsync always || report waiting "shard $shard does not answer" ||
+        return
+    done
   done
 }
 
-# count_attempt MOVE TARGET SOURCE: fails while a move that keeps failing has to wait.
-count_attempt() {
-  [ "$1" = "$move" ] || attempts=0
+# may_attempt MOVE TARGET SOURCE: fails while a move that keeps failing has to wait.
+may_attempt() {
+  [ "$1" = "$move" ] || move=$1 attempts=0
   if [ "$attempts" -ge "$ATTEMPTS" ] && [ $(($(now) - attempted_at)) -lt "$BACKOFF_SECONDS" ]; then
     report move-failing "$1 keeps failing:" $refusal $(move_error "$2") $(move_error "$3")
-    return
   fi
-  move=$1 attempts=$((attempts + 1)) attempted_at=$(now)
+}
+
+# report_no_room SLOT SHARD: measuring costs the source time, so the next round can wait.
+report_no_room() {
+  # shellcheck disable=SC2034 # for manager.sh
+  pause=$REST_SECONDS
+  report no-room "slot $1 does not fit in the memory of shard $2"
 }
 
 # Orders one move, from the shard with the most slots to spare to the one that lacks the most.
 balance() {
-  local lack to target spare from source ranges first last count bytes
+  local lack to target spare from source ranges first last room count keys held
   pick 'slots - share, shard, address, ranges' 'master == "-"' | sort -n > ranking
   read -r lack to target _ < ranking
   read -r spare from source ranges << END
@@ -89,14 +94,19 @@ END
   last=${ranges#*-}
   first=$((last + 1 - (spare < -lack ? spare : -lack)))
   first=$((first > ${ranges%-*} ? first : ${ranges%-*}))
-  read -r count bytes << END
-$(size_move "$source" "$first" "$last")
+  may_attempt "moving slot $last from shard $from to shard $to" "$target" "$source" || return
+  room=$(read_room "$target") || report waiting "shard $to does not answer" || return
+  read -r count keys << END
+$(size_move "$source" "$first" "$last" "$room")
 END
-  [ "${count:-0}" != 0 ] || report waiting "shard $from does not answer" || return
-  has_room "$target" "$bytes" || report no-room "shard $to has no memory for more slots" || return
-  count_attempt "moving slot $last from shard $from to shard $to" "$target" "$source" &&
-    hold_back_shard "$to" || return
+  [ -n "$count" ] || report waiting "shard $from does not answer" || return
+  [ "$count" != 0 ] || report_no_room "$last" "$to" || return
+  # One slot with more keys can block the source for so long that its replica would be elected.
+  held=$to
+  [ "$keys" -le "$MOVE_KEYS" ] || held="$to $from"
+  attempts=$((attempts + 1)) attempted_at=$(now)
+  hold_back_shards $held || return
   refusal=$(start_move "$source" "$target" $((last - count + 1)) "$last" | grep -vxE 'OK|\w{40}')
   log "moving $count slots from shard $from to shard $to" $refusal
-  hold_back_shard "$to" && report_moving # again, in case this script had stalled in between
+  hold_back_shards $held && report_moving # again, in case this script had stalled in between
 }

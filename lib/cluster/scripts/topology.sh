@@ -25,7 +25,7 @@
 # is its own shard.
 . /etc/redis/group.sh
 
-RESTORE_LOCK=/run/redis/restore.lock # locked while this master's data is being replaced
+RESTORE_LOCK=/run/redis/restore.lock # locked while this member's data is being replaced
 WAS_RELEASED=/run/redis/was-released # this server has been released since it started
 
 # read_state HOST: prints the name:value lines of state.awk.

@@ -6,7 +6,7 @@
 # the hosts are Sentinels. copy.lua does the work on both servers, and explains a POSITION.
 . /etc/redis/job.sh
 
-LUA=$(cat /etc/redis/copy.lua)
+LUA=$(cat /etc/redis/pieces.lua /etc/redis/copy.lua)
 readonly PROGRESS_KEY=cdk8s-redis-ha:copy
 readonly NEXT_POSITION=/run/redis/next-position
 readonly SOURCE_PASSWORD=/run/secrets/source/password

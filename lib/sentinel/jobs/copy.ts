@@ -4,7 +4,14 @@ import {
   jobManifests,
   RETRY_UNLESS_FATAL,
 } from '../../backup';
-import { isIP, type k8s, refuse, resolveSecretKey, SOURCE_SECRETS_PATH } from '../../core';
+import {
+  isIP,
+  type k8s,
+  refuse,
+  resolveSecretKey,
+  SOURCE_SECRETS_PATH,
+  textFile,
+} from '../../core';
 import { groupDestination } from '../../network';
 import type { SecretReference } from '../../server';
 import type { SourceSettings } from '../external-redis';
@@ -50,7 +57,8 @@ export function resolveCopy(
     component: 'copy',
     props,
     folder: 'sentinel/jobs',
-    files: ['copy.sh', 'copy.lua', 'lasting-keys.awk', 'different-counts.awk'],
+    files: ['copy.sh', 'pieces.lua', 'copy.lua', 'lasting-keys.awk', 'different-counts.awk'],
+    fileContents: { 'pieces.lua': textFile('backup', 'pieces.lua') },
     // After an error or a node failure, the next pod continues the copy.
     spec: RETRY_UNLESS_FATAL,
     env: [
@@ -59,7 +67,7 @@ export function resolveCopy(
       { name: 'SOURCE_MASTER_NAME', value: source.masterName ?? '' },
       { name: 'SOURCE_OPTIONS', value: sourceCliOptions(source, caSecret).join(' ') },
     ],
-    // To transfer a key, the Job holds its whole value in memory several times over.
+    // The Job holds a whole element, or a whole key of a module's type, several times over.
     defaultResources: { cpuRequest: '100m', memoryRequest: '64Mi', memoryLimit: '512Mi' },
     volumes: volume ? [volume] : [],
     mounts: volume ? [SOURCE_MOUNT] : [],

@@ -134,15 +134,20 @@ const evaluate = (script: string, ...args: string[]) =>
   release.ask(master, (redis) => redis.eval(script, 0, ...args), PATIENCE);
 
 test("copy.lua does not continue from another server's cursor", () =>
-  expect(evaluate(textFile('sentinel/jobs', 'copy.lua'), 'sha', 'copy abc 0 0 0')).rejects.toThrow(
-    'restarted',
-  ));
+  expect(
+    evaluate(
+      SCRIPTS['pieces.lua'] + textFile('sentinel/jobs', 'copy.lua'),
+      'sha',
+      'copy abc 0 0 0',
+    ),
+  ).rejects.toThrow('restarted'));
 
 test("distribute.lua leaves out keys beyond a file's slots", async () => {
   await call(master, 'SET a 1'); // in slot 15495
   async function count(slots: string): Promise<string> {
-    const reply = await evaluate(SCRIPTS['distribute.lua'], '0', slots, 'target/0-16383');
-    const [, keys] = String(reply).split(' ');
+    const script = SCRIPTS['pieces.lua'] + SCRIPTS['distribute.lua'];
+    const reply = await evaluate(script, '0', slots, 'target/0-16383', '1000', '');
+    const [, , keys] = String(reply).split(' ');
     return keys;
   }
   expect(await count('15495')).toBe('1');

@@ -7,9 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Redis as Client } from 'ioredis';
 import { parseHeader } from '../../../cli/operations/backup/header';
-import { helperJob } from '../../../cli/operations/backup/helper-objects';
 import { parseFields } from '../../../cli/release';
-import { distributeCommand, gateCommand, LOADER } from '../../../cli/topology/cluster/backup';
 import { Auth, BackupStore, ClientAuthentication, type RedisClusterProps, Tls } from '../../../lib';
 import { askingCluster } from '../../support/load';
 import { notRun } from '../../support/not-run';
@@ -17,69 +15,29 @@ import { Authority } from '../../support/servers/certificates';
 import { fill, picture } from '../../support/servers/copied-data';
 import { busybox, programFolder, requireEngine } from '../../support/servers/engines';
 import { startJob } from '../../support/servers/job';
-import type { Pod } from '../../support/servers/kubelet';
 import { until } from '../../support/servers/poll';
 import { LocalShards } from '../../support/servers/shards';
-import { JOB, PASSWORD, type WorkloadsProps } from '../../support/servers/workloads';
+import { ShardsRestore, SLOTS } from '../../support/servers/shards-restore';
+import { PASSWORD, type WorkloadsProps } from '../../support/servers/workloads';
 
 const folder = mkdtempSync(join(tmpdir(), 'shards-backup-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const SLOTS = ['0-5460', '5461-10921', '10922-16383'];
 const LIBRARY = "#!lua name=shop\nredis.register_function('answer', function() return 42 end)";
 const PATIENT = { commandTimeout: 30_000, connectTimeout: 10_000 };
 
 let release: LocalShards;
-let helper: Pod | undefined;
+let restore: ShardsRestore;
 afterEach(async () => {
-  await helper?.crash();
+  await restore.stopHelper();
   await release.close();
 });
 
 function start(props: WorkloadsProps<RedisClusterProps>): Promise<number[]> {
   release = new LocalShards(props);
+  restore = new ShardsRestore(release);
   release.start();
   return release.settled(240);
-}
-
-/** Starts a new helper pod, and returns a function that runs distribute.sh there. */
-async function startHelper(input: string) {
-  await helper?.crash();
-  const { template } = release.manifest('StatefulSet', 'redis-shard0').spec;
-  const plan = {
-    template,
-    container: 'redis',
-    scratch: 'data',
-    server: { connectsToMembers: true },
-  };
-  const { spec } = JSON.parse(JSON.stringify(helperJob(release, 'helper', plan))).spec.template;
-  spec.containers[0].volumeMounts.push({ name: 'input', mountPath: '/run/input' });
-  helper = release.run('redis-helper-x7k2p', JOB, spec, { input });
-  const container = helper.container('helper');
-  await until('the helper', 60, async () => (await container.exec(['true'])).code === 0);
-  return (task: string, variables: Record<string, string>, file = '') =>
-    container.exec([
-      ...['sh', '-c', `"$@" < ${file ? `/run/input/${file}` : '/dev/null'}`, 'sh'],
-      ...distributeCommand(task, { BYTES: '', LOADER, CLAIM: 'no', REPLICAS: '', ...variables }),
-    ]);
-}
-
-/** Runs the work while gate.sh blocks the clients of these masters. */
-async function whileBlocked(masters: readonly number[], work: () => Promise<void>): Promise<void> {
-  const each = (script: string, ...words: string[]) =>
-    Promise.all(
-      masters.map((master) =>
-        release
-          .pod(master)
-          .container('redis')
-          .exec(['sh', '-c', `cd /run/redis; ${script}`, 'sh', ...words]),
-      ),
-    );
-  const dots = 'while [ -e alive ]; do printf .; sleep 0.5; done';
-  await each(`touch alive; { ${dots} | "$@"; echo ended; } > gate 2>&1 &`, ...gateCommand());
-  await each('until grep -q state=closed gate; do sleep 0.2; done');
-  await work();
-  await each('rm alive; until grep -q ended gate; do sleep 0.2; done');
 }
 
 const addresses = (numbers: readonly number[]) =>
@@ -172,10 +130,10 @@ test('a Redis 8.2 file replaces the data of Valkey shards, whose users are block
   // A refusal leaves its private server running, so each file gets a pod, as in a real restore.
   const reasons = { 'databases.rdb': 'database 3', 'field-times.rdb': 'does not load' };
   for (const [file, reason] of Object.entries(reasons)) {
-    const refusal = await (await startHelper(folder))('check', withSize(file), file);
+    const refusal = await (await restore.startHelper(folder))('check', withSize(file), file);
     expect(refusal).toEqual({ code: 1, output: expect.stringContaining(reason) });
   }
-  const distribute = await startHelper(folder);
+  const distribute = await restore.startHelper(folder);
   const checked = await distribute('check', withSize('good.rdb'), 'good.rdb');
   expect(checked).toEqual({ code: 0, output: expect.any(String) });
   const { keys, used_memory } = parseFields(checked.output);
@@ -192,7 +150,7 @@ test('a Redis 8.2 file replaces the data of Valkey shards, whose users are block
       await redis.config('GET', '*max*'),
     ]);
   const settings = await readSettings();
-  await whileBlocked(masters, async () => {
+  await restore.whileBlocked(masters, [], async () => {
     for (const login of [{}, { username: 'shop', password: 'shop' }]) {
       const read = release.ask(masters[0], (redis) => redis.get('b'), login);
       await expect(read).rejects.toThrow('NOPERM');
@@ -253,7 +211,7 @@ async function restoreLostShard(): Promise<void> {
   expect(readdirSync(store)).toEqual([file]);
 
   const [master] = (await release.masters()).filter((number) => lost.includes(number));
-  const distribute = await startHelper(store);
+  let distribute = await restore.startHelper(store);
   const variables = {
     FILES: `shard1.rdb/${SLOTS[1]}`,
     TARGETS: `${addresses([master])}/${SLOTS[1]}`,
@@ -265,8 +223,18 @@ async function restoreLostShard(): Promise<void> {
   writeFileSync(join(store, 'cut.tar'), archive.subarray(0, archive.indexOf('shard1.rdb\0') + 600));
   expect(await distribute('check', variables, 'cut.tar')).toMatchObject({ code: 1 });
   expect(await distribute('check', variables, file)).toMatchObject({ code: 0 });
-  await whileBlocked([master], async () => {
-    expect(await distribute('replace', variables)).toMatchObject({ code: 0 });
+  const replicas = lost.filter((number) => number !== master);
+  // A restore that fails after it has erased the shard leaves a mark, which stops backups.
+  await restore.whileBlocked([master], replicas, async () => {
+    const failing = { ...variables, FILES: `../run/input/cut.tar/${SLOTS[1]}` };
+    expect(await distribute('replace', failing)).toMatchObject({ code: 1 });
+  });
+  await release.settled();
+  expect(await backUp().ended).toMatchObject({ code: 1, log: expect.stringContaining('restore') });
+  distribute = await restore.startHelper(store);
+  expect(await distribute('check', variables, file)).toMatchObject({ code: 0 });
+  await restore.whileBlocked([master], replicas, async () => {
+    expect(await distribute('replace', { ...variables, CLAIM: 'no' })).toMatchObject({ code: 0 });
   });
   await expectKeys(await release.settled(), Object.assign({}, ...pictures));
   for (const number of lost) await expectKeys([number], pictures[1]);

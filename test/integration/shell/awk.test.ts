@@ -61,30 +61,22 @@ const TABLES: Record<string, Table> = {
       'gives a draining shard nothing': [['3 p ip n z c ip master - 1 ,7'], ['p z - ,7 0 16384 0']],
     },
   },
-  'cluster/scripts/has-room.awk': {
-    variables: { bytes: 10, percent: 90 },
-    rows: {
-      'fills up to the limit': [['used_memory:80', 'maxmemory:100'], []],
-      'stops there': [['used_memory:81', 'maxmemory:100', 'maxmemory_policy:volatile-lru'], FAILS],
-      'lets a cache evict': [
-        ['used_memory:99', 'maxmemory:100', 'maxmemory_policy:allkeys-lru'],
-        [],
-      ],
-      'takes a timeout for no room': [[], FAILS],
-    },
-  },
   'cluster/scripts/overlap.awk': {
     rows: {
       'accepts neighbors': [['0-9 a', '10 b', '11-20 a'], []],
       'finds one shared slot': [['0-9 a', '9-20 b', '20 c'], ['a and b both claim slot 9']],
     },
   },
-  'cluster/scripts/size-move.awk': {
-    variables: { key_bytes: 10, most_bytes: 100 },
+  'cluster/scripts/room.awk': {
+    variables: { percent: 90 },
     rows: {
-      'stops before the limit': [['9 4', '8 6', '7 1', '6 0'], ['2 100']],
-      'moves a huge slot alone': [['9 500000000', '8 0'], ['1 5000000000']],
-      'moves nothing after a timeout': [[], ['0 0']],
+      'fills up to the limit': [['used_memory:80', 'maxmemory:100'], ['10']],
+      'stops there': [['used_memory:95', 'maxmemory:100', 'maxmemory_policy:volatile-lru'], ['0']],
+      'lets a cache evict': [
+        ['used_memory:99', 'maxmemory:100', 'maxmemory_policy:allkeys-lru'],
+        ['100'],
+      ],
+      'fails after a timeout': [[], FAILS],
     },
   },
   'cluster/scripts/spread.awk': {

@@ -33,6 +33,11 @@ export class ShardsRun {
   async start(keys: number): Promise<void> {
     await this.controller.roll();
     await this.release.settled();
+    await this.seed(keys);
+  }
+
+  /** Writes the keys that `expectOldKeys` looks for from now on. */
+  async seed(keys: number): Promise<void> {
     this.oldKeys = await OldKeys.seed(this.release.connection, keys);
     await this.release.settled();
   }

@@ -1,5 +1,6 @@
 import { Testing } from 'cdk8s';
 import { BackupStore, Engine, RedisCluster } from '../../../lib';
+import { SCRIPTS } from '../../../tables/cli-scripts';
 import { createChart } from '../../support';
 import {
   EMPTY,
@@ -247,7 +248,7 @@ describe('manager:', () => {
         ...NO_MOVES,
         '* CONFIG GET': 'cluster-announce-human-nodename\npod/node/zone',
         '* INFO': replies['* INFO'] ?? master(),
-        '* CLUSTER SLOT-STATS': '16383\nkey-count\n1',
+        '* EVAL': 'move 1 1',
       },
       sleeps: 0,
     });
@@ -259,9 +260,15 @@ describe('manager:', () => {
       MOVE,
       `spare ${HOLD_BACK}`,
     ])
+    .does(
+      'holds back the source of a slot with very many keys',
+      [`peer ${HOLD_BACK}`, MOVE],
+      when('self EVAL', 'move 1 100001'),
+    )
     .unless('moves slots', [MOVE], {
       "the target's replica stays promotable": when('spare CONFIG SET', null),
-      'the target is full': when('target INFO', master({ used_memory: 99_000 })),
+      'the target is full': when('self EVAL', 'move 0 0'),
+      'the source does not tell the size': when('self EVAL', null),
       'the functions were not copied': when('target FUNCTION RESTORE', 'ERR'),
       'a move is under way': moving('target'),
       'a member is held back': cluster(
@@ -335,7 +342,7 @@ describe('backup and restore:', () => {
 
   stage({ ...files, ...sentScript('gate.sh') }, 'gate.sh', {
     env,
-    args: 'loader',
+    args: 'loader master',
     replies: {
       ...leading,
       'self ACL LIST': 'user default on nopass ~* +@all',
@@ -357,7 +364,7 @@ describe('backup and restore:', () => {
 
   const distribute = {
     ...files,
-    ...sentScript('distribute.sh', files['server.sh']),
+    ...sentScript('distribute.sh', files['server.sh'] + SCRIPTS['restore-mark.sh']),
   };
   const restore = {
     env: {
@@ -367,10 +374,17 @@ describe('backup and restore:', () => {
       REPLICAS: 'peer',
       LOADER: 'loader',
       LUA: 'lua',
+      LARGEST: '1',
       CLAIM: 'no',
       BYTES: '4',
     },
-    replies: { ...leading, '* PING': 'PONG', '* EVAL': '0', 'self ACL WHOAMI': 'loader' },
+    replies: {
+      ...leading,
+      '* PING': 'PONG',
+      '* EVAL': '0',
+      'self ACL WHOAMI': 'loader',
+      'self FUNCTION LOAD': 'unfinished_restore',
+    },
   };
   stage(distribute, 'distribute.sh', { ...restore, args: 'check', input: 'data' }).unless(
     'accepts a file',
@@ -394,6 +408,13 @@ describe('backup and restore:', () => {
       'its master has changed': when('self INFO', replica()),
       'the cluster is down': when('* CLUSTER INFO', 'cluster_state:fail'),
     })
+    .does('keeps its mark until the end', [
+      'self FUNCTION LOAD',
+      'self EVAL',
+      'private EVAL',
+      'self FUNCTION DELETE',
+    ])
+    .unless('erases keys', ['self EVAL'], { 'it is not marked': when('self FUNCTION LOAD', 'ERR') })
     .unless('succeeds', ['exit 0'], {
       'a master restarted meanwhile': when('self ACL WHOAMI', {
         first: 'loader',

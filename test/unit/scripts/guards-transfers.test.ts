@@ -1,4 +1,5 @@
 import { BackupStore, ExternalRedis, type RedisProps } from '../../../lib';
+import { SCRIPTS } from '../../../tables/cli-scripts';
 import { render } from '../../support';
 import { POD_FILES } from '../../support/scripts';
 import {
@@ -176,7 +177,7 @@ describe('backup and restore:', () => {
 
   const REPLACE = 'self REPLICAOF helper';
   const FREEZE = 'self CONFIG SET min-replicas-to-write 99';
-  stage({ ...files, ...sentScript('replace.sh') }, 'replace.sh', {
+  stage({ ...files, ...sentScript('replace.sh', SCRIPTS['restore-mark.sh']) }, 'replace.sh', {
     args: 'helper',
     input: 'r',
     replies: {
@@ -187,6 +188,13 @@ describe('backup and restore:', () => {
     },
   })
     .does('spares clients UNBLOCKED', ['self MULTI', 'self CLIENT KILL TYPE normal', REPLACE])
+    .does('marks a master that a failed load has emptied', ['self FUNCTION LOAD', 'exit 1'], {
+      replies: {
+        'self INFO': { first: master(), after: REPLACE, later: master(EMPTY) },
+        'helper INFO stats': 'sync_full:4',
+        'self FUNCTION LOAD': 'unfinished_restore',
+      },
+    })
     .unless('replaces the data', [REPLACE], {
       'another restore runs': { before: 'exec 5> /run/redis/restore.lock; flock 5' },
       'the helper is unreachable': when('helper', null),

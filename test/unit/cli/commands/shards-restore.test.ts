@@ -66,7 +66,13 @@ function shards(instead?: (call: Call) => Answer, stoppingPod?: string) {
   const distribute = (call: Call): Answer => {
     if (call.args.at(-1) === 'check') return 'keys=7\nused_memory=50\n';
     const [files, targets, claim] = ['FILES', 'TARGETS', 'CLAIM'].map((n) => variable(call, n));
-    replaced.push({ files, targets, claim, closed: [...closed], saved: existsSync(at('old.tar')) });
+    replaced.push({
+      files,
+      targets,
+      claim,
+      closed: [...closed].sort(),
+      saved: existsSync(at('old.tar')),
+    });
     if (claim === 'yes') Object.assign(fake, { ghosts: [] }).member(1, 0).slots = '5461-10921';
     return '';
   };
@@ -102,6 +108,9 @@ function moveSlot(fake: ShardedCluster): void {
   fake.member(1, 0).slots = '5462-10921';
 }
 
+const membersOf = (...numbers: number[]) =>
+  numbers.flatMap((shard) => [`redis-shard${shard}-0`, `redis-shard${shard}-1`]);
+
 const restore = (backup: string, ...words: string[]) =>
   run(['restore', backup, '--save-to', at('old.tar'), '--yes', ...words]);
 const untar = (file: string, name: string) =>
@@ -120,7 +129,7 @@ describe('restore', () => {
         files: 'shard0.rdb/0-8191 shard1.rdb/8192-16383',
         targets: '10.0.0.0/0-5460 10.0.1.0/5461-10921 10.0.2.0/10922-16383',
         claim: 'no',
-        closed: ['redis-shard0-0', 'redis-shard1-0', 'redis-shard2-0'],
+        closed: membersOf(0, 1, 2),
         saved: true,
       },
     ]);
@@ -133,7 +142,7 @@ describe('restore', () => {
     const { replaced } = shards();
     const { stderr } = await restore(at('backup'), '--shard', '0');
     expect(stderr).toMatch(/To undo.*old\.tar redis --shard=0/);
-    expect(replaced).toMatchObject([{ files: 'shard0.rdb/0-8191', closed: ['redis-shard0-0'] }]);
+    expect(replaced).toMatchObject([{ files: 'shard0.rdb/0-8191', closed: membersOf(0) }]);
     const undo = (...words: string[]) => run(['restore', at('old.tar'), '--dry-run', ...words]);
     expect(await undo()).toMatchObject({ code: 1, stderr: expect.stringMatching(/5461-16383/) });
     expect((await undo('--shard=0')).code).toBeUndefined();
@@ -148,7 +157,7 @@ describe('restore', () => {
     expect((await restore(backup(), '--shard', '1')).code).toBeUndefined();
     const targets = '10.0.1.0/5461-10921';
     expect(replaced).toEqual([
-      { files, targets, claim: 'yes', closed: ['redis-shard1-0'], saved: false },
+      { files, targets, claim: 'yes', closed: membersOf(1), saved: false },
     ]);
   });
 
@@ -170,6 +179,17 @@ describe('restore', () => {
     expect(replaced).toEqual([]);
     expect((await restore(file)).code).toBeUndefined();
     expect(replaced).toMatchObject([{ files: 'dump.rdb/0-16383' }]);
+  });
+
+  it('leaves a shard empty beside full ones only if told so', async () => {
+    const { replaced } = shards(({ args }) =>
+      args.includes('check') ? 'keys=2009\nused_memory=50\nmaster_keys=1005,1004,0' : undefined,
+    );
+    const { stderr, code } = await restore(at('backup'));
+    expect({ code, replaced }).toEqual({ code: 1, replaced: [] });
+    expect(stderr).toMatch(/shard1.*1004.*redis-shard2 empty/s);
+    expect((await restore(at('backup'), '--allow-empty-shards')).code).toBeUndefined();
+    expect(replaced).toHaveLength(1);
   });
 
   it('empties no shard that has its data', async () => {

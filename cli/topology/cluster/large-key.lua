@@ -1,0 +1,17 @@
+-- Called by: distribute.sh, on its private server, after pieces.lua.
+-- Changes:   nothing.
+--
+-- ARGV is a key in hexadecimal, a position in it (0 at first), and the most bytes in one element.
+-- The answer is a line with the next position, `at POSITION` or `at end`, and then the commands
+-- that write this piece.
+local PIECE_BYTES = 2000000
+
+local key, largest = from_hex(ARGV[1]), tonumber(ARGV[3])
+local rest, kind = write_key(key, ARGV[2], PIECE_BYTES)
+if longest > largest then
+  return redis.error_reply(string.format(
+    'TOOLARGE the %s has an element of %.0f bytes, and a member can take at most %.0f at once',
+    describe(kind, key), longest, largest))
+end
+answer[1] = 'at ' .. (rest or 'end') .. '\n'
+return table.concat(answer)
