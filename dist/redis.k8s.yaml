@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-4dc8fba8
+  name: redis-config-3fa53789
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -482,14 +482,16 @@ data:
     # find_best MASTER CHOICE STATE: for a master that takes no more writes. Sentinel puts priority
     # before data, and overlooks a member that Redis's own FAILOVER, or an interrupted failover, has
     # promoted. Prints nothing on a doubt, as when the choice is silent: it may have the most data.
+    # Prints "held" if the choice got priority 0 after Sentinel last asked it.
     find_best() {
       local choice="$2" state="$3" rivals classes acting
       rivals=$(list_members | grep -vxF -e "$1" -e "$choice")
       classes=$(in_parallel "$choice $rivals" classify "$1" any)
       acting=$(field "$classes" acting)
       set -- $(rank_successors "$classes")
-      case "$state $classes" in
+      case "$state $classes " in
         replica*acting:*) echo "$acting" ;;
+        *"held:$choice"[[:space:]]*) echo "${acting:-held}" ;;
         *"successor:$choice ${2-} "*) echo "$choice" ;; # it has as much data as the first
         *"successor:$choice "*) echo "$1" ;;
         *) echo "$acting" ;;
@@ -525,6 +527,7 @@ data:
         cancel "$master may go on to acknowledge writes"
       elif ! is_offset "$offset"; then
         best=$(find_best "$master" "$choice" "$offset")
+        [ "$best" != held ] || cancel "$choice must not be promoted"
       elif ! has_class "$(await_replicas "$choice" "$master" "$offset" "$SUSPEND_MS")" successor ||
         ! is_before "$deadline"; then
         send "$(server_of "$master")" "$(restore_commands repl-ping-replica-period)" > /dev/null
@@ -1423,6 +1426,18 @@ data:
     }
 
     main
+  silent-peers.awk: |
+    # Reads:  the reply to SENTINEL SENTINELS: names and values, one on each line.
+    # Takes:  limit for a PING and hello_limit for a hello, in milliseconds.
+    # Prints: "ADDRESS WAIT" for each Sentinel that is silent for that long, or disconnected.
+
+    name == "ip" { address = $0 }
+    name == "flags" { is_closed = ($0 ~ /disconnected/) }
+    name == "last-ping-sent" { wait = $0 + 0 }
+    name == "last-hello-message" && (is_closed || wait >= limit || $0 + 0 >= hello_limit) {
+      print address, wait
+    }
+    { name = $0 }
   startup.sh: |
     # Sourced by: the scripts that start a server in a group of several, such as init.sh.
     # Changes:    nothing by itself. This adds to container.sh what lets members compare their disks.
@@ -1984,14 +1999,8 @@ data:
     # silent_peers MILLISECONDS: prints "ADDRESS WAIT" for each Sentinel that has left a PING of this
     # pod's unanswered for that long, or is out of touch.
     silent_peers() {
-      sentinel SENTINELS "$MASTER_NAME" | awk -v limit="$1" -v hello_limit="$MAX_HELLO_AGE_MS" '
-        name == "ip" { address = $0 }
-        name == "flags" { is_closed = ($0 ~ /disconnected/) }
-        name == "last-ping-sent" { wait = $0 + 0 }
-        name == "last-hello-message" && (is_closed || wait >= limit || $0 + 0 >= hello_limit) {
-          print address, wait
-        }
-        { name = $0 }'
+      sentinel SENTINELS "$MASTER_NAME" |
+        awk -v limit="$1" -v hello_limit="$MAX_HELLO_AGE_MS" -f /etc/redis/silent-peers.awk
     }
 
     # hears_majority SILENT_PEERS
@@ -2947,7 +2956,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-4dc8fba8
+            name: redis-config-3fa53789
           name: config
         - emptyDir:
             medium: Memory

@@ -1,4 +1,4 @@
-# shellcheck disable=SC2034
+# shellcheck shell=sh disable=SC2034
 # Sourced by: replace.sh and distribute.sh, which the command line begins with this text.
 # Changes:    nothing by itself.
 #

@@ -46,8 +46,8 @@ list_nightly() {
   describe test/unit test/integration/*/ | grep ' nothing$'
   # These run again with the default version of rclone, which only the nightly jobs build.
   describe test/integration/stores
-  describe nightly:changes-and-faults nightly:shards-redis nightly:shards-valkey
-  describe nightly:triggers-redis nightly:triggers-valkey
+  describe nightly:changes-and-faults nightly:triggers-redis nightly:triggers-valkey
+  describe nightly:shards-redis nightly:shards-valkey
   # A cluster takes CPU from other tests, so its jobs come last.
   describe test/nightly/*/ | grep -v ' cluster$'
   describe test/nightly/*/ | grep ' cluster$'

@@ -139,14 +139,8 @@ healthy_replicas() {
 # silent_peers MILLISECONDS: prints "ADDRESS WAIT" for each Sentinel that has left a PING of this
 # pod's unanswered for that long, or is out of touch.
 silent_peers() {
-  sentinel SENTINELS "$MASTER_NAME" | awk -v limit="$1" -v hello_limit="$MAX_HELLO_AGE_MS" '
-    name == "ip" { address = $0 }
-    name == "flags" { is_closed = ($0 ~ /disconnected/) }
-    name == "last-ping-sent" { wait = $0 + 0 }
-    name == "last-hello-message" && (is_closed || wait >= limit || $0 + 0 >= hello_limit) {
-      print address, wait
-    }
-    { name = $0 }'
+  sentinel SENTINELS "$MASTER_NAME" |
+    awk -v limit="$1" -v hello_limit="$MAX_HELLO_AGE_MS" -f /etc/redis/silent-peers.awk
 }
 
 # hears_majority SILENT_PEERS

@@ -97,14 +97,16 @@ replace() {
 # find_best MASTER CHOICE STATE: for a master that takes no more writes. Sentinel puts priority
 # before data, and overlooks a member that Redis's own FAILOVER, or an interrupted failover, has
 # promoted. Prints nothing on a doubt, as when the choice is silent: it may have the most data.
+# Prints "held" if the choice got priority 0 after Sentinel last asked it.
 find_best() {
   local choice="$2" state="$3" rivals classes acting
   rivals=$(list_members | grep -vxF -e "$1" -e "$choice")
   classes=$(in_parallel "$choice $rivals" classify "$1" any)
   acting=$(field "$classes" acting)
   set -- $(rank_successors "$classes")
-  case "$state $classes" in
+  case "$state $classes " in
     replica*acting:*) echo "$acting" ;;
+    *"held:$choice"[[:space:]]*) echo "${acting:-held}" ;;
     *"successor:$choice ${2-} "*) echo "$choice" ;; # it has as much data as the first
     *"successor:$choice "*) echo "$1" ;;
     *) echo "$acting" ;;
@@ -140,6 +142,7 @@ guard_choice() {
     cancel "$master may go on to acknowledge writes"
   elif ! is_offset "$offset"; then
     best=$(find_best "$master" "$choice" "$offset")
+    [ "$best" != held ] || cancel "$choice must not be promoted"
   elif ! has_class "$(await_replicas "$choice" "$master" "$offset" "$SUSPEND_MS")" successor ||
     ! is_before "$deadline"; then
     send "$(server_of "$master")" "$(restore_commands repl-ping-replica-period)" > /dev/null

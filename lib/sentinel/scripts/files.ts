@@ -32,6 +32,7 @@ const MEMBER_FILES: FixedFile[] = [
   { name: 'disk.sh', source: 'disk-aof.sh', when: ['append-only'] },
   { name: 'disk.sh', source: 'disk-snapshots.sh', unless: ['append-only'] },
   { name: 'topology.sh' },
+  { name: 'silent-peers.awk' },
   { name: 'timing.sh' },
   { name: 'init.sh' },
   { name: 'run-redis.sh' },

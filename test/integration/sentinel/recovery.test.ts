@@ -1,5 +1,5 @@
 import { execSync } from 'node:child_process';
-import { readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MemberProbe, probeCommand } from '../../../cli/release';
@@ -161,6 +161,10 @@ test('a former master does not start on the vote of a Sentinel that lost its dis
     await release.crash(0); // its Sentinel still names it
     const master = await until('a new master', 60, async () => (await release.masters())[0]);
     const other = 3 - master;
+    const saved = join(release.folder, `data-${master}/sentinel/sentinel.conf`);
+    await until('its disk to name it', 60, () =>
+      readFileSync(saved, 'utf8').includes(` ${release.network.address(master)} 6379 `),
+    );
     await until('a write', 60, () =>
       release.ask(master, (redis) => redis.set('greeting', 'hello')),
     );

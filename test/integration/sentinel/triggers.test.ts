@@ -217,7 +217,9 @@ test.each(isNightly ? ALL : SAMPLE)('%s, with a %s replica, on %s', (name, state
     if (trigger.isLossless) expect(lost).toBe(0);
     // Only a replica that lacks writes is a reason to refuse an order.
     if (['healthy', 'preferred', 'foreign'].includes(state)) expect(next).not.toBe(master);
-    const needed = trigger.isOrder ? 0 : 1;
+    // A silent replica misses the failover, and may copy the restarted former master at first.
+    const afterRestart = state === 'silent' ? 2 : 1;
+    const needed = trigger.isOrder ? 0 : afterRestart;
     expect((await countFullSyncs(release, next)) - fullSyncs[next]).toBeLessThanOrEqual(needed);
   }),
 );

@@ -25,6 +25,10 @@ const node = (id: string, flags: string, slots = '', epoch = 1, master = '-') =>
 const state = (released: number, serving: number, followed: number, suspects: number) =>
   Object.entries({ released, serving, followed, suspects }).map((entry) => entry.join(':'));
 
+/** An entry of SENTINEL SENTINELS. */
+const peer = (ip: string, flags: string, ping: number, hello: number) =>
+  `ip ${ip} flags ${flags} last-ping-sent ${ping} last-hello-message ${hello}`.split(' ');
+
 const TARGET = 'myself,master,nofailover';
 const VARS = 'vars currentEpoch 5 lastVoteEpoch 0';
 
@@ -187,6 +191,17 @@ const TABLES: Record<string, Table> = {
         ['a replica 1 t ok 5 x 10', 'b replica 1 t ok 6 y 9', 'c replica 1 t ok 6'],
         ['a replica 1 t ok 5', 'b replica 1 t ok 6', 'c replica 1 t ok 6'],
       ],
+    },
+  },
+  'sentinel/scripts/silent-peers.awk': {
+    variables: { limit: 100, hello_limit: 5000 },
+    rows: {
+      'finds an unanswered PING': [
+        [...peer('a', 'sentinel', 99, 0), ...peer('b', 'sentinel', 100, 0)],
+        ['b 100'],
+      ],
+      'finds a closed link': [peer('a', 'sentinel,disconnected', 0, 0), ['a 0']],
+      'finds a missing hello': [peer('a', 'sentinel', 0, 5000), ['a 0']],
     },
   },
 };

@@ -28,6 +28,7 @@ writeFiles(
     'bin/step': STEP,
     'bin/npm': '#!/bin/sh\nexec step npm "$@"\n',
     'bin/npx': '#!/bin/sh\nexec step npx "$@"\n',
+    'site/package.json': '{}',
     'tools/testing/jobs.sh': '#!/bin/sh\nexec step jobs "$@"\n',
     '.ci/machine.sh': `${machine}stop_cluster() { true; }\n`,
   },

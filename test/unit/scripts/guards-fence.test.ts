@@ -212,6 +212,11 @@ stage(files, 'fence.sh', ELECTION)
     when('third INFO', null),
   )
   .never('waits for a master whose pod is gone', [PAUSE], { before: GONE })
+  .does(
+    'cancels if the choice was held back after Sentinel last asked it',
+    [CANCEL],
+    when('third INFO', replica({ master_host: 'peer', ...HELD_BACK })),
+  )
   .does('cancels if the master answers again, and has more writes', [CANCEL], ANSWERS_AGAIN)
   .does('cancels if the master stays in its script', [PAUSE, 'sleep', PAUSE, CANCEL], IS_BUSY)
   .does('goes on if its own pod has ended a busy master', [`third ${PROMOTE}`], {
