@@ -18,6 +18,7 @@ const MEMBER_SCRIPTS = [
   'ready.sh',
   'stop.sh',
   'state.awk',
+  'silence.awk',
   'undo-move.awk',
 ];
 const MANAGER_SCRIPTS = [
@@ -29,6 +30,7 @@ const MANAGER_SCRIPTS = [
   'move.sh',
   'size-move.lua',
   'room.awk',
+  'outage.sh',
 ];
 /** Valkey redirects blocked clients by itself. */
 const BLOCKED_CLIENTS = { name: 'blocked-clients.sh', when: ['redis'] };

@@ -79,11 +79,14 @@ read_info() {
   info=$(redis_info "$1")
 }
 
-# is_stale INFO: this replica lost its link well before the last write to this disk.
+# is_stale REPLICA INFO: it lost touch well before the last write to this disk. After a cut of the
+# network, its link still looks up for a minute, but the cluster bus falls silent.
 is_stale() {
-  local seconds
-  seconds=$(field "$1" master_link_down_since_seconds)
-  [ $(($(now) - ${seconds:-0} + TIE_SECONDS)) -lt "$(last_write)" ]
+  local unlinked silent age=$(($(now) - $(last_write)))
+  unlinked=$(field "$2" master_link_down_since_seconds)
+  silent=$(silence "$1" "$(sed -n 's/ .*myself.*//p' nodes.conf 2> /dev/null)")
+  [ "${unlinked:-0}" -gt $((age + TIE_SECONDS)) ] ||
+    [ "${silent:-0}" -gt $((age + LAST_HEARD_SECONDS)) ]
 }
 
 # A replica that kept running may have more than this disk. FORCE asks the other masters for their
@@ -95,7 +98,7 @@ yield_to_replica() {
     [ -n "$replica" ] || return
     retry "$REPLY_SECONDS" has_state "$replica" master_link_status:down # it has read all we sent
     retry "$ELECTION_SECONDS" read_info "$replica" || continue
-    if is_stale "$info"; then
+    if is_stale "$replica" "$info"; then
       log "holding back $replica: this disk is newer"
       hold_back "$replica"
     else

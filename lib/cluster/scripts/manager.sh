@@ -7,6 +7,7 @@
 . /etc/redis/startup.sh
 . /etc/redis/engine.sh
 . /etc/redis/move.sh
+. /etc/redis/outage.sh
 
 SLOTS=16384
 PROBLEM=/run/redis/problem
@@ -124,7 +125,12 @@ pair() {
   local leader orphan gone member
   leader=$(first id "shard == $1 && slots")
   if [ -z "$leader" ]; then
-    case $silent in *-shard$1-*) return ;; esac
+    case $silent in
+      *-shard$1-*)
+        elect_after_outage "$1"
+        return
+        ;;
+    esac
     orphan=$(find_orphan "$1")
     if [ -n "$orphan" ]; then
       # It has the last copy. It takes over once it has seen that its master is gone.

@@ -1,11 +1,14 @@
 #!/bin/sh
 # Called by: init.sh. Runs beside the server for as long as that runs.
 # Usage:     reconcile.sh SERVER_PID
-# Changes:   releases this member, and lets its replicas log in. Kills a server that hangs, because
-#            the liveness probe begins only once a member has been ready.
+# Changes:   releases this member, and lets its replicas log in. Kills a master that hangs before it
+#            is replaced, and any other server that hangs after HUNG_SECONDS, because the liveness
+#            probe begins only once a member has been ready.
 . /etc/redis/library.sh
 . /etc/redis/aof.sh
 . /etc/redis/engine.sh
+
+SERVER_PID=$1
 
 # is_in_sync STATE: this replica has all that its master had after its last move, also on disk.
 is_in_sync() {
@@ -53,21 +56,54 @@ release() {
 }
 
 # Fails if the server is silent. One that is loading or busy still answers.
-read_setting() {
-  setting=$(redis "$LOCALHOST" CONFIG GET cluster-replica-no-failover)
+read_settings() {
+  local reply
+  reply=$(redis "$LOCALHOST" CONFIG GET cluster-replica-no-failover replicaof) && settings=$reply
+}
+
+# is_released_master SETTINGS: the `replicaof` of a replica ends in its master's port.
+is_released_master() {
+  has "$1" no && ! has "$1" 6379
+}
+
+# Another member of the shard, which can be elected or has been, takes this one for dead.
+is_being_replaced() {
+  local member state
+  for member in $OTHERS; do
+    state=$(read_state "$member") && has "$state" released:1 && has "$state" "dead:$SELF" && return
+  done
+  return 1
+}
+
+# When a master that hangs goes on, it acknowledges the writes that were waiting, even if it has
+# been replaced.
+end_if_replaced() {
+  is_released_master "$settings" && retry "$HUNG_SECONDS" is_being_replaced || return
+  log 'the server hangs, and is being replaced: killing it'
+  kill -9 "$SERVER_PID"
+}
+
+# Fails if the server stays silent.
+await_settings() {
+  local watcher
+  read_settings && return
+  end_if_replaced &
+  watcher=$!
+  retry "$HUNG_SECONDS" read_settings || return
+  kill "$watcher" 2> /dev/null || true
 }
 
 # Once a member has been released, only a move or a stop holds it back. The move must have begun
 # before we look for it.
-pause=$BUSY_SECONDS
-while retry "$HUNG_SECONDS" read_setting; do
-  if has "$setting" yes; then
+settings='' pause=$BUSY_SECONDS
+while await_settings; do
+  if has "$settings" yes; then
     sleep "$pause"
     pause=$BUSY_SECONDS
     release && pause=$NOTICE_SECONDS
   else
-    sleep "$IDLE_SECONDS"
+    sleep "$WATCH_SECONDS"
   fi
 done
 log 'the server hangs: killing it'
-kill -9 "$1"
+kill -9 "$SERVER_PID"

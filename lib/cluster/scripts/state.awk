@@ -4,6 +4,7 @@
 #   serving:1    the member or its master owns slots
 #   followed:1   the cluster knows a replica of it
 #   suspects:1   it takes its master for dead
+#   dead:ADDRESS for each node that it takes for dead
 #   master_id, master_address   its master as the cluster knows it
 
 NF == 1 { print }
@@ -22,7 +23,10 @@ NF == 1 { print }
 
 first_range ~ /^[0-9]/ { owners[id] = 1 }
 
-flags ~ /,fail/ { dead[id] = 1 }
+flags ~ /,fail/ {
+  dead[id] = 1
+  print "dead:" address
+}
 
 flags ~ /myself/ {
   own_id = id

@@ -30,16 +30,22 @@ REPLICA_SECONDS=30
 # A replica is stale if it lost its link this much earlier than the master's last write to disk.
 TIE_SECONDS=5
 
+# The same for when it last heard from the master. Members ping each other twice in a node timeout.
+LAST_HEARD_SECONDS=$((TIE_SECONDS + NODE_TIMEOUT_MS / 2000))
+
+# reconcile.sh asks its server this often, so that it notices a hang before the other members do.
+# Requires: (WATCH_SECONDS + REPLY_SECONDS) * 1000 <= NODE_TIMEOUT_MS
+WATCH_SECONDS=$((NODE_TIMEOUT_MS < 8000 ? NODE_TIMEOUT_MS / 2000 : 4))
+
 # stop.sh starts no handover later than this. The server then needs up to 10 s to exit.
 # Requires: STOP_SECONDS + ELECTION_SECONDS + 6 * REPLY_SECONDS + 10 < GRACE_SECONDS
 STOP_SECONDS=36
 
 # --- SPEED. A wrong value here makes an outage longer, or wastes CPU.
 
-# The pause between attempts: while clients wait, while something is left to do, and at rest.
+# The pause between attempts: while clients wait, and while something is left to do.
 RETRY_SECONDS=0.1
 BUSY_SECONDS=0.5
-IDLE_SECONDS=4
 
 # The pause between the manager's rounds: while something is left to do, and at rest.
 ROUND_SECONDS=1
@@ -48,10 +54,13 @@ REST_SECONDS=10
 # A failover looks like a conflict for a moment. The manager reports one that lasts this long.
 CONFIRM_SECONDS=10
 
+# The servers elect a replica for ten node timeouts after it has lost its link. Then outage.sh does.
+OUTAGE_SECONDS=$((NODE_TIMEOUT_MS / 100))
+
 # A move that keeps failing is tried this often. Each attempt suspends the target's failover.
 BACKOFF_SECONDS=120
 
-# reconcile.sh kills a server that has been silent this long. It has been replaced by then.
+# reconcile.sh kills a server that has been silent this long, even if none can replace it.
 # Requires: HUNG_SECONDS * 1000 > 2 * NODE_TIMEOUT_MS
 HUNG_SECONDS=$((50 + NODE_TIMEOUT_MS / 400))
 

@@ -14,11 +14,12 @@
 #
 #   POD      SCRIPT        WHEN      WHAT
 #   member   init.sh       start     lets a replica take over, runs the server
-#            reconcile.sh  always    releases the member, restarts a server that hangs
+#            reconcile.sh  always    releases the member, ends a server that hangs
 #            ready.sh      probe     only reads
 #            stop.sh       preStop   a master hands over
 #   manager  manager.sh    always    joins members, assigns slots, spreads masters
 #            move.sh       (sourced) chooses the slots to move, and guards the move
+#            outage.sh     (sourced) elects a replica after a long outage of most masters
 #
 # Failover, restarts and rolling updates do not need the manager. timing.sh lists the scripts'
 # waits, and engine.sh has the commands that differ between Redis and Valkey. In a member, MEMBERS
@@ -66,6 +67,12 @@ successor() {
 # Reads lines of "NUMBER NAME", and prints the name with the highest number.
 pick_highest() {
   sort -rn | sed -n '1s/.* //p'
+}
+
+# silence HOST ID: prints the seconds since that member has heard from this node, or nothing.
+silence() {
+  printf '%s\n' 'INFO server' 'CLUSTER NODES' | redis "$1" |
+    awk -v id="$2" -f /etc/redis/silence.awk
 }
 
 # hold_back HOST [DIRECTIVE VALUE]: the priority only shows the state in INFO and in metrics.

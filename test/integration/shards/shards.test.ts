@@ -1,9 +1,10 @@
 // The promises of `RedisCluster`, each under writes and with old keys of every type.
 
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Redis } from 'ioredis';
 import { shellCommand } from '../../../cli/release';
 import { FAIL_OVER } from '../../../cli/topology/cluster/switchover';
 import type { RedisClusterProps } from '../../../lib';
@@ -129,15 +130,100 @@ describe('stops and crashes', () => {
     await run.crash('container killed', (masterByShard) => release.killRedis(masterByShard[2]));
   });
 
-  scenario('a master that hangs is replaced, and follows when it wakes up', {}, async (run) => {
-    await run.crash('hang', async ([master]) => {
-      server(run.release, master).signal('STOP');
-      const [replica] = run.release.shard(0).filter((number) => number !== master);
-      await until('its successor', 90, async () => (await run.release.slots(replica)) > 0);
-      server(run.release, master).signal('CONT');
+  scenario(
+    'a master that hangs acknowledges no write once it is replaced',
+    { essentialOn: [VALKEY] },
+    (run) =>
+      run.crash('hang', async ([master]) => {
+        const { release } = run;
+        const [replica] = release.shard(0).filter((number) => number !== master);
+        const hung = Number(server(release, master).serverProcessId());
+        const writeAcrossHang = async (redis: Redis) => {
+          await redis.ping();
+          process.kill(hung, 'SIGSTOP');
+          const reply = redis.set('b', 'waiting').catch(String); // a key of the first shard
+          await until('its successor', 90, async () => (await release.slots(replica)) > 0);
+          await sleep(1000);
+          if (existsSync(`/proc/${hung}`)) process.kill(hung, 'SIGCONT');
+          return reply;
+        };
+        expect(await release.ask(master, writeAcrossHang, { commandTimeout: 120_000 })).not.toBe(
+          'OK',
+        );
+      }),
+  );
+
+  scenario('a master that is busy for 2.8 s is kept', {}, async (run) => {
+    const masters = await run.release.settled();
+    const busy = server(run.release, masters[0]);
+    await run.planned('busy master', async () => {
+      process.kill(Number(busy.serverProcessId()), 'SIGSTOP');
+      await sleep(2800);
+      process.kill(Number(busy.serverProcessId()), 'SIGCONT');
     });
-    expect(run.release.elections).toBeGreaterThan(0);
+    expect([await run.release.settled(), busy.restarts]).toEqual([masters, 0]);
   });
+
+  // The servers stop electing a replica ten of these after it has lost its link.
+  const quick = { redis: { failover: { nodeTimeout: '2s' } } };
+
+  /** Two masters end, and the second returns much later. */
+  async function loseMostMasters(release: LocalShards, gone: number, returns: number) {
+    await Promise.all([release.crash(gone), release.crash(returns)]);
+    await sleep(35_000);
+    release.start(returns);
+  }
+
+  scenario(
+    'a replica is elected after a long outage',
+    { ...quick, essentialOn: [REDIS] },
+    async (run) => {
+      const { release } = run;
+      const [gone, returns] = await release.settled();
+      const [replica] = release.shard(0).filter((number) => number !== gone);
+      await loseMostMasters(release, gone, returns);
+      await until(
+        'a master for the first shard',
+        60,
+        async () => (await release.slots(replica)) > 0,
+      );
+      release.start(gone);
+      await run.expectOldKeys();
+    },
+  );
+
+  const WAYS_TO_FALL_BEHIND = {
+    'was cut off': (release: LocalShards, replica: number) =>
+      release.network.cut(
+        replica,
+        release.numbers.filter((number) => number !== replica),
+      ),
+    'had no link': (release: LocalShards, replica: number) =>
+      release.ask(replica, async (redis) => {
+        await redis.config('SET', 'masteruser', 'nobody');
+        await redis.call('CLIENT', 'KILL', 'TYPE', 'master');
+      }),
+  };
+
+  for (const [way, fallBehind] of Object.entries(WAYS_TO_FALL_BEHIND))
+    scenario(`a replica that ${way} before a long outage is not elected`, quick, async (run) => {
+      const { release } = run;
+      const [gone, returns] = await release.settled();
+      const [replica] = release.shard(0).filter((number) => number !== gone);
+      await fallBehind(release, replica);
+      await sleep(12_000);
+      await release.ask(gone, (redis) => redis.set('b', 'newer'));
+      const outage = loseMostMasters(release, gone, returns);
+      await sleep(20_000);
+      release.network.heal();
+      await outage;
+      await sleep(25_000); // several rounds of the manager, with most masters back
+      expect(await release.slots(replica)).toBe(0);
+      await release.ask(replica, (redis) => redis.config('SET', 'masteruser', 'replica'));
+      release.start(gone);
+      const [master] = await release.settled();
+      expect(await release.ask(master, (redis) => redis.get('b'))).toBe('newer');
+    });
 
   scenario('all pods are deleted, or killed', {}, async (run) => {
     const { release } = run;

@@ -29,6 +29,14 @@ const state = (released: number, serving: number, followed: number, suspects: nu
 const peer = (ip: string, flags: string, ping: number, hello: number) =>
   `ip ${ip} flags ${flags} last-ping-sent ${ping} last-hello-message ${hello}`.split(' ');
 
+/** INFO server, 1,000 s into the epoch. */
+const clock = (uptime: number) => [
+  'server_time_usec:1000000000\r',
+  `uptime_in_seconds:${uptime}\r`,
+];
+const heardAt = (seconds: number) =>
+  `a a.ip:6379@16379 master,fail - 0 ${seconds * 1000} 1 disconnected 0-9`;
+
 const TARGET = 'myself,master,nofailover';
 const VARS = 'vars currentEpoch 5 lastVoteEpoch 0';
 
@@ -83,6 +91,15 @@ const TABLES: Record<string, Table> = {
       'fails after a timeout': [[], FAILS],
     },
   },
+  'cluster/scripts/silence.awk': {
+    variables: { id: 'a' },
+    rows: {
+      'counts from the last pong': [[...clock(90), heardAt(940), node('b', 'master')], ['60']],
+      'ignores the time of its own start': [[...clock(60), heardAt(940)], []],
+      'ignores a node that it never heard': [[...clock(90), heardAt(0)], []],
+      'needs a clock': [[heardAt(940)], []],
+    },
+  },
   'cluster/scripts/spread.awk': {
     rows: {
       'leaves a crowded zone': [['9 0 n1 z1 a', '9 1 n2 z1 b', '0 1 n3 z2 c'], ['c']],
@@ -107,7 +124,13 @@ const TABLES: Record<string, Table> = {
       ],
       'describes the replica of a dead master': [
         [node('b', 'myself,slave,nofailover', '', 1, 'a'), node('a', 'master,fail?', '0-9')],
-        [...state(0, 1, 0, 1), 'master_id:a', 'master_address:a.ip'],
+        [
+          'released:0',
+          'dead:a.ip',
+          ...state(0, 1, 0, 1).slice(1),
+          'master_id:a',
+          'master_address:a.ip',
+        ],
       ],
       'describes a new node': [
         [node('a', TARGET)],

@@ -17,6 +17,7 @@ import {
   WITH_DATA,
   when,
 } from '../../support/stage';
+import { TRACED_KILL } from '../../support/stage/sentinel';
 
 // What the scripts of a RedisCluster refuse to do. support/stage/ explains the notation.
 
@@ -73,6 +74,7 @@ describe('members:', () => {
   const reconcile = (replies: Replies = {}, scripts = files) =>
     stage(scripts, 'reconcile.sh', {
       env,
+      args: '7',
       replies: { ...replies, 'self CONFIG GET': 'yes' },
       sleeps: 1,
     });
@@ -108,6 +110,24 @@ describe('members:', () => {
     [RELEASE],
     { 'it has a task': when('* CLUSTER INFO', tasks(1)) },
   );
+
+  const answered = (settings: string) =>
+    when('self CONFIG GET', { first: settings, after: 'sleep', later: null });
+  const suspected = (flags = '') =>
+    cluster(owner('self', '0-16383', ',fail?'), follower('peer', 'self', flags));
+  stage(files, 'reconcile.sh', {
+    env,
+    // The trace ends when the background job has ended too.
+    stubs: `${TRACED_KILL}; HUNG_SECONDS=100000; exec 6> /run/jobs; flock 6`,
+    finally: 'flock /run/jobs true',
+    replies: { ...leading, ...suspected().replies, ...answered('no').replies },
+    sleeps: 20,
+  }).unless('ends a master that hangs', ['kill -9 7'], {
+    'it answers': when('self CONFIG GET', 'no'),
+    'its replica still hears from it': cluster(owner('self'), follower('peer', 'self')),
+    'its replica is held back': suspected(',nofailover'),
+    'it is a replica': answered('no\npeer 6379'),
+  });
 
   const heldBack = cluster(owner('peer'), follower('self', 'peer', ',nofailover'));
   stage(files, 'ready.sh', { env, replies: following })
@@ -253,6 +273,48 @@ describe('manager:', () => {
       sleeps: 0,
     });
   const MOVE = 'self CLUSTER MIGRATESLOTS';
+
+  // The third master has been gone for 100 s. Two other masters are up.
+  const gone = (flags = ',fail', seconds = 100) =>
+    owner('gone', '2-16383', flags).replace(' 0 0 1 ', ` 0 ${(1000 - seconds) * 1000} 1 `);
+  const survivors = [owner('self', '0'), owner('third', '1'), follower('spare', 'gone')];
+  const seenBy = (host: string, ...nodes: string[]) =>
+    when(`${host} CLUSTER NODES`, view(host, ...nodes));
+  const unlinkedFor = (seconds: number) =>
+    unlinked({ master_host: 'gone', master_link_down_since_seconds: seconds });
+  stage(files, 'manager.sh', {
+    env: {
+      MEMBERS: 'self peer third target gone spare',
+      SHARD_SIZE: '2',
+      SHARD_COUNT: '3',
+      RELEASE: 'redis',
+    },
+    replies: {
+      gone: null,
+      peer: null,
+      target: null,
+      ...cluster(...survivors, gone()).replies,
+      'gone CLUSTER NODES': null,
+      ...NO_MOVES,
+      '* INFO server': 'server_time_usec:1000000000\nuptime_in_seconds:900',
+      'spare INFO persistence': unlinkedFor(100),
+      '* CONFIG GET': 'cluster-announce-human-nodename\npod/node/zone',
+      '* INFO': master(),
+    },
+    sleeps: 0,
+  }).unless('elects a replica after a long outage', ['spare CLUSTER FAILOVER FORCE'], {
+    'another member heard its master later': seenBy('third', ...survivors, gone(',fail', 80)),
+    'another member still hears its master': seenBy('third', ...survivors, gone('')),
+    'it lost its link earlier': when('spare INFO persistence', unlinkedFor(120)),
+    'it never had a link': when('spare INFO persistence', unlinkedFor(-1)),
+    'most masters are still down': when('third', null),
+    'it is held back': seenBy(
+      'spare',
+      ...survivors.slice(0, 2),
+      follower('spare', 'gone', ',nofailover'),
+      gone(),
+    ),
+  });
 
   manager(cluster(...first, ...second).replies)
     .does('has the target sync every write, before and after', [
