@@ -43,9 +43,9 @@ them needs npm, Python, Go and Maven. "tls" and "tls-..." need an image that was
 "switchover" needs \`npm run build\`. "unplugged" and "blip" need CLUSTER_CUT_NODE and
 CLUSTER_JOIN_NODE.
 
-With --shards, it measures a RedisCluster, for shard-measurements.json. There, "move" times
-the move of 1 GB, "throughput" compares 3 shards with 6, and "round" times the manager with up to 64
-servers on loopback, from TEST_ENGINES.
+With --shards, it measures a RedisCluster, for shard-measurements.json. There, "scaling"
+times a fourth shard with five million keys, "move" the move of 1 GB, "throughput" compares 3 shards
+with 6, and "round" times the manager with up to 64 servers on loopback, from TEST_ENGINES.
 
   --shards        measures a RedisCluster
   --only NAMES    some of ${NAMES.join(', ')}
@@ -135,7 +135,8 @@ function publish(suite: Suite, runs: readonly Run[]): void {
   const folder = join(ROOT, 'docs', 'explanation');
   const fileOf = ({ results }: Suite) => join(folder, `${results}.json`);
   const read = (each: Suite): Result[] => JSON.parse(readFileSync(fileOf(each), 'utf8'));
-  writeFileSync(fileOf(suite), renderJson(updateResults(read(suite), runs)));
+  const published = read(suite).filter(({ fault }) => suite.names.includes(fault));
+  writeFileSync(fileOf(suite), renderJson(updateResults(published, runs)));
   writeFileSync(join(folder, 'measurements.md'), renderPage(read(SENTINEL), read(SHARDS)));
 }
 

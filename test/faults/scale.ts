@@ -16,6 +16,8 @@ export const THROUGHPUT_SIZES = [3, 6];
 export const THROUGHPUT_CPU = '50m';
 export const ROUND_SIZES = [3, 8, 16, 32];
 
+export const SCALING_KEYS = 5_000_000;
+
 const SECONDS_OF_WRITES = 30;
 
 /** Times the draining of a fourth shard that holds 1 GB, under one paced writer. */
@@ -32,13 +34,7 @@ export async function timeMove(release: ShardedRelease) {
       await redis.wait(1, 500); // otherwise the replica's buffer overflows
     }
   });
-  const count = () =>
-    askingCluster(connection, async (cluster) => {
-      await cluster.ping();
-      const sizes = await Promise.all(cluster.nodes('master').map((redis) => redis.dbsize()));
-      return sizes.reduce((sum, size) => sum + size);
-    });
-  const before = await count();
+  const before = await countKeys(release);
   let seconds = 0;
   const drain = async () => {
     const start = Date.now();
@@ -47,8 +43,53 @@ export async function timeMove(release: ShardedRelease) {
     seconds = (Date.now() - start) / 1000;
   };
   const report = await release.underLoad('moving 1 GB', drain, { writers: 1 });
-  const lost = report.lost + Math.max(0, before - (await count()));
+  const lost = report.lost + Math.max(0, before - (await countKeys(release)));
   return { gigabytes: 1, seconds, stall: report.longestStallMs, lost };
+}
+
+/** Times going from three shards of the default size to four and back, under four writers. */
+export async function timeScaling(release: ShardedRelease, record: (figures: object) => void) {
+  const props = { resources: { redis: { cpuRequest: '100m', memoryRequest: '256Mi' } } };
+  await release.install(props);
+  for (const master of await release.findFinalMasters())
+    await fillWithSmallKeys(master, release.connection, SCALING_KEYS / 3);
+  for (const [shards, drainingShards] of [
+    [4, 0],
+    [3, 1],
+  ]) {
+    const before = await countKeys(release);
+    let seconds = 0;
+    const scale = async () => {
+      const start = Date.now();
+      await release.apply({ ...props, shards, drainingShards });
+      await release.settled(900);
+      seconds = (Date.now() - start) / 1000;
+    };
+    const report = await release.underLoad(`scaling to ${shards}`, scale, {
+      pauseMilliseconds: 20,
+    });
+    const missing = Math.max(0, before - (await countKeys(release)));
+    const lost = report.lost + report.setbacks.length + missing;
+    record({ shards, seconds, stall: report.longestStallMs, lost, errors: report.errors });
+  }
+}
+
+/** Spreads about this many keys with values of 20 bytes over a master's slots. */
+async function fillWithSmallKeys(master: Address, credentials: Credentials, count: number) {
+  const tags = await findTags(master, credentials);
+  const script = "for n = 1, ARGV[1] do redis.call('SET', KEYS[1] .. n, ARGV[2]) end";
+  await asking(master, credentials, async (redis) => {
+    for (const tag of tags)
+      await redis.eval(script, 1, `{${tag}}`, Math.ceil(count / tags.length), 'x'.repeat(20));
+  });
+}
+
+function countKeys({ connection }: ShardedRelease): Promise<number> {
+  return askingCluster(connection, async (cluster) => {
+    await cluster.ping();
+    const sizes = await Promise.all(cluster.nodes('master').map((redis) => redis.dbsize()));
+    return sizes.reduce((sum, size) => sum + size);
+  });
 }
 
 /** Those of so many hash tags whose slots a master owns. */

@@ -1,7 +1,7 @@
 import { FAULTS } from '../support/e2e/faults';
 import { capitalized, describeSetup, downtimeCells, engineTitle, table } from './markdown';
 import { KEYS, type Result } from './results';
-import { THROUGHPUT_CPU } from './scale';
+import { SCALING_KEYS, THROUGHPUT_CPU } from './scale';
 
 /** The events that are measured under load, in the order of the page. */
 export const EVENTS = {
@@ -10,10 +10,8 @@ export const EVENTS = {
   killed: FAULTS.killed.event,
   forced: FAULTS.forced.event,
   hangs: FAULTS.hangs.event,
-  unplugged: FAULTS.unplugged.event,
+  unplugged: "the master's node is cut off for 10 s",
   all: FAULTS.all.event,
-  added: 'a fourth shard is added',
-  removed: 'the fourth shard is removed',
 };
 
 const whole = (figure = 0) => Math.round(figure).toLocaleString('en');
@@ -31,6 +29,11 @@ export function renderShards(results: readonly Result[]): string {
   );
   const rows = (name: string, cells: (result: Result) => string[]) => select(name).map(cells);
   const sizes = [
+    ...rows('scaling', ({ engine, shards, seconds, stall, lost }) => [
+      `${shards === 4 ? 'Adding' : 'Draining'} a fourth shard, with ${whole(SCALING_KEYS)} small keys on ` +
+        `${engineTitle(engine)}, while four clients write`,
+      `${whole(seconds)} s; downtime ${whole(stall)} ms; ${lost} lost`,
+    ]),
     ...rows('move', ({ seconds, stall, lost }) => [
       'Draining a shard with 1 GB of incompressible 1 KB values, while one client writes',
       `${whole(seconds)} s; downtime ${whole(stall)} ms; ${lost} lost`,

@@ -1,8 +1,7 @@
-import { strictEqual } from 'node:assert';
 import type { RedisClusterProps } from '../../lib';
 import { FAULTS, type Fault, nodeFails } from '../support/e2e/faults';
 import { ShardedRelease } from '../support/e2e/sharded-release';
-import { type Load, OldKeys, shardsSettled } from '../support/load';
+import { type Load, OldKeys } from '../support/load';
 import { atRest } from './rest';
 import { KEYS } from './results';
 import {
@@ -12,6 +11,7 @@ import {
   THROUGHPUT_SIZES,
   timeMove,
   timeRound,
+  timeScaling,
 } from './scale';
 import { EVENTS } from './shards-page';
 import { binaryVersion, engineNamed, measureFault, type Suite, withRelease } from './suite';
@@ -19,7 +19,7 @@ import { binaryVersion, engineNamed, measureFault, type Suite, withRelease } fro
 /** A failed node stays away for longer than the node timeout. */
 const SHARD_FAULTS = { ...FAULTS, unplugged: nodeFails(10) };
 
-const SIZES = ['move', 'throughput', 'round'];
+const SIZES = ['scaling', 'move', 'throughput', 'round'];
 
 export const SHARD_NAMES = ['rest', ...Object.keys(EVENTS), ...SIZES];
 
@@ -34,7 +34,13 @@ export const SHARDS: Suite = {
   engines: 'valkey-9.1,redis-8.6',
   names: SHARD_NAMES,
   firstEngineOnly: SIZES,
-  runs: { rest: 6, move: 1, throughput: THROUGHPUT_SIZES.length, round: ROUND_SIZES.length },
+  runs: {
+    rest: 6,
+    scaling: 2,
+    move: 1,
+    throughput: THROUGHPUT_SIZES.length,
+    round: ROUND_SIZES.length,
+  },
 
   async measure(engine, names, missing, add) {
     const using = (use: (release: ShardedRelease) => Promise<void>) =>
@@ -43,6 +49,8 @@ export const SHARDS: Suite = {
     const events = names.filter((name) => !SIZES.includes(name));
     if (events.length > 0)
       await using((release) => measureEvents(release, events, missing, record));
+    if (names.includes('scaling'))
+      await using((release) => timeScaling(release, record('scaling')));
     if (names.includes('move')) await using((release) => timeMove(release).then(record('move')));
     if (names.includes('throughput'))
       await using((release) => measureThroughput(release, record('throughput')));
@@ -63,30 +71,12 @@ async function measureEvents(
   const server = await binaryVersion(release.connection.nodes[0], release.connection);
   if (names.includes('rest')) (await atRest(release, ['redis'])).forEach(record('rest'));
   const old = await OldKeys.seed(release.connection, KEYS);
-  const scale = async (props: RedisClusterProps) => {
-    await release.apply({ ...PROPS, ...props });
-    await release.settled(300);
-    const shards = await shardsSettled(release.connection);
-    strictEqual(shards.filter(({ slots }) => slots > 0).length, props.shards ?? 3);
-  };
-  const inject = {
-    added: () => scale({ shards: 4 }),
-    removed: () => scale({ drainingShards: 1 }).then(() => scale({})),
-  };
-  const run = async (name: keyof typeof EVENTS) => {
-    const isScaling = name === 'added' || name === 'removed';
-    const fault = isScaling
-      ? { event: EVENTS[name], inject: inject[name], outcome: {} }
-      : SHARD_FAULTS[name];
-    const figures = await measureEachShard(release, fault);
-    const lost = figures.lost + (await old.lost(release.connection)).length;
-    if (missing(name) > 0) record(name)({ ...figures, server, lost });
-  };
   for (const name of Object.keys(EVENTS) as (keyof typeof EVENTS)[])
-    while (names.includes(name) && missing(name) > 0)
-      // Each of the two undoes the other.
-      if (name === 'added' || name === 'removed') await run('added').then(() => run('removed'));
-      else await run(name);
+    while (names.includes(name) && missing(name) > 0) {
+      const figures = await measureEachShard(release, SHARD_FAULTS[name]);
+      const lost = figures.lost + (await old.lost(release.connection)).length;
+      record(name)({ ...figures, server, lost });
+    }
 }
 
 /**

@@ -26,6 +26,8 @@ module.exports = {
     restOf('triggers-valkey', 'sentinel/triggers', 'valkey-9.1'),
     restOf('shards-redis', 'shards/shards', 'redis-8.6'),
     restOf('shards-valkey', 'shards/shards', 'valkey-9.1'),
+    restOf('shapes-redis', 'data-shapes/*', 'redis-8.6'),
+    restOf('shapes-valkey', 'data-shapes/*', 'valkey-9.1'),
     { ...clusterProject, testMatch: ['<rootDir>/test/nightly/e2e-*/**/*.test.ts'] },
   ],
 };

@@ -12,6 +12,7 @@ needs() {
   case $1 in
     test/e2e | test/nightly/e2e-*) echo cluster ;;
     test/integration/sentinel | test/integration/shards | test/integration/stores) echo servers ;;
+    test/integration/data-shapes) echo servers ;;
     test/nightly/languages | test/nightly/programs | test/nightly/sweeps) echo nothing ;;
     test/nightly/* | nightly:*) echo servers ;;
     *) echo nothing ;;
@@ -47,7 +48,7 @@ list_nightly() {
   # These run again with the default version of rclone, which only the nightly jobs build.
   describe test/integration/stores
   describe nightly:changes-and-faults nightly:triggers-redis nightly:triggers-valkey
-  describe nightly:shards-redis nightly:shards-valkey
+  describe nightly:shards-redis nightly:shards-valkey nightly:shapes-redis nightly:shapes-valkey
   # A cluster takes CPU from other tests, so its jobs come last.
   describe test/nightly/*/ | grep -v ' cluster$'
   describe test/nightly/*/ | grep ' cluster$'

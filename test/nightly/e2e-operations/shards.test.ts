@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { Engine } from '../../../lib';
-import { sessionWith } from '../../support/e2e/cli-session';
+import { GENTLE, sessionWith } from '../../support/e2e/cli-session';
 import { ShardedRelease } from '../../support/e2e/sharded-release';
 import { askingCluster, type LoadReport, OldKeys, shardsSettled } from '../../support/load';
 import { asking } from '../../support/load/topology';
@@ -86,6 +86,17 @@ step('a rolling update loses nothing', async () => {
     cluster.config('GET', 'slowlog-max-len'),
   );
   expect(setting).toEqual(['slowlog-max-len', '256']);
+});
+
+step('the members move to other volumes, with an interruption, and lose nothing', async () => {
+  const storage = { persistentVolumeClaim: { size: '900Mi' } };
+  const move = async () => {
+    await session.interruptApply(edit({ storage }));
+    await apply({});
+  };
+  await expectNothingLost(await release.underLoad('smaller volumes', move, GENTLE));
+  const sizes = await release.kubectl('get pvc -o jsonpath={..spec.resources.requests.storage}');
+  expect(sizes.split(' ')).toEqual(Array(6).fill('900Mi'));
 });
 
 /** The exit code is 2 whenever the manager is spreading the masters. */

@@ -2,7 +2,7 @@ import { helmSession } from '../../support/e2e/helm-session';
 
 // The steps that a refused `helm upgrade` prints work on a release that Helm owns.
 
-const { command, step, upgrade, followSteps } = helmSession();
+const { release, command, step, upgrade, followSteps } = helmSession();
 
 async function expectData(): Promise<void> {
   await upgrade({}, '--wait');
@@ -17,6 +17,15 @@ step('a release of five', async () => {
 step('fewer members', async () => {
   await followSteps({ members: 3 });
   await expectData();
+});
+
+step('smaller volumes, one member at a time', async () => {
+  await followSteps({ storage: { persistentVolumeClaim: { size: '900Mi' } } });
+  await expectData();
+  for (const pod of ['redis-0', 'redis-1', 'redis-2'])
+    expect(await release.field(`pvc/data-${pod}`, '.spec.resources.requests.storage')).toBe(
+      '900Mi',
+    );
 });
 
 step('more members again, without a conflict over spec.replicas on Helm 4', async () => {

@@ -1,7 +1,5 @@
 // The changes of a queue's first month, each one `apply`, while a BullMQ worker runs.
 
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Chart, Testing } from 'cdk8s';
@@ -9,13 +7,13 @@ import { Capability, Deployment, SeccompProfileType } from 'cdk8s-plus-34';
 import { Auth, BackupStore, Engine, Redis, type RedisProps, RedisStorage } from '../../../lib';
 import { Running } from '../../support/clients/running';
 import { installQueueClients, readVariables, renderApp } from '../../support/e2e/applications';
-import { PROGRAM, sessionWith } from '../../support/e2e/cli-session';
+import { sessionWith } from '../../support/e2e/cli-session';
 import { kubectl } from '../../support/e2e/command';
 import { SentinelRelease } from '../../support/e2e/sentinel-release';
 import { runWith } from '../../support/run';
 import { until } from '../../support/servers/poll';
 
-const { release, folder, command, step } = sessionWith(
+const { release, folder, command, interruptApply, step } = sessionWith(
   new SentinelRelease(Engine.redis('8.2')),
   {},
 );
@@ -64,17 +62,6 @@ async function listClaims(path: string): Promise<string[]> {
   return (await release.kubectl(['get', 'pvc', selector, output])).split(' ');
 }
 
-/** Kills an apply as soon as it has replaced the first pod. */
-async function interrupt(file: string): Promise<void> {
-  const readPods = () => release.kubectl('get pods redis-0 redis-1 redis-2 -o jsonpath={..uid}');
-  const before = await readPods();
-  const child = spawn(process.execPath, [PROGRAM, 'apply', file, '--yes'], { stdio: 'ignore' });
-  await until('a new pod', 120, async () => (await readPods()) !== before, undefined, 300);
-  expect(child.exitCode).toBeNull();
-  child.kill('SIGKILL');
-  await once(child, 'exit');
-}
-
 async function apply(file: string, ...flags: string[]): Promise<void> {
   const start = Date.now();
   await command('apply', file, '--yes', ...flags);
@@ -102,31 +89,49 @@ step('a queue on an emptyDir is installed', async () => {
 
 step('it moves to PVCs, with an interruption', async () => {
   const file = edit(claims('2Gi'));
-  await interrupt(file);
+  await interruptApply(file);
   await apply(file);
   expect(await listClaims('.status.phase')).toEqual(['Bound', 'Bound', 'Bound']);
 });
 
 step('it moves to smaller volumes of another class, with an interruption', async () => {
   const file = edit(claims('1Gi', OTHER_CLASS));
-  await interrupt(file);
+  await interruptApply(file);
   await apply(file);
   expect(await listClaims('.spec.storageClassName')).toEqual(Array(3).fill(OTHER_CLASS));
   expect(await command('apply', file, '--yes')).toContain('up to date');
 });
 
-step('it goes back to an emptyDir, and its worker gets the first user', async () => {
-  const auth = Auth.fromSecret(undefined, { users: [{ name: 'worker', keys: ['bull:*'] }] });
-  await apply(edit({ storage: RedisStorage.emptyDir(), auth }, 'worker'), '--checked');
+step('it goes back to an emptyDir', () =>
+  apply(edit({ storage: RedisStorage.emptyDir() }), '--checked'),
+);
+
+const WITH_USER = Auth.fromSecret(undefined, { users: [{ name: 'worker', keys: ['bull:*'] }] });
+
+async function expectLogin(user: string | undefined): Promise<void> {
   const env = await readVariables(release, 'worker');
-  expect(env.REDIS_USERNAME).toBe('worker');
+  expect(env.REDIS_USERNAME).toBe(user);
   expect(runWith(folder, env, 'node', 'dashboard.mjs')).toContain('"added":true');
+}
+
+step('its worker gets the first user, with an interruption', async () => {
+  const file = edit({ auth: WITH_USER }, 'worker');
+  await interruptApply(file);
+  await apply(file);
+  await expectLogin('worker');
+});
+
+step('the previous file takes the user away again', async () => {
+  await apply(edit({ auth: undefined }), '--checked');
+  await expectLogin(undefined);
 });
 
 let wayBack: string;
 
-step('an upgrade takes a backup, which pruning spares', async () => {
-  await apply(edit({ engine: Engine.redis('8.8') }, 'worker'));
+step('an upgrade takes a backup, which pruning spares, with an interruption', async () => {
+  const file = edit({ engine: Engine.redis('8.8') });
+  await interruptApply(file);
+  await apply(file);
   await command('backup', 'create');
   const backups = JSON.parse(await command('backup', 'list', '--output', 'json'));
   expect(backups).toHaveLength(2);
@@ -154,7 +159,7 @@ step('each job has run once', async () => {
 step('the backup leads back to the old engine, as operate.md says', async () => {
   await command('backup', 'download', wayBack, '--to', 'way-back.rdb');
   await command('uninstall', '--yes', '--delete-data');
-  await command('apply', edit({ engine: Engine.redis('8.2') }, 'worker'), '--yes');
+  await command('apply', edit({ engine: Engine.redis('8.2') }), '--yes');
   const { keys } = JSON.parse(await command('restore', 'way-back.rdb', '--yes', '-o', 'json'));
   expect(keys).toBeGreaterThan(BACKLOG);
 });

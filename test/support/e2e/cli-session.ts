@@ -1,9 +1,11 @@
-import { execFile } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
 import { Engine } from '../../../lib';
+import { until } from '../servers/poll';
 import { kubectl } from './command';
 import { admitThisMachine } from './outside';
 import { SentinelRelease } from './sentinel-release';
@@ -64,6 +66,19 @@ export function sessionWith<Release extends TestRelease>(release: Release, initi
     return stdout;
   }
 
+  /** Kills an `apply` as soon as it has replaced the first member's pod. */
+  async function interruptApply(file: string, ...flags: string[]): Promise<void> {
+    const selector = '--selector=app.kubernetes.io/component=database';
+    const readPods = () => release.kubectl(`get pods ${selector} -o jsonpath={..uid}`);
+    const before = await readPods();
+    const args = [PROGRAM, '--namespace', release.namespace, 'apply', file, '--yes', ...flags];
+    const child = spawn(process.execPath, args, { cwd: folder, stdio: 'ignore' });
+    await until('a new pod', 180, async () => (await readPods()) !== before, undefined, 300);
+    expect(child.exitCode).toBeNull();
+    child.kill('SIGKILL');
+    await once(child, 'exit');
+  }
+
   /** A test that builds on the ones before it. */
   function step(title: string, run: () => Promise<void>): void {
     test(title, async () => {
@@ -86,5 +101,5 @@ export function sessionWith<Release extends TestRelease>(release: Release, initi
     rmSync(folder, { recursive: true });
     await release.delete();
   }, 60_000);
-  return { release, folder, edit, variant, attempt, command, step };
+  return { release, folder, edit, variant, attempt, command, interruptApply, step };
 }

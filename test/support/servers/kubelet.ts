@@ -287,7 +287,10 @@ export class Container {
   }
 
   /** Runs a command as `kubectl exec` does, for at most a minute. */
-  async exec(command: readonly string[]): Promise<{ code: number | null; output: string }> {
+  async exec(
+    command: readonly string[],
+    seconds = 60,
+  ): Promise<{ code: number | null; output: string }> {
     const id = this.mainProcessId();
     if (id === undefined) return { code: null, output: 'the container does not run' };
     const child = spawn(
@@ -295,7 +298,7 @@ export class Container {
       ['--target', id, '--net', '--mount', '--pid', ...this.command(command)],
       {
         env: this.environment,
-        timeout: 60_000,
+        timeout: seconds * 1000,
       },
     );
     let output = '';

@@ -5,6 +5,7 @@ export const KEY_TYPES = ['list', 'stream', 'hash', 'set', 'zset', 'string'] as 
 export type KeyType = (typeof KEY_TYPES)[number];
 
 const PAGE_BYTES = 1_000_000;
+const PAGES_IN_FLIGHT = 10;
 
 type Append = (redis: Redis, key: string, values: Buffer[]) => Promise<unknown>;
 const APPEND: Record<Exclude<KeyType, 'string'>, Append> = {
@@ -18,10 +19,17 @@ const APPEND: Record<Exclude<KeyType, 'string'>, Append> = {
     Promise.all(values.map((value) => redis.xadd(key, '*', 'field', value))),
 };
 
+/** A server holds writes in memory while its disk is busy, so a burst could exceed a small limit. */
+async function pace(redis: Redis, page: number): Promise<void> {
+  if (page % PAGES_IN_FLIGHT === 0) await redis.call('WAITAOF', 1, 1, 30_000);
+}
+
 /** The end comes first, because a string that grows is copied again and again. */
 async function fillString(redis: Redis, key: string, bytes: number): Promise<void> {
-  for (let page = Math.floor(bytes / PAGE_BYTES) - 1; page >= 0; page--)
+  for (let page = Math.floor(bytes / PAGE_BYTES) - 1; page >= 0; page--) {
     await redis.setrange(key, page * PAGE_BYTES, randomBytes(PAGE_BYTES));
+    await pace(redis, page);
+  }
 }
 
 /** Writes a key with a TTL. Of a stream's entries, a part is pending in each of two groups. */
@@ -35,8 +43,10 @@ export async function fillLargeKey(
   const newValues = () => Array.from({ length }, () => randomBytes(elementBytes));
   if (type === 'string') await fillString(redis, key, bytes);
   else
-    while (Number(await redis.memory('USAGE', key)) < bytes)
+    for (let page = 1; Number(await redis.memory('USAGE', key)) < bytes; page++) {
       await APPEND[type](redis, key, newValues());
+      await pace(redis, page);
+    }
   await redis.expire(key, 36_000);
   if (type !== 'stream') return;
   for (const group of ['first', 'second']) {

@@ -34,10 +34,13 @@ export class ShardsRestore {
     const container = this.helper.container('helper');
     await until('the helper', 60, async () => (await container.exec(['true'])).code === 0);
     return (task: string, variables: Record<string, string>, file = '') =>
-      container.exec([
-        ...['sh', '-c', `"$@" < ${file ? `/run/input/${file}` : '/dev/null'}`, 'sh'],
-        ...distributeCommand(task, { ...DEFAULTS, ...variables }),
-      ]);
+      container.exec(
+        [
+          ...['sh', '-c', `"$@" < ${file ? `/run/input/${file}` : '/dev/null'}`, 'sh'],
+          ...distributeCommand(task, { ...DEFAULTS, ...variables }),
+        ],
+        900,
+      );
   }
 
   async stopHelper(): Promise<void> {

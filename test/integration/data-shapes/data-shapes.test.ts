@@ -13,13 +13,15 @@ import { requireEngine } from '../../support/servers/engines';
 import { fillLargeKey, fingerprint, KEY_TYPES } from '../../support/servers/large-keys';
 import { ShardsRestore, SLOTS } from '../../support/servers/shards-restore';
 import { ShardsRun } from '../../support/servers/shards-run';
+import { isNightly, nightlyEngine } from '../../support/tier';
 
-const MEBIBYTES = 512;
+/** At night, the default size. */
+const MEBIBYTES = isNightly ? 1024 : 192;
 const PATIENT = { commandTimeout: 120_000, connectTimeout: 20_000 };
 /** One for each shard. Only the last one's slot, 15495, moves to a fourth shard. */
 const LARGE_KEYS = ['b', 'c', 'a'];
 /** Its slot moves too. It has more keys than a move may have. */
-const HOT = { tag: '{hot10}', slot: 4850, keys: 300_000 };
+const HOT = { tag: '{hot10}', slot: 4850, keys: isNightly ? 1_500_000 : 110_000 };
 
 /** Three of the six types, in an order and with sizes of elements that depend on the seed. */
 async function sampleShapes(half: string) {
@@ -76,15 +78,12 @@ async function backUp(masters: number[], replicas: number[]) {
   };
 }
 
-test.each([
-  ['valkey-9.1', 'first'],
-  ['redis-8.6', 'second'],
-])(
-  '%s: restore, scale-out and a drain keep large keys of the %s half of the types',
-  async (engine, half) => {
+test.each(isNightly ? ['first', 'second'] : ['first'])(
+  'restore, scale-out and a drain keep large keys of the %s half of the types',
+  async (half) => {
     const keys = await sampleShapes(half);
     run = new ShardsRun({
-      engine: requireEngine(engine),
+      engine: requireEngine(nightlyEngine ?? 'valkey-9.1'),
       redis: { resources: { redis: { memoryLimit: `${MEBIBYTES}Mi` } } },
       cgroup: limitMemory,
     });
