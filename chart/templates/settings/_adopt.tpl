@@ -60,10 +60,24 @@
     {{- include "redisha.refuseAdopt" "does not work with TLS, on the old servers or the new ones [tls]" }}
   {{- else if ne (get $env (print $prefix "_PORT")) "6379" }}
     {{- include "redisha.refuseAdopt" (print $name " does not listen on port 6379 [port]") }}
+  {{- else if eq (dig "persistentVolumeClaimRetentionPolicy" "whenDeleted" "" .spec) "Delete" }}
+    {{- $patch := dict "spec" (dict "persistentVolumeClaimRetentionPolicy" (dict "whenDeleted" "Retain")) | toJson }}
+    {{- include "redisha.refuse" (dict
+      "path" "adopt"
+      "reason" (printf "the upgrade would delete the PVCs of %s, which a rollback needs [old-retention]" $name)
+      "fix" (printf "keep them with: kubectl -n %s patch statefulset %s -p '%s'" $s.namespace $name $patch)
+    ) }}
   {{- end }}
 {{- end }}
 {{- if not (and $s.isDurable $s.storage.claim) }}
   {{- include "redisha.refuseAdopt" "needs PVCs, and the append-only file or snapshots [volatile]" }}
+{{- end }}
+{{- if eq ($s.storage.claim.retentionWhenDeleted | default "") "Delete" }}
+  {{- include "redisha.refuse" (dict
+    "path" "adopt"
+    "reason" "a rollback would delete the new PVCs, with every write since the upgrade [new-retention]"
+    "fix" "set storage.persistentVolumeClaim.retentionWhenDeleted only after you have removed adopt"
+  ) }}
 {{- end }}
 {{- if lookup "v1" "Service" $s.namespace $service | dig "spec" "selector" "cdk8s-redis-ha/release" "" }}
   {{- $problem := printf "after an earlier attempt, the Service %s no longer leads to the old servers [half-applied]" $service }}

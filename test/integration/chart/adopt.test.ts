@@ -8,6 +8,8 @@ import { type Manifest, named, ofKind } from '../../support/manifests';
 
 const VALUES = { adopt: {}, proxy: {} };
 const OURS = installed(synth({ name: 'redis', proxy: {} }).objects ?? []);
+const DELETES = { persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' } };
+const DELETED = { persistentVolumeClaim: { size: '8Gi', retentionWhenDeleted: 'DELETE' } };
 
 const claim = (ordinal: number) => object('PersistentVolumeClaim', `data-redis-${ordinal}`);
 const readVariable = (job: Manifest<'Job'>, name: string): string =>
@@ -41,6 +43,8 @@ describe.each(HELMS)('%s', (program) => {
     ['old servers with TLS', 'tls', () => renderStandIn({ tls: { enabled: true } }), {}],
     ['new servers with TLS', 'tls', () => old, { tls: { fromSecret: 'tls' }, proxy: null }],
     ['port 7000', 'port', () => renderStandIn({ master: { containerPorts: { redis: 7000 } } }), {}],
+    ['old PVCs that the upgrade would delete', 'old-retention', () => withReplicas(DELETES), {}],
+    ['new PVCs that a rollback would delete', 'new-retention', () => old, { storage: DELETED }],
     ['an emptyDir', 'volatile', () => old, { storage: { emptyDir: {} } }],
     ['no persistence', 'volatile', () => old, { redisConfig: { appendonly: 'no', save: '' } }],
     ['a PVC that the copy would overwrite', 'stale-volumes', () => [...old, claim(0)], {}],
