@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-3fa53789
+  name: redis-config-fceedad3
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -194,9 +194,12 @@ data:
       case $MEMBERS in
         *SERVICE_HOST*) cannot_start "a Service is missing, or enableServiceLinks is off: $MEMBERS" ;;
       esac
-      case $1 in
-        /data*) halt_extra_pod ;; # only the pods of a StatefulSet have that volume
-      esac
+      if [ "${1#/data}" != "$1" ]; then # only the pods of a StatefulSet have that volume
+        wait_while is_extra_pod "this pod is not a member of the release. Revert the 'kubectl scale'" \
+          "or 'rollout undo' that started it. To add members, change the release's settings after that."
+        wait_while has_foreign_data 'this volume has data that no release wrote. To keep it, give the' \
+          'release another name. To start on it, and perhaps overwrite it, create /data/lock.'
+      fi
       copy_passwords
       link_certificate
       lock_directory "$1"
@@ -208,14 +211,25 @@ data:
       exit 126
     }
 
-    # A StatefulSet can be given more pods than MEMBERS lists. Each would be a server of its own.
-    halt_extra_pod() {
-      [ "${POD_NAME##*-}" -ge "$(echo "$MEMBERS" | wc -w)" ] || return 0
-      log "waiting: this pod is not a member of the release. Revert the 'kubectl scale' or" \
-        "'rollout undo' that started it. To add members, change the release's settings after that."
-      while true; do
-        sleep "$BUSY_SECONDS"
+    # wait_while TEST REASON...
+    wait_while() {
+      local test="$1"
+      shift
+      "$test" || return 0
+      log "waiting: $*"
+      while "$test"; do
+        sleep "$REST_SECONDS"
       done
+    }
+
+    # A StatefulSet can be given more pods than MEMBERS lists. Each would be a server of its own.
+    is_extra_pod() {
+      [ "${POD_NAME##*-}" -ge "$(echo "$MEMBERS" | wc -w)" ]
+    }
+
+    # A StatefulSet finds its PVCs by name. Ours get their lock file before any data.
+    has_foreign_data() {
+      printf '%s\n' /data/* | grep -qE '/(dump.rdb|appendonly(dir|.aof))$' && [ ! -e /data/lock ]
     }
 
     # A mounted Secret changes under a running pod. The servers keep the pod's first passwords.
@@ -2833,10 +2847,9 @@ spec:
             preStop:
               exec:
                 command:
-                  - flock
-                  - -s
-                  - /data/lock
-                  - "true"
+                  - sh
+                  - -c
+                  - test ! -e /data/lock || exec flock -s /data/lock true
           livenessProbe:
             exec:
               command:
@@ -2956,7 +2969,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-3fa53789
+            name: redis-config-fceedad3
           name: config
         - emptyDir:
             medium: Memory

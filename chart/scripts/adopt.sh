@@ -127,6 +127,7 @@ keep_copy() {
   [ -z "$(private_slow SHUTDOWN "$1")" ] && wait "$server_pid" || return 1
   find "$2" -exec sync {} + || return 1
   all_old is_fenced || die 'an old server has restarted, or its fence was lifted'
+  touch /data/lock || return 1 # or the member would take the copy for another chart's data
   mv "$2" /data && sync /data
 }
 

@@ -85,7 +85,7 @@ spec:
             terminationGracePeriodSeconds: 5
           lifecycle:
             preStop:
-              exec: { command: [flock, -s, /data/lock, "true"] }
+              exec: { command: [sh, -c, "test ! -e /data/lock || exec flock -s /data/lock true"] }
         {{- end }}
         {{- range .metrics.exporters }}
         - name: {{ .name }}

@@ -124,8 +124,9 @@ export function memberContainers(
     resources: resources.sentinel,
     // Keeps Sentinel running until Redis exits and releases its lock on this file. Even when the
     // pod is force-deleted, this gives Sentinel one more second to finish a failover. The lock is
-    // shared (-s), because BusyBox can't take an exclusive one on NFS.
-    lifecycle: preStop('flock', '-s', '/data/lock', 'true'),
+    // shared (-s), because BusyBox can't take an exclusive one on NFS. The hook must not
+    // create the file, which marks a volume as a release's: see has_foreign_data in container.sh.
+    lifecycle: preStop('sh', '-c', 'test ! -e /data/lock || exec flock -s /data/lock true'),
     // In a migration, Sentinel does not start until the takeover. A liveness probe would keep
     // restarting the container in the meantime.
     livenessProbe: release.isMigrating ? undefined : sentinelProbe,

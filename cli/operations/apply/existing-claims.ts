@@ -86,8 +86,8 @@ async function foreignClaimTasks({ kubectl, release }: Context): Promise<Task[]>
   return [
     prerequisite(
       `Check that you do not need the data on ${objectNames(foreign)}. The release did not ` +
-        'create them, but it will use them and may overwrite them. To keep them, choose another ' +
-        'name.',
+        'create them, but it will use them. A member that finds data there waits until you ' +
+        'create the file /data/lock in its pod. To keep them, choose another name.',
     ),
   ];
 }

@@ -60,6 +60,38 @@ test('with BusyBox on NFS, only a master that has exited is replaced', () =>
     await expectHandover(release);
   }));
 
+test.each([1, 3])("with %i members, another chart's data stays untouched until asked", (members) =>
+  withRelease('redis-8.2', { redis: { members } }, async (release) => {
+    const file = (number: number, name: string) => join(release.dataDirectory(number), name);
+    const allWait = () =>
+      until('every member waits', 60, () =>
+        release.pods.every((pod) => pod?.container('redis').log.includes('no release wrote')),
+      );
+    await release.ask(await release.settled(), async (redis) => {
+      await redis.set('greeting', 'hello');
+      await redis.wait(members - 1, 10_000);
+    });
+    // What is left is what a stock server writes.
+    await Promise.all(release.numbers.map((number) => release.crash(number)));
+    for (const number of release.numbers)
+      for (const name of readdirSync(file(number, '.')))
+        if (name !== 'appendonlydir') rmSync(file(number, name), { recursive: true });
+
+    release.start();
+    await allWait();
+    // Nothing that a stopping pod leaves behind may make the volume look like ours.
+    await Promise.all(release.numbers.map((number) => release.stop(number)));
+    release.start();
+    await allWait();
+    for (const number of release.numbers)
+      await expect(release.ask(number, (redis) => redis.ping())).rejects.toThrow();
+
+    for (const number of release.numbers) writeFileSync(file(number, 'lock'), '');
+    const master = await release.settled();
+    expect(await release.ask(master, (redis) => redis.get('greeting'))).toBe('hello');
+  }),
+);
+
 describe('the check of the volume', () => {
   test.each(['chmod', 'touch'])('stops a member if %s is refused', (program) =>
     withStartingRelease(

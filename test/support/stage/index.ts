@@ -21,7 +21,7 @@ import { type ChangingReply, NOW, type Reply, type Scene } from './scene';
 export { EMPTY, type Fields, HELD_BACK, master, replica, unlinked } from './info';
 export { NOW, type Replies, type Reply, type Scene } from './scene';
 
-export const WITH_DATA = `mkdir appendonlydir; touch -d @${NOW} appendonlydir/a.incr.aof appendonlydir/a.manifest`;
+export const WITH_DATA = `mkdir appendonlydir; touch -d @${NOW} lock appendonlydir/a.incr.aof appendonlydir/a.manifest`;
 
 /** Stubs that add `sync` and `mv` to the trace. With `when('sync', null)`, a flush fails. */
 export const TRACED_DISK = `sync() { reply "sync $*" > /dev/null; }

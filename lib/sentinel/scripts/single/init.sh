@@ -30,17 +30,6 @@ is_only_copy() {
   [ "$1" = 1 ] && has "$info" role:master && has "$info" connected_slaves:0
 }
 
-# wait_while TEST REASON...
-wait_while() {
-  local test="$1"
-  shift
-  "$test" || return 0
-  log "waiting: $*"
-  while "$test"; do
-    sleep "$REST_SECONDS"
-  done
-}
-
 # While the release grows, each new member has a Sentinel that subscribes here, and a replica that
 # must get every write. Clients only wait during a pause, but a long one would start a failover.
 confirm_writes() {
@@ -63,9 +52,8 @@ main() {
     touch "$HAD_MEMBERS"
     wait_while has_successor 'the release is growing, and a new member takes over'
   fi
-  wait_while had_other_members 'this volume is from a release of several members, and its data' \
-    'may be stale. Set members back, and delete this pod. For one server, back up the release' \
-    'and restore it into a new one.'
+  wait_while had_other_members 'this volume is from a release of several members, and may be' \
+    'stale. Set members back, and delete this pod. To shrink, restore a backup into a new release.'
   wait_while has_other_format 'appendonly was changed, and Redis would not load the data on this' \
     'volume. Change it back, and delete this pod.'
   prepare_disk
@@ -73,7 +61,6 @@ main() {
     cat /etc/redis/redis.conf
     print_users redis
   } > "$REDIS_CONF"
-
   for helper in $HELPERS; do
     sh "/etc/redis/$helper" 9>&- &
   done
