@@ -1,10 +1,11 @@
 #!/bin/sh
 # Called by: Kubernetes, as the command of the copy Job.
-# Changes:   copies all keys of the source, which it only reads, into an empty release, and then
-#            compares them. The key PROGRESS_KEY lets the next pod resume after an error.
+# Changes:   copies all keys and functions of the source, which it only reads, into an empty
+#            release, and then compares them. PROGRESS_KEY lets the next pod resume after errors.
 # The Job sets SOURCE_HOSTS, SOURCE_PORT, SOURCE_OPTIONS (for the CLI), and SOURCE_MASTER_NAME if
 # the hosts are Sentinels. copy.lua does the work on both servers, and explains a POSITION.
 . /etc/redis/job.sh
+. /etc/redis/copy-functions.sh
 
 LUA=$(cat /etc/redis/pieces.lua /etc/redis/copy.lua)
 readonly PROGRESS_KEY=cdk8s-redis-ha:copy
@@ -199,9 +200,11 @@ main() {
   connect
   position=$(first_position) || exit
   log "copying from $SOURCE to $MASTER"
+  copy_functions
   evicted=$(evicted_keys)
   process_all "$position"
   process_all "compare $RUN_ID 0 0 0" || is_equal=no
+  compare_functions || is_equal=no
 
   counts=$(print_different_counts)
   [ -z "$counts" ] || log "DIFFERENT counts of keys without a TTL. $counts"

@@ -57,7 +57,14 @@ export function resolveCopy(
     component: 'copy',
     props,
     folder: 'sentinel/jobs',
-    files: ['copy.sh', 'pieces.lua', 'copy.lua', 'lasting-keys.awk', 'different-counts.awk'],
+    files: [
+      'copy.sh',
+      'copy-functions.sh',
+      'pieces.lua',
+      'copy.lua',
+      'lasting-keys.awk',
+      'different-counts.awk',
+    ],
     fileContents: { 'pieces.lua': textFile('backup', 'pieces.lua') },
     // After an error or a node failure, the next pod continues the copy.
     spec: RETRY_UNLESS_FATAL,

@@ -20,6 +20,53 @@ require_same_password() {
   [ "$reply" = PONG ] || refuse "this release does not accept the source's password: $reply"
 }
 
+# require_config SOURCE: the handover and the way back both change its settings.
+require_config() {
+  local reply
+  reply=$(ask_source $1 CONFIG GET replica-priority | tail -n 1)
+  case $reply in
+    [0-9]*) reply=$(ask_source $1 CONFIG SET replica-priority "$reply") ;;
+  esac
+  [ "$reply" = OK ] ||
+    refuse "$1 must allow CONFIG GET and CONFIG SET (${reply:-no answer}). Allow them on every" \
+      'old server, or use the copy setting instead.'
+}
+
+# accepts_login OUR_USERS NAME RULES: the release has this user, with one of its passwords. ACL LIST
+# shows each password as #HASH. Nothing tells what the clients of a user without one send.
+accepts_login() {
+  local ours rule
+  ours=$(printf '%s\n' "$1" | grep -F "user $2 on ") || return 1
+  ! has "$3" nopass || return 0
+  for rule in $3; do
+    case $rule in
+      '#'*) has "$ours" "$rule" && return 0 ;;
+    esac
+  done
+  return 1
+}
+
+# missing_users THEIR_USERS OUR_USERS: require_same_password covers the user "default".
+missing_users() {
+  local name state rules
+  printf '%s\n' "$1" | while read -r _ name state rules; do
+    [ "$state" = on ] && [ "$name" != default ] || continue
+    accepts_login "$2" "$name" "$rules" || printf '%s\n' "$name"
+  done | paste -s -d ' ' -
+}
+
+# require_same_users SOURCE: replication does not carry users, so their clients would be locked out.
+require_same_users() {
+  local theirs ours missing
+  theirs=$(ask_source $1 ACL LIST | grep '^user ') ||
+    refuse "$1 does not answer ACL LIST, which shows who logs in there. Allow that command."
+  ours=$(redis "$LOCALHOST" ACL LIST | grep '^user ') || refuse "$POD_NAME does not answer"
+  missing=$(missing_users "$theirs" "$ours")
+  [ -z "$missing" ] ||
+    refuse "this release lacks users of the source, or their passwords: $missing. Add them to" \
+      "auth. If no client needs one, run ACL SETUSER NAME off at $1."
+}
+
 # Keys that this pod evicted as master would be deleted from the source too.
 require_room() {
   local info reason
@@ -70,6 +117,8 @@ main() {
   source=$(live_source) || refuse "$source"
   require_all_in_sync "$source"
   require_same_password
+  require_config "$source"
+  require_same_users "$source"
   require_room
   retry 2 is_on_disk || refuse "$POD_NAME is still writing its copy to disk. Try again later."
   sentinels=$(list_old_sentinels "$source") ||

@@ -147,7 +147,6 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
       tls: each.sourceTls ? client.tls : undefined,
     });
 
-  /** Empties the release, as docs/how-to/copy-data.md says it. */
   async function empty(): Promise<void> {
     const command = '. /etc/redis/library.sh; redis "$(current_master)" FLUSHALL';
     expect((await release.pod(1).container('redis').exec(['sh', '-c', command])).output).toBe(
@@ -165,6 +164,21 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
     await asked((client) => fill(client, each.source !== 'redis-7.0'));
     expect(await start('copy').end()).toEqual(succeeded);
     expect(await release.ask(0, picture)).toEqual(await asked(picture));
+  });
+
+  test('gets the functions of the source', async () => {
+    const library = (name: string) =>
+      `#!lua name=${name}\n-- "library_code","\\ é\n` +
+      `redis.register_function('${name}_greet', function() return "a, \\"é\\"" end)`;
+    await empty();
+    await asked((client) => client.flushall());
+    for (const name of ['shop', 'cart'])
+      await asked((client) => client.call('FUNCTION', 'LOAD', library(name)));
+    expect(await start('copy').end()).toEqual(succeeded);
+    for (const name of ['shop', 'cart'])
+      expect(await release.ask(0, (client) => client.fcall(`${name}_greet`, 0))).toBe('a, "é"');
+    await asked((client) => client.call('FUNCTION', 'FLUSH'));
+    await asked((client) => fill(client, each.source !== 'redis-7.0'));
   });
 
   if (each.release === 'valkey-9.1')
@@ -212,6 +226,20 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
     await release.ask(0, (client) => client.set('large', 'mine'));
     expect(await start('copy').end()).toMatch(/already has keys[\s\S]*ended with 3 at/);
     expect(await release.ask(0, (client) => client.get('large'))).toBe('mine');
+  });
+
+  test('needs no right to list functions, unless the source has some', async () => {
+    const setRight = (rule: string) =>
+      asked((client) => client.call('ACL', 'SETUSER', 'default', rule));
+    await empty();
+    await asked((client) => client.flushall());
+    await setRight('-function|list');
+    expect(await start('copy').end()).toEqual(succeeded);
+    const library = "#!lua name=late\nredis.register_function('late', function() end)";
+    await asked((client) => client.call('FUNCTION', 'LOAD', library));
+    const log = await start('copy').end();
+    await setRight('+@all');
+    expect(log).toMatch(/FUNCTION LIST[\s\S]*ended with 1 at/);
   });
 
   test('fails to copy from itself, instead of finding both sides equal', async () => {

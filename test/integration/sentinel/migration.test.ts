@@ -119,6 +119,17 @@ describe('redis 8.2 migrates from a master with three sentinels', () => {
       (await askSentinel(host, 'CKQUORUM', 'redis')).startsWith('OK 3 usable'),
     );
 
+  /** Each of our Sentinels could promote two members and the three old servers. */
+  async function awaitFiveCandidates(): Promise<void> {
+    for (const member of release.numbers)
+      await until(`five candidates at Sentinel ${member}`, 60, async () => {
+        const replicas = (await release.askSentinel(member, 'REPLICAS', 'redis')) as string[][];
+        const isCandidate = (fields: string[]) =>
+          /,flags,slave,.*,master-link-status,ok,.*,slave-priority,[1-9]/.test(String(fields));
+        return replicas.filter(isCandidate).length === 5;
+      });
+  }
+
   test('replicates from the next master too', async () => {
     const [first, second] = servers.hosts;
     // By default, sentinels look for new replicas every ten seconds.
@@ -180,16 +191,25 @@ describe('redis 8.2 migrates from a master with three sentinels', () => {
   });
 
   test('loses nothing when the pods get their normal scripts', async () => {
+    // As redis-ha's container split-brain-fix does: the old replicas follow the new master directly.
+    const master = release.network.address(0);
+    for (const host of servers.hosts) {
+      await askSource(host, (redis) =>
+        redis.config('SET', 'replica-priority', '100', 'masterauth', PASSWORD),
+      );
+      await askSource(host, (redis) => redis.replicaof(master, 6379));
+    }
+    await awaitFiveCandidates();
     const load = await clients();
     const { elections } = release;
     release.apply({});
     for (const ordinal of [2, 1, 0]) {
       await release.restart(ordinal);
-      await release.settled();
+      await awaitFiveCandidates();
     }
     await nothingLost('rolling update', load);
     expect(release.elections).toBe(elections);
-    expect(await masters()).toHaveLength(1);
+    expect(await masters()).toEqual([expect.any(Number)]);
     await canFailOver(release.network.address(1));
   });
 });
@@ -263,6 +283,20 @@ describe('valkey 9.1 migrates from redis 7.0 without sentinels', () => {
     expect(await run('take-over.sh')).toMatch(/nothing changed.*maxmemory/);
     expect(await masters()).toEqual(servers.hosts);
     await configure('SET', 'maxmemory', limit);
+  });
+
+  test('does not take over from a source without CONFIG, or with a user that it lacks', async () => {
+    const setUser = (...words: string[]) =>
+      atSource((redis) => redis.call('ACL', 'SETUSER', ...words));
+    await awaitCompleteDisk();
+    await setUser('default', '-config');
+    expect(await run('take-over.sh')).toMatch(/nothing changed.*CONFIG/);
+    await setUser('default', '+@all');
+    await setUser('shop', 'on', '>its-password', '~*', '+@all');
+    expect(await run('take-over.sh')).toMatch(/nothing changed.*: shop\./);
+    expect(await masters()).toEqual(servers.hosts);
+    // From here on, the release has the user too, and the takeovers succeed.
+    await release.ask(0, (redis) => redis.call('ACL', 'SETUSER', 'shop', 'on', '>its-password'));
   });
 
   test('a member that cannot run a write starts over instead of skipping it', async () => {

@@ -37,6 +37,7 @@ cli() {
       -s) host=private; shift ;;
       --user | --cert | --key | -D | -r | -i) shift ;;
       -X) cat > /dev/null; shift ;;
+      --csv) ;;
       -x) cat > /dev/null ;;
       --pipe) status=1 ;; # as after an error reply, or when the server exits
       *) break ;;

@@ -224,6 +224,7 @@ describe('backup and restore:', () => {
 });
 
 describe('copy:', () => {
+  const LIBRARY = '"library_name","shop","library_code","#!lua name=shop"';
   stage(filesWith({ copy: { from } }), 'copy.sh', {
     env: {
       SOURCE_HOSTS: 'one two',
@@ -236,10 +237,14 @@ describe('copy:', () => {
       [`* ${NAMED}`]: 'self',
       'self GET': '',
       '* INFO keyspace': '# Keyspace',
+      'source EVAL': 'copy def end 0 0',
       'source *INFO': master({ run_id: 'def' }),
       '* INFO': master(),
-      'source *EVAL': 'copy def end 0 0',
+      '* FUNCTION LIST': LIBRARY,
+      '* FUNCTION LOAD': 'shop',
     },
+    // The release accepts every page of keys.
+    stubs: 'timeout() { shift; case $* in *--pipe) cat > /dev/null ;; *) "$@" ;; esac; }',
   })
     .does(
       'starts over if the source has restarted',
@@ -250,7 +255,19 @@ describe('copy:', () => {
       before: "mkdir -p /run/secrets/source; printf 'secret\\r\\n' > /run/secrets/source/password",
       stubs: 'timeout() { shift; record "password <$(printenv REDISCLI_AUTH)>"; "$@"; }',
     })
+    .unless('reports a match', ['self FUNCTION LOAD REPLACE "#!lua name=shop"', '* matches'], {
+      'the release lacks a library': when('self FUNCTION LIST', ''),
+      'a library differs': when('self FUNCTION LIST', LIBRARY.replace('=shop', '=shop old')),
+    })
+    .does(
+      'copies from a server that predates functions',
+      ['* matches'],
+      when('source FUNCTION LIST', 'ERROR,"ERR unknown command"'),
+    )
     .unless('reads keys', ['source *EVAL'], {
+      'the source does not list its functions': when('source FUNCTION LIST', null),
+      'it may not list them': when('source FUNCTION LIST', 'ERROR,"NOPERM no permissions"'),
+      'the release rejects one': when('self FUNCTION LOAD', 'ERR Error compiling function'),
       "the source's Sentinels disagree": when('two:26379', 'stranger\n6379'),
       'the progress is unreadable': when('self GET', 'LOADING'),
     });
@@ -305,6 +322,7 @@ describe('migration:', () => {
       },
     });
 
+  const USERS = 'user default on #aa ~* +@all\nuser shop on #bb ~* +@all';
   stage(files, 'take-over.sh', {
     replies: {
       ...sentinels,
@@ -312,6 +330,9 @@ describe('migration:', () => {
       'self INFO': replica(),
       '* ROLE': 'slave\nsource\n6379\nconnected',
       '* PING': 'PONG',
+      'source CONFIG GET replica-priority': 'replica-priority\n100',
+      'source ACL LIST': `${USERS}\nuser retired off #cc`,
+      'self ACL LIST': USERS,
     },
   })
     .does('keeps the source from being promoted', ['source CONFIG SET replica-priority 0'])
@@ -324,6 +345,11 @@ describe('migration:', () => {
       'it has done so before': MONITORED,
       'a member is not in sync': when('peer ROLE', 'slave\nsource\n6379\nsync'),
       'the passwords differ': when('self PING', 'WRONGPASS'),
+      'the source has no CONFIG': when('source CONFIG GET replica-priority', 'ERR unknown command'),
+      'it allows only CONFIG GET': when('source CONFIG SET replica-priority 100', 'NOPERM'),
+      'it does not list its users': when('source ACL LIST', null),
+      'the release lacks a user': when('self ACL LIST', 'user default on #aa ~* +@all'),
+      "a user's password differs": when('self ACL LIST', USERS.replace('#bb', '#dd')),
       'an old Sentinel stays active': when('one:26379 SENTINEL SET', 'NOPERM'),
       'the source does not list its Sentinels': when('source CLIENT LIST', null),
     });
