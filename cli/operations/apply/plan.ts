@@ -24,6 +24,7 @@ import { type OwnObjects, ownObjectTasks } from './own-objects';
 import { namespaceTasks, referenceTasks } from './references';
 import { watchPending } from './rollout';
 import { secretTasks } from './secrets';
+import { sourceServiceTasks } from './source-services';
 import { type Context, prerequisite, type Task } from './task';
 import { canReplaceInOnePass, isUpToDate, snapshotTasks, updateTasks } from './update';
 import { type VolumeTasks, volumeTasks } from './volumes';
@@ -80,6 +81,7 @@ export async function planApply(
   const checkExistingClaims = isInstall
     ? await existingClaimTasks(context, running)
     : await firstClaimTasks(context, plan);
+  const limitSourceServices = await sourceServiceTasks(context);
   const pods = groups.flatMap((group) => group.pods);
   const [createSecrets, createBackupClaims, volumes, restoreMinReplicas] = await Promise.all([
     secretTasks(context, plan?.steps ?? [], pods, provided),
@@ -110,6 +112,7 @@ export async function planApply(
     ...ownObjectTasks(context, prerequisites),
     ...createSecrets,
     ...createBackupClaims,
+    ...limitSourceServices,
     ...reconnect.before,
     ...update,
     // Later tasks delete volumes and StatefulSets, such as those of a removed shard. Its keys must

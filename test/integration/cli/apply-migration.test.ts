@@ -90,3 +90,38 @@ test('a migration ends only after take-over.sh has succeeded, or if it has a mas
   cluster.master = 'redis-1';
   await succeed();
 });
+
+describe("a Service of the source that would select the release's pods", () => {
+  const selector = { 'app.kubernetes.io/name': 'redis', 'app.kubernetes.io/instance': 'redis' };
+  const ofHelm = { ...selector, 'app.kubernetes.io/managed-by': 'Helm' };
+  const migration = { migration: { from: { server: { host: 'redis-master' } } } };
+  const currentSelector = () => cluster.find('Service', 'redis-headless').spec.selector;
+
+  function addSource(podLabels?: Record<string, string>): void {
+    addForeign('Service', 'redis-headless', { selector });
+    cluster.add('Secret', 'redis', { data: { 'redis-password': btoa('old') } });
+    if (podLabels === undefined) return;
+    // The simulated cluster can run only a release's pods, and never starts this image.
+    const pod = { spec: { containers: [{ image: 'redis:7.99' }] }, status: {} };
+    cluster.add('Pod', 'old-master', pod).metadata.labels = podLabels;
+  }
+
+  test('is limited to the old pods before the new ones exist', async () => {
+    addSource(ofHelm);
+    await succeed(migration);
+    expect(currentSelector()).toEqual(ofHelm);
+    expect(verbs().slice(0, 2)).toEqual(['patch', 'apply']);
+  });
+
+  test('stops the install if no known label tells the pods apart', async () => {
+    addSource(selector);
+    expect((await apply(migration)).code).toBe(2);
+    expect(cluster.writes).toEqual([]);
+  });
+
+  test('is left alone if it leads to no other pod', async () => {
+    addSource();
+    await succeed(migration);
+    expect(currentSelector()).toEqual(selector);
+  });
+});
