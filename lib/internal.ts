@@ -62,6 +62,7 @@ export {
   SENTINEL_PORT,
 } from './sentinel';
 export {
+  ANY_PATTERN_RULE,
   allowsAllByDefault,
   allowsOnlyReads,
   type Buffers,

@@ -65,7 +65,8 @@ type Users = ReadonlyMap<string, readonly string[]>;
 export function parseUsers(text: string | undefined): Users {
   const users = new Map<string, string[]>();
   for (const line of codeLines(text)) {
-    const [server, user, ...rules] = line.split(/ +/);
+    // A selector, such as `(&* +psubscribe)`, is one rule.
+    const [server, user, ...rules] = line.match(/\(.*?\)(?= |$)|[^ ]+/g) ?? [''];
     if (server === 'redis') users.set(user, rules);
   }
   return users;

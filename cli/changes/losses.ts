@@ -3,7 +3,13 @@
 
 import { difference } from 'es-toolkit/array';
 import type { NetworkPolicyPeer } from 'kubernetes-types/networking/v1';
-import { allowsAllByDefault, allowsOnlyReads, CLIENT_LABEL, globCovers } from '../../lib/internal';
+import {
+  ANY_PATTERN_RULE,
+  allowsAllByDefault,
+  allowsOnlyReads,
+  CLIENT_LABEL,
+  globCovers,
+} from '../../lib/internal';
 import {
   allContainers,
   type Container,
@@ -129,7 +135,9 @@ function findLostRights(before: readonly string[] = [], after: readonly string[]
 
 /** `~order:*` grants `~order:old:*`, and the read-only `%R~order:*`. */
 function grants(wider: string, rule: string): boolean {
-  // PSUBSCRIBE needs its exact pattern, so a wider one does not grant a channel.
+  // Only `channels: ['*']` yields this selector, and excludes only channels that begin with `_`.
+  if (wider === ANY_PATTERN_RULE && /^&\w/.test(rule) && !rule.startsWith('&_')) return true;
+  // PSUBSCRIBE needs its exact pattern, so any other wider one does not grant a channel.
   if (rule.startsWith('&')) return wider === rule;
   return globCovers(wider, rule) || globCovers(`%R${wider}`, rule);
 }

@@ -26,6 +26,7 @@ import { EXPORTER_RESOURCES } from '../../lib/server/pods/resources';
 import { SHARED_SCRIPTS } from '../../lib/server/scripts/files';
 import { OPTION_WORDS } from '../../lib/server/security/key-pattern-bypasses';
 import {
+  ANY_PATTERN_RULE,
   allowCommands,
   CONNECTION_COMMANDS,
   clientInfoCommands,
@@ -220,6 +221,7 @@ export const describeFacts = () => ({
     rules: OPTION_RULES.map((rule) => ({ ...rule, pattern: toPattern(rule.pattern) })),
   },
   optionWords: OPTION_WORDS,
+  anyPatternRule: ANY_PATTERN_RULE,
   allChannels: APPLICATION_CHANNELS,
   helloChannel: HELLO_CHANNEL,
   runbooks: runbookUrl('{anchor}'),

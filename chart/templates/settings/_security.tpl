@@ -184,7 +184,9 @@ the exporter and the proxy, and `client` the one that applications use by defaul
 {{- end }}
 {{- $rules := concat $reach $rights.rules (ternary $rights.rulesForAllKeys $rights.rulesForSomeKeys $writesAll) }}
 {{- $rules = concat $rules (list .facts.connectRules) (ternary (list "+client|setinfo") list .settings.engine.hasSetInfo) }}
-{{- dict "rules" (print (join " " $rules) $groupReads) "onRedis" $rights.onRedis "warnings" $warnings | toJson }}
+{{- /* PSUBSCRIBE compares patterns literally, unless the user has `&*`. Every preset allows it. */}}
+{{- $anyPattern := has "*" ($user.channels | default list) | ternary (print " " .facts.anyPatternRule) "" }}
+{{- dict "rules" (print (join " " $rules) $groupReads $anyPattern) "onRedis" $rights.onRedis "warnings" $warnings | toJson }}
 {{- end }}
 
 {{/* Takes (dict user path rights hello). */}}

@@ -95,8 +95,8 @@ export interface AclUserProps {
 
   /**
    * Glob patterns for the channels that the user may publish and subscribe to. `*` excludes the
-   * channels that failover depends on: in a `Redis` release, those that start with `__s`. If the
-   * application uses PSUBSCRIBE, also list each of its patterns exactly. For example,
+   * channels that failover depends on: in a `Redis` release, those that start with `__s`. With
+   * `*`, PSUBSCRIBE takes any pattern. Otherwise, list each of its patterns exactly. For example,
    * `PSUBSCRIBE orders.*` needs the entry `orders.*`.
    *
    * @default - none

@@ -12,6 +12,9 @@ import {
   readOnlyRule,
 } from './acl-syntax';
 
+/** A selector that lets a user subscribe to any pattern, and publish nothing. */
+export const ANY_PATTERN_RULE = '(&* +psubscribe)';
+
 /** The commands that clients use to connect and to check a server's role. */
 export const CONNECTION_COMMANDS = [
   'ping',
@@ -58,6 +61,7 @@ export function applicationRules(
     ...commandRules,
     allowCommands(connectCommands),
     ...xreadgroupRules(keyRules, commandRules),
+    ...psubscribeRules(channels, channelPatterns, commandRules),
   ].join(' ');
 }
 
@@ -84,6 +88,18 @@ function xreadgroupRules(keyRules: string[], commandRules: string[]): string[] {
   );
   if (writableRules.length === 0) return ['-xreadgroup'];
   return ['-xreadgroup', `(${writableRules.join(' ')} +xreadgroup)`];
+}
+
+/**
+ * A server compares a pattern of PSUBSCRIBE with the user's patterns literally, unless those
+ * include `*`. So a user with every channel gets that in a selector, which cannot publish.
+ *
+ * @param patterns the user's channels as the server gets them
+ */
+function psubscribeRules(channels: string[], patterns: string[], commandRules: string[]): string[] {
+  const isNarrowed = channels.includes('*') && !patterns.includes('*');
+  const isAllowed = findAllowingRule(commandRules, 'psubscribe', '@pubsub @slow') !== undefined;
+  return isNarrowed && isAllowed ? [ANY_PATTERN_RULE] : [];
 }
 
 /** The ACL rules of the exporter's user, which may read the given keys. */

@@ -82,6 +82,7 @@ const PLACES: ((fields: Fields) => [chart: string, values: object, rules: string
 const PROBES = [
   ...['app:1', 'log:1', 'other:1'].flatMap((key) => [`GET ${key}`, `SET ${key} 1`, `INCR ${key}`]),
   ...['news', 'app:1', 'other'].flatMap((name) => [`PUBLISH ${name} 1`, `SUBSCRIBE ${name}`]),
+  ...['app:*', 'other.*'].map((pattern) => `PSUBSCRIBE ${pattern}`),
   ...['FLUSHALL', 'FLUSHDB', 'KEYS *', 'CONFIG GET dir', 'CONFIG SET hz 1', 'CLIENT LIST'],
 ];
 
@@ -120,4 +121,14 @@ test('an imported user may do no more than before, and less only with a warning'
     { numRuns: Number(process.env.ANY_RUNS ?? 60) },
   );
   expect(kept).toBeGreaterThan(10);
+});
+
+test("a user with every channel may subscribe to any pattern, but not publish on Sentinel's", async () => {
+  const users = [{ username: 'shop', password: 'x', commands: '+@all -@dangerous' }];
+  const found = imported(JSON.stringify({ auth: { acl: { enabled: true, users } } }));
+  const file = synthesize(found).find(({ data }) => data?.['users.acl'])?.data['users.acl'];
+  const after = await allowed(/^redis +shop (.*)$/m.exec(file)?.[1].split(' '));
+  expect(after).toContain('PSUBSCRIBE other.*');
+  const hello = await client.call('ACL', 'DRYRUN', 'probe', 'PUBLISH', '__sentinel__:hello', 1);
+  expect(hello).toMatch(/no permissions/);
 });

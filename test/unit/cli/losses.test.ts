@@ -187,6 +187,12 @@ test('names a channel pattern that a wider one replaces, because PSUBSCRIBE need
   expect(diff(narrow, wide).removes).toContain('&orders.eu.*');
 });
 
+test('every channel covers each pattern, and the way back names the loss of PSUBSCRIBE', () => {
+  const [listed, all] = [['orders.*'], ['*']].map((channels) => renderShop(shop({ channels })));
+  expect(diff(listed, all).removes).toBe('');
+  expect(diff(all, listed).removes).toContain('(&* +psubscribe)');
+});
+
 test('names the clients that a new NetworkPolicy blocks, and warns of one left behind', () => {
   const [open, closed] = [{ networkPolicy: { enabled: false } }, {}].map(renderShop);
   expect(diff(open, closed)).toMatchObject({
