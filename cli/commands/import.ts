@@ -138,10 +138,10 @@ async function readSource(files: readonly string[], options: Options): Promise<H
     return readFiles(await Promise.all(inputs));
   }
   if (options.helm !== undefined && files.length === 0) {
-    // With --at, Redis is a subchart, and the default values of its parent chart configure it too.
-    const hasParentValues = options.at !== undefined;
-    const release = await readHelmRelease(options.helm, options, hasParentValues);
-    return { ...release, hasParentValues };
+    const { computedValues, ...release } = await readHelmRelease(options.helm, options);
+    if (options.at === undefined) return { ...release, computedValues };
+    // Redis is a subchart, and the default values of its parent chart configure it too.
+    return { ...release, values: computedValues, hasParentValues: true };
   }
   throw new CommandError('import needs either --helm RELEASE or values files');
 }

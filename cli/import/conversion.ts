@@ -1,7 +1,8 @@
 import { withoutDuplicates } from '../lists';
 import type { InputName, Mode } from './charts';
-import { containsCredentials, listPasswords } from './credentials';
+import { containsCredentials } from './credentials';
 import type { Entry, Subject } from './entry';
+import { hideKnownPasswords, listPasswords } from './known-passwords';
 import { findSettings, SAME_BY_DEFAULT, type Setting } from './settings';
 import { isEmpty, isInSection, type Path, setValueAt, type Tree, toPath, valueAt } from './tree';
 
@@ -26,7 +27,7 @@ export class Conversion {
   public readonly steps: string[] = [];
   private entries: Entry[];
   private readonly settingsRead = new Set<Setting>();
-  private readonly passwords: readonly string[];
+  private readonly allPasswords: readonly string[];
 
   public constructor(
     public readonly mode: Mode,
@@ -35,7 +36,13 @@ export class Conversion {
     const { settings, entries } = findSettings(mode, values);
     this.settings = settings;
     this.entries = entries;
-    this.passwords = listPasswords(values);
+    this.allPasswords = listPasswords(values);
+  }
+
+  /** The passwords in the values, except any that the names of the chart's objects give away. */
+  public get passwords(): string[] {
+    const names = `${this.get('name')} ${this.get('namespace')}`;
+    return this.allPasswords.filter((password) => !names.includes(password));
   }
 
   /** Whether the chart has a key for an input, even if the values do not set it. */
@@ -107,6 +114,17 @@ export class Conversion {
     this.set(prop, withoutDuplicates([...existing, ...elements]), source);
   }
 
+  /** The keys that have set a prop, a part of it, or its section. At least the prop itself. */
+  public listSources(prop: Path): Subject[] {
+    const name = prop.join('.');
+    const sources = this.entries.filter((entry) => {
+      const other = entry.prop?.join('.');
+      if (other === undefined || entry.isChartDefault) return false;
+      return isInSection(name, other) || isInSection(other, name);
+    });
+    return sources.length > 0 ? sources : [{ key: name }];
+  }
+
   /** Removes a prop that has no effect. The keys that set it become harmless. */
   public removeUnusedProp(prop: Path | string, reason: string): void {
     const path = toPath(prop);
@@ -149,7 +167,7 @@ export class Conversion {
 
   /** Whether a named part of a setting, such as a variable or a directive, contains a password. */
   public containsPassword(name: string, value: unknown): boolean {
-    return containsCredentials(value, this.passwords, name);
+    return containsCredentials(value, this.allPasswords, name);
   }
 
   /** Reports that a part of a setting is not copied, because it contains a password. */
@@ -169,7 +187,14 @@ export class Conversion {
       if (this.settingsRead.has(setting)) this.reportHarmless(setting, SAME_BY_DEFAULT);
       else this.reportDangerous(setting, 'import does not convert this key with these values');
     }
-    return withoutDuplicates(this.entries);
+    return withoutDuplicates(this.entries.map((entry) => this.withoutPasswords(entry)));
+  }
+
+  /** A password may stand where a key or a directive's name belongs. */
+  private withoutPasswords({ key, part, prop, reason, ...rest }: Entry): Entry {
+    const hide = (text: string) => hideKnownPasswords(text, this.passwords);
+    const texts = { key: hide(key), part: part && hide(part), reason: reason && hide(reason) };
+    return { ...rest, ...texts, prop: prop?.map(hide) };
   }
 
   private hasEntry(key: string): boolean {

@@ -8,6 +8,8 @@ import { Conversion } from './conversion';
 import type { Entry } from './entry';
 import { formatReleaseFile } from './file';
 import { formatAdoptValues, listAdoptObstacles, listPropsNotInChart } from './helm-values';
+import { selectMode } from './installed-defaults';
+import { hideKnownPasswords } from './known-passwords';
 import { convertProps } from './props';
 import { identifyChart, selectValues } from './selection';
 import type { HelmRelease } from './source';
@@ -96,9 +98,9 @@ export function importRelease(source: HelmRelease, options: ImportOptions = {}):
   });
   if (adopt) checkAdoptable(chart, keepNames);
 
-  const mode = chart.selectMode(range, values);
+  const mode = selectMode(chart, range, values, source.computedValues);
   const conversion = new Conversion(isSubchart ? withSubchartKeys(mode) : mode, values);
-  for (const key of source.unreadKeys ?? []) conversion.reportDangerous({ key }, UNREAD_KEY_REASON);
+  reportUnknowns(conversion, source, chart, version);
   if (isSubchart) {
     conversion.steps.push(...listSubchartChecks(source, at, values));
     if (!adopt) conversion.steps.push(KEEP_PARENT_CHART);
@@ -126,7 +128,7 @@ export function importRelease(source: HelmRelease, options: ImportOptions = {}):
   const { refusals, warnings, roomForData } = trySynth(blankLines + file);
   const steps = [
     ...warnings.map((text) => `Warning: ${text}`),
-    ...conversion.steps,
+    ...conversion.steps.map((step) => hideKnownPasswords(step, conversion.passwords)),
     describeServerCheck(chart, release, roomForData),
   ];
   const imported = { origin, release, entries };
@@ -141,6 +143,27 @@ export function importRelease(source: HelmRelease, options: ImportOptions = {}):
   steps.push(describeMove(mode, keepNames));
   if (chart.isAdoptable && adoptProblems.length === 0) steps.push(SUGGEST_ADOPT);
   return { ...imported, file, refusals, steps: [...chartProblems, ...steps] };
+}
+
+/** Reports what may affect the release, although import cannot see how. */
+function reportUnknowns(
+  conversion: Conversion,
+  source: HelmRelease,
+  chart: Chart,
+  version: string,
+): void {
+  for (const key of source.unreadKeys ?? []) conversion.reportDangerous({ key }, UNREAD_KEY_REASON);
+  if (Number.parseInt(version, 10) > chart.newestMajor)
+    conversion.reportDangerous({ key: 'chart-version' }, describeNewerChart(chart, source));
+}
+
+function describeNewerChart({ newestMajor }: Chart, source: HelmRelease): string {
+  const knowsDefaults = source.computedValues !== undefined || source.hasParentValues;
+  const check = "read the chart's upgrade notes";
+  return (
+    `import knows this chart only up to version ${newestMajor}, and a newer one may behave ` +
+    `differently: ${knowsDefaults ? check : `import with --helm, and ${check}`}`
+  );
 }
 
 /** @throws unless our Helm chart can take this chart's place */

@@ -15,10 +15,36 @@ export interface Setting extends Subject {
 export const SAME_BY_DEFAULT = 'the release does the same by default';
 const UNKNOWN_KEY =
   'import does not know this key in this version of the chart: check its spelling and level';
-const RESTATED_DEFAULT = "a value that restates the chart's default counts as unset";
+const BLANK_ARCHITECTURE =
+  'a blank selects neither mode, so check the members: write standalone or replication';
+const RESTATED_DEFAULT = "the chart's own default counts as unset";
 
-/** For these inputs, a blank value means false. For all others, it selects the chart's default. */
-const OFF_IF_BLANK: readonly Rule[] = ['policyEnabled', 'allowAnyClient', 'allowAnyScraper'];
+/** The inputs that are booleans, although their keys need not end in `enabled`. */
+const BOOLEAN_INPUTS: readonly Rule[] = [
+  'auth',
+  'sentinelAuth',
+  'sentinelPasswordEnabled',
+  'tlsRequireClientCert',
+];
+
+/** The inputs that a template leaves out if they are blank. */
+const OPTIONAL_INPUTS: readonly Rule[] = ['redisConf', 'disabledCommands', 'antiAffinity'];
+
+export function isBoolean(key: string, rule: Rule): boolean {
+  if (typeof rule === 'object' && 'type' in rule && rule.type === 'flag') return true;
+  return (
+    key.endsWith('.enabled') || key.endsWith('.allowExternal') || BOOLEAN_INPUTS.includes(rule)
+  );
+}
+
+/**
+ * In Helm, a null or blank value removes the chart's default, and so turns its feature off. For the
+ * other keys, such as a name or a size, the template has a fallback, or the chart does not install.
+ */
+export function isOffIfBlank(key: string, rule: Rule): boolean {
+  const isDirective = typeof rule === 'object' && 'directive' in rule;
+  return isBoolean(key, rule) || isDirective || OPTIONAL_INPUTS.includes(rule);
+}
 
 /** Returns the settings that have an effect, in the table's order, and entries for the others. */
 export function findSettings(mode: Mode, values: Tree): { settings: Setting[]; entries: Entry[] } {
@@ -57,6 +83,8 @@ function groupByKey(
 
     if (key === undefined) {
       if (!isEmpty(value)) entries.push(unknownKeyEntry(mode.keys, path));
+    } else if (key === 'architecture' && isEmpty(value)) {
+      entries.push({ key, outcome: 'dangerous', reason: BLANK_ARCHITECTURE });
     } else if (!isHarmless(mode.keys[key]) && isBoilerplate(mode, leaf)) {
       entries.push({ key: path.join('.'), outcome: 'adjusted', reason: RESTATED_DEFAULT });
     } else {
@@ -107,13 +135,12 @@ function settingsOfKey(
 ): Setting[] {
   const rule = mode.keys[key];
   const isGiven = valuesByKey.has(key);
-  const meansOff = isGiven && OFF_IF_BLANK.includes(rule) && isEmpty(valuesByKey.get(key));
-  const value = meansOff ? false : valuesByKey.get(key);
+  const value = isGiven ? readBlank(key, rule, valuesByKey.get(key)) : undefined;
   // A switch is off unless the chart has another default for it.
   const isSwitch = typeof rule === 'object' && 'switches' in rule;
   const implicitDefault = isSwitch ? false : undefined;
   const chartDefault = mode.defaults[key] ?? implicitDefault;
-  const fromChart = remainingDefault(rule, chartDefault, value);
+  const fromChart = remainingDefault(chartDefault, value, isOffIfBlank(key, rule));
 
   const settings: Setting[] = [];
   if (fromChart !== undefined) settings.push({ key, rule, value: fromChart, isChartDefault: true });
@@ -121,11 +148,20 @@ function settingsOfKey(
   return settings;
 }
 
+/** What a blank value means if it has an effect of its own. Any other value stays as it is. */
+function readBlank(key: string, rule: Rule, value: unknown): unknown {
+  if (!isEmpty(value)) return value;
+  if (isBoolean(key, rule)) return false;
+  // Kubernetes runs one pod unless a StatefulSet says otherwise.
+  if (rule === 'members') return 1;
+  const isSave = typeof rule === 'object' && 'directive' in rule && rule.directive === 'save';
+  return isSave ? '""' : value;
+}
+
 /** The part of a chart's default that the user's value does not override. */
-function remainingDefault(rule: Rule, chartDefault: unknown, value: unknown): unknown {
+function remainingDefault(chartDefault: unknown, value: unknown, blankIsOff: boolean): unknown {
   const isBlank = value === null || value === '';
-  // A blank configuration removes the chart's directives.
-  if (isBlank && rule === 'redisConf') return undefined;
+  if (isBlank && blankIsOff) return undefined;
   if (isBlank || value === undefined) return chartDefault;
   // Helm merges two maps key by key. Any other value replaces the whole default.
   if (!isTree(chartDefault) || !isTree(value)) return undefined;

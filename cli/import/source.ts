@@ -2,7 +2,7 @@
 
 import { refuse } from '../../lib/internal';
 import { expandLists, parseDocuments, VALUES_FILE, YamlFileError } from '../release-file';
-import { isEmpty, isTree, merge, nest, type Tree, treesIn, valueAt } from './tree';
+import { isEmpty, isTree, merge, nest, type Tree, toList, treesIn, valueAt } from './tree';
 
 /** A values file, a Flux HelmRelease or an Argo CD Application. */
 export interface ValuesFile {
@@ -26,6 +26,10 @@ export interface HelmRelease {
   readonly namespace?: string;
   /** The keys of a Flux or Argo CD file that affect the release, but that import does not read. */
   readonly unreadKeys?: readonly string[];
+  /** For an installed release, its values merged into the chart's defaults. */
+  readonly computedValues?: Tree;
+  /** The names of the files that an Argo CD Application passes to Helm, without their folders. */
+  readonly valueFiles?: readonly string[];
   /** Whether the values include the defaults of an umbrella chart. */
   readonly hasParentValues?: boolean;
 }
@@ -36,13 +40,28 @@ export interface HelmRelease {
  * @throws if a file is not valid YAML, or does not describe exactly one release
  */
 export function readFiles(files: readonly ValuesFile[]): HelmRelease {
-  const releases = files.map(readFile);
+  const releases = resolveValueFiles(files.map((file) => ({ ...readFile(file), file: file.name })));
   return {
     // This merges the chart, the name and the namespace. The other two fields follow.
     ...merge(...releases),
     values: merge(...releases.map(({ values }) => values)),
     unreadKeys: releases.flatMap(({ unreadKeys = [] }) => unreadKeys),
   };
+}
+
+/**
+ * If the user has passed each of an Application's `valueFiles`, puts them where Argo CD reads them:
+ * in the Application's order, and beneath its own values.
+ */
+function resolveValueFiles(releases: readonly (HelmRelease & { file: string })[]): HelmRelease[] {
+  const remaining = [...releases];
+  const referenced: HelmRelease[] = [];
+  for (const name of releases.flatMap(({ valueFiles = [] }) => valueFiles)) {
+    const index = remaining.findIndex(({ file, chart }) => file === name && chart === undefined);
+    if (index === -1) return [...releases, { values: {}, unreadKeys: ['helm.valueFiles'] }];
+    referenced.push(...remaining.splice(index, 1));
+  }
+  return [...referenced, ...remaining];
 }
 
 function readFile(file: ValuesFile): HelmRelease {
@@ -131,7 +150,7 @@ function defaultFluxReleaseName(document: Tree): string | undefined {
 }
 
 /** The keys of an Application's source that supply further values, or change the manifests. */
-const ARGO_UNREAD_KEYS = ['helm.valueFiles', 'helm.fileParameters', 'plugin', 'kustomize'];
+const ARGO_UNREAD_KEYS = ['helm.fileParameters', 'plugin', 'kustomize'];
 
 /** One Helm release for each source of the Application that is a Helm chart. */
 function readArgo(application: Tree): HelmRelease[] {
@@ -161,6 +180,9 @@ function readArgoSource(application: Tree, source: Tree): HelmRelease {
     },
     name: textAt(source, 'helm.releaseName') ?? textAt(application, 'metadata.name'),
     namespace: textAt(application, 'spec.destination.namespace'),
+    valueFiles: toList(valueAt(source, 'helm.valueFiles') ?? []).map((path) =>
+      String(path).replace(/.*\//, ''),
+    ),
     unreadKeys,
   };
 }

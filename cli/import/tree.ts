@@ -78,7 +78,7 @@ export function nest(path: Path, value: unknown): unknown {
   return { [key]: nest(rest, value) };
 }
 
-/** Whether a value is null or an empty string, map or list, so that a chart uses its default. */
+/** Whether a value is null or an empty string, map or list. */
 export function isEmpty(value: unknown): boolean {
   if (value === undefined || value === null || value === '') return true;
   return typeof value === 'object' && Object.keys(value).length === 0;
@@ -87,6 +87,11 @@ export function isEmpty(value: unknown): boolean {
 /** Whether a toggle is on for a Helm template: anything but empty, false or 0. `"false"` is on. */
 export function isOn(value: unknown): boolean {
   return !isEmpty(value) && value !== false && value !== 0;
+}
+
+/** The same for a toggle whose default is true. Null removes that default, so it is off. */
+export function isOnByDefault(value: unknown): boolean {
+  return value === undefined || isOn(value);
 }
 
 /** Whether a port or a count is set. A chart prints it into a file, so `"0"` is 0 too. */

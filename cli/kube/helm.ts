@@ -19,25 +19,22 @@ const METADATA_TEMPLATE = `{{.Release.Namespace}}
 /**
  * Asks the user's helm about a release.
  *
- * @param withDefaults whether the values include the chart's defaults
  * @throws CommandError if helm is missing or fails
  */
-export async function readHelmRelease(
-  name: string,
-  { context, kubeconfig, namespace }: HelmFlags,
-  withDefaults: boolean,
-) {
+export async function readHelmRelease(name: string, { context, kubeconfig, namespace }: HelmFlags) {
   const flags = formatFlags({ 'kube-context': context, kubeconfig, namespace });
   const get = (...args: string[]) => runHelm(['get', ...args, ...flags, '--', name]);
   const metadata = await get('all', `--template=${METADATA_TEMPLATE}`);
-  const values = await get('values', '--output=json', `--all=${withDefaults}`);
+  // Helm prints null for a release without values.
+  const getValues = async (...args: string[]) =>
+    JSON.parse(await get('values', '--output=json', ...args)) ?? {};
   const [actualNamespace, chart, version, ...origins] = metadata.split(/\r?\n/);
   return {
     name,
     namespace: actualNamespace,
     chart: { name: chart, version, origins },
-    // Helm prints null for a release without values.
-    values: JSON.parse(values) ?? {},
+    values: await getValues(),
+    computedValues: await getValues('--all'),
   };
 }
 

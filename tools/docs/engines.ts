@@ -30,6 +30,8 @@ You can [change a running release](../how-to/operate.md#change-the-engine) only 
 can read its data. A version newer than those listed is assumed to read all older versions of the
 same engine, and to have no known vulnerabilities.
 
+The table covers the core data types. Redis 8.0 cannot load the vector sets of Redis 8.2.
+
 ## Security fixes
 
 Synth warns if your version lacks a security patch or support. With TLS, it

@@ -98,6 +98,7 @@ export const BITNAMI_REDIS_CLUSTER: Chart = {
   name: 'bitnami/redis-cluster',
   helmName: 'redis-cluster',
   publisher: /bitnami/i,
+  newestMajor: 13,
   family: 'redis',
   secretKey: 'redis-password',
   hasBitnamiImages: true,

@@ -1,7 +1,7 @@
 // Bitnami's Redis and Valkey charts have a section for each role, master and replica. Which keys of
 // those sections they read depends on whether Sentinel is enabled.
 
-import { isEmpty, isOn, type Tree, valueAt } from '../tree';
+import { isEmpty, isOn, isOnByDefault, type Tree, valueAt } from '../tree';
 import { BOILERPLATE, POD, WORKLOAD } from './bitnami-keys';
 import type { Hosts, Mode, VersionRange } from './chart';
 import * as common from './common';
@@ -22,6 +22,7 @@ export interface Dialect {
   readonly replica: string;
   /** The key for the number of replicas. */
   readonly replicaCountKey: string;
+  readonly defaultReplicaCount: number;
   /** The keys for the number of masters, within their section and separated by spaces. */
   readonly masterCountKeys: string;
   /** The key for a role's directives, within its section. */
@@ -38,6 +39,7 @@ export const REDIS: Dialect = {
   master: 'master',
   replica: 'replica',
   replicaCountKey: 'replica.replicaCount',
+  defaultReplicaCount: 3,
   masterCountKeys: 'count',
   configKey: 'configuration',
   masterSuffix: '-master',
@@ -48,6 +50,7 @@ export const REDIS_BEFORE_14: Dialect = {
   ...REDIS,
   replica: 'slave',
   replicaCountKey: 'cluster.slaveCount',
+  defaultReplicaCount: 2,
   configKey: 'configmap',
   masterKeysWithSentinel: {
     'master.disableCommands': 'disabledCommands',
@@ -98,7 +101,7 @@ export function selectMode(range: VersionRange, dialect: Dialect, values: Tree):
 
 /** Before version 14, the key for replication was `cluster.enabled`. Now it is `architecture`. */
 function isReplicationOff(values: Tree): boolean {
-  const isClusterEnabled = isOn(valueAt(values, 'cluster.enabled') ?? true);
+  const isClusterEnabled = isOnByDefault(valueAt(values, 'cluster.enabled'));
   return values.architecture === 'standalone' || !isClusterEnabled;
 }
 
@@ -195,8 +198,9 @@ function modeWithoutSentinel(range: VersionRange, dialect: Dialect, values: Tree
 }
 
 /** Only the master's section gets defaults, because its settings apply to all members. */
-function defaultsWithoutSentinel({ defaults }: VersionRange, { master, replica }: Dialect): Tree {
-  const result = { ...defaults };
+function defaultsWithoutSentinel({ defaults }: VersionRange, dialect: Dialect): Tree {
+  const { master, replica, replicaCountKey, defaultReplicaCount } = dialect;
+  const result = { ...defaults, [replicaCountKey]: defaultReplicaCount };
   for (const [key, value] of Object.entries(ROLE_DEFAULTS)) result[`${master}.${key}`] = value;
   // `defaults` has the preset under the replicas' section, where Sentinel mode reads it. Move it.
   result[`${master}.resourcesPreset`] = defaults[`${replica}.resourcesPreset`];

@@ -24,18 +24,24 @@ const DEFAULTS_SINCE_14 = {
 };
 const DEFAULTS_SINCE_18_11 = { ...DEFAULTS_SINCE_14, 'networkPolicy.enabled': true };
 const DEFAULTS_SINCE_19 = { ...DEFAULTS_SINCE_18_11, 'replica.resourcesPreset': 'nano' };
+const DEFAULTS_SINCE_24 = {
+  ...DEFAULTS_SINCE_19,
+  commonConfiguration: `${APPEND_ONLY}\nloadmodule redisearch.so\nloadmodule rejson.so`,
+};
 
 export const BITNAMI_REDIS: Chart = {
   name: 'bitnami/redis',
   helmName: 'redis',
   publisher: /bitnami/i,
   uniqueSince: '10',
+  newestMajor: 24,
   family: 'redis',
   secretKey: 'redis-password',
   isAdoptable: true,
   hasBitnamiImages: true,
   hasScrapeAnnotations: true,
   ranges: [
+    { since: '24', keys: KEYS_SINCE_14, defaults: DEFAULTS_SINCE_24 },
     // Since version 23, the default image is Redis 8.2 or later, whose data Valkey cannot read.
     { since: '23', keys: KEYS_SINCE_14, defaults: DEFAULTS_SINCE_19 },
     { since: '19', keys: KEYS_SINCE_14, defaults: DEFAULTS_SINCE_19, defaultEngineReadsData: true },
@@ -78,6 +84,7 @@ export const BITNAMI_VALKEY: Chart = {
   name: 'bitnami/valkey',
   helmName: 'valkey',
   publisher: /bitnami/i,
+  newestMajor: 4,
   family: 'valkey',
   secretKey: 'valkey-password',
   isAdoptable: true,

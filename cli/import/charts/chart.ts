@@ -14,11 +14,15 @@ export interface Chart {
    * the others have no version this high.
    */
   readonly uniqueSince?: string;
+  /** The newest major version whose keys and defaults import knows. */
+  readonly newestMajor: number;
   readonly family: 'redis' | 'valkey';
   /** The suffix of the name of the Secret that the chart creates. */
   readonly secretSuffix?: string;
   /** The password's key in that Secret. */
   readonly secretKey: string;
+  /** The key of the values that replaces `secretKey`. */
+  readonly secretKeySetting?: string;
   /** Whether the chart runs Bitnami's images, which work only with its scripts. */
   readonly hasBitnamiImages?: boolean;
   /** Whether its pods get the annotation `prometheus.io/scrape` by default, with an exporter. */
@@ -44,7 +48,7 @@ export interface PolicyTraits {
 
 /** The versions of a chart that read the same keys, and have the same defaults. */
 export interface VersionRange {
-  /** The first version, without a patch level, such as `18.11`. */
+  /** The first version, such as `18.11`. */
   readonly since: string;
   readonly keys: Keys;
   /** The chart's defaults that the clients, the data or the scheduling of pods depend on. */

@@ -1,6 +1,6 @@
 // The Redis and Valkey charts of CloudPirates, which have almost the same keys.
 
-import { isOn, type Tree, valueAt } from '../tree';
+import { isOn, isOnByDefault, type Tree, valueAt } from '../tree';
 import type { Chart, Hosts, Mode, VersionRange } from './chart';
 import * as common from './common';
 import { METRICS, MONITOR_LABELS } from './metrics';
@@ -103,6 +103,7 @@ const DEFAULTS = {
   'persistence.size': '8Gi',
   'persistentVolumeClaimRetentionPolicy.enabled': false,
   'tls.authClients': true,
+  'tls.port': 6380,
   'networkPolicy.enabled': false,
   'networkPolicy.allowExternal': true,
   // The chart always admits Prometheus, as a release does.
@@ -164,14 +165,23 @@ export const CLOUDPIRATES_REDIS: Chart = {
   name: 'cloudpirates/redis',
   helmName: 'redis',
   publisher: /cloudpirates/i,
+  newestMajor: 0,
   family: 'redis',
   secretKey: 'redis-password',
   policy: { admitsNamespace: true },
   ranges: [
+    { since: '0.16.2', keys: KEYS, defaults: { ...DEFAULTS, 'implied.noSnapshots': '""' } },
     { since: '0.11', keys: KEYS, defaults: DEFAULTS },
     { since: '0', keys: KEYS, defaults: DEFAULTS },
   ],
-  selectMode,
+  selectMode(range, values) {
+    // Without a volume, the chart adds `save ""` to its configuration file, if it has one.
+    const hasFile = isOnByDefault(valueAt(values, 'config.content'));
+    if (!hasFile || isOnByDefault(valueAt(values, 'persistence.enabled')))
+      return selectMode(range, values);
+    const keys = { ...range.keys, 'implied.noSnapshots': directive('save') };
+    return selectMode({ ...range, keys }, values);
+  },
 };
 
 const VALKEY_KEYS: Keys = {

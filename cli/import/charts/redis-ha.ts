@@ -21,6 +21,7 @@ import {
 const HAPROXY: Keys = {
   ...common.HAPROXY,
   ...sameRule('servicePort containerPort', 'port'),
+  'readOnly.enabled': dangerous('its port is gone: read from <name>-replicas'),
   readOnly: harmless('the Service <name>-replicas serves reads, on port 6379'),
   additionalAffinities: common.HAPROXY.affinity,
   'networkPolicy.enabled': 'proxyPolicyEnabled',
@@ -208,8 +209,10 @@ export const REDIS_HA: Chart = {
   name: 'redis-ha',
   helmName: 'redis-ha',
   publisher: /dandydeveloper/i,
+  newestMajor: 4,
   family: 'redis',
   secretKey: 'auth',
+  secretKeySetting: 'authKey',
   hasScrapeAnnotations: true,
   policy: { hasDefaultPorts: true },
   ranges: [
@@ -217,8 +220,9 @@ export const REDIS_HA: Chart = {
     { since: '0', keys: KEYS_BEFORE_3, defaults: DEFAULTS },
   ],
   selectMode(range, values) {
+    const replaced = harmless('redis.customConfig replaces it');
     const keys = valueAt(values, 'redis.customConfig')
-      ? { ...range.keys, 'redis.config': harmless('redis.customConfig replaces it') }
+      ? { ...range.keys, ...sameRule('redis.config redis.disableCommands', replaced) }
       : range.keys;
     const hosts = range.since === '0' ? HOSTS_BEFORE_3 : HOSTS;
     return { ...range, name: 'Sentinel', boilerplate: BOILERPLATE, keys, hosts };

@@ -1,6 +1,6 @@
 // The official Valkey chart, valkey-io/valkey-helm. Its UPGRADE.md lists what 1.0 renamed.
 
-import { isEmpty, isNonZero, isOn, isTree, type Tree, valueAt } from '../tree';
+import { isEmpty, isNonZero, isOn, isOnByDefault, isTree, type Tree, valueAt } from '../tree';
 import type { Chart, Hosts, Mode, VersionRange } from './chart';
 import * as common from './common';
 import { EXPORTER, METRICS, MONITOR_LABELS } from './metrics';
@@ -283,13 +283,14 @@ function replicationMode(range: VersionRange, values: Tree): Mode {
 
 /** The host of a Service that is on by default; none if the values turn its section off. */
 function unlessDisabled(values: Tree, section: string, host: Hosts): Hosts {
-  return isOn(valueAt(values, `${section}.enabled`) ?? true) ? host : {};
+  return isOnByDefault(valueAt(values, `${section}.enabled`)) ? host : {};
 }
 
 export const VALKEY: Chart = {
   name: 'valkey-io/valkey',
   helmName: 'valkey',
   publisher: /valkey-helm|^valkey-io$/i,
+  newestMajor: 1,
   family: 'valkey',
   secretSuffix: '-auth',
   secretKey: 'default-password',

@@ -3,6 +3,7 @@
 
 import { SERVERS } from '../../../tables/servers';
 import type { Conversion } from '../conversion';
+import { isPlainlyHarmless } from '../free-text';
 import type { Setting } from '../settings';
 import { dropDefaultMaxLag, keepEviction, keepPersistence } from './directive-defaults';
 import { type Line, parseFlags, parseLine, parseLines } from './lines';
@@ -22,12 +23,15 @@ export function readDirectives(conversion: Conversion): Directives {
       ...conversion.readAll('memberConf').flatMap(parseLines),
       ...conversion.readAll('flags').flatMap(parseFlags),
       ...conversion.readAll('disabledCommands').flatMap(parseDisabledCommands),
-    ].map(withYesOrNo),
+    ]
+      .map(withYesOrNo)
+      .map(withLowercaseChoice),
     sentinel: conversion
       .readAll('sentinelConf')
       .flatMap(parseLines)
       .map(toShortSentinelLine)
-      .map(withYesOrNo),
+      .map(withYesOrNo)
+      .map(withLowercaseChoice),
   };
 }
 
@@ -35,6 +39,19 @@ export function readDirectives(conversion: Conversion): Directives {
 function withYesOrNo(line: Line): Line {
   if (line.args === 'true') return { ...line, args: 'yes' };
   return line.args === 'false' ? { ...line, args: 'no' } : line;
+}
+
+/** A server ignores the case of a choice such as `ALLKEYS-LRU`, and a release does not. */
+function withLowercaseChoice(line: Line): Line {
+  const isChoice = listTypes(line.name).some((type) => type.startsWith('enum '));
+  return isChoice ? { ...line, args: line.args.toLowerCase() } : line;
+}
+
+/** The recorded types of a directive, such as `enum yes no`; none if no server knows it. */
+function listTypes(name: string): string[] {
+  return SERVERS.flatMap(({ directives = {} }) =>
+    Object.hasOwn(directives, name) ? [directives[name]] : [],
+  );
 }
 
 /** Reads the keys that stand for a single directive, such as `config.maxMemory`. */
@@ -140,10 +157,24 @@ function convertLine(conversion: Conversion, line: Line, configProp: string, key
       line,
       'import cannot read this directive: write it without variables',
     );
+  } else if (mayBeMisspelledPassword(line)) {
+    conversion.reportDangerous(
+      line,
+      'import does not know this directive, and its value may be a password, so it is not copied',
+    );
   } else {
     const entry = toConfigEntry(key, line.args);
     conversion.set([configProp, entry.key], entry.value, line);
   }
+}
+
+/** The directives that no server lists, because `CONFIG GET` does not show them. */
+const UNLISTED_DIRECTIVE = /^(rename-command|include|(notification|client-reconfig)-script)$/;
+
+/** Such as `requirepas hunter2`. Synth refuses other unknown directives, and suggests a spelling. */
+function mayBeMisspelledPassword({ name, args }: Line): boolean {
+  const isKnown = listTypes(name).length > 0 || UNLISTED_DIRECTIVE.test(name);
+  return !isKnown && !isPlainlyHarmless(unquote(args));
 }
 
 function isSetByRelease({ name, args }: Line): boolean {
@@ -165,9 +196,9 @@ function hasShellExpansion(line: Line): boolean {
  * selects string commands. Synth then checks the flags against the release's own engine.
  */
 function hasOnlyFlags({ name, args }: Line): boolean {
-  return SERVERS.some(({ directives }) => {
+  return listTypes(name).some((recorded) => {
     // A recorded type looks like `flags $AEKdeghlmnstxz`.
-    const [type, flags] = String(directives?.[name]).split(' ');
+    const [type, flags] = recorded.split(' ');
     return type === 'flags' && [...unquote(args)].every((flag) => flags.includes(flag));
   });
 }

@@ -9,12 +9,14 @@ import { convertHosts } from './hosts';
 import { warnAboutMirrors } from './mirrors';
 import { convertNames, type NameOptions } from './names';
 import { convertNetwork } from './network';
+import { removeKnownPasswords } from './passwords';
 import { convertPlacement } from './placement';
-import { convertPods, warnAboutProxyMetadata } from './pods';
+import { convertPods, keepClaimsForAdopt, warnAboutProxyMetadata } from './pods';
 import { adjustProbes } from './probes';
 import { removePublicRegistry } from './public-registry';
 import { adjustBusyThreshold, adjustRanges } from './ranges';
 import { warnAboutScraping } from './scraping';
+import { findChartSecret } from './secret-steps';
 import { convertShards } from './shards';
 import { adjustSizes } from './sizes';
 import { applyTable } from './table';
@@ -27,6 +29,7 @@ export function convertProps(conversion: Conversion, chart: Chart, names: NameOp
   convertEngine(conversion, chart);
   removePublicRegistry(conversion, chart, names.adopt);
   convertPods(conversion);
+  if (names.adopt) keepClaimsForAdopt(conversion);
   convertHosts(conversion, oldName, names);
   convertExporter(conversion);
   convertPlacement(conversion);
@@ -45,7 +48,6 @@ export function convertProps(conversion: Conversion, chart: Chart, names: NameOp
   // Unlike `proxy: {}`, this empty map turns nothing on.
   conversion.removeIfEmpty('failover');
   adjustSizes(conversion);
-  const { secretSuffix = '', secretKey } = chart;
-  const chartSecret = { name: oldName + secretSuffix, key: secretKey, isAdopted: names.adopt };
-  convertAuth(conversion, directives, chartSecret);
+  convertAuth(conversion, directives, findChartSecret(conversion, chart, oldName, names));
+  removeKnownPasswords(conversion);
 }

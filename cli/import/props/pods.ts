@@ -2,6 +2,7 @@ import type { Conversion } from '../conversion';
 import { isEmpty, isOn, isTree, toList } from '../tree';
 import { convertEnv } from './env';
 import { toNumber } from './notation';
+import { DEFAULT_MEMBERS } from './ranges';
 
 /** The memory limit of each `resourcesPreset`, as Bitnami's `common` chart defines it. */
 const PRESET_LIMITS = new Map([
@@ -32,6 +33,7 @@ function convertMembers(conversion: Conversion): void {
   const replicas = conversion.read('replicas');
   if (conversion.mode.name === 'standalone') conversion.setDefault('members', 1);
   else if (members) conversion.set('members', toNumber(members.value), members);
+  else if (replicas?.isChartDefault) convertDefaultPods(conversion, Number(replicas.value) + 1);
   else if (replicas) conversion.set('members', Number(replicas.value) + 1, replicas);
   if (conversion.get('members') !== 1) return;
 
@@ -42,6 +44,15 @@ function convertMembers(conversion: Conversion): void {
   }
   conversion.removeUnusedProp('proxy', 'one server has the Service <name>-master without a proxy');
   conversion.removeUnusedProp('services.replicas', 'one server has no replicas');
+}
+
+/** A number that the user has not chosen is no reason for more than a release's three members. */
+function convertDefaultPods(conversion: Conversion, pods: number): void {
+  if (pods === DEFAULT_MEMBERS) return;
+  conversion.reportAdjusted(
+    { key: 'members' },
+    `${DEFAULT_MEMBERS} instead of the ${pods} pods that the chart runs by default`,
+  );
 }
 
 function convertResourcesPreset(conversion: Conversion): void {
@@ -93,5 +104,16 @@ export function warnAboutProxyMetadata(conversion: Conversion): void {
   conversion.steps.push(
     `The proxy's pods don't get ${givenProps.join(' or ')}. If a service mesh or a policy needs ` +
       'an entry, move it to pod.labels or pod.annotations.',
+  );
+}
+
+/** Our chart refuses `adopt` while either StatefulSet would delete its PVCs. */
+export function keepClaimsForAdopt(conversion: Conversion): void {
+  const prop = `${CLAIM_PROP}.retentionWhenDeleted`;
+  if (conversion.get(prop) !== 'DELETE') return;
+  conversion.adjustProp(prop, undefined, 'a rollback would delete the adopted data');
+  conversion.steps.push(
+    'The upgrade would delete the old PVCs. Our chart refuses that, and prints the command that ' +
+      'keeps them.',
   );
 }

@@ -31,7 +31,7 @@ const RANGES: readonly Range[] = [
 /** `2`, `30s` or `1500ms`. */
 const NUMBER_OR_DURATION = /^\d+(m?s)?$/;
 
-const DEFAULT_MEMBERS = 3;
+export const DEFAULT_MEMBERS = 3;
 
 /** Makes the number of members odd, and resets the props in `RANGES` that synth would refuse. */
 export function adjustRanges(conversion: Conversion): void {

@@ -3,15 +3,36 @@
 
 import { DEFAULT_PASSWORD_KEY, userPasswordKey } from '../../../lib/internal';
 import { kubectlLine, nameOr, quoteForShell } from '../../command-lines';
+import type { Chart } from '../charts';
 import type { Conversion } from '../conversion';
 import { treesIn } from '../tree';
+import type { NameOptions } from './names';
 
 /** The Secret that the chart creates, and its password key. */
 export interface ChartSecret {
   readonly name: string;
   readonly key: string;
+  /** Whether the release goes on using it, so that applications need no change. */
+  readonly isKept: boolean;
   /** Whether our Helm chart takes it over. */
   readonly isAdopted: boolean;
+}
+
+/** What Kubernetes allows as the key of a Secret. */
+const SECRET_KEY = /^[\w.-]+$/;
+
+/** @param oldName the prefix of the chart's object names */
+export function findChartSecret(
+  conversion: Conversion,
+  { secretSuffix = '', secretKey, secretKeySetting }: Chart,
+  oldName: string,
+  { keepNames, adopt }: NameOptions,
+): ChartSecret {
+  const setting = conversion.settings.find(({ key }) => key === secretKeySetting);
+  const key = String(setting?.value ?? secretKey);
+  const isUsable = SECRET_KEY.test(key) && !conversion.containsPassword('', key);
+  const name = oldName + secretSuffix;
+  return { name, key: isUsable ? key : secretKey, isKept: keepNames, isAdopted: adopt };
 }
 
 /**
@@ -21,11 +42,9 @@ export interface ChartSecret {
  */
 export function addPasswordSecretStep(conversion: Conversion, chartSecret?: ChartSecret): void {
   if (conversion.has('auth.fromSecret.secret')) return;
-  if (chartSecret?.isAdopted) {
-    // A Secret that the old chart created always has the chart's fixed key, such as
-    // `redis-password`. The values may have set this prop through `existingSecretPasswordKey`, but
-    // the chart reads that only for an existing Secret, so it is overwritten here.
-    conversion.set('auth.fromSecret.key', chartSecret.key);
+  if (chartSecret?.isKept) {
+    useChartSecret(conversion, chartSecret);
+    if (!chartSecret.isAdopted) conversion.steps.push(describeRestore(conversion, chartSecret));
     return;
   }
   const name = quoteForShell(nameOr('NAME', String(conversion.get('name'))));
@@ -34,27 +53,46 @@ export function addPasswordSecretStep(conversion: Conversion, chartSecret?: Char
     conversion.steps.push(`Put the server's password in the Secret ${name}, under the key ${key}.`);
     return;
   }
-
   // The password goes through a pipe, because other processes can read a command's arguments.
-  const namespace = conversion.get('namespace');
-  const kubectl = kubectlLine(
-    namespace === undefined ? undefined : nameOr('NAMESPACE', String(namespace)),
+  const format = `jsonpath='{.data.${chartSecret.key.replaceAll('.', '\\.')}}'`;
+  conversion.steps.push(
+    "Copy the password from the chart's Secret:\n" +
+      `${readCommand(conversion, chartSecret, format)} | base64 -d |\n` +
+      `  ${kubectlFor(conversion)} create secret generic ${name} --from-file=${key}=/dev/stdin`,
   );
-  const output = `jsonpath='{.data.${chartSecret.key}}'`;
-  const oldSecret = quoteForShell(nameOr('OLD_NAME', chartSecret.name));
-  const readCommand = `${kubectl} get secret ${oldSecret} -o ${output} | base64 -d`;
-  const createCommand = `${kubectl} create secret generic ${name} --from-file=${key}=/dev/stdin`;
-  const replacesChartSecret = name === chartSecret.name;
-  if (replacesChartSecret)
-    conversion.steps.push(
-      'helm uninstall deletes the Secret. Save the password before, and restore it after:\n' +
-        `password=$(${readCommand})\n` +
-        `printf %s "$password" | ${createCommand}`,
-    );
-  else
-    conversion.steps.push(
-      `Copy the password from the chart's Secret:\n${readCommand} |\n  ${createCommand}`,
-    );
+}
+
+/**
+ * The values may have set the key through `existingSecretPasswordKey`, but a chart reads that only
+ * for an existing Secret, so it is overwritten here.
+ */
+function useChartSecret(conversion: Conversion, { name, key, isAdopted }: ChartSecret): void {
+  if (name !== conversion.get('name')) conversion.set('auth.fromSecret.secret', name);
+  // Our chart inherits the old one's Secret only if the values name its key.
+  const needsKey = isAdopted || key !== DEFAULT_PASSWORD_KEY;
+  if (needsKey || conversion.has('auth.fromSecret.key')) conversion.set('auth.fromSecret.key', key);
+}
+
+/**
+ * Applications may read other keys of the Secret too, such as `uri`. The annotation
+ * `helm.sh/resource-policy` would not keep it: `helm uninstall` reads that only from the chart.
+ */
+function describeRestore(conversion: Conversion, secret: ChartSecret): string {
+  return (
+    'helm uninstall deletes the Secret. Save it before, and restore it after:\n' +
+    `secret=$(${readCommand(conversion, secret, 'json')})\n` +
+    `printf %s "$secret" | ${kubectlFor(conversion)} create -f -`
+  );
+}
+
+function readCommand(conversion: Conversion, { name }: ChartSecret, format: string): string {
+  const secret = quoteForShell(nameOr('OLD_NAME', name));
+  return `${kubectlFor(conversion)} get secret ${secret} -o ${format}`;
+}
+
+function kubectlFor(conversion: Conversion): string {
+  const namespace = conversion.get('namespace');
+  return kubectlLine(namespace === undefined ? undefined : nameOr('NAMESPACE', String(namespace)));
 }
 
 /** Adds the step for a release with ACL users, unless all their passwords are in Secrets. */

@@ -1,10 +1,12 @@
 // Each chart has a table with a rule for each of its keys (see charts/rule.ts). This file applies
 // the rules that need no other setting. The other files in this folder convert the rest.
 
+import { withoutDuplicates } from '../../lists';
 import type { Copied, Dangerous, Rule } from '../charts';
 import type { Conversion } from '../conversion';
-import { looksLikeSecretKey } from '../credentials';
-import type { Setting } from '../settings';
+import { looksLikeSecretKey, looksLikeSecretName } from '../credentials';
+import { listFreeText } from '../free-text';
+import { isBoolean, type Setting } from '../settings';
 import { isEmpty, isOn, isTree, type Tree, toList, toPath, valueAt } from '../tree';
 import { turnsOffBudget } from './disruption-budget';
 import { toDuration, toEnumName, toNumber, toText } from './notation';
@@ -15,15 +17,9 @@ interface CopiedSetting extends Setting {
   readonly rule: Copied;
 }
 
-const NO_EFFECT = 'the value is a default, or switches the feature off';
+const OBJECT_NAME = /^[a-z0-9][a-z0-9.-]*$/;
 
-/** The inputs that are booleans, although their keys need not end in `enabled`. */
-const BOOLEAN_INPUTS: readonly Rule[] = [
-  'auth',
-  'sentinelAuth',
-  'sentinelPasswordEnabled',
-  'tlsRequireClientCert',
-];
+const NO_EFFECT = 'the value is a default, or switches the feature off';
 
 /** The inputs that must be a list or a map. Charts also take them as text, but import does not. */
 const STRUCTURED_INPUTS: readonly Rule[] = [
@@ -60,7 +56,7 @@ function reportIfNotLiteral(conversion: Conversion, setting: Setting): void {
   const { rule, value } = setting;
   // A string such as "false" looks like it is off, but Helm treats it as true.
   const isMisleadingString = typeof value === 'string' && !/^(true|yes|on)$/i.test(value);
-  if (isBoolean(setting) && isMisleadingString)
+  if (isBoolean(setting.key, rule) && isMisleadingString)
     conversion.reportDangerous(setting, 'Helm treats any string as true: write true or false');
   else if (needsStructure(rule) && typeof value !== 'object')
     conversion.reportDangerous(setting, 'import does not parse this text: write it as YAML');
@@ -69,13 +65,6 @@ function reportIfNotLiteral(conversion: Conversion, setting: Setting): void {
       setting,
       'import does not render templates or variables: write the result',
     );
-}
-
-function isBoolean({ key, rule }: Setting): boolean {
-  if (typeof rule === 'object' && 'type' in rule && rule.type === 'flag') return true;
-  return (
-    key.endsWith('.enabled') || key.endsWith('.allowExternal') || BOOLEAN_INPUTS.includes(rule)
-  );
 }
 
 function needsStructure(rule: Rule): boolean {
@@ -156,6 +145,7 @@ function copySetting(conversion: Conversion, setting: CopiedSetting): void {
   const { value, rule } = setting;
   if (rule.caution !== undefined) conversion.reportDangerous(setting, rule.caution);
   if (rule.prop === 'auth.fromSecret.key') copySecretKey(conversion, setting);
+  else if (rule.prop === 'auth.fromSecret.secret') copySecretName(conversion, setting);
   else if (!isCollection(rule)) conversion.set(rule.prop, convertValue(rule.type, value), setting);
   if (rule.type === 'list' && Array.isArray(value)) copyList(conversion, setting, rule.prop, value);
   if (rule.type === 'stringMap' && isTree(value)) copyMap(conversion, setting, rule.prop, value);
@@ -176,7 +166,27 @@ function copySecretKey(conversion: Conversion, setting: CopiedSetting): void {
     );
 }
 
-/** Adds a setting's elements to a prop, except those that contain a password. */
+/** People also type the password where a chart asks for the name of its Secret. */
+function copySecretName(conversion: Conversion, setting: CopiedSetting): void {
+  const name = String(setting.value);
+  // `reportIfNotLiteral` has reported a template.
+  const isTemplate = hasPlaceholder(name);
+  if (!isTemplate && !OBJECT_NAME.test(name)) {
+    conversion.reportDangerous(setting, 'no Secret can have this name, so it is not copied');
+    return;
+  }
+  conversion.set(setting.rule.prop, toText(setting.value), setting);
+  if (!isTemplate && !looksLikeSecretName(name))
+    conversion.reportDangerous(
+      setting,
+      'this is copied as the name of a Secret: if it is the password, remove it',
+    );
+}
+
+/**
+ * Adds a setting's elements to a prop, except those that contain a password. Reports those with
+ * text that might be one.
+ */
 export function copyList(
   conversion: Conversion,
   setting: Setting,
@@ -187,8 +197,18 @@ export function copyList(
   for (const [index, element] of elements.entries()) {
     // The report identifies an element by its name or, if it has none, by its position.
     const label = String(valueAt(element, 'name') ?? index + 1);
-    if (conversion.containsPassword(label, element)) conversion.reportPassword(setting, label);
-    else safeElements.push(element);
+    if (conversion.containsPassword(label, element)) {
+      conversion.reportPassword(setting, label);
+      continue;
+    }
+    safeElements.push(element);
+    // A toleration's `value` is a node's taint.
+    const places = prop.endsWith('tolerations') ? [] : withoutDuplicates(listFreeText(element));
+    if (places.length > 0)
+      conversion.reportDangerous(
+        { key: setting.key, part: `${label}: ${places.join(', ')}` },
+        'this text is copied as it is: check that it holds no password',
+      );
   }
   conversion.append(prop, safeElements, setting);
 }

@@ -278,7 +278,7 @@ sentinel_password: battery-staple
     const texts = formatReport(found, { isVerbose: true }) + JSON.stringify(found);
     for (const secret of secrets) expect(texts).not.toContain(secret);
     expect(formatReport(found)).toMatch(
-      /"\$password" \| kubectl create secret generic redis --from-file=redis-password=/,
+      /secret=\$\(kubectl get secret redis -o json\)\n.*"\$secret" \| kubectl create -f -/,
     );
   });
 

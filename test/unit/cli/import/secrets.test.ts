@@ -37,3 +37,64 @@ test('the playground finds a literal password in a release file, but no referenc
   expect(listLiteralSecrets(release)).toEqual(['pod.env[1]']);
   expect(importFixtures().flatMap(({ result }) => listLiteralSecrets(result.release))).toEqual([]);
 });
+
+const container = (fields: object) =>
+  JSON.stringify({ master: { sidecars: [{ name: 'a', image: 'a', ...fields }] } });
+const monitor = (relabeling: object) =>
+  JSON.stringify({
+    metrics: { enabled: true, serviceMonitor: { enabled: true, relabelings: [relabeling] } },
+  });
+
+test.each([
+  ['a URL with only a password', container({ args: ['redis://hunter2@localhost'] })],
+  ['a flag of redis-benchmark', container({ command: ['redis-benchmark', '-a', 'hunter2'] })],
+  ['a parameter of a scrape', monitor({ targetLabel: '__param_password', replacement: 'hunter2' })],
+  ['a numbered variable', sidecar('REDIS_PASSWORD_1', 'hunter2')],
+  ['a password in place of its Secret', 'auth: { existingSecret: Hunter2_hunter2 }'],
+  ['a misspelled directive', 'commonConfiguration: requirepas hunter2'],
+])('import recognizes %s without knowing the password', (_, values) => {
+  const result = imported(values);
+  expect(JSON.stringify(result)).not.toContain('hunter2');
+  expect(dangerousKeys(result)).toHaveLength(1);
+});
+
+describe.each([
+  ['auth.password', 'auth: { password: hunter2 }'],
+  ['a directive', 'master: { extraFlags: [--requirepass hunter2] }'],
+  ['a user', 'auth: { acl: { enabled: true, users: [{ username: a, password: hunter2 }] } }'],
+])('a password from %s', (_, source) => {
+  test.each([
+    'auth: { existingSecret: hunter2 }',
+    'master: { priorityClassName: hunter2 }',
+    'master: { podLabels: { hunter2: a } }',
+    'master: { persistence: { storageClass: a-hunter2 } }',
+    'master: { sidecars: [{ name: hunter2, image: a }] }',
+    'image: { pullSecrets: [a, hunter2] }',
+    'commonConfiguration: hunter2',
+    'hunter2: true',
+  ])('is removed from %s', (values) => {
+    const result = imported([source, values]);
+    expect(JSON.stringify(result)).not.toContain('hunter2');
+    expect(needsDecision(result)).toBe(true);
+  });
+});
+
+test.each<[object, boolean]>([
+  [{ args: ['--login', 'opensesame'] }, true],
+  [{ env: [{ name: 'DSN', value: 'a:b:c' }] }, true],
+  [{ livenessProbe: { exec: { command: ['check', 'x7f3'] } } }, true],
+  [{ command: ['/bin/agent', '--log-level=debug', '--port', '8080', '$(POD_NAME)'] }, false],
+  [{ env: [{ name: 'TZ', value: 'Europe/Berlin' }] }, false],
+  [{ env: [{ name: 'PASSWORD_FILE', value: '/run/secrets/password' }] }, false],
+])("a sidecar's %j is copied, and needs a look: %s", (fields, needsLook) => {
+  const result = imported(container(fields));
+  expect(result.release.pod).toMatchObject({ sidecars: [fields] });
+  expect(dangerousKeys(result)).toEqual(needsLook ? ['master.sidecars'] : []);
+});
+
+test.each([
+  ['s3cr3tpassw0rd', ['auth.existingSecret']],
+  ['k8s-redis-auth', []],
+])("import asks about the Secret's name %s only if it may be a password", (name, expected) => {
+  expect(dangerousKeys(imported(`auth: { existingSecret: ${name} }`))).toEqual(expected);
+});

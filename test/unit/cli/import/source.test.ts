@@ -175,16 +175,16 @@ redis:
   });
 });
 
-test('a later file overrides an earlier one, and null restores the default', () => {
+test('a later file overrides an earlier one, and null turns a feature off, as in Helm', () => {
   const { release } = imported([
-    `${bitnami}auth: { enabled: false }\nreplica: { replicaCount: 5, persistence: { size: 20Gi } }`,
+    `${bitnami}auth: { enabled: true }\nreplica: { replicaCount: 5, persistence: { size: 20Gi } }`,
     'auth: { enabled: null }\nreplica: { replicaCount: 7 }',
   ]);
   expect(release).toMatchObject({
     members: 7,
     storage: { persistentVolumeClaim: { size: '20Gi' } },
   });
-  expect(release.auth).toBeUndefined();
+  expect(release.auth).toEqual({ none: {} });
 });
 
 test('values may have anchors, merged keys, Windows line ends and a byte order mark', () => {
