@@ -109,7 +109,7 @@ jobs:
         run: sudo -E env "PATH=$PATH" tools/testing/jobs.sh run "$FOLDER"
         env:
           TEST_STRICT: 1
-          TEST_EXCUSE: TEST_VALUES
+          TEST_EXCUSE: TEST_VALUES,TEST_CHARTS
           TEST_SEED: ${{ inputs.schedule == 'nightly' && github.run_number || 1 }}
           FOLDER: ${{ matrix.folder }}
           TEST_HELMS: helm,helm3

@@ -27,7 +27,8 @@ module.exports = class NotRunReporter {
   }
 
   getLastError() {
-    const areExcused = [...this.reasons].every((text) => TEST_EXCUSE && text.includes(TEST_EXCUSE));
+    const excuses = TEST_EXCUSE?.split(',').filter(Boolean) ?? [];
+    const areExcused = [...this.reasons].every((text) => excuses.some((it) => text.includes(it)));
     if (!TEST_STRICT || areExcused) return undefined;
     return new Error('TEST_STRICT requires every test to run.');
   }
