@@ -9,6 +9,23 @@ has_cluster=no
 install_programs() {
   tools/testing/test-programs.sh "$programs" "$@" || return
   export PATH=$programs/bin:$PATH TEST_HELMS=helm,helm3 TEST_VALUES=$here/../shared/values
+  # The real charts are other people's code, which not every machine has.
+  if [ -d "$here/../shared/charts" ]; then
+    export TEST_CHARTS=$here/../shared/charts
+  fi
+  export TEST_EXCUSE=TEST_CHARTS
+}
+
+# The site's tests take minutes, so they run once for each version of the site and the importer.
+test_site_if_changed() {
+  local passed_before
+  passed_before=$HOME/.cache/cdk8s-redis-ha/site-$(git rev-parse HEAD:site HEAD:cli/import | tr -d '\n')
+  if [ -e "$passed_before" ]; then
+    echo 'The site and the importer have not changed since these tests passed.'
+    return
+  fi
+  command -v chromium || apt-get install -qq --no-install-recommends chromium > /dev/null || return
+  npm --prefix site test && mkdir -p "${passed_before%/*}" && touch "$passed_before"
 }
 
 # The cluster's images also have HAProxy and the exporter. On a new machine, preparing the cluster

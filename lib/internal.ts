@@ -9,6 +9,7 @@ export {
 export {
   applyMirror,
   COMPONENT_LABEL,
+  checkFormat,
   checkLimits,
   checkType,
   checkValue,

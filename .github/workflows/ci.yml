@@ -46,7 +46,7 @@ jobs:
       - name: Generated files are as committed
         run: git add --all && git diff --cached --exit-code
       - run: npx tsx tools/package/compatibility.ts
-      - run: npm ci --no-audit && npm run build && npm run lint
+      - run: npm ci --no-audit && npm run build && npm run lint && npm test
         working-directory: site
 
   jobs:

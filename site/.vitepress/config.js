@@ -51,6 +51,21 @@ function asOnGitHub(markdown) {
   }
 }
 
+/** GitHub shows a list item that begins with `[ ]` as a checkbox. */
+function withCheckboxes(markdown) {
+  markdown.core.ruler.push('checkboxes', ({ tokens, Token }) => {
+    for (const [index, { children }] of tokens.entries()) {
+      const item = tokens[index - 2];
+      if (item?.type !== 'list_item_open' || !children?.[0]?.content.startsWith('[ ] ')) continue;
+      item.attrJoin('class', 'task');
+      children[0].content = children[0].content.slice('[ ]'.length);
+      const checkbox = new Token('html_inline', '', 0);
+      checkbox.content = '<input type="checkbox" aria-label="Done">';
+      children.unshift(checkbox);
+    }
+  });
+}
+
 /** A type in API.md: `### Redis`, an optional `- *Implements:* ...`, and the summary. */
 const API_TYPE = /^### .*\n\n(?:- .*\n\n)?[^#\n]*/gm;
 
@@ -69,7 +84,7 @@ function searchable(text, env, markdown) {
 function boostDocument(id) {
   if (/\/(API|CHANGELOG)\./.test(id)) return 0.3;
   // This section has every top-level setting, and its length would rank it last for each.
-  if (id.endsWith('/props.html#redisprops')) return 2;
+  if (id.endsWith('/props.html#redisprops')) return 3;
   if (id.includes('/reference/')) return 0.6;
   // The table at the top of the troubleshooting page only links to the answers.
   return /\/runbooks\/(?!#troubleshooting)/.test(id) ? 2 : 1;
@@ -104,7 +119,7 @@ export default defineConfig({
     anchor: { slugify },
     attrs: { disable: true },
     languageAlias: { promql: 'text', conf: 'ini' },
-    config: (markdown) => markdown.use(asOnGitHub).use(fitTables),
+    config: (markdown) => markdown.use(asOnGitHub).use(withCheckboxes).use(fitTables),
   },
   vite: { build: { chunkSizeWarningLimit: 2500 } },
   themeConfig: {

@@ -9,6 +9,7 @@ import {
   hasInput,
   isEdited,
   kind,
+  originOfRelease,
   start,
   startFields,
   textOf,
@@ -49,6 +50,7 @@ const names = computed(() => Object.keys(result.value.files));
 const file = computed(() => (names.value.includes(chosen.value) ? chosen.value : names.value[0]));
 const text = computed(() => result.value.files[file.value]);
 const isReport = computed(() => file.value?.endsWith('.txt'));
+const errors = computed(() => result.value.problems.filter(({ severity }) => severity === 'error'));
 const example = computed(() => {
   const name = drafts[kind.value]?.example;
   return name && !isEdited(kind.value) ? name : undefined;
@@ -56,11 +58,11 @@ const example = computed(() => {
 
 function convert() {
   clearTimeout(timer);
-  const { origin, accepted } = drafts[kind.value];
+  const { accepted } = drafts[kind.value];
   result.value =
     kind.value === 'values'
       ? engine.value.convertValues(textOf('values'), fields, accepted)
-      : engine.value.convertRelease(textOf('release'), origin, accepted);
+      : engine.value.convertRelease(textOf('release'), originOfRelease(), accepted);
   input.mark(result.value.problems);
   status.value = '';
 }
@@ -80,10 +82,10 @@ function show(draftKind) {
 
 function onInput(state, isReplaced) {
   drafts[kind.value].state = state;
-  if (kind.value === 'values') {
-    // What the user has accepted, and the example's chart, say nothing about other values.
-    drafts.values.accepted = [];
-    if (isReplaced && fields.isExampleChart)
+  if (isReplaced) {
+    // What the user has accepted, and the example's chart, say nothing about another text.
+    Object.assign(drafts[kind.value], { accepted: [], isReplaced });
+    if (kind.value === 'values' && fields.isExampleChart)
       Object.assign(fields, { chart: '', version: '', isExampleChart: false });
   }
   convertSoon();
@@ -262,10 +264,18 @@ onUnmounted(() => {
             <button v-if="kind === 'values' && file === 'release.yaml'" type="button" @click="edit">
               Edit
             </button>
-            <button type="button" @click="copy">{{ copied === text ? 'Copied' : 'Copy' }}</button>
-            <button type="button" @click="download">Download</button>
+            <template v-if="errors.length === 0">
+              <button type="button" @click="copy">{{ copied === text ? 'Copied' : 'Copy' }}</button>
+              <button type="button" @click="download">Download</button>
+            </template>
           </fieldset>
         </div>
+        <!-- The list below the input may be outside the window. -->
+        <ul v-if="!file" class="errors">
+          <li v-for="(error, index) in errors" :key="index">
+            <LinkedText :text="error.text" :guides-url="engine.guidesUrl" />
+          </li>
+        </ul>
         <div v-if="isReport" class="report" tabindex="0">
           <div v-for="(line, index) in text.split('\n')" :key="index">
             <LinkedText :text="line" :guides-url="engine.guidesUrl" />

@@ -20,7 +20,7 @@ import {
   VALUES_FILE,
   YamlFileError,
 } from '../../cli/release-file';
-import { findRefusal, refuse } from '../../lib/internal';
+import { checkFormat, findRefusal, refuse } from '../../lib/internal';
 import { type ChartFields, chooseChart } from './chart.cjs';
 import { describeDanger, withAccepted, withoutResolved } from './dangers.cjs';
 import { inPlayground } from './wording.cjs';
@@ -66,6 +66,7 @@ export function convertValues(text: string, fields: Fields, accepted: readonly s
     const source = readFiles([{ name: 'values.yaml', text }]);
     const at = fields.section.trim() || undefined;
     const namespace = fields.namespace.trim() || undefined;
+    checkNamespaceField(namespace);
     const { option, stated } = chooseChart(
       source,
       source.chart && fields.isExampleChart
@@ -111,11 +112,17 @@ export function convertRelease(
   // While the file cannot be read, nothing shows that a cause is gone.
   const isReadable = releases.length === documents.length;
   const current = withAccepted(isReadable ? withoutResolved(origin, releases) : origin, accepted);
+  // The report's names, steps and sizes hold only for the file that import wrote.
+  const isDescribed = text === origin.file && Object.keys(files).length > 0;
   return {
-    // The refusals were about the file before the edits.
-    files: { ...files, ...formatReports({ ...current, refusals: [] }) },
+    files: isDescribed ? { ...files, ...formatReports(current) } : files,
     problems: [...problems, ...secrets, ...listDangerous(current).map(toWarning)],
   };
+}
+
+/** Otherwise the mistake would surface in the release file, where the user did not make it. */
+function checkNamespaceField(namespace?: string): void {
+  if (namespace !== undefined) checkFormat('namespace', 'Namespace', namespace);
 }
 
 /** Values can name a namespace of their own, as with `namespaceOverride`. */

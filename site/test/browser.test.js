@@ -31,7 +31,7 @@ page.on('console', (message) => message.type() === 'error' && errors.push(messag
 // An example replaces the input of the test before it.
 page.on('dialog', (dialog) => dialog.accept());
 
-const { idle, click, paste, pasteValues, downloaded, copied } = controls(page);
+const { idle, click, paste, pasteValues, downloaded, copied, shown } = controls(page);
 
 await page.goto(`${site}playground.html`);
 await idle();
@@ -92,7 +92,8 @@ test("a subchart's refused value has a release file, but no manifests", async ()
   await page.getByRole('textbox', { name: 'Subchart key' }).fill('redis');
   await idle();
   assert.match(await page.locator('.problems .error').innerText(), /members: /);
-  assert.match(await copied('Release file'), /members: 11/);
+  assert.match(await shown('Release file'), /members: 11/);
+  assert.equal(await page.getByRole('button', { name: /Download|Copy/ }).count(), 0);
   assert.equal(await page.getByRole('button', { name: 'Manifests' }).count(), 0);
 });
 

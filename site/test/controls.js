@@ -52,9 +52,17 @@ export function controls(page) {
     return page.evaluate(() => navigator.clipboard.readText());
   }
 
+  /** The text of a tab, also while an error prevents copying it. */
+  async function shown(tab) {
+    await click(tab);
+    const pane = page.getByRole('region', { name: 'Results' });
+    const lines = pane.locator('.report > div, .editor:visible .cm-line');
+    return (await lines.allTextContents()).join('\n');
+  }
+
   const problems = async (severity) =>
     (await page.locator(`.problems .${severity}`).allInnerTexts()).join('\n');
 
   const typing = { field, fill, select, paste, pasteValues, append };
-  return { ...typing, idle, button, click, downloaded, copied, problems };
+  return { ...typing, idle, button, click, downloaded, copied, shown, problems };
 }

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { launch } from '../chromium.js';
 import { pagePath } from '../links.js';
-import { pages } from '../repository.js';
+import { pages, read } from '../repository.js';
 import { serve } from './server.js';
 
 const site = await serve();
@@ -59,15 +59,34 @@ test('the settings state a shared syntax rule once, and link to it', async (t) =
   assert.match(await page.locator(`${anchor} + p`).innerText(), /optional DNS prefix/);
 });
 
-test('a search for a setting lists RedisProps', async (t) => {
+test('a search for a setting has RedisProps among its first three results', async (t) => {
   const page = await open(t, '');
   await page.getByRole('button', { name: 'Search' }).click();
   for (const setting of ['storage', 'placement', 'masterName']) {
     await page.getByRole('searchbox').fill('');
     await page.locator('.result').first().waitFor({ state: 'detached' });
     await page.getByRole('searchbox').fill(setting);
-    await page.locator('.result[href$="props.html#redisprops"]').waitFor();
+    await page
+      .locator('.results > li:nth-child(-n+3) .result[href$="props.html#redisprops"]')
+      .waitFor();
   }
+});
+
+test('a checklist has checkboxes, and no page shows the source of a diagram', async (t) => {
+  const page = await open(t, 'docs/how-to/cache-queue-sessions.html');
+  assert.ok((await page.getByRole('checkbox').count()) > 0);
+  assert.doesNotMatch(await page.locator('.vp-doc').innerText(), /\[ \]/);
+  assert.deepEqual(
+    pages.filter((file) => read(file).includes('```mermaid')),
+    [],
+  );
+});
+
+test('on a phone, the plot keeps its labels legible, and scrolls by itself', async (t) => {
+  const page = await open(t, '', 390);
+  const { width } = await page.getByRole('img', { name: /Writes per second/ }).boundingBox();
+  assert.ok(width > 600);
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
 });
 
 test('an open tab finds a page that was published again', async (t) => {

@@ -103,7 +103,7 @@ test('an example asks before it replaces input, and is marked as an example', as
   assert.match(await user.input(), /mine/);
 });
 
-test('Edit keeps the warnings and the report', async (t) => {
+test('Edit keeps the warnings', async (t) => {
   const user = await open(t);
   await user.pasteValues(EXPOSED);
   await user.edit();
@@ -113,34 +113,67 @@ test('Edit keeps the warnings and the report', async (t) => {
   assert.equal(await user.problems('error'), '');
   assert.match(await user.problems('warning'), /sentinel\.service\.type/);
   assert.match(await user.problems('warning'), /image\.repository/);
-  const report = await user.copied('Report');
-  assert.match(report, /create secret generic/);
-  assert.doesNotMatch(report, /namespace is\s+unknown/);
+});
+
+test('after Edit, the report lasts only as long as the file that it describes', async (t) => {
+  const user = await open(t);
+  await user.pasteValues(`${VALUES}image: { repository: shop/redis }\n`);
+  await user.edit();
+  assert.match(await user.copied('Report'), /get secret mine/);
+  await user.append('namespace: blog\n');
+  assert.equal(await user.button('Report').count(), 0);
+  assert.equal(await user.button('All keys').count(), 0);
+  await user.paste('Release file', 'memebrs: 3\n');
+  assert.match(await user.problems('error'), /members/);
+  assert.equal(await user.problems('warning'), '');
+  assert.equal(await user.button('Download').count(), 0);
+});
+
+test('on a laptop, the error for a missing version is inside the window', async (t) => {
+  const { page, ...user } = await open(t, { viewport: { width: 1366, height: 657 } });
+  await user.paste('Chart values', VALUES);
+  await page.evaluate(() => scrollTo(0, 0));
+  const error = page.getByRole('region', { name: 'Results' }).getByText(/Chart version/);
+  const { y, height } = await error.boundingBox();
+  assert.ok(y + height < 657);
+});
+
+test('an invalid namespace is blamed on its field', async (t) => {
+  const user = await open(t);
+  await user.fill('Namespace', 'Shop');
+  assert.match(await user.problems('error'), /^Namespace: /);
+  assert.doesNotMatch(await user.problems('error'), /Edit/);
+});
+
+test('tolerations under pod are sent to placement', async (t) => {
+  const user = await open(t);
+  await user.paste('Release file', 'pod: { tolerations: [] }\n');
+  assert.match(await user.problems('error'), /placement\.tolerations/);
 });
 
 test('a warning goes when its cause is removed or accepted, and no other goes', async (t) => {
   const { page, ...user } = await open(t);
   await user.pasteValues(EXPOSED);
+  await user.fill('Namespace', 'shop');
   const file = await user.copied('Release file');
   await user.edit();
-  await user.paste('Release file', 'services: [\n');
+  await user.append('broken: [\n');
   assert.match(await user.problems('warning'), /sentinel\.service\.type/);
-  await user.paste('Release file', file.replace(/^services:.*/ms, 'namespace: shop\n'));
+  await user.paste('Release file', file.replace(/^services:.*/ms, ''));
   assert.doesNotMatch(await user.problems('warning'), /sentinel\.service\.type/);
   assert.match(await user.problems('warning'), /image\.repository/);
-  await user.paste('Release file', `${file}namespace: shop\n`);
+  await user.paste('Release file', file);
   const image = page.locator('.problems li', { hasText: 'image.repository' });
   await image.getByRole('button', { name: 'Accept' }).click();
   await image.waitFor({ state: 'detached' });
   assert.match(await user.problems('warning'), /sentinel\.service\.type/);
-  assert.match(await user.copied('All keys'), /image\.repository/);
 });
 
-test('an accepted key warns again when other values are pasted', async (t) => {
+test('an accepted key stays so through an edit, and warns again when other values are pasted', async (t) => {
   const user = await open(t);
   await user.pasteValues('image: { repository: shop/redis }\n');
   await user.click('Accept');
-  await user.idle();
+  await user.append('# mine\n');
   assert.doesNotMatch(await user.problems('warning'), /image\.repository/);
   await user.paste('Chart values', 'image: { repository: blog/redis }\n');
   assert.match(await user.problems('warning'), /image\.repository/);
@@ -244,7 +277,7 @@ test('no message names an option or a command that the page does not have', asyn
   const ofCommandLine = /--(at|chart|verbose|accept|adopt|names|helm|as|namespace)\b|npx/;
   const check = async () => {
     const shown = await page.locator('.problems').innerText();
-    const report = (await user.button('Report').count()) > 0 ? await user.copied('Report') : '';
+    const report = (await user.button('Report').count()) > 0 ? await user.shown('Report') : '';
     assert.doesNotMatch(shown + report, ofCommandLine);
     for (const [url] of (shown + report).matchAll(/http:\/\/127\S*\w/g))
       assert.ok(fileAt(new URL(url).pathname), url);
@@ -296,7 +329,7 @@ test('an error in the generated file does not seem to be a line of the values', 
   const { page, ...user } = await open(t);
   await user.pasteValues(`${VALUES}replica: { replicaCount: 11 }\n`);
   const [, line] = /Release file, line (\d+)/.exec(await user.problems('error')) ?? [];
-  const file = await user.copied('Release file');
+  const file = await user.shown('Release file');
   assert.equal(file.split('\n')[line - 1], 'members: 11');
   const results = page.getByRole('region', { name: 'Results' });
   await results.locator('.cm-lineNumbers').getByText(line, { exact: true }).last().waitFor();

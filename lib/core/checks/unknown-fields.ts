@@ -90,6 +90,11 @@ export function listHints(fields: Fields): Map<string, string> {
     const groupFields = STRUCTS[groupType] ?? {};
     for (const name of Object.keys(groupFields)) hints.set(name, `write ${group}.${name}`);
   }
+  // Kubernetes has `tolerations` and the like in the pod spec, so users look for them under `pod`.
+  if (Object.hasOwn(fields, 'memberLabels')) {
+    const placement = STRUCTS[STRUCTS.RedisProps.placement.name];
+    for (const name of Object.keys(placement)) hints.set(name, `write placement.${name}`);
+  }
   for (const { names, field, fix } of SYNONYMS) {
     if (!Object.hasOwn(fields, field)) continue;
     for (const name of names) hints.set(name, fix);

@@ -18,7 +18,7 @@ case $* in
   *) echo 'Tests:       5 passed, 5 total' ;;
 esac
 `;
-const SETUP = ['install_programs', 'install_servers', 'start_cluster'];
+const SETUP = ['install_programs', 'test_site_if_changed', 'install_servers', 'start_cluster'];
 
 cpSync(join(root, '.ci'), join(folder, '.ci'), { recursive: true });
 const machine = SETUP.map((name) => `${name}() { step ${name}; }\n`).join('');
