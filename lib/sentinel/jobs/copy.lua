@@ -2,10 +2,10 @@
 -- Changes:   nothing.
 --
 -- On the source it reads some keys, without a command that writes. ARGV is the SHA of this script,
--- and the position: `copy` or `compare`, the run id of the server, a database, a cursor, the number
--- of keys so far, and large keys that are not finished. The answer is a line with the position for
--- the next call, and then commands for the release: those of `copy` write the keys, and those of
--- `compare` run this script there.
+-- the position, and the release's largest value in bytes. A position has `copy` or `compare`, the
+-- run id of the server, a database, a cursor, the number of keys so far, and large keys that are
+-- not finished. The answer is a line with the position for the next call, and then commands for the
+-- release: those of `copy` write the keys, and those of `compare` run this script there.
 --
 -- On the release it compares keys. ARGV is the SHA, a database and the horizon of `digest`, and
 -- then the name, type, expiry time and digest of each key on the source.
@@ -80,7 +80,7 @@ local function digest(key, kind, large, database, horizon)
 end
 
 -- --- on the release ---
-if #ARGV > 2 then
+if #ARGV > 3 then
   local different = {}
   for index = 4, #ARGV, 4 do
     local key, kind, expires, theirs = unpack(ARGV, index, index + 3)
@@ -107,14 +107,21 @@ if call('INFO', 'server'):match('run_id:(%x+)') ~= run_id then
 end
 
 -- Copies a key from a position on. The next call copies the rest of a large key.
-local later = {}
+local largest, later, too_large = tonumber(ARGV[3]), {}, nil
 local function copy(key, at)
   local rest, kind, expires = write_key(key, at, PAGE_BYTES)
   if rest then later[#later + 1] = ' ' .. rest .. '/' .. to_hex(key) end
-  if types[kind] or kind == 'none' then return end
-  -- A type of a module. If the release can't read it, the comparison names the key.
-  local restore = "redis.pcall('RESTORE', KEYS[1], ARGV[1], ARGV[2], 'ABSTTL')"
-  write({ 'EVAL', restore, '1', key, whole(expires), call('DUMP', key) })
+  if not types[kind] and kind ~= 'none' then
+    -- A type of a module. If the release can't read it, the comparison names the key.
+    local restore = "redis.pcall('RESTORE', KEYS[1], ARGV[1], ARGV[2], 'ABSTTL')"
+    write({ 'EVAL', restore, '1', key, whole(expires), call('DUMP', key) })
+  end
+  local bytes = kind == 'string' and call('STRLEN', key) or longest
+  if bytes > largest and not too_large then
+    too_large = string.format(
+      'TOOLARGE the %s in database %s has a value of %.0f bytes, and the release takes %.0f',
+      describe(kind, key), database, bytes, largest)
+  end
 end
 
 if task == 'copy' then
@@ -143,6 +150,7 @@ while cursor ~= 'end' and size < PAGE_BYTES do
   if #compare > 6 then write(compare) end
   cursor, count = page[1] == '0' and 'end' or page[1], count + #page[2]
 end
+if too_large then return redis.error_reply(too_large) end
 
 if cursor == 'end' and #later == 0 then
   local last = tonumber(database)

@@ -17,10 +17,12 @@ readonly COMMAND_SECONDS=300
 readonly MASTER_WAIT_SECONDS=120 # the release may have been applied together with this Job
 readonly LOG_INTERVAL_SECONDS=10
 
-# Set once by `connect`: "HOST PORT", the run id of that server, and the release's master.
+# Set once by `connect`: "HOST PORT", the run id of that server, the release's master, and the
+# bytes of its largest value.
 SOURCE=''
 RUN_ID=''
 MASTER=''
+LARGEST_VALUE=''
 
 # ask_external SECONDS HOST PORT COMMAND...
 ask_external() (
@@ -101,6 +103,8 @@ connect() {
   ! has "$info" master_link_status:down ||
     give_up 'The source is a replica without a master, so it may lack keys. Copy from the master.'
   MASTER=$(running_master) || die 'the release has no master'
+  LARGEST_VALUE=$(ask_release CONFIG GET proto-max-bulk-len | grep -Ex '[0-9]+') ||
+    die "the release's master does not tell its largest value"
 }
 
 # Prints the position to start from. Exits if there is none.
@@ -130,7 +134,7 @@ keys_at() {
 
 # run_page SHA POSITION: copies or compares some keys, and writes NEXT_POSITION. Prints errors.
 run_page() {
-  ask_source EVAL "$LUA" 0 "$1" "$2" | {
+  ask_source EVAL "$LUA" 0 "$1" "$2" "$LARGEST_VALUE" | {
     IFS= read -r next
     echo "$next" > "$NEXT_POSITION"
     case $next in
@@ -152,6 +156,10 @@ process_page() {
     errors=$(echo "$errors" | grep -Ev '^(All data transferred|Last reply received|errors: )')
     case $errors in
       DIFFERENT*) log "$errors" ;;
+      'the source replied: TOOLARGE '*)
+        give_up "${errors#*TOOLARGE }. Raise the memory limit, empty the release, and start the" \
+          'Job again.'
+        ;;
       *) die "$(echo "$errors" | sort -u | head -n 5)" ;;
     esac
     return 1

@@ -221,6 +221,17 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
 
   if (each.release !== 'redis-8.2') return;
 
+  test.each(['set', 'rpush'])('names a key whose value is too large: %s', async (write) => {
+    await empty();
+    const [, largest] = (await release.ask(0, (client) =>
+      client.config('GET', 'proto-max-bulk-len'),
+    )) as string[];
+    await asked((client) => client.call(write, 'report', Buffer.alloc(Number(largest) + 1)));
+    const log = await start('copy').end();
+    await asked((client) => client.del('report'));
+    expect(log).toMatch(/"report" in database 0 .*Raise the memory limit[\s\S]*ended with 3 at/);
+  });
+
   test('fails to copy into a release that has keys', async () => {
     await empty();
     await release.ask(0, (client) => client.set('large', 'mine'));
