@@ -54,8 +54,8 @@ undo_unannounced_move() {
   local host
   grep -qs myself,master,nofailover nodes.conf || return 0
   # shellcheck disable=SC2013 # addresses have no spaces
-  for host in $(sed -n 's/^[^ ]* \([^ ]*\):[0-9]*@.*/\1/p' nodes.conf); do
-    redis "$host" CLUSTER NODES
+  for host in $(sed -n '/myself/!s/^[^ ]* \([^ ]*\):[0-9]*@.*/\1/p' nodes.conf); do
+    redis "$host" CLUSTER NODES || break # each further silent node would delay the start
   done | awk -f /etc/redis/undo-move.awk - nodes.conf > nodes.conf.new &&
     sync nodes.conf.new &&
     mv nodes.conf.new nodes.conf &&
