@@ -82,16 +82,28 @@ ignore_interrupts() {
   trap '' HUP INT PIPE
 }
 
+# locate_sentinel ID_PREFIX CLIENT SERVER: prints the address of the Sentinel behind a connection.
+# One that reaches its own pod through a Service, as in redis-ha, seems to call from the node.
+locate_sentinel() {
+  case $(ask_old_sentinel "$3" MYID) in
+    "$1"*) echo "$3" ;;
+    *) echo "$2" ;;
+  esac
+}
+
 # list_old_sentinels ADDRESS: the Sentinels that monitor it, found by their connection names.
 # Fails without a list, which always has at least our own connection. The list has IPv6 addresses
 # in brackets, which the CLI does not accept.
 list_old_sentinels() {
-  local first second
+  local first second id client server host='\([^ ]*\):[0-9]*'
   first=$(ask_source $1 CLIENT LIST | grep ' addr=') || return 1
   sleep "$RECONNECT_SECONDS"
   second=$(ask_source $1 CLIENT LIST | grep ' addr=') || return 1
   printf '%s\n' "$first" "$second" |
-    sed -n 's/.* addr=\([^ ]*\):[0-9]* .* name=sentinel-[^ ]*-cmd .*/\1/p' | tr -d '[]' | sort -u
+    sed -n "s/.* addr=$host laddr=$host .* name=sentinel-\([^ ]*\)-cmd .*/\3 \1 \2/p" |
+    tr -d '[]' | sort -u | while read -r id client server; do
+    locate_sentinel "$id" "$client" "$server"
+  done | sort -u
 }
 
 # old_settings SENTINEL: prints name:value lines.

@@ -13,6 +13,7 @@ export const SENTINEL_COMMANDS = [
   'sentinel|get-master-addr-by-name',
   'sentinel|master',
   'sentinel|monitor',
+  'sentinel|myid',
   'sentinel|remove',
   'sentinel|replicas',
   'sentinel|reset',

@@ -297,7 +297,7 @@ describe('migration:', () => {
   const files = filesWith({ migration: { from: source }, masterName: 'old' });
   const sentinels = {
     [`one:26379 ${NAMED}`]: 'source\n6379',
-    '* CLIENT LIST': 'id=3 addr=one:4000 fd=8 name=sentinel-1-cmd age=1',
+    '* CLIENT LIST': 'id=3 addr=one:4000 laddr=own:6379 fd=8 name=sentinel-1-cmd age=1',
     'one:26379 SENTINEL MASTER': 'quorum\n2',
   };
   const handsOver = (host: string, first = master()) => ({
@@ -336,6 +336,14 @@ describe('migration:', () => {
     },
   })
     .does('keeps the source from being promoted', ['source CONFIG SET replica-priority 0'])
+    // With redis-ha, it said "the Sentinel at 10.244.3.1 does not accept SENTINEL SET".
+    .does(
+      'finds a Sentinel that reaches its own pod through a Service',
+      ['own:26379 SENTINEL SET'],
+      {
+        replies: { 'own:26379 SENTINEL MYID': '1abc', 'own:26379 SENTINEL MASTER': 'quorum\n2' },
+      },
+    )
     .does(
       'demotes itself after a failed handover',
       ['self REPLICAOF source', 'exit 1'],
