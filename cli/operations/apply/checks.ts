@@ -35,7 +35,11 @@ export async function checkGroups(
     const stopsMembers = groups.some(
       (group) => group.set && (group.replacesPods || replacesVolumes),
     );
-    if (plan && stopsMembers && !volumes.repairsMember) await checkMembers(context, plan);
+    // An apply that passed this check was interrupted while it recreated the StatefulSets. The
+    // status would miss the shards that have none.
+    const isRecreating = groups.some(({ set, change }) => change && !set);
+    if (plan && stopsMembers && !volumes.repairsMember && !isRecreating)
+      await checkMembers(context, plan);
   }
   if (plan === undefined) return;
   for (const group of groups) {

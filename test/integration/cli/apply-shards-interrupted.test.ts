@@ -5,6 +5,7 @@ test.each<[string, object, object]>([
   ['more shards', {}, { shards: 4 }],
   ['fewer shards', { shards: 4 }, {}],
   ['fewer members', { membersPerShard: 3 }, {}],
+  ['smaller volumes', {}, { storage: { persistentVolumeClaim: { size: '900Mi' } } }],
 ])('%s: continues after an interruption at any write', async (_, from, to) => {
   await install(from);
   const installed = JSON.stringify({ objects: cluster.objects, slots: cluster.slots });

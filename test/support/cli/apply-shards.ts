@@ -104,6 +104,7 @@ class ManagedCluster extends FakeCluster {
     });
     const state = this.isHidden ? 'unknown' : this.managerState;
     const spare = this.slots.map((slots, shard) => Math.max(0, slots - (this.shares[shard] ?? 0)));
+    const lacksShard = shards.length < this.slots.filter(Boolean).length;
     return {
       name: 'redis',
       members,
@@ -113,7 +114,7 @@ class ManagedCluster extends FakeCluster {
       manager: { state, text: state },
       scaled: [],
       missingObjects: [],
-      problems: [],
+      problems: lacksShard ? [{ what: 'no shard owns some slots', risk: 'failover' }] : [],
       unhealthy: state === 'moving' || members.some(({ ready }) => !ready) ? 'busy' : undefined,
     };
   }
