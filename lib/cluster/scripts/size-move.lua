@@ -11,8 +11,9 @@ first, most_keys, most_bytes, room = first + 0, most_keys + 0, most_bytes + 0, r
 slot, slots, keys, bytes = slot + 0, tonumber(slots) or 0, tonumber(keys) or 0, tonumber(bytes) or 0
 
 local CALL_KEYS = 3000   -- they block the master for about ten milliseconds
+local KEY_BYTES = 4096   -- this much data takes as long to measure as one more key
 local PAGE_KEYS = 1000
-local SAMPLES = 100      -- the elements from which the size of a large key is estimated
+local SAMPLES = 20000    -- the size of a larger key is estimated from its first elements
 local KEY_OVERHEAD = 32  -- bytes in the tables of keys and of TTLs
 local ALL_SLOTS = 16384
 
@@ -33,12 +34,12 @@ end
 if cursor == '-' then cursor = nil end
 local seen = 0
 while slot >= first and seen < CALL_KEYS do
-  local count = redis.call('CLUSTER', 'COUNTKEYSINSLOT', slot)
+  local count, bytes_before = redis.call('CLUSTER', 'COUNTKEYSINSLOT', slot), bytes
   if slots > 0 and keys + count > most_keys then break end
   cursor = count > 0 and measure_page(count) or nil
   if bytes > room or slots > 0 and bytes > most_bytes then break end
   if not cursor then slot, slots, keys = slot - 1, slots + 1, keys + count end
-  seen = seen + math.min(count, PAGE_KEYS)
+  seen = seen + math.min(count, PAGE_KEYS) + (bytes - bytes_before) / KEY_BYTES
 end
 if seen < CALL_KEYS or slot < first then return string.format('move %d %d', slots, keys) end
 return string.format('at %d %s %d %d %.0f', slot, cursor or '-', slots, keys, bytes)

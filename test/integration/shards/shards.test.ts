@@ -477,9 +477,15 @@ const PROBLEMS: Record<string, (run: ShardsRun) => Promise<void>> = {
           run.release.ask(number, (redis) => redis.config('SET', 'maxmemory', bytes)),
         ),
       );
-    await limit('1mb');
+    // 20 MB in slot 15495, which its first elements do not betray.
+    const fill = `for n = 1, 4200 do
+      redis.call('ZADD', KEYS[1], n, n .. string.rep('x', n > 200 and 5000 or 1))
+    end`;
+    const masters = await run.release.settled();
+    await run.release.ask(masters[3], (redis) => redis.eval(fill, 1, 'a'));
+    await limit('18mb');
     await run.apply({ shards: 3, drainingShards: 1 });
-    expect(await run.release.reported('no-room')).toMatch(/shard [012]\b/);
+    expect(await run.release.reported('no-room')).toMatch(/slot 15495 .*shard [012]\b/);
     await run.apply({ shards: 4, drainingShards: 0 });
     await limit('100mb');
     await run.expectOldKeys();
