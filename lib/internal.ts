@@ -23,6 +23,8 @@ export {
   ENDPOINT_LABEL,
   fieldPath,
   findRefusal,
+  findSizeRefusal,
+  listManifests,
   formatBytes,
   GIBIBYTE,
   HOST_LABEL,

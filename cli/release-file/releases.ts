@@ -2,7 +2,7 @@
 // its position in the file.
 
 import { App, Chart } from 'cdk8s';
-import { NameIndex, QUIET_CONTEXT, type Refusal, refusalParts, refuse } from '../../lib/internal';
+import { findSizeRefusal, listManifests, NameIndex, QUIET_CONTEXT, type Refusal, refusalParts, refuse } from '../../lib/internal';
 import { type Fault, parseDocuments, type YamlDocument } from './documents';
 import { KINDS, parseKind, type Release } from './kinds';
 import { inYaml } from './notation';
@@ -194,7 +194,9 @@ function createRelease(app: App, fields: PlainMap): FileRelease {
   chart.node.setContext(QUIET_CONTEXT, true);
   const ReleaseClass = KINDS[parseKind(kind)];
   const redis = new ReleaseClass(chart, 'redis', props);
-  // Synth would find a conflict too, but only after the position in the file is lost.
+  // Synth would find these too, but only after the position in the file is lost.
+  const tooLarge = listManifests(redis).map(findSizeRefusal).find(Boolean);
+  if (tooLarge) refuse({ ...tooLarge, prop: '' });
   const conflict = nameIndexOf(app).add(redis).get(redis);
   const fix = 'give both a namespace of their own, or one of them another name';
   if (conflict) refuse({ ...conflict, got: redis.name, fix });

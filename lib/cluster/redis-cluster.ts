@@ -10,7 +10,8 @@ import {
   printWarnings,
   type RequiredSecret,
   VersionedConfigMap,
-  validateSizes,
+  listManifests,
+  listSizeWarnings,
 } from '../core';
 import { addAlerts, addDashboard } from '../metrics';
 import { type CommonConnectProps, clientService, headlessService, type Peer } from '../network';
@@ -139,7 +140,7 @@ export class RedisCluster extends Construct {
     this.backup = backup && RedisJob._create(this, 'Backup', backup);
 
     this.requiredSecrets = listRequiredSecrets(this);
-    this.warnings = [...resolved.warnings, ...validateSizes(this, props)];
+    this.warnings = [...resolved.warnings, ...listSizeWarnings(listManifests(this))];
     checkConflictsAtSynth(this, release);
     printWarnings(this);
   }

@@ -12,7 +12,6 @@ export { maskPasswords } from './redaction';
 export * from './refusal';
 export * from './replica-group';
 export * from './required-secrets';
-export * from './sizes';
 export * from './template';
 export * from './tokens';
 export * from './warnings';

@@ -10,7 +10,8 @@ import {
   printWarnings,
   type RequiredSecret,
   VersionedConfigMap,
-  validateSizes,
+  listManifests,
+  listSizeWarnings,
 } from '../core';
 import { addAlerts, addDashboard } from '../metrics';
 import { clientService, headlessService, memberServices, type Peer } from '../network';
@@ -209,7 +210,7 @@ export class Redis extends Construct implements IRedis {
     this.backup = backup && RedisJob._create(this, 'Backup', backup);
 
     this.requiredSecrets = listRequiredSecrets(this);
-    this.warnings = [...resolved.warnings, ...validateSizes(this, props)];
+    this.warnings = [...resolved.warnings, ...listSizeWarnings(listManifests(this))];
     checkConflictsAtSynth(this, release);
     printWarnings(this);
     this.node.defaultChild = this.statefulSet;

@@ -194,7 +194,7 @@ export const describeFacts = () => ({
   privateRanges: PRIVATE_RANGES,
   vulnerabilities: VULNERABILITIES,
   descriptorVersion: core.DESCRIPTOR_VERSION,
-  sizeLimits: core.SIZE_LIMITS,
+  maxFileBytes: core.SIZE_LIMITS.files,
   probes: PROBE_RULES,
   access: byName(Object.keys(TYPES.AclAccess), (name) => Object(AclAccess)[name]()._rights()),
   resources: {

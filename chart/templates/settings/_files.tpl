@@ -24,6 +24,15 @@
   {{- end }}
 {{- end }}
 {{- $_ := set $files "release.env" (include "redisha.releaseEnv" (dict "settings" $s "template" ($read.Get "files/release-env.txt") "helpers" $helpers)) }}
+{{- /* Kubernetes would refuse only the ConfigMap, and Helm would still replace a pod that needs it. */}}
+{{- $bytes := values $files | join "" | len }}
+{{- if gt $bytes (int .facts.maxFileBytes) }}
+  {{- include "redisha.refuse" (dict
+    "path" "size"
+    "reason" (printf "Kubernetes would refuse the files of the ConfigMap %s-config as too large (got %d, allowed: at most %d bytes)" $s.name $bytes (int .facts.maxFileBytes))
+    "fix" "use fewer users or directives"
+  ) }}
+{{- end }}
 {{- $proxyFiles := dict }}
 {{- if $s.proxy }}
   {{- $proxyFiles = dict "haproxy.cfg" (include "redisha.haproxyCfg" (dict "settings" $s "template" ($read.Get "files/haproxy.cfg"))) }}

@@ -3,4 +3,3 @@ Renders nothing. Helm names the file that it was rendering as the place of a ref
 with the deepest folder that comes last in the alphabet.
 */}}
 {{- include "redisha.resolve" . }}
-{{- if .settings }}{{ include "redisha.checkSizes" . }}{{ end }}

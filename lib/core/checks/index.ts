@@ -5,4 +5,3 @@ export { checkNamespaces } from './namespaces';
 export { closestMatch } from './spelling';
 export { checkArguments, checkType, checkValue } from './type';
 export { describeUnknownField, HINTS } from './unknown-fields';
-export { findLargestProp } from './user-input';

@@ -1,6 +1,8 @@
 import { ApiObject, type ApiObjectProps } from 'cdk8s';
 import type { Construct, IConstruct } from 'constructs';
+import { refusalText } from '../refusal';
 import { escapeForHelm } from './helm';
+import { findSizeRefusal } from './size-limits';
 
 /** `ApiObject` keeps its manifest private, and `toJson()` would render it a second time. */
 const manifests = new WeakMap<IConstruct, ApiObjectProps>();
@@ -9,7 +11,16 @@ const manifests = new WeakMap<IConstruct, ApiObjectProps>();
 export function createObject(scope: Construct, id: string, manifest: ApiObjectProps): ApiObject {
   const object = new ApiObject(scope, id, escapeForHelm(scope, manifest));
   recordManifest(object, manifest);
+  // Measured only once, because cdk8s validates the whole app again for each chart.
+  const errors = listSizeErrors(manifest);
+  object.node.addValidation({ validate: () => errors });
   return object;
+}
+
+/** The error with which synth fails if an object is too large for Kubernetes. */
+export function listSizeErrors(manifest: ApiObjectProps): string[] {
+  const refusal = findSizeRefusal(manifest);
+  return refusal ? [refusalText(refusal)] : [];
 }
 
 /** Adds an object to those that `listManifests()` finds. */
@@ -30,9 +41,4 @@ export function createOptionalObject(
 ): ApiObject | undefined {
   if (manifest === undefined) return undefined;
   return createObject(scope, id, manifest);
-}
-
-/** The spec that has a workload's pod template. A CronJob has it one level deeper. */
-export function workloadSpec({ spec = {} }: ApiObjectProps) {
-  return spec.jobTemplate?.spec ?? spec;
 }

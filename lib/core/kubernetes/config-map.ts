@@ -3,13 +3,12 @@ import { ApiObject, type ApiObjectProps, type JsonPatch } from 'cdk8s';
 import type { Construct } from 'constructs';
 import { refusalText, refuse } from '../refusal';
 import { hasToken } from '../tokens';
-import { recordManifest } from './api-object';
+import { listSizeErrors, recordManifest } from './api-object';
 import { escapeForHelm, unescapeForHelm } from './helm';
 import { k8s } from './k8s';
 import type { StringMap } from './labels';
 import { lazy } from './lazy';
 import { ignoreLeftover, preventPruning } from './pruning';
-import { countFileBytes, SIZE_LIMITS } from './size-limits';
 
 /** Stops Flux from substituting `${...}` in scripts. */
 export const DISABLE_FLUX_SUBSTITUTION = { 'kustomize.toolkit.fluxcd.io/substitute': 'disabled' };
@@ -86,15 +85,16 @@ export class VersionedConfigMap extends ApiObject {
     // The user's JSON patches can change the files, so they are taken from `toJson()`. But that
     // reads the name. To avoid endless recursion, the nested read gets the unpatched name.
     this.inspection = { name: this.unpatchedName, errors: [] };
-    let files: StringMap;
+    let manifest: ApiObjectProps;
     try {
-      files = sortByName(this.toJson().data ?? {});
+      manifest = this.toJson();
     } finally {
       this.inspection = undefined;
     }
+    const files = sortByName(manifest.data ?? {});
     this.inspection = {
       name: appendHash(this.givenMetadata.name, files),
-      errors: [...validateLineEndings(files), ...validateSize(files)],
+      errors: [...validateLineEndings(files), ...listSizeErrors(manifest)],
     };
     return this.inspection;
   }
@@ -129,20 +129,6 @@ function validateLineEndings(files: StringMap): string[] {
       fix: 'save the file with LF line endings',
     }),
   );
-}
-
-/** A JSON patch may add more than a ConfigMap holds. */
-function validateSize(files: StringMap): string[] {
-  const bytes = countFileBytes(files);
-  if (bytes <= SIZE_LIMITS.files) return [];
-  const refusal = {
-    prop: 'configMap',
-    reason: 'with the patches, the files are too large for Kubernetes',
-    got: bytes,
-    allowed: `at most ${SIZE_LIMITS.files} bytes`,
-    fix: 'put large files into a volume of their own, with pod.volumes',
-  };
-  return [refusalText(refusal)];
 }
 
 function sortByName(files: StringMap): StringMap {

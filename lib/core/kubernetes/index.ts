@@ -15,3 +15,4 @@ export * from './quantity';
 export * from './schedule';
 export * from './secret';
 export * from './size-limits';
+export * from './workload-spec';

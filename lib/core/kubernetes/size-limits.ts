@@ -1,9 +1,10 @@
 // The limits that Kubernetes and kubectl put on the size of an object.
 
 import type { ApiObjectProps } from 'cdk8s';
-import { workloadSpec } from './api-object';
+import type { Refusal } from '../refusal';
 import type { StringMap } from './labels';
 import { MEBIBYTE } from './quantity';
+import { workloadSpec } from './workload-spec';
 
 /** Kubernetes' limits in bytes. That of a whole object is etcd's default for a request. */
 export const SIZE_LIMITS = {
@@ -15,21 +16,49 @@ export const SIZE_LIMITS = {
 /** For what kubectl and the controllers add, such as the namespace and an annotation's key. */
 const ADDED_BYTES = 500;
 
-/** A part of an object that has a limit. */
-export interface ObjectPart {
-  readonly name: 'files' | 'annotations' | 'manifest';
-  readonly bytes: number;
-  readonly limit: number;
-}
-
-/** The sizes of an object's parts. The last one is the whole. */
-export function measureParts(manifest: ApiObjectProps): ObjectPart[] {
+/** Returns a refusal if Kubernetes would not store an object, because of its size. */
+export function findSizeRefusal(manifest: ApiObjectProps): Refusal | undefined {
   const { template, volumeClaimTemplates = [] } = workloadSpec(manifest);
   const annotationBytes = [manifest, template, ...volumeClaimTemplates].map(countAnnotationBytes);
+  const parts = [
+    {
+      name: 'files',
+      bytes: countBytes(Object.values(manifest.data ?? {}).join('')),
+      limit: SIZE_LIMITS.files,
+      fix: 'use fewer users or directives, and put large files into a volume, with pod.volumes',
+    },
+    {
+      name: 'annotations',
+      bytes: Math.max(...annotationBytes),
+      limit: SIZE_LIMITS.annotations,
+      fix: 'shorten the annotations',
+    },
+    {
+      name: 'manifest',
+      bytes: countBytes(JSON.stringify(manifest)),
+      limit: SIZE_LIMITS.object,
+      fix: 'shorten the longest lists and maps in the settings, such as labels',
+    },
+  ];
+  const excess = parts.find(({ bytes, limit }) => bytes > limit);
+  if (excess === undefined) return undefined;
+  return {
+    prop: 'size',
+    reason: `Kubernetes would refuse the ${excess.name} of ${titleOf(manifest)} as too large`,
+    got: excess.bytes,
+    sensitive: false,
+    allowed: `at most ${excess.limit} bytes`,
+    fix: excess.fix,
+  };
+}
+
+/** Returns a warning if a plain `kubectl apply` of these manifests would fail. */
+export function listSizeWarnings(manifests: readonly ApiObjectProps[]): string[] {
+  const large = manifests.find(needsServerSideApply);
+  if (large === undefined) return [];
   return [
-    { name: 'files', bytes: countFileBytes(manifest.data), limit: SIZE_LIMITS.files },
-    { name: 'annotations', bytes: Math.max(...annotationBytes), limit: SIZE_LIMITS.annotations },
-    { name: 'manifest', bytes: countBytes(JSON.stringify(manifest)), limit: SIZE_LIMITS.object },
+    `size: ${titleOf(large)} is too large for a client-side apply; use kubectl apply ` +
+      '--server-side, or npx cdk8s-redis-ha apply',
   ];
 }
 
@@ -42,9 +71,8 @@ export function needsServerSideApply(manifest: object): boolean {
   return recordBytes + countAnnotationBytes(manifest) > SIZE_LIMITS.annotations;
 }
 
-/** The size of a ConfigMap's files. Their names don't count. */
-export function countFileBytes(files: StringMap = {}): number {
-  return countBytes(Object.values(files).join(''));
+function titleOf({ kind, metadata }: ApiObjectProps): string {
+  return `the ${kind} ${metadata?.name}`;
 }
 
 function countAnnotationBytes(object?: { metadata?: { annotations?: StringMap } }): number {

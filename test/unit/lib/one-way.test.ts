@@ -147,5 +147,12 @@ test('a patch that makes the ConfigMap too large for Kubernetes fails synth', ()
   const { configMap } = new Redis(chart, 'redis');
   chart.toJson();
   configMap.addJsonPatch(JsonPatch.add('/data/library.lua', 'x'.repeat(1_000_000)));
-  expect(() => chart.toJson()).toThrow(/configMap: .*1048576/);
+  expect(() => chart.toJson()).toThrow(/the ConfigMap redis-config.*1048576/);
+});
+
+test('an object that is too large fails synth, and its release stays in the chart', () => {
+  const chart = createChart('shop');
+  const redis = new Redis(chart, 'redis', { pod: { annotations: { a: 'x'.repeat(263_000) } } });
+  expect(chart.node.children).toEqual([redis]);
+  expect(() => chart.toJson()).toThrow(/the annotations of the StatefulSet redis .*262144/);
 });
