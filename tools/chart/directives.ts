@@ -4,25 +4,16 @@ import * as sentinel from '../../lib/sentinel/configuration';
 import type { Reservation } from '../../lib/server';
 import { REPEATABLE } from '../../lib/server/configuration/directives';
 import { OPTIONAL_COMMANDS } from '../../lib/server/configuration/disabled-commands';
-import { type Syntax, syntaxOf } from '../../lib/server/configuration/syntax';
+import { syntaxOf } from '../../lib/server/configuration/syntax';
 import { SAFETY_RULES } from '../../lib/server/configuration/unsafe';
 import { SERVERS } from '../../tables/servers';
-
-function describeSyntaxes(entries: [name: string, syntax: Syntax][]) {
-  return Object.fromEntries(
-    entries.map(([name, { allowedInChart, ...syntax }]) => [
-      name,
-      { ...syntax, allowed: allowedInChart },
-    ]),
-  );
-}
 
 /** The directives of Redis, grouped by the engine versions that have them. */
 function describeGroups() {
   return SERVERS.filter(({ directives }) => directives !== undefined).map(
     ({ lines, directives = {} }) => ({
       lines: lines.split(' '),
-      syntax: describeSyntaxes(
+      syntax: Object.fromEntries(
         Object.entries(directives).map(([name, recorded]) => [name, syntaxOf(name, recorded)]),
       ),
     }),
@@ -38,7 +29,7 @@ function describeReserved(reservations: readonly Reservation[]) {
 
 export const describeDirectives = () => ({
   groups: describeGroups(),
-  perMaster: describeSyntaxes([...sentinel.PER_MASTER_DIRECTIVES]),
+  perMaster: Object.fromEntries(sentinel.PER_MASTER_DIRECTIVES),
   reservedInRedis: describeReserved(sentinel.RESERVED_IN_REDIS),
   reservedInSentinel: describeReserved(sentinel.RESERVED_IN_SENTINEL),
   unsafe: Object.fromEntries(SAFETY_RULES),

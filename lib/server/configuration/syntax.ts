@@ -24,10 +24,8 @@ export interface Syntax {
   readonly repeats?: boolean;
   /** Whether the server also accepts all arguments in one pair of quotes: `save "900 1"`. */
   readonly isList?: boolean;
-  /** The accepted values, for synth's error messages. */
+  /** The accepted values, for error messages. */
   readonly allowed: string;
-  /** The same for the chart's, which are shorter. */
-  readonly allowedInChart: string;
 }
 
 /** The largest 64-bit integer, which is the server's maximum for a value without a real one. */
@@ -54,14 +52,12 @@ export function integerSyntax(minimum: string, maximum = String(MAX_INT32)): Syn
   return {
     args: [integer(minimum, maximum)],
     allowed: `a whole number ${describeRange(minimum, maximum)}, without a unit`,
-    allowedInChart: `a whole number from ${minimum} to ${maximum}`,
   };
 }
 
 export const TEXT_SYNTAX: Syntax = {
   args: [{}],
   allowed: 'one argument, in double quotes if it contains spaces',
-  allowedInChart: 'one argument',
 };
 
 /** The directives with a syntax of their own, which is more than a number or a word. */
@@ -72,27 +68,23 @@ const SPECIAL_SYNTAX = new Map(
       repeats: true,
       isList: true,
       allowed: "pairs of seconds and changes, like '3600 1 300 100', or '\"\"' for no snapshots",
-      allowedInChart: "pairs of seconds and changes, like '3600 1 300 100'",
     },
     'client-output-buffer-limit': {
       args: [{ pattern: 'normal|replica|slave|pubsub' }, size(), size(), integer('0')],
       allowed:
         'one client class (normal, replica or pubsub), the hard limit, the soft limit and the ' +
         "seconds: 'pubsub 64mb 16mb 60'",
-      allowedInChart: "a client class, two limits and the seconds, like 'pubsub 64mb 16mb 60'",
     },
     'oom-score-adj-values': {
       args: Array(3).fill(integer('-2000', '2000')),
       isList: true,
       allowed: 'three whole numbers from -2000 to 2000',
-      allowedInChart: 'three numbers from -2000 to 2000',
     },
     'latency-tracking-info-percentiles': {
       args: [{ pattern: '\\d+(\\.\\d+)?', maximum: '100' }],
       repeats: true,
       isList: true,
       allowed: "numbers from 0 to 100, like '50 99 99.9'",
-      allowedInChart: 'numbers from 0 to 100',
     },
     'proc-title-template': {
       // Not blank, and with no other variable.
@@ -102,12 +94,10 @@ const SPECIAL_SYNTAX = new Map(
       allowed:
         'one quoted argument with the variables {title}, {listen-addr}, {server-mode}, ' +
         '{port}, {tls-port}, {unixsocket} and {config-file}',
-      allowedInChart: "text with the server's variables",
     },
     'locale-collate': {
       args: [{ pattern: 'C|C\\.utf-?8|C\\.UTF-?8|POSIX|', matchCase: true }],
       allowed: 'a locale in the official images: C, C.UTF-8, POSIX or ""',
-      allowedInChart: 'C, C.UTF-8, POSIX or ""',
     },
   }),
 );
@@ -120,28 +110,24 @@ const SPECIAL_SYNTAX = new Map(
 export function syntaxOf(name: string, recorded: string): Syntax {
   const [kind, ...values] = recorded.split(' ');
   switch (kind) {
-    case 'enum': {
-      const allowed = values.join(', ');
-      return { args: [{ pattern: values.join('|') }], allowed, allowedInChart: allowed };
-    }
-    case 'flags': {
-      const allowed = `any of the characters ${values[0]}`;
-      const flags = { pattern: `[${values[0]}]*`, matchCase: true };
-      return { args: [flags], allowed, allowedInChart: allowed };
-    }
+    case 'enum':
+      return { args: [{ pattern: values.join('|') }], allowed: values.join(', ') };
+    case 'flags':
+      return {
+        args: [{ pattern: `[${values[0]}]*`, matchCase: true }],
+        allowed: `any of the characters ${values[0]}`,
+      };
     case 'integer':
       return integerSyntax(values[0], values[1]);
     case 'size':
       return {
         args: [size(values[0], values[1])],
         allowed: `a size ${describeRange(values[0], values[1])}, ${UNITS_HINT}`,
-        allowedInChart: `a size from ${values[0]} to ${values[1]} bytes`,
       };
     case 'size-or-percent':
       return {
         args: [{ ...size(), pattern: `${SIZE}|(100|[1-9]?\\d)%` }],
         allowed: `a size ${UNITS_HINT}, or a percentage up to 100%`,
-        allowedInChart: 'a size or a percentage',
       };
     default:
       return SPECIAL_SYNTAX.get(name) ?? TEXT_SYNTAX;
