@@ -3,7 +3,7 @@
 // there, unless they have the same password.
 
 import type { IConstruct } from 'constructs';
-import { type Refusal, refusalText } from '../core';
+import { addAppCheck, type Refusal } from '../core';
 import type { Release, SecretReference } from '../server';
 
 /** A Secret key that must hold a password of a release. */
@@ -20,8 +20,6 @@ interface RecordedUse extends PasswordUse {
 }
 
 const usesByReader = new WeakMap<IConstruct, RecordedUse[]>();
-/** The apps that already have the validation that looks for conflicts. */
-const validatedApps = new WeakSet<IConstruct>();
 
 /**
  * Records that a release or a workload reads a password. The check waits for synth, because the app
@@ -29,10 +27,7 @@ const validatedApps = new WeakSet<IConstruct>();
  */
 export function checkPasswordAtSynth(reader: IConstruct, use: PasswordUse): void {
   usesByReader.set(reader, [...(usesByReader.get(reader) ?? []), { ...use, reader }]);
-  const { root } = reader.node;
-  if (validatedApps.has(root)) return;
-  validatedApps.add(root);
-  root.node.addValidation({ validate: () => findConflicts(root).map(refusalText) });
+  addAppCheck(reader, findConflicts);
 }
 
 /** Reports only the first conflict of each Secret key, because one rename fixes them all. */

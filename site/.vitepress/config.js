@@ -1,3 +1,5 @@
+// The repository's own copy, with which the command line and the generators make anchors.
+import { slug } from 'github-slugger';
 import { defineConfig } from 'vitepress';
 import { base, repository, resolve, sourceUrl } from '../links.js';
 import { sidebar } from '../navigation.js';
@@ -5,14 +7,6 @@ import { read } from '../repository.js';
 import { fitTables } from './tables.js';
 
 const { name, description } = JSON.parse(read('package.json'));
-
-/** Anchors as GitHub makes them, so that one link works in both places. */
-const slugify = (heading) =>
-  heading
-    .trim()
-    .toLowerCase()
-    .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
-    .replaceAll(' ', '-');
 
 /** The HTML that pages use, such as `<kbd>`. Anything else, such as `<name>`, is text. */
 const HTML = /^<(!--|\/?(a|b|br|code|details|em|i|img|kbd|strong|sub|summary|sup)\b)/;
@@ -116,7 +110,8 @@ export default defineConfig({
     ],
   ],
   markdown: {
-    anchor: { slugify },
+    // Anchors as GitHub makes them, so that one link works in both places.
+    anchor: { slugify: (heading) => slug(heading.trim()) },
     attrs: { disable: true },
     languageAlias: { promql: 'text', conf: 'ini' },
     config: (markdown) => markdown.use(asOnGitHub).use(withCheckboxes).use(fitTables),

@@ -1,5 +1,5 @@
-// What RedisCluster adds to the table of changes changes/table.ts, which explains the
-// rows): its own rows and steps, and overrides for the rows that all topologies share.
+// What RedisCluster adds to the table of changes: its own rows and steps, and overrides for the rows
+// that all topologies share. cli/changes/table.ts explains the rows.
 
 import { managerName, REDIS_PORT } from '../../../lib/internal';
 import { guide } from '../../command-lines';

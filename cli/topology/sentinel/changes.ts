@@ -1,5 +1,5 @@
-// What Sentinel adds to the table of changes changes/table.ts, which explains the rows):
-// its own rows and steps, including those for the proxy and migrations.
+// What Sentinel adds to the table of changes: its own rows and steps, including those for the proxy
+// and migrations. cli/changes/table.ts explains the rows.
 
 import { ORIGINATES_TLS_ANNOTATION, REDIS_PORT, SENTINEL_PORT } from '../../../lib/internal';
 import { guide } from '../../command-lines';

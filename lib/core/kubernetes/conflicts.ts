@@ -3,7 +3,8 @@
 
 import { ApiObject, App, Chart, YamlOutputType } from 'cdk8s';
 import type { IConstruct } from 'constructs';
-import { type Refusal, refusalText } from '../refusal';
+import type { Refusal } from '../refusal';
+import { addAppCheck } from './app-check';
 import { VersionedConfigMap } from './config-map';
 
 interface NamespacedName {
@@ -27,8 +28,6 @@ interface NameUse extends NamespacedName {
 
 /** The name and namespace of each release construct. */
 const releases = new WeakMap<IConstruct, NamespacedName>();
-/** The apps that already have the validation that looks for conflicts. */
-const validatedApps = new WeakSet<IConstruct>();
 
 /**
  * Registers a release to be checked for conflicts at synth. Checking in the release's constructor
@@ -36,12 +35,11 @@ const validatedApps = new WeakSet<IConstruct>();
  */
 export function checkConflictsAtSynth(release: IConstruct, identity: NamespacedName): void {
   releases.set(release, identity);
-  // One validation for all releases, because cdk8s validates the whole app for each chart.
-  const { root } = release.node;
-  if (validatedApps.has(root)) return;
-  validatedApps.add(root);
-  const validate = () => [...new NameIndex().add(root).values()].map(refusalText);
-  root.node.addValidation({ validate });
+  addAppCheck(release, findConflicts);
+}
+
+function findConflicts(root: IConstruct): Refusal[] {
+  return [...new NameIndex().add(root).values()];
 }
 
 /** Whether a construct is a release or inside one. */

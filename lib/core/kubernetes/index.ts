@@ -1,4 +1,5 @@
 export * from './api-object';
+export * from './app-check';
 export * from './config-map';
 export * from './conflicts';
 export * from './duration';

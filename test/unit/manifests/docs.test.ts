@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Testing } from 'cdk8s';
+import { slug } from 'github-slugger';
 import { readReleases } from '../../../cli/release-file';
 import { MaxmemoryPolicy, RedisCluster, Tls } from '../../../lib';
 import { LINES } from '../../../lib/server/engine/versions';
@@ -27,11 +28,8 @@ test.each(markdown)('%s: every link within the repository has a target', (file) 
 function anchors(file: string): Set<string> {
   const page = text(file).replaceAll(/^```.*?^```/gms, '');
   const headings = [...page.matchAll(/^#+ (.*)$/gm)].map(([, heading]) =>
-    heading
-      .replaceAll(/<[^>]*>|\]\([^)]*\)/g, '')
-      .toLowerCase()
-      .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
-      .replaceAll(' ', '-'),
+    // Without tags and link targets.
+    slug(heading.replaceAll(/<[^>]*>|\]\([^)]*\)/g, '')),
   );
   return new Set([
     ...headings,
