@@ -229,5 +229,5 @@ function hasServed(pod: Pod, set?: StatefulSet): boolean {
   if (isReady(pod)) return true;
   if (pod.metadata.deletionTimestamp || pod.status.phase !== 'Running') return false;
   if (set === undefined) return true;
-  return isUpdating(set) && podRevision(pod) === set.status?.currentRevision;
+  return isUpdating(set, [pod]) && podRevision(pod) === set.status?.currentRevision;
 }

@@ -65,6 +65,8 @@ export interface Comparison {
   readonly applications: readonly Pair[];
   /** The user's objects that are new or changed, or that could not be compared. */
   readonly unapplied: readonly KubeObject[];
+  /** The installed releases with an unfinished update, such as `redis in shop`. */
+  readonly updating: readonly string[];
   /** Empty if an apply is enough. */
   readonly findings: readonly Finding[];
 }
@@ -95,7 +97,7 @@ export function diffFiles(before: Manifests, after: Manifests): Comparison {
   const unapplied = after.others.filter(
     (object) => !isDeepStrictEqual(oldObjects.get(qualifiedTitle(object)), object),
   );
-  return { changes, applications, unapplied, findings };
+  return { changes, applications, unapplied, updating: [], findings };
 }
 
 /** @param allowsNew whether the user has confirmed that a release that is not installed is new */
@@ -134,7 +136,14 @@ export async function diffCluster(
     findings.push(...(await findAvailabilityRisks(kubectl, plan, before)));
   }
   const unapplied = await filterUnapplied(kubectl, input.others);
-  return { changes, applications, unapplied, findings };
+  return { changes, applications, unapplied, updating: listUpdating(unsettled), findings };
+}
+
+function listUpdating(groups: readonly GroupOnCluster[]): string[] {
+  const titles = groups
+    .filter(({ release, set, objects }) => set && isUpdating(set, release.filterPods(objects)))
+    .map(({ release }) => release.title);
+  return [...new Set(titles)];
 }
 
 /**
@@ -173,7 +182,8 @@ async function readUnsettledGroups(
   return (await Promise.all(groups)).filter((group) => group !== undefined);
 }
 
-const isRolledOut = (set: StatefulSet) => !isUpdating(set) && !countsOutdatedPods(set);
+/** Judges by the status alone, so that a release at rest needs no list of its pods. */
+const isRolledOut = (set: StatefulSet) => !isUpdating(set, []) && !countsOutdatedPods(set);
 
 /** Running pods may have an outdated password or address, which a new pod would not share. */
 async function findLockoutRisks(kubectl: Kubectl, plan: Plan): Promise<string[]> {

@@ -31,7 +31,6 @@ import {
 import { cliCommand, kubectlLine } from '../../command-lines';
 import {
   firstStatefulSets,
-  isUpdating,
   type KubeObject,
   objectReference,
   type Pair,
@@ -61,15 +60,13 @@ interface Report extends Comparison {
 
 /** The output of `diff`. The verdicts come first, so that a reviewer can stop reading there. */
 export function formatDiff(comparison: Comparison, input: Manifests): string {
-  const { changes, findings } = comparison;
+  const { changes, findings, updating } = comparison;
   const objects = [...input.manifests, ...input.others, ...changes.leftBehind];
   const qualifier = spansNamespaces(objects) ? qualify : unqualified;
   const report = { ...comparison, input, qualifier };
   const plans = changes.plans.filter((plan) => isAffected(plan, report));
   const possible = plans.filter(({ verdict }) => verdict !== 'impossible');
-  const unfinishedUpdates = changes.plans
-    .filter(({ change }) => change.before.groups.some(({ statefulSet }) => isUpdating(statefulSet)))
-    .map(({ change }) => `An update of ${change.before.title} has not finished.`);
+  const unfinishedUpdates = updating.map((title) => `An update of ${title} has not finished.`);
   const effects = formatEffects(changes, qualifier);
   const isUnchanged = plans.length === 0 && findings.length === 0 && effects === '';
   if (isUnchanged)

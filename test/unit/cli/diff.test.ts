@@ -632,6 +632,25 @@ describe('with the cluster', () => {
     );
   });
 
+  test('an unfinished rollback is named, although both revisions are the same again', async () => {
+    const status = { currentRevision: 'a', updateRevision: 'a', replicas: 3, updatedReplicas: 2 };
+    const pod = (revision: string, ordinal: number) => ({
+      kind: 'Pod',
+      metadata: { name: `redis-${ordinal}`, labels: { 'controller-revision-hash': revision } },
+      status: { phase: 'Pending' },
+    });
+    cluster(
+      readObjects(plain).map((each) => ({ ...each, status }) as Fixture),
+      {
+        '^get pods,': JSON.stringify({ items: ['a', 'a', 'b'].map(pod) }),
+        '^get controllerrevisions': '',
+      },
+    );
+    expect((await run(['diff', plain])).output).toMatch(
+      /^An update of redis in shop has not finished/m,
+    );
+  });
+
   describe('with unavailable members', () => {
     const RESTART = 'redisConfig: { hz: 20 }';
     const EMPTY_DIR = 'storage: { emptyDir: {} }';
