@@ -22,6 +22,9 @@ import {
   type StatefulSet,
   subtractObjects,
 } from '../kube';
+import { findMissingConfigMap } from '../manifests';
+import { guide } from '../command-lines';
+import { NeedsAttentionError } from '../errors';
 import {
   hasEmptyDir,
   Member,
@@ -60,6 +63,7 @@ export async function compareWithRunning(
     groups.map((group) => reconstructSets(kubectl, group, after)),
   );
   const comparisons = compareEachRevision(setsByGroup, before, after);
+  for (const { change } of comparisons.flatMap(({ plans }) => plans)) checkHasSettings(change);
   // Only one comparison can be shown, so choose the one with the most changes.
   const countDetails = ({ effects }: Changes) => effects.flatMap(({ details }) => details).length;
   const [largest] = comparisons.sort((a, b) => countDetails(b) - countDetails(a));
@@ -71,6 +75,23 @@ export async function compareWithRunning(
   );
   const repairs = groups.flatMap((group) => repairEffects(group, before, after));
   return { ...largest, effects: [...repairs, ...largest.effects], plans };
+}
+
+/**
+ * Without its ConfigMap, a release would seem to have no persistence and no TLS, and the verdict
+ * would be about a change that nobody has made.
+ *
+ * @throws CommandError if the ConfigMap of running members is neither installed nor in the new file
+ */
+function checkHasSettings({ before }: Change): void {
+  const configMaps = filterKind(before.objects, 'ConfigMap');
+  const missing = findMissingConfigMap([before.statefulSet, ...configMaps]);
+  if (missing === undefined) return;
+  throw new NeedsAttentionError(
+    `the ConfigMap ${missing} is missing, so the running settings of ${before.title} are unknown. ` +
+      'First apply the version that is running, which brings it back: see ' +
+      guide('troubleshooting/an-object-is-missing'),
+  );
 }
 
 /**

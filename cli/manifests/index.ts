@@ -1,3 +1,4 @@
 export * from './files';
 export { checkKeptConfigMaps } from './hashed-config-maps';
 export * from './scope';
+export { findMissingConfigMap } from './hashed-config-maps';

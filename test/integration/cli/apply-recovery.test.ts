@@ -39,6 +39,25 @@ test.each([
   expect(cluster.created).toEqual([]);
 });
 
+test('a deleted ConfigMap is not blamed on "persistence, a restart of all pods"', async () => {
+  const secured = { tls: { fromSecret: 'redis-tls' } };
+  const changed = { ...secured, redisConfig: { timeout: 900 } };
+  const data = { 'tls.crt': '', 'tls.key': '', 'ca.crt': '' };
+  cluster.objects.push({ kind: 'Secret', metadata: { name: 'redis-tls', namespace: 'shop' }, data });
+  await install(secured);
+  const [configMap] = cluster.all('ConfigMap');
+  cluster.remove(configMap);
+  const refusal = {
+    code: 2,
+    stderr: expect.stringContaining(`the ConfigMap ${configMap.metadata.name} is missing`),
+  };
+  expect(await run(['diff', file(changed)])).toMatchObject(refusal);
+  expect(await apply(changed)).toMatchObject(refusal);
+  expect(cluster.writes).toEqual([]);
+  await succeed(secured);
+  await succeed(changed);
+});
+
 const CHECKED = ['--yes', '--checked'];
 
 describe('an interruption, and then another file:', () => {
