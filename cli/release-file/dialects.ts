@@ -87,7 +87,7 @@ const keepDigits = (word: string) => (Number.isSafeInteger(Number(word)) ? Numbe
 
 /**
  * Release files are YAML 1.2, so that a name or a label may be `no`. Only the file modes of
- * manifests, such as `0400`, are added.
+ * manifests, such as `0400`, are added. `checkLeadingZeros` refuses that form elsewhere.
  */
 export const RELEASE_DIALECT: SchemaOptions = {
   schema: 'core',

@@ -9,9 +9,10 @@ import {
   MAX_DEPTH,
   MAX_MANIFESTS_LENGTH,
   MAX_SETTINGS_LENGTH,
+  MAX_TOKENS,
 } from './limits';
 import { findOffset } from './positions';
-import { checkPastedText, describeParserError } from './syntax';
+import { checkJsonComment, checkLeadingZeros, checkPastedText, describeParserError, looksLikeJson } from './syntax';
 
 /** A 1-based line and column. */
 export interface Position {
@@ -46,6 +47,8 @@ export interface Format {
   readonly emptyMessage?: string;
   /** The maximum length in characters. */
   readonly maxLength: number;
+  /** Refuses what is valid YAML, but not in this kind of file. Throws a YamlFault. */
+  readonly check?: (document: yaml.Document) => void;
 }
 
 export const RELEASE_FILE: Format = {
@@ -53,6 +56,7 @@ export const RELEASE_FILE: Format = {
   dialect: RELEASE_DIALECT,
   emptyMessage: "the file has no release; the smallest one is 'name: redis'",
   maxLength: MAX_SETTINGS_LENGTH,
+  check: checkLeadingZeros,
 };
 
 export const VALUES_FILE: Format = {
@@ -69,11 +73,16 @@ export const MANIFEST_FILE: Format = {
 
 const NO_TEMPLATES = 'has no templates: replace {{ }} with values, or render the file first';
 
+const TOO_MANY_TOKENS =
+  `the file has more than the limit of ${MAX_TOKENS} keys, values and separators; split it into ` +
+  'several files';
+
 /** What the documents of a file share. */
 interface Source {
   readonly text: string;
   readonly lines: yaml.LineCounter;
   readonly guard: Guard;
+  readonly format: Format;
   /** What to add to a syntax error: advice, if the file may be a template that was not rendered. */
   readonly advice: string;
 }
@@ -89,6 +98,7 @@ export function parseDocuments(given: string, format: Format = RELEASE_FILE): Ya
     text,
     lines: new yaml.LineCounter(),
     guard: new Guard(templateMessage),
+    format,
     advice: text.includes('{{') ? `; ${templateMessage}` : '',
   };
   const options = { ...dialect, resolveKnownTags: false, uniqueKeys: false };
@@ -102,7 +112,7 @@ export function parseDocuments(given: string, format: Format = RELEASE_FILE): Ya
     }
   } catch (error) {
     if (!(error instanceof YamlFault)) throw error;
-    return [unreadableDocument(error.message)];
+    return [unreadableDocument(error.message, toPosition(source.lines, error.offset))];
   }
   if (documents.length === 0 && emptyMessage !== undefined)
     return [unreadableDocument(emptyMessage)];
@@ -110,14 +120,17 @@ export function parseDocuments(given: string, format: Format = RELEASE_FILE): Ya
 }
 
 /**
- * The first stage of parsing. It stops at deep nesting, which would fill the memory here and the
- * stack in the next stage.
+ * The first stage of parsing. It stops at too many tokens or deep nesting, which would fill the
+ * memory here and the stack in the next stage.
  *
  * @throws YamlFault
  */
 function* readTokens({ text, lines }: Source): Generator<yaml.CST.Token> {
   const parser = new yaml.Parser(lines.addNewLine);
   lines.addNewLine(0);
+  const isJson = looksLikeJson(text);
+  let tokens = 0;
+  let isUnquoted = false;
   for (const lexeme of new yaml.Lexer().lex(text)) {
     // In a JSON stream, nothing stands between two documents.
     if (lexeme === '{' && isAfterJsonObject(parser)) {
@@ -125,6 +138,11 @@ function* readTokens({ text, lines }: Source): Generator<yaml.CST.Token> {
       yield* parser.next(yaml.CST.DOCUMENT);
     }
     yield* parser.next(lexeme);
+    if (isJson && isUnquoted) checkJsonComment(lexeme, parser.offset - lexeme.length);
+    // The lexer announces an unquoted text with a mark, which is not in the file.
+    isUnquoted = lexeme === yaml.CST.SCALAR;
+    if (!isUnquoted) tokens++;
+    if (tokens > MAX_TOKENS) throw new YamlFault(0, TOO_MANY_TOKENS);
     // The stack has more than the collections, so the exact limit is left to the guard.
     if (parser.stack.length > 2 * MAX_DEPTH) throw new YamlFault(0, TOO_DEEP);
   }
@@ -137,10 +155,9 @@ function isAfterJsonObject({ stack: [document, openToken] }: yaml.Parser): boole
   return root?.type === 'flow-collection' && root.end.length > 0;
 }
 
-/** A document with an error that has no better position than the start of the file. */
-function unreadableDocument(message: string): YamlDocument {
-  const start = { line: 1, column: 1 };
-  return { fault: { ...start, text: message }, findPosition: () => start };
+/** A document with an error that concerns the whole file. */
+function unreadableDocument(message: string, position = { line: 1, column: 1 }): YamlDocument {
+  return { fault: { ...position, text: message }, findPosition: () => position };
 }
 
 function toDocument(parsed: yaml.Document.Parsed, source: Source): YamlDocument {
@@ -157,11 +174,13 @@ function toDocument(parsed: yaml.Document.Parsed, source: Source): YamlDocument 
 }
 
 /** @throws YamlFault */
-function readContent(parsed: yaml.Document.Parsed, { text, guard, advice }: Source): unknown {
+function readContent(parsed: yaml.Document.Parsed, source: Source): unknown {
+  const { text, guard, format, advice } = source;
   checkPastedText(parsed, text);
   const [error] = [...parsed.errors, ...parsed.warnings];
   if (error) throw new YamlFault(error.pos[0], describeParserError(error, text) + advice);
   guard.check(parsed);
+  format.check?.(parsed);
   try {
     return parsed.toJS();
   } catch {

@@ -6,8 +6,14 @@
  */
 export const MAX_SETTINGS_LENGTH = 1_000_000;
 
-/** The characters in a file of manifests, which is room for over 500 releases. */
+/** The characters in a file of manifests, which is room for about 400 releases. */
 export const MAX_MANIFESTS_LENGTH = 50_000_000;
+
+/**
+ * The tokens in a file: its keys and values, and the punctuation and spaces between them. The parser
+ * keeps an object for each, so a few megabytes of short ones would fill the memory.
+ */
+export const MAX_TOKENS = 2_000_000;
 
 /** The characters that aliases may add. A few nested aliases can otherwise fill the memory. */
 export const MAX_ALIAS_SIZE = 2_000_000;

@@ -62,3 +62,47 @@ export function checkPastedText(document: yaml.Document.Parsed, text: string): v
     },
   });
 }
+
+/** Whether a file begins with `{"`, `[{` or a comment of JavaScript, and has no YAML after that. */
+export function looksLikeJson(text: string): boolean {
+  return /^[\s[{]*(\/[/*]|\{\s*")/.test(text) && !/^---/m.test(text);
+}
+
+/**
+ * YAML reads a comment in JSON as a part of a key or a value.
+ *
+ * @param unquoted a text outside of quotes, which begins at `offset` in the file
+ * @throws YamlFault
+ */
+export function checkJsonComment(unquoted: string, offset: number): void {
+  const start = unquoted.search(/(?<=^|\s|\d|true|false|null)\/[/*]/);
+  if (start === -1) return;
+  throw new YamlFault(offset + start, 'JSON has no comments; remove this one');
+}
+
+/** The fields of Kubernetes that hold a file mode. */
+const MODE_KEYS: readonly unknown[] = ['mode', 'defaultMode'];
+
+/**
+ * `0100` is 100 in YAML 1.2, but 64 to kubectl and Helm. Only a file mode leaves no doubt.
+ *
+ * @throws YamlFault
+ */
+export function checkLeadingZeros(document: yaml.Document): void {
+  yaml.visit(document, {
+    Scalar: (role, scalar, ancestors) => {
+      const word = String(scalar.source);
+      if (typeof scalar.value !== 'number' || !/^[-+]?0\d+$/.test(word)) return;
+      const parent = ancestors.at(-1);
+      const key = role === 'value' && yaml.isPair(parent) ? String(parent.key) : undefined;
+      if (!MODE_KEYS.includes(key))
+        throw new YamlFault(
+          scalar,
+          'only a file mode may have a leading zero, which makes it octal; remove the zero, or ' +
+            'put a text in quotes',
+        );
+      if (/[89]/.test(word))
+        throw new YamlFault(scalar, 'a file mode is octal, with digits up to 7, as in 0644');
+    },
+  });
+}

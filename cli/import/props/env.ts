@@ -12,15 +12,17 @@ const IMAGE_VARIABLE = /^(REDIS(?!_EXPORTER)|VALKEY|BITNAMI|ALLOW_EMPTY)_/;
 
 /** Adds a setting's environment variables to a prop, and reports those that have no effect. */
 export function convertEnv(conversion: Conversion, setting: Setting, prop: string): void {
+  const variables: Tree[] = [];
   for (const variable of listVariables(setting.value)) {
     const name = String(variable.name);
     if (IMAGE_VARIABLE.test(name)) {
       const reason = "only the chart's image reads this: set auth or redisConfig";
       conversion.reportDangerous({ key: setting.key, part: name }, reason);
     } else {
-      copyList(conversion, setting, prop, [withTextValue(variable)]);
+      variables.push(withTextValue(variable));
     }
   }
+  copyList(conversion, setting, prop, variables);
 }
 
 /** Accepts a list of variables, or a map such as `{ TZ: 'UTC', TOKEN: { valueFrom: ... } }`. */

@@ -18,3 +18,24 @@ test.each(
   expect(process.cpuUsage(before).user / 1e6).toBeLessThan(8);
   expect(stderr.length).toBeLessThan(100_000);
 });
+
+test.each([
+  {
+    name: 'diff refuses 6 MB of numbers',
+    command: COMMANDS.diff,
+    text: `apiVersion: v1\nkind: List\nitems: [${'1,'.repeat(3_000_000)}]`,
+    result: /more than the limit of \d+ keys, values and separators/,
+  },
+  {
+    name: 'import takes 10,000 variables',
+    command: COMMANDS.import,
+    text: `master:\n  extraEnvVars:\n${repeated(10_000, (n) => `    - { name: V${n}, value: x }`)}`,
+    result: /name: V9999\n/,
+  },
+])('$name in seconds', async ({ command, text, result }) => {
+  // Each took over 30 seconds.
+  const before = process.cpuUsage();
+  const { stdout, stderr } = await outcome(command, text);
+  expect(process.cpuUsage(before).user / 1e6).toBeLessThan(15);
+  expect(stdout + stderr).toMatch(result);
+});

@@ -11,6 +11,7 @@ import {
   MAX_DEPTH,
   MAX_MANIFESTS_LENGTH,
   MAX_SETTINGS_LENGTH,
+  MAX_TOKENS,
 } from '../../../cli/release-file/limits';
 import { repeated } from '../../support/cli/any-input';
 import { imported } from '../../support/import';
@@ -54,6 +55,10 @@ describe.each(COMMANDS)('%s', (_, command) => {
     ['no space after a colon', 'name: a\nmembers:3\n', /:2:1: .*space/],
     ['no space in the first line', 'members:3\nname: a\n', /:1:1: .*space/],
     ['a Markdown fence', '```yaml\nmembers: 3\n```\n', /:1:1: .*Markdown/],
+    ['a comment in JSON', '{\n  // why\n  "members": 3\n}', /:2:3: JSON has no comments/],
+    ['a comment before JSON', '/* why */\n{ "members": 3 }', /:1:1: JSON has no comments/],
+    ['a comment after a JSON number', '{\n "members": 3 // why\n}', /:2:15: JSON has no comments/],
+    ['a comment after a JSON text', '{\n "name": "a" // why\n}', /:2:14: JSON has no comments/],
   ])('names the cause for %s', async (_, content, cause) => {
     expect(await command(content)).toEqual({ stderr: expect.stringMatching(cause), code: 1 });
   });
@@ -79,6 +84,11 @@ test.each([['synth'], ['diff'], ['import']])('%s refuses 3 GB by its limit', asy
   const file = saved('');
   truncateSync(file, 3e9);
   expect((await run([verb, file])).stderr).toMatch(/\d\.yaml: .*limit of \d+ characters/);
+});
+
+test('a text in JSON may look like a comment', async () => {
+  const { output } = await synth('{ "annotations": { "a": "b // c /* d", "e": http://f } }');
+  expect(output).toContain('a: b // c /* d');
 });
 
 test('a text may contain no-break spaces and code fences', async () => {
@@ -120,6 +130,19 @@ test('a file mode is octal in release files, values and manifests', async () => 
   expect(imported(`master: { extraVolumes: ${volume} }`).file).toContain('defaultMode: 256\n');
   const octal = output.replace('defaultMode: 256\n', 'defaultMode: 0400\n');
   expect((await run(['diff', saved(output), saved(octal)])).output).toMatch(/^No change/);
+});
+
+test.each([
+  ['redisConfig: { maxclients: 0100 }', /:1:28: .*leading zero.*remove the zero/],
+  ['redisConfig: { timeout: 0900 }', /:1:25: .*leading zero.*remove the zero/],
+  ['labels: { 007: bond }', /:1:11: .*leading zero.*quotes/],
+  ['pod: { volumes: [{ name: a, secret: { secretName: a, defaultMode: 089 } }] }', /:1:67: .*octal/],
+])('a release file has no leading zero outside of a file mode: %s', async (text, message) => {
+  expect(await synth(text)).toEqual({ stderr: expect.stringMatching(message), code: 1 });
+});
+
+test('a text in quotes keeps its leading zero', async () => {
+  expect((await synth("labels: { agent: '007' }")).output).toContain('agent: "007"\n');
 });
 
 test('a release file keeps the words of YAML 1.2, and every digit of a directive', async () => {
@@ -194,6 +217,6 @@ test('synth quotes a text that kubectl would read as a number', async () => {
 
 test('the page of limits has the limits', () => {
   const page = readFileSync(join(__dirname, '../../../docs/reference/input.md'), 'utf8');
-  for (const limit of [MAX_SETTINGS_LENGTH, MAX_MANIFESTS_LENGTH, MAX_ALIAS_SIZE, MAX_DEPTH])
+  for (const limit of [MAX_SETTINGS_LENGTH, MAX_MANIFESTS_LENGTH, MAX_TOKENS, MAX_ALIAS_SIZE, MAX_DEPTH])
     expect(page).toContain(`| ${limit.toLocaleString('en-US')} |`);
 });
