@@ -21,6 +21,7 @@ module.exports = {
   ...tier,
   projects: [
     { ...project, testMatch: ['<rootDir>/test/nightly/!(e2e-*)/**/*.test.ts'] },
+    restOf('chart-sweeps', 'chart/{differential,effects,limits,refusals}'),
     restOf('changes-and-faults', '*/{changes-under-writes,faults}'),
     restOf('triggers-redis', 'sentinel/triggers', 'redis-8.6'),
     restOf('triggers-valkey', 'sentinel/triggers', 'valkey-9.1'),

@@ -14,6 +14,7 @@ needs() {
     test/integration/sentinel | test/integration/shards | test/integration/stores) echo servers ;;
     test/integration/data-shapes) echo servers ;;
     test/nightly/languages | test/nightly/programs | test/nightly/sweeps) echo nothing ;;
+    nightly:chart-sweeps) echo nothing ;;
     test/nightly/* | nightly:*) echo servers ;;
     *) echo nothing ;;
   esac
@@ -47,6 +48,7 @@ list_nightly() {
   describe test/unit test/integration/*/ | grep ' nothing$'
   # These run again with the default version of rclone, which only the nightly jobs build.
   describe test/integration/stores
+  describe nightly:chart-sweeps
   describe nightly:changes-and-faults nightly:triggers-redis nightly:triggers-valkey
   describe nightly:shards-redis nightly:shards-valkey nightly:shapes-redis nightly:shapes-valkey
   # A cluster takes CPU from other tests, so its jobs come last.

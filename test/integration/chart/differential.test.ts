@@ -2,6 +2,7 @@ import { expectSame, HELMS, rendersImport, synth, template } from '../../support
 import { listRuns, sampleValues } from '../../support/chart/values';
 import { importFixtures } from '../../support/import';
 import type { Values } from '../../support/manifests';
+import { sampleForTier } from '../../support/tier';
 
 // `helm template` and `synth` render the same objects, or both refuse.
 
@@ -12,7 +13,7 @@ beforeAll(async () => {
   sample = await sampleValues(runs.length);
 });
 
-test.concurrent.each(runs)('generated values %i', async (run) => {
+test.concurrent.each(sampleForTier(runs, String))('generated values %i', async (run) => {
   // With these flags, Helm always checks the schema itself.
   await expectSame(sample[run], { program: HELMS[run % HELMS.length], flags: ['--skip-tests'] });
 });

@@ -4,6 +4,7 @@ import { elementType, type Type } from '../../../tables/props';
 import { expectSame, synth, template } from '../../support/chart/helm';
 import type { Values } from '../../support/manifests';
 import { findSamples } from '../../support/samples';
+import { sampleForTier } from '../../support/tier';
 
 // Every key that the chart accepts has an effect. For each key, this finds a release that synth
 // renders differently without it. A chart that dropped the key could not equal synth there.
@@ -116,8 +117,9 @@ test('the chart suggests the alert that a wrong name resembles', async () => {
 });
 
 const keys = listKeys('RedisProps').map((key) => [key.path.join('.'), key] as const);
+const sample = sampleForTier(keys, ([name]) => name);
 
-test.concurrent.each(keys)('%s has the same effect as in synth', async (_, key) => {
+test.concurrent.each(sample)('%s has the same effect as in synth', async (_, key) => {
   expect(await expectSame(findValuesThatNeed(key))).toBe('equal');
 });
 

@@ -11,6 +11,7 @@ import { CLASSES, elementType, K8S_FIELDS, LIMITS, type Type } from '../../../ta
 import { CHART, HELMS, helm, template, withChart } from '../../support/chart/helm';
 import { CLUSTER_PLACES, findProblems, PLACES } from '../../support/cli/release-files';
 import { listAround } from '../../support/samples';
+import { sampleForTier } from '../../support/tier';
 
 // Synth, the schemas and the chart refuse a value that breaks a declared limit, with its hint.
 
@@ -121,7 +122,9 @@ const chartCases = cases
       all.findIndex((each) => JSON.stringify(each.limit) === JSON.stringify(limit)) === index,
   );
 
-test.concurrent.each(chartCases)('the chart: $path: $limit.reason', async (each) => {
+const sample = sampleForTier(chartCases, ({ path, limit }) => `${path} ${limit.reason}`);
+
+test.concurrent.each(sample)('the chart: $path: $limit.reason', async (each) => {
   const { path, limit, value, file } = each;
   const program = HELMS[chartCases.indexOf(each) % HELMS.length];
   const { refusal = '' } = await template({ ...file }, { program });

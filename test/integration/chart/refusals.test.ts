@@ -5,6 +5,7 @@ import { ENUMS } from '../../../tables/props';
 import { expectNoMore, synth, template } from '../../support/chart/helm';
 import { FACTORIES } from '../../support/cli/release-files';
 import type { Values } from '../../support/manifests';
+import { sampleForTier } from '../../support/tier';
 
 // Whatever synth refuses, the chart refuses.
 
@@ -39,7 +40,9 @@ test("nearly all of the library's examples are refused as values too", () => {
   expect(refused.length).toBeGreaterThan(Math.max(300, examples.length - 10));
 });
 
-test.concurrent.each(examples)('$line', ({ values }) => expectNoMore(values));
+const sample = sampleForTier(examples, ({ line }) => line);
+
+test.concurrent.each(sample)('$line', ({ values }) => expectNoMore(values));
 
 test.concurrent.each([
   [{ migration: {} }, /migration: the chart does not have .*`cdk8s-redis-ha apply`/],

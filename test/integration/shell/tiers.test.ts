@@ -35,7 +35,7 @@ test('CI has a job for every named project of the nightly tier', () => {
   const names: string[] = projects.flatMap(({ displayName = [] }) => displayName);
   const jobs = printedLines('tools/testing/jobs.sh', 'list', 'nightly');
   expect(jobs.filter((job) => job.startsWith('nightly:'))).toEqual(
-    names.map((name) => `nightly:${name} servers`),
+    names.map((name) => `nightly:${name} ${name === 'chart-sweeps' ? 'nothing' : 'servers'}`),
   );
 });
 
