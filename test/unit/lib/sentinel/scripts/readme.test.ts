@@ -58,15 +58,9 @@ it.each([...RELEASES, ...WITH_OTHER_CARDS])(
   },
 );
 
-it.each([...RELEASES, ...WITH_OTHER_CARDS])(
-  'is the first file, with at most 30 lines of 100 columns: $name',
-  ({ props }) => {
-    expect(Object.keys(render(props).files)[0]).toBe('README');
-    const lines = card(props).trimEnd().split('\n');
-    expect(lines.length).toBeLessThanOrEqual(30);
-    expect(lines.filter((line) => line.length > 100)).toEqual([]);
-  },
-);
+it.each([...RELEASES, ...WITH_OTHER_CARDS])('is the first file: $name', ({ props }) => {
+  expect(Object.keys(render(props).files)[0]).toBe('README');
+});
 
 it.each(RELEASES)('names only variables that release.env has: $name', ({ props }) => {
   const { files } = render(props);

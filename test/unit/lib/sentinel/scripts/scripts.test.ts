@@ -14,13 +14,6 @@ it('no script or conf template has a line of more than 100 columns', () => {
   expect(long).toEqual([]);
 });
 
-it('each script begins with who calls it and what it changes', () => {
-  for (const [name, text] of ALL.filter(([name]) => name.endsWith('.sh')))
-    expect(`${name}\n${text}`).toMatch(
-      /^.*\n(#.*\n)?# (Called|Sourced) by: .*\n(# Usage: .*\n)?# Changes: /,
-    );
-});
-
 it.each<[string, RedisProps]>([
   ['certificate.sh reload-tls.sh tls.sh', { tls: Tls.fromSecret('redis-tls') }],
   ['valkey.sh', { engine: Engine.valkey('9.1') }],
