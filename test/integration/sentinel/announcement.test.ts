@@ -1,6 +1,7 @@
 // The ways in which a shortcut that runs late after a crash could do harm.
 // test/nightly/scenarios/announcement-*.test.ts have the other faults.
 
+import { LOGGED } from '../../support/logged';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { awaitMasterBesides, withCrash } from '../../support/servers/announcement';
 import { until } from '../../support/servers/poll';
@@ -61,5 +62,5 @@ test('a quick election that overlaps with the shortcut leaves one master', () =>
     await crash.resume();
     await awaitMasterBesides(release, replicas[0], master);
     release.network.heal();
-    return release.logs(Infinity).includes('is gone');
+    return release.logs(Infinity).includes(LOGGED.masterIsGone);
   }));

@@ -1,3 +1,4 @@
+import { LOGGED } from '../../support/logged';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -120,7 +121,7 @@ test('a renewed certificate reaches Redis and Sentinel, and clients do not notic
     release.changeSecret('redis-tls', { ...certificate(3), 'tls.key': certificate(4)['tls.key'] });
     const status = async () => String((await runAgainst(release, {}, ['status'])).output);
     await until('a report', 60, async () => /redis-1 has not loaded/.test(await status()));
-    expect(release.pod(1).container('redis').log).toContain('has not loaded');
+    expect(release.pod(1).container('redis').log).toContain(LOGGED.certificateNotLoaded);
     await sleep(5000); // tls.sh has looked too
     expect(await serial(release, 26379)).toBe('02');
     const report = await load.finish();
@@ -143,7 +144,7 @@ test('with client certificates, a renewal with the wrong key fails no probe or s
       });
       await until('a report from each container', 60, () =>
         containers.every(({ log }, index) =>
-          /has not loaded|keeps its/.test(log.slice(lengths[index])),
+          [LOGGED.certificateNotLoaded, LOGGED.certificateKept].some((line) => log.includes(line, lengths[index])),
         ),
       );
       for (const container of containers) {

@@ -1,3 +1,4 @@
+import { LOGGED } from '../../support/logged';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { awaitSuccessor } from '../../support/servers/events';
 import { TEST_HOST } from '../../support/servers/network';
@@ -169,7 +170,7 @@ test('a master replaced in a partition steps down at once, and is not promoted a
     await until('its Sentinel knows', 60, async () => (await release.named(old)) === master);
     await until('it steps down', 60, async () => !(await release.masters()).includes(old));
     // Sentinel alone would do that too, but only eight seconds later.
-    expect(release.pod(old).container('sentinel').log).toContain('stepping down');
+    expect(release.pod(old).container('sentinel').log).toContain(LOGGED.steppingDown);
     await Promise.all(others.map((ordinal) => release.restart(ordinal)));
     expect(await release.ask(await release.settled(90), (redis) => redis.dbsize())).toBe(100);
   });

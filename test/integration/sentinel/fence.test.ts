@@ -1,5 +1,6 @@
 // A master that Sentinel replaces while it runs must stop acknowledging writes, and step down.
 
+import { LOGGED } from '../../support/logged';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { awaitSuccessor } from '../../support/servers/events';
 import { expectDrill, orderFailover, SLOW_SCRIPT } from '../../support/servers/fence';
@@ -81,7 +82,7 @@ test('a former master steps down if its Sentinel restarts before it has demoted 
     await sentinel.exec(['sh', '/etc/redis/cli.sh', '-p', '26379', 'SHUTDOWN']);
     await release.settled();
     // Sentinel alone would do that too, but only eight seconds later.
-    expect(sentinel.log).toContain('stepping down');
+    expect(sentinel.log).toContain(LOGGED.steppingDown);
   }));
 
 test('a full master steps down, although Redis 7.0 refuses its transactions', () =>

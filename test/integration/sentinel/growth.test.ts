@@ -1,5 +1,6 @@
 // One server grows to three members and a proxy, in the order in which Kubernetes rolls it out.
 
+import { LOGGED } from '../../support/logged';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -114,7 +115,7 @@ async function expectGrowth(release: LocalRelease, { name, lags, redis }: Varian
   if (lags) await outrunReplicas(release);
   const oldServer = release.pod(0).container('redis');
   await release.stop(0);
-  if (lags) expect(oldServer.log).toContain('rejecting writes');
+  if (lags) expect(oldServer.log).toContain(LOGGED.rejectingWrites);
   // The Service would never send this client to the new pod, which has the same address here.
   await standing.stop();
   if (redis?.storage !== undefined) await release.loseVolume(0);

@@ -1,3 +1,4 @@
+import { LOGGED } from '../../support/logged';
 import { requireEngine } from '../../support/servers/engines';
 import { until } from '../../support/servers/poll';
 import { LocalRelease } from '../../support/servers/release';
@@ -19,7 +20,7 @@ test('members do not start without hairpin, and say why', async () => {
     release.start();
     await withLogs(release, async () => {
       await until('the reason', 60, () => logs().every((log) => REASON.test(log)));
-      expect(logs().join('')).not.toContain('starting Redis');
+      expect(logs().join('')).not.toContain(LOGGED.startingRedis);
 
       // As when a Service gets its endpoint late: no container has to restart.
       for (const number of release.numbers) release.network.restoreHairpin(number);

@@ -1,3 +1,4 @@
+import { LOGGED } from '../../support/logged';
 import { execSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -146,10 +147,10 @@ test('a stopping master does not wait for replicas that stopped before it', asyn
     for (const replica of replicas)
       await release.ask(replica, (client) => client.config('SET', 'replica-priority', 0));
     const stopped = release.stop(master);
-    await until('the master waits', 60, () => redis.log.includes('rejecting writes'));
+    await until('the master waits', 60, () => redis.log.includes(LOGGED.rejectingWrites));
     for (const replica of replicas) await release.stop(replica);
     await stopped;
-    expect(redis.log).not.toContain('holding back stale');
+    expect(redis.log).not.toContain(LOGGED.holdingBackReplicas);
     release.start();
     expect(await release.settled()).toBe(master);
     expect(await release.ask(master, (client) => client.get('greeting'))).toBe('hello');
@@ -171,7 +172,7 @@ test('a former master does not start on the vote of a Sentinel that lost its dis
     await Promise.all([release.crash(master), release.crash(other)]);
     await release.loseVolume(other);
     for (const ordinal of [0, other]) release.start(ordinal);
-    await until('it waits', 60, () => release.logs(20).includes('too few disks have data'));
+    await until('it waits', 60, () => release.logs(20).includes(LOGGED.tooFewDisks));
     expect(await release.masters()).toEqual([]);
     release.start(master);
     expect(await release.settled(60)).toBe(master);
@@ -195,7 +196,7 @@ test('after a long outage, a restarted master does not overwrite a running repli
     release.pod(survivor).container('sentinel').signal('KILL');
     release.start();
     const isDecided = async () =>
-      release.logs(20).includes('may have newer data') || (await release.masters()).length > 0;
+      release.logs(20).includes(LOGGED.newerDataElsewhere) || (await release.masters()).length > 0;
     await until('the master waits or starts', 70, isDecided);
     expect(await release.masters()).toEqual([]);
     expect(await status(release, survivor, /Take the newest/)).toEqual([survivor]);

@@ -1,3 +1,4 @@
+import { LOGGED } from '../../support/logged';
 import { appendFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -47,7 +48,7 @@ test.each<[string, RedisProps, RedisProps]>([
     await release.ask(0, (redis) => redis.set('greeting', 'hello'));
     release.apply(after);
     await release.restart(0);
-    await expectWait(release, 'appendonly was changed');
+    await expectWait(release, LOGGED.persistenceChanged);
 
     release.apply(before);
     await release.restart(0);
@@ -96,7 +97,7 @@ test('a stuck growth can be reverted, and a crash in a later one yields to the r
     await until('the one Sentinel', 60, async () => (await channels()).length > 0);
     const firstServer = release.pod(0).container('redis');
     await release.restart(0);
-    expect(firstServer.log).not.toContain('rejecting writes');
+    expect(firstServer.log).not.toContain(LOGGED.rejectingWrites);
     await until('its own Sentinel', 60, () => release.named(0));
     await Promise.all([release.crash(0), release.crash(1)]);
     release.apply(ONE);
@@ -111,7 +112,7 @@ test('a stuck growth can be reverted, and a crash in a later one yields to the r
       await until('a replica', 60, () => release.probe(ordinal));
     }
     await release.killRedis(0);
-    await until('the wait', 60, () => log(release).includes('waiting: the release is growing'));
+    await until('the wait', 60, () => log(release).includes(LOGGED.growing));
     const master = await until('a new master', 90, async () => (await release.masters())[0]);
     expect(master).not.toBe(0);
     expect(await greeting(master)).toBe('hello');

@@ -1,5 +1,6 @@
 // Storage that misbehaves while clients write.
 
+import { LOGGED } from '../../support/logged';
 import { execFile, execFileSync } from 'node:child_process';
 import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -65,7 +66,7 @@ test.each([1, 3])("with %i members, another chart's data stays untouched until a
     const file = (number: number, name: string) => join(release.dataDirectory(number), name);
     const allWait = () =>
       until('every member waits', 60, () =>
-        release.pods.every((pod) => pod?.container('redis').log.includes('no release wrote')),
+        release.pods.every((pod) => pod?.container('redis').log.includes(LOGGED.foreignData)),
       );
     await release.ask(await release.settled(), async (redis) => {
       await redis.set('greeting', 'hello');

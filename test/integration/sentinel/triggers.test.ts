@@ -1,6 +1,7 @@
 // Every trigger of a failover against every state of a replica. Each commit runs one cell of each
 // trigger, and the night all of them, on both engines.
 
+import { LOGGED } from '../../support/logged';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { field } from '../../support/load';
 import { awaitSuccessor } from '../../support/servers/events';
@@ -89,7 +90,7 @@ async function order({ release, master }: Scene, sentinels: number[]): Promise<v
   expect(await Promise.all(sentinels.map(send))).toContain('OK');
   const isOver = async () =>
     (await release.named(master)) !== master ||
-    release.logs(Infinity).split('canceling').length > sentinels.length;
+    release.logs(Infinity).split(LOGGED.canceledFailover).length > sentinels.length;
   await until('the end of the order', 60, isOver);
 }
 

@@ -1,5 +1,6 @@
 // A pod that is gone is not a server that is busy.
 
+import { LOGGED } from '../../support/logged';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -86,7 +87,7 @@ scenario('a master that is cut off stops acknowledging before it is replaced', a
   release.network.heal();
   await release.settled();
   for (const replica of replicas) {
-    expect(release.pod(replica).container('sentinel').log).toContain('is gone');
+    expect(release.pod(replica).container('sentinel').log).toContain(LOGGED.masterIsGone);
     const fields = (await release.askSentinel(replica, 'MASTER', 'redis')) as string[];
     expect(Number(fieldValue(fields, 'down-after-milliseconds'))).toBeGreaterThanOrEqual(4000);
   }

@@ -1,3 +1,4 @@
+import { LOGGED } from '../../support/logged';
 import { mkdtempSync, readdirSync, rmSync, truncateSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -59,7 +60,7 @@ test('with client certificates, a renewal with the wrong key fails no probe or s
     await until('the server', 60, () => release.ask(0, (redis) => redis.ping()));
     const container = release.pod(0).container('redis');
     release.changeSecret('redis-tls', { ...second, 'tls.key': first['tls.key'] });
-    await until('a report', 60, () => container.log.includes('has not loaded'));
+    await until('a report', 60, () => container.log.includes(LOGGED.certificateNotLoaded));
     expect(await container.exec(findLivenessCommand(container))).toMatchObject({ code: 0 });
     expect((await container.exec(['sh', '/etc/redis/cli.sh', 'PING'])).output).toContain('PONG');
   } finally {
@@ -114,7 +115,7 @@ describe.each([
     lose(nodesConf(0));
     release.start(0);
     expect(await release.awaitStartOrHalt(0)).toBe('halted');
-    expect(release.pod(0).container('redis').log).toContain('nodes.conf is empty or missing');
+    expect(release.pod(0).container('redis').log).toContain(LOGGED.lostIdentity);
   });
 
   /** Runs a step of "Recover a shard's keys" for the first member, without a cluster. */

@@ -1,6 +1,7 @@
 // Faults while failover.sh takes the shortcut. Unless a test prevents it, the old master's
 // container restarts at once. test/unit/scripts/guards-shortcut.test.ts has a test of each guard.
 
+import { LOGGED } from '../../support/logged';
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -52,7 +53,7 @@ test('an order at another Sentinel begins before the reservation of the epoch', 
     if (!(await crash.runUntil('reservation of the epoch'))) return false;
     await crash.release.askSentinel(crash.replicas[0], 'FAILOVER', 'redis');
     await crash.resume();
-    expect(crash.log).not.toContain('took the shortcut');
+    expect(crash.log).not.toContain(LOGGED.tookShortcut);
     return true;
   }));
 
@@ -121,7 +122,7 @@ test('the old master is back before the hello', () =>
     const redis = crash.release.pod(crash.master).container('redis');
     const logStart = redis.log.length;
     if (!(await crash.runUntil('hello'))) return false;
-    await until('its start', 60, () => redis.log.includes('starting Redis as replica', logStart));
+    await until('its start', 60, () => redis.log.includes(`${LOGGED.startingRedis} as replica`, logStart));
     await crash.resume();
     return crash.isAnnounced;
   }));

@@ -1,5 +1,6 @@
 // Sentinel replaces a master that still runs: on every engine, and under hard conditions.
 
+import { LOGGED } from '../../support/logged';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -93,7 +94,7 @@ test('SENTINEL FAILOVER is canceled if the replicas lag too far', () =>
     await until('writes', 30, () => state.acknowledged > 50_000);
     await release.askSentinel(master, 'FAILOVER', 'redis');
     const log = () => release.pod(master).container('sentinel').log;
-    await until('the end', 60, () => /canceling|\+switch-master/.test(log()));
+    await until('the end', 60, () => [LOGGED.canceledFailover, '+switch-master'].some((line) => log().includes(line)));
     for (const replica of replicas) release.network.unthrottle(replica);
     await expectAllKept();
     expect(await release.settled()).toBe(master);
@@ -109,7 +110,7 @@ test('an order that is repeated until it is accepted never gets past the fence',
     const log = () => release.pod(replicas[0]).container('sentinel').log;
     const orderAgain = async () => {
       await release.askSentinel(replicas[0], 'FAILOVER', 'redis').catch(String);
-      return log().split('canceling').length > 8 || log().includes('+switch-master');
+      return log().split(LOGGED.canceledFailover).length > 8 || log().includes('+switch-master');
     };
     await until('eight cancellations', 120, orderAgain, undefined, 50);
     for (const replica of replicas) release.network.unthrottle(replica);

@@ -1,6 +1,7 @@
 // Faults in which a script that promotes a replica could lose writes or split the Sentinels.
 // test/unit/scripts/guards-shortcut.test.ts has a staged test of each guard.
 
+import { LOGGED } from '../../support/logged';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -109,7 +110,7 @@ test('no Sentinel is told of a successor that hangs before its promotion', () =>
 type Moment = (release: LocalRelease, stopping: Container, other: number) => Promise<unknown>;
 
 const LATE_MOMENTS: Record<string, Moment> = {
-  'while the hook falls back': (_, stopping) => reaches(stopping, 'rejecting writes'),
+  'while the hook falls back': (_, stopping) => reaches(stopping, LOGGED.rejectingWrites),
   'when Sentinel has just promoted another replica': (release, _, other) =>
     until('that', 60, async () => (await release.masters()).includes(other), undefined, 5),
   'when the other replica takes writes': (release, _, other) =>
@@ -209,7 +210,7 @@ const garble = (pattern: string) => `input=$(echo "$input" | sed '/${pattern}/ s
 
 test('if the Sentinels drop the hello of the promotion, a failover still follows', () =>
   withRelease(ENGINE, {}, (release) =>
-    repeatUntilLogged(release, 'too few Sentinels have switched', () =>
+    repeatUntilLogged(release, LOGGED.tooFewSwitched, () =>
       expectNoLoss(release, (master) => {
         interceptHook(release, master, garble('hello.*,6379,[1-9]'));
         return release.restart(master);

@@ -1,5 +1,6 @@
 // A preStop hook can end at any moment, as in a forced deletion or for lack of memory.
 
+import { LOGGED } from '../../support/logged';
 import { describeReport } from '../../support/load';
 import { expectNoLoss } from '../../support/servers/events';
 import type { LocalRelease } from '../../support/servers/release';
@@ -39,7 +40,7 @@ test('a hook that is killed before any of its calls loses nothing, and leaves on
     let log = '';
     while (!log.includes(TOOK_SHORTCUT)) {
       log = await stopAndKill(release, call);
-      if (log.includes('leaving the failover')) declined++;
+      if (log.includes(LOGGED.leftToSentinel)) declined++;
       else call++;
       expect(declined).toBeLessThan(MAX_DECLINED);
     }

@@ -1,5 +1,6 @@
 // With TLS, failover.sh may replace a master until the master has been silent for 5 s.
 
+import { LOGGED } from '../../support/logged';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -42,6 +43,6 @@ test('a master that hangs for 2 s and then crashes needs no election', () =>
 test('a master that hangs for half of downAfter and then crashes is left to an election', () =>
   withTlsCrash(async (crash) => {
     await crashAfterSilence(crash, 5000);
-    expect(crash.log).not.toMatch(/master exited; failover|took the shortcut/);
-    return crash.log.includes('the last reply from Redis is too old');
+    expect(crash.log).not.toMatch(new RegExp(`${LOGGED.orderedFailover}|${LOGGED.tookShortcut}`));
+    return crash.log.includes(LOGGED.silentTooLong);
   }));

@@ -1,5 +1,6 @@
 // For tests that attack failover.sh while it takes the shortcut after a crash.
 
+import { LOGGED } from '../logged';
 import assert from 'node:assert/strict';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -112,7 +113,7 @@ export class Crash {
   }
 
   private async awaitScript(): Promise<void> {
-    const lastWords = /took the shortcut|master exited; failover|failover to an election/;
+    const lastWords = new RegExp([LOGGED.tookShortcut, LOGGED.orderedFailover, LOGGED.leftToElection].join('|'));
     await until('the end of failover.sh', 60, () => lastWords.test(this.log), undefined, 5);
   }
 }

@@ -1,5 +1,6 @@
 // For tests of the shortcut, by which a stopping master promotes a replica itself.
 
+import { LOGGED } from '../logged';
 import assert from 'node:assert/strict';
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +12,7 @@ import type { LocalRelease } from './release';
 /** On a starved machine, a reply can be late, and the hook then rightly declines the shortcut. */
 export const MAX_STOPS = 5;
 
-export const TOOK_SHORTCUT = 'took the shortcut';
+export const TOOK_SHORTCUT = LOGGED.tookShortcut;
 
 /** Adds to a file in /etc/redis of a pod that runs. The next pod has the rendered file again. */
 export function amendFile(release: LocalRelease, ordinal: number, name: string, text: string) {
@@ -56,7 +57,7 @@ export async function repeatUntilLogged(
     await scenario(master);
     const { log } = container;
     if (log.includes(text)) return;
-    reasons.push(...(log.match(/leaving the failover.*/g) ?? []));
+    reasons.push(...(log.match(new RegExp(`${LOGGED.leftToSentinel}.*`, 'g')) ?? []));
   }
   assert.fail(`none of ${MAX_STOPS} stops logged "${text}":\n${reasons.join('\n')}`);
 }

@@ -1,3 +1,4 @@
+import { LOGGED } from '../../support/logged';
 import { render } from '../../support';
 import {
   type Fields,
@@ -33,7 +34,7 @@ const { files } = render({ masterName: 'redis' });
 const PAUSE = 'self CLIENT PAUSE';
 const CLAIM = 'self PUBLISH failover';
 const REJECT_WRITES = 'self CONFIG SET min-replicas-to-write 99';
-const TOOK_SHORTCUT = '*took the shortcut';
+const TOOK_SHORTCUT = `*${LOGGED.tookShortcut}`;
 const NOTICE = 'sleep 1.2';
 const REPLICAS = '* SENTINEL REPLICAS';
 const RUNNING = 'touch /run/redis/redis.conf';
