@@ -138,7 +138,7 @@ export interface RedisClusterProps extends CommonRedisProps {
    * opens it only to members.
    *
    * @default - members accept traffic from the release's namespace and from Prometheus, and can
-   * connect only to each other
+   * connect to each other, and on the same ports to `podNetwork`
    */
   readonly networkPolicy?: RedisNetworkPolicyProps;
 

@@ -135,7 +135,7 @@ export interface RedisProps extends CommonRedisProps {
    * The traffic allowed to and from the members.
    *
    * @default - members accept traffic from the release's namespace and from Prometheus, and can
-   * connect only to each other
+   * connect to each other, and on the same ports to `podNetwork`
    * @see https://kubernetes.io/docs/concepts/services-networking/network-policies/
    */
   readonly networkPolicy?: RedisNetworkPolicyProps;

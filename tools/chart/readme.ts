@@ -15,6 +15,7 @@ interface Schema {
   readonly description?: string;
   readonly enum?: readonly unknown[];
   readonly items?: Schema;
+  readonly additionalProperties?: Schema | boolean;
   readonly anyOf?: readonly Schema[];
   readonly properties?: { readonly [name: string]: Schema };
 }
@@ -30,15 +31,19 @@ const NAME_DEFAULT = "the Helm release's name; in a subchart, followed by a dash
 /** The space in `One sentence. The next`. */
 const SENTENCE_BREAK = /(?<=\.) (?=[A-Z])/;
 
-/** The start of the names of a key's fields: `auth.`, or `users[].` for a list. */
-const prefixBelow = ({ name, type }: Key) =>
-  type.collection === 'list' ? `${name}[].` : `${name}.`;
+/** The start of the names of a key's fields: `auth.`, `users[].` or `overrides.<name>.`. */
+function prefixBelow({ name, type }: Key): string {
+  if (type.collection === 'list') return `${name}[].`;
+  return type.collection === 'map' ? `${name}.<name>.` : `${name}.`;
+}
 
 function listKeys(): Key[] {
   const release = JSON.parse(read('release.schema.json'));
-  function findFields({ $ref, items, anyOf, properties }: Schema): Schema['properties'] {
+  function findFields(schema: Schema): Schema['properties'] {
+    const { $ref, items, anyOf, properties, additionalProperties } = schema;
     if ($ref) return findFields(release.definitions[path.basename($ref)]);
     if (items) return findFields(items);
+    if (typeof additionalProperties === 'object') return findFields(additionalProperties);
     return properties ?? anyOf?.map(findFields).find(Boolean);
   }
   const visit = (parent: string, schema: Schema, prefix: string): Key[] =>

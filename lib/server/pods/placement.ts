@@ -43,10 +43,9 @@ export enum ZoneSpread {
 /** Pod scheduling settings. */
 export interface PlacementProps {
   /**
-   * Whether members may share a node. With `development` and for the proxy, the default is
-   * PREFERRED. The proxy does not allow REQUIRED.
+   * Whether the pods may share a node. The proxy does not allow REQUIRED.
    *
-   * @default AntiAffinity.SPREAD
+   * @default - AntiAffinity.SPREAD; for the proxy and with `development`, AntiAffinity.PREFERRED
    * @see https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
    */
   readonly antiAffinity?: AntiAffinity;
