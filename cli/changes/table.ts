@@ -50,10 +50,6 @@ import {
 } from './predicates';
 import type { StepId } from './steps';
 
-const DEFAULT_SIZE_NOTE =
-  'If `storage` is not set, changing the memory limit can also change the volume size. To ' +
-  'prevent that, set the size explicitly.';
-
 const MEMORY_PROPS = ['maxmemory', 'development', 'resources.redis.{memoryLimit,memoryRequest}'];
 
 const DEFAULT_DATABASES = 16;
@@ -681,7 +677,9 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     props: ['storage.persistentVolumeClaim.size', ...MEMORY_PROPS],
     steps: ['expand-volumes', 'orphan-pods'],
     reason: 'The StatefulSet must be recreated, because its PVC template is immutable.',
-    background: DEFAULT_SIZE_NOTE,
+    background:
+      'If `storage` is not set, changing the memory limit can also enlarge or shrink the volumes. ' +
+      'To prevent that, set the size explicitly.',
     when: (change) => enlargesVolumes(change) && !needsNewVolumes(change),
   },
   {
@@ -707,7 +705,6 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     props: ['storage.persistentVolumeClaim.{size,storageClassName,accessModes}', ...MEMORY_PROPS],
     steps: ['orphan-pods', 'replace-volumes'],
     reason: 'One member at a time gets a new PVC, and copies the data from the master.',
-    background: DEFAULT_SIZE_NOTE,
     when: (change) => movesVolumes(change) && staysOn(change, hasClaims),
   },
   {
@@ -733,7 +730,6 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     ],
     reason:
       'A new volume starts empty. This applies to one server, a stopped release and a migration.',
-    background: DEFAULT_SIZE_NOTE,
     alternative:
       `Set the old value in \`storage\`, or ${dataTransfer} ` +
       'If the PVC of one server is still `Pending`, as after a wrong StorageClass, it has no ' +

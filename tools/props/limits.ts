@@ -55,18 +55,19 @@ export function readLimits(item: spec.Parameter, factory?: spec.Method): Declara
   return declared;
 }
 
-export const escapeMarkdown = (text: string) => text.replace(/[\\*_~[\]]/g, '\\$&');
+const escapeMarkdown = (text: string) => text.replace(/[\\*_~[\]]/g, '\\$&');
 
 /**
  * What a prop's limits allow, and its `@constraint` tag, as Markdown.
  *
- * @param describe writes what one limit allows
+ * @param isShown selects the limits to describe
  */
-export function describeConstraints(prop: spec.Property, describe = escapeMarkdown): string {
+export function describeConstraints(prop: spec.Property, isShown = (_: Limit) => true): string {
   const { all } = resolveLimits('', readLimits(prop));
   const texts = all
     .filter(({ maximum }) => maximum !== MAX_INT32)
-    .map(({ allowed }) => describe(allowed));
+    .filter(isShown)
+    .map(({ allowed }) => escapeMarkdown(allowed));
   return [...new Set(texts), prop.docs?.custom?.constraint].filter(Boolean).join('; ');
 }
 

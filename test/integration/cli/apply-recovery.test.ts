@@ -42,8 +42,7 @@ test.each([
 test('a deleted ConfigMap is not blamed on "persistence, a restart of all pods"', async () => {
   const secured = { tls: { fromSecret: 'redis-tls' } };
   const changed = { ...secured, redisConfig: { timeout: 900 } };
-  const data = { 'tls.crt': '', 'tls.key': '', 'ca.crt': '' };
-  cluster.objects.push({ kind: 'Secret', metadata: { name: 'redis-tls', namespace: 'shop' }, data });
+  cluster.add('Secret', 'redis-tls', { data: { 'tls.crt': 'YQ==', 'tls.key': 'YQ==', 'ca.crt': 'YQ==' } });
   await install(secured);
   const [configMap] = cluster.all('ConfigMap');
   cluster.remove(configMap);
@@ -51,8 +50,8 @@ test('a deleted ConfigMap is not blamed on "persistence, a restart of all pods"'
     code: 2,
     stderr: expect.stringContaining(`the ConfigMap ${configMap.metadata.name} is missing`),
   };
-  expect(await run(['diff', file(changed)])).toMatchObject(refusal);
   expect(await apply(changed)).toMatchObject(refusal);
+  expect(await run(['diff', file])).toMatchObject(refusal);
   expect(cluster.writes).toEqual([]);
   await succeed(secured);
   await succeed(changed);

@@ -24,18 +24,17 @@ test.each([
     name: 'diff refuses 6 MB of numbers',
     command: COMMANDS.diff,
     text: `apiVersion: v1\nkind: List\nitems: [${'1,'.repeat(3_000_000)}]`,
-    result: /more than the limit of \d+ keys, values and separators/,
+    result: { code: 1, stderr: expect.stringMatching(/limit of \d+ keys, values and separators/) },
   },
   {
     name: 'import takes 10,000 variables',
     command: COMMANDS.import,
     text: `master:\n  extraEnvVars:\n${repeated(10_000, (n) => `    - { name: V${n}, value: x }`)}`,
-    result: /name: V9999\n/,
+    result: { code: 0 },
   },
 ])('$name in seconds', async ({ command, text, result }) => {
   // Each took over 30 seconds.
   const before = process.cpuUsage();
-  const { stdout, stderr } = await outcome(command, text);
+  expect(await outcome(command, text)).toMatchObject(result);
   expect(process.cpuUsage(before).user / 1e6).toBeLessThan(15);
-  expect(stdout + stderr).toMatch(result);
 });

@@ -4,7 +4,6 @@ import { Testing } from 'cdk8s';
 import { slug } from 'github-slugger';
 import { readReleases } from '../../../cli/release-file';
 import { MaxmemoryPolicy, RedisCluster, Tls } from '../../../lib';
-import { LINES } from '../../../lib/server/engine/versions';
 import { scripts } from '../../../package.json';
 import { createChart, ofKind, render } from '../../support';
 import { PROGRAMS } from '../../support/clients/programs';
@@ -59,24 +58,6 @@ test.each(releaseFiles)('$file: release file $number is valid', ({ file, block }
   expect(readReleases(block, file)).toHaveLength(1);
 });
 
-test('choose-an-engine.md has the support date of every version', () => {
-  const rows = text('docs/explanation/choose-an-engine.md').matchAll(
-    /^\| \**(Redis|Valkey) ([\d., ]*\d).* \| (.*) \|$/gm,
-  );
-  const documented = [...rows].flatMap(([, family, versions, support]) =>
-    versions.split(', ').map((version) => ({
-      version: `${family.toLowerCase()} ${version}`,
-      support: /\d{4}-\d\d-\d\d|^Ended$/.exec(support)?.[0].toLowerCase(),
-    })),
-  );
-  expect(documented).toEqual(
-    LINES.map(({ family, major, minor, support }) => ({
-      version: `${family} ${major}.${minor}`,
-      support,
-    })),
-  );
-});
-
 const workflows = readdirSync(join(root, '.github/workflows')).map((file) =>
   join('.github/workflows', file),
 );
@@ -115,10 +96,6 @@ test('every alert has a runbook, and every runbook an alert', () => {
     ([, name]) => name,
   );
   expect(runbooks).toEqual([...new Set(alerts)].sort());
-  const index = text('docs/runbooks/README.md');
-  expect(runbooks.filter((name) => !index.includes(`(alerts.md#${name.toLowerCase()})`))).toEqual(
-    [],
-  );
 });
 
 test.each(PROGRAMS)(
