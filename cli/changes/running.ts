@@ -4,6 +4,8 @@
 // downgrade, although only Redis 7 has ever served the data.
 
 import { filterAsync } from 'es-toolkit/array';
+import { guide } from '../command-lines';
+import { NeedsAttentionError } from '../errors';
 import {
   filterKind,
   hasNewestRevision,
@@ -23,8 +25,6 @@ import {
   subtractObjects,
 } from '../kube';
 import { findMissingConfigMap } from '../manifests';
-import { guide } from '../command-lines';
-import { NeedsAttentionError } from '../errors';
 import {
   hasEmptyDir,
   Member,

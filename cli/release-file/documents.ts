@@ -12,7 +12,13 @@ import {
   MAX_TOKENS,
 } from './limits';
 import { findOffset } from './positions';
-import { checkJsonComment, checkLeadingZeros, checkPastedText, describeParserError, looksLikeJson } from './syntax';
+import {
+  checkJsonComment,
+  checkLeadingZeros,
+  checkPastedText,
+  describeParserError,
+  looksLikeJson,
+} from './syntax';
 
 /** A 1-based line and column. */
 export interface Position {

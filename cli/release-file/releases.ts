@@ -2,7 +2,15 @@
 // its position in the file.
 
 import { App, Chart } from 'cdk8s';
-import { findSizeRefusal, listManifests, NameIndex, QUIET_CONTEXT, type Refusal, refusalParts, refuse } from '../../lib/internal';
+import {
+  findSizeRefusal,
+  listManifests,
+  NameIndex,
+  QUIET_CONTEXT,
+  type Refusal,
+  refusalParts,
+  refuse,
+} from '../../lib/internal';
 import { type Fault, parseDocuments, type YamlDocument } from './documents';
 import { KINDS, parseKind, type Release } from './kinds';
 import { inYaml } from './notation';

@@ -5,13 +5,13 @@ import {
   checkConflictsAtSynth,
   createObject,
   createOptionalObject,
+  listManifests,
   listRequiredSecrets,
+  listSizeWarnings,
   namingConstruct,
   printWarnings,
   type RequiredSecret,
   VersionedConfigMap,
-  listManifests,
-  listSizeWarnings,
 } from '../core';
 import { addAlerts, addDashboard } from '../metrics';
 import { clientService, headlessService, memberServices, type Peer } from '../network';

@@ -22,6 +22,10 @@ export function isInThisTier({ isEssential = false }: { readonly isEssential?: b
 export function sampleForTier<T>(cases: readonly T[], nameOf: (each: T) => string): T[] {
   const seed = process.env.TEST_SEED || '1';
   const isChosen = (each: T) =>
-    createHash('sha256').update(`${seed} ${nameOf(each)}`).digest()[0] % 4 === 0;
+    createHash('sha256')
+      .update(`${seed} ${nameOf(each)}`)
+      .digest()[0] %
+      4 ===
+    0;
   return cases.filter((each) => isNightly || isChosen(each));
 }

@@ -31,10 +31,7 @@ test.each<[string, Values]>([
     'annotations of the StatefulSet redis',
     { storage: { persistentVolumeClaim: { size: '8Gi', annotations: { a: text(263) } } } },
   ],
-  [
-    'annotations of the Service redis',
-    { services: { client: { annotations: { a: text(263) } } } },
-  ],
+  ['annotations of the Service redis', { services: { client: { annotations: { a: text(263) } } } }],
   ['manifest of the StatefulSet redis', { labels: labels(12_000) }],
 ])('synth refuses the %s in a release file', (part, values) => {
   expect(synth(values).refusal).toContain(

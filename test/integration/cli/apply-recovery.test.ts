@@ -42,7 +42,9 @@ test.each([
 test('a deleted ConfigMap is not blamed on "persistence, a restart of all pods"', async () => {
   const secured = { tls: { fromSecret: 'redis-tls' } };
   const changed = { ...secured, redisConfig: { timeout: 900 } };
-  cluster.add('Secret', 'redis-tls', { data: { 'tls.crt': 'YQ==', 'tls.key': 'YQ==', 'ca.crt': 'YQ==' } });
+  cluster.add('Secret', 'redis-tls', {
+    data: { 'tls.crt': 'YQ==', 'tls.key': 'YQ==', 'ca.crt': 'YQ==' },
+  });
   await install(secured);
   const [configMap] = cluster.all('ConfigMap');
   cluster.remove(configMap);

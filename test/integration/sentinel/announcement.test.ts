@@ -1,8 +1,8 @@
 // The ways in which a shortcut that runs late after a crash could do harm.
 // test/nightly/scenarios/announcement-*.test.ts have the other faults.
 
-import { LOGGED } from '../../support/logged';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { LOGGED } from '../../support/logged';
 import { awaitMasterBesides, withCrash } from '../../support/servers/announcement';
 import { until } from '../../support/servers/poll';
 import type { LocalRelease } from '../../support/servers/release';

@@ -1,4 +1,3 @@
-import { LOGGED } from '../../support/logged';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,6 +6,7 @@ import { connect } from 'node:tls';
 import { ClientAuthentication, RedisStorage, Tls } from '../../../lib';
 import { runAgainst } from '../../support/cli/real-pods';
 import { findLivenessCommand } from '../../support/liveness';
+import { LOGGED } from '../../support/logged';
 import { notRun } from '../../support/not-run';
 import { Authority } from '../../support/servers/certificates';
 import { Controller } from '../../support/servers/controller';
@@ -144,7 +144,9 @@ test('with client certificates, a renewal with the wrong key fails no probe or s
       });
       await until('a report from each container', 60, () =>
         containers.every(({ log }, index) =>
-          [LOGGED.certificateNotLoaded, LOGGED.certificateKept].some((line) => log.includes(line, lengths[index])),
+          [LOGGED.certificateNotLoaded, LOGGED.certificateKept].some((line) =>
+            log.includes(line, lengths[index]),
+          ),
         ),
       );
       for (const container of containers) {

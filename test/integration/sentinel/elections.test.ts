@@ -1,5 +1,5 @@
-import { LOGGED } from '../../support/logged';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { LOGGED } from '../../support/logged';
 import { awaitSuccessor } from '../../support/servers/events';
 import { TEST_HOST } from '../../support/servers/network';
 import { until } from '../../support/servers/poll';

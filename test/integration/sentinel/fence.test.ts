@@ -1,7 +1,7 @@
 // A master that Sentinel replaces while it runs must stop acknowledging writes, and step down.
 
-import { LOGGED } from '../../support/logged';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { LOGGED } from '../../support/logged';
 import { awaitSuccessor } from '../../support/servers/events';
 import { expectDrill, orderFailover, SLOW_SCRIPT } from '../../support/servers/fence';
 import { ForeignReplica } from '../../support/servers/foreign-replica';

@@ -1,6 +1,5 @@
 // One server grows to three members and a proxy, in the order in which Kubernetes rolls it out.
 
-import { LOGGED } from '../../support/logged';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -12,6 +11,7 @@ import {
   openPlainWriter,
   openReconnectingWriter,
 } from '../../support/load';
+import { LOGGED } from '../../support/logged';
 import { notRun } from '../../support/not-run';
 import { Authority } from '../../support/servers/certificates';
 import { programFolder } from '../../support/servers/engines';

@@ -1,10 +1,10 @@
-import { LOGGED } from '../../support/logged';
 import { execSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MemberProbe, probeCommand } from '../../../cli/release';
 import { SENTINEL_SECTIONS } from '../../../cli/topology/sentinel/status';
+import { LOGGED } from '../../support/logged';
 import { busybox } from '../../support/servers/engines';
 import { until } from '../../support/servers/poll';
 import type { LocalRelease } from '../../support/servers/release';

@@ -1,4 +1,3 @@
-import { LOGGED } from '../../support/logged';
 import { appendFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -6,6 +5,7 @@ import type { Redis as Client } from 'ioredis';
 import { MemberProbe, probeCommand } from '../../../cli/release';
 import { type RedisProps, RedisStorage } from '../../../lib';
 import { field } from '../../support/load';
+import { LOGGED } from '../../support/logged';
 import { until } from '../../support/servers/poll';
 import type { LocalRelease } from '../../support/servers/release';
 import { withMemoryLimits, withRelease } from '../../support/servers/with-release';

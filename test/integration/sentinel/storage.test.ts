@@ -1,10 +1,10 @@
 // Storage that misbehaves while clients write.
 
-import { LOGGED } from '../../support/logged';
 import { execFile, execFileSync } from 'node:child_process';
 import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { LOGGED } from '../../support/logged';
 import { findCode } from '../../support/markdown';
 import { busybox, requireEngine } from '../../support/servers/engines';
 import { awaitSuccessor, expectHandover, expectRecovery } from '../../support/servers/events';

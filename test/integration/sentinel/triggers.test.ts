@@ -1,9 +1,9 @@
 // Every trigger of a failover against every state of a replica. Each commit runs one cell of each
 // trigger, and the night all of them, on both engines.
 
-import { LOGGED } from '../../support/logged';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { field } from '../../support/load';
+import { LOGGED } from '../../support/logged';
 import { awaitSuccessor } from '../../support/servers/events';
 import { SLOW_SCRIPT } from '../../support/servers/fence';
 import { ForeignReplica } from '../../support/servers/foreign-replica';

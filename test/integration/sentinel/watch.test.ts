@@ -1,11 +1,11 @@
 // A pod that is gone is not a server that is busy.
 
-import { LOGGED } from '../../support/logged';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { readBaseline } from '../../../tools/package/baseline';
 import { createWriter, followMaster } from '../../support/load/connection';
+import { LOGGED } from '../../support/logged';
 import type { Manifest } from '../../support/manifests';
 import { requireEngine } from '../../support/servers/engines';
 import { awaitSuccessor, expectHandover } from '../../support/servers/events';

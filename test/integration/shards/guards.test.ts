@@ -1,9 +1,9 @@
-import { LOGGED } from '../../support/logged';
 import { mkdtempSync, readdirSync, rmSync, truncateSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Auth, ClientAuthentication, Tls } from '../../../lib';
 import { findLivenessCommand } from '../../support/liveness';
+import { LOGGED } from '../../support/logged';
 import { findCode } from '../../support/markdown';
 import { Authority } from '../../support/servers/certificates';
 import { busybox, requireEngine } from '../../support/servers/engines';

@@ -1,10 +1,10 @@
 // Faults while failover.sh takes the shortcut. Unless a test prevents it, the old master's
 // container restarts at once. test/unit/scripts/guards-shortcut.test.ts has a test of each guard.
 
-import { LOGGED } from '../../support/logged';
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { LOGGED } from '../../support/logged';
 import {
   awaitMasterBesides,
   type Call,
@@ -122,7 +122,9 @@ test('the old master is back before the hello', () =>
     const redis = crash.release.pod(crash.master).container('redis');
     const logStart = redis.log.length;
     if (!(await crash.runUntil('hello'))) return false;
-    await until('its start', 60, () => redis.log.includes(`${LOGGED.startingRedis} as replica`, logStart));
+    await until('its start', 60, () =>
+      redis.log.includes(`${LOGGED.startingRedis} as replica`, logStart),
+    );
     await crash.resume();
     return crash.isAnnounced;
   }));

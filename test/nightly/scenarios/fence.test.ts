@@ -1,12 +1,12 @@
 // Sentinel replaces a master that still runs: on every engine, and under hard conditions.
 
-import { LOGGED } from '../../support/logged';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis as Client } from 'ioredis';
 import { Tls } from '../../../lib';
+import { LOGGED } from '../../support/logged';
 import { Authority } from '../../support/servers/certificates';
 import { createCpuCgroup, removeCgroup } from '../../support/servers/cgroup';
 import { awaitSuccessor } from '../../support/servers/events';
@@ -94,7 +94,9 @@ test('SENTINEL FAILOVER is canceled if the replicas lag too far', () =>
     await until('writes', 30, () => state.acknowledged > 50_000);
     await release.askSentinel(master, 'FAILOVER', 'redis');
     const log = () => release.pod(master).container('sentinel').log;
-    await until('the end', 60, () => [LOGGED.canceledFailover, '+switch-master'].some((line) => log().includes(line)));
+    await until('the end', 60, () =>
+      [LOGGED.canceledFailover, '+switch-master'].some((line) => log().includes(line)),
+    );
     for (const replica of replicas) release.network.unthrottle(replica);
     await expectAllKept();
     expect(await release.settled()).toBe(master);

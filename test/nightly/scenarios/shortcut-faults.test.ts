@@ -1,11 +1,11 @@
 // Faults in which a script that promotes a replica could lose writes or split the Sentinels.
 // test/unit/scripts/guards-shortcut.test.ts has a staged test of each guard.
 
-import { LOGGED } from '../../support/logged';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { openReconnectingWriter } from '../../support/load';
+import { LOGGED } from '../../support/logged';
 import { awaitSuccessor, expectNoLoss } from '../../support/servers/events';
 import type { Container } from '../../support/servers/kubelet';
 import { until } from '../../support/servers/poll';

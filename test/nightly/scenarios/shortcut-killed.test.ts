@@ -1,7 +1,7 @@
 // A preStop hook can end at any moment, as in a forced deletion or for lack of memory.
 
-import { LOGGED } from '../../support/logged';
 import { describeReport } from '../../support/load';
+import { LOGGED } from '../../support/logged';
 import { expectNoLoss } from '../../support/servers/events';
 import type { LocalRelease } from '../../support/servers/release';
 import { interceptHook, TOOK_SHORTCUT } from '../../support/servers/shortcut';

@@ -1,10 +1,10 @@
 // With TLS, failover.sh may replace a master until the master has been silent for 5 s.
 
-import { LOGGED } from '../../support/logged';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Tls } from '../../../lib';
+import { LOGGED } from '../../support/logged';
 import { type Crash, withCrash } from '../../support/servers/announcement';
 import { Authority } from '../../support/servers/certificates';
 import { awaitSuccessor } from '../../support/servers/events';

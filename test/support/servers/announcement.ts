@@ -1,12 +1,12 @@
 // For tests that attack failover.sh while it takes the shortcut after a crash.
 
-import { LOGGED } from '../logged';
 import assert from 'node:assert/strict';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describeReport } from '../load';
+import { LOGGED } from '../logged';
 import { expectRecovery } from './events';
 import { until } from './poll';
 import { fieldValue, type LocalRelease, type LocalReleaseProps } from './release';
@@ -113,7 +113,9 @@ export class Crash {
   }
 
   private async awaitScript(): Promise<void> {
-    const lastWords = new RegExp([LOGGED.tookShortcut, LOGGED.orderedFailover, LOGGED.leftToElection].join('|'));
+    const lastWords = new RegExp(
+      [LOGGED.tookShortcut, LOGGED.orderedFailover, LOGGED.leftToElection].join('|'),
+    );
     await until('the end of failover.sh', 60, () => lastWords.test(this.log), undefined, 5);
   }
 }

@@ -1,10 +1,10 @@
 // For tests of the shortcut, by which a stopping master promotes a replica itself.
 
-import { LOGGED } from '../logged';
 import assert from 'node:assert/strict';
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { field } from '../load';
+import { LOGGED } from '../logged';
 import { expectHandover } from './events';
 import { until } from './poll';
 import type { LocalRelease } from './release';

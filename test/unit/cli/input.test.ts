@@ -136,7 +136,10 @@ test.each([
   ['redisConfig: { maxclients: 0100 }', /:1:28: .*leading zero.*remove the zero/],
   ['redisConfig: { timeout: 0900 }', /:1:25: .*leading zero.*remove the zero/],
   ['labels: { 007: bond }', /:1:11: .*leading zero.*quotes/],
-  ['pod: { volumes: [{ name: a, secret: { secretName: a, defaultMode: 089 } }] }', /:1:67: .*octal/],
+  [
+    'pod: { volumes: [{ name: a, secret: { secretName: a, defaultMode: 089 } }] }',
+    /:1:67: .*octal/,
+  ],
 ])('a release file has no leading zero outside of a file mode: %s', async (text, message) => {
   expect(await synth(text)).toEqual({ stderr: expect.stringMatching(message), code: 1 });
 });
@@ -217,6 +220,12 @@ test('synth quotes a text that kubectl would read as a number', async () => {
 
 test('the page of limits has the limits', () => {
   const page = readFileSync(join(__dirname, '../../../docs/reference/input.md'), 'utf8');
-  for (const limit of [MAX_SETTINGS_LENGTH, MAX_MANIFESTS_LENGTH, MAX_TOKENS, MAX_ALIAS_SIZE, MAX_DEPTH])
+  for (const limit of [
+    MAX_SETTINGS_LENGTH,
+    MAX_MANIFESTS_LENGTH,
+    MAX_TOKENS,
+    MAX_ALIAS_SIZE,
+    MAX_DEPTH,
+  ])
     expect(page).toContain(`| ${limit.toLocaleString('en-US')} |`);
 });

@@ -1,5 +1,5 @@
-import { LOGGED } from '../../support/logged';
 import { render } from '../../support';
+import { LOGGED } from '../../support/logged';
 import {
   type Fields,
   HELD_BACK,
