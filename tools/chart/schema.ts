@@ -7,19 +7,25 @@
 
 import type { SchemaObject as Schema } from 'ajv';
 import { spellings } from '../../cli/release-file/notation';
+import { shortHash } from '../../lib/core';
 import { ANY, CHART_KEYS, PASSWORD, SHORTHANDS, TYPES } from '../../tables/chart';
 import { elementType, type Type } from '../../tables/props';
 import { toJson } from '../json';
 import { read } from '../repository';
 import { SCALARS } from './tables';
 
-/** In Helm, null unsets a value. */
-const orNull = ({ description, examples, ...schema }: Schema) => ({
-  description: description?.split('\n')[0],
-  examples,
-  if: { type: 'null' },
-  else: schema,
-});
+/** The rules that `orNull` refers to, by names that are made of their hashes. */
+const rules: Record<string, Schema> = {};
+
+/**
+ * In Helm, null unsets a value. Equal rules are written once, because Helm compiles the schema for
+ * each run, in a time that grows with the square of its parts. Editors read the texts beside `$ref`.
+ */
+function orNull({ description, examples, ...schema }: Schema): Schema {
+  const name = `rule-${shortHash(JSON.stringify(schema))}`;
+  rules[name] = { if: { type: 'null' }, else: schema };
+  return { description: description?.split('\n')[0], examples, $ref: `#/definitions/${name}` };
+}
 
 const mapValues = <T>(table: Record<string, T>, convert: (value: T, name: string) => Schema) =>
   Object.fromEntries(Object.entries(table).map(([name, value]) => [name, convert(value, name)]));
@@ -116,6 +122,7 @@ export function renderSchema(): string {
       Auth: { ...Auth, properties: { ...Auth.properties, password: orNull(PASSWORD) } },
       // The name of a Secret may be a template.
       SecretFormat: { if: { pattern: '[{][{]' }, else: SecretFormat },
+      ...rules,
     },
   });
 }
