@@ -1,3 +1,3 @@
 export * from './files';
-export { checkKeptConfigMaps, findMissingConfigMap } from './hashed-config-maps';
+export { checkKeptConfigMaps } from './hashed-config-maps';
 export * from './scope';

@@ -13,9 +13,7 @@ const page = readFileSync(join(root, 'docs/how-to/test-your-chart.md'), 'utf8');
 
 for (const { 1: code, index } of page.matchAll(/^```ts\n(.*?)^```$/gms)) {
   describe(`line ${page.slice(0, index).split('\n').length + 1}`, () => {
-    // A snapshot here would only repeat what other tests compare.
-    const own = code.replace('.toMatchSnapshot()', ".toContain('kind: StatefulSet')");
-    const compiled = transformSync(own, {
+    const compiled = transformSync(code, {
       jsc: { parser: { syntax: 'typescript' }, target: 'esnext' },
       module: { type: 'commonjs' },
     });
