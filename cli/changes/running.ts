@@ -24,8 +24,9 @@ import {
   type StatefulSet,
   subtractObjects,
 } from '../kube';
-import { findMissingConfigMap } from '../manifests';
 import {
+  findConfigFiles,
+  findConfigMapName,
   hasEmptyDir,
   Member,
   type RenderedRelease,
@@ -34,6 +35,7 @@ import {
   type SecretKey,
 } from '../release';
 import type { Change, LiveState } from '../topology';
+import { printable } from '../untrusted-text';
 import type { Effect } from './effects';
 import { losesRoom } from './memory';
 import { type Changes, compare, mergePlans, type Plan, planChange, splitByGroup } from './plan';
@@ -84,11 +86,10 @@ export async function compareWithRunning(
  * @throws CommandError if the ConfigMap of running members is neither installed nor in the new file
  */
 function checkHasSettings({ before }: Change): void {
-  const configMaps = filterKind(before.objects, 'ConfigMap');
-  const missing = findMissingConfigMap([before.statefulSet, ...configMaps]);
-  if (missing === undefined) return;
+  const name = findConfigMapName(before.pod);
+  if (name === undefined || findConfigFiles(before.pod, before.objects)) return;
   throw new NeedsAttentionError(
-    `the ConfigMap ${missing} is missing, so the running settings of ${before.title} are unknown. ` +
+    `the ConfigMap ${printable(name)} is missing, so the running settings of ${before.title} are unknown. ` +
       'First apply the version that is running, which brings it back: see ' +
       guide('troubleshooting/an-object-is-missing'),
   );

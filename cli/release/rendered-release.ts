@@ -42,10 +42,11 @@ function findVolume(pod: PodSpec, name: string) {
 export const hasEmptyDir = (pod: PodSpec): boolean =>
   findVolume(pod, DATA_VOLUME)?.emptyDir !== undefined;
 
+export const findConfigMapName = (pod: PodSpec) => findVolume(pod, 'config')?.configMap?.name;
+
 /** The files in a member's ConfigMap; undefined if that is not among the objects. */
 export function findConfigFiles(pod: PodSpec, objects: readonly KubeObject[]) {
-  const name = findVolume(pod, 'config')?.configMap?.name;
-  return findByName(filterKind(objects, 'ConfigMap'), name)?.data;
+  return findByName(filterKind(objects, 'ConfigMap'), findConfigMapName(pod))?.data;
 }
 
 /**
