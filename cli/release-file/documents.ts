@@ -99,6 +99,7 @@ export function parseDocuments(given: string, format: Format = RELEASE_FILE): Ya
   if (given.length > maxLength) return [unreadableDocument(describeLengthLimit(maxLength))];
   // A carriage return alone ends a line in YAML, but not for the package.
   const text = given.replaceAll(/\r(?!\n)/g, '\n');
+  if (hasTooManyTokens(text)) return [unreadableDocument(TOO_MANY_TOKENS)];
   const templateMessage = `${kind} ${NO_TEMPLATES}`;
   const source: Source = {
     text,
@@ -125,9 +126,20 @@ export function parseDocuments(given: string, format: Format = RELEASE_FILE): Ya
   return documents;
 }
 
+/** The lexer alone is quick, and keeps nothing in memory. */
+function hasTooManyTokens(text: string): boolean {
+  if (text.length <= MAX_TOKENS) return false;
+  let tokens = 0;
+  for (const lexeme of new yaml.Lexer().lex(text)) {
+    if (lexeme !== yaml.CST.SCALAR) tokens++;
+    if (tokens > MAX_TOKENS) return true;
+  }
+  return false;
+}
+
 /**
- * The first stage of parsing. It stops at too many tokens or deep nesting, which would fill the
- * memory here and the stack in the next stage.
+ * The first stage of parsing. It stops at deep nesting, which would fill the memory here and the
+ * stack in the next stage.
  *
  * @throws YamlFault
  */
@@ -135,7 +147,6 @@ function* readTokens({ text, lines }: Source): Generator<yaml.CST.Token> {
   const parser = new yaml.Parser(lines.addNewLine);
   lines.addNewLine(0);
   const isJson = looksLikeJson(text);
-  let tokens = 0;
   let isUnquoted = false;
   for (const lexeme of new yaml.Lexer().lex(text)) {
     // In a JSON stream, nothing stands between two documents.
@@ -147,8 +158,6 @@ function* readTokens({ text, lines }: Source): Generator<yaml.CST.Token> {
     if (isJson && isUnquoted) checkJsonComment(lexeme, parser.offset - lexeme.length);
     // The lexer announces an unquoted text with a mark, which is not in the file.
     isUnquoted = lexeme === yaml.CST.SCALAR;
-    if (!isUnquoted) tokens++;
-    if (tokens > MAX_TOKENS) throw new YamlFault(0, TOO_MANY_TOKENS);
     // The stack has more than the collections, so the exact limit is left to the guard.
     if (parser.stack.length > 2 * MAX_DEPTH) throw new YamlFault(0, TOO_DEEP);
   }

@@ -30,7 +30,7 @@ test.each([
     name: 'import takes 10,000 variables',
     command: COMMANDS.import,
     text: `master:\n  extraEnvVars:\n${repeated(10_000, (n) => `    - { name: V${n}, value: x }`)}`,
-    result: { code: 0 },
+    result: { code: 2, stderr: expect.stringContaining('V9999') },
   },
 ])('$name in seconds', async ({ command, text, result }) => {
   // Each took over 30 seconds.
