@@ -34,7 +34,7 @@ export const DISRUPTION_BUDGET = harmless(
 );
 export const DH_PARAMS = harmless('elliptic-curve key exchange needs no DH parameters');
 export const OPENSHIFT = harmless('on OpenShift, set pod.securityContext.assignedByPlatform');
-export const NO_EGRESS = harmless('the members connect only to each other and to DNS');
+export const NO_EGRESS = harmless('the members connect only to each other and to podNetwork');
 
 // Reasons why leaving out a key needs the user's decision.
 export const CUSTOM_COMMAND = dangerous(
