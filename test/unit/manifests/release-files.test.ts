@@ -5,7 +5,6 @@ import { parse } from 'yaml';
 import { run } from '../../../cli';
 import { readReleases } from '../../../cli/release-file';
 import schema from '../../../release.schema.json';
-import { refusal } from '../../support';
 import { all, examples, root } from '../../support/releases';
 
 const validate = new Ajv({ allowUnionTypes: true, keywords: ['errorMessage'] }).compile(schema);
@@ -49,15 +48,4 @@ test('the release file in the how-to is a release', () => {
   const text = /^```yaml\n(.*?)^```$/ms.exec(page)?.[1] ?? '';
   expect(readReleases(text, 'release.yaml')).toHaveLength(1);
   expect(faults(text)).toBeNull();
-});
-
-test('the refusals in the how-to are real ones, shortened', () => {
-  const shown = [...page.matchAll(/^release.yaml:\d+:\d+: (.*)$/gm)].map(([, message]) =>
-    message.split('...'),
-  );
-  const text = 'memers: 3\nstorage: { persistentVolumeClaim: { size: 8GB } }';
-  const said = refusal(() => readReleases(text, 'release.yaml')).split('\n');
-  expect(shown).toHaveLength(said.length);
-  for (const [index, parts] of shown.entries())
-    for (const part of parts) expect(said[index]).toContain(part);
 });

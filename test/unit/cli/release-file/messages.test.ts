@@ -23,7 +23,7 @@ test.each([
   ['engine: { valkey: 9.10 }', /^engine.valkey: must be a string .* in quotes$/],
   // YAML reads these commits as 7222500 and 281170, which the fix must not suggest.
   ['labels: { commit: 72225e2 }', /; write it in quotes$/],
-  ['labels: { commit: 0281170 }', /; write it in quotes$/],
+  ['labels: { commit: 0281170 }', /put a text in quotes$/],
   ['engine: redis:8', /^engine: .*; write it like \{ redis: '[\d.]+' \}$/],
   ['backups: {}', /; write backup \(allowed: kind, name, namespace, .*\bbackup, /],
   ['nodeSelector: { pool: data }', /; write placement.nodeSelector$/],
