@@ -4,6 +4,8 @@
 // downgrade, although only Redis 7 has ever served the data.
 
 import { filterAsync } from 'es-toolkit/array';
+import { guide } from '../command-lines';
+import { NeedsAttentionError } from '../errors';
 import {
   filterKind,
   hasNewestRevision,
@@ -23,6 +25,8 @@ import {
   subtractObjects,
 } from '../kube';
 import {
+  findConfigFiles,
+  findConfigMapName,
   hasEmptyDir,
   Member,
   type RenderedRelease,
@@ -31,6 +35,7 @@ import {
   type SecretKey,
 } from '../release';
 import type { Change, LiveState } from '../topology';
+import { printable } from '../untrusted-text';
 import type { Effect } from './effects';
 import { losesRoom } from './memory';
 import { type Changes, compare, mergePlans, type Plan, planChange, splitByGroup } from './plan';
@@ -60,6 +65,7 @@ export async function compareWithRunning(
     groups.map((group) => reconstructSets(kubectl, group, after)),
   );
   const comparisons = compareEachRevision(setsByGroup, before, after);
+  for (const { change } of comparisons.flatMap(({ plans }) => plans)) checkHasSettings(change);
   // Only one comparison can be shown, so choose the one with the most changes.
   const countDetails = ({ effects }: Changes) => effects.flatMap(({ details }) => details).length;
   const [largest] = comparisons.sort((a, b) => countDetails(b) - countDetails(a));
@@ -71,6 +77,22 @@ export async function compareWithRunning(
   );
   const repairs = groups.flatMap((group) => repairEffects(group, before, after));
   return { ...largest, effects: [...repairs, ...largest.effects], plans };
+}
+
+/**
+ * Without its ConfigMap, a release would seem to have no persistence and no TLS, and the verdict
+ * would be about a change that nobody has made.
+ *
+ * @throws CommandError if the ConfigMap of running members is neither installed nor in the new file
+ */
+function checkHasSettings({ before }: Change): void {
+  const name = findConfigMapName(before.pod);
+  if (name === undefined || findConfigFiles(before.pod, before.objects)) return;
+  throw new NeedsAttentionError(
+    `the ConfigMap ${printable(name)} is missing, so the running settings of ${before.title} are unknown. ` +
+      'First apply the version that is running, which brings it back: see ' +
+      guide('troubleshooting/an-object-is-missing'),
+  );
 }
 
 /**
@@ -229,5 +251,5 @@ function hasServed(pod: Pod, set?: StatefulSet): boolean {
   if (isReady(pod)) return true;
   if (pod.metadata.deletionTimestamp || pod.status.phase !== 'Running') return false;
   if (set === undefined) return true;
-  return isUpdating(set) && podRevision(pod) === set.status?.currentRevision;
+  return isUpdating(set, [pod]) && podRevision(pod) === set.status?.currentRevision;
 }

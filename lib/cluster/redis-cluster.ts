@@ -5,12 +5,13 @@ import {
   checkConflictsAtSynth,
   createObject,
   createOptionalObject,
+  listManifests,
   listRequiredSecrets,
+  listSizeWarnings,
   namingConstruct,
   printWarnings,
   type RequiredSecret,
   VersionedConfigMap,
-  validateSizes,
 } from '../core';
 import { addAlerts, addDashboard } from '../metrics';
 import { type CommonConnectProps, clientService, headlessService, type Peer } from '../network';
@@ -139,7 +140,7 @@ export class RedisCluster extends Construct {
     this.backup = backup && RedisJob._create(this, 'Backup', backup);
 
     this.requiredSecrets = listRequiredSecrets(this);
-    this.warnings = [...resolved.warnings, ...validateSizes(this, props)];
+    this.warnings = [...resolved.warnings, ...listSizeWarnings(listManifests(this))];
     checkConflictsAtSynth(this, release);
     printWarnings(this);
   }

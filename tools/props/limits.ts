@@ -55,18 +55,14 @@ export function readLimits(item: spec.Parameter, factory?: spec.Method): Declara
   return declared;
 }
 
-export const escapeMarkdown = (text: string) => text.replace(/[\\*_~[\]]/g, '\\$&');
+const escapeMarkdown = (text: string) => text.replace(/[\\*_~[\]]/g, '\\$&');
 
-/**
- * What a prop's limits allow, and its `@constraint` tag, as Markdown.
- *
- * @param describe writes what one limit allows
- */
-export function describeConstraints(prop: spec.Property, describe = escapeMarkdown): string {
+/** What a prop's limits allow, and its `@constraint` tag, as Markdown. */
+export function describeConstraints(prop: spec.Property): string {
   const { all } = resolveLimits('', readLimits(prop));
   const texts = all
     .filter(({ maximum }) => maximum !== MAX_INT32)
-    .map(({ allowed }) => describe(allowed));
+    .map(({ allowed }) => escapeMarkdown(allowed));
   return [...new Set(texts), prop.docs?.custom?.constraint].filter(Boolean).join('; ');
 }
 

@@ -1,4 +1,5 @@
 export * from './api-object';
+export * from './app-check';
 export * from './config-map';
 export * from './conflicts';
 export * from './duration';
@@ -15,3 +16,4 @@ export * from './quantity';
 export * from './schedule';
 export * from './secret';
 export * from './size-limits';
+export * from './workload-spec';

@@ -39,6 +39,26 @@ test.each([
   expect(cluster.created).toEqual([]);
 });
 
+test('a deleted ConfigMap is not blamed on "persistence, a restart of all pods"', async () => {
+  const secured = { tls: { fromSecret: 'redis-tls' } };
+  const changed = { ...secured, redisConfig: { timeout: 900 } };
+  cluster.add('Secret', 'redis-tls', {
+    data: { 'tls.crt': 'YQ==', 'tls.key': 'YQ==', 'ca.crt': 'YQ==' },
+  });
+  await install(secured);
+  const [configMap] = cluster.all('ConfigMap');
+  cluster.remove(configMap);
+  const refusal = {
+    code: 2,
+    stderr: expect.stringContaining(`the ConfigMap ${configMap.metadata.name} is missing`),
+  };
+  expect(await apply(changed)).toMatchObject(refusal);
+  expect(await run(['diff', file])).toMatchObject(refusal);
+  expect(cluster.writes).toEqual([]);
+  await succeed(secured);
+  await succeed(changed);
+});
+
 const CHECKED = ['--yes', '--checked'];
 
 describe('an interruption, and then another file:', () => {

@@ -2,6 +2,7 @@
 // test/nightly/scenarios/announcement-*.test.ts have the other faults.
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import { LOGGED } from '../../support/logged';
 import { awaitMasterBesides, withCrash } from '../../support/servers/announcement';
 import { until } from '../../support/servers/poll';
 import type { LocalRelease } from '../../support/servers/release';
@@ -61,5 +62,5 @@ test('a quick election that overlaps with the shortcut leaves one master', () =>
     await crash.resume();
     await awaitMasterBesides(release, replicas[0], master);
     release.network.heal();
-    return release.logs(Infinity).includes('is gone');
+    return release.logs(Infinity).includes(LOGGED.masterIsGone);
   }));

@@ -11,6 +11,7 @@ import {
   openPlainWriter,
   openReconnectingWriter,
 } from '../../support/load';
+import { LOGGED } from '../../support/logged';
 import { notRun } from '../../support/not-run';
 import { Authority } from '../../support/servers/certificates';
 import { programFolder } from '../../support/servers/engines';
@@ -114,7 +115,7 @@ async function expectGrowth(release: LocalRelease, { name, lags, redis }: Varian
   if (lags) await outrunReplicas(release);
   const oldServer = release.pod(0).container('redis');
   await release.stop(0);
-  if (lags) expect(oldServer.log).toContain('rejecting writes');
+  if (lags) expect(oldServer.log).toContain(LOGGED.rejectingWrites);
   // The Service would never send this client to the new pod, which has the same address here.
   await standing.stop();
   if (redis?.storage !== undefined) await release.loseVolume(0);

@@ -3,6 +3,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { field } from '../../support/load';
+import { LOGGED } from '../../support/logged';
 import { awaitSuccessor } from '../../support/servers/events';
 import { SLOW_SCRIPT } from '../../support/servers/fence';
 import { ForeignReplica } from '../../support/servers/foreign-replica';
@@ -89,7 +90,7 @@ async function order({ release, master }: Scene, sentinels: number[]): Promise<v
   expect(await Promise.all(sentinels.map(send))).toContain('OK');
   const isOver = async () =>
     (await release.named(master)) !== master ||
-    release.logs(Infinity).split('canceling').length > sentinels.length;
+    release.logs(Infinity).split(LOGGED.canceledFailover).length > sentinels.length;
   await until('the end of the order', 60, isOver);
 }
 

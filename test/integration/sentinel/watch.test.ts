@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { readBaseline } from '../../../tools/package/baseline';
 import { createWriter, followMaster } from '../../support/load/connection';
+import { LOGGED } from '../../support/logged';
 import type { Manifest } from '../../support/manifests';
 import { requireEngine } from '../../support/servers/engines';
 import { awaitSuccessor, expectHandover } from '../../support/servers/events';
@@ -86,7 +87,7 @@ scenario('a master that is cut off stops acknowledging before it is replaced', a
   release.network.heal();
   await release.settled();
   for (const replica of replicas) {
-    expect(release.pod(replica).container('sentinel').log).toContain('is gone');
+    expect(release.pod(replica).container('sentinel').log).toContain(LOGGED.masterIsGone);
     const fields = (await release.askSentinel(replica, 'MASTER', 'redis')) as string[];
     expect(Number(fieldValue(fields, 'down-after-milliseconds'))).toBeGreaterThanOrEqual(4000);
   }

@@ -18,3 +18,23 @@ test.each(
   expect(process.cpuUsage(before).user / 1e6).toBeLessThan(8);
   expect(stderr.length).toBeLessThan(100_000);
 });
+
+test.each([
+  {
+    name: 'diff refuses 6 MB of numbers',
+    command: COMMANDS.diff,
+    text: `apiVersion: v1\nkind: List\nitems: [${'1,'.repeat(3_000_000)}]`,
+    result: { code: 1, stderr: expect.stringMatching(/limit of \d+ keys, values and separators/) },
+  },
+  {
+    name: 'import takes 10,000 variables',
+    command: COMMANDS.import,
+    text: `master:\n  extraEnvVars:\n${repeated(10_000, (n) => `    - { name: V${n}, value: x }`)}`,
+    result: { code: 2, stderr: expect.stringContaining('V9999') },
+  },
+])('$name in seconds', async ({ command, text, result }) => {
+  // Each took over 30 seconds.
+  const before = process.cpuUsage();
+  expect(await outcome(command, text)).toMatchObject(result);
+  expect(process.cpuUsage(before).user / 1e6).toBeLessThan(15);
+});

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis as Client } from 'ioredis';
 import { Tls } from '../../../lib';
+import { LOGGED } from '../../support/logged';
 import { Authority } from '../../support/servers/certificates';
 import { createCpuCgroup, removeCgroup } from '../../support/servers/cgroup';
 import { awaitSuccessor } from '../../support/servers/events';
@@ -93,7 +94,9 @@ test('SENTINEL FAILOVER is canceled if the replicas lag too far', () =>
     await until('writes', 30, () => state.acknowledged > 50_000);
     await release.askSentinel(master, 'FAILOVER', 'redis');
     const log = () => release.pod(master).container('sentinel').log;
-    await until('the end', 60, () => /canceling|\+switch-master/.test(log()));
+    await until('the end', 60, () =>
+      [LOGGED.canceledFailover, '+switch-master'].some((line) => log().includes(line)),
+    );
     for (const replica of replicas) release.network.unthrottle(replica);
     await expectAllKept();
     expect(await release.settled()).toBe(master);
@@ -109,7 +112,7 @@ test('an order that is repeated until it is accepted never gets past the fence',
     const log = () => release.pod(replicas[0]).container('sentinel').log;
     const orderAgain = async () => {
       await release.askSentinel(replicas[0], 'FAILOVER', 'redis').catch(String);
-      return log().split('canceling').length > 8 || log().includes('+switch-master');
+      return log().split(LOGGED.canceledFailover).length > 8 || log().includes('+switch-master');
     };
     await until('eight cancellations', 120, orderAgain, undefined, 50);
     for (const replica of replicas) release.network.unthrottle(replica);

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describeReport } from '../load';
+import { LOGGED } from '../logged';
 import { expectRecovery } from './events';
 import { until } from './poll';
 import { fieldValue, type LocalRelease, type LocalReleaseProps } from './release';
@@ -112,7 +113,9 @@ export class Crash {
   }
 
   private async awaitScript(): Promise<void> {
-    const lastWords = /took the shortcut|master exited; failover|failover to an election/;
+    const lastWords = new RegExp(
+      [LOGGED.tookShortcut, LOGGED.orderedFailover, LOGGED.leftToElection].join('|'),
+    );
     await until('the end of failover.sh', 60, () => lastWords.test(this.log), undefined, 5);
   }
 }
