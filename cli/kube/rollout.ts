@@ -22,10 +22,9 @@ export function hasNewestRevision(pod: Pod | undefined, set: StatefulSet | undef
 
 /**
  * Whether a StatefulSet has an unfinished update. Its two revisions alone don't always show that:
- * they are equal after a rollback, or if it was just recreated, while pods still run others. So pass
- * its pods, or also ask `countsOutdatedPods`.
+ * they are equal after a rollback, or if it was just recreated, while pods still run others.
  */
-export function isUpdating(set: StatefulSet | undefined, pods: readonly Pod[] = []): boolean {
+export function isUpdating(set: StatefulSet | undefined, pods: readonly Pod[]): boolean {
   const { currentRevision, updateRevision } = set?.status ?? {};
   return currentRevision !== updateRevision || pods.some((pod) => !hasNewestRevision(pod, set));
 }

@@ -49,13 +49,14 @@ for (const width of [1280, 390]) {
   });
 }
 
-test('a setting links to its limits in the API reference', async (t) => {
+test('the settings state a shared syntax rule once, and link to it', async (t) => {
   const page = await open(t, 'docs/reference/props.html');
-  const row = page.getByRole('row', { name: /^runtimeClassName/ });
-  const target = await row.getByRole('link', { name: 'More' }).getAttribute('href');
-  const [, id] = /API\.html#(.*)/.exec(target);
-  const [, section] = read('API.md').split(`id="${id}"`);
-  assert.match(section.split('\n---')[0], /Allowed:.*253 lowercase/);
+  const text = await page.locator('.vp-doc').textContent();
+  for (const rule of ['optional DNS prefix', 'cdk8s-redis-ha/metrics-of', '253 lowercase'])
+    assert.equal(text.split(rule).length - 1, 1, rule);
+  const labels = page.getByRole('row', { name: /^labels/ }).first();
+  const anchor = await labels.getByRole('link', { name: 'label keys' }).getAttribute('href');
+  assert.match(await page.locator(`${anchor} + p`).innerText(), /optional DNS prefix/);
 });
 
 test('a search for a setting has RedisProps among its first three results', async (t) => {

@@ -3,9 +3,10 @@
 // The assembly contains the types and the docstrings of the library. Each struct gets a table of its
 // props, and each class (RedisStorage, Engine) a table of its factories. A row has the summary of
 // the docstring, and links to API.md for the rest. Inherited props are listed once, in the section
-// of the base struct. Tag: @default.
+// of the base struct. Tags: @default, @constraint, @limit.
 
 import type * as spec from '@jsii/spec';
+import type { Limit } from '../../tables/limit';
 import { allProps, factoryMethods, inSourceOrder, library, types } from '../props/assembly';
 import { describeConstraints } from '../props/limits';
 import { linkPaths } from './links';
@@ -25,8 +26,8 @@ These are the props of the \`Redis\` construct, and the keys of a
 [\`RedisClusterProps\`](#redisclusterprops). A prop is optional unless it is marked as required, and
 has no value unless a default is given. \`<name>\` stands for the release name.
 
-Each row has a summary. *More* leads to the allowed values and the full text, including any risks,
-which your editor also shows.`;
+Each row has a summary. *More* leads to the full text, including any risks, which your editor also
+shows. The [API reference](../../API.md) also has the form of each name, label and address.`;
 
 /**
  * A Markdown table at the end of a docstring. It does not fit in a cell, so it follows the table of
@@ -74,10 +75,10 @@ const cell = (text: string) =>
 
 const linkToApi = (text: string, id: string) => `[${text}](../../API.md#${id})`;
 
-/** The summary of a docstring, and a link to its section of API.md if that has more. */
-function description({ docs = {} }: spec.Documentable, id: string, hasConstraints = false) {
-  const text = linkPaths(cell(docs.summary ?? ''));
-  return docs.remarks || hasConstraints ? `${text} ${linkToApi('More', id)}` : text;
+/** The summary of a docstring, and a link to its section of API.md if it has more text. */
+function description({ docs: { summary = '', remarks } = {} }: spec.Documentable, id: string) {
+  const text = linkPaths(cell(summary));
+  return remarks ? `${text} ${linkToApi('More', id)}` : text;
 }
 
 const names = (items: { name: string }[]) => items.map(({ name }) => `\`${name}\``).join(', ');
@@ -97,15 +98,20 @@ function linkType(type: spec.TypeReference) {
   return types[fqn]?.kind === 'enum' ? linkToApi(`\`${text}\``, fqn) : `\`${text}\``;
 }
 
+/** The forms of texts are long, and repeat in many rows, so only API.md has them. */
+const isRange = ({ minimum, maximum }: Limit) => minimum !== undefined || maximum !== undefined;
+
 function propRow(prop: spec.Property, owner: string) {
   const element = types[elementFqn(prop.type)];
   const fallback = linkPaths(defaultText(prop));
+  const constraint = cell(describeConstraints(prop, isRange));
   // Lines of one cell, because a column for each would not fit on a page.
   const lines = [
-    description(prop, `${owner}.property.${prop.name}`, describeConstraints(prop) !== ''),
+    description(prop, `${owner}.property.${prop.name}`),
     element?.kind === 'enum' && `**Values:** ${names(element.members)}`,
     !prop.optional && '**Required**',
     fallback && `**Default:** ${fallback}`,
+    constraint && `**Constraint:** ${constraint}`,
   ];
   const type = linkType(prop.type);
   return `| **\`${prop.name}\`**${BREAK}${type} | ${lines.filter(Boolean).join(BREAK)} |`;
@@ -171,8 +177,8 @@ function factoryTable(owner: spec.Type) {
 
 function renderSection(fqn: string) {
   const type = types[fqn];
-  // The summary would only repeat the row that links here.
-  const lead = type.docs?.remarks ? [linkToApi('Full description', fqn)] : [];
+  // A summary alone would only repeat the row that links here.
+  const lead = type.docs?.remarks ? [description(type, fqn)] : [];
   const parts = type.kind === 'interface' ? structParts(type) : [factoryTable(type)];
   return [`## ${type.name}`, ...lead, ...parts].join('\n\n');
 }

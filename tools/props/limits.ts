@@ -57,11 +57,16 @@ export function readLimits(item: spec.Parameter, factory?: spec.Method): Declara
 
 const escapeMarkdown = (text: string) => text.replace(/[\\*_~[\]]/g, '\\$&');
 
-/** What a prop's limits allow, and its `@constraint` tag, as Markdown. */
-export function describeConstraints(prop: spec.Property): string {
+/**
+ * What a prop's limits allow, and its `@constraint` tag, as Markdown.
+ *
+ * @param isShown selects the limits to describe
+ */
+export function describeConstraints(prop: spec.Property, isShown = (_: Limit) => true): string {
   const { all } = resolveLimits('', readLimits(prop));
   const texts = all
     .filter(({ maximum }) => maximum !== MAX_INT32)
+    .filter(isShown)
     .map(({ allowed }) => escapeMarkdown(allowed));
   return [...new Set(texts), prop.docs?.custom?.constraint].filter(Boolean).join('; ');
 }

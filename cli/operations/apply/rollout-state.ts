@@ -80,7 +80,7 @@ function inspectGroup(release: RenderedRelease, objects: readonly KubeObject[]):
     .filter((pod) => expectedNames.includes(pod.metadata.name))
     .filter((pod) => isReady(pod) && hasNewestRevision(pod, set)).length;
   const hasOnlyDonePods = doneCount === expectedNames.length && doneCount === pods.length;
-  const isDone = !isUpdating(set) && hasOnlyDonePods;
+  const isDone = !isUpdating(set, pods) && hasOnlyDonePods;
   return { set, pods, expectedNames, doneCount, isDone };
 }
 
