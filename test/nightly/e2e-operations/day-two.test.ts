@@ -202,7 +202,7 @@ step('`restore` undoes a FLUSHALL, and saves every write that it replaces', asyn
   await onMaster((redis) => redis.flushall());
   await command('backup', 'create', '--yes');
   const advice = await attempt('status');
-  const [, backup] = /Next: .* restore (\S+)/.exec(advice.stdout) ?? [];
+  const [, backup] = /the\s+backup\s+(\S+)\s+has/.exec(advice.stdout) ?? [];
   const load = await release.load(GENTLE);
   const { saved } = await json('restore', backup, '--yes');
   await command('status');
