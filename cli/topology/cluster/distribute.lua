@@ -7,7 +7,8 @@
 -- Slots are written as 0-99,200.
 --
 -- The reply is the next cursor, a line `count POSITION KEYS BYTES` for each target, and a line
--- `large ADDRESS KEY` for each key that is left to large-key.lua, in hexadecimal.
+-- `large ADDRESS KEY` for each key that is left to large-key.lua, in hexadecimal. BYTES is an
+-- estimate. Position 0 has the bytes of the keys that no target gets.
 local cursor, file_slots, target_list, largest, user, password = unpack(ARGV)
 -- Time stands still in a script, so a TTL ends later by as much as its page has taken so far.
 local CALL_KEYS, CALL_BYTES = 20000, 20000000
@@ -64,13 +65,15 @@ local function add_to_batch(target, key, bytes)
   if #target.batch == BATCH_KEYS or target.batch_bytes > BATCH_BYTES then send(target) end
 end
 
-local reply, seen, seen_bytes = { '' }, 0, 0
+local reply, seen, seen_bytes, other_bytes = { '' }, 0, 0, 0
 repeat
   local page = call('SCAN', cursor, 'COUNT', BATCH_KEYS)
   for _, key in ipairs(page[2]) do
     local target = target_of[slot_of(key)]
-    local bytes = target and call('MEMORY', 'USAGE', key, 'SAMPLES', 0)
-    if bytes then
+    local bytes = call('MEMORY', 'USAGE', key, 'SAMPLES', 0)
+    if bytes and not target then
+      other_bytes = other_bytes + bytes + KEY_OVERHEAD
+    elseif bytes then
       target.keys, target.bytes = target.keys + 1, target.bytes + bytes + KEY_OVERHEAD
       seen_bytes = seen_bytes + bytes
       local kind = bytes > LARGE_BYTES and call('TYPE', key).ok
@@ -93,4 +96,5 @@ for position, target in ipairs(targets) do
   send(target)
   reply[#reply + 1] = string.format('count %d %.0f %.0f', position, target.keys, target.bytes)
 end
+reply[#reply + 1] = string.format('count 0 0 %.0f', other_bytes)
 return reply

@@ -85,9 +85,18 @@ send_large_key() {
   done
 }
 
+# The least memory in which a master holds the loaded keys. Their tables count half, because a full
+# server does not double them when one that loads the file does.
+data_memory() {
+  private_slow MEMORY STATS | awk '{ stats[name] = $1; name = $1 }
+    END { tables = stats["overhead.db.hashtable.lut"]
+      printf "%.0f", stats["total.allocated"] - stats["startup.allocated"] - tables / 2 }'
+}
+
 # scan SLOTS: counts the keys in the file "counts", and sends them if there is a LOADER.
 scan() {
   local cursor=0 address key
+  echo "file $(data_memory)" >> counts
   while true; do
     printf %s "${REDISCLI_AUTH:-none}" |
       private_slow -x EVAL "$LUA" 0 "$cursor" "$1" "$TARGETS" "$LARGEST" "${LOADER:-}" > page
@@ -102,10 +111,18 @@ scan() {
   done
 }
 
+# The estimates for small keys are too high, so they only divide each file's memory among targets.
+scale_counts() {
+  awk 'FNR == 1 { file = 0 } $1 == "file" { memory[++file] = $2; next }
+    NR == FNR { sum[file] += $3; next }
+    $1 { printf "%s %s %.0f\n", $1, $2, ($3 ? $3 * memory[file] / sum[file] : 0) }' counts counts
+}
+
 print_counts() {
-  awk '{ all += $2; keys[$1] += $2; bytes[$1] += $3; if (bytes[$1] > most) most = bytes[$1] }
-    END { printf "keys=%.0f\nused_memory=%.0f\nmaster_keys=", all, most
-      for (n = 1; n in keys; n++) printf "%s%.0f", (n > 1 ? "," : ""), keys[n]; print "" }' counts
+  scale_counts |
+    awk '{ all += $2; keys[$1] += $2; bytes[$1] += $3; if (bytes[$1] > most) most = bytes[$1] }
+      END { printf "keys=%.0f\nused_memory=%.0f\nmaster_keys=", all, most
+        for (n = 1; n in keys; n++) printf "%s%.0f", (n > 1 ? "," : ""), keys[n]; print "" }'
 }
 
 receive() {

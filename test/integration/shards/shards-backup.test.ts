@@ -2,7 +2,15 @@
 
 import { execFileSync, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Redis as Client } from 'ioredis';
@@ -169,6 +177,47 @@ test('a Redis 8.2 file replaces the data of Valkey shards, whose users are block
   await expectKeys(masters, wanted);
   for (const master of masters)
     expect(await release.ask(master, (redis) => redis.fcall('answer', 0))).toBe(42);
+});
+
+describe('the test load', () => {
+  const redis = { development: true, membersPerShard: 1 };
+
+  /** Packs the masters' snapshots, and returns a function that test-loads some of them. */
+  async function backUp(masters: readonly number[]) {
+    const files = masters.map((_, shard) => `shard${shard}.rdb`);
+    for (const [shard, master] of masters.entries()) {
+      await release.ask(master, (client) => client.save(), PATIENT);
+      copyFileSync(join(release.dataDirectory(master), 'dump.rdb'), join(folder, files[shard]));
+    }
+    execFileSync('tar', ['-cf', 'backup.tar', ...files], { cwd: folder });
+    return async (shards: number[], slots = SLOTS) => {
+      const variables = {
+        FILES: shards.map((shard) => `${files[shard]}/${SLOTS[shard]}`).join(' '),
+        TARGETS: shards.map((shard) => `${addresses([masters[shard]])}/${slots[shard]}`).join(' '),
+      };
+      return (await restore.startHelper(folder))('check', variables, 'backup.tar');
+    };
+  }
+
+  test('finds that a full cache fits in its own maxmemory, and not in much less', async () => {
+    const masters = await start({ engine: requireEngine('valkey-9.1'), redis });
+    const maxmemory = 12e6;
+    const fillCache = async (client: Client) => {
+      await client.config('SET', 'maxmemory', maxmemory, 'maxmemory-policy', 'allkeys-lru');
+      const script = "for n = 1, 2000 do redis.call('SET', KEYS[1] .. n, 'v' .. n) end";
+      // In the slots 3300 and 0.
+      for (let page = 0; /evicted_keys:0/.test(await client.info('stats')); page++)
+        await client.eval(script, 1, `${page % 2 ? '{b}' : '{06S}'}${page}:`);
+    };
+    await release.ask(masters[0], fillCache, PATIENT);
+    const check = await backUp(masters);
+    const shareOf = async (slots: string) =>
+      Number(parseFields((await check([0], [slots])).output).used_memory) / maxmemory;
+    const all = await shareOf(SLOTS[0]);
+    expect(all).toBeLessThanOrEqual(1);
+    expect(all).toBeGreaterThan(0.6);
+    expect((await shareOf('0')) / all).toBeCloseTo(0.5, 1);
+  });
 });
 
 async function restoreLostShard(): Promise<void> {
