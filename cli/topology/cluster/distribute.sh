@@ -143,6 +143,17 @@ check_databases() {
     die "it has keys in database $others, and a cluster has only database 0; move or delete them"
 }
 
+# Adds the loaded file's libraries to those of the earlier files, as send_functions will.
+check_functions() {
+  local reply
+  private_slow -D '' FUNCTION DUMP > functions
+  [ ! -e merged ] || private_slow -X payload FUNCTION RESTORE payload FLUSH < merged > /dev/null
+  reply=$(private_slow -X payload FUNCTION RESTORE payload REPLACE < functions)
+  [ "$reply" = OK ] ||
+    die "the functions of its shards conflict ($reply); restore one shard at a time, with --shard"
+  private_slow -D '' FUNCTION DUMP > merged
+}
+
 is_reachable() {
   [ "$(redis "$1" PING)" = PONG ]
 }
@@ -159,6 +170,7 @@ check() {
   for file in $FILES; do
     load "${file%/*}"
     check_databases
+    check_functions
     scan "${file#*/}"
     stop_server
   done

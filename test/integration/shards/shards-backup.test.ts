@@ -218,6 +218,18 @@ describe('the test load', () => {
     expect(all).toBeGreaterThan(0.6);
     expect((await shareOf('0')) / all).toBeCloseTo(0.5, 1);
   });
+
+  test('refuses libraries that end in "ERR Function answer already exists"', async () => {
+    const masters = await start({ engine: requireEngine('valkey-9.1'), redis });
+    const load = (shard: number, library: string) =>
+      release.ask(masters[shard], (client) => client.function('LOAD', library), PATIENT);
+    await load(0, LIBRARY);
+    await load(2, LIBRARY.replace('shop', 'renamed'));
+    const check = await backUp(masters);
+    const output = expect.stringMatching(/answer already exists.*--shard/);
+    expect(await check([0, 1, 2])).toEqual({ code: 1, output });
+    expect(await check([2])).toMatchObject({ code: 0 });
+  });
 });
 
 async function restoreLostShard(): Promise<void> {
