@@ -225,7 +225,6 @@ expect_ok() {
 # mark HOST: the mark replaces all functions in one step, so that an earlier mark never lapses.
 mark() {
   local reply
-  retry "$TIMEOUT_SECONDS" is_serving "$1" || die "$1 says that the cluster is down"
   reply=$(printf '%s\n' MULTI 'FUNCTION FLUSH' "FUNCTION LOAD $MARK_LIBRARY" EXEC | as_loader "$1")
   has "$reply" "$MARK" || die "$1 replied: ${reply:-nothing}"
 }
@@ -236,6 +235,7 @@ unmark() {
 
 erase() {
   local cursor=0
+  retry "$TIMEOUT_SECONDS" is_serving "$1" || die "$1 says that the cluster is down"
   while true; do
     cursor=$(as_loader "$1" EVAL "$UNLINK_PAGE" 0 "$cursor")
     echo "$cursor" | grep -qxE '[0-9]+' || die "$1 replied: ${cursor:-nothing}"
@@ -267,8 +267,9 @@ check_unchanged() {
 replace() {
   local file replica
   for_each_target check_unchanged
-  [ "$CLAIM" != yes ] || for_each_target claim
+  # The mark comes first: with its slots, an empty shard looks healthy and would be backed up.
   for_each_target mark
+  [ "$CLAIM" != yes ] || for_each_target claim
   for_each_target erase
   for file in $FILES; do
     load "${file%/*}"

@@ -26,7 +26,7 @@ import { startJob } from '../../support/servers/job';
 import { until } from '../../support/servers/poll';
 import { LocalShards } from '../../support/servers/shards';
 import { ShardsRestore, SLOTS } from '../../support/servers/shards-restore';
-import { PASSWORD, type WorkloadsProps } from '../../support/servers/workloads';
+import { JOB, PASSWORD, type WorkloadsProps } from '../../support/servers/workloads';
 
 const folder = mkdtempSync(join(tmpdir(), 'shards-backup-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -285,8 +285,17 @@ async function restoreLostShard(): Promise<void> {
   expect(await distribute('check', variables, 'cut.tar')).toMatchObject({ code: 1 });
   expect(await distribute('check', variables, file)).toMatchObject({ code: 0 });
   const replicas = lost.filter((number) => number !== master);
-  // A restore that fails after it has erased the shard leaves a mark, which stops backups.
+  // A restore that ends after it has claimed or erased the shard leaves a mark, which stops backups.
   await restore.whileBlocked([master], replicas, async () => {
+    // No server has the helper's own address, so this keeps waiting for all members to agree.
+    const MEMBERS = addresses([...release.numbers, JOB]);
+    const interrupted = distribute('replace', { ...variables, MEMBERS });
+    await until('the claim', 60, async () => (await release.slots(master)) > 0);
+    await restore.stopHelper();
+    await interrupted;
+    const libraries = await release.ask(master, (redis) => redis.function('LIST'), PATIENT);
+    expect(String(libraries)).toContain('unfinished_restore');
+    distribute = await restore.startHelper(store);
     const failing = { ...variables, FILES: `../run/input/cut.tar/${SLOTS[1]}` };
     expect(await distribute('replace', failing)).toMatchObject({ code: 1 });
   });
