@@ -4,7 +4,7 @@
 local call = redis.call
 local size = 0             -- bytes that this call has read
 local PAGE_BYTES = 250000  -- one read blocks the server for a few milliseconds
-local PAGE_ELEMENTS = 1000
+local PAGE_ELEMENTS = 16   -- few, because small elements may be followed by large ones
 
 local function now()
   local clock = call('TIME')
@@ -142,7 +142,9 @@ local longest = 0 -- bytes in the longest argument
 local function write(command)
   answer[#answer + 1] = '*' .. #command .. '\r\n'
   for _, argument in ipairs(command) do
-    append(answer, { '$' .. #argument .. '\r\n', argument, '\r\n' })
+    local last = #answer
+    answer[last + 1], answer[last + 2] = '$' .. #argument .. '\r\n', argument
+    answer[last + 3] = '\r\n'
     size, longest = size + #argument + 10, math.max(longest, #argument)
   end
 end
@@ -155,14 +157,18 @@ local function write_key(key, at, most)
   if at == '0' or kind == 'none' then write({ 'UNLINK', key }) end
   if not types[kind] then return nil, kind, expires end
   -- The size of the elements shows only once they have been read, so the pages start small.
-  local count = 2
+  local count, most_elements = 2, PAGE_ELEMENTS
+  -- Each LRANGE walks to its index, so a list of many millions needs larger pages.
+  if kind == 'list' then
+    most_elements = math.max(PAGE_ELEMENTS, math.floor(call('LLEN', key) / 250000))
+  end
   while at and size < most do
     local before, commands = size, nil
     commands, at = types[kind](key, at, count)
     for _, command in ipairs(commands) do
       if #command > 2 then write(command) end
     end
-    count = math.min(count * 8, PAGE_ELEMENTS, math.ceil(count * PAGE_BYTES / (size - before + 1)))
+    count = math.min(count * 8, most_elements, math.ceil(count * PAGE_BYTES / (size - before + 1)))
   end
   if not at and expires > 0 then write({ 'PEXPIREAT', key, whole(expires) }) end
   return at, kind, expires

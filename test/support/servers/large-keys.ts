@@ -6,6 +6,7 @@ export type KeyType = (typeof KEY_TYPES)[number];
 
 const PAGE_BYTES = 1_000_000;
 const PAGES_IN_FLIGHT = 10;
+const SMALL_VALUES = Array.from({ length: 200 }, () => randomBytes(10));
 
 type Append = (redis: Redis, key: string, values: Buffer[]) => Promise<unknown>;
 const APPEND: Record<Exclude<KeyType, 'string'>, Append> = {
@@ -32,7 +33,10 @@ async function fillString(redis: Redis, key: string, bytes: number): Promise<voi
   }
 }
 
-/** Writes a key with a TTL. Of a stream's entries, a part is pending in each of two groups. */
+/**
+ * Writes a key with a TTL. A list or a stream begins with small elements. Of a stream's entries, a
+ * part is pending in each of two groups.
+ */
 export async function fillLargeKey(
   redis: Redis,
   key: string,
@@ -41,9 +45,13 @@ export async function fillLargeKey(
 ): Promise<void> {
   const length = Math.ceil(PAGE_BYTES / elementBytes);
   const newValues = () => Array.from({ length }, () => randomBytes(elementBytes));
+  // These are read in the order of writing, so their first elements mislead about the rest.
+  const isMixed = type === 'list' || type === 'stream';
+  if (isMixed) await APPEND[type](redis, key, SMALL_VALUES);
+  const usage = async () => Number(await redis.memory('USAGE', key, 'SAMPLES', isMixed ? 0 : 5));
   if (type === 'string') await fillString(redis, key, bytes);
   else
-    for (let page = 1; Number(await redis.memory('USAGE', key)) < bytes; page++) {
+    for (let page = 1; (await usage()) < bytes; page++) {
       await APPEND[type](redis, key, newValues());
       await pace(redis, page);
     }
