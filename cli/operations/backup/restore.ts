@@ -63,6 +63,12 @@ interface RestoreRequest extends Pick<RestoreOptions, 'shards' | 'allowEmptyShar
   readonly session: Session;
 }
 
+/** A plan, and the status from which it was made. */
+interface CurrentPlan {
+  readonly status: ReleaseStatus;
+  readonly plan: RestorePlan;
+}
+
 /** @param backupName a stored backup, a local file, or `empty` */
 export async function restoreRelease(
   release: InstalledRelease,
@@ -127,12 +133,14 @@ async function restore(
   const savedTo = hasDataToSave ? saveTo : undefined;
   const result = { backup: backup?.name, keys, saved: savedTo, dryRun: session.dryRun };
   terminal.info(describeRestoreCost(afterLoad.plan, backup, loaded, savedTo));
-  if (hasEmptyShard(masterKeys) && !request.allowEmptyShards)
+  if (backup && !request.allowEmptyShards && hasEmptyShard(masterKeys, afterLoad)) {
+    const { group } = testedPlan.masters[masterKeys.indexOf(0)];
+    const scopeHint = scope ? '' : ' To restore only some shards, add --shard.';
     throw new CommandError(
-      `nothing was changed: ${backup?.name} leaves ${testedPlan.masters[masterKeys.indexOf(0)].group} ` +
-        'empty beside full shards, as if it lacked a file. To restore only some shards, add ' +
-        `--shard. If your keys really share few hash tags, add ${ALLOW_EMPTY_SHARDS}`,
+      `nothing was changed: ${backup.name} leaves ${group} empty beside full shards, as if it ` +
+        `lacked a file.${scopeHint} If your keys really share few hash tags, add ${ALLOW_EMPTY_SHARDS}`,
     );
+  }
   const action = `Replace ${testedPlan.subject}`;
   const confirmation = { namespace: release.namespace, nameToType: release.name };
   if (!(await session.confirm(action, confirmation))) return result;
@@ -156,8 +164,16 @@ async function restore(
   return result;
 }
 
-function hasEmptyShard(keysOfShards: readonly number[]): boolean {
-  return keysOfShards.includes(0) && keysOfShards.some((keys) => keys >= MANY_KEYS);
+/**
+ * Whether one of the plan's masters would be empty beside a full shard, be that restored or not.
+ *
+ * @param masterKeys the keys that each of those masters gets
+ */
+function hasEmptyShard(masterKeys: readonly number[], { status, plan }: CurrentPlan): boolean {
+  const restoredGroups = plan.masters.map(({ group }) => group);
+  const untouched = status.members.filter(({ group }) => !restoredGroups.includes(group));
+  const allKeys = [...masterKeys, ...untouched.map(({ keys = 0 }) => keys)];
+  return masterKeys.includes(0) && allKeys.some((keys) => keys >= MANY_KEYS);
 }
 
 /**
@@ -169,7 +185,7 @@ async function planAgain(
   { release, scope, session }: RestoreRequest,
   backup: ReadableBackup | undefined,
   testedPlan: RestorePlan,
-): Promise<{ status: ReleaseStatus; plan: RestorePlan }> {
+): Promise<CurrentPlan> {
   const status = await waitUntilRestorable(release, scope, session.terminal);
   const plan = selectTopology(release.descriptor).planRestore(release, status, scope, backup);
   if (plan.layout !== testedPlan.layout || plan.sources.length !== testedPlan.sources.length)
@@ -182,13 +198,14 @@ async function planAgain(
 function printNextSteps(
   request: RestoreRequest,
   status: ReleaseStatus,
-  { masters }: RestorePlan,
+  plan: RestorePlan,
   savedTo: string | undefined,
 ): void {
   const { release, shards, session } = request;
   if (savedTo) {
     const flags = shards ? [`--shard=${shards}`] : [];
-    if (hasEmptyShard(masters.map(({ keys = 0 }) => keys))) flags.push(ALLOW_EMPTY_SHARDS);
+    const savedKeys = plan.masters.map(({ keys = 0 }) => keys);
+    if (hasEmptyShard(savedKeys, { status, plan })) flags.push(ALLOW_EMPTY_SHARDS);
     const undo = cliCommand(release.namespace, 'restore', savedTo, release.name, ...flags);
     session.terminal.info(`To undo this restore: \`${undo}\``);
   }

@@ -192,6 +192,24 @@ describe('restore', () => {
     expect(replaced).toHaveLength(1);
   });
 
+  it('counts the shards that keep their data as full ones, but not for `empty`', async () => {
+    const { fake, replaced } = shards(({ args }) =>
+      args.includes('check') ? 'keys=0\nused_memory=0\nmaster_keys=0' : undefined,
+    );
+    const { stderr, code } = await restore(at('backup'), '--shard=1');
+    expect({ code, replaced }).toEqual({ code: 1, replaced: [] });
+    expect(stderr).toMatch(/redis-shard1 empty.*--allow-empty-shards/s);
+    expect(stderr).not.toContain('add --shard');
+    loseShard(fake);
+    expect((await restore('empty', '--shard=1')).code).toBeUndefined();
+  });
+
+  it('prints an undo command that may empty the shard again', async () => {
+    shards().fake.member(1, 0).keys = 0;
+    const { stderr } = await restore(at('backup'), '--shard=1');
+    expect(stderr).toMatch(/To undo.*--shard=1 --allow-empty-shards/);
+  });
+
   it('empties no shard that has its data', async () => {
     const { replaced } = shards();
     expect((await restore('empty', '--shard', '1')).code).toBe(1);
