@@ -36,7 +36,7 @@ save_settings() {
 close_gate() {
   {
     print_users | sed -n "s/^ACL SETUSER \"default\"/ACL SETUSER $LOADER/p"
-    print_users resetkeys clearselectors -@write
+    print_users resetkeys clearselectors -@read -@write
     echo "CONFIG SET $LIFTED"
   } | apply && hold_back "$LOCALHOST"
 }

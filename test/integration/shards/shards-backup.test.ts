@@ -162,6 +162,8 @@ test('a Redis 8.2 file replaces the data of Valkey shards, whose users are block
     for (const login of [{}, { username: 'shop', password: 'shop' }]) {
       const read = release.ask(masters[0], (redis) => redis.get('b'), login);
       await expect(read).rejects.toThrow('NOPERM');
+      const list = release.ask(masters[0], (redis) => redis.keys('*'), login);
+      await expect(list).rejects.toThrow('NOPERM');
     }
     expect(await distribute('replace', variables)).toMatchObject({ code: 0 });
     // The manager leaves a cluster alone while a member is held back.
