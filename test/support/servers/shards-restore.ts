@@ -1,6 +1,6 @@
 // The two scripts of a restore into shards, run as the command line would.
 
-import { helperJob } from '../../../cli/operations/backup/helper-objects';
+import { helperJob, LEASE_FILE } from '../../../cli/operations/backup/helper-objects';
 import { distributeCommand, gateCommand, LOADER } from '../../../cli/topology/cluster/backup';
 import type { Pod } from './kubelet';
 import { until } from './poll';
@@ -14,6 +14,7 @@ const DEFAULTS = { BYTES: '', LOADER, LARGEST: '30000000', CLAIM: 'no', REPLICAS
 
 export class ShardsRestore {
   private helper?: Pod;
+  private renewal?: NodeJS.Timeout;
 
   constructor(private readonly release: LocalShards) {}
 
@@ -33,6 +34,8 @@ export class ShardsRestore {
     this.helper = release.run('redis-helper-x7k2p', JOB, spec, { input });
     const container = this.helper.container('helper');
     await until('the helper', 60, async () => (await container.exec(['true'])).code === 0);
+    // A helper ends after five minutes without this, and a busy machine can take longer.
+    this.renewal = setInterval(() => container.exec(['touch', LEASE_FILE]), 60_000).unref();
     return (task: string, variables: Record<string, string>, file = '') =>
       container.exec(
         [
@@ -44,6 +47,7 @@ export class ShardsRestore {
   }
 
   async stopHelper(): Promise<void> {
+    clearInterval(this.renewal);
     await this.helper?.crash();
   }
 
