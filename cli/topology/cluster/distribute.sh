@@ -85,9 +85,18 @@ send_large_key() {
   done
 }
 
+# The least memory in which a master holds the loaded keys. Their tables count half, because a full
+# server does not double them when one that loads the file does.
+data_memory() {
+  private_slow MEMORY STATS | awk '{ stats[name] = $1; name = $1 }
+    END { tables = stats["overhead.db.hashtable.lut"]
+      printf "%.0f", stats["total.allocated"] - stats["startup.allocated"] - tables / 2 }'
+}
+
 # scan SLOTS: counts the keys in the file "counts", and sends them if there is a LOADER.
 scan() {
   local cursor=0 address key
+  echo "file $(data_memory)" >> counts
   while true; do
     printf %s "${REDISCLI_AUTH:-none}" |
       private_slow -x EVAL "$LUA" 0 "$cursor" "$1" "$TARGETS" "$LARGEST" "${LOADER:-}" > page
@@ -102,10 +111,18 @@ scan() {
   done
 }
 
+# The estimates for small keys are too high, so they only divide each file's memory among targets.
+scale_counts() {
+  awk 'FNR == 1 { file = 0 } $1 == "file" { memory[++file] = $2; next }
+    NR == FNR { sum[file] += $3; next }
+    $1 { printf "%s %s %.0f\n", $1, $2, ($3 ? $3 * memory[file] / sum[file] : 0) }' counts counts
+}
+
 print_counts() {
-  awk '{ all += $2; keys[$1] += $2; bytes[$1] += $3; if (bytes[$1] > most) most = bytes[$1] }
-    END { printf "keys=%.0f\nused_memory=%.0f\nmaster_keys=", all, most
-      for (n = 1; n in keys; n++) printf "%s%.0f", (n > 1 ? "," : ""), keys[n]; print "" }' counts
+  scale_counts |
+    awk '{ all += $2; keys[$1] += $2; bytes[$1] += $3; if (bytes[$1] > most) most = bytes[$1] }
+      END { printf "keys=%.0f\nused_memory=%.0f\nmaster_keys=", all, most
+        for (n = 1; n in keys; n++) printf "%s%.0f", (n > 1 ? "," : ""), keys[n]; print "" }'
 }
 
 receive() {
@@ -126,6 +143,17 @@ check_databases() {
     die "it has keys in database $others, and a cluster has only database 0; move or delete them"
 }
 
+# Adds the loaded file's libraries to those of the earlier files, as send_functions will.
+check_functions() {
+  local reply
+  private_slow -D '' FUNCTION DUMP > functions
+  [ ! -e merged ] || private_slow -X payload FUNCTION RESTORE payload FLUSH < merged > /dev/null
+  reply=$(private_slow -X payload FUNCTION RESTORE payload REPLACE < functions)
+  [ "$reply" = OK ] ||
+    die "the functions of its shards conflict ($reply); restore one shard at a time, with --shard"
+  private_slow -D '' FUNCTION DUMP > merged
+}
+
 is_reachable() {
   [ "$(redis "$1" PING)" = PONG ]
 }
@@ -142,6 +170,7 @@ check() {
   for file in $FILES; do
     load "${file%/*}"
     check_databases
+    check_functions
     scan "${file#*/}"
     stop_server
   done
@@ -196,7 +225,6 @@ expect_ok() {
 # mark HOST: the mark replaces all functions in one step, so that an earlier mark never lapses.
 mark() {
   local reply
-  retry "$TIMEOUT_SECONDS" is_serving "$1" || die "$1 says that the cluster is down"
   reply=$(printf '%s\n' MULTI 'FUNCTION FLUSH' "FUNCTION LOAD $MARK_LIBRARY" EXEC | as_loader "$1")
   has "$reply" "$MARK" || die "$1 replied: ${reply:-nothing}"
 }
@@ -207,6 +235,7 @@ unmark() {
 
 erase() {
   local cursor=0
+  retry "$TIMEOUT_SECONDS" is_serving "$1" || die "$1 says that the cluster is down"
   while true; do
     cursor=$(as_loader "$1" EVAL "$UNLINK_PAGE" 0 "$cursor")
     echo "$cursor" | grep -qxE '[0-9]+' || die "$1 replied: ${cursor:-nothing}"
@@ -238,8 +267,9 @@ check_unchanged() {
 replace() {
   local file replica
   for_each_target check_unchanged
-  [ "$CLAIM" != yes ] || for_each_target claim
+  # The mark comes first: with its slots, an empty shard looks healthy and would be backed up.
   for_each_target mark
+  [ "$CLAIM" != yes ] || for_each_target claim
   for_each_target erase
   for file in $FILES; do
     load "${file%/*}"

@@ -2,7 +2,15 @@
 
 import { execFileSync, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Redis as Client } from 'ioredis';
@@ -18,7 +26,7 @@ import { startJob } from '../../support/servers/job';
 import { until } from '../../support/servers/poll';
 import { LocalShards } from '../../support/servers/shards';
 import { ShardsRestore, SLOTS } from '../../support/servers/shards-restore';
-import { PASSWORD, type WorkloadsProps } from '../../support/servers/workloads';
+import { JOB, PASSWORD, type WorkloadsProps } from '../../support/servers/workloads';
 
 const folder = mkdtempSync(join(tmpdir(), 'shards-backup-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -154,6 +162,8 @@ test('a Redis 8.2 file replaces the data of Valkey shards, whose users are block
     for (const login of [{}, { username: 'shop', password: 'shop' }]) {
       const read = release.ask(masters[0], (redis) => redis.get('b'), login);
       await expect(read).rejects.toThrow('NOPERM');
+      const list = release.ask(masters[0], (redis) => redis.keys('*'), login);
+      await expect(list).rejects.toThrow('NOPERM');
     }
     expect(await distribute('replace', variables)).toMatchObject({ code: 0 });
     // The manager leaves a cluster alone while a member is held back.
@@ -169,6 +179,59 @@ test('a Redis 8.2 file replaces the data of Valkey shards, whose users are block
   await expectKeys(masters, wanted);
   for (const master of masters)
     expect(await release.ask(master, (redis) => redis.fcall('answer', 0))).toBe(42);
+});
+
+describe('the test load', () => {
+  const redis = { development: true, membersPerShard: 1 };
+
+  /** Packs the masters' snapshots, and returns a function that test-loads some of them. */
+  async function backUp(masters: readonly number[]) {
+    const files = masters.map((_, shard) => `shard${shard}.rdb`);
+    for (const [shard, master] of masters.entries()) {
+      await release.ask(master, (client) => client.save(), PATIENT);
+      copyFileSync(join(release.dataDirectory(master), 'dump.rdb'), join(folder, files[shard]));
+    }
+    execFileSync('tar', ['-cf', 'backup.tar', ...files], { cwd: folder });
+    return async (shards: number[], slots = SLOTS) => {
+      const variables = {
+        FILES: shards.map((shard) => `${files[shard]}/${SLOTS[shard]}`).join(' '),
+        TARGETS: shards.map((shard) => `${addresses([masters[shard]])}/${slots[shard]}`).join(' '),
+      };
+      return (await restore.startHelper(folder))('check', variables, 'backup.tar');
+    };
+  }
+
+  test('finds that a full cache fits in its own maxmemory, and not in much less', async () => {
+    const masters = await start({ engine: requireEngine('valkey-9.1'), redis });
+    const maxmemory = 12e6;
+    const fillCache = async (client: Client) => {
+      await client.config('SET', 'maxmemory', maxmemory, 'maxmemory-policy', 'allkeys-lru');
+      const script = "for n = 1, 2000 do redis.call('SET', KEYS[1] .. n, 'v' .. n) end";
+      // In the slots 3300 and 0.
+      for (let page = 0; /evicted_keys:0/.test(await client.info('stats')); page++)
+        await client.eval(script, 1, `${page % 2 ? '{b}' : '{06S}'}${page}:`);
+    };
+    await release.ask(masters[0], fillCache, PATIENT);
+    const check = await backUp(masters);
+    const shareOf = async (slots: string) =>
+      Number(parseFields((await check([0], [slots])).output).used_memory) / maxmemory;
+    const all = await shareOf(SLOTS[0]);
+    expect(all).toBeLessThanOrEqual(1);
+    expect(all).toBeGreaterThan(0.6);
+    expect((await shareOf('0')) / all).toBeCloseTo(0.5, 1);
+  });
+
+  test('refuses libraries that end in "ERR Function answer already exists"', async () => {
+    const masters = await start({ engine: requireEngine('valkey-9.1'), redis });
+    const load = (shard: number, library: string) =>
+      release.ask(masters[shard], (client) => client.function('LOAD', library), PATIENT);
+    await load(0, LIBRARY);
+    await load(2, LIBRARY.replace('shop', 'renamed'));
+    const check = await backUp(masters);
+    const output = expect.stringMatching(/answer already exists.*--shard/);
+    expect(await check([0, 1, 2])).toEqual({ code: 1, output });
+    expect(await check([2])).toMatchObject({ code: 0 });
+  });
 });
 
 async function restoreLostShard(): Promise<void> {
@@ -224,8 +287,17 @@ async function restoreLostShard(): Promise<void> {
   expect(await distribute('check', variables, 'cut.tar')).toMatchObject({ code: 1 });
   expect(await distribute('check', variables, file)).toMatchObject({ code: 0 });
   const replicas = lost.filter((number) => number !== master);
-  // A restore that fails after it has erased the shard leaves a mark, which stops backups.
+  // A restore that ends after it has claimed or erased the shard leaves a mark, which stops backups.
   await restore.whileBlocked([master], replicas, async () => {
+    // No server has the helper's own address, so this keeps waiting for all members to agree.
+    const MEMBERS = addresses([...release.numbers, JOB]);
+    const interrupted = distribute('replace', { ...variables, MEMBERS });
+    await until('the claim', 60, async () => (await release.slots(master)) > 0);
+    await restore.stopHelper();
+    await interrupted;
+    const libraries = await release.ask(master, (redis) => redis.function('LIST'), PATIENT);
+    expect(String(libraries)).toContain('unfinished_restore');
+    distribute = await restore.startHelper(store);
     const failing = { ...variables, FILES: `../run/input/cut.tar/${SLOTS[1]}` };
     expect(await distribute('replace', failing)).toMatchObject({ code: 1 });
   });
