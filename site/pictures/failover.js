@@ -23,8 +23,6 @@ const TITLES = {
   blip: 'The network is gone for 0.8 s',
   all: 'All pods are deleted',
   'all-forced': 'All pods are force-deleted',
-  added: 'A shard is added',
-  removed: 'A shard is removed',
   proxy: "The master's pod is deleted (via the proxy)",
   'proxy-killed': "The master's Redis is killed (via the proxy)",
   tls: "The master's pod is deleted (with TLS)",
