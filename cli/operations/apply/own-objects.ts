@@ -2,6 +2,7 @@
 // first install, so that one command deploys a whole app. Of those that exist, it changes only the
 // workloads whose connection changes (clients.ts).
 
+import { memoize } from 'es-toolkit/function';
 import { isConnected, listGeneratedKeys } from '../../changes';
 import {
   filterKind,
@@ -56,12 +57,22 @@ export async function findCreatableObjects(
     ...releases.map(({ namespace }) => namespace),
     ...filterKind(objects, 'Namespace').map(homeOf),
   ];
+  // Each question is a run of kubectl, and its answer holds for a whole kind in a namespace.
+  const isCreatable = memoize(
+    async (object: KubeObject) => {
+      const hasHome =
+        knownHomes.includes(homeOf(object)) ||
+        (await hasNamespace(kubectl, object.metadata.namespace));
+      return hasHome && mayCreate(kubectl, object);
+    },
+    {
+      getCacheKey: ({ apiVersion, kind, metadata }) =>
+        `${apiVersion} ${kind} ${metadata.namespace}`,
+    },
+  );
   const creatable: KubeObject[] = [];
   for (const object of due) {
-    const hasHome =
-      knownHomes.includes(homeOf(object)) ||
-      (await hasNamespace(kubectl, object.metadata.namespace));
-    if (hasHome && (await mayCreate(kubectl, object))) creatable.push(object);
+    if (await isCreatable(object)) creatable.push(object);
   }
   return creatable;
 }
