@@ -38,8 +38,9 @@ local COUNTS = { list = 'LLEN', set = 'SCARD', hash = 'HLEN', zset = 'ZCARD', st
 -- Only the source decides this, because versions differ in their use of memory.
 local function is_large(key, kind)
   if not COUNTS[kind] then return false end
-  local bytes = tonumber(redis.pcall('MEMORY', 'USAGE', key)) or 0   -- a provider may forbid it
-  return bytes > LARGE_BYTES or call(COUNTS[kind], key) > LARGE_ELEMENTS
+  if call(COUNTS[kind], key) > LARGE_ELEMENTS then return true end
+  local bytes = redis.pcall('MEMORY', 'USAGE', key, 'SAMPLES', 0)   -- a provider may forbid it
+  return (tonumber(bytes) or 0) > LARGE_BYTES
 end
 
 local function hash_command(command)
