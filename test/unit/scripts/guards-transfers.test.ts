@@ -236,6 +236,7 @@ describe('copy:', () => {
       [`* ${NAMED}* old`]: 'source\n6379',
       [`* ${NAMED}`]: 'self',
       'self GET': '',
+      'self CONFIG GET proto-max-bulk-len': 'proto-max-bulk-len\n1000',
       '* INFO keyspace': '# Keyspace',
       'source EVAL': 'copy def end 0 0',
       'source *INFO': master({ run_id: 'def' }),
@@ -270,6 +271,7 @@ describe('copy:', () => {
       'the release rejects one': when('self FUNCTION LOAD', 'ERR Error compiling function'),
       "the source's Sentinels disagree": when('two:26379', 'stranger\n6379'),
       'the progress is unreadable': when('self GET', 'LOADING'),
+      'the largest value is unknown': when('self CONFIG GET proto-max-bulk-len', null),
     });
 });
 
