@@ -222,6 +222,10 @@ expect_ok() {
   [ "$reply" = OK ] || die "$1 replied: ${reply:-nothing}"
 }
 
+await_cluster() {
+  retry "$TIMEOUT_SECONDS" is_serving "$1" || die "$1 says that the cluster is down"
+}
+
 # mark HOST: the mark replaces all functions in one step, so that an earlier mark never lapses.
 mark() {
   local reply
@@ -235,7 +239,7 @@ unmark() {
 
 erase() {
   local cursor=0
-  retry "$TIMEOUT_SECONDS" is_serving "$1" || die "$1 says that the cluster is down"
+  await_cluster "$1"
   while true; do
     cursor=$(as_loader "$1" EVAL "$UNLINK_PAGE" 0 "$cursor")
     echo "$cursor" | grep -qxE '[0-9]+' || die "$1 replied: ${cursor:-nothing}"
@@ -267,6 +271,7 @@ check_unchanged() {
 replace() {
   local file replica
   for_each_target check_unchanged
+  [ "$CLAIM" = yes ] || for_each_target await_cluster # the mark erases the functions
   # The mark comes first: with its slots, an empty shard looks healthy and would be backed up.
   for_each_target mark
   [ "$CLAIM" != yes ] || for_each_target claim
