@@ -6,10 +6,10 @@
 // of the base struct. Tags: @default, @constraint, @limit.
 
 import type * as spec from '@jsii/spec';
-import type { Limit } from '../../tables/limit';
 import { allProps, factoryMethods, inSourceOrder, library, types } from '../props/assembly';
 import { describeConstraints } from '../props/limits';
 import { linkPaths } from './links';
+import { linkSyntax, renderSyntax } from './syntax';
 
 const MAIN = `${library}.RedisProps`;
 const CLUSTER = `${library}.RedisClusterProps`;
@@ -27,7 +27,7 @@ These are the props of the \`Redis\` construct, and the keys of a
 has no value unless a default is given. \`<name>\` stands for the release name.
 
 Each row has a summary. *More* leads to the full text, including any risks, which your editor also
-shows. The [API reference](../../API.md) also has the form of each name, label and address.`;
+shows.`;
 
 /**
  * A Markdown table at the end of a docstring. It does not fit in a cell, so it follows the table of
@@ -98,13 +98,10 @@ function linkType(type: spec.TypeReference) {
   return types[fqn]?.kind === 'enum' ? linkToApi(`\`${text}\``, fqn) : `\`${text}\``;
 }
 
-/** The forms of texts are long, and repeat in many rows, so only API.md has them. */
-const isRange = ({ minimum, maximum }: Limit) => minimum !== undefined || maximum !== undefined;
-
 function propRow(prop: spec.Property, owner: string) {
   const element = types[elementFqn(prop.type)];
   const fallback = linkPaths(defaultText(prop));
-  const constraint = cell(describeConstraints(prop, isRange));
+  const constraint = cell(describeConstraints(prop, linkSyntax));
   // Lines of one cell, because a column for each would not fit on a page.
   const lines = [
     description(prop, `${owner}.property.${prop.name}`),
@@ -190,5 +187,5 @@ export function renderProps() {
     sections.add(root);
     for (const fqn of sections) if (!rendered.has(fqn)) rendered.set(fqn, renderSection(fqn));
   }
-  return `${[INTRODUCTION, ...rendered.values()].join('\n\n')}\n`;
+  return `${[INTRODUCTION, ...rendered.values(), renderSyntax()].join('\n\n')}\n`;
 }

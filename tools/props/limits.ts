@@ -55,19 +55,18 @@ export function readLimits(item: spec.Parameter, factory?: spec.Method): Declara
   return declared;
 }
 
-const escapeMarkdown = (text: string) => text.replace(/[\\*_~[\]]/g, '\\$&');
+export const escapeMarkdown = (text: string) => text.replace(/[\\*_~[\]]/g, '\\$&');
 
 /**
  * What a prop's limits allow, and its `@constraint` tag, as Markdown.
  *
- * @param isShown selects the limits to describe
+ * @param describe writes what one limit allows
  */
-export function describeConstraints(prop: spec.Property, isShown = (_: Limit) => true): string {
+export function describeConstraints(prop: spec.Property, describe = escapeMarkdown): string {
   const { all } = resolveLimits('', readLimits(prop));
   const texts = all
     .filter(({ maximum }) => maximum !== MAX_INT32)
-    .filter(isShown)
-    .map(({ allowed }) => escapeMarkdown(allowed));
+    .map(({ allowed }) => describe(allowed));
   return [...new Set(texts), prop.docs?.custom?.constraint].filter(Boolean).join('; ');
 }
 
