@@ -35,10 +35,7 @@ export async function checkGroups(
     const stopsMembers = groups.some(
       (group) => group.set && (group.replacesPods || replacesVolumes),
     );
-    // An apply that passed this check was interrupted while it recreated the StatefulSets. The
-    // status would miss the shards that have none.
-    const isRecreating = groups.some(({ set, change }) => change && !set);
-    if (plan && stopsMembers && !volumes.repairsMember && !isRecreating)
+    if (plan && stopsMembers && !volumes.repairsMember && !isRecreatingSafely(groups))
       await checkMembers(context, plan);
   }
   if (plan === undefined) return;
@@ -47,6 +44,15 @@ export async function checkGroups(
     if (!context.force) await checkDataSurvives(group, group.change);
     if (group.set === undefined) await checkOrphans(group, plan);
   }
+}
+
+/**
+ * An interrupted apply can leave a group's pods without their StatefulSet. The status then misses
+ * that group and reports a fault, so only the pods can show that no member is down.
+ */
+function isRecreatingSafely(groups: readonly Group[]): boolean {
+  const hasOrphans = groups.some(({ set, pods }) => set === undefined && pods.length > 0);
+  return hasOrphans && groups.every(({ pods }) => pods.every(isReady));
 }
 
 /** Checks that the cluster can provide the pods and the volumes that do not exist yet. */

@@ -1,6 +1,15 @@
 import '../../support/cli/apply-shards'; // first, because it mocks modules of the command line
 import { apply, cluster, install, names, sabotage, succeed } from '../../support/cli/apply-shards';
 
+test('a shard without its StatefulSet does not excuse a member that is down', async () => {
+  await install();
+  cluster.remove(cluster.find('StatefulSet', 'redis-shard0'));
+  cluster.find('Pod', 'redis-shard1-0').status.conditions = [];
+  jest.spyOn(cluster, 'tick').mockImplementation();
+  expect((await apply({ redisConfig: { hz: 20 } })).code).toBe(2);
+  expect(cluster.writes).toEqual([]);
+});
+
 test.each<[string, object, object]>([
   ['more shards', {}, { shards: 4 }],
   ['fewer shards', { shards: 4 }, {}],
