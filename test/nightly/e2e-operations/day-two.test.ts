@@ -248,19 +248,7 @@ step('`promote` keeps the copy that the user picks when the master is lost for g
   await load.steady();
   await load.stop();
   await inSync(release.connection, 2);
-  const node = await release.field(`pod/${lost}`, '.spec.nodeName');
-  const claim = JSON.parse(await release.kubectl(`get pvc/data-${lost} -o json`));
-  await release.kubectl('scale statefulset/redis --replicas=0');
-  await release.kubectl(`delete pvc/data-${lost}`);
-  // An empty volume on the same node. On another, it would keep out the member whose data is there.
-  const { name, labels } = claim.metadata;
-  await release.kubectl('create -f -', {
-    ...claim,
-    metadata: { name, labels, annotations: { 'volume.kubernetes.io/selected-node': node } },
-    spec: { ...claim.spec, volumeName: undefined },
-  });
-  await release.kubectl('wait --for=delete pod -l app.kubernetes.io/component=database');
-  await release.kubectl('scale statefulset/redis --replicas=3');
+  await release.loseVolumeOf(lost);
 
   // Without --to, it only compares the copies.
   const [first, second] = MEMBERS.filter((member) => member !== lost);

@@ -9,9 +9,9 @@ import { Running } from '../../support/clients/running';
 import { installQueueClients, readVariables, renderApp } from '../../support/e2e/applications';
 import { sessionWith } from '../../support/e2e/cli-session';
 import { kubectl } from '../../support/e2e/command';
+import { drainQueue } from '../../support/e2e/queue';
 import { SentinelRelease } from '../../support/e2e/sentinel-release';
 import { runWith } from '../../support/run';
-import { until } from '../../support/servers/poll';
 
 const { release, folder, command, interruptApply, step } = sessionWith(
   new SentinelRelease(Engine.redis('8.2')),
@@ -140,16 +140,7 @@ step('an upgrade takes a backup, which pruning spares, with an interruption', as
 });
 
 step('each job has run once', async () => {
-  writeFileSync(join(folder, 'stop'), '');
-  await until('the last job', 60, () => client.errors.includes('stopped\n'));
-  const listUndone = () => client.wrote.filter((job) => !client.did.has(job));
-  // BullMQ takes up to a minute to redeliver a job whose reply was lost.
-  await until(
-    'all jobs',
-    240,
-    () => listUndone().length === 0,
-    () => `not done: ${listUndone()}`,
-  );
+  await drainQueue(folder, client);
   client.end();
   expect(client.errors).toMatch(/^unconfirmed/m);
   expect(client.repeated).toEqual([]);

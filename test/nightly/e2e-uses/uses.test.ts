@@ -10,6 +10,7 @@ import { Running } from '../../support/clients/running';
 import { installQueueClients, readVariables, renderApp } from '../../support/e2e/applications';
 import { sessionWith } from '../../support/e2e/cli-session';
 import { kubectl } from '../../support/e2e/command';
+import { drainQueue } from '../../support/e2e/queue';
 import { SentinelRelease } from '../../support/e2e/sentinel-release';
 import { root, synthesize } from '../../support/releases';
 import { until } from '../../support/servers/poll';
@@ -119,16 +120,7 @@ step('the queue runs each job once, and a backup after a drain is the latest', a
   const full = await backUp();
   expect(full.keys).toBeGreaterThan(BACKLOG);
 
-  writeFileSync(join(folder, 'stop'), '');
-  await until('the last job', 60, () => client.errors.includes('stopped\n'));
-  const listUndone = () => client.wrote.filter((job) => !client.did.has(job));
-  // BullMQ takes up to a minute to redeliver a job whose reply was lost.
-  await until(
-    'all jobs',
-    240,
-    () => listUndone().length === 0,
-    () => `not done: ${listUndone()}`,
-  );
+  await drainQueue(folder, client);
   expect(client.errors).toMatch(/^unconfirmed/m);
   expect(client.repeated.filter((job) => !isInCrash(job))).toEqual([]);
   process.stderr.write(`figure: queue: ${client.wrote.length} jobs, ${client.did.size} done\n`);

@@ -66,17 +66,27 @@ export function sessionWith<Release extends TestRelease>(release: Release, initi
     return stdout;
   }
 
+  /** Kills a command once `isDue` holds, which is asked after each pause. It must still run. */
+  async function interrupt(
+    words: readonly string[],
+    isDue: () => boolean | Promise<boolean>,
+    pauseMilliseconds: number,
+  ): Promise<void> {
+    const args = [PROGRAM, '--namespace', release.namespace, ...words];
+    const child = spawn(process.execPath, args, { cwd: folder, stdio: 'ignore' });
+    await until(`the moment to interrupt ${words[0]}`, 180, isDue, undefined, pauseMilliseconds);
+    expect(child.exitCode).toBeNull();
+    child.kill('SIGKILL');
+    await once(child, 'exit');
+  }
+
   /** Kills an `apply` as soon as it has replaced the first member's pod. */
   async function interruptApply(file: string, ...flags: string[]): Promise<void> {
     const selector = '--selector=app.kubernetes.io/component=database';
     const readPods = () => release.kubectl(`get pods ${selector} -o jsonpath={..uid}`);
     const before = await readPods();
-    const args = [PROGRAM, '--namespace', release.namespace, 'apply', file, '--yes', ...flags];
-    const child = spawn(process.execPath, args, { cwd: folder, stdio: 'ignore' });
-    await until('a new pod', 180, async () => (await readPods()) !== before, undefined, 300);
-    expect(child.exitCode).toBeNull();
-    child.kill('SIGKILL');
-    await once(child, 'exit');
+    const hasNewPod = async () => (await readPods()) !== before;
+    await interrupt(['apply', file, '--yes', ...flags], hasNewPod, 300);
   }
 
   /** A test that builds on the ones before it. */
@@ -101,5 +111,5 @@ export function sessionWith<Release extends TestRelease>(release: Release, initi
     rmSync(folder, { recursive: true });
     await release.delete();
   }, 60_000);
-  return { release, folder, edit, variant, attempt, command, interruptApply, step };
+  return { release, folder, edit, variant, attempt, command, interrupt, interruptApply, step };
 }

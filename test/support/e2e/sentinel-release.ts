@@ -120,6 +120,23 @@ export class SentinelRelease extends TestRelease<RedisProps> {
     return stdout;
   }
 
+  /** Stops all members at once, and starts them again with an empty volume for this one. */
+  async loseVolumeOf(pod: string): Promise<void> {
+    const node = await this.field(`pod/${pod}`, '.spec.nodeName');
+    const claim = JSON.parse(await this.kubectl(`get pvc/data-${pod} -o json`));
+    await this.kubectl('scale statefulset/redis --replicas=0');
+    await this.kubectl(`delete pvc/data-${pod}`);
+    // On another node, the new volume would keep out the member whose data is there.
+    const { name, labels } = claim.metadata;
+    await this.kubectl('create -f -', {
+      ...claim,
+      metadata: { name, labels, annotations: { 'volume.kubernetes.io/selected-node': node } },
+      spec: { ...claim.spec, volumeName: undefined },
+    });
+    await this.kubectl('wait --for=delete pod -l app.kubernetes.io/component=database');
+    await this.kubectl('scale statefulset/redis --replicas=3');
+  }
+
   /** Deletes all objects of the release. The volumes stay. */
   async remove(): Promise<void> {
     await this.kubectl('delete -f -', ...this.objects);
