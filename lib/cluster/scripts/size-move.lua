@@ -6,9 +6,10 @@
 -- position: the last slot, or else the words after `at` in the previous reply. The final reply is
 -- `move SLOTS KEYS`. A move has at least one slot, unless that does not fit in the room.
 local first, most_keys, most_bytes, room = unpack(ARGV, 1, 4)
-local slot, cursor, slots, keys, bytes = unpack(ARGV, 5)
+local slot, cursor, slots, keys, bytes, buffer = unpack(ARGV, 5)
 first, most_keys, most_bytes, room = first + 0, most_keys + 0, most_bytes + 0, room + 0
 slot, slots, keys, bytes = slot + 0, tonumber(slots) or 0, tonumber(keys) or 0, tonumber(bytes) or 0
+buffer = tonumber(buffer) or 0
 
 local CALL_KEYS = 3000   -- they block the master for about ten milliseconds
 local KEY_BYTES = 4096   -- this much data takes as long to measure as one more key
@@ -16,6 +17,18 @@ local PAGE_KEYS = 1000
 local SAMPLES = 20000    -- the size of a larger key is estimated from its first elements
 local KEY_OVERHEAD = 32  -- bytes in the tables of keys and of TTLs
 local ALL_SLOTS = 16384
+local LARGE_BYTES = 1e6  -- the buffer for a smaller key does not matter
+local COMMAND_ELEMENTS = 64
+local LENGTH = { list = 'LLEN', set = 'SCARD', zset = 'ZCARD', hash = 'HLEN', stream = 'XLEN' }
+
+-- The target needs this much besides the key, while it runs one of the commands that build it. It
+-- keeps the command as it was received, and a collection's elements as arguments too.
+local function measure_buffer(key, usage)
+  if usage < LARGE_BYTES then return 0 end
+  local length = LENGTH[redis.call('TYPE', key).ok]
+  if not length then return usage end
+  return 2 * usage * math.min(1, COMMAND_ELEMENTS / redis.call(length, key))
+end
 
 -- The low 14 bits of a cursor are a slot, so a scan can begin at any. GETKEYSINSLOT has no pages.
 -- Returns the next cursor, or nil at the end of the slot.
@@ -25,7 +38,8 @@ local function measure_page(count)
   local is_last = after == '0' or after % ALL_SLOTS ~= slot
   for _, key in ipairs(page) do
     if not is_last or redis.call('CLUSTER', 'KEYSLOT', key) == slot then
-      bytes = bytes + (redis.call('MEMORY', 'USAGE', key, 'SAMPLES', SAMPLES) or 0) + KEY_OVERHEAD
+      local usage = redis.call('MEMORY', 'USAGE', key, 'SAMPLES', SAMPLES) or 0
+      bytes, buffer = bytes + usage + KEY_OVERHEAD, math.max(buffer, measure_buffer(key, usage))
     end
   end
   return not is_last and after or nil
@@ -37,9 +51,9 @@ while slot >= first and seen < CALL_KEYS do
   local count, bytes_before = redis.call('CLUSTER', 'COUNTKEYSINSLOT', slot), bytes
   if slots > 0 and keys + count > most_keys then break end
   cursor = count > 0 and measure_page(count) or nil
-  if bytes > room or slots > 0 and bytes > most_bytes then break end
+  if bytes + buffer > room or slots > 0 and bytes > most_bytes then break end
   if not cursor then slot, slots, keys = slot - 1, slots + 1, keys + count end
   seen = seen + math.min(count, PAGE_KEYS) + (bytes - bytes_before) / KEY_BYTES
 end
 if seen < CALL_KEYS or slot < first then return string.format('move %d %d', slots, keys) end
-return string.format('at %d %s %d %d %.0f', slot, cursor or '-', slots, keys, bytes)
+return string.format('at %d %s %d %d %.0f %.0f', slot, cursor or '-', slots, keys, bytes, buffer)

@@ -10,7 +10,12 @@ import type { Redis } from 'ioredis';
 import { parseFields } from '../../../cli/release';
 import { MemoryCgroup, removeCgroup } from '../../support/servers/cgroup';
 import { requireEngine } from '../../support/servers/engines';
-import { fillLargeKey, fingerprint, KEY_TYPES } from '../../support/servers/large-keys';
+import {
+  fillLargeKey,
+  fingerprint,
+  KEY_TYPES,
+  type KeyType,
+} from '../../support/servers/large-keys';
 import { ShardsRestore, SLOTS } from '../../support/servers/shards-restore';
 import { ShardsRun } from '../../support/servers/shards-run';
 import { isNightly, nightlyEngine } from '../../support/tier';
@@ -54,6 +59,18 @@ afterEach(async () => {
 const ask = <T>(member: number, work: (redis: Redis) => Promise<T>) =>
   run.release.ask(member, work, PATIENT);
 
+/** A string this large comes from a backup, because the release's limit keeps clients from it. */
+async function writeLargeKey(
+  redis: Redis,
+  key: string,
+  { type, ...size }: { type: KeyType; bytes: number; elementBytes: number },
+): Promise<void> {
+  const [, limit] = await redis.config('GET', 'proto-max-bulk-len');
+  await redis.config('SET', 'proto-max-bulk-len', '1gb');
+  await fillLargeKey(redis, key, type, size);
+  await redis.config('SET', 'proto-max-bulk-len', limit);
+}
+
 async function fillHotSlot(redis: Redis): Promise<void> {
   const script = "for n = 1, 10000 do redis.call('SET', KEYS[1] .. n, 1, 'EX', 36000) end";
   for (let page = 0; page < HOT.keys / 10_000; page++)
@@ -93,12 +110,10 @@ test.each(isNightly ? ['first', 'second'] : ['first'])(
     let masters = await release.settled();
     const [, maxmemory] = await ask(masters[0], (redis) => redis.config('GET', 'maxmemory'));
     const bytes = Number(maxmemory) / 2;
-    for (const [shard, { type, elementBytes }] of keys.entries())
-      await ask(masters[shard], async (redis) => {
-        await redis.config('SET', 'proto-max-bulk-len', '1gb');
-        await fillLargeKey(redis, LARGE_KEYS[shard], type, { bytes, elementBytes });
-        await redis.config('SET', 'proto-max-bulk-len', '10mb');
-      });
+    for (const [shard, shape] of keys.entries())
+      await ask(masters[shard], (redis) =>
+        writeLargeKey(redis, LARGE_KEYS[shard], { ...shape, bytes }),
+      );
     await ask(masters[0], fillHotSlot);
     masters = await release.settled();
     const replicas = release.numbers.filter((member) => !masters.includes(member));
@@ -131,6 +146,14 @@ test.each(isNightly ? ['first', 'second'] : ['first'])(
     expect(await countKeys()).toEqual(counts);
     expect(await readLargeKeys(masters)).toEqual(largeKeys);
     expect(await readLargeKeys(replicas)).toEqual(largeKeys);
+
+    // A string moves whole, and needs twice its size for that: see shards/size-move.test.ts.
+    if (keys[2].type === 'string')
+      largeKeys[2] = await ask(masters[2], async (redis) => {
+        await redis.unlink('a');
+        await writeLargeKey(redis, 'a', { ...keys[2], bytes: bytes * 0.7 });
+        return fingerprint(redis, 'a', keys[2].elementBytes);
+      });
 
     // A restore delays the TTLs of small keys a little, but a move must keep them exactly.
     await run.seed(3000);
