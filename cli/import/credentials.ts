@@ -1,6 +1,6 @@
 // Finds passwords in a chart's values, so that import never copies one into a release file.
 
-import { isPlainlyHarmless } from './free-text';
+import { DRIVER_OPTIONS, isPlainlyHarmless } from './free-text';
 import { hasKnownPassword } from './known-passwords';
 import { isTree, leaves, type Tree } from './tree';
 
@@ -70,6 +70,9 @@ function mapContainsCredentials(map: Tree, passwords: readonly string[]): boolea
   const { targetLabel, replacement = '' } = map;
   const isLiteral = !isPlainlyHarmless(replacement);
   if (isLiteral && containsCredentials(replacement, passwords, String(targetLabel))) return true;
+  // Elsewhere, a key such as `secret` has the name of a Secret.
+  const options = DRIVER_OPTIONS.flatMap((key) => Object.entries(map[key] ?? {}));
+  if (options.some(([name, value]) => containsCredentials(value, passwords, name))) return true;
   return Object.values(map).some((field) => containsCredentials(field, passwords));
 }
 

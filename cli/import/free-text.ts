@@ -3,8 +3,21 @@
 
 import { isTree, type Path } from './tree';
 
-/** The fields of a container, a variable or a relabeling rule that hold any text at all. */
-const FREE_TEXT_FIELDS = ['command', 'args', 'value', 'replacement'];
+/** The fields that hold only names, references, sizes and choices. Any other may hold free text. */
+const STRUCTURED_FIELDS = [
+  // name, secretRef, imagePullPolicy, mountPath, hostPath, valueFrom
+  /^name$|(Name|Ref|Policy|Path|From)$/,
+  // Containers.
+  /^(image|workingDir|ports?|scheme|resources|securityContext|volumeMounts|volumeDevices)$/,
+  // Volumes and their mounts.
+  /^(secret|configMap|projected|downwardAPI|emptyDir|persistentVolumeClaim|ephemeral|nfs)$/,
+  /^(driver|fsType|subPathExpr|mountPropagation)$/,
+  // Host aliases and relabeling rules.
+  /^(ip|hostnames|action|sourceLabels|targetLabel|regex|separator)$/,
+];
+
+/** The maps in which a volume's driver, and not Kubernetes, decides what a key means. */
+export const DRIVER_OPTIONS = ['volumeAttributes', 'options'];
 
 /** The variables that take a time zone, a language or the names of keys. */
 const HARMLESS_VARIABLE = /^(TZ|LANG|LC_ALL|REDIS_EXPORTER_(CHECK|COUNT)_\w+)$/;
@@ -16,8 +29,8 @@ const HARMLESS_WORDS = [
   /^\d{1,5}(\.\d{1,2})?(ms|[smhd]|[kmg](i|i?b)?)?$/i,
   // $(POD_NAME), "$REDIS_PASSWORD", and a relabeling's $1
   /^"?\$(\(\w+\)|\{\w+\}|[A-Z_]+|\d)"?$/,
-  // /etc/fluent-bit/fluent-bit.conf
-  /^(\/[a-z][a-z._-]*)+\/?$/,
+  // /etc/fluent-bit/fluent-bit.conf, /api/v1/health
+  /^(\/([a-z._-]+|v\d))*\/?$/,
   // redis://localhost:6379, :9121
   /^([a-z]+:\/\/)?(localhost|127\.0\.0\.1|0\.0\.0\.0)?(:\d{1,5})?$/,
   // -c, --log-level
@@ -39,10 +52,12 @@ export function listFreeText(value: unknown, path: Path = []): string[] {
     return value.flatMap((element) => listFreeText(element, [...path, ...nameOf(element)]));
   if (isTree(value)) {
     if (HARMLESS_VARIABLE.test(String(value.name))) return [];
-    return Object.entries(value).flatMap(([key, field]) => listFreeText(field, [...path, key]));
+    const isForDriver = DRIVER_OPTIONS.includes(String(path.at(-1)));
+    return Object.entries(value)
+      .filter(([key]) => isForDriver || !STRUCTURED_FIELDS.some((pattern) => pattern.test(key)))
+      .flatMap(([key, field]) => listFreeText(field, [...path, key]));
   }
-  const isFreeText = FREE_TEXT_FIELDS.includes(String(path.at(-1)));
-  return isFreeText && !isPlainlyHarmless(value ?? '') ? [path.join('.')] : [];
+  return isPlainlyHarmless(value ?? '') ? [] : [path.join('.')];
 }
 
 function nameOf(element: unknown): Path {

@@ -3,13 +3,17 @@
 import { isTree, type Tree } from './tree';
 
 /** `auth.password`, `redisPassword`, a variable `REDIS_PASSWORD_1`, the directive `requirepass`. */
-const PASSWORD_NAME = /(password(_\d+)?|requirepass|masterauth)$/i;
+const PASSWORD_NAME = /(password(_\d+)?|requirepass|(master|primary)auth)$/i;
 
-/** `requirepass hunter2` in a configuration or among flags, and the ACL rule `>hunter2`. */
-const PASSWORD_IN_TEXT = /(?:\b(?:requirepass|masterauth)[ \t=]+["']?|\buser [^\n>]* >)([^\s"']+)/g;
+/** `requirepass hunter2` in a configuration or among flags. */
+const PASSWORD_IN_TEXT = /\b(?:requirepass|(?:master|primary)auth)[ \t=]+["']?([^\s"']+)/g;
 
-/** A switch such as `usePassword`, a reference to a variable, or a template. */
-const NOT_A_PASSWORD = /^(true|false|\$[({]?[A-Z_]+[)}]?|\{\{.*)?$/s;
+/** An ACL user can have several passwords: `user app on >hunter2 >hunter3`. */
+const ACL_USER = /\buser .*/g;
+const ACL_PASSWORD = / >([^\s"']+)/g;
+
+/** A switch such as `usePassword`, the next flag, a reference to a variable, or a template. */
+const NOT_A_PASSWORD = /^(true|false|--[a-z-]+|\$[({]?[A-Z_]+[)}]?|\{\{.*)?$/s;
 
 /** Harmless text may contain a shorter password, such as `redis`. */
 const MIN_DISTINCTIVE_LENGTH = 8;
@@ -22,7 +26,11 @@ export function listPasswords(values: Tree): string[] {
 }
 
 function findPasswords(value: unknown, name: string): string[] {
-  if (Array.isArray(value)) return value.flatMap((element) => findPasswords(element, name));
+  if (Array.isArray(value)) {
+    // A flag and its password can be separate elements: `[--requirepass, hunter2]`.
+    const words = value.filter((element) => typeof element !== 'object').join(' ');
+    return [...value, words].flatMap((element) => findPasswords(element, name));
+  }
   if (isTree(value)) {
     // An environment variable is a map with a `name` and a `value`.
     if ('value' in value) return findPasswords(value.value, String(value.name ?? name));
@@ -30,7 +38,9 @@ function findPasswords(value: unknown, name: string): string[] {
   }
   if (typeof value !== 'string' && typeof value !== 'number') return [];
   if (PASSWORD_NAME.test(name)) return [String(value)];
-  return [...String(value).matchAll(PASSWORD_IN_TEXT)].map(([, password]) => password);
+  const users = String(value).match(ACL_USER)?.join('\n') ?? '';
+  const matches = [...String(value).matchAll(PASSWORD_IN_TEXT), ...users.matchAll(ACL_PASSWORD)];
+  return matches.map(([, password]) => password);
 }
 
 /** Whether a password can be told from ordinary text: `hunter2` can, but not `redis` or `6379`. */

@@ -157,6 +157,11 @@ function convertLine(conversion: Conversion, line: Line, configProp: string, key
       line,
       'import cannot read this directive: write it without variables',
     );
+  } else if (hasSecretCommandName(line)) {
+    conversion.reportDangerous(
+      line,
+      'a release cannot rename a command, so this is not copied: restrict it with auth.acl',
+    );
   } else if (mayBeMisspelledPassword(line)) {
     conversion.reportDangerous(
       line,
@@ -166,6 +171,11 @@ function convertLine(conversion: Conversion, line: Line, configProp: string, key
     const entry = toConfigEntry(key, line.args);
     conversion.set([configProp, entry.key], entry.value, line);
   }
+}
+
+/** `rename-command CONFIG hunter2`, whereas `rename-command CONFIG ""` disables the command. */
+function hasSecretCommandName({ name, args }: Line): boolean {
+  return name === 'rename-command' && /\s["']?[^\s"']/.test(args);
 }
 
 /** The directives that no server lists, because `CONFIG GET` does not show them. */

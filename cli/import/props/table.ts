@@ -183,6 +183,9 @@ function copySecretName(conversion: Conversion, setting: CopiedSetting): void {
     );
 }
 
+/** These hold the taints of nodes, and ranges of addresses. */
+const LIST_WITHOUT_FREE_TEXT = /(tolerations|loadBalancerSourceRanges)$/;
+
 /**
  * Adds a setting's elements to a prop, except those that contain a password. Reports those with
  * text that might be one.
@@ -202,8 +205,9 @@ export function copyList(
       continue;
     }
     safeElements.push(element);
-    // A toleration's `value` is a node's taint.
-    const places = prop.endsWith('tolerations') ? [] : withoutDuplicates(listFreeText(element));
+    const places = LIST_WITHOUT_FREE_TEXT.test(prop)
+      ? []
+      : withoutDuplicates(listFreeText(element));
     if (places.length > 0)
       conversion.reportDangerous(
         { key: setting.key, part: `${label}: ${places.join(', ')}` },

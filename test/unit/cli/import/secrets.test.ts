@@ -40,6 +40,8 @@ test('the playground finds a literal password in a release file, but no referenc
 
 const container = (fields: object) =>
   JSON.stringify({ master: { sidecars: [{ name: 'a', image: 'a', ...fields }] } });
+const volume = (source: object) =>
+  JSON.stringify({ master: { extraVolumes: [{ name: 'a', ...source }] } });
 const monitor = (relabeling: object) =>
   JSON.stringify({
     metrics: { enabled: true, serviceMonitor: { enabled: true, relabelings: [relabeling] } },
@@ -52,6 +54,9 @@ test.each([
   ['a numbered variable', sidecar('REDIS_PASSWORD_1', 'hunter2')],
   ['a password in place of its Secret', 'auth: { existingSecret: Hunter2_hunter2 }'],
   ['a misspelled directive', 'commonConfiguration: requirepas hunter2'],
+  ['the new name of a command', 'commonConfiguration: rename-command CONFIG hunter2'],
+  ['a CSI attribute', volume({ csi: { volumeAttributes: { 's3-secret-access-key': 'hunter2' } } })],
+  ["a FlexVolume's option", volume({ flexVolume: { options: { secretKey: 'hunter2' } } })],
 ])('import recognizes %s without knowing the password', (_, values) => {
   const result = imported(values);
   expect(JSON.stringify(result)).not.toContain('hunter2');
@@ -61,6 +66,9 @@ test.each([
 describe.each([
   ['auth.password', 'auth: { password: hunter2 }'],
   ['a directive', 'master: { extraFlags: [--requirepass hunter2] }'],
+  ['the element after a flag', 'master: { extraFlags: [--requirepass, hunter2] }'],
+  ["Valkey's directive", 'master: { configuration: primaryauth hunter2 }'],
+  ["a user's second rule", 'master: { configuration: user app on >first >hunter2 }'],
   ['a user', 'auth: { acl: { enabled: true, users: [{ username: a, password: hunter2 }] } }'],
 ])('a password from %s', (_, source) => {
   test.each([
@@ -83,6 +91,11 @@ test.each<[object, boolean]>([
   [{ args: ['--login', 'opensesame'] }, true],
   [{ env: [{ name: 'DSN', value: 'a:b:c' }] }, true],
   [{ livenessProbe: { exec: { command: ['check', 'x7f3'] } } }, true],
+  [{ livenessProbe: { httpGet: { path: '/health?key=x7f3', port: 80 } } }, true],
+  [{ lifecycle: { preStop: { httpGet: { path: '/quit/x7f3', port: 80 } } } }, true],
+  [{ fieldOfTheFuture: 'x7f3' }, true],
+  [{ livenessProbe: { httpGet: { path: '/api/v1/health', port: 'http', scheme: 'HTTP' } } }, false],
+  [{ imagePullPolicy: 'Always', securityContext: { capabilities: { drop: ['ALL'] } } }, false],
   [{ command: ['/bin/agent', '--log-level=debug', '--port', '8080', '$(POD_NAME)'] }, false],
   [{ env: [{ name: 'TZ', value: 'Europe/Berlin' }] }, false],
   [{ env: [{ name: 'PASSWORD_FILE', value: '/run/secrets/password' }] }, false],
@@ -90,6 +103,17 @@ test.each<[object, boolean]>([
   const result = imported(container(fields));
   expect(result.release.pod).toMatchObject({ sidecars: [fields] });
   expect(dangerousKeys(result)).toEqual(needsLook ? ['master.sidecars'] : []);
+});
+
+test.each<[object, boolean]>([
+  [{ csi: { driver: 'csi-rclone', volumeAttributes: { key: 'x7f3' } } }, true],
+  [{ flexVolume: { driver: 'example/cifs', options: { name: 'x7f3' } } }, true],
+  [{ csi: { driver: 'csi-rclone', volumeAttributes: { cache: 'off' } } }, false],
+  [{ secret: { secretName: 'ca2', items: [{ key: 'ca.crt', path: 'ca.crt' }] } }, false],
+])('the volume %j is copied, and needs a look: %s', (source, needsLook) => {
+  const result = imported(volume(source));
+  expect(result.release.pod).toMatchObject({ volumes: [source] });
+  expect(dangerousKeys(result)).toEqual(needsLook ? ['master.extraVolumes'] : []);
 });
 
 test.each([
