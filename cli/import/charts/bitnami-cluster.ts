@@ -23,7 +23,7 @@ function pick(table: Keys, keys: string): Keys {
 }
 
 const NO_EXTERNAL_ACCESS = dangerous(
-  'only clients inside the Kubernetes cluster can reach the shards',
+  'only clients in this Kubernetes cluster can reach the shards',
 );
 
 /** The keys of the pod that this chart has at the top level, and not under `redis`. */

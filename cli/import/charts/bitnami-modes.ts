@@ -59,7 +59,7 @@ export const REDIS_BEFORE_14: Dialect = {
   replicasSuffix: '-slave',
 };
 
-export const VALKEY_BEFORE_2: Dialect = { ...REDIS, masterCountKeys: 'count replicaCount' };
+export const VALKEY_BEFORE_2: Dialect = { ...REDIS, masterCountKeys: 'replicaCount count' };
 
 export const VALKEY: Dialect = {
   ...VALKEY_BEFORE_2,
@@ -158,7 +158,7 @@ function modeWithoutSentinel(range: VersionRange, dialect: Dialect, values: Tree
         ? harmless('one server always has this Service')
         : common.PROXY,
       ...roleKeys(dialect, 'master'),
-      ...sameRule(dialect.masterCountKeys, common.MANAGED),
+      ...sameRule(dialect.masterCountKeys, 'masters'),
     }),
     ...underKey(replica, replicaKeys(dialect, values)),
     [replicaCountKey]: 'replicas',
@@ -176,7 +176,7 @@ function modeWithoutSentinel(range: VersionRange, dialect: Dialect, values: Tree
       'replica.disableCommands': FLUSH_COMMANDS,
       podAntiAffinityPreset: 'soft',
     },
-    defaults: defaultsWithoutSentinel(range, dialect),
+    defaults: defaultsWithoutSentinel(range, dialect, values),
     masterSuffix,
   };
   const podHosts: Hosts = { '-headless': 'anyServer', [`${masterSuffix}-0`]: 'masterPod' };
@@ -198,9 +198,11 @@ function modeWithoutSentinel(range: VersionRange, dialect: Dialect, values: Tree
 }
 
 /** Only the master's section gets defaults, because its settings apply to all members. */
-function defaultsWithoutSentinel({ defaults }: VersionRange, dialect: Dialect): Tree {
+function defaultsWithoutSentinel({ defaults }: VersionRange, dialect: Dialect, values: Tree): Tree {
   const { master, replica, replicaCountKey, defaultReplicaCount } = dialect;
-  const result = { ...defaults, [replicaCountKey]: defaultReplicaCount };
+  // A StatefulSet without a number has one pod.
+  const hasNoCount = valueAt(values, replicaCountKey) === null;
+  const result = { ...defaults, [replicaCountKey]: hasNoCount ? 1 : defaultReplicaCount };
   for (const [key, value] of Object.entries(ROLE_DEFAULTS)) result[`${master}.${key}`] = value;
   // `defaults` has the preset under the replicas' section, where Sentinel mode reads it. Move it.
   result[`${master}.resourcesPreset`] = defaults[`${replica}.resourcesPreset`];

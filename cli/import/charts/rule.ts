@@ -65,6 +65,7 @@ export type InputName =
   | 'nameOverride'
   // Counts. `members` includes the master, `replicas` does not, and `nodes` is for all shards.
   | 'members'
+  | 'masters'
   | 'replicas'
   | 'nodes'
   | 'replicasPerShard'

@@ -22,10 +22,15 @@ export function keepPersistence(conversion: Conversion, lines: readonly Line[]):
 
   const saves = lines.filter(({ name }) => name === 'save');
   const hasUserSaves = saves.some(({ isChartDefault }) => !isChartDefault);
+  const points = saves.length === 0 ? SERVER_DEFAULT_SAVE : combineSaves(saves);
   // With an append-only file, snapshots matter only if the user asked for them.
-  if (hasAppendOnlyFile && !hasUserSaves) return;
-  if (saves.length === 0) conversion.setDefault('redisConfig.save', SERVER_DEFAULT_SAVE);
-  else conversion.set('redisConfig.save', combineSaves(saves), ...saves);
+  if (hasAppendOnlyFile && !hasUserSaves) {
+    const change = 'no snapshots, because the append-only file has all data';
+    if (points !== '""') conversion.reportAdjusted({ key: 'redisConfig.save' }, change);
+    return;
+  }
+  if (saves.length === 0) conversion.setDefault('redisConfig.save', points);
+  else conversion.set('redisConfig.save', points, ...saves);
 }
 
 /**

@@ -31,10 +31,12 @@ export function convertPods(conversion: Conversion): void {
 function convertMembers(conversion: Conversion): void {
   const members = conversion.read('members');
   const replicas = conversion.read('replicas');
+  const masters = countMasters(conversion);
   if (conversion.mode.name === 'standalone') conversion.setDefault('members', 1);
   else if (members) conversion.set('members', toNumber(members.value), members);
-  else if (replicas?.isChartDefault) convertDefaultPods(conversion, Number(replicas.value) + 1);
-  else if (replicas) conversion.set('members', Number(replicas.value) + 1, replicas);
+  else if (replicas?.isChartDefault)
+    convertDefaultPods(conversion, Number(replicas.value) + masters);
+  else if (replicas) conversion.set('members', Number(replicas.value) + masters, replicas);
   if (conversion.get('members') !== 1) return;
 
   if (conversion.mode.name === 'Sentinel') {
@@ -46,12 +48,20 @@ function convertMembers(conversion: Conversion): void {
   conversion.removeUnusedProp('services.replicas', 'one server has no replicas');
 }
 
+function countMasters(conversion: Conversion): number {
+  const setting = conversion.read('masters');
+  const masters = Number(setting?.value ?? 1);
+  if (masters !== 1)
+    conversion.reportDangerous(setting, `the chart runs ${masters} masters, and a release has one`);
+  return masters;
+}
+
 /** A number that the user has not chosen is no reason for more than a release's three members. */
 function convertDefaultPods(conversion: Conversion, pods: number): void {
   if (pods === DEFAULT_MEMBERS) return;
   conversion.reportAdjusted(
     { key: 'members' },
-    `${DEFAULT_MEMBERS} instead of the ${pods} pods that the chart runs by default`,
+    `${DEFAULT_MEMBERS} instead of the ${pods} pods that the chart runs`,
   );
 }
 

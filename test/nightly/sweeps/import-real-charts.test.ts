@@ -43,12 +43,26 @@ const MODES = [{}, SENTINEL];
 
 /** For each chart, values whose keys are then varied one by one, and values to try as they are. */
 const CHARTS: Record<string, { varied: Tree[]; fixed: Tree[] }> = {
-  'bitnami/redis': { varied: MODES, fixed: [{ architecture: 'standalone' }, TLS, USERS] },
-  'bitnami/valkey': { varied: MODES, fixed: [{ architecture: 'standalone' }, TLS] },
+  'bitnami/redis': {
+    varied: MODES,
+    fixed: [
+      { architecture: 'standalone' },
+      TLS,
+      USERS,
+      { master: { count: 2 } },
+      { master: { count: 2 }, replica: { replicaCount: 1 } },
+      { master: { count: 2 }, architecture: 'standalone' },
+      { commonConfiguration: 'appendonly yes' },
+    ],
+  },
+  'bitnami/valkey': {
+    varied: MODES,
+    fixed: [{ architecture: 'standalone' }, TLS, { primary: { replicaCount: 2 } }],
+  },
   'cloudpirates/redis': { varied: MODES, fixed: [{ architecture: 'replication' }, TLS] },
   'cloudpirates/valkey': {
     varied: [{ config: { maxMemory: '100mb' } }, SENTINEL],
-    fixed: [{ architecture: 'replication' }, TLS],
+    fixed: [{ architecture: 'replication' }, TLS, { config: { extraConfig: ['appendonly yes'] } }],
   },
   'redis-ha': {
     varied: [{ auth: true, redisPassword: 'a', haproxy: { enabled: true } }],

@@ -143,7 +143,10 @@ function compareServers(theirs: Behavior, ours: Behavior): Difference[] {
   };
   compare('disabledCommands', /disableCommands|rename-command/);
   compare('modules', /module/);
-  compare('servers', /members: /);
+  // The report has both numbers right, unless it leaves the number to the user.
+  const pods = `members: ${ours.servers} instead of (the )?${theirs.servers}\\b`;
+  const decisions = `runs ${theirs.servers} masters|check the members|fixed number of members`;
+  compare('servers', new RegExp(`${pods}|${decisions}`));
   compare('hasPassword', /password|log in/);
   compare('hasVolume', /persist|storage/i);
   for (const port of theirs.ports.filter((each) => !ours.ports.includes(each)))
@@ -169,10 +172,7 @@ function compareUsers({ users }: Behavior, { release }: ImportedRelease): Differ
 
 function compareDirectives({ directives: theirs }: Behavior, { directives: ours }: Behavior) {
   const hasLimit = Boolean(parseRedisSize(theirs.maxmemory ?? '0'));
-  const hasNoEffect = (name: string) =>
-    (name.startsWith('maxmemory') && !hasLimit) ||
-    // The append-only file has all data, and a release takes snapshots only if the user asks.
-    (name === 'save' && theirs.appendonly === 'yes');
+  const hasNoEffect = (name: string) => name.startsWith('maxmemory') && !hasLimit;
   const normalize = (value = '') => String(parseRedisSize(value) ?? value.toLowerCase());
   return Object.keys(theirs)
     .filter((name) => !hasNoEffect(name) && normalize(theirs[name]) !== normalize(ours[name]))

@@ -2,7 +2,7 @@ import assert from 'node:assert';
 import { parse } from 'yaml';
 import { formatReport, type ImportedRelease, needsDecision } from '../../../../cli/import';
 import { valueAt } from '../../../../cli/import/tree';
-import { bitnami, imported, outcomes, synthesize } from '../../../support/import';
+import { bitnami, dangerousKeys, imported, outcomes, synthesize } from '../../../support/import';
 
 test.each<[string, string, unknown]>([
   ['replica: { replicaCount: 1 }', 'members', 3],
@@ -273,4 +273,20 @@ test.each([
   ['harmless', 'replica: { pdb: { create: true } }'],
 ])('the disruption budget of a release is %s for %s', (outcome, values) => {
   expect(outcomes(imported([bitnami, values]), 'replica.pdb')).toEqual([outcome]);
+});
+
+test('two masters need a decision, and count as pods', () => {
+  const result = imported('master: { count: 2 }');
+  expect(dangerousKeys(result)).toEqual(['master.count']);
+  expect(formatReport(result, { width: Infinity })).toContain('3 instead of the 5 pods');
+  expect(dangerousKeys(imported('master: { count: 1 }'))).toEqual([]);
+});
+
+test.each([
+  ['cloudpirates/valkey', 'config: { extraConfig: [appendonly yes] }', true],
+  ['bitnami/redis', 'commonConfiguration: appendonly yes', true],
+  ['bitnami/redis', '{}', false],
+])('%s with %s loses its snapshots: %s', (chart, values, isReported) => {
+  const report = formatReport(imported(values, { chart }));
+  expect(report.includes('redisConfig.save')).toBe(isReported);
 });
