@@ -81,10 +81,11 @@ function show(draftKind) {
 }
 
 function onInput(state, isReplaced) {
-  drafts[kind.value].state = state;
+  const draft = drafts[kind.value];
+  draft.state = state;
   if (isReplaced) {
     // What the user has accepted, and the example's chart, say nothing about another text.
-    Object.assign(drafts[kind.value], { accepted: [], isReplaced });
+    Object.assign(draft, { accepted: [], isReplaced: isEdited(kind.value) });
     if (kind.value === 'values' && fields.isExampleChart)
       Object.assign(fields, { chart: '', version: '', isExampleChart: false });
   }

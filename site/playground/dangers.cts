@@ -3,21 +3,46 @@
 
 import { type Entry, formatKey, type ImportedRelease, type Tree, valueAt } from '../../cli/import';
 
-/** The text of a warning. It also identifies the warning that the user accepts. */
 export function describeDanger(entry: Entry): string {
   return `${formatKey(entry)} is dangerous: ${entry.reason}`;
 }
 
-/** Marks the warnings that the user has accepted. */
+/** Returns what the user accepts: a warning's text, followed by the value that it is about. */
+export type Identify = (entry: Entry) => string;
+
+/** @param section the path of a subchart's values, with a dot at its end */
+export function identifyByKey(values: Tree, section: string): Identify {
+  return (entry) => describeDanger(entry) + JSON.stringify([valueAt(values, section + entry.key)]);
+}
+
+/** In a release file, a key's value is that of the props that it has set. */
+export function identifyByProps({ entries }: ImportedRelease, releases: readonly Tree[]): Identify {
+  return (entry) => {
+    const props = entries.flatMap(({ key, prop }) => (prop && key === entry.key ? [prop] : []));
+    const values = releases.flatMap((release) => props.map((prop) => valueAt(release, prop)));
+    const isRemoved = values.every((value) => value === undefined);
+    return describeDanger(entry) + (isRemoved ? '' : JSON.stringify(values));
+  };
+}
+
+/** Marks the warnings that the user has accepted. One without a value matches any value. */
 export function withAccepted(
   imported: ImportedRelease,
   accepted: readonly string[],
+  identify: Identify,
 ): ImportedRelease {
   const entries = imported.entries.map((entry): Entry => {
-    const isAccepted = entry.outcome === 'dangerous' && accepted.includes(describeDanger(entry));
-    return isAccepted ? { ...entry, outcome: 'accepted' } : entry;
+    if (entry.outcome !== 'dangerous' && entry.outcome !== 'accepted') return entry;
+    const isAccepted = accepted.some((danger) => danger.startsWith(identify(entry)));
+    return { ...entry, outcome: isAccepted ? 'accepted' : 'dangerous' };
   });
   return { ...imported, entries };
+}
+
+/** What the user had accepted in the values, as it applies to the unedited release file. */
+export function listAccepted(origin: ImportedRelease): string[] {
+  const accepted = origin.entries.filter(({ outcome }) => outcome === 'accepted');
+  return accepted.map(identifyByProps(origin, [origin.release]));
 }
 
 /**

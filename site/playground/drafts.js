@@ -45,12 +45,8 @@ export const textOf = (draftKind) => drafts[draftKind].state.doc.toString();
 export const isEdited = (draftKind) => textOf(draftKind) !== drafts[draftKind].initialText;
 
 /** The import that wrote the release file, unless the user has pasted another file over it. */
-export function originOfRelease() {
-  const { origin, isReplaced, initialText } = drafts.release;
-  // An imported file begins with a comment that names its chart.
-  const [heading] = initialText.split('\n');
-  return isReplaced && !textOf('release').startsWith(heading) ? undefined : origin;
-}
+export const originOfRelease = () =>
+  drafts.release.isReplaced ? undefined : drafts.release.origin;
 
 /** Whether replacing a draft would lose something that the user has entered. */
 export function hasInput(draftKind) {

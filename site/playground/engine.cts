@@ -22,7 +22,15 @@ import {
 } from '../../cli/release-file';
 import { checkFormat, findRefusal, refuse } from '../../lib/internal';
 import { type ChartFields, chooseChart } from './chart.cjs';
-import { describeDanger, withAccepted, withoutResolved } from './dangers.cjs';
+import {
+  describeDanger,
+  type Identify,
+  identifyByKey,
+  identifyByProps,
+  listAccepted,
+  withAccepted,
+  withoutResolved,
+} from './dangers.cjs';
 import { inPlayground } from './wording.cjs';
 
 export { guidesUrl } from './wording.cjs';
@@ -76,10 +84,12 @@ export function convertValues(text: string, fields: Fields, accepted: readonly s
     );
     const keepNames = fields.newNames ? false : undefined;
     const options = { chart: option, at, namespace, keepNames, adopt: fields.adopt };
+    const section = at === undefined ? '' : `${at}.`;
+    const identify = identifyByKey(source.values, section);
     const result = attempt(() => {
-      const imported = withAccepted(importRelease(source, options), accepted);
+      const imported = withAccepted(importRelease(source, options), accepted, identify);
       checkNamespace(imported.release, namespace);
-      return fromImported(imported, text, options);
+      return fromImported(imported, text, identify, { section, adopt: fields.adopt });
     });
     return { ...result, stated };
   });
@@ -109,14 +119,17 @@ export function convertRelease(
   );
   if (origin === undefined) return { files, problems: [...problems, ...secrets] };
 
-  // While the file cannot be read, nothing shows that a cause is gone.
+  // While the file cannot be read, nothing shows that a cause is gone or has changed.
   const isReadable = releases.length === documents.length;
-  const current = withAccepted(isReadable ? withoutResolved(origin, releases) : origin, accepted);
+  const identify = isReadable ? identifyByProps(origin, releases) : describeDanger;
+  const marked = withAccepted(origin, [...listAccepted(origin), ...accepted], identify);
+  const current = isReadable ? withoutResolved(marked, releases) : marked;
+  const warnings = listDangerous(current).map((entry) => toWarning(entry, identify));
   // The report's names, steps and sizes hold only for the file that import wrote.
   const isDescribed = text === origin.file && Object.keys(files).length > 0;
   return {
     files: isDescribed ? { ...files, ...formatReports(current) } : files,
-    problems: [...problems, ...secrets, ...listDangerous(current).map(toWarning)],
+    problems: [...problems, ...secrets, ...warnings],
   };
 }
 
@@ -140,12 +153,12 @@ function checkNamespace(release: Tree, namespace?: string): void {
 function fromImported(
   imported: ImportedRelease,
   text: string,
-  { at, adopt }: { at?: string; adopt: boolean },
+  identify: Identify,
+  { section, adopt }: { section: string; adopt: boolean },
 ): Result {
   const [document] = parseDocuments(text, VALUES_FILE);
   const isRenderable = imported.refusals.length === 0 && !adopt;
   const rendered = isRenderable ? renderManifests(imported.file) : undefined;
-  const section = at === undefined ? '' : `${at}.`;
   // A refusal counts the lines of the generated file, not those of the input.
   const refusals = imported.refusals.map((refusal) =>
     refusal.replace(/^Line/, `${adopt ? 'Helm values' : 'Release file'}, line`),
@@ -163,7 +176,7 @@ function fromImported(
     problems: [
       ...refusals.map((refusal) => toProblem('error', refusal + advice)),
       ...listDangerous(imported).map((entry) => ({
-        ...toWarning(entry),
+        ...toWarning(entry, identify),
         ...(entry.isChartDefault ? {} : document?.findPosition(section + entry.key)),
       })),
       ...(rendered?.problems ?? []),
@@ -182,9 +195,8 @@ function listDangerous({ entries }: ImportedRelease): Entry[] {
   return entries.filter(({ outcome }) => outcome === 'dangerous');
 }
 
-function toWarning(entry: Entry): Problem {
-  const danger = describeDanger(entry);
-  return { ...toProblem('warning', danger), danger };
+function toWarning(entry: Entry, identify: Identify): Problem {
+  return { ...toProblem('warning', describeDanger(entry)), danger: identify(entry) };
 }
 
 function toProblem(severity: Problem['severity'], text: string): Problem {

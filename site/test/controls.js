@@ -39,6 +39,13 @@ export function controls(page) {
     await idle();
   }
 
+  async function deleteLastLines(count) {
+    await field('Input').press('ControlOrMeta+End');
+    for (let line = 0; line < count; line++) await page.keyboard.press('Shift+ArrowUp');
+    await page.keyboard.press('Delete');
+    await idle();
+  }
+
   async function downloaded(tab) {
     await click(tab);
     const [download] = await Promise.all([page.waitForEvent('download'), click('Download')]);
@@ -63,6 +70,6 @@ export function controls(page) {
   const problems = async (severity) =>
     (await page.locator(`.problems .${severity}`).allInnerTexts()).join('\n');
 
-  const typing = { field, fill, select, paste, pasteValues, append };
+  const typing = { field, fill, select, paste, pasteValues, append, deleteLastLines };
   return { ...typing, idle, button, click, downloaded, copied, shown, problems };
 }

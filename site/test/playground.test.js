@@ -159,7 +159,7 @@ test('a warning goes when its cause is removed or accepted, and no other goes', 
   await user.edit();
   await user.append('broken: [\n');
   assert.match(await user.problems('warning'), /sentinel\.service\.type/);
-  await user.paste('Release file', file.replace(/^services:.*/ms, ''));
+  await user.deleteLastLines(`${file.match(/^services:.*/ms)}broken`.split('\n').length);
   assert.doesNotMatch(await user.problems('warning'), /sentinel\.service\.type/);
   assert.match(await user.problems('warning'), /image\.repository/);
   await user.paste('Release file', file);
@@ -177,6 +177,66 @@ test('an accepted key stays so through an edit, and warns again when other value
   assert.doesNotMatch(await user.problems('warning'), /image\.repository/);
   await user.paste('Chart values', 'image: { repository: blog/redis }\n');
   assert.match(await user.problems('warning'), /image\.repository/);
+});
+
+test("another imported file does not inherit the first one's warnings", async (t) => {
+  const user = await open(t);
+  await user.pasteValues(VALUES);
+  const other = await user.copied('Release file');
+  await user.pasteValues(`${VALUES}foo: 1\nmetrics: { enabled: true }\n`);
+  await user.edit();
+  assert.match(await user.problems('warning'), /foo is dangerous/);
+  await user.paste('Release file', other);
+  assert.doesNotMatch(await user.problems('warning'), /foo/);
+});
+
+const SIDECAR = `sentinel: { enabled: true }
+replica:
+  sidecars:
+    - name: agent
+      image: agent:1
+      args:
+        - first
+`;
+
+test('an accepted key warns again when its value changes', async (t) => {
+  const user = await open(t);
+  await user.pasteValues(SIDECAR);
+  await user.click('Accept');
+  await user.append('        - x7f3\n');
+  assert.match(await user.problems('warning'), /replica\.sidecars/);
+});
+
+test('after Edit, a key stays accepted until the setting that it led to changes', async (t) => {
+  const { page, ...user } = await open(t);
+  await user.pasteValues(SIDECAR);
+  await user.click('Accept');
+  await user.edit();
+  for (const line of ['namespace: shop\n', 'broken: [\n']) {
+    await user.append(line);
+    assert.doesNotMatch(await user.problems('warning'), /replica\.sidecars/);
+  }
+  await user.deleteLastLines(1);
+  for (const word of ['x7f3', 'y8g4']) {
+    await user.field('Input').getByText('first').click();
+    await page.keyboard.press('End');
+    await page.keyboard.insertText(` ${word}`);
+    await user.idle();
+    assert.match(await user.problems('warning'), /replica\.sidecars/);
+    await user.click('Accept');
+    assert.doesNotMatch(await user.problems('warning'), /replica\.sidecars/);
+  }
+});
+
+test('after Edit, removing an accepted setting does not bring its warning back', async (t) => {
+  const user = await open(t);
+  await user.pasteValues(SIDECAR);
+  await user.click('Accept');
+  const [fromPod] = (await user.copied('Release file')).match(/^pod:.*/ms);
+  await user.edit();
+  await user.deleteLastLines(fromPod.trimEnd().split('\n').length);
+  assert.doesNotMatch(await user.input(), /sidecars/);
+  assert.doesNotMatch(await user.problems('warning'), /replica\.sidecars/);
 });
 
 test('after Edit, the values and the edited release file both stay', async (t) => {
