@@ -18,16 +18,21 @@ local SAMPLES = 20000    -- the size of a larger key is estimated from its first
 local KEY_OVERHEAD = 32  -- bytes in the tables of keys and of TTLs
 local ALL_SLOTS = 16384
 local LARGE_BYTES = 1e6  -- the buffer for a smaller key does not matter
-local COMMAND_ELEMENTS = 64
 local LENGTH = { list = 'LLEN', set = 'SCARD', zset = 'ZCARD', hash = 'HLEN', stream = 'XLEN' }
+-- The target also holds a command as received, as arguments, for its AOF and for its replicas.
+local COMMAND_COPIES = 4
 
--- The target needs this much besides the key, while it runs one of the commands that build it. It
--- keeps the command as it was received, and a collection's elements as arguments too.
+-- The part of a key that travels in one command. Redis sends a short collection whole.
+local function command_share(key)
+  local kind = redis.call('TYPE', key).ok
+  local length = LENGTH[kind] and redis.call(LENGTH[kind], key) or 1
+  if length <= 512 and not redis.VALKEY_VERSION then return 1 end
+  return math.min(1, (kind == 'stream' and 1 or 64) / length)
+end
+
+-- What the target needs for a moment, besides the key itself.
 local function measure_buffer(key, usage)
-  if usage < LARGE_BYTES then return 0 end
-  local length = LENGTH[redis.call('TYPE', key).ok]
-  if not length then return usage end
-  return 2 * usage * math.min(1, COMMAND_ELEMENTS / redis.call(length, key))
+  return usage < LARGE_BYTES and 0 or COMMAND_COPIES * usage * command_share(key)
 end
 
 -- The low 14 bits of a cursor are a slot, so a scan can begin at any. GETKEYSINSLOT has no pages.

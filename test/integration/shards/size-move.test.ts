@@ -1,5 +1,5 @@
 // The room that a slot needs in its target. With too little, Valkey ended each attempt with
-// "Ran out of memory (OOM) during slot import".
+// "Ran out of memory (OOM) during slot import", or the target's pod was OOMKilled.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -34,10 +34,10 @@ async function fits(redis: Redis, room: number): Promise<boolean> {
 
 describe.each(['valkey-9.1', 'redis-8.6'])('%s', (engine) => {
   test.each([
-    ['one string', 30, 40],
-    ['a list of few elements', 45, 60],
+    ['one string', 75, 90],
+    ['a list of few elements', 75, 90],
     ['a list of many elements', 15, 24],
-    ['several strings', 17, 24],
+    ['several strings', 22, 28],
   ])('%s does not fit in %i MB, but in %i MB', (shape, tooLittle, enough) =>
     withBareServer(engine, CLUSTER, async (redis) => {
       await redis.call('CLUSTER', 'ADDSLOTSRANGE', 0, 16383);
