@@ -29,6 +29,8 @@ import type { Summary } from './summary-types';
 export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
   /** The port of each container in a member's pod that answers INFO. */
   readonly servers: { readonly [container: string]: number | undefined };
+  /** A user that a master refuses on purpose, until it is fit to have replicas. */
+  readonly replicationUser?: string;
   /**
    * The names of the containers that the topology adds, by the component label of their pods: `{
    * proxy: ['haproxy'] }`.

@@ -57,7 +57,7 @@ export async function readAccess(
   const isOptional = true;
   const responding = members.filter(({ role }) => role !== undefined).map(({ name }) => name);
   const ports = Object.values(topology.servers).filter((port) => port !== undefined);
-  const [policies, pods = [], refusals] = await Promise.all([
+  const [policies, pods = [], logged] = await Promise.all([
     errors.attempt(
       'the NetworkPolicies',
       kubectl.list('networkpolicies.networking.k8s.io'),
@@ -66,6 +66,7 @@ export async function readAccess(
     errors.attempt("the clients' pods", kubectl.list('pods'), isOptional),
     readRefusals(release, responding, ports, errors),
   ]);
+  const refusals = logged.filter(({ user }) => !user || user !== topology.replicationUser);
   const named = refusals.slice(0, MAX_REFUSALS).map(async (refusal) => ({
     ...refusal,
     client: await nameClient(release, refusal, pods),

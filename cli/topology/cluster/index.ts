@@ -55,6 +55,7 @@ async function readRole(
 /** Shards that share the slots, and a manager that brings them to the declared layout. */
 export const cluster: Topology<ClusterStatus> = {
   servers: { redis: REDIS_PORT },
+  replicationUser: 'replica',
   containers: { manager: ['manager'] },
   clientOptions: ['-c'],
   reportCommands: { 'cluster.nodes': ['CLUSTER', 'NODES'], 'cluster.info': ['CLUSTER', 'INFO'] },

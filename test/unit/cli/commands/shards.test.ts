@@ -36,6 +36,19 @@ function headless(): ShardedCluster {
 }
 
 describe('status', () => {
+  it('does not call a new replica that had to wait a refused client', async () => {
+    const entries = ['replica', 'worker'].map((username) => ({
+      username,
+      reason: 'auth',
+      count: 1,
+      'age-seconds': 3,
+      'client-info': '',
+    }));
+    new ShardedCluster().instead = ({ args }) =>
+      args.includes('acl-log') ? `["replica","worker"]\n${JSON.stringify(entries)}\n` : undefined;
+    expect(await readStatus()).toMatchObject({ refusals: [{ user: 'worker' }] });
+  });
+
   it('has a row for each shard', async () => {
     new ShardedCluster();
     const { output, code } = await run(['status']);
