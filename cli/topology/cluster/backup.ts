@@ -3,6 +3,7 @@
 // release, and a plain RDB file is a backup of all slots.
 
 import { EventEmitter, once } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { difference, intersection } from 'es-toolkit/array';
 import { isOlder, MEBIBYTE, parseVersion } from '../../../lib/internal';
 import { SCRIPTS } from '../../../tables/cli-scripts';
@@ -31,6 +32,8 @@ import { areSlotsMoving, type ClusterStatus, readStatus } from './status';
 
 /** How long the members get to become ready after a restore. */
 const READY_TIMEOUT_SECONDS = 120;
+/** The pause before the next attempt to block the clients of a replica that has restarted. */
+const RETRY_MS = 500;
 /** The ACL user that the helper pod logs in as. It exists only while other users are blocked. */
 export const LOADER = 'cdk8s-redis-ha:restore';
 
@@ -368,6 +371,29 @@ function closeGate({ kubectl }: InstalledRelease, pod: string, role: Role): Gate
   };
 }
 
+/** A replica that restarts copies its master's partial data, so its gate must close again. */
+function keepGateClosed(release: InstalledRelease, pod: string): Gate {
+  const first = closeGate(release, pod, 'slave');
+  let current = first;
+  let isNeeded = true;
+  const closeAgain = async () => {
+    while (isNeeded) {
+      await current.failed.catch(() => {});
+      await current.open();
+      await sleep(RETRY_MS, undefined, { ref: false });
+      if (isNeeded) current = closeGate(release, pod, 'slave');
+    }
+  };
+  void closeAgain();
+  return {
+    ...first,
+    open() {
+      isNeeded = false;
+      return current.open();
+    },
+  };
+}
+
 /** Blocks the clients and saves the current data, and only then has the helper replace it. */
 async function replaceData(
   release: InstalledRelease,
@@ -377,7 +403,7 @@ async function replaceData(
   steps: Steps,
 ): Promise<void> {
   const masterGates = masters.map(({ name }) => closeGate(release, name, 'master'));
-  const gates = [...masterGates, ...replicas.map(({ name }) => closeGate(release, name, 'slave'))];
+  const gates = [...masterGates, ...replicas.map(({ name }) => keepGateClosed(release, name))];
   // A replica that restarts is no reason to leave the restore unfinished: it copies its master.
   const whileGatesClosed = (work: Promise<unknown>) =>
     Promise.race([work, ...masterGates.map(({ failed }) => failed)]);

@@ -14,6 +14,7 @@ import { type Answer, type Call, failed, skipWaits } from '../../../support/cli/
 import { ShardedCluster } from '../../../support/cli/sharded-cluster';
 import { createTar } from '../../../support/cli/tar';
 import { type Manifest, ofKind } from '../../../support/manifests';
+import { until } from '../../../support/servers/poll';
 
 // backup download and restore with scripted shards. test/integration/shards/shards-backup.test.ts runs their
 // scripts.
@@ -63,6 +64,7 @@ function shards(instead?: (call: Call) => Answer, stoppingPod?: string) {
   const fake = new ShardedCluster();
   const closed = new Set<string>();
   const replaced: object[] = [];
+  let stops = 0;
   const distribute = (call: Call): Answer => {
     if (call.args.at(-1) === 'check') return 'keys=7\nused_memory=50\n';
     const [files, targets, claim] = ['FILES', 'TARGETS', 'CLAIM'].map((n) => variable(call, n));
@@ -87,7 +89,7 @@ function shards(instead?: (call: Call) => Answer, stoppingPod?: string) {
     if (!command.includes('gate.sh')) return exec.apply(this, args);
     await sleep(GATE_MS);
     onLine?.('state=closed');
-    if (pod === stoppingPod) return '';
+    if (pod === stoppingPod && stops++ === 0) return '';
     closed.add(pod);
     await finished((input as NodeJS.ReadableStream).resume());
     closed.delete(pod);
@@ -248,6 +250,19 @@ describe('restore', () => {
     const { replaced } = shards(undefined, 'redis-shard0-0');
     expect((await restore(at('backup'))).code).toBe(1);
     expect(replaced).toEqual([]);
+  });
+
+  it('blocks the clients of a replica again if it restarts', async () => {
+    const replica = 'redis-shard0-1';
+    const { closed } = shards(undefined, replica);
+    const spy = jest.mocked(Kubectl.prototype.exec);
+    const exec = spy.getMockImplementation() as Kubectl['exec'];
+    spy.mockImplementation(async function (this: Kubectl, ...args) {
+      if (args[1].at(-1) === 'replace') await until('its gate', 20, () => closed.has(replica));
+      return exec.apply(this, args);
+    });
+    expect((await restore(at('backup'))).code).toBeUndefined();
+    expect([...closed]).toEqual([]);
   });
 
   it.each<[string, (fake: ShardedCluster) => unknown]>([
