@@ -5,6 +5,7 @@ local call = redis.call
 local size = 0             -- bytes that this call has read
 local PAGE_BYTES = 250000  -- one read blocks the server for a few milliseconds
 local PAGE_ELEMENTS = 16   -- few, because small elements may be followed by large ones
+local POSITION_FIELD_BYTES = 1000   -- a position must fit in a program's argument
 
 local function now()
   local clock = call('TIME')
@@ -16,6 +17,14 @@ local function whole(number) return string.format('%.0f', number) end
 local function append(list, values)
   for _, value in ipairs(values) do list[#list + 1] = value end
   return list
+end
+
+local function from_hex(digits)
+  return (digits:gsub('%x%x', function(pair) return string.char(tonumber(pair, 16)) end))
+end
+
+local function to_hex(key)
+  return (key:gsub('.', function(byte) return string.format('%02x', byte:byte()) end))
 end
 
 -- The pairs of an answer, by name.
@@ -43,26 +52,49 @@ function types.list(key, at, count)
   return { append({ 'RPUSH', key }, values) }, #values == count and whole(at + count) or nil
 end
 
-local function scanned(scan, write)
-  return function(key, at, count)
-    local after, values = unpack(call(scan, key, at, 'COUNT', count))
-    return { append({ write, key }, values) }, after ~= '0' and after or nil
-  end
+function types.set(key, at, count)
+  local after, members = unpack(call('SSCAN', key, at, 'COUNT', count))
+  return { append({ 'SADD', key }, members) }, after ~= '0' and after or nil
 end
-types.set = scanned('SSCAN', 'SADD')
 
 function types.zset(key, at, count)
-  local commands, after = scanned('ZSCAN', 'ZADD')(key, at, count)
-  local add = commands[1]
-  for index = 3, #add, 2 do   -- versions write the digits of a score differently
-    add[index], add[index + 1] = string.format('%.17g', tonumber(add[index + 1])), add[index]
+  local values, add = call('ZRANGE', key, at, at + count - 1, 'WITHSCORES'), { 'ZADD', key }
+  for index = 1, #values, 2 do   -- versions write the digits of a score differently
+    append(add, { string.format('%.17g', tonumber(values[index + 1])), values[index] })
   end
-  return commands, after
+  return { add }, #values == 2 * count and whole(at + count) or nil
+end
+
+-- Returns fields and values in turn, and the next position. A scan can return many more fields than
+-- it was asked for. So the position is a cursor, and then `+FIELD` for each that is still to read.
+local function read_fields(key, at, count)
+  local after, fields = at:match('%d+'), {}
+  for field in at:gmatch('%+(%x*)') do fields[#fields + 1] = from_hex(field) end
+  if #fields == 0 then
+    local page = redis.pcall('HSCAN', key, after, 'COUNT', count, 'NOVALUES')
+    if page.err then   -- before Redis 7.4 and Valkey 8.0
+      page = call('HSCAN', key, after, 'COUNT', count)
+      return page[2], page[1]
+    end
+    after, fields = unpack(page)
+  end
+  local values, bytes = {}, 0
+  for index, field in ipairs(fields) do
+    if index > count and bytes > PAGE_BYTES and #field < POSITION_FIELD_BYTES then
+      after = after .. '+' .. to_hex(field)
+    else
+      local value = call('HGET', key, field)   -- false if it has just expired
+      if value then append(values, { field, value }) end
+      bytes = bytes + #(value or '')
+    end
+  end
+  return values, after
 end
 
 function types.hash(key, at, count)
-  local commands, after = scanned('HSCAN', 'HSET')(key, at, count)
-  local set = commands[1]
+  local values, after = read_fields(key, at, count)
+  local set = append({ 'HSET', key }, values)
+  local commands = { set }
   for first = 3, #set, 2000 do
     local fields = {}
     for index = first, math.min(first + 1999, #set), 2 do fields[#fields + 1] = set[index] end
@@ -75,7 +107,7 @@ function types.hash(key, at, count)
       end
     end
   end
-  return commands, after
+  return commands, after ~= '0' and after or nil
 end
 
 -- The pending entries of a stream's groups. The position is `GROUP,ID`, with the group's number.
@@ -149,6 +181,17 @@ local function write(command)
   end
 end
 
+local COUNTS = { list = 'LLEN', set = 'SCARD', hash = 'HLEN', zset = 'ZCARD', stream = 'XLEN' }
+
+-- The most elements to read at once: a page's worth of those of average size.
+local function count_page_elements(key, kind)
+  local length = COUNTS[kind] and call(COUNTS[kind], key) or 1
+  -- Each LRANGE walks to its index, so a list of many millions needs larger pages.
+  local most = math.max(PAGE_ELEMENTS, kind == 'list' and math.floor(length / 250000) or 0)
+  local bytes = redis.pcall('MEMORY', 'USAGE', key, 'SAMPLES', 200)   -- a provider may forbid it
+  return math.max(1, math.min(most, math.ceil(PAGE_BYTES * length / (tonumber(bytes) or 1))))
+end
+
 -- Writes a key from a position on, until this call has read `most` bytes. Returns the position of
 -- the rest, or nil. A key of a module's type is left to the caller.
 local function write_key(key, at, most)
@@ -157,29 +200,19 @@ local function write_key(key, at, most)
   if at == '0' or kind == 'none' then write({ 'UNLINK', key }) end
   if not types[kind] then return nil, kind, expires end
   -- The size of the elements shows only once they have been read, so the pages start small.
-  local count, most_elements = 2, PAGE_ELEMENTS
-  -- Each LRANGE walks to its index, so a list of many millions needs larger pages.
-  if kind == 'list' then
-    most_elements = math.max(PAGE_ELEMENTS, math.floor(call('LLEN', key) / 250000))
-  end
+  local count, most_elements = 1, nil
   while at and size < most do
     local before, commands = size, nil
     commands, at = types[kind](key, at, count)
     for _, command in ipairs(commands) do
       if #command > 2 then write(command) end
     end
+    if not at then break end
+    most_elements = most_elements or count_page_elements(key, kind)
     count = math.min(count * 8, most_elements, math.ceil(count * PAGE_BYTES / (size - before + 1)))
   end
   if not at and expires > 0 then write({ 'PEXPIREAT', key, whole(expires) }) end
   return at, kind, expires
-end
-
-local function from_hex(digits)
-  return (digits:gsub('%x%x', function(pair) return string.char(tonumber(pair, 16)) end))
-end
-
-local function to_hex(key)
-  return (key:gsub('.', function(byte) return string.format('%02x', byte:byte()) end))
 end
 
 -- For a message: `list "jobs"`.

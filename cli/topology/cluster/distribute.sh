@@ -75,7 +75,7 @@ send_piece() {
 send_large_key() {
   local position=0 line
   until [ "$position" = end ]; do
-    line=$(private_slow EVAL "$LARGE_KEY_LUA" 0 "$2" "$position" "$LARGEST" | {
+    line=$(private_slow -d '' EVAL "$LARGE_KEY_LUA" 0 "$2" "$position" "$LARGEST" | {
       IFS= read -r line
       printf '%s\n' "$line"
       [ "${line%% *}" != at ] || send_piece "$1"
@@ -172,7 +172,7 @@ check() {
     check_databases
     check_functions
     scan "${file#*/}"
-    stop_server
+    stop_server || exit # as when it ran out of memory at the very end
   done
   for_each_target check_reachable
   print_counts

@@ -7,11 +7,15 @@
 local PIECE_BYTES = 2000000
 
 local key, largest = from_hex(ARGV[1]), tonumber(ARGV[3])
+collectgarbage()   -- the server would keep the copies of many earlier pieces
 local rest, kind = write_key(key, ARGV[2], PIECE_BYTES)
+-- How many members a scan returns at once is chance, so `check` would not show that they fit.
+if kind == 'set' then largest = math.floor(largest / 32) end
 if longest > largest then
   return redis.error_reply(string.format(
     'TOOLARGE the %s has an element of %.0f bytes, and a member can take at most %.0f at once',
     describe(kind, key), longest, largest))
 end
 answer[1] = 'at ' .. (rest or 'end') .. '\n'
-return table.concat(answer)
+-- The caller joins a list's parts, which spares this server two copies of a large element.
+return longest > PAGE_BYTES and answer or table.concat(answer)

@@ -33,8 +33,6 @@ local function lasting_fields(commands, horizon)
   return lasting
 end
 
-local COUNTS = { list = 'LLEN', set = 'SCARD', hash = 'HLEN', zset = 'ZCARD', stream = 'XLEN' }
-
 -- Only the source decides this, because versions differ in their use of memory.
 local function is_large(key, kind)
   if not COUNTS[kind] then return false end

@@ -27,13 +27,19 @@ const PATIENT = { commandTimeout: 120_000, connectTimeout: 20_000 };
 const LARGE_KEYS = ['b', 'c', 'a'];
 /** Its slot moves too. It has more keys than a move may have. */
 const HOT = { tag: '{hot10}', slot: 4850, keys: isNightly ? 1_500_000 : 110_000 };
+/** Sizes of elements, in bytes. The second is about 1% of the memory limit. */
+const [MEDIUM, HUGE] = [MEBIBYTES * 250, MEBIBYTES * 9000];
 
 /** Three of the six types, in an order and with sizes of elements that depend on the seed. */
 async function sampleShapes(half: string) {
   const types = fc.shuffledSubarray([...KEY_TYPES], { minLength: 6 });
-  const sizes = fc.array(fc.constantFrom(200, 5000, 300_000), { minLength: 6 });
+  const sizes = fc.array(fc.constantFrom(200, 5000, MEDIUM, HUGE), { minLength: 6 });
   const [[order, bytes]] = await fc.sample(fc.tuple(types, sizes), { numRuns: 1 });
-  const shapes = order.map((type, index) => ({ type, elementBytes: bytes[index] }));
+  const shapes = order.map((type, index) => {
+    // A move refuses huge elements, and a restore refuses them in a set.
+    const most = index % 3 === 2 || type === 'set' ? MEDIUM : HUGE;
+    return { type, elementBytes: Math.min(bytes[index], most) };
+  });
   return half === 'first' ? shapes.slice(0, 3) : shapes.slice(3);
 }
 
@@ -147,11 +153,11 @@ test.each(isNightly ? ['first', 'second'] : ['first'])(
     expect(await readLargeKeys(masters)).toEqual(largeKeys);
     expect(await readLargeKeys(replicas)).toEqual(largeKeys);
 
-    // A string moves whole, and needs twice its size for that: see shards/size-move.test.ts.
+    // A string moves whole, and needs five times its size for that: see shards/size-move.test.ts.
     if (keys[2].type === 'string')
       largeKeys[2] = await ask(masters[2], async (redis) => {
         await redis.unlink('a');
-        await writeLargeKey(redis, 'a', { ...keys[2], bytes: bytes * 0.7 });
+        await writeLargeKey(redis, 'a', { ...keys[2], bytes: bytes * 0.22 });
         return fingerprint(redis, 'a', keys[2].elementBytes);
       });
 

@@ -53,7 +53,7 @@ export async function fillLargeKey(
   else
     for (let page = 1; (await usage()) < bytes; page++) {
       await APPEND[type](redis, key, newValues());
-      await pace(redis, page);
+      await pace(redis, elementBytes > PAGE_BYTES ? 0 : page);
     }
   await redis.expire(key, 36_000);
   if (type !== 'stream') return;
