@@ -15,6 +15,11 @@ export function isInThisTier({ isEssential = false }: { readonly isEssential?: b
   return isNightly ? !isEssential : isEssential;
 }
 
+/** The first engine for each commit, and the others at night. */
+export function enginesForTier(...engines: string[]): string[] {
+  return isNightly ? engines.slice(1) : engines.slice(0, 1);
+}
+
 /**
  * The cases of a sweep: all of them in the nightly tier, and otherwise about a quarter, which
  * `TEST_SEED` chooses. A new case does not change which others are chosen.

@@ -49,7 +49,8 @@ list_nightly() {
   # These run again with the default version of rclone, which only the nightly jobs build.
   describe test/integration/stores
   describe nightly:chart-sweeps
-  describe nightly:changes-and-faults nightly:triggers-redis nightly:triggers-valkey
+  describe nightly:changes-and-faults nightly:second-engines
+  describe nightly:triggers-redis nightly:triggers-valkey
   describe nightly:shards-redis nightly:shards-valkey nightly:shapes-redis nightly:shapes-valkey
   # A cluster takes CPU from other tests, so its jobs come last.
   describe test/nightly/*/ | grep -v ' cluster$'

@@ -16,6 +16,7 @@ import { TEST_HOST } from '../../support/servers/network';
 import { until } from '../../support/servers/poll';
 import { JOB, type LocalRelease, type LocalReleaseProps } from '../../support/servers/release';
 import { withRelease } from '../../support/servers/with-release';
+import { enginesForTier } from '../../support/tier';
 
 // Backups on a server that speaks S3, which is rclone too.
 
@@ -193,7 +194,7 @@ function backups(): void {
     });
   });
 
-  test.each(['redis-8.2', 'valkey-9.1'])(
+  test.each(enginesForTier('redis-8.2', 'valkey-9.1'))(
     '%s: a backup copes with vanishing hashes and a stalled source',
     async (engine) => {
       const redis = {

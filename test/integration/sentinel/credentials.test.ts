@@ -20,6 +20,7 @@ import {
 } from '../../support/servers/proxy';
 import { LocalRelease, PASSWORD } from '../../support/servers/release';
 import { withLogs, withRelease } from '../../support/servers/with-release';
+import { enginesForTier } from '../../support/tier';
 
 // Passwords and certificates that change while clients write.
 
@@ -50,7 +51,7 @@ test('a password changes while clients write, by restarts alone', async () => {
   });
 });
 
-test.each(['redis-8.2', 'valkey-9.1'])('%s: a password may end in CRLF', (engine) => {
+test.each(enginesForTier('redis-8.2', 'valkey-9.1'))('%s: a password may end in CRLF', (engine) => {
   const secrets = { redis: { 'redis-password': `${PASSWORD}\r\n` } };
   const client = { password: `${PASSWORD}\r\n` };
   return withRelease(engine, { secrets, client }, async (release) => {

@@ -5,6 +5,7 @@ import { TEST_HOST } from '../../support/servers/network';
 import { until } from '../../support/servers/poll';
 import { type LocalRelease, PASSWORD } from '../../support/servers/release';
 import { withRelease } from '../../support/servers/with-release';
+import { enginesForTier } from '../../support/tier';
 
 // Moments in which the wrong member could become master.
 
@@ -140,7 +141,7 @@ test('a master that comes back from a cut does not win with its old data', async
   });
 });
 
-test.each(['redis-8.2', 'valkey-9.1'])(
+test.each(enginesForTier('redis-8.2', 'valkey-9.1'))(
   '%s: a master that stops while its replicas are seven seconds behind loses nothing',
   async (engine) => {
     await withRelease(engine, {}, async (release) => {
@@ -176,7 +177,7 @@ test('a master replaced in a partition steps down at once, and is not promoted a
   });
 });
 
-test.each(['redis-8.2', 'valkey-9.1'])(
+test.each(enginesForTier('valkey-9.1', 'redis-8.2'))(
   '%s: a healthy master is not replaced because the new connections of the Sentinels hang',
   async (engine) => {
     await withRelease(engine, {}, async (release) => {

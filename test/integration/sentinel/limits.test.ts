@@ -15,6 +15,7 @@ import { programFolder } from '../../support/servers/engines';
 import { until } from '../../support/servers/poll';
 import { type LocalRelease, PASSWORD } from '../../support/servers/release';
 import { withRelease } from '../../support/servers/with-release';
+import { enginesForTier } from '../../support/tier';
 
 const metrics = { alerts: { format: AlertFormat.CONFIG_MAP } };
 const PATIENT = { connectTimeout: 30_000, commandTimeout: 30_000 };
@@ -97,45 +98,47 @@ else {
   const exporter = join(exporterFolder, 'redis_exporter');
   const alert = 'RedisClientsDisconnected';
 
-  test.each(['redis-8.2', 'valkey-9.1'])('%s: the limits that follow from memory', (engine) =>
-    withRelease(engine, { exporter, redis: oneServer('64Mi') }, async (release) => {
-      const host = release.network.address(0);
-      const target = { alert, address: `${host}:9121` };
-      const send = (command: string, ...args: (string | number)[]) =>
-        release.ask(0, (client) => client.call(command, ...args), PATIENT);
-      const readMuch = () => send('SRANDMEMBER', 'set', -20_000);
-      const writeLargeValue = () => send('SET', 'large', 'x'.repeat(7 * MEBIBYTE));
-      const fill = async () => {
-        for (let key = 0; key < 30; key++) await send('SETRANGE', key, 1_000_000, 'x');
-      };
-      await send('SADD', 'set', 'x'.repeat(1000));
+  test.each(enginesForTier('valkey-9.1', 'redis-8.2'))(
+    '%s: the limits that follow from memory',
+    (engine) =>
+      withRelease(engine, { exporter, redis: oneServer('64Mi') }, async (release) => {
+        const host = release.network.address(0);
+        const target = { alert, address: `${host}:9121` };
+        const send = (command: string, ...args: (string | number)[]) =>
+          release.ask(0, (client) => client.call(command, ...args), PATIENT);
+        const readMuch = () => send('SRANDMEMBER', 'set', -20_000);
+        const writeLargeValue = () => send('SET', 'large', 'x'.repeat(7 * MEBIBYTE));
+        const fill = async () => {
+          for (let key = 0; key < 30; key++) await send('SETRANGE', key, 1_000_000, 'x');
+        };
+        await send('SADD', 'set', 'x'.repeat(1000));
 
-      await expect(writeLargeValue()).rejects.toThrow();
-      expect(await expectStatus(release, /values up to 6(\.0)? MiB/)).not.toMatch(
-        /since it started/,
-      );
-      await expectAlert(release, target, async () => {
-        await expect(readMuch()).rejects.toThrow('Connection is closed');
-        await expectStatus(release, /client-output-buffer-limit.* resources.redis.memoryLimit/);
-      });
-      await expectAlert(release, target, async () => {
-        open(host, 6379, 5, 'SRANDMEMBER set -12000\r\n');
-        await until('an eviction', 60, () => release.logs().includes('Evicting client'));
-        closeSockets();
-        await expectStatus(release, /maxmemory-clients/);
-      });
-      await expect(fill()).rejects.toThrow('OOM');
-      await send('UNLINK', ...Array(30).keys());
-      await expectStatus(release, /rejected a command at maxmemory/);
+        await expect(writeLargeValue()).rejects.toThrow();
+        expect(await expectStatus(release, /values up to 6(\.0)? MiB/)).not.toMatch(
+          /since it started/,
+        );
+        await expectAlert(release, target, async () => {
+          await expect(readMuch()).rejects.toThrow('Connection is closed');
+          await expectStatus(release, /client-output-buffer-limit.* resources.redis.memoryLimit/);
+        });
+        await expectAlert(release, target, async () => {
+          open(host, 6379, 5, 'SRANDMEMBER set -12000\r\n');
+          await until('an eviction', 60, () => release.logs().includes('Evicting client'));
+          closeSockets();
+          await expectStatus(release, /maxmemory-clients/);
+        });
+        await expect(fill()).rejects.toThrow('OOM');
+        await send('UNLINK', ...Array(30).keys());
+        await expectStatus(release, /rejected a command at maxmemory/);
 
-      release.apply(oneServer('256Mi'));
-      await release.restart(0);
-      await release.settled();
-      expect(await readMuch()).toHaveLength(20_000);
-      await writeLargeValue();
-      await fill();
-      expect(await expectStatus(release, /values up to 24 MiB/)).not.toMatch(/since it started/);
-    }),
+        release.apply(oneServer('256Mi'));
+        await release.restart(0);
+        await release.settled();
+        expect(await readMuch()).toHaveLength(20_000);
+        await writeLargeValue();
+        await fill();
+        expect(await expectStatus(release, /values up to 24 MiB/)).not.toMatch(/since it started/);
+      }),
   );
 
   test('a Sentinel evicts clients, and a proxy is full', () => {

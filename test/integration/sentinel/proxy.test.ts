@@ -23,6 +23,7 @@ import {
   PROXY,
 } from '../../support/servers/release';
 import { withRelease } from '../../support/servers/with-release';
+import { enginesForTier } from '../../support/tier';
 
 /** The host number of a replica that is not a member. */
 const OUTSIDER = 110;
@@ -161,22 +162,27 @@ else {
     },
   );
 
-  test.each(['redis-8.2', 'valkey-9.1'])('%s: a held-back replica gets no readers', (engine) =>
-    withRelease(engine, { programs, redis: { proxy: {} } }, async (release) => {
-      release.runProxy();
-      await awaitServers(release, 'replicas', 2);
-      const master = await release.settled();
-      const [heldBack, released] = release.numbers.filter((number) => number !== master);
-      // With this file, the scripts do not release the member again.
-      await release.pod(heldBack).container('redis').exec(['touch', '/run/redis/shared/stopping']);
-      await release.ask(heldBack, (redis) => redis.config('SET', 'replica-announced', 'no'));
-      await awaitServers(release, 'replicas', 1);
-      const runId = await release.runId(released);
-      for (let reader = 0; reader < 4; reader++)
-        expect(await release.askAt(release.proxyAddress, 6380, (redis) => redis.info())).toContain(
-          runId,
-        );
-    }),
+  test.each(enginesForTier('redis-8.2', 'valkey-9.1'))(
+    '%s: a held-back replica gets no readers',
+    (engine) =>
+      withRelease(engine, { programs, redis: { proxy: {} } }, async (release) => {
+        release.runProxy();
+        await awaitServers(release, 'replicas', 2);
+        const master = await release.settled();
+        const [heldBack, released] = release.numbers.filter((number) => number !== master);
+        // With this file, the scripts do not release the member again.
+        await release
+          .pod(heldBack)
+          .container('redis')
+          .exec(['touch', '/run/redis/shared/stopping']);
+        await release.ask(heldBack, (redis) => redis.config('SET', 'replica-announced', 'no'));
+        await awaitServers(release, 'replicas', 1);
+        const runId = await release.runId(released);
+        for (let reader = 0; reader < 4; reader++)
+          expect(
+            await release.askAt(release.proxyAddress, 6380, (redis) => redis.info()),
+          ).toContain(runId);
+      }),
   );
 
   test('a replica behind the proxy does not let a master that is cut off accept writes', () => {

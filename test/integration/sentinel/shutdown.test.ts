@@ -4,10 +4,11 @@
 import { awaitSuccessor, expectHandover } from '../../support/servers/events';
 import { until } from '../../support/servers/poll';
 import { withRelease } from '../../support/servers/with-release';
+import { enginesForTier } from '../../support/tier';
 
 const redis = { redisConfig: { 'enable-debug-command': 'yes' } };
 
-test.each(['redis-8.2', 'valkey-9.1'])(
+test.each(enginesForTier('valkey-9.1', 'redis-8.2'))(
   "%s: the master hands over, without waiting for its replicas' periodic acknowledgment",
   (engine) =>
     withRelease(engine, { redis }, async (release) => {

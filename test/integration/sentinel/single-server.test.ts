@@ -9,6 +9,7 @@ import { LOGGED } from '../../support/logged';
 import { until } from '../../support/servers/poll';
 import type { LocalRelease } from '../../support/servers/release';
 import { withMemoryLimits, withRelease } from '../../support/servers/with-release';
+import { enginesForTier } from '../../support/tier';
 
 jest.setTimeout(180_000);
 
@@ -175,7 +176,7 @@ describe('within a memory limit of 64Mi', () => {
     );
   }
 
-  test.each(['redis-8.2', 'valkey-8.1'])('%s fills its room of 24 MiB', (engine) =>
+  test.each(enginesForTier('redis-8.2', 'valkey-8.1'))('%s fills its room of 24 MiB', (engine) =>
     withinLimit(engine, { redisConfig: { appendonly: false } }, async (client) => {
       expect((await fill(client)) * VALUE.length).toBeGreaterThan(23_000_000);
       expect(await info(client, 'used_memory_dataset')).toBeGreaterThan(23 * MEBIBYTE);

@@ -4,6 +4,7 @@ import { dumpCommand } from '../../../cli/topology/sentinel/backup';
 import { until } from '../../support/servers/poll';
 import type { LocalRelease } from '../../support/servers/release';
 import { withRelease } from '../../support/servers/with-release';
+import { enginesForTier } from '../../support/tier';
 
 const read = (release: LocalRelease, number: number) =>
   release.ask(number, (redis) => redis.get('balance')).catch(({ message }) => message);
@@ -42,17 +43,19 @@ test('a member that has just started answers no read with old data; a synced one
     expect(await read(release, restarted)).toBe('old');
   }));
 
-test.each(['redis-8.2', 'valkey-9.1'])('%s: promote can save the copy of either', (engine) =>
-  withRelease(engine, {}, async (release) => {
-    const [restarted, synced] = await restartOutdated(release);
-    const save = async (number: number) => {
-      const command = ['sh', '-c', '"$@" | tr -cd a-z', 'sh', ...dumpCommand()];
-      return (await release.pod(number).container('redis').exec(command)).output;
-    };
-    expect(await save(restarted)).toContain('balanceold');
-    expect(await save(synced)).toContain('balancenew');
-    expect(await read(release, restarted)).toMatch(/^MASTERDOWN/);
-  }),
+test.each(enginesForTier('redis-8.2', 'valkey-9.1'))(
+  '%s: promote can save the copy of either',
+  (engine) =>
+    withRelease(engine, {}, async (release) => {
+      const [restarted, synced] = await restartOutdated(release);
+      const save = async (number: number) => {
+        const command = ['sh', '-c', '"$@" | tr -cd a-z', 'sh', ...dumpCommand()];
+        return (await release.pod(number).container('redis').exec(command)).output;
+      };
+      expect(await save(restarted)).toContain('balanceold');
+      expect(await save(synced)).toContain('balancenew');
+      expect(await read(release, restarted)).toMatch(/^MASTERDOWN/);
+    }),
 );
 
 test.each([

@@ -27,6 +27,7 @@ import { until } from '../../support/servers/poll';
 import { LocalShards } from '../../support/servers/shards';
 import { ShardsRestore, SLOTS } from '../../support/servers/shards-restore';
 import { JOB, PASSWORD, type WorkloadsProps } from '../../support/servers/workloads';
+import { enginesForTier } from '../../support/tier';
 
 const folder = mkdtempSync(join(tmpdir(), 'shards-backup-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -363,7 +364,7 @@ if (programFolder('rclone') === undefined)
   notRun('backups of shards: install rclone 1.65 or newer');
 else {
   test('a lost shard comes back from a backup, and no backup lacks it', restoreLostShard);
-  test.each(['valkey-9.1', 'redis-8.6'])(
+  test.each(enginesForTier('valkey-9.1', 'redis-8.6'))(
     '%s: no backup succeeds with a half-moved slot',
     repairHalfMovedSlot,
   );
