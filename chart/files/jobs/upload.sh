@@ -62,33 +62,37 @@ is_recent() {
   [ "$(echo "$1" | cut -d . -f 4 | cut -c 1-10 | tr -d -)" -ge "$oldest_day" ]
 }
 
-# prune BACKUP...: deletes them, except the newest in each other data format, which is the way back
-# after an upgrade of the engine. Prints how many it could not read or delete. They do not fail the
-# Job, whose retry would add a file.
+# read_format BACKUP
+read_format() {
+  rclone cat --count "$HEADER_BYTES" "$STORE/$1" > "$HEADER" && data_format < "$HEADER"
+}
+
+# prune ALL_BACKUPS BACKUP...: deletes them, newest first, except the last before each change of the
+# data format, which is the way back after an upgrade of the engine. Prints how many it could not
+# read or delete. They do not fail the Job, whose retry would add a file.
 prune() {
   failures=0
-  kept_formats="[$(data_format < "$DUMP")]"
+  [ $# -lt 2 ] || newer_format=$(read_format "$(echo "$1" | grep -B 1 -xF "$2" | head -n 1)")
+  shift
   for backup in "$@"; do
-    if ! is_recent "$backup"; then
-      delete "$backup"
-    elif rclone cat --count "$HEADER_BYTES" "$STORE/$backup" > "$HEADER"; then
-      delete_unless_last "$backup" "$(data_format < "$HEADER")"
+    if is_recent "$backup"; then
+      delete_unless_last "$backup"
     else
-      false
+      delete "$backup"
     fi || failures=$((failures + 1))
   done
   echo "$failures"
 }
 
-# delete_unless_last BACKUP FORMAT
+# delete_unless_last BACKUP: compares it with "newer_format", and sets that.
 delete_unless_last() {
-  case $kept_formats in
-    *"[$2]"*) delete "$1" ;;
-    *)
-      kept_formats="${kept_formats}[$2]"
-      log "keeping $1, the last one from before the engine changed"
-      ;;
-  esac
+  format=$(read_format "$1") || return
+  if [ "$format" = "$newer_format" ]; then
+    delete "$1"
+  else
+    log "keeping $1, the last one from before the engine changed"
+    newer_format=$format
+  fi
 }
 
 # check_stored FILE EARLIER_BACKUPS: rclone 1.76.0 takes any reply with status 200 for a listing,
@@ -154,7 +158,7 @@ main() {
   fi
   check_stored "$file" "$earlier"
   # shellcheck disable=SC2046 # one name per word
-  undeleted=$(prune $(echo "$expired" | grep -vxF "$file"))
+  undeleted=$(prune "$(printf '%s\n' "$file" "$earlier")" $(echo "$expired" | grep -vxF "$file"))
   if files=$(list_store); then
     log 'the backups of this release, newest first:'
     backups_in "$files" "$cluster" >&2

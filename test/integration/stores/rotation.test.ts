@@ -66,6 +66,13 @@ function stores(): void {
     expect(contents()).toEqual(['REDIS0012 c', 'REDIS0013 e', 'REDIS0013 f']);
   });
 
+  test('the way back outlasts the first backups of the engine that it leads back to', async () => {
+    const upgraded = ['REDIS0013 b', 'REDIS0013 c'];
+    for (const content of ['REDIS0012 a', ...upgraded, 'REDIS0012 new'])
+      await backUp(PROD, 100, content);
+    expect(contents()).toEqual(['REDIS0012 a', 'REDIS0013 c', 'REDIS0012 new']);
+  });
+
   test('releases that share a store delete and restore only their own backups', async () => {
     const others: Owner[] = [
       { ...PROD, namespace: 'staging' },
