@@ -1,13 +1,15 @@
 {{- include "redisha.resolve" . }}
 {{- with $s := .settings }}
-{{- if .auth.isGenerated }}
+{{- $old := and (eq (toString .auth.secret) .name) (lookup "v1" "Secret" .namespace .name) | default dict }}
+{{- /* The values may name a Secret that the chart has generated earlier. */}}
+{{- $isOurs := dig "metadata" "labels" "cdk8s-redis-ha/release" "" $old }}
+{{- if or .auth.isGenerated $isOurs }}
 {{- /*
 The Secret is a hook, and is rendered only while a password is missing. So Helm never tracks it, and
 no upgrade, rollback or uninstall changes a password. Without a cluster to ask, as in Argo CD,
 `lookup` returns no list at all, not even an empty one, and no password is generated.
 */}}
 {{- $hasCluster := lookup "v1" "Service" .namespace "" }}
-{{- $old := lookup "v1" "Secret" .namespace .name }}
 {{- $data := deepCopy ($old.data | default dict) }}
 {{- $missing := list }}
 {{- range .auth.passwords }}
@@ -21,7 +23,7 @@ A Secret that the previous chart made stays an ordinary object, with the data th
 Helm would fail halfway through a rollback to that chart, because of an object that it does not know.
 */}}
 {{- $isInherited := include "redisha.owns" (dict "root" $ "object" $old) }}
-{{- if and $old $missing (not $isInherited) (not (dig "metadata" "labels" "cdk8s-redis-ha/release" "" $old)) }}
+{{- if and $old $missing (not $isInherited) (not $isOurs) }}
   {{- include "redisha.refuse" (dict
     "path" "auth"
     "reason" (printf "the Secret %s lacks the keys %s, and the chart did not create it" .name (join ", " $missing))

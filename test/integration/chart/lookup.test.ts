@@ -82,6 +82,15 @@ describe.each(HELMS)('%s', (program) => {
       expect(await secrets([], { auth: { fromSecret: 'redis' } })).toEqual([]);
     });
 
+    test("gets a new user's password if the values name the one that was generated", async () => {
+      const [created] = await secrets([]);
+      const auth = { fromSecret: { secret: 'redis', users: [{ name: 'orders', keys: ['*'] }] } };
+      expect(await secrets([created], { auth })).toMatchObject([
+        { data: { ...created.data, 'orders-password': expect.any(String) } },
+      ]);
+      expect(await secrets([SECRET], { auth })).toEqual([]);
+    });
+
     test('is not taken for missing if Helm may not read it', () =>
       expect(templateOn([SECRET], {}, { program, forbidden: 'Secret' })).rejects.toThrow(
         /Forbidden/,
