@@ -1,6 +1,6 @@
 // Updates each of the user's workloads at the step where it needs its new connection settings.
 
-import { difference, uniq } from 'es-toolkit/array';
+import { difference, intersection, uniq } from 'es-toolkit/array';
 import {
   canGoFirst,
   isConnected,
@@ -39,8 +39,10 @@ export function clientTasks(
   if (plan === undefined) return { ...none, after: updateTasks(context, due) };
   if (updatesClients(plan)) {
     const lockedOut = listWorkloads(difference(changing, due));
-    return { ...none, during: updateTasks(context, due), lockedOut };
+    const after = waitTasks(context, due, 'is locked out');
+    return { ...none, during: updateTasks(context, due), after, lockedOut };
   }
+  const { name } = context.release;
   const early = due.filter((client) => worksAlready(client, plan));
   // An interrupted apply may have left a rollout whose old pods need what this change removes.
   const removesAccess = listFindings(plan).some(({ kind }) => kind === 'loss');
@@ -49,9 +51,15 @@ export function clientTasks(
     losesConnection(workload, plan.change),
   );
   return {
-    before: [...updateTasks(context, early), ...waitTasks(context, [...early, ...unfinished])],
+    before: [
+      ...updateTasks(context, early),
+      ...waitTasks(context, [...early, ...unfinished], `holds up the change of ${name}`),
+    ],
     during: [],
-    after: updateTasks(context, difference(due, early)),
+    after: [
+      ...updateTasks(context, difference(due, early)),
+      ...waitTasks(context, intersection(due, cutOff), 'is locked out'),
+    ],
     lockedOut: listWorkloads(cutOff),
   };
 }
@@ -82,7 +90,12 @@ function updateTasks({ kubectl }: Context, clients: readonly Client[]): Task[] {
   ];
 }
 
-function waitTasks({ kubectl, release, timeoutSeconds }: Context, clients: readonly Client[]) {
+/** @param consequence what it means for a workload that its rollout does not finish */
+function waitTasks(
+  { kubectl, timeoutSeconds }: Context,
+  clients: readonly Client[],
+  consequence: string,
+): Task[] {
   const workloads = listWorkloads(clients).filter(isWorkload);
   const wait = (workload: KubeObject) =>
     kubectl
@@ -91,8 +104,8 @@ function waitTasks({ kubectl, release, timeoutSeconds }: Context, clients: reado
       .catch(
         rewordFailure(
           (reason) =>
-            `${release.name} was not changed, because ${qualifiedTitle(workload)} has not ` +
-            `finished its rollout (${reason}); fix that, and run this command again`,
+            `${qualifiedTitle(workload)} ${consequence}, because it has not finished its ` +
+            `rollout (${reason}); fix that, and run this command again`,
         ),
       );
   return workloads.map(

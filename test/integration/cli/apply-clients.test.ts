@@ -61,7 +61,7 @@ test.each<[string, Shop, Shop, string[]]>([
   ['the proxy is removed', PROXIED, {}, ['web', 'wait', 'redis']],
   ['it gets a new user', users('a'), users('b', 'a'), ['redis', 'web']],
   ['its old user is removed', users('a', 'b'), users('b'), ['web', 'wait', 'redis']],
-  ['all pods restart', {}, { props: { masterName: 'other' } }, ['redis', 'restart', 'web']],
+  ['all pods restart', {}, { props: { masterName: 'other' } }, ['redis', 'restart', 'web', 'wait']],
   ['only its database changes', {}, { connect: { database: 2 } }, ['web']],
   ['only its image changes', {}, { props: { labels: { a: 'b' } }, image: 'web:2' }, ['redis']],
 ])('a workload is updated when it must be, if %s', async (_, from, to, events) => {
@@ -92,6 +92,15 @@ test('no apply removes a user while a workload is still leaving it', async () =>
     });
   }
   expect(revision()).toBe(installed);
+});
+
+test.each<[string, Shop, Shop]>([
+  ['all pods restart', users('a'), {}],
+  ['its user is renamed', users('a'), users('b')],
+])('apply fails while a workload is locked out after %s', async (_, from, to) => {
+  await apply(from);
+  sabotage.override = ({ line }) => line.startsWith('rollout status') && failed('timed out');
+  expect(await apply(to)).toMatchObject({ code: 1, stderr: expect.stringMatching(/web/) });
 });
 
 test('both previews say that a renamed user is locked out, and a moved one is not', async () => {
