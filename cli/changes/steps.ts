@@ -129,7 +129,9 @@ function deleteGroupAction({ group, memberNames, objects }: RenderedRelease): Ac
 const PREPARATION = {
   backup: { text: 'Take a backup, unless the data is disposable.' },
   'save-data': {
-    text: `Save the data, which is the only way back: ${guide('operate/roll-back-an-upgrade')}.`,
+    text:
+      'Save the data with `backup download`, because that is the only way back: ' +
+      `${guide('operate/roll-back-an-upgrade')}.`,
     isNeeded: (change) => !canBackUp(change),
   },
   'check-memory': {

@@ -43,7 +43,7 @@ If it is interrupted, run it again to continue.`)
     )
     .action(
       run(async (session, user, { finish, force, release: name }) => {
-        const release = await findRelease(session.kubectl, name);
+        const release = await findRelease(session.kubectl, name, '--release');
         const options = { user, finish: finish === true, force: force === true };
         const result = await runRotation(release, options, session);
         const isDryRun = result === undefined;

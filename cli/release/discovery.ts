@@ -83,14 +83,20 @@ export async function findReleases(kubectl: Kubectl, ...flags: string[]) {
 
 /**
  * @param name undefined for the only release in the namespace
+ * @param option the command's option for the name, unless that is an argument
  * @throws CommandError if there is no such release
  */
-export async function findRelease(kubectl: Kubectl, name?: string): Promise<InstalledRelease> {
+export async function findRelease(
+  kubectl: Kubectl,
+  name?: string,
+  option?: string,
+): Promise<InstalledRelease> {
   const found = await selectReleases(kubectl, name);
   if (found.length === 1) return found[0];
   const names = found.map((release) => release.name).join(', ');
+  const how = option ? ` with ${option}` : '';
   throw new CommandError(
-    `${await describeTarget(kubectl)} has several releases; specify one of ${names}`,
+    `${await describeTarget(kubectl)} has several releases; specify one of ${names}${how}`,
   );
 }
 

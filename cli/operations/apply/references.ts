@@ -70,7 +70,7 @@ function checkNoObstacles({ release, force }: Context, obstacles: readonly Missi
     ? 'Correct the name, create the object first, or use --force.'
     : 'Correct the name, or create the object first.';
   throw new NeedsAttentionError(
-    `nothing was changed in the namespace ${release.namespace}, because ` +
+    `nothing was changed for ${release.name} in the namespace ${release.namespace}, because ` +
       `${obstacles.map(describeMissingObject).join('; ')}.\n` +
       `${fix} Help: ${guide('troubleshooting/an-object-is-missing')}`,
   );
