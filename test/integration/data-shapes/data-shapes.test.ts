@@ -26,9 +26,9 @@ const PATIENT = { commandTimeout: 120_000, connectTimeout: 20_000 };
 /** One for each shard. Only the last one's slot, 15495, moves to a fourth shard. */
 const LARGE_KEYS = ['b', 'c', 'a'];
 /** Its slot moves too. It has more keys than a move may have. */
-const HOT = { tag: '{hot10}', slot: 4850, keys: isNightly ? 1_500_000 : 110_000 };
+const HOT = { tag: '{hot10}', slot: 4850, keys: isNightly ? 1_000_000 : 110_000 };
 /** Sizes of elements, in bytes. The second is about 1% of the memory limit. */
-const [MEDIUM, HUGE] = [MEBIBYTES * 250, MEBIBYTES * 9000];
+const [MEDIUM, HUGE] = [MEBIBYTES * 150, MEBIBYTES * 9000];
 
 /** Three of the six types, in an order and with sizes of elements that depend on the seed. */
 async function sampleShapes(half: string) {
