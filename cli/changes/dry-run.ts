@@ -75,6 +75,7 @@ export async function dryRun(
   kubectl: Kubectl,
   installed: readonly KubeObject[],
   manifests: readonly KubeObject[],
+  applyFlags: readonly string[] = [],
 ): Promise<KubeObject[]> {
   const pairs = pairObjects(installed, manifests);
   // If the API server rejects one change, kubectl prints no objects at all. So the dry run keeps
@@ -93,6 +94,7 @@ export async function dryRun(
   const stored = await writeManifests(kubectl.in(undefined), installed, acceptableManifests, {
     isDryRun: true,
     replaced,
+    applyFlags,
   }).catch((error) => explainRefusal(error, installed, manifests));
   return pairObjects(manifests, stored).map(({ before: manifest, after: result }) =>
     withFixedFields(result, manifest),
@@ -122,11 +124,12 @@ function explainRefusal(
 export async function dryRunOthers<T extends KubeObject>(
   kubectl: Kubectl,
   manifests: readonly T[],
+  applyFlags: readonly string[] = [],
 ) {
   if (manifests.length === 0) return [];
   const installed = await kubectl.in(undefined).send(manifests, 'get', '--ignore-not-found');
   const existing = pairObjects(installed, manifests).map(({ after }) => after);
-  const applied = await dryRun(kubectl, installed, existing);
+  const applied = await dryRun(kubectl, installed, existing, applyFlags);
   // A pair has two objects of the same kind as its manifest.
   return pairObjects(installed, applied) as Pair<T>[];
 }
@@ -134,9 +137,16 @@ export async function dryRunOthers<T extends KubeObject>(
 /** The fields that differ between two readings of an object that nobody has edited. */
 const VOLATILE_FIELD = /^(status|metadata\.(managedFields|resourceVersion))\b/;
 
+/**
+ * Without these, kubectl parses the API's schema again for each object, which takes a hundred
+ * times as long as the rest. With them, it may fail on a change to a field that is newer than itself.
+ */
+const WITHOUT_SCHEMA = ['--validate=ignore', '--openapi-patch=false'];
+
 /** Those of the user's objects that an apply would create or change. All, if that is unknown. */
 export async function filterUnapplied(kubectl: Kubectl, manifests: readonly KubeObject[]) {
-  const pairs = (await dryRunOthers(kubectl, manifests).catch(ignoreFailure())) ?? [];
+  const reading = dryRunOthers(kubectl, manifests, WITHOUT_SCHEMA);
+  const pairs = (await reading.catch(ignoreFailure())) ?? [];
   const isCurrent = ({ before, after }: Pair) =>
     differences(before, after).every(({ path }) => VOLATILE_FIELD.test(path));
   const current = pairs.filter(isCurrent).map(({ after }) => after);

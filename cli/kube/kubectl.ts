@@ -124,7 +124,8 @@ export class Kubectl {
   /** Passes objects to a command such as `replace`, and returns those that it prints. */
   public async send(items: readonly object[], ...command: string[]): Promise<KubeObject[]> {
     const input = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
-    const text = await this.run([...command, '--filename=-', '--output=json'], { input });
+    const seconds = DEFAULT_TIMEOUT_SECONDS + items.length; // kubectl sends one after another
+    const text = await this.run([...command, '--filename=-', '--output=json'], { input, seconds });
     // `replace` prints one object after another, instead of a list.
     const documents = text.split(DOCUMENT_END).filter((document) => document.trim() !== '');
     return documents.flatMap((document) => listItems<KubeObject>(JSON.parse(document)));

@@ -29,6 +29,7 @@ interface Batch {
  *
  * @param live the objects on the cluster, with their managed fields
  * @param options.replaced the live objects to overwrite with `replace`, whoever has created them
+ * @param options.applyFlags more flags for a plain apply
  */
 export async function writeManifests(
   kubectl: Kubectl,
@@ -37,13 +38,15 @@ export async function writeManifests(
   {
     isDryRun = false,
     replaced = [],
-  }: { isDryRun?: boolean; replaced?: readonly KubeObject[] } = {},
+    applyFlags = [],
+  }: { isDryRun?: boolean; replaced?: readonly KubeObject[]; applyFlags?: readonly string[] } = {},
 ): Promise<KubeObject[]> {
   const batches = planBatches(live, manifests, replaced);
   const flags = isDryRun ? ['--dry-run=server'] : [];
   const stored: KubeObject[] = [];
   for (const { command, items } of batches) {
-    if (items.length > 0) stored.push(...(await kubectl.send(items, ...command, ...flags)));
+    const words = [...command, ...flags, ...(command === APPLY ? applyFlags : [])];
+    if (items.length > 0) stored.push(...(await kubectl.send(items, ...words)));
   }
   // Only a plain apply records a manifest in the last-applied annotation. Run one for the other
   // objects too, so that a later `kubectl apply` can remove their fields.
