@@ -138,8 +138,8 @@ export async function dryRunOthers<T extends KubeObject>(
 const VOLATILE_FIELD = /^(status|metadata\.(managedFields|resourceVersion))\b/;
 
 /**
- * Without these, kubectl parses the API's schema again for each object, which takes a hundred
- * times as long as the rest. With them, it may fail on a change to a field that is newer than itself.
+ * Without these flags, kubectl parses the API's schema again for each object, which is most of its
+ * CPU time. With them, it can fail on a change to a field that its version does not know.
  */
 const WITHOUT_SCHEMA = ['--validate=ignore', '--openapi-patch=false'];
 

@@ -3,13 +3,13 @@
 --
 -- ARGV is a key in hexadecimal, a position in it (0 at first), and the most bytes in one element.
 -- The answer is a line with the next position, `at POSITION` or `at end`, and then the commands
--- that write this piece.
+-- that write this piece. It is one string, or with a large element, a list of strings to join.
 local PIECE_BYTES = 2000000
 
 local key, largest = from_hex(ARGV[1]), tonumber(ARGV[3])
 collectgarbage()   -- the server would keep the copies of many earlier pieces
 local rest, kind = write_key(key, ARGV[2], PIECE_BYTES)
--- How many members a scan returns at once is chance, so `check` would not show that they fit.
+-- SSCAN returns a random number of members, so a page could fit in `check` but not in `replace`.
 if kind == 'set' then largest = math.floor(largest / 32) end
 if longest > largest then
   return redis.error_reply(string.format(
@@ -17,5 +17,5 @@ if longest > largest then
     describe(kind, key), longest, largest))
 end
 answer[1] = 'at ' .. (rest or 'end') .. '\n'
--- The caller joins a list's parts, which spares this server two copies of a large element.
+-- Joining the parts here would copy a large element twice more.
 return longest > PAGE_BYTES and answer or table.concat(answer)
