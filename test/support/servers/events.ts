@@ -14,7 +14,7 @@ export async function expectHandover(
   event: Event = (master) => release.restart(master),
 ): Promise<LoadReport> {
   const master = await release.settled();
-  const elections = release.elections; // on a busy machine, the first start can cause one
+  const { elections } = release;
   const report = await expectNoLoss(release, event, { workers: true });
   assert.notEqual(await release.settled(), master, 'the master did not hand over');
   assert.equal(release.elections, elections, 'the Sentinels held an election');

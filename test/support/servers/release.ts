@@ -15,6 +15,12 @@ export type LocalReleaseProps = WorkloadsProps<RedisProps>;
 
 /** A Sentinel release on this machine. */
 export class LocalRelease extends LocalWorkloads<RedisProps> {
+  /**
+   * The Sentinels' logs when the release first settled. On a busy machine, they can start so long
+   * before the master that they hold an election, in vain. That is no result of a test's event.
+   */
+  private logsOfStart?: string;
+
   protected define(chart: Chart, props: RedisProps): void {
     const defaults = props.members === 1 ? {} : { masterName: 'redis' };
     new Redis(chart, this.name, { ...defaults, ...props });
@@ -30,12 +36,17 @@ export class LocalRelease extends LocalWorkloads<RedisProps> {
 
   /** How often a Sentinel has found the master down by quorum. An ordered failover skips that. */
   get elections(): number {
-    return this.logsOf('sentinel').join('').split(' +odown ').length - 1;
+    return this.countSinceStart('+odown');
   }
 
   /** How often a Sentinel has begun a failover, after an election or an order. */
   get failovers(): number {
-    return this.logsOf('sentinel').join('').split(' +try-failover ').length - 1;
+    return this.countSinceStart('+try-failover');
+  }
+
+  private countSinceStart(event: string): number {
+    const count = (logs = '') => logs.split(` ${event} `).length - 1;
+    return count(this.logsOf('sentinel').join('')) - count(this.logsOfStart);
   }
 
   /** Waits until a new pod has closed the Sentinels' connections to it, if its scripts do that. */
@@ -150,7 +161,9 @@ export class LocalRelease extends LocalWorkloads<RedisProps> {
     };
     const what = 'one master, and replicas in sync that Sentinel can promote';
     const describe = () => `${seen.join('\n')}\n${this.logs()}`;
-    return (await until(what, seconds, inspect, describe, 250)).master;
+    const { master } = await until(what, seconds, inspect, describe, 250);
+    this.logsOfStart ??= this.logsOf('sentinel').join('');
+    return master;
   }
 
   private async serverReady(seconds: number): Promise<number> {
