@@ -581,11 +581,13 @@ describe('promote', () => {
   it('first saves the other snapshots, and the files of a server that waits', async () => {
     const table = COPIES.replace('down     -', 'down - - complete');
     const instead = ({ line }: Call) => (line.includes('/status.sh') ? table : undefined);
-    const probe = (text: string, pod: string) => (pod === 'redis-0' ? '=== members\n' : text);
+    const waiting = `=== members\n${ADDRESSES.join(' ')}\n`;
+    const probe = (text: string, pod: string) => (pod === 'redis-0' ? waiting : text);
     fakeKubectl(cluster({ isMasterLost: true, instead, probe }));
     const cwd = process.cwd();
     process.chdir(folder);
-    await run(['promote', '--yes', '--to', 'redis-1']).finally(() => process.chdir(cwd));
+    const promotion = run(['promote', '--yes', '--to', 'redis-1']);
+    expect((await promotion.finally(() => process.chdir(cwd))).code).toBeUndefined();
     const saved = readdirSync(folder).filter((file) => file.includes('before-promote'));
     expect(saved.join()).toMatch(/^redis-0-\S+\.tar,redis-2-\S+\.rdb$/);
     expect(readFileSync(at(saved[1]))).toEqual(RDB);
