@@ -18,16 +18,9 @@ const restOf = (displayName, files, engine) => ({
 
 /** The files that call `enginesForTier()`. */
 const WITH_SECOND_ENGINES = [
-  'backup',
-  'credentials',
-  'elections',
-  'limits',
-  'proxy',
-  'refusals',
-  'shards-backup',
-  'shutdown',
-  'single-server',
-  'stale-reads',
+  'sentinel/{backup,configuration,credentials,elections,limits,links,proxy,refusals}',
+  'sentinel/{shortcut,shutdown,single-server,stale-reads}',
+  'shards/{guards,shards-backup}',
 ];
 
 /** @type {import('jest').Config} */
@@ -37,7 +30,7 @@ module.exports = {
     { ...project, testMatch: ['<rootDir>/test/nightly/!(e2e-*)/**/*.test.ts'] },
     restOf('chart-sweeps', 'chart/{differential,effects,limits,refusals}'),
     restOf('changes-and-faults', '*/{changes-under-writes,faults}'),
-    restOf('second-engines', `{sentinel,shards}/{${WITH_SECOND_ENGINES}}`),
+    restOf('second-engines', `{${WITH_SECOND_ENGINES}}`),
     restOf('triggers-redis', 'sentinel/triggers', 'redis-8.6'),
     restOf('triggers-valkey', 'sentinel/triggers', 'valkey-9.1'),
     restOf('shards-redis', 'shards/shards', 'redis-8.6'),

@@ -14,6 +14,7 @@ const SMALL_BUT_SLOW = [
   'kubectl',
   'matrix',
   'readme',
+  'recovery',
   'shortcut',
   'tutorial',
 ];

@@ -15,8 +15,8 @@ export function isInThisTier({ isEssential = false }: { readonly isEssential?: b
   return isNightly ? !isEssential : isEssential;
 }
 
-/** The first engine for each commit, and the others at night. */
-export function enginesForTier(...engines: string[]): string[] {
+/** The first engine, or the first case with an engine, for each commit, and the others at night. */
+export function enginesForTier<T>(...engines: T[]): T[] {
   return isNightly ? engines.slice(1) : engines.slice(0, 1);
 }
 

@@ -3,7 +3,7 @@
 # two cores. Run it in the root of the repository.
 #
 #   jobs.sh list commit|nightly  prints each folder, and whether it needs servers or a cluster
-#   jobs.sh run FOLDER           runs Jest on that folder
+#   jobs.sh run FOLDER...        runs Jest on that folder, or on several that need the same
 #
 # In place of a folder, nightly:NAME is a project of test/nightly/jest.config.js.
 set -eu
@@ -25,8 +25,9 @@ needs() {
 workers() {
   case $1 in
     test/nightly/languages) echo 4 ;;
-    test/integration/sentinel | test/integration/shards) echo 3 ;;
-    test/e2e | test/integration/stores | test/nightly/scenarios) echo 3 ;;
+    test/integration/sentinel | test/integration/shards) echo 4 ;;
+    test/integration/data-shapes | test/integration/stores) echo 4 ;;
+    test/e2e | test/nightly/scenarios) echo 3 ;;
     test/nightly/random) echo 2 ;;
     test/nightly/clients | test/nightly/e2e-*) echo 1 ;;
     *) echo 100% ;;
@@ -68,17 +69,17 @@ run() {
   if [ "$(needs "$folder")" = cluster ]; then
     wrapper=${CLUSTER_EXEC:-}
   fi
-  # shellcheck disable=SC2086 # a command with its arguments
-  exec $wrapper npm run "$script" -- --maxWorkers="$(workers "$folder")" "$folder/"
+  # shellcheck disable=SC2046,SC2086 # a command with its arguments, and a list of folders
+  exec $wrapper npm run "$script" -- --maxWorkers="$(workers "$folder")" $(printf '%s/ ' "$@")
 }
 
 case "${1:-} ${2:-}" in
   'list commit') list_commit ;;
   'list nightly') list_nightly ;;
   'run nightly:'?*) exec npm run test:nightly -- --maxWorkers=3 --selectProjects "${2#nightly:}" ;;
-  'run '?*) run "$2" ;;
+  'run '?*) shift && run "$@" ;;
   *)
-    echo 'usage: jobs.sh list commit|nightly, or jobs.sh run FOLDER' >&2
+    echo 'usage: jobs.sh list commit|nightly, or jobs.sh run FOLDER...' >&2
     exit 2
     ;;
 esac

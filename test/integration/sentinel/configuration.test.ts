@@ -19,6 +19,7 @@ import { type InstalledEngine, installedEngine } from '../../support/servers/eng
 import { until } from '../../support/servers/poll';
 import { PASSWORD } from '../../support/servers/release';
 import { withRelease } from '../../support/servers/with-release';
+import { enginesForTier } from '../../support/tier';
 
 // The verdict of synth on directives and ACL rules, held against that of the real servers.
 
@@ -292,7 +293,7 @@ test.each(['redis-7.0', 'redis-8.2', 'valkey-9.1'])(
 );
 
 // The files contain our default first and the user's value last.
-test.each(['redis-7.0', 'redis-8.6', 'valkey-9.1'])(
+test.each(enginesForTier('redis-7.0', 'redis-8.6', 'valkey-9.1'))(
   'on %s, appended directives override the defaults, and the optional commands are not missed',
   async (name) => {
     const overrides = {

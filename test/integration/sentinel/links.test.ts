@@ -7,6 +7,7 @@ import { openMember } from '../../support/load/connection';
 import { until } from '../../support/servers/poll';
 import type { LocalRelease } from '../../support/servers/release';
 import { withRelease } from '../../support/servers/with-release';
+import { enginesForTier } from '../../support/tier';
 
 const PORTS = [6379, 26379];
 
@@ -34,10 +35,9 @@ function waitForAllLinks(release: LocalRelease, ordinal: number): Promise<string
   });
 }
 
-test.each<[string, RedisProps]>([
-  ['redis-7.0', {}],
-  ['valkey-9.1', { auth: Auth.none() }],
-])('with %s, it closes their links, and no other connection', async (engine, props) => {
+test.each(
+  enginesForTier<[string, RedisProps]>(['redis-7.0', {}], ['valkey-9.1', { auth: Auth.none() }]),
+)('with %s, it closes their links, and no other connection', async (engine, props) => {
   await withRelease(engine, props, async (release) => {
     const master = await release.settled();
     await release.renewedLinks(master);

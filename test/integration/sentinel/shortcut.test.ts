@@ -4,29 +4,36 @@
 
 import { Auth } from '../../../lib';
 import { busybox } from '../../support/servers/engines';
-import { PASSWORD } from '../../support/servers/release';
+import { type LocalReleaseProps, PASSWORD } from '../../support/servers/release';
 import { expectShortcut, interceptHook } from '../../support/servers/shortcut';
 import { withRelease } from '../../support/servers/with-release';
+import { enginesForTier } from '../../support/tier';
 
 const auth = Auth.acl({ users: [{ name: 'shop', keys: ['*'] }] });
 const secrets = {
   redis: { 'internal-password': PASSWORD, 'exporter-password': '1', 'shop-password': '2' },
 };
 
+type Case = [engine: string, feature: string, props: Omit<LocalReleaseProps, 'engine'>];
+
 test.each([
-  ['redis-7.0', 'BusyBox', { programs: busybox() }],
-  ['redis-8.0', 'no password', { redis: { auth: Auth.none() } }],
-  ['redis-8.6', 'ACL users', { redis: { auth }, secrets }],
-  ['valkey-8.1', 'the defaults', {}],
-  [
-    'valkey-9.1',
-    'passwordless discovery',
-    {
-      redis: { auth, passwordlessDiscovery: true },
-      secrets,
-      client: { username: 'members', password: PASSWORD },
-    },
-  ],
+  ...enginesForTier<Case>(
+    ['redis-7.0', 'BusyBox', { programs: busybox() }],
+    ['redis-8.0', 'no password', { redis: { auth: Auth.none() } }],
+    ['redis-8.6', 'ACL users', { redis: { auth }, secrets }],
+  ),
+  ...enginesForTier<Case>(
+    [
+      'valkey-9.1',
+      'passwordless discovery',
+      {
+        redis: { auth, passwordlessDiscovery: true },
+        secrets,
+        client: { username: 'members', password: PASSWORD },
+      },
+    ],
+    ['valkey-8.1', 'the defaults', {}],
+  ),
 ])('%s with %s: a planned stop takes the shortcut, and loses nothing', (engine, _, props) =>
   withRelease(engine, props, expectShortcut),
 );

@@ -10,6 +10,7 @@ import { busybox, requireEngine } from '../../support/servers/engines';
 import { until } from '../../support/servers/poll';
 import { LocalShards } from '../../support/servers/shards';
 import { AS_STRANGER, wrapPrograms } from '../../support/servers/storage';
+import { enginesForTier } from '../../support/tier';
 
 // Guards of a RedisCluster whose effect only a real server shows.
 
@@ -82,10 +83,12 @@ test('a member refuses a volume on which it cannot record the age of its data', 
   }
 });
 
-describe.each([
-  { engine: 'valkey-9.1', hasBusyBox: false },
-  { engine: 'redis-8.6', hasBusyBox: true },
-])('$engine, without nodes.conf:', ({ engine, hasBusyBox }) => {
+describe.each(
+  enginesForTier(
+    { engine: 'valkey-9.1', hasBusyBox: true },
+    { engine: 'redis-8.6', hasBusyBox: false },
+  ),
+)('$engine, without nodes.conf:', ({ engine, hasBusyBox }) => {
   let release: LocalShards;
   beforeEach(() => {
     const programs = hasBusyBox ? busybox() : undefined;

@@ -414,7 +414,7 @@ describe('moves', () => {
     inMoves(
       `the ${side}'s node is lost at the handover, with its replica cut off`,
       // The source's shard fails over as in any crash, without the writes that the cut held up.
-      side === 'target' ? { losesNothing: true, essentialOn: [VALKEY, REDIS] } : {},
+      side === 'target' ? { losesNothing: true, essentialOn: [VALKEY] } : {},
       async (run, move) => {
         cutReplica(run.release, move[side]);
         await run.handOver(move.source);

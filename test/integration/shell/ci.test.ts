@@ -12,7 +12,7 @@ const log = join(folder, 'steps');
 
 const STEP = `#!/bin/sh
 echo "$*" >> ${log}
-[ "$(wc -l < ${log})" -ne "$FAULTY_STEP" ] || eval "$FAULT"
+[ "$*" != "$FAULTY_STEP" ] || eval "$FAULT"
 case $* in
   'jobs list'*) printf 'one nothing\\ntwo servers\\nthree cluster\\n' ;;
   *) echo 'Tests:       5 passed, 5 total' ;;
@@ -38,11 +38,11 @@ execSync('git init -q && git add . && git -c user.name=a -c user.email=a@b commi
   cwd: folder,
 });
 
-function runCi(faultyStep = 0, FAULT = '') {
+function runCi(FAULTY_STEP = '', FAULT = '') {
   writeFileSync(log, '');
   const PATH = `${folder}/bin:${process.env.PATH}`;
   const { status, stdout } = spawnSync('bash', [join(folder, '.ci/run')], {
-    env: { ...process.env, PATH, FAULT, FAULTY_STEP: String(faultyStep) },
+    env: { ...process.env, PATH, FAULT, FAULTY_STEP },
     encoding: 'utf8',
   });
   const failed = Number(/\n\d+ passed, (\d+) failed\n$/.exec(stdout)?.[1]);
@@ -61,16 +61,16 @@ test("begins with the README's two commands, word for word", () => {
   expect(green.steps.slice(0, 3)).toEqual(commands?.flatMap((each) => each.trim().split(' && ')));
 });
 
-test.each(green.steps.map((step, index) => [index + 1, step] as const))(
-  'fails if step %i fails: %s',
-  (number) => expect(runCi(number, 'exit 1')).toMatchObject({ status: 1, failed: 1 }),
-);
+test.each(green.steps)('fails if this step fails: %s', (step) => {
+  expect(runCi(step, 'exit 1')).toMatchObject({ status: 1, failed: 1 });
+});
 
 test.each([
   ['report failures, but exit with 0', 'echo Tests: 2 failed, 3 passed; exit 0', 2],
   ['report no failure, but exit with 1', 'echo Tests: 3 passed; exit 1', 1],
   ['report nothing', 'exit 0', 1],
   ['leave a file in the checkout', 'touch stray', 1],
-])('fails if the last tests %s', (_, fault, failed) => {
-  expect(runCi(green.steps.length, fault)).toMatchObject({ status: 1, failed });
+])('fails if tests in the background or in the foreground %s', (_, fault, failed) => {
+  for (const step of ['jobs run one', 'jobs run three'])
+    expect(runCi(step, fault)).toMatchObject({ status: 1, failed });
 });
