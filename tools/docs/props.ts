@@ -6,10 +6,10 @@
 // of the base struct. Tags: @default, @constraint, @limit.
 
 import type * as spec from '@jsii/spec';
+import type { Limit } from '../../tables/limit';
 import { allProps, factoryMethods, inSourceOrder, library, types } from '../props/assembly';
 import { describeConstraints } from '../props/limits';
 import { linkPaths } from './links';
-import { linkSyntax, renderSyntax } from './syntax';
 
 const MAIN = `${library}.RedisProps`;
 const CLUSTER = `${library}.RedisClusterProps`;
@@ -26,8 +26,7 @@ These are the props of the \`Redis\` construct, and the keys of a
 [\`RedisClusterProps\`](#redisclusterprops). A prop is optional unless it is marked as required, and
 has no value unless a default is given. \`<name>\` stands for the release name.
 
-Each row has a summary. *More* leads to the full text, including any risks, which your editor also
-shows.`;
+Each row has a summary. *More* leads to the full text, including any risks and the allowed syntax.`;
 
 /**
  * A Markdown table at the end of a docstring. It does not fit in a cell, so it follows the table of
@@ -75,10 +74,10 @@ const cell = (text: string) =>
 
 const linkToApi = (text: string, id: string) => `[${text}](../../API.md#${id})`;
 
-/** The summary of a docstring, and a link to its section of API.md if it has more text. */
-function description({ docs: { summary = '', remarks } = {} }: spec.Documentable, id: string) {
-  const text = linkPaths(cell(summary));
-  return remarks ? `${text} ${linkToApi('More', id)}` : text;
+/** The summary of a docstring, and a link to its section of API.md if that says more. */
+function description({ docs = {} }: spec.Documentable, id: string, hasSyntax = false) {
+  const text = linkPaths(cell(docs.summary ?? ''));
+  return docs.remarks || hasSyntax ? `${text} ${linkToApi('More', id)}` : text;
 }
 
 const names = (items: { name: string }[]) => items.map(({ name }) => `\`${name}\``).join(', ');
@@ -98,13 +97,17 @@ function linkType(type: spec.TypeReference) {
   return types[fqn]?.kind === 'enum' ? linkToApi(`\`${text}\``, fqn) : `\`${text}\``;
 }
 
+/** The other limits are about syntax, such as that of a label, and would repeat in many rows. */
+const isRange = ({ minimum, maximum }: Limit) => minimum !== undefined || maximum !== undefined;
+
 function propRow(prop: spec.Property, owner: string) {
   const element = types[elementFqn(prop.type)];
   const fallback = linkPaths(defaultText(prop));
-  const constraint = cell(describeConstraints(prop, linkSyntax));
+  const constraint = cell(describeConstraints(prop, isRange));
+  const hasSyntax = constraint !== cell(describeConstraints(prop));
   // Lines of one cell, because a column for each would not fit on a page.
   const lines = [
-    description(prop, `${owner}.property.${prop.name}`),
+    description(prop, `${owner}.property.${prop.name}`, hasSyntax),
     element?.kind === 'enum' && `**Values:** ${names(element.members)}`,
     !prop.optional && '**Required**',
     fallback && `**Default:** ${fallback}`,
@@ -187,5 +190,5 @@ export function renderProps() {
     sections.add(root);
     for (const fqn of sections) if (!rendered.has(fqn)) rendered.set(fqn, renderSection(fqn));
   }
-  return `${[INTRODUCTION, ...rendered.values(), renderSyntax()].join('\n\n')}\n`;
+  return `${[INTRODUCTION, ...rendered.values()].join('\n\n')}\n`;
 }

@@ -55,18 +55,21 @@ export function readLimits(item: spec.Parameter, factory?: spec.Method): Declara
   return declared;
 }
 
-export const escapeMarkdown = (text: string) => text.replace(/[\\*_~[\]]/g, '\\$&');
+const escapeMarkdown = (text: string) => text.replace(/[\\*_~[\]]/g, '\\$&');
 
 /**
  * What a prop's limits allow, and its `@constraint` tag, as Markdown.
  *
- * @param describe writes what one limit allows
+ * @param isWanted selects the limits
  */
-export function describeConstraints(prop: spec.Property, describe = escapeMarkdown): string {
+export function describeConstraints(
+  prop: spec.Property,
+  isWanted: (limit: Limit) => boolean = () => true,
+): string {
   const { all } = resolveLimits('', readLimits(prop));
   const texts = all
-    .filter(({ maximum }) => maximum !== MAX_INT32)
-    .map(({ allowed }) => describe(allowed));
+    .filter((limit) => limit.maximum !== MAX_INT32 && isWanted(limit))
+    .map(({ allowed }) => escapeMarkdown(allowed));
   return [...new Set(texts), prop.docs?.custom?.constraint].filter(Boolean).join('; ');
 }
 
