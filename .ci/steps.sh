@@ -7,8 +7,6 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 work=$(mktemp -d)
 passed=0
 failed=0
-background_pid=''
-with_time_limit=(timeout --kill-after=30s 45m)
 # shellcheck source=.ci/machine.sh
 . "$here/.ci/machine.sh"
 
@@ -22,46 +20,20 @@ check() {
   fi
 }
 
-# run_tests COMMAND...: runs Jest, and counts its tests.
+# run_tests COMMAND...: adds up the numbers in Jest's summary. Its lines are indented, so that
+# only the sum of all stands alone.
 run_tests() {
+  local status summary good bad
   begin_step "$*"
-  "${with_time_limit[@]}" "$@" 2>&1 < /dev/null | tee "$work/log" | indent
-  count_tests "${PIPESTATUS[0]}" "$work/log"
-}
-
-# start_background_tests COMMAND...: the same, but only with the CPU time that later steps leave
-# idle, until await_background_tests.
-start_background_tests() {
-  background_step=$*
-  chrt --idle 0 "${with_time_limit[@]}" "$@" > "$work/background-log" 2>&1 < /dev/null &
-  background_pid=$!
-}
-
-await_background_tests() {
-  local status
-  begin_step "$background_step, in the background"
-  wait "$background_pid"
-  status=$?
-  background_pid=''
-  indent < "$work/background-log"
-  count_tests "$status" "$work/background-log"
-}
-
-# So that only the sum of all tests stands alone.
-indent() {
-  sed -u 's/^/    /'
-}
-
-# count_tests STATUS LOG: ends a step with the numbers in Jest's summary.
-count_tests() {
-  local status=$1 log=$2 summary good bad
+  timeout --kill-after=30s 45m "$@" 2>&1 < /dev/null | tee "$work/log" | sed -u 's/^/    /'
+  status=${PIPESTATUS[0]}
   # Tests:       1 failed, 238 passed, 239 total
-  summary=$(grep '^Tests: ' "$log" | tail -n 1)
+  summary=$(grep '^Tests: ' "$work/log" | tail -n 1)
   good=$(sed -n 's/.* \([0-9]*\) passed.*/\1/p' <<< "$summary")
   bad=$(sed -n 's/.* \([0-9]*\) failed.*/\1/p' <<< "$summary")
   if [ "$status" -ne 0 ] || [ -z "$good" ]; then
     bad=${bad:-1}
-    print_failures "$log" >> "$work/failures"
+    print_failures "$work/log" >> "$work/failures"
   fi
   end_step "${good:-0}" "${bad:-0}"
 }
@@ -114,7 +86,6 @@ in_fresh_clone() {
 }
 
 finish() {
-  [ -z "$background_pid" ] || kill "$background_pid"
   stop_cluster
   # Repeated here, because a CI service may show only the end of a long log.
   if [ -s "$work/failures" ]; then

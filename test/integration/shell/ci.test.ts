@@ -70,7 +70,6 @@ test.each([
   ['report no failure, but exit with 1', 'echo Tests: 3 passed; exit 1', 1],
   ['report nothing', 'exit 0', 1],
   ['leave a file in the checkout', 'touch stray', 1],
-])('fails if tests in the background or in the foreground %s', (_, fault, failed) => {
-  for (const step of ['jobs run one', 'jobs run three'])
-    expect(runCi(step, fault)).toMatchObject({ status: 1, failed });
+])('fails if the last tests %s', (_, fault, failed) => {
+  expect(runCi('jobs run three', fault)).toMatchObject({ status: 1, failed });
 });
