@@ -3,12 +3,23 @@
 # real cluster; nothing else in the repository knows of them.
 servers=${here:?}/../shared/servers/servers
 cluster=$here/../shared/cluster/cluster
-programs=${work:?}/programs
+cache=$HOME/.cache/cdk8s-redis-ha
 has_cluster=no
 
+# version_of PATH...: a name for the committed content of those files and folders.
+version_of() {
+  git ls-tree HEAD -- "$@" | git hash-object --stdin
+}
+
+# install_programs commit|nightly: once for each version of the files that choose the programs.
 install_programs() {
-  tools/testing/test-programs.sh "$programs" "$@" || return
-  export PATH=$programs/bin:$PATH TEST_HELMS=helm,helm3 TEST_VALUES=$here/../shared/values
+  local programs
+  programs=$cache/$1-$(version_of tools/testing/{test-programs,build-busybox}.sh lib/core/images.ts)
+  if [ ! -e "$programs/complete" ]; then
+    rm -rf "$cache/$1"-*
+    tools/testing/test-programs.sh "$programs" "$1" && touch "$programs/complete" || return
+  fi
+  export PATH=${work:?}/bin:$programs/bin:$PATH TEST_HELMS=helm,helm3 TEST_VALUES=$here/../shared/values
   # The real charts are other people's code, which not every machine has.
   if [ -d "$here/../shared/charts" ]; then
     export TEST_CHARTS=$here/../shared/charts
@@ -19,13 +30,13 @@ install_programs() {
 # The site's tests take minutes, so they run once for each version of the site and the importer.
 test_site_if_changed() {
   local passed_before
-  passed_before=$HOME/.cache/cdk8s-redis-ha/site-$(git rev-parse HEAD:site HEAD:cli/import | tr -d '\n')
+  passed_before=$cache/site-$(version_of site cli/import)
   if [ -e "$passed_before" ]; then
     echo 'The site and the importer have not changed since these tests passed.'
     return
   fi
   command -v chromium || apt-get install -qq --no-install-recommends chromium > /dev/null || return
-  npm --prefix site test && mkdir -p "${passed_before%/*}" && touch "$passed_before"
+  npm --prefix site test && touch "$passed_before"
 }
 
 # The cluster's images also have HAProxy and the exporter. On a new machine, preparing the cluster
@@ -36,7 +47,7 @@ install_servers() {
     copy_engines &&
     unpack_program haproxy /usr/sbin/haproxy haproxy &&
     unpack_program exporter-1.86 /usr/bin/prometheus-redis-exporter redis_exporter &&
-    export TEST_HAPROXY=$programs/bin/haproxy
+    export TEST_HAPROXY=$work/bin/haproxy
 }
 
 # TEST_ENGINES: the folders of the servers, by name. Those of the tool are scripts that start the
@@ -61,7 +72,7 @@ copy_engines() {
 # tests without a cluster. It runs with the libraries of its image.
 unpack_program() {
   local image=${CLUSTER_HOME:-$HOME/.cache/kube-cluster}/images/$1.tar root=$work/images/$1 layer
-  mkdir -p "$root/image"
+  mkdir -p "$root/image" "$work/bin"
   tar -xf "$image" -C "$root/image" || return
   for layer in "$root"/image/blobs/sha256/*; do
     if gzip --test "$layer" 2> /dev/null; then
@@ -69,8 +80,8 @@ unpack_program() {
     fi
   done
   printf '#!/bin/sh\nexec %s --library-path %s %s "$@"\n' "$root/lib64/ld-linux-x86-64.so.2" \
-    "$root/lib/x86_64-linux-gnu:$root/usr/lib/x86_64-linux-gnu" "$root$2" > "$programs/bin/$3"
-  chmod 755 "$programs/bin/$3"
+    "$root/lib/x86_64-linux-gnu:$root/usr/lib/x86_64-linux-gnu" "$root$2" > "$work/bin/$3"
+  chmod 755 "$work/bin/$3"
 }
 
 # The default images, and those of the baseline, which the test of an upgrade installs first.

@@ -3,7 +3,7 @@
 # two cores. Run it in the root of the repository.
 #
 #   jobs.sh list commit|nightly  prints each folder, and whether it needs servers or a cluster
-#   jobs.sh run FOLDER...        runs Jest on that folder, or on several that need the same
+#   jobs.sh run FOLDER...        runs Jest on those folders of one tier, with the settings of the first
 #
 # In place of a folder, nightly:NAME is a project of test/nightly/jest.config.js.
 set -eu

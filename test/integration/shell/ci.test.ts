@@ -53,7 +53,8 @@ const green = runCi();
 
 test('passes if every step does, and runs every part', () => {
   expect(green).toMatchObject({ status: 0, failed: 0 });
-  expect(green.steps.filter((step) => / (one|two|three)$/.test(step))).toHaveLength(3);
+  const words = green.steps.flatMap((step) => step.split(' '));
+  expect(words).toEqual(expect.arrayContaining(['one', 'two', 'three']));
 });
 
 test("begins with the README's two commands, word for word", () => {

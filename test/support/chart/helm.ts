@@ -13,8 +13,6 @@ import type { Fixture, Manifest, Values } from '../manifests';
 
 export const CHART = join(__dirname, '../../../chart');
 
-jest.setTimeout(60_000);
-
 /** The programs of the Helm versions to test. Most tests use only the first. */
 export const HELMS = (process.env.TEST_HELMS ?? 'helm').split(',');
 
