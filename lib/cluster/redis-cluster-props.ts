@@ -98,7 +98,7 @@ export interface RedisClusterProps extends CommonRedisProps {
   /**
    * Resource requests and limits for the containers.
    *
-   * @default - 1Gi of memory for each member; see `ClusterResourcesProps` for each container
+   * @default - 1Gi of memory for each member
    */
   readonly resources?: ClusterResourcesProps;
 

@@ -22,8 +22,9 @@ export interface CommonMetricsProps {
   readonly port?: number;
 
   /**
-   * The exporter image: redis_exporter 1.83 or newer. Older versions expose key values to anyone
-   * who can reach the metrics port.
+   * The exporter image: redis_exporter 1.83 or newer.
+   *
+   * Older versions expose key values to anyone who can reach the metrics port.
    *
    * @default - the exporter image in docs/reference/engines.md#default-images
    * @limit image,
@@ -76,7 +77,7 @@ export interface CommonMetricsProps {
   /**
    * Annotations for the `<name>-metrics` Service only.
    *
-   * @default - only the release's annotations
+   * @default - none
    * @limit annotations
    * @constraint only with metrics enabled
    */

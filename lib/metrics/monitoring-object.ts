@@ -26,7 +26,7 @@ export interface MonitoringObjectProps {
   /**
    * Labels for Prometheus or Grafana to select the object, often `release: prometheus`.
    *
-   * @default - only the release's labels
+   * @default - none
    * @limit labels
    */
   readonly labels?: { [key: string]: string };

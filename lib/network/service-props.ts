@@ -39,7 +39,7 @@ export interface RedisServiceProps {
   /**
    * Labels for this Service only.
    *
-   * @default - only the release's labels
+   * @default - none
    * @limit labels
    */
   readonly labels?: { [key: string]: string };
@@ -47,7 +47,7 @@ export interface RedisServiceProps {
   /**
    * Annotations for this Service only.
    *
-   * @default - only the release's annotations
+   * @default - none
    * @limit annotations
    */
   readonly annotations?: { [key: string]: string };

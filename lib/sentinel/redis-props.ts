@@ -65,16 +65,18 @@ export interface RedisProps extends CommonRedisProps {
   /**
    * Resource requests and limits for the containers.
    *
-   * @default - 1Gi of memory for Redis; see `SentinelResourcesProps` for each container
+   * @default - 1Gi of memory for Redis
    * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
    */
   readonly resources?: SentinelResourcesProps;
 
   /**
-   * Additional or overriding directives for redis.conf. Each key is a directive name, and each
-   * value holds its arguments in redis.conf syntax. For a repeatable directive, include the first
-   * argument in the key, as in `client-output-buffer-limit pubsub`. `true` is written as `yes` and
-   * `false` as `no`. The directives are appended to the file, sorted by key.
+   * Additional or overriding directives for redis.conf.
+   *
+   * Each key is a directive name, and each value holds its arguments in redis.conf syntax. For a
+   * repeatable directive, include the first argument in the key, as in
+   * `client-output-buffer-limit pubsub`. `true` is written as `yes` and `false` as `no`. The
+   * directives are appended to the file, sorted by key.
    * `'rename-command FLUSHALL': ''` disables a command. That works for DEBUG, FLUSHALL, FLUSHDB and
    * KEYS; use `Auth.acl()` to restrict others.
    *
@@ -95,8 +97,10 @@ export interface RedisProps extends CommonRedisProps {
   readonly modules?: RedisModule[];
 
   /**
-   * Additional or overriding directives for sentinel.conf. For a per-master directive, use the key
-   * `sentinel <directive>`; the master name is inserted for you.
+   * Additional or overriding directives for sentinel.conf.
+   *
+   * For a per-master directive, use the key `sentinel <directive>`; the master name is inserted for
+   * you.
    *
    * @default - none
    * @constraint directives and values that the engine accepts; directives that the release depends

@@ -56,7 +56,7 @@ export interface CommonRedisProps extends ReleaseProps {
   /**
    * Pod customization: metadata, image pulls, security context, volumes and extra containers.
    *
-   * @default - no additions; user and group 999
+   * @default - none
    */
   readonly pod?: RedisPodProps;
 

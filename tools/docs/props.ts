@@ -2,7 +2,7 @@
 //
 // The assembly contains the types and the docstrings of the library. Each struct gets a table of its
 // props, and each class (RedisStorage, Engine) a table of its factories. A row has the summary of
-// the docstring, and links to API.md for the rest. Inherited props are listed once, in the section
+// the docstring, and its name links to API.md for the rest. Inherited props are listed once, in the section
 // of the base struct. Tags: @default, @constraint, @limit.
 
 import type * as spec from '@jsii/spec';
@@ -26,7 +26,8 @@ These are the props of the \`Redis\` construct, and the keys of a
 [\`RedisClusterProps\`](#redisclusterprops). A prop is optional unless it is marked as required, and
 has no value unless a default is given. \`<name>\` stands for the release name.
 
-Each row has a summary. *More* leads to the full text, including any risks and the allowed syntax.`;
+Each row has a summary, and each heading or name that is a link leads to the full text. That has any
+risks, and the limits on names, versions and other text.`;
 
 /**
  * A Markdown table at the end of a docstring. It does not fit in a cell, so it follows the table of
@@ -74,11 +75,13 @@ const cell = (text: string) =>
 
 const linkToApi = (text: string, id: string) => `[${text}](../../API.md#${id})`;
 
-/** The summary of a docstring, and a link to its section of API.md if that says more. */
-function description({ docs = {} }: spec.Documentable, id: string, hasSyntax = false) {
-  const text = linkPaths(cell(docs.summary ?? ''));
-  return docs.remarks || hasSyntax ? `${text} ${linkToApi('More', id)}` : text;
-}
+const summary = ({ docs }: spec.Documentable) => linkPaths(cell(docs?.summary ?? ''));
+
+/** A name, which links to its section of API.md if that says more than this page. */
+const linkIf = (saysMore: boolean, name: string, id: string) =>
+  saysMore ? linkToApi(name, id) : name;
+
+const hasRemarks = ({ docs }: spec.Documentable) => docs?.remarks !== undefined;
 
 const names = (items: { name: string }[]) => items.map(({ name }) => `\`${name}\``).join(', ');
 
@@ -97,24 +100,25 @@ function linkType(type: spec.TypeReference) {
   return types[fqn]?.kind === 'enum' ? linkToApi(`\`${text}\``, fqn) : `\`${text}\``;
 }
 
-/** The other limits are about syntax, such as that of a label, and would repeat in many rows. */
+/** The other limits are on text, such as the form of a label, and would repeat in many rows. */
 const isRange = ({ minimum, maximum }: Limit) => minimum !== undefined || maximum !== undefined;
 
 function propRow(prop: spec.Property, owner: string) {
   const element = types[elementFqn(prop.type)];
   const fallback = linkPaths(defaultText(prop));
   const constraint = cell(describeConstraints(prop, isRange));
-  const hasSyntax = constraint !== cell(describeConstraints(prop));
+  const saysMore = hasRemarks(prop) || constraint !== cell(describeConstraints(prop));
+  const name = linkIf(saysMore, `\`${prop.name}\``, `${owner}.property.${prop.name}`);
   // Lines of one cell, because a column for each would not fit on a page.
   const lines = [
-    description(prop, `${owner}.property.${prop.name}`, hasSyntax),
+    summary(prop),
     element?.kind === 'enum' && `**Values:** ${names(element.members)}`,
     !prop.optional && '**Required**',
     fallback && `**Default:** ${fallback}`,
     constraint && `**Constraint:** ${constraint}`,
   ];
   const type = linkType(prop.type);
-  return `| **\`${prop.name}\`**${BREAK}${type} | ${lines.filter(Boolean).join(BREAK)} |`;
+  return `| **${name}**${BREAK}${type} | ${lines.filter(Boolean).join(BREAK)} |`;
 }
 
 function signature({ name, parameters = [] }: spec.Method) {
@@ -169,18 +173,18 @@ function factoryTable(owner: spec.Type) {
     const links = (factory.parameters ?? [])
       .filter(({ type }) => sections.has(elementFqn(type)))
       .map(({ type }) => `${BREAK}**Props:** ${linkType(type)}`);
-    const text = description(factory, `${owner.fqn}.${factory.name}`);
-    return `| \`${usage}\` | ${text}${links.join('')} |`;
+    const name = linkIf(hasRemarks(factory), `\`${usage}\``, `${owner.fqn}.${factory.name}`);
+    return `| ${name} | ${summary(factory)}${links.join('')} |`;
   });
   return ['| Choice | Description |', '|---|---|', ...rows].join('\n');
 }
 
 function renderSection(fqn: string) {
   const type = types[fqn];
-  // A summary alone would only repeat the row that links here.
-  const lead = type.docs?.remarks ? [description(type, fqn)] : [];
+  // The type's summary would only repeat the row that links here.
+  const heading = `## ${linkIf(hasRemarks(type), type.name, fqn)}`;
   const parts = type.kind === 'interface' ? structParts(type) : [factoryTable(type)];
-  return [`## ${type.name}`, ...lead, ...parts].join('\n\n');
+  return [heading, ...parts].join('\n\n');
 }
 
 export function renderProps() {

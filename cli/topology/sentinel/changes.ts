@@ -156,11 +156,8 @@ export const changeRows: readonly Row[] = [
       'keeps port 6379. ' +
       'If you have set `maxmemory`, a larger replication backlog takes a part of it.',
     background:
-      'The new members copy the data, then the old pod is replaced and the Sentinels elect a ' +
-      'master. No acknowledged write is lost. ' +
-      `Writes stop once, for about \`failover.downAfter\` plus ${ELECTION_SECONDS} seconds. With ` +
-      '`proxy: {}`, clients keep the host `<name>-master`. If `diff` compares with the cluster, ' +
-      'it also checks that the data leaves room for the backlog.',
+      `Writes stop once, for about \`failover.downAfter\` plus ${ELECTION_SECONDS} seconds: ` +
+      `see ${guide('start-with-one-server/add-failover')}.`,
     when: grows,
     describe: describeMemberCounts,
     describeCost: describeGrowthCost,

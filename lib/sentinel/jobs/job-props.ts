@@ -7,7 +7,7 @@ export interface VerificationProps extends RedisJobProps {
   /**
    * Annotations for the Job, such as one that makes Argo CD or Flux recreate it.
    *
-   * @default - only the release's annotations
+   * @default - none
    * @limit annotations
    */
   readonly annotations?: { [key: string]: string };

@@ -39,8 +39,10 @@ export interface EngineProps {
   /** The server in the image. Determines the binary names and the supported directives. */
   readonly family: EngineFamily;
   /**
-   * The server version: `8.2` or `8.2.11`. The generated configuration depends on this version, not
-   * on the image tag. A version without a patch level is treated as the latest patch release.
+   * The server version: `8.2` or `8.2.11`.
+   *
+   * The generated configuration depends on this version, not on the image tag. A version without a
+   * patch level is treated as the latest patch release.
    *
    * @limit version
    * @constraint Redis 7.0 or newer, Valkey 7.2 or newer

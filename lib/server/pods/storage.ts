@@ -24,9 +24,7 @@ export interface VolumeClaimProps {
   /**
    * The size of each member's volume: `8Gi`.
    *
-   * @constraint at least 6 x `maxmemory` with the append-only file (the default), 3 x with
-   * snapshots only, or 1 x without persistence. If `maxmemory` is below 64Mi, the append-only file
-   * needs 3.5 x `maxmemory` + 160Mi instead.
+   * @constraint large enough for `maxmemory`: see docs/how-to/choose-sizes.md#volumes
    * @see https://kubernetes.io/docs/concepts/storage/persistent-volumes/
    * @example '8Gi'
    */
@@ -105,9 +103,7 @@ export interface EmptyDirProps {
    * The volume's size limit. Kubernetes evicts a pod that exceeds it.
    *
    * @default - no limit
-   * @constraint at least 6 x `maxmemory` with the append-only file (the default), 3 x with
-   * snapshots only, or 1 x without persistence. If `maxmemory` is below 64Mi, the append-only file
-   * needs 3.5 x `maxmemory` + 160Mi instead.
+   * @constraint large enough for `maxmemory`: see docs/how-to/choose-sizes.md#volumes
    * @see https://kubernetes.io/docs/concepts/storage/volumes/#emptydir
    */
   readonly sizeLimit?: Size | string;

@@ -45,7 +45,7 @@ export interface ReleaseProps {
   /**
    * Labels for the release's objects, including pods. The PVCs have their own, in `storage`.
    *
-   * @default - only the labels that the release sets
+   * @default - none
    * @limit labels
    * @see https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/
    */
@@ -54,7 +54,7 @@ export interface ReleaseProps {
   /**
    * Annotations for the release's objects, including pods. The PVCs have their own, in `storage`.
    *
-   * @default - only the annotations that the release sets
+   * @default - none
    * @limit annotations
    * @see https://kubernetes.io/docs/concepts/overview/working-with-objects/annotations/
    */

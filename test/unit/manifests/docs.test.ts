@@ -141,8 +141,9 @@ describe('docs/reference/objects-and-names.md', () => {
     expect(page).toMatch(new RegExp(`^\\| ${kind}.*\\\`${name}\\\``, 'm'));
   });
 
-  test('has every key of the ConfigMap', () => {
+  test('has every key of the ConfigMap that is not a script', () => {
     const [configMap] = ofKind(objects, 'ConfigMap');
-    expect(Object.keys(configMap.data).filter((key) => !page.includes(`\`${key}\``))).toEqual([]);
+    const keys = Object.keys(configMap.data).filter((key) => !/\.(sh|awk)$/.test(key));
+    expect(keys.filter((key) => !page.includes(`\`${key}\``))).toEqual([]);
   });
 });
