@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-fceedad3
+  name: redis-config-b6c5bd8c
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -1558,11 +1558,27 @@ data:
     . /etc/redis/library.sh
     . /etc/redis/writes.sh
 
-    # step_down NEW_MASTER
+    # Prints this pod's INFO, once Redis answers.
+    await_info() {
+      local info
+      until info=$(local_info); do
+        sleep "$RETRY_SECONDS"
+      done
+      printf '%s\n' "$info"
+    }
+
+    # step_down NEW_MASTER: repeats an attempt that timed out. Sentinel can't make up for it, because
+    # a pause of the writes blocks its commands too.
     step_down() {
-      log "replaced by $1: stepping down"
-      [ ! -e "$STOPPING" ] || send "$LOCALHOST" "$STOP_LISTENING" > /dev/null
-      demote "$LOCALHOST" "$1"
+      local master="$1"
+      log "replaced by $master: stepping down"
+      while [ -n "$master" ] && [ "$master" != "$SELF" ]; do
+        [ ! -e "$STOPPING" ] || send "$LOCALHOST" "$STOP_LISTENING" > /dev/null
+        demote "$LOCALHOST" "$master"
+        is_master "$(await_info)" || break
+        sleep "$BUSY_SECONDS"
+        master=$(named_master)
+      done
     }
 
     # after_switch NEW_MASTER: Sentinel kills this script after a minute, and runs it again later.
@@ -1572,9 +1588,7 @@ data:
         case $info in
           '' | BUSY*) end_if_hung ;; # not one that is only starting
         esac
-        until info=$(local_info); do
-          sleep "$RETRY_SECONDS"
-        done
+        info=$(await_info)
       fi
       ! is_master "$info" || [ "$(named_master)" != "$1" ] || step_down "$1"
     }
@@ -2969,7 +2983,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-fceedad3
+            name: redis-config-b6c5bd8c
           name: config
         - emptyDir:
             medium: Memory

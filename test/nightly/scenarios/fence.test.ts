@@ -13,6 +13,7 @@ import { awaitSuccessor } from '../../support/servers/events';
 import { expectDrill, expectHonestScript, orderFailover } from '../../support/servers/fence';
 import { until } from '../../support/servers/poll';
 import { type LocalRelease, PASSWORD } from '../../support/servers/release';
+import { amendFile } from '../../support/servers/shortcut';
 import { withRelease } from '../../support/servers/with-release';
 
 test.each(['redis-7.0', 'redis-8.6', 'valkey-8.1', 'valkey-9.1'])(
@@ -46,6 +47,28 @@ test('SENTINEL FAILOVER loses nothing with TLS and 100m for Sentinel', async () 
     for (const folder of Object.values(cgroups)) await removeCgroup(folder);
   }
 });
+
+/** Each script's first demotion never reaches Redis, like a TLS handshake that times out. */
+const LOSE_FIRST_DEMOTION = `send() {
+  local host="$1"
+  shift
+  case $* in *REPLICAOF*UNPAUSE*) ! mkdir "/run/redis/lost-$(basename "$0")" 2> /dev/null || return ;; esac
+  printf '%s\\n' "$@" | redis "$host"
+}`;
+
+// It used to stay a paused master, while Sentinel logged +convert-to-slave every five seconds.
+test('the old master becomes a replica, even if the first attempts time out', () =>
+  withRelease('valkey-9.1', {}, async (release) => {
+    const master = await release.settled();
+    const sentinel = release.pod(master).container('sentinel');
+    amendFile(release, master, 'library.sh', LOSE_FIRST_DEMOTION);
+    await sentinel.exec(['sh', '/etc/redis/cli.sh', '-p', '26379', 'SHUTDOWN']); // reloads fence.sh
+    await release.warmedUp(master);
+    await expectDrill(release, master);
+    const { output } = await sentinel.exec(['ls', '/run/redis']);
+    expect(output).toContain('lost-fence.sh');
+    expect(output).toContain('lost-step-down.sh');
+  }));
 
 /** Counts in pipelines until the first error, or until it is told to stop. */
 function startCounting(release: LocalRelease, master: number, batch: number) {

@@ -168,10 +168,12 @@ const hangs = (ping: string | null): Scene => ({
   replies: { 'self INFO': { first: null, after: 'sleep', later: master() }, 'self PING': ping },
 });
 
+const UNTIL_DEMOTED = { first: master(), after: 'self EXEC', later: replica() };
+
 const SWITCHED = {
   args: 'redis observer start self 6379 peer 6379',
   before: REPLACED,
-  replies: { 'self INFO': master() },
+  replies: { 'self INFO': UNTIL_DEMOTED },
 } satisfies Scene;
 
 stage(files, 'step-down.sh', SWITCHED)
@@ -203,6 +205,15 @@ stage(files, 'step-down.sh', SWITCHED)
     'another member was the master': { args: 'redis observer start third 6379 peer 6379' },
   });
 
+stage(files, 'step-down.sh', { ...SWITCHED, ...when('self INFO', master()) }).unless(
+  'repeats the demotion',
+  ['self REPLICAOF peer', 'self REPLICAOF'],
+  {
+    'it has worked': when('self INFO', UNTIL_DEMOTED),
+    'it was elected again meanwhile': { stubs: `sleep() { ${monitoring('self')}; }` },
+  },
+);
+
 stage(files, 'step-down.sh', {
   ...SWITCHED,
   before: `${REPLACED}; touch /run/redis/shared/stopping`,
@@ -212,7 +223,7 @@ stage(files, 'step-down.sh', {
 
 stage(files, 'step-down.sh', {
   replies: {
-    'self INFO': master(),
+    'self INFO': UNTIL_DEMOTED,
     'self CONFIG GET': 'replica-announced\nno',
     [`* ${NAMED}`]: 'peer',
   },
