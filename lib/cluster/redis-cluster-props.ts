@@ -137,8 +137,7 @@ export interface RedisClusterProps extends CommonRedisProps {
    * The traffic allowed to and from the members. The cluster bus has no password, so the policy
    * opens it only to members.
    *
-   * @default - members accept traffic from the release's namespace and from Prometheus, and can
-   * connect to each other, and on the same ports to `podNetwork`
+   * @default - see docs/how-to/restrict-the-network.md
    */
   readonly networkPolicy?: RedisNetworkPolicyProps;
 

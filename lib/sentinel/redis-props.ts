@@ -13,7 +13,9 @@ import type { ServicesProps } from './services-props';
 /** The settings of a release. All are optional, and the defaults are suitable for production. */
 export interface RedisProps extends CommonRedisProps {
   /**
-   * The number of members. Each member is a pod with a Redis or Valkey server and a Sentinel.
+   * The number of members.
+   *
+   * Each member is a pod with a Redis or Valkey server and a Sentinel.
    *
    * With 1, the release is a plain server without Sentinel or failover, at `<name>-master`. To add
    * failover under the same host name, set `members: 3, proxy: {}`. You cannot go back to 1.
@@ -138,8 +140,7 @@ export interface RedisProps extends CommonRedisProps {
   /**
    * The traffic allowed to and from the members.
    *
-   * @default - members accept traffic from the release's namespace and from Prometheus, and can
-   * connect to each other, and on the same ports to `podNetwork`
+   * @default - see docs/how-to/restrict-the-network.md
    * @see https://kubernetes.io/docs/concepts/services-networking/network-policies/
    */
   readonly networkPolicy?: RedisNetworkPolicyProps;
@@ -164,7 +165,7 @@ export interface RedisProps extends CommonRedisProps {
    * Scheduled backups, run by the `<name>-backup` CronJob. Every backup is test-restored before it
    * is uploaded, and only then are old backups deleted.
    *
-   * @default - no backups
+   * @default - none
    */
   readonly backup?: BackupProps;
 
@@ -172,7 +173,7 @@ export interface RedisProps extends CommonRedisProps {
    * Initializes a new release from a backup, using the `<name>-restore` Job. Nothing is restored if
    * any member already has data.
    *
-   * @default - a new release starts empty
+   * @default - none
    * @constraint with one member, needs a PVC, and the append-only file or snapshots
    */
   readonly restore?: RestoreProps;
@@ -181,7 +182,7 @@ export interface RedisProps extends CommonRedisProps {
    * Copies all keys from a server of any version into this release, which must be empty, then
    * compares the two. Runs as the `<name>-copy` Job. Stop all writes to the source first.
    *
-   * @default - no copy
+   * @default - none
    */
   readonly copy?: CopyProps;
 
@@ -189,7 +190,7 @@ export interface RedisProps extends CommonRedisProps {
    * A smoke test, run by the `<name>-verification` Job. The test checks every member, Sentinel and
    * Service. To rerun it, delete the Job and reapply the manifests.
    *
-   * @default - no verification
+   * @default - none
    */
   readonly verification?: VerificationProps;
 
@@ -198,7 +199,7 @@ export interface RedisProps extends CommonRedisProps {
    * this prop is set, the release has no client Services. The source cannot be another release of
    * this library. To finish the migration, see docs/how-to/move-a-running-redis.md.
    *
-   * @default - the release has its own master
+   * @default - none
    * @constraint the release's engine must be able to read the source's data format; incompatible
    * with `backup`, `restore`, `copy` and `verification`; only with 3 or more members
    */

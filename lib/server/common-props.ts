@@ -17,10 +17,10 @@ export interface CommonRedisProps extends ReleaseProps {
 
   /**
    * Each member's `maxmemory` directive, as a Kubernetes quantity: `512Mi`. It covers the data
-   * and the replication backlog. A value above the default causes a warning.
+   * and the replication backlog. A value above the default causes a warning. If you set a volume
+   * size but no memory limit, the default is reduced to fit the volume.
    *
-   * @default - half the memory limit minus 8Mi, plus the backlog: 536Mi with a limit of 1Gi. If
-   * you set a volume size but no memory limit, `maxmemory` is also reduced to fit the volume.
+   * @default - half the memory limit minus 8Mi, plus the backlog: 536Mi with a limit of 1Gi
    * @constraint at least 13Mi; at most about two thirds of the memory limit, and small enough for
    * the volume, if you set them
    * @see https://redis.io/docs/latest/develop/reference/eviction/

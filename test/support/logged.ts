@@ -19,6 +19,7 @@ export const LOGGED = {
   newerDataElsewhere: 'may have newer data',
   foreignData: 'no release wrote',
   persistenceChanged: 'appendonly was changed',
+  waitingForBackup: 'waiting for the backup',
   growing: 'the release is growing',
   lostIdentity: 'nodes.conf is empty or missing',
   certificateNotLoaded: 'has not loaded',

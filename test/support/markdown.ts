@@ -21,15 +21,13 @@ export interface CodeBlock {
 export interface SettingsExample {
   readonly construct: CodeBlock;
   readonly yaml: CodeBlock;
-  /** The title of the folded section. */
-  readonly summary: string;
 }
 
 /** A fenced block, which may be indented: "```ts\nnew Redis(chart, 'redis');\n```". */
 const FENCED = /^(?<indent> *)```(?<language>\w+)\n(?<code>.*?)^ *```$/gms;
 
 /** Nothing but the start of a folded section: "<details>\n<summary>Release file</summary>". */
-const FOLD = /^\s*<details>\s*<summary>(?<summary>.*)<\/summary>\n\n$/;
+const FOLD = /^\s*<details>\s*<summary>.*<\/summary>\n\n$/;
 
 /** The start of a manifest, "apiVersion: v1", or of another tool's file, "# prometheus.yml". */
 const OTHER_YAML = /^(apiVersion:|# \S+\.ya?ml\n)/;
@@ -78,9 +76,8 @@ export function readSettingsExamples(page: string): SettingsExample[] {
   const examples: SettingsExample[] = [];
   for (const [index, yaml] of blocks.entries()) {
     const construct = blocks[index - 1];
-    const summary = FOLD.exec(yaml.textBefore)?.groups?.summary;
-    if (isReleaseFile(yaml) && construct?.language === 'ts' && summary !== undefined)
-      examples.push({ construct, yaml, summary });
+    if (isReleaseFile(yaml) && construct?.language === 'ts' && FOLD.test(yaml.textBefore))
+      examples.push({ construct, yaml });
   }
   return examples;
 }

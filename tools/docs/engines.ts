@@ -35,7 +35,7 @@ The table covers the core data types. Redis 8.0 cannot load the vector sets of R
 ## Security fixes
 
 Synth warns if your version lacks a security patch or support. With TLS, it
-[rejects](../how-to/operate.md#security-patches) a version with one of these vulnerabilities:
+rejects a version with one of these vulnerabilities:
 
 ${VULNERABILITY_ITEMS.join('\n')}
 

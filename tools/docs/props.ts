@@ -115,7 +115,7 @@ function propRow(prop: spec.Property, owner: string) {
     element?.kind === 'enum' && `**Values:** ${names(element.members)}`,
     !prop.optional && '**Required**',
     fallback && `**Default:** ${fallback}`,
-    constraint && `**Constraint:** ${constraint}`,
+    constraint && `**Constraint:** ${linkPaths(constraint)}`,
   ];
   const type = linkType(prop.type);
   return `| **${name}**${BREAK}${type} | ${lines.filter(Boolean).join(BREAK)} |`;

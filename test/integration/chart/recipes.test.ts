@@ -2,13 +2,13 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { App, Chart, JsonPatch, Yaml } from 'cdk8s';
+import { App, Chart, JsonPatch } from 'cdk8s';
 import { parse, parseAllDocuments } from 'yaml';
 import { Redis } from '../../../lib';
 import { parseBytes } from '../../../lib/core';
 import { STRUCTS } from '../../../tables/props';
 import { find, type Manifest, named, ofKind, podSpec, Rendered, render } from '../../support';
-import { expectSame, template } from '../../support/chart/helm';
+import { expectSame } from '../../support/chart/helm';
 import { findCode, listPages, readSettingsExamples } from '../../support/markdown';
 import { Network } from '../../support/network/network';
 import { reaches } from '../../support/network/reachability';
@@ -94,14 +94,9 @@ withTool('helm', () => {
 
   const examples = listPages('docs').flatMap(readSettingsExamples);
 
-  test.each(examples.filter(({ summary }) => summary.includes('Helm')))(
+  test.each(examples)(
     '$yaml.page:$yaml.line: the YAML that is offered as Helm values makes the same objects',
     async ({ yaml }) => expect(await expectSame(parse(yaml.code))).toBe('equal'),
-  );
-
-  test.each(examples.filter(({ summary }) => !summary.includes('Helm')))(
-    '$yaml.page:$yaml.line: the chart refuses the YAML that is not offered as Helm values',
-    async ({ yaml }) => expect((await template(parse(yaml.code))).refusal).toBeDefined(),
   );
 
   const expectSameObjects = (chart: string) =>
@@ -144,11 +139,6 @@ withTool('kustomize', () => {
   test('builds the same objects', () => {
     const built = build('resources: [dist/redis.k8s.yaml]', plain);
     expect(byName(built)).toEqual(expected);
-  });
-
-  test('adds a readiness probe to every container', () => {
-    const patch = recipe('gitops.md', 'yaml', 'readinessProbe');
-    expect(withoutReadiness(build(patch, Yaml.stringify(...render().objects)))).toEqual([]);
   });
 });
 

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { BackupStore, ExternalRedis } from '../../../lib';
 import { template } from '../../support/chart/helm';
+import { LOGGED } from '../../support/logged';
 import { fill, picture } from '../../support/servers/copied-data';
 import { runJob } from '../../support/servers/job';
 import { until } from '../../support/servers/poll';
@@ -30,7 +31,7 @@ test('a new server takes no write before it has the backup, and later keeps its 
   const redis = { ...ONE, restore: { from: store } };
   await withStartingRelease('redis-8.2', { redis }, async (release) => {
     const write = () => release.ask(0, (client) => client.set('later', 1));
-    await until('the wait', 60, () => release.logs().includes('waiting for the backup'));
+    await until('the wait', 60, () => release.logs().includes(LOGGED.waitingForBackup));
     await expect(write()).rejects.toThrow();
 
     expect(await runJob(release, 'restore', { claims })).toMatchObject({ code: 0 });

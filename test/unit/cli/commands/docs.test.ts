@@ -27,7 +27,7 @@ test('every topic that a message names exists', async () => {
 test('a section ends at the next one, and its links are commands', async () => {
   const { output = '' } = await run(['docs', 'troubleshooting/an-update-went-wrong']);
   expect(output.match(/^## .*/gm)).toEqual(['## An update went wrong']);
-  expect(output).toContain('docs troubleshooting/rewrite-the-append-only-files');
+  expect(output).toContain('docs operate/rewrite-the-data-files');
   expect(output).not.toContain('](');
 });
 

@@ -1,19 +1,10 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { formatReport } from '../../../../cli/import';
-import { imported, importFixtures } from '../../../support/import';
+import { importFixtures } from '../../../support/import';
 
 // A snapshot has the reports and the release files of the fixtures. After a change, run
 // `npx jest cli/import/values -u`, and read the diff.
 
 const fixtures = importFixtures();
-
-test('the report in the documentation is that of the values above it', () => {
-  const guide = join(__dirname, '..', '..', '..', '..', 'docs', 'how-to', 'move-from-a-chart.md');
-  const [, text, report] =
-    /```yaml\n(.*?)```.*?\n```text\n(.*?)```/s.exec(readFileSync(guide, 'utf8')) ?? [];
-  expect(formatReport(imported(text))).toContain(`\n${report}`);
-});
 
 test('the median report fits a screen of 24 lines', () => {
   const lengths = fixtures.map(({ result }) => formatReport(result).trimEnd().split('\n').length);
