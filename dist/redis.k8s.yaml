@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-b6c5bd8c
+  name: redis-config-2c42759f
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -1070,8 +1070,10 @@ data:
     # Called by: init.sh. Runs beside Redis for as long as that runs.
     # Changes:   releases or holds back this pod's Redis; deletes LAST_WRITE; calls reconcile_disk. Once
     #            in the pod's life, closes the Sentinels' connections to this pod: see renew_links.
+    #            Ends a pause of the writes that a failover has left behind.
     . /etc/redis/library.sh
     . /etc/redis/disk.sh
+    . /etc/redis/writes.sh
 
     LINKS_RENEWED=/run/redis/links-renewed        # outlives the container, but not the pod
     LINK_NAME='sentinel-[0-9a-f]{8}-(cmd|pubsub)' # what Sentinel calls its connections
@@ -1091,6 +1093,27 @@ data:
       release "$LOCALHOST" "$priority" && log 'in sync: released, Sentinel may promote this replica'
     }
 
+    # is_fenced INFO: this master has the endless pause of pause_writes, which blocks a PUBLISH.
+    is_fenced() {
+      case $1 in *min_slaves_good_slaves:*) return 1 ;; esac
+      is_master "$1" && [ ! -e "$STOPPING" ] &&
+        has "$(redis "$LOCALHOST" CONFIG GET repl-ping-replica-period)" "$NEVER_SECONDS" &&
+        [ -z "$(redis "$LOCALHOST" PUBLISH paused now)" ]
+    }
+
+    # If fence.sh is killed before it has announced the next master, Sentinel keeps this one.
+    lift_abandoned_fence() {
+      local deadline=$(($(uptime_ms) + FENCE_MS))
+      while is_before "$deadline"; do
+        sleep "$BUSY_SECONDS"
+        is_fenced "$(local_info)" || return
+      done
+      ! is_master "$(in_parallel "$OTHERS" redis_info)" || return
+      [ "$(current_master)" = "$SELF" ] && [ ! -e "$STOPPING" ] || return
+      log 'a failover was abandoned: resuming writes'
+      send "$LOCALHOST" "$(resume_commands)" > /dev/null
+    }
+
     # reconcile INFO PREVIOUS_INFO: fails if something is left to do.
     reconcile() {
       ! is_loading "$1" || return 1
@@ -1101,6 +1124,8 @@ data:
       fi
       if is_master "$1" && ! is_master "$2"; then
         hold_back "$LOCALHOST" && log 'master: held back, in case it returns stale'
+      elif is_fenced "$1"; then
+        lift_abandoned_fence
       elif is_held_back "$1" && replicates_member "$1"; then
         # A Sentinel that still takes our master for down would replace it with this replica.
         is_in_sync "$1" && is_master_up && [ ! -e "$STOPPING" ] && release_self "$1"
@@ -1908,7 +1933,7 @@ data:
     #   a pod falls silent       sentinel   watch.sh        hastens an election, or pauses the writes
     #   an election or an order  sentinel   fence.sh        stops the writes, checks and promotes
     #   a new master             sentinel   step-down.sh    saves it, and demotes the previous one
-    #   timer                    redis      reconcile.sh    releases or holds back this member
+    #   timer                    redis      reconcile.sh    releases, holds back or unpauses this member
     #                            sentinel   report-disk.sh  tells the other pods what is on this disk
     #
     #   SIGNAL         FROM                    TO                         MEANING
@@ -2983,7 +3008,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-b6c5bd8c
+            name: redis-config-2c42759f
           name: config
         - emptyDir:
             medium: Memory

@@ -2,8 +2,10 @@
 # Called by: init.sh. Runs beside Redis for as long as that runs.
 # Changes:   releases or holds back this pod's Redis; deletes LAST_WRITE; calls reconcile_disk. Once
 #            in the pod's life, closes the Sentinels' connections to this pod: see renew_links.
+#            Ends a pause of the writes that a failover has left behind.
 . /etc/redis/library.sh
 . /etc/redis/disk.sh
+. /etc/redis/writes.sh
 
 LINKS_RENEWED=/run/redis/links-renewed        # outlives the container, but not the pod
 LINK_NAME='sentinel-[0-9a-f]{8}-(cmd|pubsub)' # what Sentinel calls its connections
@@ -23,6 +25,27 @@ release_self() {
   release "$LOCALHOST" "$priority" && log 'in sync: released, Sentinel may promote this replica'
 }
 
+# is_fenced INFO: this master has the endless pause of pause_writes, which blocks a PUBLISH.
+is_fenced() {
+  case $1 in *min_slaves_good_slaves:*) return 1 ;; esac
+  is_master "$1" && [ ! -e "$STOPPING" ] &&
+    has "$(redis "$LOCALHOST" CONFIG GET repl-ping-replica-period)" "$NEVER_SECONDS" &&
+    [ -z "$(redis "$LOCALHOST" PUBLISH paused now)" ]
+}
+
+# If fence.sh is killed before it has announced the next master, Sentinel keeps this one.
+lift_abandoned_fence() {
+  local deadline=$(($(uptime_ms) + FENCE_MS))
+  while is_before "$deadline"; do
+    sleep "$BUSY_SECONDS"
+    is_fenced "$(local_info)" || return
+  done
+  ! is_master "$(in_parallel "$OTHERS" redis_info)" || return
+  [ "$(current_master)" = "$SELF" ] && [ ! -e "$STOPPING" ] || return
+  log 'a failover was abandoned: resuming writes'
+  send "$LOCALHOST" "$(resume_commands)" > /dev/null
+}
+
 # reconcile INFO PREVIOUS_INFO: fails if something is left to do.
 reconcile() {
   ! is_loading "$1" || return 1
@@ -33,6 +56,8 @@ reconcile() {
   fi
   if is_master "$1" && ! is_master "$2"; then
     hold_back "$LOCALHOST" && log 'master: held back, in case it returns stale'
+  elif is_fenced "$1"; then
+    lift_abandoned_fence
   elif is_held_back "$1" && replicates_member "$1"; then
     # A Sentinel that still takes our master for down would replace it with this replica.
     is_in_sync "$1" && is_master_up && [ ! -e "$STOPPING" ] && release_self "$1"

@@ -20,7 +20,7 @@
 #   a pod falls silent       sentinel   watch.sh        hastens an election, or pauses the writes
 #   an election or an order  sentinel   fence.sh        stops the writes, checks and promotes
 #   a new master             sentinel   step-down.sh    saves it, and demotes the previous one
-#   timer                    redis      reconcile.sh    releases or holds back this member
+#   timer                    redis      reconcile.sh    releases, holds back or unpauses this member
 #                            sentinel   report-disk.sh  tells the other pods what is on this disk
 #
 #   SIGNAL         FROM                    TO                         MEANING

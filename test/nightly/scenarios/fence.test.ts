@@ -48,6 +48,13 @@ test('SENTINEL FAILOVER loses nothing with TLS and 100m for Sentinel', async () 
   }
 });
 
+/** Its helpers then read the amended scripts. */
+async function restartSentinel(release: LocalRelease, ordinal: number): Promise<void> {
+  const sentinel = release.pod(ordinal).container('sentinel');
+  await sentinel.exec(['sh', '/etc/redis/cli.sh', '-p', '26379', 'SHUTDOWN']);
+  await release.warmedUp(ordinal);
+}
+
 /** Each script's first demotion never reaches Redis, like a TLS handshake that times out. */
 const LOSE_FIRST_DEMOTION = `send() {
   local host="$1"
@@ -62,12 +69,28 @@ test('the old master becomes a replica, even if the first attempts time out', ()
     const master = await release.settled();
     const sentinel = release.pod(master).container('sentinel');
     amendFile(release, master, 'library.sh', LOSE_FIRST_DEMOTION);
-    await sentinel.exec(['sh', '/etc/redis/cli.sh', '-p', '26379', 'SHUTDOWN']); // reloads fence.sh
-    await release.warmedUp(master);
+    await restartSentinel(release, master);
     await expectDrill(release, master);
     const { output } = await sentinel.exec(['ls', '/run/redis']);
     expect(output).toContain('lost-fence.sh');
     expect(output).toContain('lost-step-down.sh');
+  }));
+
+// The master used to stay paused for a day, and its replicas logged "PRIMARY timeout".
+test('writes resume if the leading Sentinel is killed between promotion and announcement', () =>
+  withRelease('valkey-9.1', {}, async (release) => {
+    const master = await release.settled();
+    const leader = (master + 1) % 3;
+    const killed = 'gather_replicas() { log killed; kill -KILL "$SENTINEL_PID"; exit; }';
+    amendFile(release, leader, 'promotion.sh', killed);
+    await restartSentinel(release, leader);
+    const load = await release.load();
+    await load.steady();
+    await until('an accepted order', 60, () => release.askSentinel(leader, 'FAILOVER', 'redis'));
+    await until('the kill', 60, () => release.logs(1000).includes('fence.sh: killed'));
+    await load.steady({ deadlineMilliseconds: 60_000 });
+    await release.settled();
+    expect((await load.finish()).lost).toBe(0);
   }));
 
 /** Counts in pipelines until the first error, or until it is told to stop. */

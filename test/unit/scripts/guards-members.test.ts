@@ -132,6 +132,34 @@ stage(files, 'reconcile.sh', {
     before: 'touch last-write',
   });
 
+stage(files, 'reconcile.sh', {
+  stubs: `${LINKS_RENEWED}; FENCE_MS=200`,
+  replies: {
+    'self INFO': master(),
+    '* INFO': replica(),
+    'self CONFIG GET': 'repl-ping-replica-period\n2000000',
+    'self PUBLISH': null,
+    [`* ${NAMED}`]: 'self',
+  },
+  sleeps: 3,
+}).unless(
+  'lifts an abandoned fence',
+  ['self CONFIG SET min-replicas-to-write 1', 'self CLIENT UNPAUSE'],
+  {
+    'the pause has an end': when('self INFO', master({ min_slaves_good_slaves: 1 })),
+    'the pause is not ours': when('self CONFIG GET', 'repl-ping-replica-period\n5'),
+    'the pause is over': when('self PUBLISH', '0'),
+    'the failover goes on': when('self INFO', {
+      first: master(),
+      after: 'self PUBLISH',
+      later: replica(),
+    }),
+    'another member is a master': when('peer INFO', master()),
+    'a Sentinel names another master': when(`third:26379 ${NAMED}`, 'peer'),
+    'it is stopping': { before: 'touch /run/redis/shared/stopping' },
+  },
+);
+
 stage(render({ redisConfig: { appendonly: false, save: '900 1' } }).files, 'reconcile.sh', {
   before: WITH_DATA,
   stubs: LINKS_RENEWED,
