@@ -27,12 +27,13 @@ install_programs() {
   export TEST_EXCUSE=TEST_CHARTS
 }
 
-# The site's tests take minutes, so they run once for each version of the site and the importer.
+# The site's tests take minutes, so they run once for each version of the site, the importer and the
+# generators of its pages.
 test_site_if_changed() {
   local passed_before
-  passed_before=$cache/site-$(version_of site cli/import)
+  passed_before=$cache/site-$(version_of site cli/import tools/docs)
   if [ -e "$passed_before" ]; then
-    echo 'The site and the importer have not changed since these tests passed.'
+    echo 'These tests have passed for this version of the site.'
     return
   fi
   command -v chromium || apt-get install -qq --no-install-recommends chromium > /dev/null || return

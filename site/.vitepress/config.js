@@ -63,8 +63,8 @@ function withCheckboxes(markdown) {
 /** A type in API.md: `### Redis`, an optional `- *Implements:* ...`, and the summary. */
 const API_TYPE = /^### .*\n\n(?:- .*\n\n)?[^#\n]*/gm;
 
-/** The name of a setting, at the start of its row in docs/reference/props.md. */
-const SETTING = /(?<=^\| )\*\*`\w+`\*\* /gm;
+/** The name of a setting, or its link, at the start of its row in docs/reference/props.md. */
+const SETTING = /(?<=^\| )\*\*\[?`\w+`\S* /gm;
 
 /** Of the API reference, only the types are indexed: their members would bury the guides. */
 function searchable(text, env, markdown) {

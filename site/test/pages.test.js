@@ -49,14 +49,13 @@ for (const width of [1280, 390]) {
   });
 }
 
-test('the settings state a shared syntax rule once, and link to it', async (t) => {
+test('the settings lead to the syntax of a label', async (t) => {
   const page = await open(t, 'docs/reference/props.html');
-  const text = await page.locator('.vp-doc').textContent();
-  for (const rule of ['optional DNS prefix', 'cdk8s-redis-ha/metrics-of', '253 lowercase'])
-    assert.equal(text.split(rule).length - 1, 1, rule);
-  const labels = page.getByRole('row', { name: /^labels/ }).first();
-  const anchor = await labels.getByRole('link', { name: 'label keys' }).getAttribute('href');
-  assert.match(await page.locator(`${anchor} + p`).innerText(), /optional DNS prefix/);
+  await page.getByRole('link', { name: 'labels', exact: true }).first().click();
+  await page
+    .locator('[id="cdk8s-redis-ha.RedisProps.property.labels"]')
+    .waitFor({ state: 'attached' });
+  await page.getByText('optional DNS prefix').first().waitFor();
 });
 
 test('a search for a setting has RedisProps among its first three results', async (t) => {

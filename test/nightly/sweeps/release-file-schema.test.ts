@@ -15,8 +15,9 @@ test.each([...PLACES, ...CLUSTER_PLACES])('the schema and synth agree on $path',
   for (const value of [...SHAPES, ...valuesAt(place.type)]) {
     const file = place.with(value);
     const [problem] = findProblems(file);
-    // An editor marks a key with nothing under it as unfinished. Synth reads it as no key.
-    if (isEmptiedSection(place.type, value) && !place.path.includes('[')) {
+    // An editor marks a key with nothing under it as unfinished. Synth reads it as no key, except
+    // in an element of a list or a map.
+    if (isEmptiedSection(place.type, value) && !/\[|\.overrides\./.test(place.path)) {
       expect(inSchema(file)).toBe(false);
       const [withoutKey] = findProblems(place.with(undefined));
       expect(problem === undefined).toBe(withoutKey === undefined);

@@ -86,7 +86,7 @@ function below(place: Place): Place[] {
   if (type.collection === 'map' && type.name in STRUCTS)
     return [
       place,
-      ...below(child("['RedisDown']", elementType(type), (RedisDown) => ({ RedisDown }))),
+      ...below(child('.RedisDown', elementType(type), (RedisDown) => ({ RedisDown }))),
     ];
   if (type.collection === 'map')
     return [place, child("['hz']", elementType(type), (hz) => ({ hz }))];
