@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-2c42759f
+  name: redis-config-6e30b4e5
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -1101,17 +1101,23 @@ data:
         [ -z "$(redis "$LOCALHOST" PUBLISH paused now)" ]
     }
 
-    # If fence.sh is killed before it has announced the next master, Sentinel keeps this one.
-    lift_abandoned_fence() {
-      local deadline=$(($(uptime_ms) + FENCE_MS))
+    # fence.sh may be killed before it announces the next master, or a demotion may time out. Sentinel
+    # can't end the pause, which blocks its commands too.
+    end_abandoned_failover() {
+      local master deadline=$(($(uptime_ms) + FENCE_MS))
       while is_before "$deadline"; do
         sleep "$BUSY_SECONDS"
         is_fenced "$(local_info)" || return
       done
-      ! is_master "$(in_parallel "$OTHERS" redis_info)" || return
-      [ "$(current_master)" = "$SELF" ] && [ ! -e "$STOPPING" ] || return
-      log 'a failover was abandoned: resuming writes'
-      send "$LOCALHOST" "$(resume_commands)" > /dev/null
+      master=$(current_master)
+      if has "$OTHERS" "$master"; then
+        log "still paused, but replaced by $master: stepping down"
+        demote "$LOCALHOST" "$master"
+      elif [ "$master" = "$SELF" ] && ! is_master "$(in_parallel "$OTHERS" redis_info)" &&
+        [ ! -e "$STOPPING" ]; then
+        log 'still paused, but not replaced: resuming writes'
+        send "$LOCALHOST" "$(resume_commands)" > /dev/null
+      fi
     }
 
     # reconcile INFO PREVIOUS_INFO: fails if something is left to do.
@@ -1125,7 +1131,7 @@ data:
       if is_master "$1" && ! is_master "$2"; then
         hold_back "$LOCALHOST" && log 'master: held back, in case it returns stale'
       elif is_fenced "$1"; then
-        lift_abandoned_fence
+        end_abandoned_failover
       elif is_held_back "$1" && replicates_member "$1"; then
         # A Sentinel that still takes our master for down would replace it with this replica.
         is_in_sync "$1" && is_master_up && [ ! -e "$STOPPING" ] && release_self "$1"
@@ -1583,27 +1589,11 @@ data:
     . /etc/redis/library.sh
     . /etc/redis/writes.sh
 
-    # Prints this pod's INFO, once Redis answers.
-    await_info() {
-      local info
-      until info=$(local_info); do
-        sleep "$RETRY_SECONDS"
-      done
-      printf '%s\n' "$info"
-    }
-
-    # step_down NEW_MASTER: repeats an attempt that timed out. Sentinel can't make up for it, because
-    # a pause of the writes blocks its commands too.
+    # step_down NEW_MASTER
     step_down() {
-      local master="$1"
-      log "replaced by $master: stepping down"
-      while [ -n "$master" ] && [ "$master" != "$SELF" ]; do
-        [ ! -e "$STOPPING" ] || send "$LOCALHOST" "$STOP_LISTENING" > /dev/null
-        demote "$LOCALHOST" "$master"
-        is_master "$(await_info)" || break
-        sleep "$BUSY_SECONDS"
-        master=$(named_master)
-      done
+      log "replaced by $1: stepping down"
+      [ ! -e "$STOPPING" ] || send "$LOCALHOST" "$STOP_LISTENING" > /dev/null
+      demote "$LOCALHOST" "$1"
     }
 
     # after_switch NEW_MASTER: Sentinel kills this script after a minute, and runs it again later.
@@ -1613,7 +1603,9 @@ data:
         case $info in
           '' | BUSY*) end_if_hung ;; # not one that is only starting
         esac
-        info=$(await_info)
+        until info=$(local_info); do
+          sleep "$RETRY_SECONDS"
+        done
       fi
       ! is_master "$info" || [ "$(named_master)" != "$1" ] || step_down "$1"
     }
@@ -3008,7 +3000,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-2c42759f
+            name: redis-config-6e30b4e5
           name: config
         - emptyDir:
             medium: Memory

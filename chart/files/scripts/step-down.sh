@@ -7,27 +7,11 @@
 . /etc/redis/library.sh
 . /etc/redis/writes.sh
 
-# Prints this pod's INFO, once Redis answers.
-await_info() {
-  local info
-  until info=$(local_info); do
-    sleep "$RETRY_SECONDS"
-  done
-  printf '%s\n' "$info"
-}
-
-# step_down NEW_MASTER: repeats an attempt that timed out. Sentinel can't make up for it, because
-# a pause of the writes blocks its commands too.
+# step_down NEW_MASTER
 step_down() {
-  local master="$1"
-  log "replaced by $master: stepping down"
-  while [ -n "$master" ] && [ "$master" != "$SELF" ]; do
-    [ ! -e "$STOPPING" ] || send "$LOCALHOST" "$STOP_LISTENING" > /dev/null
-    demote "$LOCALHOST" "$master"
-    is_master "$(await_info)" || break
-    sleep "$BUSY_SECONDS"
-    master=$(named_master)
-  done
+  log "replaced by $1: stepping down"
+  [ ! -e "$STOPPING" ] || send "$LOCALHOST" "$STOP_LISTENING" > /dev/null
+  demote "$LOCALHOST" "$1"
 }
 
 # after_switch NEW_MASTER: Sentinel kills this script after a minute, and runs it again later.
@@ -37,7 +21,9 @@ after_switch() {
     case $info in
       '' | BUSY*) end_if_hung ;; # not one that is only starting
     esac
-    info=$(await_info)
+    until info=$(local_info); do
+      sleep "$RETRY_SECONDS"
+    done
   fi
   ! is_master "$info" || [ "$(named_master)" != "$1" ] || step_down "$1"
 }

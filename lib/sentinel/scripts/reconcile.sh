@@ -33,17 +33,23 @@ is_fenced() {
     [ -z "$(redis "$LOCALHOST" PUBLISH paused now)" ]
 }
 
-# If fence.sh is killed before it has announced the next master, Sentinel keeps this one.
-lift_abandoned_fence() {
-  local deadline=$(($(uptime_ms) + FENCE_MS))
+# fence.sh may be killed before it announces the next master, or a demotion may time out. Sentinel
+# can't end the pause, which blocks its commands too.
+end_abandoned_failover() {
+  local master deadline=$(($(uptime_ms) + FENCE_MS))
   while is_before "$deadline"; do
     sleep "$BUSY_SECONDS"
     is_fenced "$(local_info)" || return
   done
-  ! is_master "$(in_parallel "$OTHERS" redis_info)" || return
-  [ "$(current_master)" = "$SELF" ] && [ ! -e "$STOPPING" ] || return
-  log 'a failover was abandoned: resuming writes'
-  send "$LOCALHOST" "$(resume_commands)" > /dev/null
+  master=$(current_master)
+  if has "$OTHERS" "$master"; then
+    log "still paused, but replaced by $master: stepping down"
+    demote "$LOCALHOST" "$master"
+  elif [ "$master" = "$SELF" ] && ! is_master "$(in_parallel "$OTHERS" redis_info)" &&
+    [ ! -e "$STOPPING" ]; then
+    log 'still paused, but not replaced: resuming writes'
+    send "$LOCALHOST" "$(resume_commands)" > /dev/null
+  fi
 }
 
 # reconcile INFO PREVIOUS_INFO: fails if something is left to do.
@@ -57,7 +63,7 @@ reconcile() {
   if is_master "$1" && ! is_master "$2"; then
     hold_back "$LOCALHOST" && log 'master: held back, in case it returns stale'
   elif is_fenced "$1"; then
-    lift_abandoned_fence
+    end_abandoned_failover
   elif is_held_back "$1" && replicates_member "$1"; then
     # A Sentinel that still takes our master for down would replace it with this replica.
     is_in_sync "$1" && is_master_up && [ ! -e "$STOPPING" ] && release_self "$1"

@@ -64,7 +64,7 @@ const LOSE_FIRST_DEMOTION = `send() {
 }`;
 
 // It used to stay a paused master, while Sentinel logged +convert-to-slave every five seconds.
-test('the old master becomes a replica, even if the first attempts time out', () =>
+test("the old master becomes a replica, even if the failover's demotions time out", () =>
   withRelease('valkey-9.1', {}, async (release) => {
     const master = await release.settled();
     const sentinel = release.pod(master).container('sentinel');

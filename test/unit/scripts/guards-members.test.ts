@@ -142,23 +142,30 @@ stage(files, 'reconcile.sh', {
     [`* ${NAMED}`]: 'self',
   },
   sleeps: 3,
-}).unless(
-  'lifts an abandoned fence',
-  ['self CONFIG SET min-replicas-to-write 1', 'self CLIENT UNPAUSE'],
-  {
-    'the pause has an end': when('self INFO', master({ min_slaves_good_slaves: 1 })),
-    'the pause is not ours': when('self CONFIG GET', 'repl-ping-replica-period\n5'),
-    'the pause is over': when('self PUBLISH', '0'),
-    'the failover goes on': when('self INFO', {
-      first: master(),
-      after: 'self PUBLISH',
-      later: replica(),
-    }),
-    'another member is a master': when('peer INFO', master()),
-    'a Sentinel names another master': when(`third:26379 ${NAMED}`, 'peer'),
-    'it is stopping': { before: 'touch /run/redis/shared/stopping' },
-  },
-);
+})
+  .unless(
+    'ends an abandoned pause',
+    ['self CONFIG SET min-replicas-to-write 1', 'self CLIENT UNPAUSE'],
+    {
+      'the pause has an end': when('self INFO', master({ min_slaves_good_slaves: 1 })),
+      'the pause is not ours': when('self CONFIG GET', 'repl-ping-replica-period\n5'),
+      'the pause is over': when('self PUBLISH', '0'),
+      'the failover goes on': when('self INFO', {
+        first: master(),
+        after: 'self PUBLISH',
+        later: replica(),
+      }),
+      'another member is a master': when('peer INFO', master()),
+      'the Sentinels disagree': when(`third:26379 ${NAMED}`, 'peer'),
+      'it is stopping': { before: 'touch /run/redis/shared/stopping' },
+    },
+  )
+  .does(
+    'demotes a paused master that was replaced',
+    ['self REPLICAOF peer', 'self CLIENT UNPAUSE'],
+    when(`* ${NAMED}`, 'peer'),
+  )
+  .never('demotes a paused master that was kept', ['self REPLICAOF']);
 
 stage(render({ redisConfig: { appendonly: false, save: '900 1' } }).files, 'reconcile.sh', {
   before: WITH_DATA,
@@ -196,12 +203,10 @@ const hangs = (ping: string | null): Scene => ({
   replies: { 'self INFO': { first: null, after: 'sleep', later: master() }, 'self PING': ping },
 });
 
-const UNTIL_DEMOTED = { first: master(), after: 'self EXEC', later: replica() };
-
 const SWITCHED = {
   args: 'redis observer start self 6379 peer 6379',
   before: REPLACED,
-  replies: { 'self INFO': UNTIL_DEMOTED },
+  replies: { 'self INFO': master() },
 } satisfies Scene;
 
 stage(files, 'step-down.sh', SWITCHED)
@@ -233,15 +238,6 @@ stage(files, 'step-down.sh', SWITCHED)
     'another member was the master': { args: 'redis observer start third 6379 peer 6379' },
   });
 
-stage(files, 'step-down.sh', { ...SWITCHED, ...when('self INFO', master()) }).unless(
-  'repeats the demotion',
-  ['self REPLICAOF peer', 'self REPLICAOF'],
-  {
-    'it has worked': when('self INFO', UNTIL_DEMOTED),
-    'it was elected again meanwhile': { stubs: `sleep() { ${monitoring('self')}; }` },
-  },
-);
-
 stage(files, 'step-down.sh', {
   ...SWITCHED,
   before: `${REPLACED}; touch /run/redis/shared/stopping`,
@@ -251,7 +247,7 @@ stage(files, 'step-down.sh', {
 
 stage(files, 'step-down.sh', {
   replies: {
-    'self INFO': UNTIL_DEMOTED,
+    'self INFO': master(),
     'self CONFIG GET': 'replica-announced\nno',
     [`* ${NAMED}`]: 'peer',
   },
