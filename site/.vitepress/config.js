@@ -63,6 +63,9 @@ function withCheckboxes(markdown) {
 /** A type in API.md: `### Redis`, an optional `- *Implements:* ...`, and the summary. */
 const API_TYPE = /^### .*\n\n(?:- .*\n\n)?[^#\n]*/gm;
 
+/** "## [Title](target)". VitePress would leave its section out of the index. */
+const LINKED_HEADING = /^(#+ )\[(.*)\]\(.*\)$/gm;
+
 /** The name of a setting, or its link, at the start of its row in docs/reference/props.md. */
 const SETTING = /(?<=^\| )\*\*\[?`\w+`\S* /gm;
 
@@ -71,7 +74,7 @@ function searchable(text, env, markdown) {
   const indexed = env.relativePath === 'API.md' ? text.match(API_TYPE).join('\n\n') : text;
   // The row that defines a setting outweighs a mention of it.
   const weighted = indexed.replaceAll(SETTING, (name) => name.repeat(20));
-  return markdown.render(weighted, env);
+  return markdown.render(weighted.replaceAll(LINKED_HEADING, '$1$2'), env);
 }
 
 /** Someone who searches for an error message most likely needs a runbook. */
