@@ -41,6 +41,9 @@ export class Authority {
       '2',
       '-subj',
       `/CN=${name}`,
+      // Python 3.13 and later refuse a CA without it.
+      '-addext',
+      'keyUsage=keyCertSign',
     );
     writeFileSync(join(this.folder, 'ca.crt'), this.certificate);
   }
