@@ -36,6 +36,9 @@ const secrets = {
   ),
 };
 
+/** All programs start at once, and on a busy machine, Spring alone needs over a minute. */
+const START_SECONDS = 300;
+
 type Fault = 'stop' | 'crash' | 'node';
 
 const engine = installedEngine('redis-8.6');
@@ -110,7 +113,7 @@ else {
     release.runProxy();
     await release.settled();
     running = PROGRAMS.map((program) => new Running(clients, program, environment(program)));
-    await Promise.all(running.map((each) => each.writes()));
+    await Promise.all(running.map((each) => each.writes(START_SECONDS)));
     const { elections } = release;
     await injectFault('stop', (master) => release.restart(master));
     electionsInStop = release.elections - elections;
@@ -186,7 +189,7 @@ else {
       { redis, client, secrets: { ...secrets, 'redis-tls': { ...tls } } },
       async (encrypted) => {
         const each = new Running(clients, program, environment(program, encrypted, redis));
-        await each.writes();
+        await each.writes(START_SECONDS);
         each.end();
         if (each.failure) throw each.failure;
       },
