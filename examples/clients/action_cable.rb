@@ -8,7 +8,12 @@ server.config.logger = Logger.new($stderr, level: :warn)
 
 $stdout.sync = true
 server.pubsub.subscribe('numbers', ->(number) { puts "wrote #{number}" })
-(1..).each do |number|
-  server.broadcast('numbers', number)
-  sleep 0.02
-end
+
+# As in a web server, the main thread only waits. It gets the error of a broken subscription, and a
+# broadcast there would swallow that error, and leave the process running without its messages.
+Thread.new do
+  (1..).each do |number|
+    server.broadcast('numbers', number)
+    sleep 0.02
+  end
+end.join
