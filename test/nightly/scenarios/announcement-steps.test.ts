@@ -27,6 +27,9 @@ describe.each(STEPS)('before the %s', (call) => {
       await release.killRedis(first);
       const second = await awaitMasterBesides(release, master, first);
       await crash.resume();
+      // Its own pod may have won again. It can then order one more failover, which the guarantees
+      // list under double faults. That crash must lose nothing either, but it is repeated.
+      if (second === master) return false;
       expect(await release.settled()).toBe(second);
       return true;
     }));
