@@ -148,14 +148,17 @@ else {
             () => undefined,
           );
           if (program.waiting === undefined) return expect(missing()).toEqual([]);
-          const { list, hash } = program.waiting;
-          const late = missing().length;
-          const inRedis = await release.ask(
-            await release.settled(),
-            async (redis) => (await redis.llen(list)) + (await redis.hlen(hash)),
-          );
+          const master = await release.settled();
+          const { waiting } = program;
+          let lost = missing();
+          // The worker goes on meanwhile, so a job can be on its way: neither in redis nor done.
+          await until('each job is found', 10, async () => {
+            const inRedis = await release.ask(master, waiting);
+            lost = lost.filter((n) => !inRedis.has(n) && !did.has(n));
+            return lost.length === 0;
+          }).catch(() => undefined);
           // One job can be lost between redis and the worker: see docs/reference/clients.md.
-          expect(late).toBeLessThanOrEqual(inRedis + 1);
+          expect(lost.slice(1)).toEqual([]);
         }
       });
     },

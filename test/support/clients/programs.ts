@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Redis } from 'ioredis';
 import type { AclUserProps } from '../../../lib';
 import { root } from '../releases';
 import { runWith } from '../run';
@@ -20,14 +21,23 @@ export interface ClientProgram {
   readonly write: readonly string[];
   /** The program that does the jobs, and says `did 3`. */
   readonly work?: readonly string[];
-  /** The keys where jobs wait for a worker. */
-  readonly waiting?: { readonly list: string; readonly hash: string };
+  /** Reads the numbers of the jobs that wait for a worker. */
+  readonly waiting?: (redis: Redis) => Promise<Set<number>>;
   /** The key of a number, if the program writes no jobs. */
   readonly key?: (number: number) => string;
 }
 
 export const python = join('venv', 'bin', 'python');
 export const java = ['java', '-classpath', 'java/target/classes:java/target/libraries/*'];
+
+/** A job is in the list, and then in the hash from when a worker fetches it until it is done. */
+async function readCeleryJobs(redis: Redis): Promise<Set<number>> {
+  const messages = [
+    ...(await redis.lrange('celery:celery', 0, -1)),
+    ...(await redis.hvals('celery:unacked')),
+  ];
+  return new Set(messages.map((message) => Number(/"argsrepr": "\((\d+),/.exec(message)?.[1])));
+}
 
 export const PROGRAMS: readonly ClientProgram[] = [
   {
@@ -62,7 +72,7 @@ export const PROGRAMS: readonly ClientProgram[] = [
     write: [python, 'celery_app.py'],
     // After a failover, a worker of Celery sometimes connects again and takes no jobs. They wait in
     // redis.
-    waiting: { list: 'celery:celery', hash: 'celery:unacked' },
+    waiting: readCeleryJobs,
     work: [python, '-m', 'celery', '--app', 'celery_app', 'worker', '--concurrency', '1'],
   },
   {
