@@ -24,11 +24,14 @@ describe.each(STEPS)('before the %s', (call) => {
       const { release, master } = crash;
       await awaitMasterBesides(release, master, master);
       const first = await release.settled();
+      // Otherwise the run ID breaks a tie, and this member, which keeps its ID, may lose every time.
+      const [third] = crash.replicas.filter((ordinal) => ordinal !== first);
+      await release.ask(third, (redis) => redis.config('SET', 'replica-priority', 1));
       await release.killRedis(first);
       const second = await awaitMasterBesides(release, master, first);
       await crash.resume();
-      // Its own pod may have won again. It can then order one more failover, which the guarantees
-      // list under double faults. That crash must lose nothing either, but it is repeated.
+      // With more data, the script's own pod still wins. It can then order one more failover, which
+      // is a double fault in the guarantees. That crash must lose nothing either, but is repeated.
       if (second === master) return false;
       expect(await release.settled()).toBe(second);
       return true;
