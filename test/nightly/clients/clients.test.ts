@@ -147,18 +147,18 @@ else {
           await until('all jobs are done', 60, async () => missing().length === 0).catch(
             () => undefined,
           );
-          if (program.waiting === undefined) return expect(missing()).toEqual([]);
+          const { readWaitingJobs } = program;
+          if (readWaitingJobs === undefined) return expect(missing()).toEqual([]);
           const master = await release.settled();
-          const { waiting } = program;
           let lost = missing();
           // The worker goes on meanwhile, so a job can be on its way: neither in redis nor done.
           await until('each job is found', 10, async () => {
-            const inRedis = await release.ask(master, waiting);
+            const inRedis = await release.ask(master, readWaitingJobs);
             lost = lost.filter((n) => !inRedis.has(n) && !did.has(n));
             return lost.length === 0;
           }).catch(() => undefined);
           // One job can be lost between redis and the worker: see docs/reference/clients.md.
-          expect(lost.slice(1)).toEqual([]);
+          expect(lost.length).toBeLessThanOrEqual(1);
         }
       });
     },

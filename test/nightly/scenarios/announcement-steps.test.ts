@@ -24,7 +24,7 @@ describe.each(STEPS)('before the %s', (call) => {
       const { release, master } = crash;
       await awaitMasterBesides(release, master, master);
       const first = await release.settled();
-      // Otherwise the run ID breaks a tie, and this member, which keeps its ID, may lose every time.
+      // Sentinel breaks a tie by run ID. The third member keeps its ID, so it could always lose.
       const [third] = crash.replicas.filter((ordinal) => ordinal !== first);
       await release.ask(third, (redis) => redis.config('SET', 'replica-priority', 1));
       await release.killRedis(first);

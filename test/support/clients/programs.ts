@@ -22,7 +22,7 @@ export interface ClientProgram {
   /** The program that does the jobs, and says `did 3`. */
   readonly work?: readonly string[];
   /** Reads the numbers of the jobs that wait for a worker. */
-  readonly waiting?: (redis: Redis) => Promise<Set<number>>;
+  readonly readWaitingJobs?: (redis: Redis) => Promise<Set<number>>;
   /** The key of a number, if the program writes no jobs. */
   readonly key?: (number: number) => string;
 }
@@ -72,7 +72,7 @@ export const PROGRAMS: readonly ClientProgram[] = [
     write: [python, 'celery_app.py'],
     // After a failover, a worker of Celery sometimes connects again and takes no jobs. They wait in
     // redis.
-    waiting: readCeleryJobs,
+    readWaitingJobs: readCeleryJobs,
     work: [python, '-m', 'celery', '--app', 'celery_app', 'worker', '--concurrency', '1'],
   },
   {
