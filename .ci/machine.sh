@@ -46,6 +46,7 @@ install_servers() {
   "$servers" prepare &&
     "$cluster" prepare &&
     copy_engines &&
+    add_newest_redis &&
     unpack_program haproxy /usr/sbin/haproxy haproxy &&
     unpack_program exporter-1.86 /usr/bin/prometheus-redis-exporter redis_exporter &&
     export TEST_HAPROXY=$work/bin/haproxy
@@ -67,6 +68,15 @@ copy_engines() {
     TEST_ENGINES=$TEST_ENGINES${TEST_ENGINES:+,}$name=$work/engines/$name
   done
   export TEST_ENGINES
+}
+
+# The newest Redis that has a package. Unlike the tool's 8.2 and 8.6, it is built with TLS.
+add_newest_redis() {
+  local prefix=$cache/redis-8.8.0
+  [ -x "$prefix/bin/redis-server" ] ||
+    micromamba create --yes --quiet --prefix "$prefix" --override-channels --channel conda-forge \
+      redis-server=8.8.0 || return
+  TEST_ENGINES=$TEST_ENGINES,redis-8.8=$prefix/bin
 }
 
 # unpack_program IMAGE PATH NAME: makes a program of one of the cluster's images runnable, for the

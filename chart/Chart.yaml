@@ -4,7 +4,7 @@ name: cdk8s-redis-ha
 description: Highly available Redis or Valkey with Sentinel, on the official images
 type: application
 version: 0.1.0
-appVersion: 8.2.11
+appVersion: 8.2.13
 keywords:
   - redis
   - valkey
@@ -15,12 +15,12 @@ annotations:
   artifacthub.io/license: Apache-2.0
   artifacthub.io/images: |
     - name: redis
-      image: docker.io/library/redis:8.2.11
+      image: docker.io/library/redis:8.2.13
     - name: valkey
       image: docker.io/valkey/valkey:9.1.5
     - name: exporter
-      image: docker.io/oliver006/redis_exporter:v1.99.0
+      image: docker.io/oliver006/redis_exporter:v1.101.1
     - name: haproxy
-      image: docker.io/library/haproxy:3.2.27
+      image: docker.io/library/haproxy:3.2.31
     - name: rclone
-      image: docker.io/rclone/rclone:1.76.0
+      image: docker.io/rclone/rclone:1.76.1

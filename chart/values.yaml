@@ -15,7 +15,7 @@ development: false
 #   valkey: '9.1.5'
 
 # For an image from another repository, write this in engine instead:
-# `fromImage: { image: 'example.com/redis:8.2.11', family: redis, version: '8.2.11' }`.
+# `fromImage: { image: 'example.com/redis:8.2.13', family: redis, version: '8.2.13' }`.
 
 # Modules of Redis 8: JSON, SEARCH, BLOOM and TIME_SERIES.
 modules: []

@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-6e30b4e5
+  name: redis-config-2640163a
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -200,6 +200,7 @@ data:
         wait_while has_foreign_data 'this volume has data that no release wrote. To keep it, give the' \
           'release another name. To start on it, and perhaps overwrite it, create /data/lock.'
       fi
+      drop_missing_locale
       copy_passwords
       link_certificate
       lock_directory "$1"
@@ -230,6 +231,12 @@ data:
     # A StatefulSet finds its PVCs by name. Ours get their lock file before any data.
     has_foreign_data() {
       printf '%s\n' /data/* | grep -qE '/(dump.rdb|appendonly(dir|.aof))$' && [ ! -e /data/lock ]
+    }
+
+    # A server exits at its start if LANG or LC_ALL names a locale that the image lacks. Alpine has no
+    # `locale`, and always sorts as C does.
+    drop_missing_locale() {
+      [ -z "$(locale 2>&1 > /dev/null)" ] || export LC_ALL=C
     }
 
     # A mounted Secret changes under a running pod. The servers keep the pod's first passwords.
@@ -269,6 +276,13 @@ data:
     # Those that Redis leaves behind in a crash.
     delete_temporary_files() {
       rm -fv $(printf '%s\n' temp-* | grep -xE 'temp-([0-9.]+rdb|rewriteaof-.*aof)')
+    }
+
+    # print_template MASTER FILE...: fills in what differs between members.
+    print_template() {
+      local master="$1"
+      shift
+      sed "s/@SELF@/${SELF:-}/; s/@MASTER@/$master/; s/@ZONE@/${NODE_ZONE:-}/" "$@"
     }
 
     # print_users SERVER: a `user` directive for each of its lines in users.acl. Every rule is quoted,
@@ -1068,15 +1082,11 @@ data:
   reconcile.sh: |
     #!/bin/sh
     # Called by: init.sh. Runs beside Redis for as long as that runs.
-    # Changes:   releases or holds back this pod's Redis; deletes LAST_WRITE; calls reconcile_disk. Once
-    #            in the pod's life, closes the Sentinels' connections to this pod: see renew_links.
+    # Changes:   releases or holds back this pod's Redis; deletes LAST_WRITE; calls reconcile_disk.
     #            Ends a pause of the writes that a failover has left behind.
     . /etc/redis/library.sh
     . /etc/redis/disk.sh
     . /etc/redis/writes.sh
-
-    LINKS_RENEWED=/run/redis/links-renewed        # outlives the container, but not the pod
-    LINK_NAME='sentinel-[0-9a-f]{8}-(cmd|pubsub)' # what Sentinel calls its connections
 
     # is_in_sync INFO: this replica has all that its master had a moment ago, and is not rewriting.
     is_in_sync() {
@@ -1137,44 +1147,6 @@ data:
         is_in_sync "$1" && is_master_up && [ ! -e "$STOPPING" ] && release_self "$1"
       fi
     }
-
-    # Sentinel passes over a replica that it is not connected to, even the one with the most data.
-    may_be_chosen_now() {
-      local info
-      info=$(local_info) || return 0
-      ! has_priority_zero "$info" && ! is_master "$info" && ! is_linked "$info"
-    }
-
-    # close_links PORT: in one go, because Sentinel reconnects to a server only once a second. Fails in
-    # a failover, without links, and unless the server answers each CLIENT KILL with a count.
-    close_links() {
-      local commands replies
-      commands=$(redis "$LOCALHOST" -p "$1" CLIENT LIST |
-        sed -nE "s/^id=([0-9]+) .* name=$LINK_NAME .*/CLIENT KILL ID \1/p")
-      [ -n "$commands" ] || return
-      ! may_be_chosen_now || return
-      replies=$(echo "$commands" | redis "$LOCALHOST" -p "$1" | grep -cx '[01]')
-      [ "$replies" -eq "$(echo "$commands" | wc -l)" ]
-    }
-
-    # While a Service has no pod, kube-proxy rejects connections to it. If the new pod accepts one on
-    # a later attempt, the error stays on its socket, and keeps that Sentinel in a busy loop for as long
-    # as the connection lasts (redis/redis#9956). The next connection is clean.
-    renew_links() {
-      local port
-      sleep "$RENEW_LINKS_SECONDS"
-      for port in 6379 26379; do
-        until close_links "$port"; do
-          sleep "$IDLE_SECONDS"
-        done
-      done
-      touch "$LINKS_RENEWED"
-      log "closed the Sentinels' first connections to this pod; they reconnect"
-    }
-
-    if [ ! -e "$LINKS_RENEWED" ]; then
-      renew_links &
-    fi
 
     previous=''
     while true; do
@@ -1272,7 +1244,47 @@ data:
     # Marks a volume from a release of several members. One server does not start on it.
     HAD_MEMBERS=/data/had-members
     # The scripts that run beside Redis.
-    HELPERS='reconcile.sh'
+    HELPERS='reconcile.sh renew-links.sh'
+  renew-links.sh: |
+    #!/bin/sh
+    # Called by: init.sh. Runs beside Redis, once in the pod's life.
+    # Changes:   closes the Sentinels' connections to this pod. Writes LINKS_RENEWED.
+    # While a Service has no pod, kube-proxy rejects connections to it. If the new pod accepts one on
+    # a later attempt, the error stays on its socket, and keeps that Sentinel in a busy loop for as long
+    # as the connection lasts (redis/redis#9956). The next connection is clean.
+    . /etc/redis/library.sh
+
+    LINKS_RENEWED=/run/redis/links-renewed        # outlives the container, but not the pod
+    LINK_NAME='sentinel-[0-9a-f]{8}-(cmd|pubsub)' # what Sentinel calls its connections
+
+    # Sentinel passes over a replica that it is not connected to, even the one with the most data.
+    may_be_chosen_now() {
+      local info
+      info=$(local_info) || return 0
+      ! has_priority_zero "$info" && ! is_master "$info" && ! is_linked "$info"
+    }
+
+    # close_links PORT: in one go, because Sentinel reconnects to a server only once a second. Fails in
+    # a failover, without links, and unless the server answers each CLIENT KILL with a count.
+    close_links() {
+      local commands replies
+      commands=$(redis "$LOCALHOST" -p "$1" CLIENT LIST |
+        sed -nE "s/^id=([0-9]+) .* name=$LINK_NAME .*/CLIENT KILL ID \1/p")
+      [ -n "$commands" ] || return
+      ! may_be_chosen_now || return
+      replies=$(echo "$commands" | redis "$LOCALHOST" -p "$1" | grep -cx '[01]')
+      [ "$replies" -eq "$(echo "$commands" | wc -l)" ]
+    }
+
+    [ ! -e "$LINKS_RENEWED" ] || exit 0
+    sleep "$RENEW_LINKS_SECONDS"
+    for port in 6379 26379; do
+      until close_links "$port"; do
+        sleep "$IDLE_SECONDS"
+      done
+    done
+    touch "$LINKS_RENEWED"
+    log "closed the Sentinels' first connections to this pod; they reconnect"
   replica.conf: |
     # Added to redis.conf on a replica. Held back until reconcile.sh finds it in sync.
     replicaof @MASTER@ 6379
@@ -1859,9 +1871,9 @@ data:
     RECHECK_POLLS=10           # of watch.sh, while a pod is known to be silent
 
     # When Redis starts, its own node knows the pod. Other nodes learn of it about a second later, and
-    # Linux repeats a connection attempt after 1 and 3 s. reconcile.sh closes the Sentinels' links after
-    # that. A rollout stops the next pod later still. A drain may not: Sentinel can't choose this member
-    # until it has reconnected, within 0.1 s.
+    # Linux repeats a connection attempt after 1 and 3 s. renew-links.sh closes the Sentinels' links
+    # after that. A rollout stops the next pod later still. A drain may not: Sentinel can't choose this
+    # member until it has reconnected, within 0.1 s.
     RENEW_LINKS_SECONDS=5
 
     # Sentinels that stand for election at the same moment can all lose, so each waits a bit longer.
@@ -2150,13 +2162,6 @@ data:
     # True of any replica, except in a migration, where the members replicate from outside.
     replicates_member() {
       has "$MEMBERS" "$(field "$1" master_host)"
-    }
-
-    # print_template MASTER FILE...
-    print_template() {
-      local master="$1"
-      shift
-      sed "s/@SELF@/$SELF/; s/@MASTER@/$master/" "$@"
     }
   users.acl: |
     # Server, user, rights. Members and clients log in as default.
@@ -2750,7 +2755,7 @@ metadata:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/version: 8.2.11
+    app.kubernetes.io/version: 8.2.13
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
   name: redis
@@ -2774,13 +2779,13 @@ spec:
     metadata:
       annotations:
         backup.velero.io/backup-volumes-excludes: run
-        cdk8s-redis-ha/descriptor: '{"version":1,"topology":"sentinel","group":{"name":"redis","members":3},"engine":{"family":"redis","version":"8.2.11"},"auth":"password","tls":false}'
+        cdk8s-redis-ha/descriptor: '{"version":1,"topology":"sentinel","group":{"name":"redis","members":3},"engine":{"family":"redis","version":"8.2.13"},"auth":"password","tls":false}'
         kubectl.kubernetes.io/default-container: redis
       labels:
         app.kubernetes.io/component: database
         app.kubernetes.io/instance: redis
         app.kubernetes.io/name: redis
-        app.kubernetes.io/version: 8.2.11
+        app.kubernetes.io/version: 8.2.13
         cdk8s-redis-ha/endpoint: none
         cdk8s-redis-ha/release: redis
         cdk8s-redis-ha/topology: sentinel
@@ -2798,7 +2803,7 @@ spec:
                   fieldPath: metadata.name
             - name: MEMBERS
               value: $(REDIS_0_SERVICE_HOST) $(REDIS_1_SERVICE_HOST) $(REDIS_2_SERVICE_HOST)
-          image: docker.io/library/redis:8.2.11
+          image: docker.io/library/redis:8.2.13
           lifecycle:
             preStop:
               exec:
@@ -2873,7 +2878,7 @@ spec:
                   fieldPath: metadata.name
             - name: MEMBERS
               value: $(REDIS_0_SERVICE_HOST) $(REDIS_1_SERVICE_HOST) $(REDIS_2_SERVICE_HOST)
-          image: docker.io/library/redis:8.2.11
+          image: docker.io/library/redis:8.2.13
           lifecycle:
             preStop:
               exec:
@@ -2941,7 +2946,7 @@ spec:
                   name: redis
             - name: REDIS_EXPORTER_CONFIG_COMMAND
               value: "-"
-          image: docker.io/oliver006/redis_exporter:v1.99.0
+          image: docker.io/oliver006/redis_exporter:v1.101.1
           livenessProbe:
             failureThreshold: 3
             httpGet:
@@ -3000,7 +3005,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-6e30b4e5
+            name: redis-config-2640163a
           name: config
         - emptyDir:
             medium: Memory

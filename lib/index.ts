@@ -35,6 +35,7 @@ export {
 export {
   type CommonConnectProps,
   type CommonEnvProps,
+  type ConnectionConfigMapKey,
   type ConnectionSecretKey,
   type EgressRule,
   type ICommonConnection,
@@ -47,6 +48,7 @@ export {
   RedisServiceType,
   type SecretEnvOptions,
   type SecretEnvValue,
+  TrafficDistribution,
   TrafficPolicy,
   type WaitForMasterProps,
 } from './network';
@@ -87,6 +89,7 @@ export {
   AntiAffinity,
   Auth,
   type AuthProps,
+  CaBundle,
   type CertManagerProps,
   ClaimRetention,
   ClientAuthentication,

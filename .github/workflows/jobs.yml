@@ -76,7 +76,7 @@ jobs:
           exporter=$(npx tsx tools/testing/images.ts | grep redis_exporter)
           go install "github.com/oliver006/redis_exporter@${exporter##*:}"
           engines=$(tools/testing/image-engines.sh "$RUNNER_TEMP/engines" \
-            redis:{7.0,8.0,8.2,8.6} valkey/valkey:{8.1,9.1} haproxy:3.2)
+            redis:{7.0,8.0,8.2,8.6,8.12} valkey/valkey:{8.1,9.1,9.2} haproxy:3.2)
           echo "TEST_ENGINES=$engines" >> "$GITHUB_ENV"
           echo "TEST_HAPROXY=$RUNNER_TEMP/engines/haproxy-3.2/bin/haproxy" >> "$GITHUB_ENV"
       # A node image is only sure to work with the kind release whose notes list its digest.

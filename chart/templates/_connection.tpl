@@ -104,11 +104,11 @@ database. `prefix` goes before each name. With `url` set to false, the style hos
 {{- if and $hasTls (eq $style "spring") }}
 - { name: {{ $prefix }}SSL_ENABLED, value: "true" }
 - { name: {{ $prefix }}SSL_BUNDLE, value: redis }
-{{ include "redisha.secretEnv" (dict "name" (print (.prefix | default "") "SPRING_SSL_BUNDLE_PEM_REDIS_TRUSTSTORE_CERTIFICATE") "secret" $s.tls.secret "key" $s.tls.caKey) }}
+{{ include "redisha.authorityEnv" (dict "name" (print (.prefix | default "") "SPRING_SSL_BUNDLE_PEM_REDIS_TRUSTSTORE_CERTIFICATE") "tls" $s.tls) }}
 {{- else if $hasTls }}
 - { name: {{ $prefix }}TLS, value: "true" }
 - { name: {{ $prefix }}TLS_SERVERNAME, value: {{ $s.name }}{{ $domain }} }
-{{ include "redisha.secretEnv" (dict "name" (print $prefix "TLS_CA") "secret" $s.tls.secret "key" $s.tls.caKey) }}
+{{ include "redisha.authorityEnv" (dict "name" (print $prefix "TLS_CA") "tls" $s.tls) }}
 {{- end }}
 
 {{- if and (hasKey . "url") (ne $style "host") }}

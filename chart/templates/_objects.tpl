@@ -169,14 +169,28 @@ $({{ upper . | replace "-" "_" }}_SERVICE_HOST)
 
 {{/* Takes the TLS settings. */}}
 {{- define "redisha.tlsVolume" -}}
+{{- $pair := list (dict "key" .certificateKey "path" "tls.crt") (dict "key" .privateKeyKey "path" "tls.key") }}
+{{- $ca := dict "key" .authority.key "path" "ca.crt" -}}
 - name: tls
+  {{- if hasKey . "ca" }}
+  projected:
+    defaultMode: 288 # 0440
+    sources:
+      - secret: { name: {{ quote .secret }}, items: {{ toJson $pair }} }
+      - {{ .authority.kind }}: { name: {{ quote .authority.name }}, items: [{{ toJson $ca }}] }
+  {{- else }}
   secret:
     secretName: {{ quote .secret }}
     defaultMode: 288 # 0440
-    items:
-      - { key: {{ quote .certificateKey }}, path: tls.crt }
-      - { key: {{ quote .privateKeyKey }}, path: tls.key }
-      - { key: {{ quote .caKey }}, path: ca.crt }
+    items: {{ append $pair $ca | toJson }}
+  {{- end }}
+{{- end }}
+
+{{/* Takes (dict name tls). */}}
+{{- define "redisha.authorityEnv" -}}
+- name: {{ .name }}
+  valueFrom:
+    {{ .tls.authority.kind }}KeyRef: {{ pick .tls.authority "name" "key" | toJson }}
 {{- end }}
 
 {{/* Takes (dict settings configMap). */}}
@@ -221,8 +235,7 @@ $({{ upper . | replace "-" "_" }}_SERVICE_HOST)
 {{- define "redisha.ping" }}
 {{- $s := .settings -}}
 [{{ $s.engine.family }}-cli
-{{- if $s.tls }}, --tls, --insecure{{ end }}
-{{- if $s.tls.asksClients }}, --cert, /run/redis/tls/tls.crt, --key, /run/redis/tls/tls.key{{ end }}, -p, "{{ .port }}", PING]
+{{- range $s.tls.probeOptions }}, {{ . }}{{ end }}, -p, "{{ .port }}", PING]
 {{- end }}
 
 {{- define "redisha.memberPorts" -}}

@@ -19,7 +19,7 @@ the StatefulSet. Takes the chart's context.
   "discovery" (not (empty .auth.discovery))
   "passwords" $passwords
   "clientAuthentication" (.tls.clientAuthentication | default "")
-  "certificate" (pick .tls "secret" "certificateKey" "privateKeyKey" "caKey" "issuerRef")
+  "certificate" (pick .tls "secret" "certificateKey" "privateKeyKey" "caKey" "ca" "issuerRef")
   "proxy" (empty .proxy | ternary "" (empty .proxy.originatesTls | ternary "passthrough" "originate"))
   "persistence" (.data.appendOnly | ternary "aof" (.data.snapshots | ternary "snapshots" "none"))
   "isDurable" .isDurable
@@ -79,7 +79,9 @@ where a side is a descriptor together with its state.
 {{- range $side, $engine := dict "old" $old.engine "new" $new.engine }}
   {{- $line := regexFind `^\d+\.\d+` $engine.version }}
   {{- $id := print $engine.family "-" $line }}
+  {{- $patch := regexFind `^\d+\.\d+\.\d+` $engine.version | splitList "." | last }}
   {{- $_ := set $lines $side (dict
+    "hasOwnListpacks" (and (ne $patch "") (lt (atoi $patch) (dig $id "misreadsBefore" 0 $.facts.engines | int)))
     "id" (hasKey $.facts.engines $id | ternary $id (print $engine.family "-" $.facts.newerLine))
     "version" (print $line ".0")
     "isRedis8" (and (eq $engine.family "redis") (semverCompare ">=8" $line))
@@ -87,6 +89,8 @@ where a side is a descriptor together with its state.
 {{- end }}
 {{- $reads := has $lines.old.id (get .facts.engines $lines.new.id).reads }}
 {{- $isOlder := semverCompare (print "<" $lines.old.version) $lines.new.version }}
+{{- $returnsToOlderLine := and $isOlder (eq $old.engine.family $new.engine.family) }}
+{{- $misreads := ternary (not $lines.old.hasOwnListpacks) (and $lines.old.hasOwnListpacks $returnsToOlderLine) $lines.new.hasOwnListpacks }}
 {{- $resumes := and $new.isDurable (eq $new.persistence "snapshots") (gt (int $new.group.members) 1) }}
 {{- $disables := false }}
 {{- range $new.disabled }}{{ $disables = or $disables (not (has . $old.disabled)) }}{{ end }}
@@ -130,6 +134,7 @@ where a side is a descriptor together with its state.
   "volatile" (and $losesData $old.isDurable)
   "engine-upgrade" (and $reads (not (has $lines.new.id (get .facts.engines $lines.old.id).reads)))
   "engine-unreadable" (not $reads)
+  "engine-misreads" (and $reads $misreads)
   "remove-module" $unloads
   "fewer-members" (lt $new.group.members $old.group.members)
   "growth-without-proxy" (and $grows (not $new.proxy))

@@ -32,6 +32,11 @@ spec:
           command: [sh, /etc/redis/init.sh]
           {{- include "redisha.containerDefaults" . | nindent 10 }}
           env:
+            {{- if not (has "availability-zone" .engine.lacks) }}
+            - name: NODE_ZONE
+              valueFrom:
+                fieldRef: { apiVersion: v1, fieldPath: "metadata.labels['topology.kubernetes.io/zone']" }
+            {{- end }}
             {{- include "redisha.identityEnv" . | nindent 12 }}
             {{- range .pod.env }}
             - {{ toJson . }}

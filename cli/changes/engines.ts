@@ -2,7 +2,7 @@
 
 import { isOlder, parseVersion } from '../../lib/internal';
 import type { RenderedRelease } from '../release';
-import { type Change, differs } from '../topology';
+import { type Change, differs, replacesPods } from '../topology';
 import { skipsFullSync } from './predicates';
 
 export const readsOldData = ({ before, after }: Change) => after.engine._canRead(before.engine);
@@ -27,6 +27,32 @@ export function losesHincrbyfloat(change: Change): boolean {
   const leavesRedis8 = isRedis8(change.before);
   return leavesRedis8 || skipsFullSync(change);
 }
+
+/** An official image, whose tags other than versions move to newer ones. */
+const OFFICIAL_IMAGE = /^(docker\.io\/)?((library\/)?redis|valkey\/valkey)([:@]|$)/;
+
+/** Captures the minor version in a tag: `8.2` in `redis:8.2.13-alpine`. */
+const LINE_IN_TAG = /^[^@]*:v?(\d+\.\d+)[^/]*$/;
+
+function tellsVersion({ image, engine }: RenderedRelease): boolean {
+  const line = LINE_IN_TAG.exec(image)?.[1];
+  return line !== undefined && `${engine.version}.`.replace('-', '.').startsWith(`${line}.`);
+}
+
+/** Whether new pods may get another version, without the manifests saying which. */
+export function hidesVersion(change: Change): boolean {
+  const unknown = [change.before, change.after].filter((side) => !tellsVersion(side));
+  if (unknown.length === 0) return false;
+  const floats = unknown.some(({ image }) => OFFICIAL_IMAGE.test(image) && !image.includes('@'));
+  if (floats) return replacesPods(change);
+  // Whoever changes `version` together with a custom image has said what it contains.
+  return (
+    differs(change, ({ image }) => image) && !differs(change, ({ descriptor }) => descriptor.engine)
+  );
+}
+
+export const describeImages = ({ before, after }: Change): string =>
+  `${before.image} -> ${after.image}`;
 
 const describeEngine = ({ engine }: RenderedRelease) => `${engine.family} ${engine.version}`;
 

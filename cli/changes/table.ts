@@ -28,7 +28,14 @@ import {
   type Topology,
 } from '../topology';
 import { describeHistories, keepsLessHistory, retention } from './backups';
-import { describeEngines, losesCommands, losesHincrbyfloat, readsOldData } from './engines';
+import {
+  describeEngines,
+  describeImages,
+  hidesVersion,
+  losesCommands,
+  losesHincrbyfloat,
+  readsOldData,
+} from './engines';
 import { findExposures } from './exposure';
 import { describeMemoryChange, evictsAnyKey, evictsMore, evictsToFit, memoryFit } from './memory';
 import {
@@ -174,7 +181,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'services.master.name',
       'services.{client,master,replicas}.{labels,annotations}',
       'services.{client,master,replicas}.{type,loadBalancerSourceRanges}',
-      'services.{client,master,replicas}.{nodePort,externalTrafficPolicy}',
+      'services.{client,master,replicas}.{nodePort,externalTrafficPolicy,trafficDistribution}',
       'storage.persistentVolumeClaim.{retentionWhenDeleted,retentionWhenScaled}',
       'metrics.serviceMonitor.{enabled,namespace,labels,interval,scrapeTimeout}',
       'metrics.serviceMonitor.{honorLabels,relabelings,metricRelabelings}',
@@ -297,10 +304,12 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   },
   {
     id: 'certificate-source',
-    title: 'Use another certificate Secret or issuer',
+    title: 'Use another certificate Secret, issuer or CA bundle',
     props: [
       'tls.fromSecret.{secret,certificateKey,privateKeyKey,caKey}',
       'tls.certManager.issuerRef',
+      'tls.{fromSecret,certManager}.ca.fromConfigMap.{name,key}',
+      'tls.{fromSecret,certManager}.ca.fromSecret.{secret,key}',
     ],
     steps: ['check-ca', 'create-secrets'],
     reason: 'Members reject a certificate from a CA that they do not trust.',
@@ -630,6 +639,36 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       `To undo an upgrade, see ${guide('operate/roll-back')}.`,
     when: (change) => !readsOldData(change),
     describe: describeEngines,
+  },
+  {
+    id: 'engine-misreads',
+    concernsOldData: true,
+    title: 'Change to a version that misreads the data of other versions',
+    props: ['engine'],
+    reason:
+      'The two versions encode values of one exact size differently, such as a stream value of ' +
+      '16,378 bytes. With one in the data, the new server does not start, or crashes at a read.',
+    background: `See ${guide('engines/data-compatibility')}.`,
+    alternative:
+      'Use the latest patch release of the minor version that you run, or of a later one: ' +
+      `${guide('engines')}.`,
+    when: (change) => readsOldData(change) && change.after.engine._misreads(change.before.engine),
+    describe: describeEngines,
+  },
+  {
+    id: 'engine-unknown',
+    concernsOldData: true,
+    title: 'Change an image whose tag does not tell its version',
+    props: ['engine'],
+    reason:
+      'The new pods may run another version than the old ones, which may not read the data, or ' +
+      'leave no way back. Set `engine` to a full version, and do not replace its image later.',
+    background:
+      'This applies to any restart with a tag such as `latest`, and to another custom image ' +
+      'under the same `version`.',
+    dataRisk: 'unknown, because the tag does not tell the version',
+    when: hidesVersion,
+    describe: describeImages,
   },
 
   // Members

@@ -140,12 +140,16 @@ export class RenderedRelease {
     return this.statefulSet.spec.replicas ?? 1;
   }
 
+  /** The server's image. */
+  get image(): string {
+    return this.pod.containers[0].image ?? '';
+  }
+
   get engine(): Engine {
     // Kustomize and image updaters change the image, but not the descriptor.
-    const image = this.pod.containers[0].image ?? '';
-    const redisVersion = REDIS_IMAGE.exec(image)?.[1];
+    const redisVersion = REDIS_IMAGE.exec(this.image)?.[1];
     if (redisVersion) return toEngine('redis', redisVersion);
-    const valkeyVersion = VALKEY_IMAGE.exec(image)?.[1];
+    const valkeyVersion = VALKEY_IMAGE.exec(this.image)?.[1];
     if (valkeyVersion) return toEngine('valkey', valkeyVersion);
     const { family, version } = this.descriptor.engine;
     return toEngine(family, version);
@@ -194,8 +198,13 @@ export class RenderedRelease {
 
   /** The settings that say where the certificate comes from, to compare with another release's. */
   get certificateSource(): unknown[] {
-    const { secretName, items } = findVolume(this.pod, 'tls')?.secret ?? {};
-    return [secretName, items, this.find('Certificate')?.spec.issuerRef];
+    const { secret, projected } = findVolume(this.pod, 'tls') ?? {};
+    return [
+      secret?.secretName,
+      secret?.items,
+      projected?.sources,
+      this.find('Certificate')?.spec.issuerRef,
+    ];
   }
 
   /** `no`, `optional` or `yes`; undefined without TLS. */

@@ -14,7 +14,7 @@ new Redis(chart, 'redis', {
   ),
   metrics: {
     image:
-      'oliver006/redis_exporter:v1.99.0@sha256:fedcba9876543210fedcba9876543210fedcba9876543210fedcba9876543210',
+      'oliver006/redis_exporter:v1.101.1@sha256:fedcba9876543210fedcba9876543210fedcba9876543210fedcba9876543210',
   },
 });
 app.synth();

@@ -9,4 +9,4 @@ engine:
     version: 9.1.5
     digest: sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
 metrics:
-  image: oliver006/redis_exporter:v1.99.0@sha256:fedcba9876543210fedcba9876543210fedcba9876543210fedcba9876543210
+  image: oliver006/redis_exporter:v1.101.1@sha256:fedcba9876543210fedcba9876543210fedcba9876543210fedcba9876543210

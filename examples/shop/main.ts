@@ -25,7 +25,7 @@ const MONITORING_LABELS = { release: 'prometheus' }; // those that your Promethe
 function addShop(app: App, id: string, { namespace, memoryLimit, backupStore }: Environment): void {
   const chart = new Chart(app, id, { namespace });
   const common = {
-    engine: Engine.redis('8.2.11'),
+    engine: Engine.redis('8.2.13'),
     resources: { redis: { memoryLimit } },
     placement: { antiAffinity: AntiAffinity.REQUIRED }, // needs three nodes
     networkPolicy: { allowFrom: [] }, // only the connected workloads

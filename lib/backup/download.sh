@@ -57,7 +57,7 @@ main() {
   echo "$file" > /backup/name # for restore.sh
   rclone copyto "$STORE/$file" "$DUMP" || exit 1
   # rclone takes a file that has just been deleted for an empty directory, and succeeds
-  # (rclone 1.76.0, NewFsSrcDstFiles in cmd/cmd.go). The release would start without data.
+  # (rclone 1.76.1, NewFsSrcDstFiles in cmd/cmd.go). The release would start without data.
   if [ ! -f "$DUMP" ]; then
     log "$file is no longer in the store."
     exit 1

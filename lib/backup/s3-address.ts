@@ -11,13 +11,13 @@ interface S3Address {
 }
 
 const GOOGLE_ENDPOINT = /^https?:\/\/storage\.googleapis\.com(:\d+)?$/i;
-/** Those with `use_unsigned_payload: false` (rclone 1.76.0, backend/s3/provider/). */
+/** Those with `use_unsigned_payload: false` (rclone 1.76.1, backend/s3/provider/). */
 const TLS_ONLY_PROVIDERS = ['AWS', 'Intercolo', 'Zata'];
 const IP_ENDPOINT = /^https?:\/\/(\[|[\d.:]+$)/;
 
 /**
  * Google changes the Accept-Encoding header, which breaks the signature of the provider `Other`
- * (rclone 1.76.0, backend/s3/provider/GCS.yaml).
+ * (rclone 1.76.1, backend/s3/provider/GCS.yaml).
  */
 export function defaultProvider(endpoint: string | undefined): string {
   if (endpoint === undefined) return 'AWS';
@@ -43,7 +43,7 @@ export function checkS3Address(address: S3Address): void {
       allowed: 'this provider with an https:// endpoint',
       fix: 'use https://, or leave provider out',
     });
-  // For these, the AWS SDK in rclone 1.76.0 can put the bucket in the path regardless
+  // For these, the AWS SDK in rclone 1.76.1 can put the bucket in the path regardless
   // (aws-sdk-go-v2/service/s3 1.114.3, the rules in endpoints.go).
   if (forceVirtualHostedStyle && (bucket.includes('.') || IP_ENDPOINT.test(endpoint ?? '')))
     refuse({

@@ -54,7 +54,8 @@ start_server() {
     print_private_config
     printf '%s\n' "$@"
   } > "$PRIVATE_CONF"
-  "$SERVER" "$PRIVATE_CONF" > server.log 2>&1 &
+  # It would exit on a locale in LANG that the image lacks.
+  LC_ALL=C "$SERVER" "$PRIVATE_CONF" > server.log 2>&1 &
   server_pid=$!
 }
 

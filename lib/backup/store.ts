@@ -192,7 +192,7 @@ function remoteSetting(name: string, value: string): k8s.EnvVar {
 
 /**
  * rclone compares a file's ETag with its MD5 hash, but in a bucket that is encrypted with KMS they
- * differ (rclone 1.76.0, "Key Management System" in docs/content/s3.md). Its cure, the setting
+ * differ (rclone 1.76.1, "Key Management System" in docs/content/s3.md). Its cure, the setting
  * `server_side_encryption`, would also choose the key for each upload, instead of the bucket.
  *
  * Damage is still detected. The store checks each upload and part by its Content-MD5 header

@@ -95,7 +95,7 @@ delete_unless_last() {
   fi
 }
 
-# check_stored FILE EARLIER_BACKUPS: rclone 1.76.0 takes any reply with status 200 for a listing,
+# check_stored FILE EARLIER_BACKUPS: rclone 1.76.1 takes any reply with status 200 for a listing,
 # even a maintenance page. FILE was then compared with no earlier backup, and might replace them.
 check_stored() {
   listed=$(backups_in "$(list_store)" "$cluster")

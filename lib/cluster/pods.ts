@@ -5,7 +5,6 @@ import {
   type k8s,
   type ReplicaGroup,
   SCRIPTS_PATH,
-  ZONE_LABEL,
 } from '../core';
 import {
   type ContainerInputs,
@@ -16,17 +15,12 @@ import {
   redisContainer,
   redisProbes,
   resolvePlacement,
+  ZONE_ENV,
 } from '../server';
 import type { ClusterRelease } from './release';
 
-/**
- * The node and zone of a member, which the cluster's manager pod uses to spread the masters. Before
- * Kubernetes 1.35, pods do not get their node's zone label, so NODE_ZONE is empty.
- */
-const LOCATION_ENV = [
-  envFromField('NODE_NAME', 'spec.nodeName'),
-  envFromField('NODE_ZONE', `metadata.labels['${ZONE_LABEL}']`),
-];
+/** The node and zone of a member, which the cluster's manager pod uses to spread the masters. */
+const LOCATION_ENV = [envFromField('NODE_NAME', 'spec.nodeName'), ZONE_ENV];
 
 /** @throws if the user sets a variable that the scripts read */
 export function checkEnv({ env = [] }: RedisPodProps = {}): void {

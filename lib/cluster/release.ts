@@ -6,7 +6,7 @@ import {
   type ReplicaGroup,
   refuse,
 } from '../core';
-import { Engine, isOlder, parseVersion, Release } from '../server';
+import { Engine, formatEngine, isOlder, latestVersion, parseVersion, Release } from '../server';
 import type { RedisClusterProps } from './redis-cluster-props';
 
 /** The first line of each family that moves hash slots in one step, which shards require. */
@@ -101,7 +101,9 @@ function checkAtomicSlotMigration(engine: Engine): void {
       'failover',
     got: engine.version,
     allowed: `valkey ${valkey} or newer, or redis ${redis} or newer`,
-    fix: `leave the engine out to use valkey ${IMAGES.valkey.tag}, or use Engine.redis('8.8.4')`,
+    fix:
+      `leave the engine out to use valkey ${IMAGES.valkey.tag}, or use ` +
+      formatEngine('redis', latestVersion('redis')),
   });
 }
 

@@ -1,9 +1,9 @@
 import { envFromSecret, type k8s, type PodPart, TLS_CERT_FILE, TLS_KEY_FILE } from '../core';
 import {
+  type Authority,
   containerSecurityContext,
   exporterProbes,
   type Login,
-  type SecretReference,
   type SecuritySettings,
 } from '../server';
 import type { RelabelingProps } from './relabeling';
@@ -69,7 +69,7 @@ export interface ExporterSettings {
   /** Whether exporters and proxies serve metrics over HTTPS. */
   readonly usesHttps: boolean;
   /** The CA of the release's certificate. */
-  readonly authority?: SecretReference;
+  readonly authority?: Authority;
 }
 
 /** Builds the exporter containers. */

@@ -74,7 +74,7 @@ export function serviceMonitor(
     ? { matchNames: [release.namespace as string] }
     : undefined;
   // Prometheus connects to pod IPs, which are not in the certificate, so it needs a name to verify.
-  const tlsConfig = { serverName: release.hostName(release.name), ca: { secret: authority } };
+  const tlsConfig = { serverName: release.hostName(release.name), ca: authority };
   const httpsFields = usesHttps && authority ? { scheme: 'https', tlsConfig } : undefined;
   return ServiceMonitor.manifest({
     metadata,

@@ -2,15 +2,17 @@ import type { IConstruct, Node } from 'constructs';
 import { envFromSecret, k8s, refuse } from '../core';
 import {
   applicationSecurityContext,
+  authorityEnv,
   ClientAuthentication,
   type Release,
   type SecretReference,
   type SecuritySettings,
   selectUser,
+  tlsOptions,
   type UserIds,
 } from '../server';
 import { type ConnectionSecretKey, connectionSecret } from './connection-secret';
-import type { ICommonConnection } from './iconnection';
+import type { ConnectionConfigMapKey, ICommonConnection } from './iconnection';
 import { checkPasswordAtSynth } from './password-conflicts';
 import { renderWaitScript } from './wait-script';
 
@@ -26,6 +28,7 @@ export abstract class CommonConnection implements ICommonConnection {
   public readonly serviceName: string;
   public readonly port: number;
   public readonly caSecret?: ConnectionSecretKey;
+  public readonly caConfigMap?: ConnectionConfigMapKey;
   public readonly tlsServerName?: string;
   // A `#` field is hidden at run time, so printing a connection does not print the whole app.
   readonly #node: Node;
@@ -41,7 +44,8 @@ export abstract class CommonConnection implements ICommonConnection {
     this.port = release.redisPort;
     this.#node = node;
     const { authority } = security.encryption;
-    this.caSecret = authority && connectionSecret(node, authority);
+    this.caSecret = authority?.secret && connectionSecret(node, authority.secret);
+    this.caConfigMap = authority?.configMap;
     this.tlsServerName = authority === undefined ? undefined : release.hostName(release.name);
     for (const { secret } of security.credentials.passwords)
       checkPasswordAtSynth(scope, { secret, namespace: release.namespace, release });
@@ -78,14 +82,11 @@ export abstract class CommonConnection implements ICommonConnection {
           "{ certificate: { name: 'tls', mountPath: '/tls' } }",
       });
     }
-    const certificateEnv = certificate
-      ? [{ name: 'REDIS_TLS_DIR', value: certificate.mountPath }]
-      : [];
     return {
       name: `wait-for-${this.release.name}`,
       image: this.release.image,
       command: ['sh', '-c', renderWaitScript(readinessCheck)],
-      env: [...env, ...certificateEnv],
+      env: usesTls ? [...env, ...this.waitTlsEnv(certificate)] : env,
       volumeMounts: certificate ? [certificate] : undefined,
       resources: {
         requests: { cpu: k8s.Quantity.fromString('10m'), memory: k8s.Quantity.fromString('16Mi') },
@@ -95,6 +96,16 @@ export abstract class CommonConnection implements ICommonConnection {
     };
   }
 
+  /** wait.sh pipes the CA to the CLI, because there may be no writable directory for a file. */
+  private waitTlsEnv(certificate?: k8s.VolumeMount): k8s.EnvVar[] {
+    // It enters the certificate's directory, whose name may have spaces.
+    const target = { caFile: '/dev/stdin', certificatePath: certificate && '.' };
+    const options = tlsOptions(this.release.engine, target);
+    const env = [{ name: 'REDIS_CLI_OPTIONS', value: options.join(' ') }];
+    if (certificate) env.push({ name: 'REDIS_TLS_DIR', value: certificate.mountPath });
+    return env;
+  }
+
   /** The variables with which a client verifies the members; none without TLS. */
   protected tlsEnv(prefix: string): k8s.EnvVar[] {
     const { authority } = this.security.encryption;
@@ -102,7 +113,7 @@ export abstract class CommonConnection implements ICommonConnection {
     return [
       { name: `${prefix}REDIS_TLS`, value: 'true' },
       { name: `${prefix}REDIS_TLS_SERVERNAME`, value: this.tlsServerName },
-      envFromSecret(`${prefix}REDIS_TLS_CA`, authority.name, authority.key),
+      authorityEnv(`${prefix}REDIS_TLS_CA`, authority),
     ];
   }
 

@@ -85,6 +85,14 @@ export interface CommonConnectProps extends CommonEnvProps {
   readonly certificate?: k8s.VolumeMount;
 }
 
+/** A ConfigMap key that an application reads. */
+export interface ConnectionConfigMapKey {
+  /** The name of the ConfigMap. */
+  readonly name: string;
+  /** The key in the ConfigMap. */
+  readonly key: string;
+}
+
 /** The addresses and Secrets that an application needs to connect to any release. */
 export interface ICommonConnection {
   /** The client Service's name, for example `redis`. */
@@ -103,8 +111,13 @@ export interface ICommonConnection {
    * @throws if the release has several users; use `env()` with `user` instead
    */
   readonly passwordSecret?: ConnectionSecretKey;
-  /** The Secret key that holds the CA certificate to verify members with. Undefined without TLS. */
+  /**
+   * The Secret key that holds the CA certificate to verify members with. Undefined without TLS, or
+   * if the CA is in a ConfigMap.
+   */
   readonly caSecret?: ConnectionSecretKey;
+  /** The ConfigMap key that holds the CA certificate, if the TLS settings name one. */
+  readonly caConfigMap?: ConnectionConfigMapKey;
   /**
    * The server name to verify in each member's certificate: the client Service's hostname. Clients
    * need it because they discover members by IP address, which is not in the certificate. Undefined

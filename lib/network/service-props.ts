@@ -16,6 +16,16 @@ export enum TrafficPolicy {
   LOCAL = 'Local',
 }
 
+/** Which of a Service's pods a client prefers. If none of those is ready, it gets any other. */
+export enum TrafficDistribution {
+  /** Pods in the client's zone. Needs Kubernetes 1.34. */
+  PREFER_SAME_ZONE = 'PreferSameZone',
+  /** Pods on the client's node, or else in its zone. Needs Kubernetes 1.34. */
+  PREFER_SAME_NODE = 'PreferSameNode',
+  /** The earlier name of `PREFER_SAME_ZONE`. Needs Kubernetes 1.31. */
+  PREFER_CLOSE = 'PreferClose',
+}
+
 /** An IP address family. */
 export enum IpFamily {
   /** IPv4. */
@@ -101,6 +111,15 @@ export interface RedisServiceProps {
    * @see https://kubernetes.io/docs/reference/networking/virtual-ips/#external-traffic-policy
    */
   readonly externalTrafficPolicy?: TrafficPolicy;
+
+  /**
+   * Which pods a client prefers, to save traffic between zones. With a proxy, this chooses the proxy
+   * and not the member behind it.
+   *
+   * @default - all ready pods alike
+   * @see https://kubernetes.io/docs/reference/networking/virtual-ips/#traffic-distribution
+   */
+  readonly trafficDistribution?: TrafficDistribution;
 }
 
 /** The settings of a topology's Services that the shared code reads. Not part of the public API. */

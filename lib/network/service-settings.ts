@@ -145,6 +145,7 @@ export function resolveClientService(
       loadBalancerClass: props.loadBalancerClass,
       loadBalancerSourceRanges: props.loadBalancerSourceRanges,
       externalTrafficPolicy: props.externalTrafficPolicy,
+      trafficDistribution: props.trafficDistribution,
     },
     nodePort: props.nodePort,
   };

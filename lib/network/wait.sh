@@ -1,8 +1,8 @@
 # shellcheck shell=sh
 # Sourced by: nothing. It follows the topology's `is_ready` in an application's init container.
 # Changes:    nothing. Exits when `is_ready` succeeds, and logs each reply until then.
-# Reads:      if the release needs them, REDIS_TLS_CA (the CA certificate itself) and REDIS_TLS_DIR
-#             (the directory with tls.crt and tls.key).
+# Reads:      if the release needs them, REDIS_CLI_OPTIONS, REDIS_TLS_CA (the CA certificate itself)
+#             and REDIS_TLS_DIR (the directory with tls.crt and tls.key).
 # The code is part of the application's manifest, where Flux may substitute variables in braces.
 # So it has none.
 
@@ -20,15 +20,12 @@ run_cli() (
   if [ -n "$password" ]; then
     export REDISCLI_AUTH="$password"
   fi
-  # There may be no writable directory for a file with the CA certificate.
-  if [ -n "$REDIS_TLS_CA" ]; then
-    set -- --tls --cacert /dev/stdin "$@"
-  fi
   if [ -n "$REDIS_TLS_DIR" ]; then
-    set -- --cert "$REDIS_TLS_DIR/tls.crt" --key "$REDIS_TLS_DIR/tls.key" "$@"
+    cd "$REDIS_TLS_DIR" || exit
   fi
   cli=$(command -v redis-cli || command -v valkey-cli)
-  printf '%s\n' "$REDIS_TLS_CA" | timeout 2 "$cli" -h "$host" -p "$port" "$@" 2>&1
+  printf '%s\n' "$REDIS_TLS_CA" |
+    timeout 2 "$cli" $REDIS_CLI_OPTIONS -h "$host" -p "$port" "$@" 2>&1
 )
 
 # ask USER PASSWORD HOST PORT COMMAND...: sets `reply`, and logs its first line.

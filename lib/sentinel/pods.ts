@@ -20,6 +20,7 @@ import {
   resolveLiveness,
   resourceRequirements,
   scriptContainer,
+  ZONE_ENV,
 } from '../server';
 import type { SentinelRelease } from './release';
 
@@ -105,8 +106,11 @@ export function memberContainers(
 ): k8s.Container[] {
   const { release } = given;
   const inputs = release.hasSentinel ? { ...given, parts: [SHARED_FOLDER, ...given.parts] } : given;
+  const { env = [], ...container } = redisContainer(inputs);
+  const reportsZone = release.engine._supportsDirective('availability-zone');
   const redis = {
-    ...redisContainer(inputs),
+    ...container,
+    env: reportsZone ? [ZONE_ENV, ...env] : env,
     resources: resources.redis,
     ...redisProbes(inputs, encryption, release.failover.downAfterMilliseconds),
   };

@@ -19,7 +19,7 @@ const restOf = (displayName, files, engine) => ({
 /** The files that call `enginesForTier()`. */
 const WITH_SECOND_ENGINES = [
   'sentinel/{backup,configuration,credentials,elections,limits,links,proxy,refusals}',
-  'sentinel/{shortcut,shutdown,single-server,stale-reads}',
+  'sentinel/{shortcut,shutdown,single-server,stale-reads,tls}',
   'shards/{guards,shards-backup}',
 ];
 
@@ -31,7 +31,7 @@ module.exports = {
     restOf('chart-sweeps', 'chart/{differential,effects,limits,refusals}'),
     restOf('changes-and-faults', '*/{changes-under-writes,faults}'),
     restOf('second-engines', `{${WITH_SECOND_ENGINES}}`),
-    restOf('triggers-redis', 'sentinel/triggers', 'redis-8.6'),
+    restOf('triggers-redis', 'sentinel/triggers', 'redis-8.2'),
     restOf('triggers-valkey', 'sentinel/triggers', 'valkey-9.1'),
     restOf('shards-redis', 'shards/shards', 'redis-8.6'),
     restOf('shards-valkey', 'shards/shards', 'valkey-9.1'),

@@ -31,7 +31,7 @@ export function copyLibraryFiles(): StringMap {
       textFile('server/scripts', 'shared.env') + textFile('sentinel/scripts', 'release.env'),
     ...copy('files', 'server/scripts', ['redis.conf']),
     ...copy('files', 'sentinel/scripts', ['sentinel.conf', 'users.acl']),
-    ...copy('files', 'sentinel/proxy', ['haproxy.cfg']),
+    ...copy('files', 'sentinel/proxy', ['haproxy.cfg', 'run-proxy.sh']),
     ...copy('files/scripts', 'server/scripts', listSources(SHARED_SCRIPTS)),
     ...copy('files/scripts', 'sentinel/scripts', listSources(FIXED_FILES)),
     ...copy('files/jobs', 'backup', [

@@ -1,7 +1,7 @@
 // The library's tables, as the chart's templates read them.
 
 import { inYaml, spellings } from '../../cli/release-file/notation';
-import { AclAccess, Engine, RedisModule } from '../../lib';
+import { AclAccess, ClientAuthentication, Engine, RedisModule } from '../../lib';
 import * as core from '../../lib/core';
 import { UNITS } from '../../lib/core/checks/limits';
 import { PLAIN_TYPES } from '../../lib/core/checks/plain-types';
@@ -16,10 +16,19 @@ import * as proxy from '../../lib/sentinel/proxy/proxy';
 import { FIXED_FILES } from '../../lib/sentinel/scripts/files';
 import { SINGLE_SERVER_REFUSAL } from '../../lib/sentinel/single-server';
 import { APPLICATION_CHANNELS, HELLO_CHANNEL } from '../../lib/sentinel/users';
-import { POD_SPEC_FIELDS, PROBE_RULES } from '../../lib/server';
+import {
+  cliOptions,
+  defaultEngine,
+  latestVersion,
+  type MemberEncryption,
+  POD_SPEC_FIELDS,
+  PROBE_RULES,
+  probeOptions,
+} from '../../lib/server';
 import { DEFAULT_KEEPALIVE_SECONDS } from '../../lib/server/configuration/settings';
 import { closestLines } from '../../lib/server/engine/capabilities';
 import { MODULE_PREFIXES, moduleFiles } from '../../lib/server/engine/modules';
+import { QUIRKS } from '../../lib/server/engine/quirks';
 import { LINES, VERSIONED_DIRECTIVES, VULNERABILITIES } from '../../lib/server/engine/versions';
 import { RESERVED_PATHS } from '../../lib/server/pods/mounts';
 import { EXPORTER_RESOURCES } from '../../lib/server/pods/resources';
@@ -150,19 +159,29 @@ function createEngine(name: string): Engine {
   return family === 'redis' ? Engine.redis(version) : Engine.valkey(version);
 }
 
+/** A value for a release with TLS that asks clients for a certificate, and for one that does not. */
+function byClientAuthentication<T>(value: (encryption: MemberEncryption) => T) {
+  return {
+    withCertificate: value({ enabled: true, clientAuthentication: ClientAuthentication.REQUIRED }),
+    withoutCertificate: value({ enabled: true, clientAuthentication: ClientAuthentication.NONE }),
+  };
+}
+
 function describeEngines() {
   const names = LINES.map(({ family, major, minor }) => `${family}-${major}.${minor}`);
   const all = [...names, `redis-${NEWER}`, `valkey-${NEWER}`];
   const probed = names.filter((name) => SERVERS.some(({ lines }) => words(lines).includes(name)));
   return byName(all, (name) => {
     const engine = createEngine(name);
-    const { fixedIn, securePatch, support } = engine._line ?? { fixedIn: 0 };
+    const { fixedIn, securePatch, support, misreadsBefore } = engine._line ?? { fixedIn: 0 };
     const { lines } = closestLines(engine);
     return {
       // Absent if no patch release has the fix.
       fixedIn,
       securePatch: securePatch ?? fixedIn,
       support,
+      misreadsBefore,
+      cliOptions: byClientAuthentication((encryption) => cliOptions(engine, encryption).join(' ')),
       probed: probed.filter((line) => lines.includes(closestLines(createEngine(line)).lines[0])),
       lacks: Object.keys(VERSIONED_DIRECTIVES).filter(
         (directive) => !engine._supportsDirective(directive),
@@ -190,6 +209,9 @@ export const describeFacts = () => ({
   images: core.IMAGES,
   engines: describeEngines(),
   newerLine: NEWER,
+  latestVersions: { redis: latestVersion('redis'), valkey: latestVersion('valkey') },
+  quirks: QUIRKS,
+  probeOptions: byClientAuthentication((encryption) => probeOptions(defaultEngine(), encryption)),
   adoptTimeoutSeconds: ADOPT_TIMEOUT_SECONDS,
   privateRanges: PRIVATE_RANGES,
   vulnerabilities: VULNERABILITIES,

@@ -10,7 +10,7 @@ const INTRODUCTION = `# Engine versions
 
 <!-- Generated from lib/server/engine/versions.ts by \`npm run generate\`. -->
 
-[\`lib/server/engine/versions.ts\`](../../lib/server/engine/versions.ts) lists this table's sources.`;
+The [contributing guide](../../CONTRIBUTING.md#update-a-default-image) lists this table's sources.`;
 
 const IMAGE_ITEMS = Object.values(IMAGES).map(
   ({ repository, tag }) => `- \`${repository}:${tag}\``,
@@ -20,6 +20,11 @@ const VULNERABILITY_ITEMS = Object.entries(VULNERABILITIES).map(
   ([family, { name, problem }]) => `- ${TITLES[family]}, ${name}: ${problem}.`,
 );
 
+const MISREADING_VERSIONS = LINES.flatMap(({ family, major, minor, misreadsBefore }) => {
+  if (misreadsBefore === undefined) return [];
+  return `${TITLES[family]} ${major}.${minor}.0 to ${major}.${minor}.${misreadsBefore - 1}`;
+});
+
 const NOTES = `## Default images
 
 ${IMAGE_ITEMS.join('\n')}
@@ -28,7 +33,12 @@ ${IMAGE_ITEMS.join('\n')}
 
 You can [change a running release](../how-to/operate.md#change-the-engine) only to a version that
 can read its data. A version newer than those listed is assumed to read all older versions of the
-same engine, and to have no known vulnerabilities.
+same engine, and to have no known vulnerabilities. Synth warns that it is untested.
+
+**${MISREADING_VERSIONS.join(', ')} misread the data of all other versions** if it has a value of one
+exact size, such as a stream value of 16,378 bytes. The server then does not start, or crashes at a
+read. \`diff\` refuses a change to them, and from them to an earlier minor version. Later patches
+read both encodings.
 
 The table covers the core data types. Redis 8.0 cannot load the vector sets of Redis 8.2.
 
@@ -41,8 +51,9 @@ ${VULNERABILITY_ITEMS.join('\n')}
 
 ## Support
 
-Redis 8.8 and later are supported until six months after the next minor version, unless the vendor
-announces a later date.`;
+A Redis version without a date is supported until six months after the next minor version, unless
+the vendor announces a later date. Some versions get security patches after their date, but none is
+promised. For Valkey, the date is the end of security support.`;
 
 const createEngine = (family: string, line: string) =>
   family === 'redis' ? Engine.redis(line) : Engine.valkey(line);

@@ -28,7 +28,7 @@ workers() {
     test/integration/sentinel | test/integration/shards) echo 4 ;;
     test/integration/data-shapes | test/integration/stores) echo 4 ;;
     test/e2e | test/nightly/scenarios) echo 3 ;;
-    test/nightly/random) echo 2 ;;
+    test/nightly/random | test/nightly/newest) echo 2 ;;
     test/nightly/clients | test/nightly/e2e-*) echo 1 ;;
     *) echo 100% ;;
   esac

@@ -37,15 +37,12 @@ ln -sf ../prometheus/usr/bin/promtool bin
 create_environment main actionlint=1.7.12 go-shfmt=3.13.1 kubernetes-client=1.34.3 \
   kubernetes-helm=4.2.0 kustomize=5.8.1 shellcheck=0.11.0
 create_environment helm3 kubernetes-helm=3.19.0
-create_environment redis redis-server=8.6.2
 for program in actionlint helm kustomize shellcheck shfmt; do
   ln -sf "../main/bin/$program" bin
 done
 ln -sf ../helm3/bin/helm bin/helm3
 # For tests without a cluster. Under this name, it does not hide the kubectl that suits a cluster.
 ln -sf ../main/bin/kubectl bin/kubectl-offline
-# A current Redis that is built with TLS. Under this name, it hides no other redis-server in PATH.
-ln -sf ../redis/bin/redis-server bin/redis-server-tls
 
 # conda-forge lacks the rclone version of our default image, and building it takes minutes.
 if [ "$2" = nightly ]; then

@@ -32,7 +32,7 @@ cluster_id() {
 #
 # The slash matters. Without it, rclone first asks whether the prefix is a file, which credentials
 # that are limited to the prefix may not. If that fails for any reason, it takes the prefix for a
-# file, and succeeds with an empty list (rclone 1.76.0, NewFs in backend/s3/s3.go).
+# file, and succeeds with an empty list (rclone 1.76.1, NewFs in backend/s3/s3.go).
 list_store() {
   local files give_up_at=$(($(date +%s) + NETWORK_SECONDS))
   until files=$(rclone lsf --files-only "$@" "$STORE/"); do

@@ -1,14 +1,10 @@
 #!/bin/sh
 # Called by: init.sh. Runs beside Redis for as long as that runs.
-# Changes:   releases or holds back this pod's Redis; deletes LAST_WRITE; calls reconcile_disk. Once
-#            in the pod's life, closes the Sentinels' connections to this pod: see renew_links.
+# Changes:   releases or holds back this pod's Redis; deletes LAST_WRITE; calls reconcile_disk.
 #            Ends a pause of the writes that a failover has left behind.
 . /etc/redis/library.sh
 . /etc/redis/disk.sh
 . /etc/redis/writes.sh
-
-LINKS_RENEWED=/run/redis/links-renewed        # outlives the container, but not the pod
-LINK_NAME='sentinel-[0-9a-f]{8}-(cmd|pubsub)' # what Sentinel calls its connections
 
 # is_in_sync INFO: this replica has all that its master had a moment ago, and is not rewriting.
 is_in_sync() {
@@ -69,44 +65,6 @@ reconcile() {
     is_in_sync "$1" && is_master_up && [ ! -e "$STOPPING" ] && release_self "$1"
   fi
 }
-
-# Sentinel passes over a replica that it is not connected to, even the one with the most data.
-may_be_chosen_now() {
-  local info
-  info=$(local_info) || return 0
-  ! has_priority_zero "$info" && ! is_master "$info" && ! is_linked "$info"
-}
-
-# close_links PORT: in one go, because Sentinel reconnects to a server only once a second. Fails in
-# a failover, without links, and unless the server answers each CLIENT KILL with a count.
-close_links() {
-  local commands replies
-  commands=$(redis "$LOCALHOST" -p "$1" CLIENT LIST |
-    sed -nE "s/^id=([0-9]+) .* name=$LINK_NAME .*/CLIENT KILL ID \1/p")
-  [ -n "$commands" ] || return
-  ! may_be_chosen_now || return
-  replies=$(echo "$commands" | redis "$LOCALHOST" -p "$1" | grep -cx '[01]')
-  [ "$replies" -eq "$(echo "$commands" | wc -l)" ]
-}
-
-# While a Service has no pod, kube-proxy rejects connections to it. If the new pod accepts one on
-# a later attempt, the error stays on its socket, and keeps that Sentinel in a busy loop for as long
-# as the connection lasts (redis/redis#9956). The next connection is clean.
-renew_links() {
-  local port
-  sleep "$RENEW_LINKS_SECONDS"
-  for port in 6379 26379; do
-    until close_links "$port"; do
-      sleep "$IDLE_SECONDS"
-    done
-  done
-  touch "$LINKS_RENEWED"
-  log "closed the Sentinels' first connections to this pod; they reconnect"
-}
-
-if [ ! -e "$LINKS_RENEWED" ]; then
-  renew_links &
-fi
 
 previous=''
 while true; do

@@ -246,10 +246,3 @@ has_priority_zero() {
 replicates_member() {
   has "$MEMBERS" "$(field "$1" master_host)"
 }
-
-# print_template MASTER FILE...
-print_template() {
-  local master="$1"
-  shift
-  sed "s/@SELF@/$SELF/; s/@MASTER@/$master/" "$@"
-}

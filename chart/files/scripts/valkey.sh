@@ -2,9 +2,9 @@
 # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
 # Usage:     valkey.sh SENTINEL_PID
 # Changes:   stops this pod's Sentinel after an election. sentinel.sh starts it again at once.
-# Valkey's Sentinel never forgets that a peer reported the previous master as down (master_down).
-# If it were cut off later, it would count that vote and replace a healthy master. SENTINEL RESET
-# would drop the vote too, but also every member that is down.
+# Before Valkey 9.1.4, Sentinel never forgets that a peer reported the previous master as down
+# (master_down). If it were cut off later, it would count that vote and replace a healthy master.
+# SENTINEL RESET would drop the vote too, but also every member that is down.
 . /etc/redis/library.sh
 
 has_stale_votes() {

@@ -24,7 +24,7 @@ spec:
       tlsConfig:
         serverName: {{ $s.name }}.{{ $s.namespace }}.svc
         ca:
-          secret: { name: {{ quote $s.tls.secret }}, key: {{ quote $s.tls.caKey }} }
+          {{ $s.tls.authority.kind }}: {{ pick $s.tls.authority "name" "key" | toJson }}
       {{- end }}
       {{- if eq .endpoint "http-sentinel" }}
       metricRelabelings:

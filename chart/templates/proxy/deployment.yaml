@@ -24,7 +24,11 @@ spec:
       containers:
         - name: haproxy
           image: {{ .images.haproxy }}
+          {{- if hasKey .tls "ca" }}
+          command: [sh, /etc/haproxy/run-proxy.sh, /etc/haproxy/haproxy.cfg]
+          {{- else }}
           command: [haproxy, -f, /etc/haproxy/haproxy.cfg]
+          {{- end }}
           {{- include "redisha.containerDefaults" . | nindent 10 }}
           env:
             {{- with .auth.logins.proxy }}

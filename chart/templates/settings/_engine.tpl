@@ -5,6 +5,7 @@ The server's family, version and image, with what the library knows of that vers
   fixedIn      the first x without the TLS vulnerability; absent if no 8.2.x has the fix
   securePatch  the last known x with security fixes of any kind
   support      the last day of support, or "ended"; absent if it is unknown
+  misreadsBefore  the first x that reads the data of other versions correctly, if some do not
 Each family also has an entry for all lines that are newer than the known ones. `facts.newerLine` is
 its made-up number.
 */}}
@@ -25,6 +26,10 @@ its made-up number.
   ) }}
 {{- end }}
 
+{{- /* What to use in place of a line that has ended or never existed. It is never lower. */}}
+{{- $successor := (get .facts.images $family).tag }}
+{{- if semverCompare (print ">" $successor) (print $line ".0") }}{{ $successor = get .facts.latestVersions $family }}{{ end }}
+
 {{- $knownLines := list }}
 {{- $isNewer := true }}
 {{- $familyPrefix := print $family "-" }}
@@ -41,7 +46,7 @@ its made-up number.
     "path" $path
     "got" $version
     "reason" $problem
-    "fix" (print "use " (get .facts.images $family).tag)
+    "fix" (print "use " $successor)
   ) }}
 {{- end }}
 {{- $id := print $familyPrefix ($isNewer | ternary .facts.newerLine $line) }}
@@ -52,13 +57,27 @@ its made-up number.
 {{- $lacksSecurityFixes := and $hasPatch (lt (atoi $patch) (int $engine.securePatch)) }}
 {{- $predatesTlsFix := and $hasPatch (lt (atoi $patch) (int $engine.fixedIn)) }}
 {{- $lineHasTlsFix := hasKey $engine "fixedIn" }}
-{{- $upgrade := printf "upgrade to the latest patch release, or to %s" (get .facts.images $family).tag }}
+{{- $hasEnded := and $engine.support (or (eq $engine.support "ended") (lt $engine.support (now | date "2006-01-02"))) }}
+{{- $upgrade := empty $hasEnded | ternary (printf "%s.%d" $line (int $engine.securePatch)) $successor }}
 {{- if $isNewer }}
-  {{- $warnings = append $warnings (printf "%s %s is newer than the versions that this chart knows; check that it exists" $family $version) }}
-{{- else if and $engine.support (or (eq $engine.support "ended") (lt $engine.support (now | date "2006-01-02"))) }}
-  {{- $warnings = append $warnings (printf "%s %s reached end of life and gets no security fixes; upgrade to a supported version" $family $version) }}
+  {{- $warnings = append $warnings (printf "%s %s is newer than the versions that this chart knows, so its scripts may not work with it; upgrade the chart, or try a failover and a restore before you rely on it" $family $version) }}
+{{- else if $hasEnded }}
+  {{- $fixes := ternary "may get no more" "gets no" $lineHasTlsFix }}
+  {{- $warnings = append $warnings (printf "%s %s reached end of life and %s security fixes; upgrade to %s" $family $version $fixes $upgrade) }}
 {{- else if $lacksSecurityFixes }}
-  {{- $warnings = append $warnings (printf "%s %s has known vulnerabilities; %s" $family $version $upgrade) }}
+  {{- $warnings = append $warnings (printf "%s %s has known vulnerabilities; upgrade to %s" $family $version $upgrade) }}
+{{- end }}
+
+{{- /* A version without a patch level gets the workarounds of its line's first release. */}}
+{{- $oldest := printf "%s.%d" $line (atoi $patch) }}
+{{- $quirks := dict }}
+{{- range $quirk, $ranges := .facts.quirks }}
+  {{- $applies := false }}
+  {{- range $ranges }}
+    {{- $constraint := printf ">=%s%s" (.from | default "0.0.0") (empty .before | ternary "" (print ", <" .before)) }}
+    {{- $applies = or $applies (and (eq .family $family) (semverCompare $constraint $oldest)) }}
+  {{- end }}
+  {{- $_ := set $quirks $quirk $applies }}
 {{- end }}
 
 {{- $official := list (print (get .facts.images $family).repository ":" $version) $given.digest | compact | join "@" }}
@@ -67,6 +86,8 @@ its made-up number.
   "family" $family
   "version" $version
   "image" (include "redisha.mirrored" (dict "registry" .settings.registry "image" ($given.image | default $official)))
+  "upgrade" $upgrade
+  "quirks" $quirks
   "isVulnerable" (or (not $lineHasTlsFix) $predatesTlsFix)
 ) }}
 {{- dict "engine" $engine "warnings" $warnings | toJson }}

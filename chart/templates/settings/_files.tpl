@@ -12,10 +12,10 @@
 {{- $conditions := dict
   "replicas" $s.hasReplicas
   "append-only" $s.data.appendOnly
-  "valkey" (eq $s.engine.family "valkey")
   "tls" $s.tls
   "defrag" (and (ne $s.maxmemoryPolicy "noeviction") (not (hasKey $s.directives "activedefrag")))
 }}
+{{- $conditions = merge $conditions $s.engine.quirks }}
 {{- $helpers := dict "redis" list "sentinel" list }}
 {{- range .facts.fixedFiles }}
   {{- if include "redisha.isSelected" (dict "entry" . "values" $conditions) }}
@@ -36,6 +36,7 @@
 {{- $proxyFiles := dict }}
 {{- if $s.proxy }}
   {{- $proxyFiles = dict "haproxy.cfg" (include "redisha.haproxyCfg" (dict "settings" $s "template" ($read.Get "files/haproxy.cfg"))) }}
+  {{- if hasKey $s.tls "ca" }}{{ $_ := set $proxyFiles "run-proxy.sh" ($read.Get "files/run-proxy.sh") }}{{ end }}
 {{- end }}
 {{- $descriptor := printf
   `{"version":%v,"topology":"sentinel","group":{"name":%q,"members":%d},"engine":{"family":%q,"version":%q},"auth":%q,"tls":%t}`
@@ -90,6 +91,7 @@
   "quorum" .failover.quorum
   "failover-timeout" .failover.timeout
   "parallel-syncs" (and (gt (int .members) 3) (sub .members 1))
+  "verify-names" (and .tls (get .engine.quirks "verifies-names") "no")
   "sentinel-user" (and .auth.discovery "members")
 }}
 {{- include "redisha.fillConf" (dict "template" $.template "values" $values "lacks" list "added" .addedLines.sentinelConfig) }}
@@ -121,8 +123,7 @@
 {{- with .settings }}
 {{- $options := list
   (and .auth.discovery "--user members")
-  (and .tls "--tls --cacert /run/tls/ca.crt")
-  (and .tls.asksClients "--cert /run/tls/tls.crt --key /run/tls/tls.key")
+  .tls.cliOptions
 }}
 {{- include "redisha.fill" (dict "template" $.template "values" (dict
   "server" (print .engine.family "-server")

@@ -8,7 +8,7 @@
     "path" "modules"
     "got" .values.modules
     "reason" $problem
-    "fix" "use Redis 8, or load a file from your image with redisConfig.loadmodule"
+    "fix" (printf "use redis %s, or load a file from your image with redisConfig.loadmodule" .facts.images.redis.tag)
   ) }}
 {{- end }}
 {{- $files := list }}

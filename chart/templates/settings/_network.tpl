@@ -101,7 +101,7 @@
 {{- define "redisha.validateService" }}
 {{- $s := .settings }}
 {{- $type := .service.type | default "ClusterIP" }}
-{{- range $field, $value := omit .service "name" "type" "labels" "annotations" }}
+{{- range $field, $value := omit .service "name" "type" "labels" "annotations" "trafficDistribution" }}
   {{- if not (or (eq $type "LoadBalancer") (and (eq $type "NodePort") (has $field (list "externalTrafficPolicy" "nodePort")))) }}
     {{- include "redisha.refuse" (dict
       "path" (print $.path "." $field)

@@ -11,20 +11,17 @@
   ) }}
   {{- $_ := set $tls "asksClients" (ne $tls.clientAuthentication "no") }}
   {{- $_ := set $tls "requiresClients" (eq $tls.clientAuthentication "yes") }}
-  {{- if eq $tls.caKey $tls.privateKeyKey }}
-    {{- include "redisha.refuse" (dict
-      "path" "tls.fromSecret.caKey"
-      "got" $tls.caKey
-      "reason" "the same key as privateKeyKey, so applications would receive the private key"
-      "fix" "put the CA certificate under its own key"
-    ) }}
-  {{- else if and .settings.engine.isVulnerable (not $tls.acceptRemoteCodeExecution) }}
+  {{- $certificate := ternary "withCertificate" "withoutCertificate" $tls.asksClients }}
+  {{- $_ := set $tls "cliOptions" (get .settings.engine.cliOptions $certificate) }}
+  {{- $_ := set $tls "probeOptions" (get .facts.probeOptions $certificate) }}
+  {{- $_ := set $tls "authority" (include "redisha.authority" (dict "tls" $tls "given" .values.tls) | fromJson) }}
+  {{- if and .settings.engine.isVulnerable (not $tls.acceptRemoteCodeExecution) }}
     {{- $flaw := get .facts.vulnerabilities .settings.engine.family }}
     {{- include "redisha.refuse" (dict
       "path" "engine"
       "got" .settings.engine.version
       "reason" (printf "this version has %s: %s" $flaw.name $flaw.problem)
-      "fix" (printf "use %s, or set acceptRemoteCodeExecution: true in the TLS settings" (get .facts.images .settings.engine.family).tag)
+      "fix" (printf "use %s, or set acceptRemoteCodeExecution: true in the TLS settings" .settings.engine.upgrade)
     ) }}
   {{- end }}
 {{- end }}
@@ -42,6 +39,42 @@
   {{- end }}
 {{- end }}
 {{- dict "tls" $tls "hasSentinelWithTls" (and .settings.hasReplicas (not (empty $tls))) | toJson }}
+{{- end }}
+
+{{/*
+Where the CA is, as JSON: (dict kind name key), with the kind "secret" or "configMap". Takes
+(dict tls given): the settings with their defaults, and without.
+*/}}
+{{- define "redisha.authority" }}
+{{- $path := print "tls." .tls.choice }}
+{{- $authority := dict "kind" "secret" "name" .tls.secret "key" .tls.caKey }}
+{{- $keyPath := print $path ".caKey" }}
+{{- if hasKey .tls "ca" }}
+  {{- if .given.caKey }}
+    {{- include "redisha.refuse" (dict
+      "path" $keyPath
+      "got" .given.caKey
+      "reason" "with ca, the CA is not read from the certificate's Secret"
+      "fix" "leave it out, and name the key in ca"
+    ) }}
+  {{- end }}
+  {{- $ca := .tls.ca }}
+  {{- $authority = dict
+    "kind" (eq $ca.choice "fromSecret" | ternary "secret" "configMap")
+    "name" ($ca.secret | default $ca.name)
+    "key" ($ca.key | default "ca.crt")
+  }}
+  {{- $keyPath = printf "%s.ca.%s.key" $path $ca.choice }}
+{{- end }}
+{{- if and (eq $authority.kind "secret") (eq $authority.key .tls.privateKeyKey) }}
+  {{- include "redisha.refuse" (dict
+    "path" $keyPath
+    "got" $authority.key
+    "reason" "the same key as privateKeyKey, so applications would receive the private key"
+    "fix" "put the CA certificate under its own key"
+  ) }}
+{{- end }}
+{{- toJson $authority }}
 {{- end }}
 
 {{/*

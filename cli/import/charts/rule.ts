@@ -89,6 +89,7 @@ export type InputName =
   | 'aclSecret'
   // TLS. `tlsRequireClientCert` is a boolean, whereas the `AuthClients` inputs are "yes" or "no".
   | 'tlsGenerated'
+  | 'tlsVolume'
   | 'tlsRequireClientCert'
   | 'tlsAuthClients'
   | 'tlsPort'

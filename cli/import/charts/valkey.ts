@@ -7,6 +7,7 @@ import { EXPORTER, METRICS, MONITOR_LABELS } from './metrics';
 import {
   dangerous,
   directive,
+  enumValue,
   harmless,
   ignoreSections,
   type Keys,
@@ -125,7 +126,9 @@ const KEYS_SINCE_1: Keys = {
     hostPath: common.EXISTING_VOLUME,
     keepOnUninstall: ALWAYS_RETAINED,
   }),
-  'tls.volume': dangerous('the release reads certificates from a Secret: set tls.fromSecret'),
+  'tls.volume': 'tlsVolume',
+  'replica.service.trafficDistribution': enumValue('services.replicas.trafficDistribution'),
+  'haproxy.service.trafficDistribution': enumValue('services.master.trafficDistribution'),
   ...common.POLICY,
 };
 

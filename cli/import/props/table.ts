@@ -29,6 +29,7 @@ const STRUCTURED_INPUTS: readonly Rule[] = [
   'topologySpread',
   'ingress',
   'aclUsers',
+  'tlsVolume',
 ];
 
 /** What Kubernetes uses if a field is not set, such as a Service's type or session affinity. */

@@ -3,6 +3,7 @@ import type { Conversion } from '../conversion';
 import type { Setting } from '../settings';
 import { isNonZero, isOn } from '../tree';
 import { listPortNumbers } from './ports';
+import { convertTlsVolume } from './tls-volume';
 
 /**
  * Converts TLS and ports. If the values name a Secret, `tls.fromSecret` is already set.
@@ -38,6 +39,7 @@ export function convertTls(conversion: Conversion, oldName: string): void {
     conversion,
     hasSentinelTls ? [...serverClientAuth, ...sentinelClientAuth] : serverClientAuth,
   );
+  convertTlsVolume(conversion);
   if (!conversion.has('tls.fromSecret.secret'))
     useGeneratedCertificate(conversion, oldName, generated);
 }

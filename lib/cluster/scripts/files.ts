@@ -2,6 +2,7 @@ import { fillTemplate, mergeFiles, type StringMap, selectEntries, textFile } fro
 import {
   cliOptions,
   fillConf,
+  hasQuirk,
   helperNames,
   type RuntimeSettings,
   readFiles,
@@ -35,6 +36,10 @@ const MANAGER_SCRIPTS = [
 /** Valkey redirects blocked clients by itself. */
 const BLOCKED_CLIENTS = { name: 'blocked-clients.sh', when: ['redis'] };
 
+function listRepairs({ engine }: ClusterRelease): string[] {
+  return hasQuirk(engine, 'rejects-zones') ? ['forget-zones.sh'] : [];
+}
+
 function readScriptFile(name: string): string {
   return textFile('cluster/scripts', name);
 }
@@ -52,7 +57,7 @@ export function clusterFiles(
 ): StringMap {
   const { settings, security } = runtime;
   const { encryption } = security;
-  const scripts = [...MEMBER_SCRIPTS, ...MANAGER_SCRIPTS, 'reconcile.sh'];
+  const scripts = [...MEMBER_SCRIPTS, ...MANAGER_SCRIPTS, 'reconcile.sh', ...listRepairs(release)];
   const sharedFiles = selectEntries([...SHARED_SCRIPTS, BLOCKED_CLIENTS], {
     replicas: true,
     redis: release.engine.family === 'redis',
@@ -100,13 +105,18 @@ function renderReleaseEnv(
 ): string {
   const { addedDirectives } = runtime.settings;
   const appendFsync = addedDirectives.find(({ name }) => name === 'appendfsync');
-  const sharedEnv = renderSharedEnv(release, runtime, cliOptions(runtime.security.encryption));
+  const sharedEnv = renderSharedEnv(
+    release,
+    runtime,
+    cliOptions(release.engine, runtime.security.encryption),
+  );
   const clusterEnv = fillTemplate(readScriptFile('release.env'), {
     name: release.name,
     'node-timeout': release.nodeTimeoutMilliseconds,
     appendfsync: appendFsync?.text ?? 'everysec',
     'stale-reads-released': runtime.settings.staleReads.released,
     helpers: helpers.join(' '),
+    repairs: listRepairs(release).join(' '),
   });
   return sharedEnv + clusterEnv;
 }

@@ -111,8 +111,8 @@ yield_to_replica() {
 # The user "replica" is a copy of "default": Valkey moves slots by replaying writes as that user.
 # A replica sends its user name only with a password, so a release without one uses a dummy.
 print_config() {
-  sed "s|@SELF@|$SELF|; s|@LOCATION@|$POD_NAME/$NODE_NAME/${NODE_ZONE:-none}|" \
-    /etc/redis/redis.conf /etc/redis/cluster.conf
+  print_template '' /etc/redis/redis.conf /etc/redis/cluster.conf |
+    sed "s|@LOCATION@|$POD_NAME/$NODE_NAME/${NODE_ZONE:-none}|"
   print_users redis | sed -n 'p; s/^user default on/user replica off/p'
   print_setting masterauth "${REDISCLI_AUTH:-none}"
 }
@@ -144,6 +144,9 @@ main() {
   prepare_disk
   halt_without_identity
   rm -f "$LAST_WRITE" "$WAS_RELEASED"
+  for repair in $REPAIRS; do
+    sh "/etc/redis/$repair"
+  done
   print_config > "$REDIS_CONF"
   run_server
   yield_to_replica

@@ -1,5 +1,5 @@
 /**
- * The providers that rclone's S3 backend knows (rclone 1.76.0, backend/s3/provider/). It treats any
+ * The providers that rclone's S3 backend knows (rclone 1.76.1, backend/s3/provider/). It treats any
  * other name as `Other`. A nightly test compares this list with the default version of rclone.
  */
 export const S3_PROVIDERS: readonly string[] = `

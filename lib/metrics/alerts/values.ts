@@ -45,7 +45,7 @@ export function sharedAlertValues(
     evicts: maxmemoryPolicy !== 'noeviction',
     'evicts-any-key': maxmemoryPolicy.startsWith('allkeys-'),
     password: security.credentials.internalPassword !== undefined,
-    certificate: security.encryption.authority?.name,
+    certificate: security.encryption.secretName,
     'cert-manager': security.encryption.certificate !== undefined,
   };
 }

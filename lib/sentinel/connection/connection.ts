@@ -1,7 +1,7 @@
 import type { IConstruct } from 'constructs';
-import { checkType, envFromSecret, type k8s, refuse, textFile } from '../../core';
+import { checkType, type k8s, refuse, textFile } from '../../core';
 import { CommonConnection, type WaitForMasterProps } from '../../network';
-import type { SecuritySettings, UserIds } from '../../server';
+import { authorityEnv, type SecuritySettings, type UserIds } from '../../server';
 import type { ProxySettings } from '../proxy';
 import type { SentinelRelease } from '../release';
 import { type EnvProps, EnvStyle, type IConnection } from './iconnection';
@@ -200,16 +200,12 @@ export class Connection extends CommonConnection implements IConnection {
 
   /** The variables that define an SSL bundle named `redis`, and make Spring Boot use it. */
   private springTlsEnv(prefix: string): k8s.EnvVar[] {
-    const caSecret = this.security.encryption.authority;
-    if (!caSecret) return [];
+    const { authority } = this.security.encryption;
+    if (!authority) return [];
     return [
       { name: `${prefix}SPRING_DATA_REDIS_SSL_ENABLED`, value: 'true' },
       { name: `${prefix}SPRING_DATA_REDIS_SSL_BUNDLE`, value: 'redis' },
-      envFromSecret(
-        `${prefix}SPRING_SSL_BUNDLE_PEM_REDIS_TRUSTSTORE_CERTIFICATE`,
-        caSecret.name,
-        caSecret.key,
-      ),
+      authorityEnv(`${prefix}SPRING_SSL_BUNDLE_PEM_REDIS_TRUSTSTORE_CERTIFICATE`, authority),
     ];
   }
 

@@ -2,10 +2,11 @@
 # Called by: Kubernetes, as the command of the copy Job.
 # Changes:   copies all keys and functions of the source, which it only reads, into an empty
 #            release, and then compares them. PROGRESS_KEY lets the next pod resume after errors.
-# The Job sets SOURCE_HOSTS, SOURCE_PORT, SOURCE_OPTIONS (for the CLI), and SOURCE_MASTER_NAME if
+# The Job sets SOURCE_HOSTS, SOURCE_PORT, the variables of source_options, and SOURCE_MASTER_NAME if
 # the hosts are Sentinels. copy.lua does the work on both servers, and explains a POSITION.
 . /etc/redis/job.sh
 . /etc/redis/copy-functions.sh
+. /etc/redis/source-options.sh
 
 LUA=$(cat /etc/redis/pieces.lua /etc/redis/copy.lua)
 readonly PROGRESS_KEY=cdk8s-redis-ha:copy
@@ -35,7 +36,7 @@ ask_external() (
     REDISCLI_AUTH=$(head -n 1 "$SOURCE_PASSWORD" | tr -d '\r')
     export REDISCLI_AUTH
   fi
-  timeout "$seconds" "$CLI" $SOURCE_OPTIONS -h "$host" -p "$port" "$@" 2>&1
+  timeout "$seconds" "$CLI" $(source_options "$host") -h "$host" -p "$port" "$@" 2>&1
 )
 
 ask_source() {

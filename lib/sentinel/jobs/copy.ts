@@ -13,7 +13,7 @@ import {
   textFile,
 } from '../../core';
 import { groupDestination } from '../../network';
-import type { SecretReference } from '../../server';
+import { type SecretReference, type TlsTarget, tlsOptions } from '../../server';
 import type { SourceSettings } from '../external-redis';
 import type { SentinelRelease } from '../release';
 import type { CopyProps } from './job-props';
@@ -60,19 +60,23 @@ export function resolveCopy(
     files: [
       'copy.sh',
       'copy-functions.sh',
+      'source-options.sh',
       'pieces.lua',
       'copy.lua',
       'lasting-keys.awk',
       'different-counts.awk',
     ],
-    fileContents: { 'pieces.lua': textFile('backup', 'pieces.lua') },
+    fileContents: {
+      'pieces.lua': textFile('backup', 'pieces.lua'),
+      'source-options.sh': textFile('sentinel', 'source-options.sh'),
+    },
     // After an error or a node failure, the next pod continues the copy.
     spec: RETRY_UNLESS_FATAL,
     env: [
       { name: 'SOURCE_HOSTS', value: source.hosts.join(' ') },
       { name: 'SOURCE_PORT', value: String(source.port) },
       { name: 'SOURCE_MASTER_NAME', value: source.masterName ?? '' },
-      { name: 'SOURCE_OPTIONS', value: sourceCliOptions(source, caSecret).join(' ') },
+      ...optionsEnv(release, source),
     ],
     // The Job holds a whole element, or a whole key of a module's type, several times over.
     defaultResources: { cpuRequest: '100m', memoryRequest: '64Mi', memoryLimit: '512Mi' },
@@ -96,17 +100,17 @@ function secretFile({ name, key }: SecretReference, path: string): k8s.VolumePro
   return { secret: { name, items: [{ key, path }] } };
 }
 
-/** The redis-cli options for the source. */
-function sourceCliOptions(source: SourceSettings, ca?: SecretReference): string[] {
-  const options: string[] = [];
-  if (source.username !== undefined) options.push('--user', source.username);
-  if (!source.tls) return options;
-  options.push('--tls');
-  // Some managed services route connections by SNI. It needs the server's hostname, which is
-  // unknown if the source is an IP address or is found through Sentinel.
+/** The variables for source-options.sh. */
+function optionsEnv({ engine }: SentinelRelease, source: SourceSettings): k8s.EnvVar[] {
+  const login = source.username === undefined ? [] : ['--user', source.username];
+  const caFile = `${SOURCE_MOUNT.mountPath}/ca.crt`;
+  const format = (target: TlsTarget): string =>
+    [...login, ...(source.tls ? tlsOptions(engine, target) : [])].join(' ');
+  // Some managed services route connections by SNI. Sentinels name the server only later.
   const [host] = source.hosts;
-  const usesSentinel = source.masterName !== undefined;
-  if (!usesSentinel && !isIP(host)) options.push('--sni', host);
-  if (ca) options.push('--cacert', `${SOURCE_MOUNT.mountPath}/ca.crt`);
-  return options;
+  const serverName = source.masterName === undefined && !isIP(host) ? host : undefined;
+  return [
+    { name: 'SOURCE_OPTIONS', value: format({ caFile, serverName, checksName: true }) },
+    { name: 'SOURCE_OPTIONS_BY_ADDRESS', value: format({ caFile }) },
+  ];
 }

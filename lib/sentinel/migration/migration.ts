@@ -7,15 +7,12 @@ import {
   type PodPart,
   refuse,
   SOURCE_SECRETS_PATH,
+  TLS_CA_FILE,
+  TLS_PATH,
   textFile,
 } from '../../core';
 import { egressAnywhere } from '../../network';
-import {
-  ClientAuthentication,
-  cliOptions,
-  type EncryptionSettings,
-  type SecretReference,
-} from '../../server';
+import { type EncryptionSettings, type SecretReference, tlsOptions } from '../../server';
 import type { SourceSettings } from '../external-redis';
 import type { MetricsProps } from '../monitoring';
 import type { SentinelRelease } from '../release';
@@ -78,7 +75,7 @@ export function resolveMigration(
   return {
     warnings: findOmittedObjectsWarnings(props),
     services: remainingServices(services),
-    podPart: migrationPodPart(release, source, encryption),
+    podPart: migrationPodPart(release, source),
   };
 }
 
@@ -167,11 +164,7 @@ function remainingServices({ members }: ServicesSettings): ServicesSettings {
 }
 
 /** What the members need in order to replicate from the source. */
-function migrationPodPart(
-  release: SentinelRelease,
-  source: SourceSettings,
-  encryption: EncryptionSettings,
-): PodPart {
+function migrationPodPart(release: SentinelRelease, source: SourceSettings): PodPart {
   const { hosts, passwordSecret } = source;
   // If `source.port` is that of Sentinels, the master that they name listens on another port. Only
   // the usual Redis port is opened for it.
@@ -185,7 +178,8 @@ function migrationPodPart(
     // source.env cannot hold AWS CDK tokens, which are resolved only at deploy time.
     memberEnv: hasToken(hosts) ? [{ name: 'SOURCE_HOSTS', value: hosts.join(' ') }] : [],
     files: {
-      'source.env': renderSourceEnv(source, encryption),
+      'source.env': renderSourceEnv(release, source),
+      'source-options.sh': textFile('sentinel', 'source-options.sh'),
       'blocked-clients.sh': textFile('server/scripts', 'blocked-clients.sh'),
       ...Object.fromEntries(scripts),
     },
@@ -201,17 +195,17 @@ function sourcePasswordVolume({ name, key }: SecretReference): k8s.Volume {
 }
 
 /** Renders `source.env`: the source's settings as shell variables. */
-function renderSourceEnv(source: SourceSettings, encryption: EncryptionSettings): string {
+function renderSourceEnv({ engine }: SentinelRelease, source: SourceSettings): string {
   const { hosts, port, masterName = '' } = source;
   // The source may require a client certificate even if this release does not.
-  const options = cliOptions({
-    ...encryption,
-    clientAuthentication: ClientAuthentication.REQUIRED,
-  });
+  const target = { caFile: TLS_CA_FILE, certificatePath: TLS_PATH };
+  const format = (checksName: boolean): string =>
+    source.tls ? tlsOptions(engine, { ...target, checksName }).join(' ') : '';
   const lines = [
     `SOURCE_PORT=${port}`,
     `SOURCE_MASTER_NAME=${masterName}`,
-    `SOURCE_OPTIONS='${options.join(' ')}'`,
+    `SOURCE_OPTIONS='${format(true)}'`,
+    `SOURCE_OPTIONS_BY_ADDRESS='${format(false)}'`,
   ];
   // Hosts that are known only at deploy time are in the container's environment instead.
   if (!hasToken(hosts)) lines.unshift(`SOURCE_HOSTS='${hosts.join(' ')}'`);

@@ -6,6 +6,7 @@
 . /etc/redis/startup.sh
 . /etc/redis/disk.sh
 . /etc/redis/source.env
+. /etc/redis/source-options.sh
 
 source_password() {
   head -n 1 /run/secrets/source/password 2> /dev/null | tr -d '\r\n'
@@ -16,7 +17,7 @@ ask_source() (
   host=$1
   port=$2
   shift 2
-  CLI_OPTIONS=$SOURCE_OPTIONS
+  CLI_OPTIONS=$(source_options "$host")
   REDISCLI_AUTH=$(source_password)
   export REDISCLI_AUTH
   [ -n "$REDISCLI_AUTH" ] || unset REDISCLI_AUTH

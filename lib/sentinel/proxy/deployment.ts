@@ -100,6 +100,9 @@ function haproxyContainer(
 ): k8s.Container {
   const { encryption } = proxy;
   const scheme = proxy.metricsUseTls ? 'HTTPS' : undefined;
+  const program = encryption.hasCaBundle
+    ? ['sh', `${PROXY_CONFIG_DIRECTORY}/run-proxy.sh`]
+    : ['haproxy', '-f'];
   const httpProbe = (path: string) => ({
     httpGet: { path, port: k8s.IntOrString.fromString('http-metrics'), scheme },
     timeoutSeconds: 5,
@@ -108,7 +111,7 @@ function haproxyContainer(
     name: 'haproxy',
     image: proxy.image,
     imagePullPolicy: pod.imagePullPolicy,
-    command: ['haproxy', '-f', `${PROXY_CONFIG_DIRECTORY}/haproxy.cfg`],
+    command: [...program, `${PROXY_CONFIG_DIRECTORY}/haproxy.cfg`],
     env: [...passwordEnv(proxy), envFromField('POD_IPS', 'status.podIPs')],
     ports: [
       { name: 'tcp-master', containerPort: release.redisPort },

@@ -1,6 +1,6 @@
 import type { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
-import { createObject, createOptionalObject, VersionedConfigMap } from '../../core';
+import { createObject, createOptionalObject, textFile, VersionedConfigMap } from '../../core';
 import {
   egressTo,
   groupDestination,
@@ -56,7 +56,12 @@ export class RedisProxy extends Construct {
     const { release, pod, network, keepaliveSeconds } = shared;
     const { master, replicas, metrics } = shared.services;
     const metadata = release.proxyMetadata(release.proxyName);
-    const files = { 'haproxy.cfg': renderHaproxyCfg(release, proxy, keepaliveSeconds) };
+    const files = {
+      'haproxy.cfg': renderHaproxyCfg(release, proxy, keepaliveSeconds),
+      ...(proxy.encryption.hasCaBundle && {
+        'run-proxy.sh': textFile('sentinel/proxy', 'run-proxy.sh'),
+      }),
+    };
     const policy = serverNetworkPolicy(network, metadata, proxyDestination(release), {
       internalClients: [],
       metricsPorts: [PROXY_METRICS_PORT],

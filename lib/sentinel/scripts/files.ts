@@ -6,8 +6,10 @@ import {
   type FixedFile,
   fillConf,
   formatSize,
+  hasQuirk,
   helperNames,
   listenDirectives,
+  quirkConditions,
   type RuntimeSettings,
   readFiles,
   renderRedisConf,
@@ -37,13 +39,14 @@ const MEMBER_FILES: FixedFile[] = [
   { name: 'init.sh' },
   { name: 'run-redis.sh' },
   { name: 'reconcile.sh', runsIn: 'redis' },
+  { name: 'renew-links.sh', when: ['busy-links'], runsIn: 'redis' },
   { name: 'ready.sh' },
   { name: 'sentinel.sh' },
   { name: 'failover.sh', runsIn: 'sentinel' },
   { name: 'fence.sh', runsIn: 'sentinel' },
   { name: 'watch.sh', runsIn: 'sentinel' },
   { name: 'report-disk.sh', runsIn: 'sentinel' },
-  { name: 'valkey.sh', when: ['valkey'], runsIn: 'sentinel' },
+  { name: 'valkey.sh', when: ['stale-votes'], runsIn: 'sentinel' },
   { name: 'tls.sh', when: ['tls'], runsIn: 'sentinel' },
   { name: 'stop-redis.sh' },
   { name: 'writes.sh' },
@@ -86,7 +89,7 @@ export function memberFiles(release: SentinelRelease, runtime: SentinelRuntimeSe
   const features = {
     replicas: release.hasSentinel,
     'append-only': settings.appendOnly,
-    valkey: release.engine.family === 'valkey',
+    ...quirkConditions(release.engine),
     tls: encryption.enabled,
     defrag: settings.enablesDefrag,
   };
@@ -127,6 +130,8 @@ function renderSentinelConf(
   const values = {
     clients: formatSize(clientBuffersFor(sentinelMemoryLimit)),
     listen: listenDirectives(release.sentinelPort, encryption),
+    'verify-names':
+      encryption.enabled && hasQuirk(release.engine, 'verifies-names') ? 'no' : undefined,
     'sentinel-user': release.passwordlessDiscovery ? 'members' : undefined,
     'master-name': release.masterName,
     quorum: release.failover.quorum,
@@ -149,7 +154,7 @@ function renderReleaseEnv(
   const { failover, members } = release;
   const { encryption } = runtime.security;
   const userOptions = release.passwordlessDiscovery ? ['--user', 'members'] : [];
-  const options = [...userOptions, ...cliOptions(encryption)];
+  const options = [...userOptions, ...cliOptions(release.engine, encryption)];
   const sentinelEnv = fillTemplate(textFile('sentinel/scripts', 'release.env'), {
     replicas: release.hasSentinel,
     'master-name': release.masterName,

@@ -108,9 +108,9 @@ REST_SECONDS=$IDLE_SECONDS # for reload-tls.sh
 RECHECK_POLLS=10           # of watch.sh, while a pod is known to be silent
 
 # When Redis starts, its own node knows the pod. Other nodes learn of it about a second later, and
-# Linux repeats a connection attempt after 1 and 3 s. reconcile.sh closes the Sentinels' links after
-# that. A rollout stops the next pod later still. A drain may not: Sentinel can't choose this member
-# until it has reconnected, within 0.1 s.
+# Linux repeats a connection attempt after 1 and 3 s. renew-links.sh closes the Sentinels' links
+# after that. A rollout stops the next pod later still. A drain may not: Sentinel can't choose this
+# member until it has reconnected, within 0.1 s.
 RENEW_LINKS_SECONDS=5
 
 # Sentinels that stand for election at the same moment can all lose, so each waits a bit longer.

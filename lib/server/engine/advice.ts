@@ -3,7 +3,8 @@
 
 import { IMAGES } from '../../core';
 import { Engine } from './engine';
-import { formatLine, newestLine, securePatchLevel, secureVersion } from './versions';
+import { formatEngine, successorOf } from './suggestions';
+import { formatLine, newestLine, parseVersion, securePatchLevel, secureVersion } from './versions';
 
 /** The default engine: the Redis line with extended support. */
 export function defaultEngine(): Engine {
@@ -17,7 +18,8 @@ export function engineWarning(engine: Engine): string | undefined {
     const newestKnown = formatLine(newestLine(family));
     return (
       `${family} ${version} is newer than ${family} ${newestKnown}, the newest version that ` +
-      'this library knows; check that it exists'
+      'this library knows, so its scripts may not work with it; upgrade the library, or try a ' +
+      'failover and a restore before you rely on it'
     );
   }
   const problems: string[] = [];
@@ -28,32 +30,17 @@ export function engineWarning(engine: Engine): string | undefined {
 }
 
 /**
- * Suggests a supported, patched engine that can read the given engine's data.
+ * Suggests a supported, patched engine that can read the given engine's data: the latest security
+ * patch of its own line, as long as that line is supported.
  *
- * @returns what the user should write, such as `Engine.redis('8.2.11')`
+ * @returns what the user should write, such as `Engine.redis('8.2.13')`
  */
 export function suggestUpgrade(engine: Engine): string {
-  return `Engine.${engine.family}('${upgradeVersion(engine)}')`;
-}
-
-function upgradeVersion(engine: Engine): string {
-  const { family } = engine;
-  const defaultVersion = IMAGES[family].tag;
-  const familyDefault =
-    family === 'redis' ? Engine.redis(defaultVersion) : Engine.valkey(defaultVersion);
-
-  // Prefer a patch release of the same line, as long as that line is supported: 7.4.12 for Redis
-  // 7.4.2. The default line needs no such lookup, because the default version is its newest patch
-  // release.
-  const patchedVersion = missingSecurityPatch(engine);
-  const isOnDefaultLine = engine._line === familyDefault._line;
-  if (patchedVersion !== undefined && !isEndOfLife(engine) && !isOnDefaultLine) {
-    return patchedVersion;
+  const { family, version, _line: line } = engine;
+  if (line === undefined || isEndOfLife(engine)) {
+    return formatEngine(family, successorOf(family, parseVersion(version)));
   }
-
-  // The default cannot read the data of a line with a newer format. The newest line can.
-  if (familyDefault._canRead(engine)) return defaultVersion;
-  return secureVersion(newestLine(family));
+  return formatEngine(family, secureVersion(line));
 }
 
 function isEndOfLife(engine: Engine): boolean {
@@ -65,21 +52,17 @@ function isEndOfLife(engine: Engine): boolean {
   return supportEnd < today;
 }
 
-function describeEndOfLife(engine: Engine): string {
-  const supportEnd = engine._line?.support;
-  if (supportEnd === 'ended') return 'reached end of life and gets no security fixes';
-  return `reached end of life on ${supportEnd} and gets no security fixes`;
+function describeEndOfLife({ _line: line }: Engine): string {
+  const date = line?.support === 'ended' ? '' : ` on ${line?.support}`;
+  const fixes = line?.fixedIn === undefined ? 'gets no' : 'may get no more';
+  return `reached end of life${date} and ${fixes} security fixes`;
 }
 
 function isVulnerable(engine: Engine): boolean {
-  return engine._knownVulnerability !== undefined || missingSecurityPatch(engine) !== undefined;
+  return engine._knownVulnerability !== undefined || lacksSecurityPatch(engine);
 }
 
-/** The latest known security release of the engine's line, if the engine is older than that. */
-function missingSecurityPatch(engine: Engine): string | undefined {
-  const { _line: line, _patch: patch } = engine;
-  if (line === undefined || patch === undefined) return undefined;
-  const securePatch = securePatchLevel(line);
-  if (securePatch === undefined || patch >= securePatch) return undefined;
-  return secureVersion(line);
+function lacksSecurityPatch({ _line: line, _patch: patch }: Engine): boolean {
+  if (line === undefined || patch === undefined) return false;
+  return patch < (securePatchLevel(line) ?? 0);
 }

@@ -1,5 +1,6 @@
 import { checkType, refuse } from '../../core';
-import { officialImage, SUGGESTED_ENGINES } from './official-image';
+import { officialImage } from './official-image';
+import { suggestSuccessor } from './suggestions';
 import {
   canReadFormat,
   compareLines,
@@ -39,7 +40,7 @@ export interface EngineProps {
   /** The server in the image. Determines the binary names and the supported directives. */
   readonly family: EngineFamily;
   /**
-   * The server version: `8.2` or `8.2.11`.
+   * The server version: `8.2` or `8.2.13`.
    *
    * The generated configuration depends on this version, not on the image tag. A version without a
    * patch level is treated as the latest patch release.
@@ -55,13 +56,13 @@ export class Engine {
   /**
    * The official Redis image, `docker.io/library/redis:<version>`.
    *
-   * @param version an image tag that starts with the version: `8.2`, `8.2.11`, `8.2-alpine`
+   * @param version an image tag that starts with the version: `8.2`, `8.2.13`, `8.2-alpine`
    * @param digest pins the image (`sha256:...`); `version` still determines the available features
    * @limit version: [version, officialTag], digest: digest
    * @throws if the version is invalid, older than 7.0 or was never released, or if the digest is
    * invalid or is used with a version that has no patch level
    * @example
-   * new Redis(chart, 'redis', { engine: Engine.redis('8.2.11') });
+   * new Redis(chart, 'redis', { engine: Engine.redis('8.2.13') });
    */
   public static redis(version: string, digest?: string): Engine {
     return new Engine({
@@ -74,7 +75,7 @@ export class Engine {
   /**
    * The official Valkey image, `docker.io/valkey/valkey:<version>`.
    *
-   * @param version an image tag that starts with the version: `9.1`, `9.1.3`, `9.1-alpine`
+   * @param version an image tag that starts with the version: `9.1`, `9.1.5`, `9.1-alpine`
    * @param digest pins the image (`sha256:...`); `version` still determines the available features
    * @limit version: [version, officialTag], digest: digest
    * @throws if the version is invalid, older than 7.2 or was never released, or if the digest is
@@ -101,9 +102,9 @@ export class Engine {
    * @example
    * new Redis(chart, 'redis', {
    *   engine: Engine.fromImage({
-   *     image: 'registry.example.com/redis:8.2.11',
+   *     image: 'registry.example.com/redis:8.2.13',
    *     family: EngineFamily.REDIS,
-   *     version: '8.2.11',
+   *     version: '8.2.13',
    *   }),
    * });
    */
@@ -146,6 +147,25 @@ export class Engine {
   }
 
   /**
+   * Whether this engine misreads some values that another engine wrote, although it knows their
+   * format: see `misreadsBefore`. The versions with the fix convert such values, and older lines
+   * do not.
+   *
+   * @internal
+   */
+  public _misreads(other: Engine): boolean {
+    if (this.hasOwnListpacks) return !other.hasOwnListpacks;
+    const isOlderLine =
+      this.family === other.family && isOlder(this.parsedVersion, other.parsedVersion);
+    return other.hasOwnListpacks && isOlderLine;
+  }
+
+  private get hasOwnListpacks(): boolean {
+    const { patch } = this.parsedVersion;
+    return patch !== undefined && patch < (this._line?.misreadsBefore ?? 0);
+  }
+
+  /**
    * Whether this version supports a directive in the release's `redis.conf`.
    *
    * @internal
@@ -185,7 +205,7 @@ export class Engine {
   public get _knownVulnerability(): KnownVulnerability | undefined {
     if (this._isNewerThanKnown || this.hasVulnerabilityFix) return undefined;
     const fixedVersions = familyLines(this.family)
-      .filter((line) => line.fixedIn !== undefined)
+      .filter((line) => line.fixedIn !== undefined && !isOlder(line, this.parsedVersion))
       .map((line) => `${formatLine(line)}.${line.fixedIn}`);
     return { ...VULNERABILITIES[this.family], fixedVersions };
   }
@@ -198,7 +218,7 @@ export class Engine {
   }
 
   /**
-   * This version's release line, such as Redis 8.2 for 8.2.11; undefined if the library does not
+   * This version's release line, such as Redis 8.2 for 8.2.13; undefined if the library does not
    * know the line.
    *
    * @internal
@@ -247,7 +267,7 @@ export class Engine {
   }
 }
 
-function checkNotTooOld(family: string, version: string): void {
+function checkNotTooOld(family: EngineFamily, version: string): void {
   const [oldest] = familyLines(family);
   if (!isOlder(parseVersion(version), oldest)) return;
   refuse({
@@ -257,6 +277,6 @@ function checkNotTooOld(family: string, version: string): void {
     allowed:
       `${family} ${formatLine(oldest)} or newer, as major.minor with an optional ` +
       'patch level and suffix',
-    fix: `use ${SUGGESTED_ENGINES[family]}`,
+    fix: `use ${suggestSuccessor(family, parseVersion(version))}`,
   });
 }

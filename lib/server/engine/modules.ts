@@ -1,6 +1,7 @@
 import { refuse } from '../../core';
 import type { Engine } from './engine';
-import { MODULES_SINCE } from './versions';
+import { suggestSuccessor } from './suggestions';
+import { MODULES_SINCE, parseVersion } from './versions';
 
 /** A module bundled with the official Redis image since Redis 8.0. */
 export enum RedisModule {
@@ -32,8 +33,8 @@ export function moduleFiles(engine: Engine, modules: readonly RedisModule[] = []
       got: modules.join(', '),
       allowed: `redis ${MODULES_SINCE} or newer`,
       fix:
-        "use Engine.redis('8.6'), or load a file from your image: redisConfig: { loadmodule: " +
-        "'/usr/lib/valkey/libjson.so' }",
+        `use ${suggestSuccessor('redis', parseVersion(MODULES_SINCE))}; or load a file from your ` +
+        "image: redisConfig: { loadmodule: '/usr/lib/valkey/libjson.so' }",
     });
   }
   return modules.map((module) => `/usr/local/lib/redis/modules/${module}.so`);

@@ -1,4 +1,5 @@
 import { checkArguments, IMAGES, refuse } from '../../core';
+import { suggestSuccessor } from './suggestions';
 import {
   familyLines,
   findLine,
@@ -10,16 +11,10 @@ import {
   type Version,
 } from './versions';
 
-/** The engine that errors and warnings suggest for each family. */
-export const SUGGESTED_ENGINES: { readonly [family: string]: string } = {
-  redis: `Engine.redis('${IMAGES.redis.tag}')`,
-  valkey: `Engine.valkey('${IMAGES.valkey.tag}')`,
-};
-
 /**
  * The official image of a server.
  *
- * @param tag a version with an optional suffix: `8.2` or `8.2.11-alpine`
+ * @param tag a version with an optional suffix: `8.2` or `8.2.13-alpine`
  * @throws if the image has no such tag, or the digest is invalid
  */
 export function officialImage(
@@ -45,7 +40,7 @@ export function officialImage(
 }
 
 /** Rejects a version that was never released, such as Redis 8.1, which exists only for Valkey. */
-function checkReleased(family: string, version: Version): void {
+function checkReleased(family: 'redis' | 'valkey', version: Version): void {
   const lines = familyLines(family);
   // Only the gaps between known lines matter here. The `Engine` constructor refuses a version
   // before the oldest line, and a version after the newest line gets only a warning.
@@ -58,6 +53,6 @@ function checkReleased(family: string, version: Version): void {
     reason: `there is no ${family} ${formatLine(version)}, so there is no image`,
     got: formatLine(version),
     allowed: `${released.join(', ')} and newer`,
-    fix: `use ${SUGGESTED_ENGINES[family]}`,
+    fix: `use ${suggestSuccessor(family, version)}`,
   });
 }

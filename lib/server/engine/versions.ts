@@ -1,24 +1,13 @@
 /**
  * The known release lines of Redis and Valkey. A line is all versions with the same major and minor
- * number, such as Redis 8.6. The facts in this file come from these sources:
+ * number, such as Redis 8.6. CONTRIBUTING.md says where to look up each fact.
  *
- * - Data formats: RDB_VERSION in each line's src/rdb.h. A server reads its own format and all older
- *   formats of its family. Valkey reads Redis formats up to 11 (RDB_FOREIGN_VERSION_MIN). Redis
- *   reads no VALKEY format.
+ * - Data formats: a server reads its own format and all older formats of its family. Valkey reads
+ *   Redis formats up to 11 (RDB_FOREIGN_VERSION_MIN). Redis reads no VALKEY format.
  * - Vulnerabilities: Redis has CVE-2026-81934, a use-after-free in the list of TLS connections with
  *   pending data that allows remote code execution. The CVE record lists the fixed releases; 7.0
  *   and 8.0 have none. Valkey has CVE-2026-56684 in the same TLS code, exploitable by an
- *   authenticated client (GHSA-53mc-f3m3-99vh; fixed in the releases of 21 July 2026, before the
- *   first 9.2 release candidate in September).
- * - Support: Redis publishes dates for its extended lines (redis/docs#3518), and supports a
- *   standard line until six months after the next one (redis/docs#3725): 8.6 was released on 10
- *   February 2026, and 8.8 on 25 May. SECURITY.md in redis/redis lists 8.0 as unsupported since
- *   redis#14747, and omits 7.0. Valkey: valkey.io/topics/releases. Dates that these sources do not
- *   give are omitted.
- * - Security patches: the Redis releases of 26 October 2026 (a heap overflow in cluster Pub/Sub,
- *   according to reports that quote the release notes), and the Valkey releases of 9 December
- *   2026 (CVE-2026-125944 and CVE-2026-125945, among others).
- * - Redis 8.12's data format is the one that users report for its official image.
+ *   authenticated client (GHSA-53mc-f3m3-99vh).
  */
 
 /** A parsed version. `patch` is undefined if the version has no patch level. */
@@ -46,8 +35,16 @@ export interface EngineLine {
    * @default - `fixedIn`
    */
   readonly securePatch?: number;
-  /** The last day of support, or `ended` if it has passed; undefined if no source states it. */
+  /**
+   * The last day for which security fixes are promised, though some may come later. It is `ended`
+   * if an unknown day has passed, and undefined if none is published yet.
+   */
   readonly support?: string;
+  /**
+   * The patch levels below this one encode a listpack entry of exactly 16,383 bytes, such as a
+   * stream value of 16,378, unlike all other versions (redis#16099, valkey#4819).
+   */
+  readonly misreadsBefore?: number;
 }
 
 /** Each family's TLS vulnerability. A line has it in all patch levels before its `fixedIn`. */
@@ -68,7 +65,7 @@ export const VULNERABILITIES: {
 export interface KnownVulnerability {
   readonly name: string;
   readonly problem: string;
-  /** The first fixed version of each line that has a fix. */
+  /** The first fixed version of each line that has a fix, from this version's line on. */
   readonly fixedVersions: string[];
 }
 
@@ -100,14 +97,14 @@ export const LINES: readonly EngineLine[] = [
     securePatch: 12,
     support: '2029-12-01',
   },
-  { family: 'redis', major: 8, minor: 0, format: 'REDIS0012', support: 'ended' },
+  { family: 'redis', major: 8, minor: 0, format: 'REDIS0012', support: '2026-12-01' },
   {
     family: 'redis',
     major: 8,
     minor: 2,
     format: 'REDIS0012',
     fixedIn: 9,
-    securePatch: 11,
+    securePatch: 13,
     support: '2030-09-01',
   },
   {
@@ -116,7 +113,7 @@ export const LINES: readonly EngineLine[] = [
     minor: 4,
     format: 'REDIS0012',
     fixedIn: 6,
-    securePatch: 8,
+    securePatch: 10,
     support: '2026-08-10',
   },
   {
@@ -125,12 +122,29 @@ export const LINES: readonly EngineLine[] = [
     minor: 6,
     format: 'REDIS0013',
     fixedIn: 6,
-    securePatch: 8,
+    securePatch: 10,
     support: '2026-11-25',
   },
-  { family: 'redis', major: 8, minor: 8, format: 'REDIS0014', fixedIn: 2, securePatch: 4 },
-  { family: 'redis', major: 8, minor: 10, format: 'REDIS0015', fixedIn: 1, securePatch: 3 },
-  { family: 'redis', major: 8, minor: 12, format: 'REDIS0017', fixedIn: 0 },
+  {
+    family: 'redis',
+    major: 8,
+    minor: 8,
+    format: 'REDIS0014',
+    fixedIn: 2,
+    securePatch: 6,
+    support: '2027-01-29',
+    misreadsBefore: 5,
+  },
+  {
+    family: 'redis',
+    major: 8,
+    minor: 10,
+    format: 'REDIS0015',
+    fixedIn: 1,
+    securePatch: 5,
+    misreadsBefore: 4,
+  },
+  { family: 'redis', major: 8, minor: 12, format: 'REDIS0017', fixedIn: 0, securePatch: 2 },
   {
     family: 'valkey',
     major: 7,
@@ -167,8 +181,25 @@ export const LINES: readonly EngineLine[] = [
     securePatch: 9,
     support: '2028-10-21',
   },
-  { family: 'valkey', major: 9, minor: 1, format: 'VALKEY080', fixedIn: 1, securePatch: 5 },
-  { family: 'valkey', major: 9, minor: 2, format: 'VALKEY081', fixedIn: 0, securePatch: 2 },
+  {
+    family: 'valkey',
+    major: 9,
+    minor: 1,
+    format: 'VALKEY080',
+    fixedIn: 1,
+    securePatch: 5,
+    support: '2031-05-19',
+    misreadsBefore: 3,
+  },
+  {
+    family: 'valkey',
+    major: 9,
+    minor: 2,
+    format: 'VALKEY081',
+    fixedIn: 0,
+    securePatch: 2,
+    support: '2031-11-19',
+  },
 ];
 
 /** A feature that a family has from version `from` up to, but excluding, `before`. */
@@ -196,8 +227,8 @@ export const VERSIONED_DIRECTIVES: { readonly [directive: string]: EngineFeature
     before: { major: 9, minor: 1 },
   },
   // On by default from 8.12; the patches of older lines have it off (redis#15722, redis#15800).
-  // This was read, and not tried on a server.
   'cluster-bus-port-protected-mode': { family: 'redis', from: { major: 8, minor: 12 } },
+  'availability-zone': { family: 'valkey', from: { major: 8, minor: 0 } },
 };
 
 /** The first Redis line whose official image has modules. */
@@ -219,12 +250,12 @@ export function securePatchLevel(line: EngineLine): number | undefined {
   return line.securePatch ?? line.fixedIn;
 }
 
-/** The full version with all known security fixes, for a line that has them: `8.2.11`. */
+/** The full version with all known security fixes, for a line that has them: `8.2.13`. */
 export function secureVersion(line: EngineLine): string {
   return `${formatLine(line)}.${securePatchLevel(line)}`;
 }
 
-/** Parses a valid version, such as `8`, `8.2`, `8.2.11` or `8.2.11-alpine`. */
+/** Parses a valid version, such as `8`, `8.2`, `8.2.13` or `8.2.13-alpine`. */
 export function parseVersion(text: string): Version {
   const [numbers] = text.split('-');
   const [major, minor = 0, patch] = numbers.split('.').map(Number);

@@ -6,6 +6,7 @@ import {
   type ReplicaGroup,
   RUN_PATH,
   SCRIPTS_PATH,
+  ZONE_LABEL,
 } from '../../core';
 import type { Release } from '../release';
 import type { PodSettings } from './pod';
@@ -39,6 +40,9 @@ export function identityEnv({ memberNames }: ReplicaGroup): k8s.EnvVar[] {
     { name: 'MEMBERS', value: memberNames.map(serviceAddress).join(' ') },
   ];
 }
+
+/** The zone of a pod's node. It is empty before Kubernetes 1.35, which copies that label to pods. */
+export const ZONE_ENV: k8s.EnvVar = envFromField('NODE_ZONE', `metadata.labels['${ZONE_LABEL}']`);
 
 /** What the containers of a group's members are made from. */
 export interface ContainerInputs {

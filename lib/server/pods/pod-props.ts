@@ -122,7 +122,8 @@ export interface RedisPodProps {
    *
    * @default - none
    * @limit variables,
-   * { field: name, noneOf: [MEMBERS, POD_NAME], allowed: 'any name except MEMBERS, POD_NAME',
+   * { field: name, noneOf: [MEMBERS, NODE_ZONE, POD_NAME],
+   *   allowed: 'any name except MEMBERS, NODE_ZONE, POD_NAME',
    *   reason: the release already has a variable with this name,
    *   fix: give the variable another name },
    * { field: name, except: ^(REDIS|VALKEY)CLI_, literal: true,

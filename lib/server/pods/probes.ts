@@ -1,6 +1,6 @@
-import { k8s, RUN_PATH, SCRIPTS_PATH } from '../../core';
+import { k8s, SCRIPTS_PATH } from '../../core';
 import type { Release } from '../release';
-import { cliOptions, type EncryptionSettings } from '../security';
+import { type EncryptionSettings, probeOptions } from '../security';
 import type { ContainerInputs } from './containers';
 import { resolveLiveness, resolveReadiness } from './probe-timings';
 
@@ -12,9 +12,6 @@ export interface Probes {
 }
 
 const SECONDS_PER_DAY = 86_400;
-
-/** Where the scripts keep the certificate and key that a container's server has loaded. */
-const LOADED_TLS_PATH = `${RUN_PATH}/tls`;
 
 /**
  * The Redis probes. The startup probe succeeds once the member is the master, or a replica with its
@@ -57,19 +54,13 @@ export function exporterProbes(port: string, scheme?: 'HTTPS'): Probes {
   };
 }
 
-/**
- * A probe that succeeds on any reply, even an error. It accepts an expired certificate, which is no
- * reason to kill a server. Nor is a renewed one with the wrong key, so it presents the loaded one.
- */
+/** A probe that succeeds on any reply, even an error. */
 export function pingProbe(
   { engine }: Release,
   encryption: EncryptionSettings,
   port: number,
   timing: k8s.Probe,
 ): k8s.Probe {
-  const tlsOptions = cliOptions(encryption, {
-    verifyCertificate: false,
-    certificatePath: LOADED_TLS_PATH,
-  });
+  const tlsOptions = probeOptions(engine, encryption);
   return { exec: { command: [engine.cli, ...tlsOptions, '-p', String(port), 'PING'] }, ...timing };
 }

@@ -21,6 +21,7 @@ prepare_container() {
     wait_while has_foreign_data 'this volume has data that no release wrote. To keep it, give the' \
       'release another name. To start on it, and perhaps overwrite it, create /data/lock.'
   fi
+  drop_missing_locale
   copy_passwords
   link_certificate
   lock_directory "$1"
@@ -51,6 +52,12 @@ is_extra_pod() {
 # A StatefulSet finds its PVCs by name. Ours get their lock file before any data.
 has_foreign_data() {
   printf '%s\n' /data/* | grep -qE '/(dump.rdb|appendonly(dir|.aof))$' && [ ! -e /data/lock ]
+}
+
+# A server exits at its start if LANG or LC_ALL names a locale that the image lacks. Alpine has no
+# `locale`, and always sorts as C does.
+drop_missing_locale() {
+  [ -z "$(locale 2>&1 > /dev/null)" ] || export LC_ALL=C
 }
 
 # A mounted Secret changes under a running pod. The servers keep the pod's first passwords.
@@ -90,6 +97,13 @@ lock_directory() {
 # Those that Redis leaves behind in a crash.
 delete_temporary_files() {
   rm -fv $(printf '%s\n' temp-* | grep -xE 'temp-([0-9.]+rdb|rewriteaof-.*aof)')
+}
+
+# print_template MASTER FILE...: fills in what differs between members.
+print_template() {
+  local master="$1"
+  shift
+  sed "s/@SELF@/${SELF:-}/; s/@MASTER@/$master/; s/@ZONE@/${NODE_ZONE:-}/" "$@"
 }
 
 # print_users SERVER: a `user` directive for each of its lines in users.acl. Every rule is quoted,

@@ -1,3 +1,5 @@
+import type { CaBundle } from './ca-bundle';
+
 /** Whether clients present a certificate (mutual TLS). */
 export enum ClientAuthentication {
   /** Client certificates are not requested. Clients authenticate with a password. */
@@ -14,6 +16,16 @@ export enum ClientAuthentication {
 
 /** TLS settings common to all certificate sources. */
 export interface TlsProps {
+  /**
+   * Where the CA is, if it is not in the certificate's Secret: for trust-manager, or for an issuer
+   * that writes no `ca.crt`. Members trust every certificate that any CA in it has signed. They and
+   * the proxies load a changed bundle automatically.
+   *
+   * @default - the CA is in the certificate's Secret
+   * @see https://cert-manager.io/docs/trust/trust-manager/
+   */
+  readonly ca?: CaBundle;
+
   /**
    * Whether clients present a certificate (mutual TLS).
    *

@@ -7,12 +7,11 @@ import {
   type PodPart,
   refuse,
   secretName,
-  TLS_CA_FILE,
   TLS_PATH,
 } from '../../core';
 import type { Release } from '../release';
+import { type Authority, authorityProjection, DEFAULT_CA_KEY } from './authority';
 import { buildCertificate, type CertManagerProps, checkCertificate } from './certificate';
-import type { SecretReference } from './secret-reference';
 import { ClientAuthentication, type TlsProps } from './tls-props';
 
 /** TLS settings for a certificate from an existing Secret. */
@@ -39,6 +38,7 @@ export interface TlsFromSecretProps extends TlsProps {
    *
    * @default 'ca.crt'
    * @limit secretKey
+   * @constraint not together with `ca`
    */
   readonly caKey?: string;
 }
@@ -53,7 +53,7 @@ interface CertificateKeys {
 const DEFAULT_KEYS: CertificateKeys = {
   certificate: 'tls.crt',
   privateKey: 'tls.key',
-  ca: 'ca.crt',
+  ca: DEFAULT_CA_KEY,
 };
 
 /** Where the certificate comes from: an existing Secret, or cert-manager. */
@@ -91,24 +91,16 @@ export class Tls {
       privateKey: props.privateKeyKey ?? DEFAULT_KEYS.privateKey,
       ca: props.caKey ?? DEFAULT_KEYS.ca,
     };
-    if (keys.ca === keys.privateKey) {
-      refuse({
-        prop: 'tls.caKey',
-        reason: 'the same key as privateKeyKey, so applications would receive the private key',
-        got: keys.ca,
-        allowed: 'the key of the CA certificate',
-        fix: "add the CA certificate to the Secret under its own key, like 'ca.crt'",
-      });
-    }
-    return new Tls(props, { secretName: secretName(secret), keys }, { secret });
+    checkCa(props, keys);
+    return new Tls(props, { secretName: secretName(secret), keys }, { secret, ca: props.ca });
   }
 
   /**
    * Creates the `<name>-tls` Certificate, which cert-manager issues into a Secret of the same name.
    * The certificate covers the hostnames that clients connect to, and the pods' hostnames under the
-   * headless Service, such as `redis-0.redis-headless.shop.svc`. The issuer must add `ca.crt` to
-   * the Secret, as CA, self-signed and Vault issuers do. A Vault role needs `key_type=ec` and
-   * `require_cn=false`, and must allow short names.
+   * headless Service, such as `redis-0.redis-headless.shop.svc`. Set `ca`, unless the issuer adds
+   * `ca.crt` to the Secret, as CA, self-signed and Vault issuers do. A Vault role needs
+   * `key_type=ec` and `require_cn=false`, and must allow short names.
    *
    * @throws if the issuer name, a duration, a DNS name or an IP address is invalid
    * @see https://cert-manager.io/docs/usage/certificate/
@@ -118,7 +110,8 @@ export class Tls {
    */
   public static certManager(props: CertManagerProps): Tls {
     checkCertificate(props);
-    return new Tls(props, { keys: DEFAULT_KEYS, certManager: props });
+    checkCa(props, DEFAULT_KEYS);
+    return new Tls(props, { keys: DEFAULT_KEYS, certManager: props }, { ca: props.ca });
   }
 
   /**
@@ -166,22 +159,17 @@ export class Tls {
       return { enabled: false, clientAuthentication, acceptsRemoteCodeExecution, podPart: {} };
     }
     const { keys, certManager } = source;
+    const bundle = props.ca?._authority;
     const name = source.secretName ?? release.certificateName;
-    const items = [
-      { key: keys.certificate, path: 'tls.crt' },
-      { key: keys.privateKey, path: 'tls.key' },
-      { key: keys.ca, path: 'ca.crt' },
-    ];
     return {
       enabled: true,
       clientAuthentication,
       acceptsRemoteCodeExecution,
-      authority: { name, key: keys.ca },
+      secretName: name,
+      authority: bundle ?? { secret: { name, key: keys.ca } },
+      hasCaBundle: bundle !== undefined,
       certificate: certManager && buildCertificate(release, certManager, extraServices),
-      podPart: {
-        volumes: [{ name: 'tls', secret: { secretName: name, items, defaultMode: 0o440 } }],
-        memberMounts: [TLS_MOUNT],
-      },
+      podPart: { volumes: [tlsVolume(name, keys, bundle)], memberMounts: [TLS_MOUNT] },
       mount: TLS_MOUNT,
     };
   }
@@ -193,8 +181,12 @@ export interface EncryptionSettings {
   readonly clientAuthentication: ClientAuthentication;
   /** Whether the user accepts a server with a known vulnerability. */
   readonly acceptsRemoteCodeExecution: boolean;
-  /** The Secret key with the CA certificate; undefined without TLS. */
-  readonly authority?: SecretReference;
+  /** The name of the Secret with the certificate; undefined without TLS. */
+  readonly secretName?: string;
+  /** Where the CA certificates are; undefined without TLS. */
+  readonly authority?: Authority;
+  /** Whether `ca` is set, so that the CAs change independently of the certificate. */
+  readonly hasCaBundle?: boolean;
   /** The manifest of the Certificate; undefined without cert-manager. */
   readonly certificate?: ApiObjectProps;
   /** The volume with the certificate, and its mount. */
@@ -216,22 +208,40 @@ export function resolveEncryption(
   return tls._encryption(release, extraServices);
 }
 
-/**
- * The redis-cli options for connecting to a member; empty without TLS. The client certificate comes
- * last, because library.sh replaces it.
- */
-export function cliOptions(
-  { enabled, clientAuthentication }: EncryptionSettings,
-  { verifyCertificate = true, certificatePath = TLS_PATH } = {},
-): string[] {
-  if (!enabled) return [];
-  const options = ['--tls'];
-  if (verifyCertificate) options.push('--cacert', TLS_CA_FILE);
-  else options.push('--insecure');
-  if (clientAuthentication !== ClientAuthentication.NONE) {
-    options.push('--cert', `${certificatePath}/tls.crt`, '--key', `${certificatePath}/tls.key`);
+function checkCa({ ca, caKey }: TlsFromSecretProps, keys: CertificateKeys): void {
+  if (ca !== undefined && caKey !== undefined) {
+    refuse({
+      prop: 'tls.caKey',
+      reason: "with ca, the CA is not read from the certificate's Secret",
+      got: caKey,
+      allowed: 'either ca or caKey',
+      fix: 'leave it out, and name the key in ca',
+    });
   }
-  return options;
+  const keyInSecret = ca === undefined ? keys.ca : ca._authority.secret?.key;
+  if (keyInSecret !== keys.privateKey) return;
+  refuse({
+    prop: ca === undefined ? 'tls.caKey' : 'tls.ca.key',
+    reason: 'the same key as privateKeyKey, so applications would receive the private key',
+    got: keyInSecret,
+    allowed: 'the key of the CA certificate',
+    fix: "add the CA certificate to the Secret under its own key, like 'ca.crt'",
+  });
+}
+
+/** The volume with the files tls.crt, tls.key and ca.crt. */
+function tlsVolume(name: string, keys: CertificateKeys, bundle?: Authority): k8s.Volume {
+  const defaultMode = 0o440;
+  const pair = [
+    { key: keys.certificate, path: 'tls.crt' },
+    { key: keys.privateKey, path: 'tls.key' },
+  ];
+  if (bundle === undefined) {
+    const items = [...pair, { key: keys.ca, path: 'ca.crt' }];
+    return { name: TLS_MOUNT.name, secret: { secretName: name, items, defaultMode } };
+  }
+  const sources = [{ secret: { name, items: pair } }, authorityProjection(bundle)];
+  return { name: TLS_MOUNT.name, projected: { defaultMode, sources } };
 }
 
 /** The certificate mount, with fixed filenames. */

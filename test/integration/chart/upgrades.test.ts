@@ -104,6 +104,13 @@ const PAIRS: [Values, Values][] = [
   [SINGLE, { ...SINGLE, ...SMALL, ...redis('7.4') }],
   [{}, redis('8.2.10')],
   [{}, redis('8.6')],
+  [{}, redis('8.8.4')],
+  [redis('8.8.4'), redis('8.8.6')],
+  [{ engine: { valkey: '9.1.2' } }, { engine: { valkey: '9.0.9' } }],
+  [
+    { tls: { fromSecret: 'a' } },
+    { tls: { fromSecret: { secret: 'a', ca: { fromConfigMap: 'b' } } } },
+  ],
   [{}, redis('7.4')],
   [{}, { engine: { valkey: '9.1' } }],
   [redis('7.2'), { engine: { valkey: '8.1' } }],

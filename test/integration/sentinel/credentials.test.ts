@@ -10,7 +10,7 @@ import { LOGGED } from '../../support/logged';
 import { notRun } from '../../support/not-run';
 import { Authority } from '../../support/servers/certificates';
 import { Controller } from '../../support/servers/controller';
-import { requireEngine } from '../../support/servers/engines';
+import { requireEngine, TLS_ENGINE } from '../../support/servers/engines';
 import { until } from '../../support/servers/poll';
 import {
   awaitServers,
@@ -91,7 +91,7 @@ function createTlsSetup() {
 test('a renewed certificate reaches the one server, which keeps running', async () => {
   const { certificate, props, serial } = createTlsSetup();
   const redis = { ...props.redis, members: 1 };
-  await withRelease('valkey-9.1', { ...props, redis }, async (release) => {
+  await withRelease(TLS_ENGINE, { ...props, redis }, async (release) => {
     expect(await serial(release, 6379, 0)).toBe('01');
     release.changeSecret('redis-tls', certificate(2));
     await until('the new certificate', 60, async () => (await serial(release, 6379, 0)) === '02');
@@ -101,7 +101,7 @@ test('a renewed certificate reaches the one server, which keeps running', async 
 
 test('a renewed certificate reaches Redis and Sentinel, and clients do not notice', async () => {
   const { certificate, props, serial } = createTlsSetup();
-  await withRelease('valkey-9.1', props, async (release) => {
+  await withRelease(TLS_ENGINE, props, async (release) => {
     const load = await release.load({ isPatient: true });
     expect(await serial(release, 6379)).toBe('01');
     release.changeSecret('redis-tls', certificate(2));
@@ -135,7 +135,7 @@ test('with client certificates, a renewal with the wrong key fails no probe or s
   const { certificate, props, serial } = createTlsSetup();
   const clientAuthentication = ClientAuthentication.REQUIRED;
   const redis = { tls: Tls.fromSecret('redis-tls', { clientAuthentication }) };
-  return withRelease('valkey-9.1', { ...props, redis }, async (release) => {
+  return withRelease(TLS_ENGINE, { ...props, redis }, async (release) => {
     const breakKey = async () => {
       const containers = release.numbers.flatMap((number) => release.pod(number).containers);
       const lengths = containers.map(({ log }) => log.length);
@@ -181,7 +181,7 @@ function createNewCaSetup(clientAuthentication?: ClientAuthentication) {
 test('a certificate from a new CA reaches the members one by one, and no write is lost', async () => {
   const { props, serial, renewed } = createNewCaSetup();
   const redis = { ...props.redis, failover: { downAfter: '4s' } };
-  await withRelease('valkey-9.1', { ...props, redis }, async (release) => {
+  await withRelease(TLS_ENGINE, { ...props, redis }, async (release) => {
     const master = await release.settled();
     const replicas = release.numbers.filter((number) => number !== master);
     const awaitRenewal = async (numbers: number[], port: number) => {
@@ -208,7 +208,7 @@ test('a certificate from a new CA reaches the members one by one, and no write i
 test('a server that requires client certificates loads one from a new CA', async () => {
   const { props, renewed } = createNewCaSetup(ClientAuthentication.REQUIRED);
   const redis = { ...props.redis, members: 1 };
-  await withRelease('valkey-9.1', { ...props, redis }, async (release) => {
+  await withRelease(TLS_ENGINE, { ...props, redis }, async (release) => {
     release.changeSecret('redis-tls', renewed);
     // The probe uses the new files, so it passes only once the server has them too.
     await until('a ready server', 60, () => release.probe(0));
@@ -221,7 +221,7 @@ else
   test('the proxy has itself restarted once all members have a certificate from a new CA', () => {
     const { props, renewed } = createNewCaSetup();
     const redis = { ...props.redis, proxy: {} };
-    return withRelease('valkey-9.1', { ...props, redis, programs: HAPROXY }, async (release) => {
+    return withRelease(TLS_ENGINE, { ...props, redis, programs: HAPROXY }, async (release) => {
       const haproxy = release.runProxy().container('haproxy');
       const liveness = async () => (await fetchFromProxy(release, '/alive')).status;
       await awaitServers(release, 'master', 1);
@@ -237,7 +237,7 @@ else
 test('a renewal during a rollout stops no second member', async () => {
   const { certificate, props, serial } = createTlsSetup();
   const redis = { ...props.redis, storage: RedisStorage.emptyDir() };
-  const release = new LocalRelease({ ...props, redis, engine: requireEngine('valkey-9.1') });
+  const release = new LocalRelease({ ...props, redis, engine: requireEngine(TLS_ENGINE) });
   const controller = new Controller(release);
   await withLogs(release, async () => {
     await controller.roll();
@@ -262,7 +262,7 @@ test('a renewal during a rollout stops no second member', async () => {
 
 test('after a renewal, Sentinel has its helpers again, and a crash ends its container', async () => {
   const { certificate, props, serial } = createTlsSetup();
-  await withRelease('valkey-9.1', props, async (release) => {
+  await withRelease(TLS_ENGINE, props, async (release) => {
     const sentinel = release.pod(0).container('sentinel');
     const listProcesses = async () => (await sentinel.exec(['ps', '-e', '-o', 'args='])).output;
     for (const number of [2, 3]) {

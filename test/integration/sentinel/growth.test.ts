@@ -14,7 +14,7 @@ import {
 import { LOGGED } from '../../support/logged';
 import { notRun } from '../../support/not-run';
 import { Authority } from '../../support/servers/certificates';
-import { programFolder } from '../../support/servers/engines';
+import { programFolder, TLS_ENGINE } from '../../support/servers/engines';
 import { until } from '../../support/servers/poll';
 import { type LocalRelease, type LocalReleaseProps, PASSWORD } from '../../support/servers/release';
 import { withRelease } from '../../support/servers/with-release';
@@ -39,7 +39,7 @@ const SERVER_NAME = 'redis-master.shop.svc';
 const VARIANTS: Variant[] = [
   {
     name: 'on a PVC, with users and client certificates',
-    engine: 'valkey-9.1',
+    engine: TLS_ENGINE,
     lags: false,
     redis: {
       auth: Auth.acl({ users: [{ name: 'shop', keys: ['*'] }] }),

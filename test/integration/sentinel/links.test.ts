@@ -57,7 +57,7 @@ test.each(
 
       // A second run of the script, as in a new pod, whose first seconds are too short for this.
       const container = release.pod(master).container('redis');
-      const again = 'rm /run/redis/links-renewed; sh /etc/redis/reconcile.sh > /dev/null 2>&1 &';
+      const again = 'rm /run/redis/links-renewed; sh /etc/redis/renew-links.sh > /dev/null 2>&1 &';
       await container.exec(['sh', '-c', again]);
       await release.renewedLinks(master);
 

@@ -6,7 +6,7 @@ import { ExternalRedis, Tls } from '../../../lib';
 import { describeReport, type Load, openPlainWriter, type Writer } from '../../support/load';
 import { askingAgain } from '../../support/load/topology';
 import { Authority } from '../../support/servers/certificates';
-import { requireEngine } from '../../support/servers/engines';
+import { requireEngine, TLS_ENGINE } from '../../support/servers/engines';
 import type { Pod } from '../../support/servers/kubelet';
 import { writeFiles } from '../../support/servers/kubelet';
 import type { NetworkFamily } from '../../support/servers/network';
@@ -436,13 +436,13 @@ describe('a migration from a source that requires client certificates', () => {
 
   beforeAll(() => {
     release = new LocalRelease({
-      engine: requireEngine('valkey-9.1'),
+      engine: requireEngine(TLS_ENGINE),
       secrets: { redis: { 'redis-password': PASSWORD }, 'redis-tls': certificate },
       client: { password: PASSWORD, tls: authority.client('redis.shop.svc') },
     });
     const files = writeFiles(join(folder, 'source'), certificate);
     const command = [
-      ...['valkey-server', '--dir', files, '--requirepass', PASSWORD],
+      ...[requireEngine(TLS_ENGINE).engine.server, '--dir', files, '--requirepass', PASSWORD],
       ...['--port', '0', '--tls-port', '6379', '--tls-replication', 'yes'],
       ...['--tls-cert-file', 'tls.crt', '--tls-key-file', 'tls.key'],
       ...['--tls-ca-cert-file', 'ca.crt', '--repl-diskless-sync-delay', '0'],

@@ -7,7 +7,7 @@ import { Auth, ClientAuthentication, ProxyTls, Tls } from '../../../lib';
 import { describeReport, openPlainWriter, type TlsOptions } from '../../support/load';
 import { notRun } from '../../support/not-run';
 import { Authority } from '../../support/servers/certificates';
-import { requireEngine } from '../../support/servers/engines';
+import { requireEngine, TLS_ENGINE } from '../../support/servers/engines';
 import { expectHandover } from '../../support/servers/events';
 import { until } from '../../support/servers/poll';
 import {
@@ -50,7 +50,7 @@ const VARIANTS: Variant[] = [
   },
   {
     name: 'with users, and TLS from the client to the member',
-    engine: 'valkey-9.1',
+    engine: TLS_ENGINE,
     redis: {
       proxy: {},
       auth: Auth.acl({ users: [{ name: 'shop', keys: ['*'], channels: ['*'] }] }),
@@ -70,7 +70,7 @@ const VARIANTS: Variant[] = [
   },
   {
     name: 'without a password, and TLS from the proxy to the member',
-    engine: 'valkey-9.1',
+    engine: TLS_ENGINE,
     redis: {
       proxy: { tls: ProxyTls.ORIGINATE },
       auth: Auth.none(),
@@ -226,7 +226,7 @@ else {
     };
     const redis = { proxy: {}, auth: Auth.none(), tls: Tls.fromSecret('redis-tls') };
     const release = new LocalRelease({
-      engine: requireEngine('valkey-9.1'),
+      engine: requireEngine(TLS_ENGINE),
       programs,
       redis,
       secrets,

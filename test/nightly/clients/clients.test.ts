@@ -12,7 +12,7 @@ import { Running, readDenials, resolveEnv } from '../../support/clients/running'
 import { folder as clients } from '../../support/language-packages';
 import { notRun } from '../../support/not-run';
 import { Authority } from '../../support/servers/certificates';
-import { installedEngine } from '../../support/servers/engines';
+import { installedEngine, TLS_ENGINE } from '../../support/servers/engines';
 import { TEST_HOST } from '../../support/servers/network';
 import { until } from '../../support/servers/poll';
 import { LocalRelease, PROXY } from '../../support/servers/release';
@@ -188,7 +188,7 @@ else {
       tls: { ca: tls['ca.crt'], servername: 'redis.shop.svc' },
     };
     await withRelease(
-      'valkey-9.1',
+      TLS_ENGINE,
       { redis, client, secrets: { ...secrets, 'redis-tls': { ...tls } } },
       async (encrypted) => {
         const each = new Running(clients, program, environment(program, encrypted, redis));

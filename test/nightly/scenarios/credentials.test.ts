@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { Tls } from '../../../lib';
 import { describeReport } from '../../support/load';
 import { Authority } from '../../support/servers/certificates';
+import { TLS_ENGINE } from '../../support/servers/engines';
 import { PASSWORD } from '../../support/servers/release';
 import { withRelease } from '../../support/servers/with-release';
 
@@ -16,7 +17,7 @@ test('a CA changes its key while clients write, in the three steps of the docs',
   const tls = { ca: both, servername: 'redis.shop.svc' };
   const secrets = { redis: { 'redis-password': PASSWORD }, 'redis-tls': old };
   await withRelease(
-    'valkey-9.1',
+    TLS_ENGINE,
     { redis: { tls: Tls.fromSecret('redis-tls') }, secrets, client: { password: PASSWORD, tls } },
     async (release) => {
       const load = await release.load();

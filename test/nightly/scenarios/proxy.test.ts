@@ -12,6 +12,7 @@ import { Crowd } from '../../support/load/crowd';
 import { notRun } from '../../support/not-run';
 import { Authority } from '../../support/servers/certificates';
 import { createCpuCgroup, removeCgroup } from '../../support/servers/cgroup';
+import { TLS_ENGINE } from '../../support/servers/engines';
 import { until } from '../../support/servers/poll';
 import {
   awaitServers,
@@ -55,7 +56,7 @@ else
       const limit = createCpuCgroup(200);
       const cgroup = (pod: string) => (pod === 'redis-proxy' ? limit : undefined);
       try {
-        await withRelease('valkey-9.1', { ...props, cgroup }, async (release) => {
+        await withRelease(TLS_ENGINE, { ...props, cgroup }, async (release) => {
           release.runProxy();
           await expectOneFailedCommand(release, (master) => release.restart(master), proxyTls);
           await expectOneFailedCommand(release, (master) => release.killRedis(master), proxyTls);
@@ -67,14 +68,14 @@ else
 
     test('a dead client is dropped, and an idle one is kept', () => {
       const impatient = { ...redis, redisConfig: { 'tcp-keepalive': 3 } };
-      return withRelease('valkey-9.1', { ...props, redis: impatient }, (release) => {
+      return withRelease(TLS_ENGINE, { ...props, redis: impatient }, (release) => {
         release.runProxy();
         return expectOnlyDeadClientsDropped(release, proxyTls);
       });
     });
 
     test('the clients of a silent master are disconnected', () =>
-      withRelease('valkey-9.1', props, async (release) => {
+      withRelease(TLS_ENGINE, props, async (release) => {
         release.runProxy();
         await awaitServers(release, 'master', 1);
         const master = await release.settled();
@@ -91,7 +92,7 @@ else
 
     if (redis.proxy?.tls === ProxyTls.ORIGINATE)
       test('clients with the recommended timeouts get through the rate limit after an outage', () =>
-        withRelease('valkey-9.1', props, async (release) => {
+        withRelease(TLS_ENGINE, props, async (release) => {
           release.runProxy();
           await awaitServers(release, 'master', 1);
           const master = await release.settled();
@@ -111,7 +112,7 @@ else
 
     if (redis.proxy?.tls === ProxyTls.ORIGINATE)
       test('the commands of a client that closes during the handshake are run', () =>
-        withRelease('valkey-9.1', props, async (release) => {
+        withRelease(TLS_ENGINE, props, async (release) => {
           release.network.delay(PROXY, release.numbers, 10);
           release.runProxy();
           await awaitServers(release, 'master', 1);
@@ -128,7 +129,7 @@ else
         }));
 
     test('100 ms of latency fail no connection, and one waits for the master', () =>
-      withRelease('valkey-9.1', props, async (release) => {
+      withRelease(TLS_ENGINE, props, async (release) => {
         release.network.delay(PROXY, release.numbers, 100);
         release.runProxy();
         await awaitServers(release, 'master', 1);

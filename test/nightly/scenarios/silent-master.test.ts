@@ -7,6 +7,7 @@ import { Tls } from '../../../lib';
 import { LOGGED } from '../../support/logged';
 import { type Crash, withCrash } from '../../support/servers/announcement';
 import { Authority } from '../../support/servers/certificates';
+import { TLS_ENGINE } from '../../support/servers/engines';
 import { awaitSuccessor } from '../../support/servers/events';
 import { until } from '../../support/servers/poll';
 import { fieldValue, PASSWORD } from '../../support/servers/release';
@@ -20,7 +21,7 @@ function withTlsCrash(attack: (crash: Crash) => Promise<boolean>): Promise<void>
     secrets: { redis: { 'redis-password': PASSWORD }, 'redis-tls': files },
     client: { password: PASSWORD, tls: { ca: files['ca.crt'], servername: name } },
   };
-  return withCrash(attack, props, 'valkey-9.1');
+  return withCrash(attack, props, TLS_ENGINE);
 }
 
 async function crashAfterSilence(crash: Crash, milliseconds: number): Promise<void> {

@@ -215,6 +215,13 @@ const SETTINGS = {
   tls: one(
     { none: {} },
     { fromSecret: 'certificate' },
+    { fromSecret: { secret: 'certificate', ca: { fromConfigMap: 'trust' } } },
+    {
+      certManager: {
+        issuerRef: { name: 'ca' },
+        ca: { fromSecret: { secret: 'ca', key: 'a.pem' } },
+      },
+    },
     record({
       fromSecret: record(
         { secret: 'certificate' },

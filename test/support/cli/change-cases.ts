@@ -5,8 +5,10 @@ import {
   AntiAffinity,
   Auth,
   BackupStore,
+  CaBundle,
   ClientAuthentication,
   Engine,
+  EngineFamily,
   ExternalRedis,
   IpFamily,
   MaxmemoryPolicy,
@@ -70,6 +72,24 @@ interface ChangeCase {
 
 /** Rows that the API server, the scheduler, the kernel or a client decides, and no server. */
 export const ON_MANIFESTS: ChangeCase[] = [
+  {
+    name: 'back to a Valkey that misreads',
+    rows: 'engine-misreads',
+    before: { engine: Engine.valkey('9.1.5') },
+    after: { engine: Engine.valkey('9.1.2') },
+  },
+  {
+    name: 'to the tag latest',
+    rows: 'engine-unknown',
+    before: {},
+    after: {
+      engine: Engine.fromImage({
+        image: 'redis:latest',
+        family: EngineFamily.REDIS,
+        version: '8.2.13',
+      }),
+    },
+  },
   {
     name: 'less memory for a cache',
     rows: 'smaller-cache',
@@ -440,6 +460,134 @@ export const SIBLINGS: ChangeCase[] = [
     rows: '',
     before: { engine: Engine.redis('8.2.11') },
     after: { engine: Engine.redis('8.2.10') },
+  },
+  {
+    name: 'to a Redis that misreads streams',
+    rows: 'engine-misreads engine-upgrade',
+    before: {},
+    after: { engine: Engine.redis('8.8.4') },
+  },
+  {
+    name: 'to the Redis that has the fix',
+    rows: 'engine-upgrade',
+    before: {},
+    after: { engine: Engine.redis('8.8.5') },
+  },
+  {
+    name: 'between two that misread alike',
+    rows: 'engine-upgrade',
+    before: { engine: Engine.redis('8.8.4') },
+    after: { engine: Engine.redis('8.10.3') },
+  },
+  {
+    name: 'from one that misreads to its fix',
+    rows: '',
+    before: { engine: Engine.valkey('9.1.2') },
+    after: { engine: Engine.valkey('9.1.5') },
+  },
+  {
+    name: 'from one that misreads to an older line',
+    rows: 'engine-misreads engine-downgrade',
+    before: { engine: Engine.valkey('9.1.2') },
+    after: { engine: Engine.valkey('9.0.9') },
+  },
+  {
+    name: 'from the tag latest',
+    rows: 'engine-unknown',
+    before: {
+      engine: Engine.fromImage({
+        image: 'redis:latest',
+        family: EngineFamily.REDIS,
+        version: '8.2',
+      }),
+    },
+    after: {},
+  },
+  {
+    name: 'a restart with the tag alpine',
+    rows: 'engine-unknown',
+    before: {
+      engine: Engine.fromImage({
+        image: 'redis:alpine',
+        family: EngineFamily.REDIS,
+        version: '8.2',
+      }),
+    },
+    after: {
+      engine: Engine.fromImage({
+        image: 'redis:alpine',
+        family: EngineFamily.REDIS,
+        version: '8.2',
+      }),
+      redisConfig: { hz: 20 },
+    },
+  },
+  {
+    name: 'another custom image under the same version',
+    rows: 'engine-unknown',
+    before: {
+      engine: Engine.fromImage({
+        image: 'example.com/redis:a',
+        family: EngineFamily.REDIS,
+        version: '8.2',
+      }),
+    },
+    after: {
+      engine: Engine.fromImage({
+        image: 'example.com/redis:b',
+        family: EngineFamily.REDIS,
+        version: '8.2',
+      }),
+    },
+  },
+  {
+    name: 'another custom image with its version',
+    rows: '',
+    before: {
+      engine: Engine.fromImage({
+        image: 'example.com/redis:a',
+        family: EngineFamily.REDIS,
+        version: '8.2.12',
+      }),
+    },
+    after: {
+      engine: Engine.fromImage({
+        image: 'example.com/redis:b',
+        family: EngineFamily.REDIS,
+        version: '8.2.13',
+      }),
+    },
+  },
+  {
+    name: 'a restart with a custom image',
+    rows: '',
+    before: {
+      engine: Engine.fromImage({
+        image: 'example.com/redis:a',
+        family: EngineFamily.REDIS,
+        version: '8.2',
+      }),
+    },
+    after: {
+      engine: Engine.fromImage({
+        image: 'example.com/redis:a',
+        family: EngineFamily.REDIS,
+        version: '8.2',
+      }),
+      redisConfig: { hz: 20 },
+    },
+  },
+  {
+    name: 'a CA bundle',
+    rows: 'certificate-source',
+    before: { tls: Tls.fromSecret('tls') },
+    after: { tls: Tls.fromSecret('tls', { ca: CaBundle.fromConfigMap('a') }) },
+  },
+  {
+    name: 'another CA bundle',
+    rows: 'certificate-source',
+    before: { tls: Tls.fromSecret('tls', { ca: CaBundle.fromConfigMap('a') }) },
+    after: { tls: Tls.fromSecret('tls', { ca: CaBundle.fromConfigMap('b') }) },
   },
   {
     name: 'Redis 7.2 to Valkey 7.2',

@@ -49,7 +49,7 @@ async function inspect(options: ConnectionOptions): Promise<Address> {
       (fields) =>
         fieldValue(fields, 'flags') === 'slave' && fieldValue(fields, 'slave-priority') !== '0',
     ).length;
-    // Valkey: valkey.sh is about to restart a Sentinel with stale votes.
+    // Valkey's stale votes are about to expire, or valkey.sh is about to restart that Sentinel.
     const peers = (await asking(sentinel, sentinelLogin(options), (redis) =>
       redis.call('SENTINEL', 'SENTINELS', options.masterName),
     )) as string[][];

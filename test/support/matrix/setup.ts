@@ -1,5 +1,4 @@
 import { ok, strictEqual } from 'node:assert';
-import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { get as plainGet } from 'node:http';
 import { get as encryptedGet } from 'node:https';
@@ -9,6 +8,7 @@ import { text } from 'node:stream/consumers';
 import { Authority } from '../servers/certificates';
 import {
   busybox,
+  hasTls,
   type InstalledEngine,
   installedEngine,
   programFolder,
@@ -54,11 +54,6 @@ export function unavailableChoices(): { part: Partial<Case>; reason: string }[] 
           { neighbour: 'same namespace' },
         )),
   ];
-}
-
-function hasTls({ programs: folder, engine }: InstalledEngine): boolean {
-  const { stdout, stderr } = spawnSync(join(folder, engine.cli), ['--help'], { encoding: 'utf8' });
-  return `${stdout}${stderr}`.includes('--tls');
 }
 
 const SERVER_NAME = 'redis.shop.svc';

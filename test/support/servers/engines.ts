@@ -1,8 +1,19 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 import { Engine } from '../../../lib';
+import { IMAGES } from '../../../lib/core';
+import {
+  compareLines,
+  findLine,
+  formatLine,
+  parseVersion,
+  securePatchLevel,
+} from '../../../lib/server/engine/versions';
+
+/** The engine of the tests that need TLS, which not every build has. */
+export const TLS_ENGINE = process.env.TEST_TLS_ENGINE || 'valkey-9.1';
 
 /** A folder of real server programs, and the `Engine` of the library for them. */
 export interface InstalledEngine {
@@ -21,9 +32,36 @@ export function installedEngine(name: string): InstalledEngine | undefined {
 
 /** @throws if the library does not support that version */
 function describeEngine(name: string, programs: string): InstalledEngine {
-  const [family, version] = split(name);
+  const [family] = split(name);
+  const version = chooseVersion(name, programs);
   const engine = family === 'valkey' ? Engine.valkey(version) : Engine.redis(version);
   return { name, programs, engine };
+}
+
+/**
+ * A build with all security patches gets its full version, and so no workaround that it does not
+ * need. An older one stands in for its line's tag: synth would warn of it, or refuse TLS.
+ */
+function chooseVersion(name: string, programs: string): string {
+  const [family, lineName] = split(name);
+  const printed = execFileSync(resolve(programs, `${family}-server`), ['--version']);
+  const version = / v=(\S+)/.exec(String(printed))?.[1] ?? lineName;
+  const line = findLine(family, parseVersion(lineName));
+  const securePatch = (line && securePatchLevel(line)) ?? Number.POSITIVE_INFINITY;
+  return (parseVersion(version).patch ?? 0) >= securePatch ? version : lineName;
+}
+
+/** The name of a family's newest engine in `TEST_ENGINES`, or else of its default. */
+export function newestEngine(family: 'redis' | 'valkey'): string {
+  const versionOf = (name: string) => parseVersion(split(name)[1]);
+  const names = [...namedFolders().keys()].filter((name) => name.startsWith(family));
+  names.sort((a, b) => compareLines(versionOf(a), versionOf(b)));
+  return names.at(-1) ?? defaultEngine(family);
+}
+
+/** The name of the line of a family's default version. */
+export function defaultEngine(family: 'redis' | 'valkey'): string {
+  return `${family}-${formatLine(parseVersion(IMAGES[family].tag))}`;
 }
 
 /** @throws if the engine is not installed */
@@ -72,6 +110,12 @@ export function engineIn(folder: string): InstalledEngine | undefined {
     } catch {} // missing, or not supported
   }
   return undefined;
+}
+
+/** Whether the engine was built with TLS. */
+export function hasTls({ programs: folder, engine }: InstalledEngine): boolean {
+  const { stdout, stderr } = spawnSync(join(folder, engine.cli), ['--help'], { encoding: 'utf8' });
+  return `${stdout}${stderr}`.includes('--tls');
 }
 
 /** The folder in PATH that holds a program. */

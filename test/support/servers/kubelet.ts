@@ -11,15 +11,17 @@ import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Namespace } from './namespace';
 
+interface VariableSource {
+  readonly fieldRef?: { fieldPath: string };
+  readonly secretKeyRef?: { name: string; key: string };
+  readonly configMapKeyRef?: { name: string; key: string };
+}
+
 /** The fields of a container in a manifest that matter here. */
 export interface ContainerManifest {
   readonly name: string;
   readonly command: string[];
-  readonly env?: {
-    name: string;
-    value?: string;
-    valueFrom?: { fieldRef?: { fieldPath: string }; secretKeyRef?: { name: string; key: string } };
-  }[];
+  readonly env?: { name: string; value?: string; valueFrom?: VariableSource }[];
   readonly volumeMounts?: { name: string; mountPath: string; subPath?: string }[];
   readonly resources?: { limits?: Record<string, string> };
   readonly startupProbe?: { exec?: { command: string[] } };
@@ -347,15 +349,21 @@ export function variables(
   for (const { name, value, valueFrom } of env) {
     if (value !== undefined)
       known[name] = value.replaceAll(/\$\((\w+)\)/g, (text, other) => known[other] ?? text);
-    else if (valueFrom?.fieldRef?.fieldPath === 'metadata.name') known[name] = pod;
-    else if (valueFrom?.fieldRef?.fieldPath === 'metadata.namespace') known[name] = 'shop';
-    else if (valueFrom?.fieldRef)
-      known[name] = given[`FIELD ${valueFrom.fieldRef.fieldPath}`] ?? '';
-    else if (valueFrom?.secretKeyRef)
-      known[name] =
-        given[`SECRET ${valueFrom.secretKeyRef.name} ${valueFrom.secretKeyRef.key}`] ?? '';
+    else if (valueFrom) known[name] = readSource(pod, valueFrom, given) ?? '';
   }
   return known;
+}
+
+function readSource(
+  pod: string,
+  { fieldRef, secretKeyRef, configMapKeyRef }: VariableSource,
+  given: Readonly<Record<string, string>>,
+): string | undefined {
+  if (secretKeyRef) return given[`SECRET ${secretKeyRef.name} ${secretKeyRef.key}`];
+  if (configMapKeyRef) return given[`CONFIGMAP ${configMapKeyRef.name} ${configMapKeyRef.key}`];
+  if (fieldRef?.fieldPath === 'metadata.name') return pod;
+  if (fieldRef?.fieldPath === 'metadata.namespace') return 'shop';
+  return given[`FIELD ${fieldRef?.fieldPath}`];
 }
 
 /** Writes files into a folder that exists or not. */

@@ -52,8 +52,8 @@ export class LocalRelease extends LocalWorkloads<RedisProps> {
   /** Waits until a new pod has closed the Sentinels' connections to it, if its scripts do that. */
   async renewedLinks(ordinal: number): Promise<void> {
     const container = this.pod(ordinal).container('redis');
-    const isOlder = '! grep -q renew_links /etc/redis/reconcile.sh';
-    const isDone = ['sh', '-c', `[ -e /run/redis/links-renewed ] || ${isOlder}`];
+    const hasNoScript = '! grep -qs links-renewed /etc/redis/*.sh';
+    const isDone = ['sh', '-c', `[ -e /run/redis/links-renewed ] || ${hasNoScript}`];
     const hasRenewed = async () => (await container.exec(isDone)).code === 0;
     await until('the closing of the links', 60, hasRenewed, undefined, 500);
   }
@@ -145,7 +145,7 @@ export class LocalRelease extends LocalWorkloads<RedisProps> {
           ).length,
       );
       seen.push(`the sentinels could promote ${ready}`);
-      // Valkey: valkey.sh is about to restart a Sentinel with stale votes.
+      // Valkey's stale votes are about to expire, or valkey.sh is about to restart that Sentinel.
       const peers = await Promise.all(
         up.map((ordinal) => this.askSentinel(ordinal, 'SENTINELS', this.masterName)),
       );

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { Chart } from 'cdk8s';
 import { Redis as Client, type RedisOptions } from 'ioredis';
 import { Auth, type Engine } from '../../../lib';
+import { ZONE_LABEL } from '../../../lib/core';
 import { createChart } from '..';
 import { field, Load, type LoadOptions, type ShardsLoadOptions, type TlsOptions } from '../load';
 import { find, type Kind, type Manifest, ofKind } from '../manifests';
@@ -57,6 +58,10 @@ export interface WorkloadsProps<Props> {
    * @default - the Secret `redis` with the password
    */
   readonly secrets?: Record<string, Record<string, string>>;
+  /** The user's own ConfigMaps: their keys, by their names. @default - none */
+  readonly configMaps?: Record<string, Record<string, string>>;
+  /** Whether pods know their node's zone, as from Kubernetes 1.35 on. @default false */
+  readonly hasZones?: boolean;
   /** How clients of the test log in and encrypt. @default - with the password */
   readonly client?: { username?: string; password?: string; tls?: TlsOptions };
   /** A folder that comes first in PATH, as with busybox. */
@@ -77,6 +82,7 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
   readonly folder = mkdtempSync(join(tmpdir(), 'redis-release-'));
   readonly name: string;
   readonly secrets: Record<string, Record<string, string>>;
+  private readonly configMaps: Record<string, Record<string, string>>;
   readonly client: { username?: string; password?: string; tls?: TlsOptions };
   /** The members that run, by their numbers. */
   readonly pods: (Pod | undefined)[] = [];
@@ -96,6 +102,7 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
     this.name = props.name ?? 'redis';
     const hasPassword = JSON.stringify(props.redis?.auth) !== JSON.stringify(Auth.none());
     this.secrets = props.secrets ?? { redis: { 'redis-password': `${PASSWORD}\n` } };
+    this.configMaps = { ...props.configMaps };
     this.client = props.client ?? (hasPassword ? { password: PASSWORD } : {});
     this.engine = props.engine;
     this.manifests = this.render(props.redis);
@@ -189,6 +196,9 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
         environment: {
           ...this.services(),
           'FIELD spec.nodeName': `node-${nodeOf(address)}`,
+          [`FIELD metadata.labels['${ZONE_LABEL}']`]: this.props.hasZones
+            ? `zone-${nodeOf(address)}`
+            : '',
           'FIELD status.podIPs': this.network.address(address),
         },
         path: [this.props.programs, this.engine.programs, '/usr/sbin:/usr/bin:/sbin:/bin']
@@ -302,11 +312,20 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
   /** Changes the files of a Secret in some or all of the pods that run, as their kubelets do. */
   changeSecret(name: string, keys: Record<string, string>, pods = this.allPods): void {
     this.secrets[name] = keys;
+    this.updateTlsVolume(pods);
+  }
+
+  /** Changes a ConfigMap of the user's in all pods that run. */
+  changeConfigMap(name: string, keys: Record<string, string>): void {
+    this.configMaps[name] = keys;
+    this.updateTlsVolume(this.allPods);
+  }
+
+  /** Only these files are read again while a pod runs. */
+  private updateTlsVolume(pods: readonly Pod[]): void {
     const { volumes } = this.member(0).statefulSet.spec.template.spec;
-    for (const pod of pods)
-      for (const volume of volumes)
-        if (volume.secret?.secretName === name && pod.volume(volume.name))
-          this.volume(volume, pod.volume(volume.name));
+    const tls = volumes.find(({ name }) => name === 'tls');
+    for (const pod of pods) if (tls && pod.volume('tls')) this.volume(tls, pod.volume('tls'));
   }
 
   /** Runs a script of the ConfigMap in the container `redis`, as an operator does. */
@@ -443,18 +462,26 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
     ]; // the test itself has metrics
     if (members.length === 1)
       others.push([variable(`${this.name}-master`), this.network.address(0)]);
-    return { ...Object.fromEntries([...members, ...others]), ...this.secretValues };
+    const configMapValues = Object.entries(this.configMaps).flatMap(([name, keys]) =>
+      Object.entries(keys).map(([key, value]) => [`CONFIGMAP ${name} ${key}`, value]),
+    );
+    return {
+      ...Object.fromEntries([...members, ...others, ...configMapValues]),
+      ...this.secretValues,
+    };
   }
 
   private volume(volume: VolumeManifest, folder: string): string {
-    const files = (name: string, items?: Item[], optional = false): Record<string, string> => {
-      const secret = this.secrets[name] ?? {};
-      if (items === undefined) return secret;
+    const files = (
+      { name, items, optional }: Source,
+      objects = this.secrets,
+    ): Record<string, string> => {
+      const data = objects[name] ?? {};
+      if (items === undefined) return data;
       return Object.fromEntries(
         items.flatMap(({ key, path }) => {
-          if (secret[key] === undefined && !optional)
-            throw new Error(`the Secret ${name} has no key ${key}`);
-          return secret[key] === undefined ? [] : [[path, secret[key]]];
+          if (data[key] === undefined && !optional) throw new Error(`${name} has no key ${key}`);
+          return data[key] === undefined ? [] : [[path, data[key]]];
         }),
       );
     };
@@ -465,20 +492,23 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
         volume.configMap.defaultMode,
       );
     if (volume.secret)
-      return writeFiles(folder, files(volume.secret.secretName, volume.secret.items));
-    for (const { secret } of volume.projected?.sources ?? [])
-      writeFiles(folder, files(secret.name, secret.items, secret.optional));
+      return writeFiles(folder, files({ ...volume.secret, name: volume.secret.secretName }));
+    for (const { secret, configMap } of volume.projected?.sources ?? []) {
+      if (secret) writeFiles(folder, files(secret));
+      if (configMap) writeFiles(folder, files(configMap, this.configMaps));
+    }
     return writeFiles(folder, {});
   }
 }
 
 type Item = { key: string; path: string };
+type Source = { name: string; items?: Item[]; optional?: boolean };
 
 interface VolumeManifest {
   name: string;
   configMap?: { name: string; defaultMode?: number };
   secret?: { secretName: string; items: Item[] };
-  projected?: { sources: { secret: { name: string; items: Item[]; optional?: boolean } }[] };
+  projected?: { sources: { secret?: Source; configMap?: Source }[] };
 }
 
 export interface PodSpec {

@@ -211,7 +211,7 @@ describe('a worker with two releases of one name from another repository', () =>
     expect(initContainers[0].env).toEqual(
       cache.connection.env({ style: EnvStyle.HOST, url: false }),
     );
-    expect(initContainers[1].env).toEqual(queue.connection.env());
+    expect(initContainers[1].env).toEqual(expect.arrayContaining(queue.connection.env()));
   });
 
   test('has both passwords, but not in its sidecar', () => {

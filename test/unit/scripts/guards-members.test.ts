@@ -101,11 +101,7 @@ stage(files, 'init.sh', {
 const follower = (changes: Fields = {}) =>
   replica({ ...HELD_BACK, master_host: 'peer', ...changes });
 
-/** As in a pod that is not new. Otherwise the wait before the closing would end these scenes. */
-const LINKS_RENEWED = 'touch /run/redis/links-renewed';
-
 stage(files, 'reconcile.sh', {
-  stubs: LINKS_RENEWED,
   replies: { ...MASTER_UP.replies, 'self INFO': follower(), '* INFO': master() },
   sleeps: 0,
 })
@@ -133,7 +129,7 @@ stage(files, 'reconcile.sh', {
   });
 
 stage(files, 'reconcile.sh', {
-  stubs: `${LINKS_RENEWED}; FENCE_MS=200`,
+  stubs: 'FENCE_MS=200',
   replies: {
     'self INFO': master(),
     '* INFO': replica(),
@@ -169,7 +165,6 @@ stage(files, 'reconcile.sh', {
 
 stage(render({ redisConfig: { appendonly: false, save: '900 1' } }).files, 'reconcile.sh', {
   before: WITH_DATA,
-  stubs: LINKS_RENEWED,
   sleeps: 0,
 }).does(
   'keeps a former AOF until it has synced',
@@ -377,9 +372,8 @@ stage(render({ tls: Tls.fromSecret('redis-tls') }).files, 'tls.sh', {
   })
   .does('restarts Sentinel while a member is down', ['kill 7'], when('peer PING', null));
 
-stage(files, 'reconcile.sh', {
-  // The wait before the closing passes at once. Any other ends the script, after the closing.
-  stubs: 'RENEW_LINKS_SECONDS=0; sleep() { [ "$1" = 0 ] || { wait; exit; }; }',
+stage(files, 'renew-links.sh', {
+  sleeps: 1,
   replies: {
     '* CLIENT LIST': 'id=7 addr=peer:1 name=sentinel-0123abcd-cmd age=5',
     '* CLIENT KILL': '1',

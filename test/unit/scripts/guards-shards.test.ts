@@ -486,3 +486,15 @@ describe('backup and restore:', () => {
       'a function is rejected': when('self FUNCTION RESTORE', 'ERR'),
     });
 });
+
+// After a downgrade from 9.1, the server exited with "corrupted cluster config file".
+const beforeZones = filesFor(Engine.valkey('9.0'));
+stage(beforeZones, 'init.sh', { env, stubs: 'kill() { wait; false; }' }).does(
+  'repairs the files of a later version',
+  ['sh /etc/redis/forget-zones.sh', 'server'],
+);
+stage(beforeZones, 'forget-zones.sh', {
+  env,
+  before: "echo 'ID self:6379@16379,,availability-zone=a,shard-id=b myself' > nodes.conf",
+  finally: 'cat nodes.conf',
+}).does('removes only the zones', ['ID self:6379@16379,,shard-id=b myself$']);

@@ -58,7 +58,7 @@ main() {
     'volume. Change it back, and delete this pod.'
   prepare_disk
   {
-    cat /etc/redis/redis.conf
+    print_template '' /etc/redis/redis.conf
     print_users redis
   } > "$REDIS_CONF"
   for helper in $HELPERS; do

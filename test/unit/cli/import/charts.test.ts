@@ -136,10 +136,21 @@ describe("the engine reads the chart's data", () => {
     expect(reads(chart, image, newest(family))).toBe(true);
   });
 
+  // The last column is the chart's appVersion.
+  test.each([
+    ['redis-ha@4.53.0', 'redis', '8.12.2'],
+    ['cloudpirates/redis@0.42.16', 'redis', '8.12.2'],
+    ['cloudpirates/valkey@0.28.4', 'valkey', '9.2.2'],
+    ['valkey-io/valkey@1.1.1', 'valkey', '9.2.2'],
+  ])('%s gets no older patch than its own %s %s', (chart, family, version) => {
+    const chosen = Object(imported('nameOverride: a', { chart }).release.engine)[family];
+    expect(chosen.localeCompare(version, 'en', { numeric: true })).toBeGreaterThanOrEqual(0);
+  });
+
   test('an old version of the chart gets the default engine, and 8.10 is not 8.1', () => {
     expect(imported('auth: {}', { chart: 'bitnami/redis@20.0.0' }).release.engine).toBeUndefined();
     expect(imported('image: { tag: 8.10 }', { chart: 'redis-ha' }).release.engine).toEqual({
-      redis: '8.10.3',
+      redis: '8.10.5',
     });
   });
 

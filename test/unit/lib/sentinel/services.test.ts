@@ -10,6 +10,7 @@ import {
   RedisServiceType,
   type ServicesProps,
   Tls,
+  TrafficDistribution,
   TrafficPolicy,
 } from '../../../../lib';
 import { render } from '../../../support';
@@ -25,6 +26,7 @@ describe('services', () => {
       loadBalancerSourceRanges: ['192.0.2.0/24'],
       nodePort: 30_379,
       externalTrafficPolicy: TrafficPolicy.LOCAL,
+      trafficDistribution: TrafficDistribution.PREFER_SAME_ZONE,
     };
     const { spec } = service('redis-replicas', { replicas: allProps }, { proxy: {} });
     expect(spec).toMatchObject({
@@ -32,6 +34,7 @@ describe('services', () => {
       loadBalancerClass: 'internal',
       loadBalancerSourceRanges: ['192.0.2.0/24'],
       externalTrafficPolicy: 'Local',
+      trafficDistribution: 'PreferSameZone',
     });
     expect(spec.ports[0]).toMatchObject({ port: 6379, nodePort: 30_379 });
   });

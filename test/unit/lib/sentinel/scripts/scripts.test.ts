@@ -24,6 +24,22 @@ it.each<[string, RedisProps]>([
   expect(added.sort().join(' ')).toBe(files);
 });
 
+it.each([
+  ['redis', '8.2.13', 'renew-links.sh'],
+  ['redis', '8.12.2', ''],
+  ['valkey', '9.0.9', 'renew-links.sh valkey.sh'],
+  ['valkey', '9.1.3', 'renew-links.sh valkey.sh'],
+  ['valkey', '9.1.4', 'renew-links.sh'],
+  ['valkey', '9.2', 'renew-links.sh'],
+] as const)('%s %s has the workarounds "%s"', (family, version, expected) => {
+  const { files } = render({ engine: Engine[family](version) });
+  const workarounds = ['renew-links.sh', 'valkey.sh'];
+  expect(workarounds.filter((name) => name in files).join(' ')).toBe(expected);
+  expect(workarounds.filter((name) => files['release.env'].includes(name)).join(' ')).toBe(
+    expected,
+  );
+});
+
 it.each([1, 3])('a release of %i has every script that its pods refer to', (members) => {
   const { files, pod } = render({ members, engine: Engine.valkey('9.1') });
   const texts = Object.entries(files).map(([name, text]) =>

@@ -1,6 +1,8 @@
-import { Engine, EngineFamily } from '../../../../../lib';
+import { Engine, EngineFamily, RedisCluster } from '../../../../../lib';
 import { IMAGES } from '../../../../../lib/core';
-import { refusal, refusalForm, render } from '../../../../support';
+import { formatLine, newestLine } from '../../../../../lib/server/engine/versions';
+import { read } from '../../../../../tools/repository';
+import { createChart, refusal, refusalForm, render } from '../../../../support';
 
 const image = 'registry.example.com/redis:8';
 
@@ -53,7 +55,7 @@ describe('Engine', () => {
   it.each([
     ['valkey', '8.6', `8.1, 9.0, .*use Engine.valkey\\('${IMAGES.valkey.tag}'\\)`],
     ['valkey', '7.4.2', `7.2, 8.0, .*use Engine.valkey\\('${IMAGES.valkey.tag}'\\)`],
-    ['redis', '8.1-alpine', `8.0, 8.2, .*use Engine.redis\\('${IMAGES.redis.tag}'\\)`],
+    ['redis', '8.1-alpine', `8.0, 8.2, .*use Engine.redis\\('${IMAGES.redis.tag}'\\).*`],
   ] as const)('fails for %s %s, which was never released', (family, version, allowed) => {
     const message = refusal(() => Engine[family](version));
     expect(message).toMatch(
@@ -63,6 +65,19 @@ describe('Engine', () => {
       ),
     );
     expect(message).toMatch(refusalForm);
+  });
+
+  it('warns once of an unknown newer version, also with shards', () => {
+    const { warnings } = new RedisCluster(createChart(), 'cache', { engine: Engine.valkey('9.9') });
+    expect(warnings.filter((text) => text.includes('9.9'))).toHaveLength(1);
+  });
+
+  it('has its newest lines in the workflow that runs the official images', () => {
+    const workflow = read('.github/workflows/jobs.yml');
+    for (const family of ['redis', 'valkey']) {
+      const lines = new RegExp(`${family}:\\{(.*?)\\}`).exec(workflow)?.[1].split(',');
+      expect(lines).toContain(formatLine(newestLine(family)));
+    }
   });
 
   it('warns of an unknown newer version, which may be of the other family', () => {

@@ -1,4 +1,4 @@
-import { ClientAuthentication, Tls } from '../../../../../lib';
+import { CaBundle, ClientAuthentication, EnvStyle, Tls } from '../../../../../lib';
 import { type PodSpec, render } from '../../../../support';
 
 const volume = (pod: PodSpec) => pod.volumes.find(({ name }) => name === 'tls');
@@ -78,6 +78,49 @@ describe('certificates from a Secret', () => {
         ca: { secret: { name: 'certificates', key: 'ca.crt' } },
       },
     });
+  });
+});
+
+describe.each([
+  ['secret', CaBundle.fromSecret('trust', 'bundle.pem')],
+  ['configMap', CaBundle.fromConfigMap('trust', 'bundle.pem')],
+] as const)('a CA from a %s', (kind, ca) => {
+  const reference = { name: 'trust', key: 'bundle.pem' };
+  const rendered = render({
+    tls: Tls.certManager({ issuerRef: { name: 'acme' }, ca }),
+    proxy: {},
+    metrics: { serviceMonitor: {}, alerts: {} },
+    verification: {},
+    namespace: 'shop',
+  });
+
+  it("is ca.crt in every pod, and the certificate's Secret needs no such key", () => {
+    const pods = [
+      rendered.pod,
+      rendered.object('Deployment', 'redis-proxy').spec.template.spec,
+      rendered.object('Job', 'redis-verification').spec.template.spec,
+    ];
+    const pair = ['tls.crt', 'tls.key'].map((key) => ({ key, path: key }));
+    for (const pod of pods)
+      expect(volume(pod)?.projected.sources).toEqual([
+        { secret: { name: 'redis-tls', items: pair } },
+        { [kind]: { name: 'trust', items: [{ key: 'bundle.pem', path: 'ca.crt' }] } },
+      ]);
+  });
+
+  it('reaches applications and Prometheus', () => {
+    const { connection } = rendered.redis;
+    for (const style of Object.values(EnvStyle))
+      expect(connection.env({ style }).map(({ valueFrom }) => valueFrom)).toContainEqual({
+        [`${kind}KeyRef`]: reference,
+      });
+    expect(connection.caConfigMap ?? connection.caSecret?.secret).toMatchObject({ name: 'trust' });
+    const [{ tlsConfig }] = rendered.object('ServiceMonitor').spec.endpoints;
+    expect(tlsConfig?.ca).toEqual({ [kind]: reference });
+  });
+
+  it('leaves the alert with the certificate', () => {
+    expect(JSON.stringify(rendered.object('PrometheusRule'))).toContain('Secret redis-tls');
   });
 });
 
