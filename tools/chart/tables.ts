@@ -14,6 +14,7 @@ import { PRIVATE_RANGES } from '../../lib/network';
 import { SENTINEL_RESOURCES, SENTINEL_RESOURCES_WITH_TLS } from '../../lib/sentinel/pods';
 import * as proxy from '../../lib/sentinel/proxy/proxy';
 import { FIXED_FILES } from '../../lib/sentinel/scripts/files';
+import { QUIRKS } from '../../lib/sentinel/scripts/quirks';
 import { SINGLE_SERVER_REFUSAL } from '../../lib/sentinel/single-server';
 import { APPLICATION_CHANNELS, HELLO_CHANNEL } from '../../lib/sentinel/users';
 import {
@@ -28,7 +29,6 @@ import {
 import { DEFAULT_KEEPALIVE_SECONDS } from '../../lib/server/configuration/settings';
 import { closestLines } from '../../lib/server/engine/capabilities';
 import { MODULE_PREFIXES, moduleFiles } from '../../lib/server/engine/modules';
-import { QUIRKS } from '../../lib/server/engine/quirks';
 import { LINES, VERSIONED_DIRECTIVES, VULNERABILITIES } from '../../lib/server/engine/versions';
 import { RESERVED_PATHS } from '../../lib/server/pods/mounts';
 import { EXPORTER_RESOURCES } from '../../lib/server/pods/resources';

@@ -4,6 +4,7 @@ import {
   fillConf,
   hasQuirk,
   helperNames,
+  type Quirk,
   type RuntimeSettings,
   readFiles,
   renderRedisConf,
@@ -36,8 +37,11 @@ const MANAGER_SCRIPTS = [
 /** Valkey redirects blocked clients by itself. */
 const BLOCKED_CLIENTS = { name: 'blocked-clients.sh', when: ['redis'] };
 
+/** The server does not start on the zones that a later version writes to nodes.conf. */
+const REJECTS_ZONES: Quirk = [{ family: 'valkey', before: '9.1.0' }];
+
 function listRepairs({ engine }: ClusterRelease): string[] {
-  return hasQuirk(engine, 'rejects-zones') ? ['forget-zones.sh'] : [];
+  return hasQuirk(engine, REJECTS_ZONES) ? ['forget-zones.sh'] : [];
 }
 
 function readScriptFile(name: string): string {

@@ -9,14 +9,15 @@ import {
   hasQuirk,
   helperNames,
   listenDirectives,
-  quirkConditions,
   type RuntimeSettings,
   readFiles,
   renderRedisConf,
   renderSharedEnv,
   SHARED_SCRIPTS,
+  VERIFIES_NAMES,
 } from '../../server';
 import type { SentinelRelease } from '../release';
+import { quirkConditions } from './quirks';
 
 /** What the members' files depend on, besides the release. */
 export interface SentinelRuntimeSettings extends RuntimeSettings {
@@ -131,7 +132,7 @@ function renderSentinelConf(
     clients: formatSize(clientBuffersFor(sentinelMemoryLimit)),
     listen: listenDirectives(release.sentinelPort, encryption),
     'verify-names':
-      encryption.enabled && hasQuirk(release.engine, 'verifies-names') ? 'no' : undefined,
+      encryption.enabled && hasQuirk(release.engine, VERIFIES_NAMES) ? 'no' : undefined,
     'sentinel-user': release.passwordlessDiscovery ? 'members' : undefined,
     'master-name': release.masterName,
     quorum: release.failover.quorum,

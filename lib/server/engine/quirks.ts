@@ -1,4 +1,4 @@
-// The behaviors that only some versions have, and for which a release needs a workaround.
+// A quirk is a behavior that only some versions have, and for which a release needs a workaround.
 
 import type { Engine } from './engine';
 import { compareLines, parseVersion, type Version } from './versions';
@@ -10,33 +10,19 @@ export interface VersionRange {
   readonly before?: string;
 }
 
-export const QUIRKS = {
-  /** The CLI and Sentinel demand that a certificate names what they dial (redis#16033). */
-  'verifies-names': [{ family: 'redis', from: '8.12.0' }],
-  /** An error on a socket keeps Sentinel in a busy loop (redis#15107): see renew-links.sh. */
-  'busy-links': [{ family: 'redis', before: '8.12.0' }, { family: 'valkey' }],
-  /** Sentinel never forgets a vote against a master (valkey#4913): see valkey.sh. */
-  'stale-votes': [{ family: 'valkey', before: '9.1.4' }],
-  /** The server does not start on the zones in a later version's nodes.conf: see forget-zones.sh. */
-  'rejects-zones': [{ family: 'valkey', before: '9.1.0' }],
-} satisfies Record<string, VersionRange[]>;
+/** The versions that have a quirk. */
+export type Quirk = readonly VersionRange[];
 
-export type Quirk = keyof typeof QUIRKS;
+/** A client demands that the server's certificate names the dialed host (redis#16033). */
+export const VERIFIES_NAMES: Quirk = [{ family: 'redis', from: '8.12.0' }];
 
 /**
  * A version without a patch level counts as the line's first release. A node keeps whichever image
  * it once pulled for such a tag, and a workaround does no harm on a later patch.
  */
 export function hasQuirk(engine: Engine, quirk: Quirk): boolean {
-  const ranges: VersionRange[] = QUIRKS[quirk];
   const version = parseVersion(engine.version);
-  return ranges.some((range) => range.family === engine.family && isInRange(version, range));
-}
-
-/** Whether the engine has each quirk, as conditions for the files of a release. */
-export function quirkConditions(engine: Engine): Record<string, boolean> {
-  const quirks = Object.keys(QUIRKS) as Quirk[];
-  return Object.fromEntries(quirks.map((quirk) => [quirk, hasQuirk(engine, quirk)]));
+  return quirk.some((range) => range.family === engine.family && isInRange(version, range));
 }
 
 function isInRange(version: Version, { from, before }: VersionRange): boolean {

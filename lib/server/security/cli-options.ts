@@ -1,7 +1,7 @@
 // The TLS options of redis-cli and valkey-cli, for every script, probe and init container.
 
 import { RUN_PATH, TLS_CA_FILE, TLS_PATH } from '../../core';
-import { type Engine, hasQuirk } from '../engine';
+import { type Engine, hasQuirk, VERIFIES_NAMES } from '../engine';
 import type { EncryptionSettings } from './tls';
 import { ClientAuthentication } from './tls-props';
 
@@ -34,7 +34,7 @@ export function tlsOptions(engine: Engine, target: TlsTarget): string[] {
     options.push('--insecure');
   } else {
     options.push('--cacert', caFile);
-    if (!checksName && hasQuirk(engine, 'verifies-names')) options.push('--no-verify-hostname');
+    if (!checksName && hasQuirk(engine, VERIFIES_NAMES)) options.push('--no-verify-hostname');
   }
   if (certificatePath !== undefined) {
     options.push('--cert', `${certificatePath}/tls.crt`, '--key', `${certificatePath}/tls.key`);

@@ -5,7 +5,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { BackupStore, ExternalRedis } from '../../../lib';
-import { hasQuirk } from '../../../lib/server';
+import { hasQuirk, VERIFIES_NAMES } from '../../../lib/server';
 import { Controller } from '../../support/servers/controller';
 import { defaultEngine, hasTls, newestEngine, requireEngine } from '../../support/servers/engines';
 import {
@@ -147,7 +147,7 @@ describe.each(['redis', 'valkey'] as const)('%s', (family) => {
       expect(await copy(release, address, 'other.example.com')).toBe(true);
       expect(await copy(release, nameOf(address), nameOf(address))).toBe(true);
       const isCopied = await copy(release, nameOf(address), 'other.example.com');
-      expect(isCopied).toBe(!hasQuirk(engine, 'verifies-names'));
+      expect(isCopied).toBe(!hasQuirk(engine, VERIFIES_NAMES));
     });
   });
 });
