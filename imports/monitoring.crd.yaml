@@ -121,6 +121,12 @@ spec:
                                 properties:
                                   name: { type: string }
                                   key: { type: string }
+                              configMap:
+                                type: object
+                                required: [name, key]
+                                properties:
+                                  name: { type: string }
+                                  key: { type: string }
                 namespaceSelector:
                   description: The namespaces of the Services.
                   type: object

@@ -35,7 +35,7 @@ test.each<[string, object, object, object?]>([
     { secret: { secretName: 'cert' } },
     { secret: 'cert', certificateKey: 'server.crt', privateKeyKey: 'server.key', caKey: 'ca.crt' },
   ],
-])('a volume with the CA in %s is converted', (_, volume, fromSecret, more) => {
+])('a volume with the CA in %s is converted', (_, volume, fromSecret, more = {}) => {
   const result = importVolume(volume, more);
   expect(result.release.tls).toEqual({ fromSecret });
   expect(result.refusals).toEqual([]);
