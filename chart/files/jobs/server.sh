@@ -89,8 +89,10 @@ wait_for() {
   done
 }
 
+# From Redis 8.12 on, a server also warns whenever it has waited for a CPU.
 last_warnings() {
-  grep ' # ' server.log | grep -v 'for SYNC' | tail -n 2 | sed 's/^[^#]*# //' | paste -s -d ' ' -
+  grep ' # ' server.log | grep -vE 'for SYNC|off-CPU' | tail -n 2 |
+    sed 's/^[^#]*# //' | paste -s -d ' ' -
 }
 
 # private COMMAND...

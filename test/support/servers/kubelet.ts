@@ -206,7 +206,7 @@ export class Container {
       mkdirSync(folder, { recursive: true });
       // On this machine, where it stays empty.
       if (!mountPath.startsWith('/run/')) mkdirSync(mountPath, { recursive: true });
-      return `mkdir -p ${mountPath} && mount --bind ${folder} ${mountPath}`;
+      return `mkdir -p '${mountPath}' && mount --bind ${folder} '${mountPath}'`;
     });
     const enter = ['--pdeathsig', 'KILL', 'nsenter', '--target', this.context.network.pid, '--net'];
     const apart = ['unshare', '--mount', '--pid', '--fork', '--kill-child', '--mount-proc'];
