@@ -7,6 +7,7 @@ import { isPlainName, printable } from '../untrusted-text';
 import { ignoreFailure, KubectlError, toKubectlError, toTimeoutError } from './kubectl-error';
 import { releaseName } from './manifest';
 import type { KubeObject, Resource, Resources } from './objects';
+import { parseWithoutQuotedValues } from './runtime-messages';
 
 export interface RunOptions {
   readonly input?: string | Buffer | Readable;
@@ -163,7 +164,7 @@ export class Kubectl {
   /** What kubectl prints with `--output=json`; undefined if it prints nothing. */
   public async json<T>(args: readonly string[], options?: RunOptions): Promise<T | undefined> {
     const text = await this.run([...args, '--output=json'], options);
-    return text.trim() === '' ? undefined : JSON.parse(text);
+    return text.trim() === '' ? undefined : parseWithoutQuotedValues<T>(text);
   }
 
   /** Runs kubectl, and returns its standard output. */

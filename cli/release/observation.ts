@@ -47,6 +47,7 @@ import { jobResult, jobStatus, listNewestFirst } from './jobs';
 import { findLimitWarnings } from './limits';
 import { MemberProbe, type ProbeSections, probeCommand } from './probe';
 import { findMissingForRestart } from './references';
+import { mayHaveDataOnEmptyDir } from './rendered-release';
 import type { BackupResult, JobStatus, MemberStatus, Observed, Usage } from './status';
 
 /** The fields of INFO that are 1 while a server is busy with its data, and may be unready. */
@@ -317,12 +318,10 @@ function listBlockingPods(readings: readonly MemberReading[]): string[] {
 
 const isOld = ({ statefulSet, pod }: MemberReading) => !hasNewestRevision(pod, statefulSet);
 
-function isUnstarted({ statefulSet, pod, probe }: MemberReading): boolean {
+function isUnstarted({ pod, probe }: MemberReading): boolean {
   if (pod === undefined || pod.metadata.deletionTimestamp) return false;
   if (isReady(pod) || hasStartedServer(pod) || probe?.info.get('loading') === '1') return false;
-  // A server that has restarted may have left its data on an emptyDir.
-  const hasRestarted = containerStatuses(pod).some(({ restartCount }) => restartCount > 0);
-  return !hasRestarted || statefulSet.spec.volumeClaimTemplates !== undefined;
+  return !mayHaveDataOnEmptyDir(pod);
 }
 
 /** Unlike an apply, `status` reports no update of a StatefulSet or a pod that has no revision yet. */

@@ -4,6 +4,7 @@ import { DATA_VOLUME, HOST_LABEL } from '../../lib/internal';
 import { Conf } from '../conf';
 import {
   type Claim,
+  containerStatuses,
   filterKind,
   findByName,
   firstStatefulSets,
@@ -41,6 +42,15 @@ function findVolume(pod: PodSpec, name: string) {
 
 export const hasEmptyDir = (pod: PodSpec): boolean =>
   findVolume(pod, DATA_VOLUME)?.emptyDir !== undefined;
+
+/**
+ * Whether deleting a member's pod may destroy data. Its status does not tell whether it has served,
+ * because Kubernetes resets `started` when a container restarts, but the emptyDir stays.
+ */
+export function mayHaveDataOnEmptyDir(pod: Pod): boolean {
+  const server = containerStatuses(pod).find(({ name }) => name === 'redis');
+  return server !== undefined && server.restartCount > 0 && hasEmptyDir(pod.spec);
+}
 
 export const findConfigMapName = (pod: PodSpec) => findVolume(pod, 'config')?.configMap?.name;
 

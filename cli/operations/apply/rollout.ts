@@ -15,7 +15,12 @@ import {
   podState,
   waitingMessage,
 } from '../../kube';
-import { type ReleaseStatus, readWarning, releaseSelector } from '../../release';
+import {
+  mayHaveDataOnEmptyDir,
+  type ReleaseStatus,
+  readWarning,
+  releaseSelector,
+} from '../../release';
 import type { Progress } from '../../terminal';
 import type { Pending } from '../../topology';
 import { findLostMember, readCurrentStatus } from './members';
@@ -119,18 +124,23 @@ class RolloutMonitor {
       if (pod.metadata.deletionTimestamp) continue;
       const group = groups.find(({ pods }) => pods.includes(pod));
       const isOutdated = group && !hasNewestRevision(pod, group.set);
-      if (isOutdated) await this.deleteIfNeverStarted(pod);
+      if (isOutdated) await this.deleteIfNeverStarted(pod, group.pods);
       else await this.checkSymptom(pod);
     }
   }
 
   /**
    * A StatefulSet waits forever for a pod of an earlier, broken revision to become ready. Deleting
-   * such a pod is safe, because it has never served traffic.
+   * such a pod is safe, unless it may have the last copy of the data.
+   *
+   * @param group the pods of its StatefulSet. One that is ready has the master's data
    */
-  private async deleteIfNeverStarted(pod: Pod): Promise<void> {
+  private async deleteIfNeverStarted(pod: Pod, group: readonly Pod[]): Promise<void> {
     const { name, uid } = pod.metadata;
     if (hasStartedServer(pod) || this.deletedPods.has(name)) return;
+    // Any rollout empties one server on an emptyDir, and the preview has said so.
+    const needsCopy = this.context.release.members > 1 && mayHaveDataOnEmptyDir(pod);
+    if (needsCopy && !group.some(isReady)) return;
     if (this.timers.elapsedSeconds(uid) < GRACE_SECONDS.cannotStart) return;
     this.deletedPods.add(name);
     await this.context.kubectl.delete([`pod/${name}`], '--wait=false');

@@ -43,7 +43,7 @@ export async function saveCopies(
 
 /** @returns the size of the archive */
 async function sendFiles(
-  { kubectl }: InstalledRelease,
+  { kubectl, descriptor }: InstalledRelease,
   pod: string,
   output: Writable,
 ): Promise<number> {
@@ -54,8 +54,13 @@ async function sendFiles(
       done(null, chunk);
     },
   });
+  // The container `redis` may keep crashing. Any other with a server sees the same volume.
+  const container = Object.keys(selectTopology(descriptor).servers).find(
+    (name) => name !== 'redis',
+  );
+  const options = { container, output: counter, seconds: Infinity };
   await Promise.all([
-    execWhole(kubectl, pod, ['sh', '-c', ARCHIVE_FILES], { output: counter, seconds: Infinity }),
+    execWhole(kubectl, pod, ['sh', '-c', ARCHIVE_FILES], options),
     pipeline(counter, output),
   ]);
   return bytes;

@@ -580,7 +580,12 @@ describe('promote', () => {
 
   it('first saves the other snapshots, and the files of a server that waits', async () => {
     const table = COPIES.replace('down     -', 'down - - complete');
-    const instead = ({ line }: Call) => (line.includes('/status.sh') ? table : undefined);
+    const instead = ({ line }: Call) => {
+      // As while a damaged file crashes that server.
+      if (/^exec redis-0 --container=redis .*tar -cf/.test(line))
+        return failed('error: unable to upgrade connection: container not found ("redis")\n');
+      return line.includes('/status.sh') ? table : undefined;
+    };
     const waiting = `=== members\n${ADDRESSES.join(' ')}\n`;
     const probe = (text: string, pod: string) => (pod === 'redis-0' ? waiting : text);
     fakeKubectl(cluster({ isMasterLost: true, instead, probe }));

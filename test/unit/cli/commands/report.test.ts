@@ -77,6 +77,10 @@ test('collects the diagnostics without passwords or data, and says what is missi
     '^get secrets redis --ignore': { data: { password: btoa(`${PASSWORD}\n`) } },
     '^get events': [
       { involvedObject: { name: 'redis-0' }, message: `probe failed: ${PASSWORD}` },
+      {
+        involvedObject: { name: 'redis-1' },
+        message: String.raw`null(\x00): "REDIS_PASSWORD=LEAK\x00"`,
+      },
       { involvedObject: { name: 'app' }, message: 'LEAK' },
     ],
     '^get pods': [

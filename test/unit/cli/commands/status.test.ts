@@ -717,6 +717,26 @@ test.each([
   expect(output).not.toMatch(/restore|crashed/);
 });
 
+// status printed the password twice, with \x00 between its letters.
+test.each([String.raw`K\x00q\x007\x00m\x00`, String.raw`Kq7m\x00`])(
+  'a password that the runtime has quoted is not shown: %s',
+  async (quoted) => {
+    const error = String.raw`environment variable value can't contain null(\x00): "REDIS_PASSWORD=${quoted}"`;
+    const terminated = {
+      exitCode: 128,
+      reason: 'StartError',
+      message: `runc create failed: ${error}: unknown`,
+    };
+    const containerStatuses = [{ name: 'exporter', restartCount: 3, state: { terminated } }];
+    kubectl({ pods: [{ conditions: [], containerStatuses }] });
+    for (const args of [['status'], ['status', '-o', 'json']]) {
+      const { output } = await run(args);
+      expect(output).toMatch(/REDIS_PASSWORD has a NUL/);
+      expect(output).not.toMatch(/x00|Kq7m/);
+    }
+  },
+);
+
 describe('a container that has restarted', () => {
   const killed = { exitCode: 137, reason: 'Error' };
   const restarted = (state: object, terminated: object = killed) =>
