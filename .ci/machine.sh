@@ -80,7 +80,8 @@ add_newest_redis() {
 }
 
 # unpack_program IMAGE PATH NAME: makes a program of one of the cluster's images runnable, for the
-# tests without a cluster. It runs with the libraries of its image.
+# tests without a cluster. It runs with the libraries of its image, also when HAProxy reloads by
+# starting its own name again.
 unpack_program() {
   local image=${CLUSTER_HOME:-$HOME/.cache/kube-cluster}/images/$1.tar root=$work/images/$1 layer
   mkdir -p "$root/image" "$work/bin"
@@ -90,7 +91,8 @@ unpack_program() {
       tar -xzf "$layer" -C "$root" --exclude='dev/*' || return
     fi
   done
-  printf '#!/bin/sh\nexec %s --library-path %s %s "$@"\n' "$root/lib64/ld-linux-x86-64.so.2" \
+  printf '#!/bin/sh\nexec %s --argv0 "$0" --library-path %s %s "$@"\n' \
+    "$root/lib64/ld-linux-x86-64.so.2" \
     "$root/lib/x86_64-linux-gnu:$root/usr/lib/x86_64-linux-gnu" "$root$2" > "$work/bin/$3"
   chmod 755 "$work/bin/$3"
 }

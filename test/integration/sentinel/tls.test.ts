@@ -88,7 +88,8 @@ describe.each(enginesForTier(newestEngine('redis'), newestEngine('valkey')))('%s
         expect(await runJob(release, 'verification', { env: proxies })).toMatchObject({ code: 0 });
         expect(await release.settled()).toBe(master);
         const containers = release.numbers.flatMap((number) => release.pod(number).containers);
-        expect([haproxy, ...containers].filter(({ restarts }) => restarts > 0)).toEqual([]);
+        for (const { name, restarts } of [haproxy, ...containers])
+          expect({ name, restarts }).toEqual({ name, restarts: 0 });
         expect(await load.finish()).toMatchObject({ lost: 0 });
       });
     });
