@@ -127,7 +127,7 @@ describe.each(['redis', 'valkey'] as const)('%s', (family) => {
         volumes: [],
       });
       try {
-        const tls = { ...setup.client.tls, servername: certifiedName };
+        const tls = { ...setup.client.tls, servername: 'localhost' };
         const address = release.network.address(SOURCE);
         await until('the source', 60, () =>
           release.askAt(address, 6379, (r) => r.set('a', 1), { tls }),
