@@ -28,23 +28,17 @@ export function losesHincrbyfloat(change: Change): boolean {
   return leavesRedis8 || skipsFullSync(change);
 }
 
-/** An official image, whose tags other than versions move to newer ones. */
-const OFFICIAL_IMAGE = /^(docker\.io\/)?((library\/)?redis|valkey\/valkey)([:@]|$)/;
-
-/** Captures the minor version in a tag: `8.2` in `redis:8.2.13-alpine`. */
-const LINE_IN_TAG = /^[^@]*:v?(\d+\.\d+)[^/]*$/;
-
-function tellsVersion({ image, engine }: RenderedRelease): boolean {
-  const line = LINE_IN_TAG.exec(image)?.[1];
-  return line !== undefined && `${engine.version}.`.replace('-', '.').startsWith(`${line}.`);
+/** Whether a pod may pull another version at any time, because the tag moves on. */
+function isFloating({ image, officialFamily }: RenderedRelease): boolean {
+  if (image.includes('@')) return false;
+  return officialFamily !== undefined || image.endsWith(':latest');
 }
 
 /** Whether new pods may get another version, without the manifests saying which. */
 export function hidesVersion(change: Change): boolean {
-  const unknown = [change.before, change.after].filter((side) => !tellsVersion(side));
+  const unknown = [change.before, change.after].filter((side) => side.versionInTag === undefined);
   if (unknown.length === 0) return false;
-  const floats = unknown.some(({ image }) => OFFICIAL_IMAGE.test(image) && !image.includes('@'));
-  if (floats) return replacesPods(change);
+  if (unknown.some(isFloating)) return replacesPods(change);
   // Whoever changes `version` together with a custom image has said what it contains.
   return (
     differs(change, ({ image }) => image) && !differs(change, ({ descriptor }) => descriptor.engine)

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { Engine, EngineFamily } from '../../lib';
-import { DATA_VOLUME, HOST_LABEL } from '../../lib/internal';
+import { DATA_VOLUME, HOST_LABEL, parseVersion } from '../../lib/internal';
 import { Conf } from '../conf';
 import {
   type Claim,
@@ -31,10 +31,17 @@ export interface SecretKey {
 
 export const isSameKey = (a: SecretKey, b: SecretKey) => a.secret === b.secret && a.key === b.key;
 
-/** Captures the version of an official image: `redis:8.6`, `docker.io/library/redis:8.6.6`. */
-const REDIS_IMAGE = /^(?:docker\.io\/)?(?:library\/)?redis:(\d+(?:\.\d+){1,2})/;
-/** The same for `valkey/valkey:9.1.0`. */
-const VALKEY_IMAGE = /^(?:docker\.io\/)?valkey\/valkey:(\d+(?:\.\d+){1,2})/;
+/**
+ * The official image of each family, also from a mirror: `redis:8.6`, `docker.io/library/redis:8.6`,
+ * `mirror.example.com/valkey/valkey@sha256:...`.
+ */
+const OFFICIAL_IMAGES = {
+  redis: /^(.*\/library\/|library\/|docker\.io\/)?redis([:@]|$)/,
+  valkey: /^(.*\/)?valkey\/valkey([:@]|$)/,
+};
+
+/** Captures the version at the start of a tag: `8.2.13` in `registry:5000/redis:8.2.13-alpine`. */
+const VERSION_IN_TAG = /^[^@]*:v?(\d+(?:\.\d+){1,2})[^/]*$/;
 
 function findVolume(pod: PodSpec, name: string) {
   return pod.volumes?.find((volume) => volume.name === name);
@@ -155,14 +162,26 @@ export class RenderedRelease {
     return this.pod.containers[0].image ?? '';
   }
 
+  /** Undefined for a custom image. */
+  get officialFamily(): string | undefined {
+    return Object.entries(OFFICIAL_IMAGES).find(([, pattern]) => pattern.test(this.image))?.[0];
+  }
+
+  /** The server's version, if the image's tag tells it. A custom tag must fit the declared line. */
+  get versionInTag(): string | undefined {
+    const version = VERSION_IN_TAG.exec(this.image)?.[1];
+    if (version === undefined || this.officialFamily !== undefined) return version;
+    const [tagged, declared] = [version, this.descriptor.engine.version].map(parseVersion);
+    if (tagged.major !== declared.major || tagged.minor !== declared.minor) return undefined;
+    return tagged.patch === undefined ? this.descriptor.engine.version : version;
+  }
+
   get engine(): Engine {
     // Kustomize and image updaters change the image, but not the descriptor.
-    const redisVersion = REDIS_IMAGE.exec(this.image)?.[1];
-    if (redisVersion) return toEngine('redis', redisVersion);
-    const valkeyVersion = VALKEY_IMAGE.exec(this.image)?.[1];
-    if (valkeyVersion) return toEngine('valkey', valkeyVersion);
     const { family, version } = this.descriptor.engine;
-    return toEngine(family, version);
+    const { versionInTag } = this;
+    if (versionInTag === undefined) return toEngine(family, version);
+    return toEngine(this.officialFamily ?? family, versionInTag);
   }
 
   get minReplicas(): number {

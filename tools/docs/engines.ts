@@ -35,10 +35,10 @@ You can [change a running release](../how-to/operate.md#change-the-engine) only 
 can read its data. A version newer than those listed is assumed to read all older versions of the
 same engine, and to have no known vulnerabilities. Synth warns that it is untested.
 
-**${MISREADING_VERSIONS.join(', ')} misread the data of all other versions** if it has a value of one
+**${new Intl.ListFormat('en').format(MISREADING_VERSIONS)} misread the data of all other versions** if it has a value of one
 exact size, such as a stream value of 16,378 bytes. The server then does not start, or crashes at a
-read. \`diff\` refuses a change to them, and from them to an earlier minor version. Later patches
-read both encodings.
+read. \`diff\` refuses a change to them from any other version, and from them to an earlier
+minor version. Later patches read both encodings.
 
 The table covers the core data types. Redis 8.0 cannot load the vector sets of Redis 8.2.
 

@@ -49,6 +49,7 @@ const REDIS: Keys = {
   ...CONTAINER,
   tlsPort: 'tlsPort',
   authClients: 'tlsAuthClients',
+  availabilityZone: harmless('a Valkey member always reports its zone'),
   masterGroupName: text('masterName'),
   ...sameRule('config customConfig', 'redisConf'),
   disableCommands: 'disabledCommands',

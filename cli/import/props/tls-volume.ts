@@ -2,6 +2,7 @@
 // with trust-manager's ConfigMap.
 
 import type { Conversion } from '../conversion';
+import type { Setting } from '../settings';
 import { isTree, toList, valueAt } from '../tree';
 
 const PROP = 'tls.fromSecret';
@@ -19,9 +20,7 @@ interface Origin extends Pick<Source, 'kind' | 'name'> {
 }
 
 /** The table has copied the names of the files to the props of their keys. */
-export function convertTlsVolume(conversion: Conversion): void {
-  const volume = conversion.read('tlsVolume');
-  if (volume === undefined) return;
+export function convertTlsVolume(conversion: Conversion, volume: Setting): void {
   const sources = listSources(volume.value);
   const secrets = sources.filter(({ kind }) => kind === 'secret');
   const fileName = (prop: string, fallback: string): string =>

@@ -39,8 +39,9 @@ export function convertTls(conversion: Conversion, oldName: string): void {
     conversion,
     hasSentinelTls ? [...serverClientAuth, ...sentinelClientAuth] : serverClientAuth,
   );
-  convertTlsVolume(conversion);
-  if (!conversion.has('tls.fromSecret.secret'))
+  const volume = conversion.read('tlsVolume');
+  if (volume !== undefined) convertTlsVolume(conversion, volume);
+  else if (!conversion.has('tls.fromSecret.secret'))
     useGeneratedCertificate(conversion, oldName, generated);
 }
 

@@ -19,8 +19,9 @@ export interface CopyProps extends RedisJobProps {
   readonly from: ExternalRedis;
 
   /**
-   * The CA certificate for verifying a source that uses TLS. The Job accepts every certificate from
-   * this CA, whatever its hostnames, because redis-cli and valkey-cli cannot verify hostnames.
+   * The CA certificate for verifying a source that uses TLS. If the release runs Redis 8.12 or
+   * later, the certificate must also have each hostname that the Job dials. Other engines cannot
+   * check that, and accept every certificate from this CA.
    *
    * @default - none
    * @constraint required if the source uses TLS, even with a public CA, and otherwise not allowed

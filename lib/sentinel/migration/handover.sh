@@ -135,6 +135,9 @@ redirect_sentinel() {
   settings=$(old_settings "$1" | grep -E '^(quorum|down-after|failover-timeout|parallel)' |
     tr ':\n' '  ')
   {
+    # From Redis 8.12 on, it would take a master for down whose certificate lacks this address.
+    # Other versions refuse the setting, and without TLS it has no effect.
+    echo 'SENTINEL CONFIG SET tls-verify-hostnames no'
     echo "SENTINEL REMOVE $SOURCE_MASTER_NAME"
     echo "SENTINEL MONITOR $SOURCE_MASTER_NAME $2 $UNREACHABLE_QUORUM"
     echo 'CLIENT KILL TYPE pubsub' # subscribed clients reconnect, and ask for the master

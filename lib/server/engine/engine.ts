@@ -16,6 +16,7 @@ import {
   NEWEST_REDIS_FORMAT_VALKEY_READS,
   newestLine,
   parseVersion,
+  secureVersion,
   VERSIONED_DIRECTIVES,
   type Version,
   VULNERABILITIES,
@@ -204,10 +205,10 @@ export class Engine {
    */
   public get _knownVulnerability(): KnownVulnerability | undefined {
     if (this._isNewerThanKnown || this.hasVulnerabilityFix) return undefined;
-    const fixedVersions = familyLines(this.family)
+    const patchedVersions = familyLines(this.family)
       .filter((line) => line.fixedIn !== undefined && !isOlder(line, this.parsedVersion))
-      .map((line) => `${formatLine(line)}.${line.fixedIn}`);
-    return { ...VULNERABILITIES[this.family], fixedVersions };
+      .map(secureVersion);
+    return { ...VULNERABILITIES[this.family], patchedVersions };
   }
 
   private get hasVulnerabilityFix(): boolean {

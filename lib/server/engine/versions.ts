@@ -65,8 +65,8 @@ export const VULNERABILITIES: {
 export interface KnownVulnerability {
   readonly name: string;
   readonly problem: string;
-  /** The first fixed version of each line that has a fix, from this version's line on. */
-  readonly fixedVersions: string[];
+  /** The latest security patch of each line that has a fix, from this version's line on. */
+  readonly patchedVersions: string[];
 }
 
 /** The newest Redis data format that Valkey reads. */

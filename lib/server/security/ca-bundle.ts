@@ -13,7 +13,7 @@ export class CaBundle {
    * @throws if the name or the key is invalid
    * @see https://cert-manager.io/docs/trust/trust-manager/
    * @example
-   * const ca = CaBundle.fromConfigMap('redis-ca', 'bundle.pem');
+   * const ca = CaBundle.fromConfigMap('redis-ca');
    * new Redis(chart, 'redis', { tls: Tls.fromSecret('redis-tls', { ca }) });
    */
   public static fromConfigMap(name: string, key?: string): CaBundle {

@@ -1,6 +1,7 @@
 // TLS on the newest engine of each family in TEST_ENGINES. Redis 8.12 began to check that a
 // certificate names the dialed address, and a release never started: "IP address mismatch".
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import { CaBundle, ClientAuthentication, Redis, Tls } from '../../../lib';
 import { createChart } from '../../support';
 import { notRun } from '../../support/not-run';
@@ -79,7 +80,23 @@ describe.each(enginesForTier(newestEngine('redis'), newestEngine('valkey')))('%s
         release.changeSecret('redis-tls', issue(next, 2));
         const trustsOnlyNext = { tls: next.client(SERVER_NAME) };
         await awaitEveryServer('a certificate from the next CA', trustsOnlyNext);
+
+        expect(await load.finish()).toMatchObject({ lost: 0 });
+
+        // The kubelets of the members may be the first to deliver the bundle without the old CA.
+        const members = release.numbers.map((number) => release.pod(number));
+        release.changeConfigMap('trust', { 'bundle.pem': next.certificate }, members);
+        await until('distrust of the old CA', 60, () =>
+          release
+            .ask(master, (redis) => redis.ping())
+            .then(
+              () => false,
+              () => true,
+            ),
+        );
+        await sleep(6000); // for the proxy's checks to fail, if it still had the old certificate
         await awaitServers(release, 'master', 1);
+        Object.assign(release.client, trustsOnlyNext);
         const write = () =>
           release.askAt(release.proxyAddress, 6379, (r) => r.set('a', 1), trustsOnlyNext);
         expect(await until('a write through the proxy', 20, write)).toBe('OK');
@@ -90,7 +107,6 @@ describe.each(enginesForTier(newestEngine('redis'), newestEngine('valkey')))('%s
         const containers = release.numbers.flatMap((number) => release.pod(number).containers);
         for (const { name, restarts } of [haproxy, ...containers])
           expect({ name, restarts }).toEqual({ name, restarts: 0 });
-        expect(await load.finish()).toMatchObject({ lost: 0 });
       });
     });
 });

@@ -1,6 +1,6 @@
 // A pod that is gone is not a server that is busy.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { appendFileSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { readBaseline } from '../../../tools/package/baseline';
@@ -11,7 +11,7 @@ import { requireEngine } from '../../support/servers/engines';
 import { awaitSuccessor, expectHandover } from '../../support/servers/events';
 import { orderFailover } from '../../support/servers/fence';
 import { until } from '../../support/servers/poll';
-import { fieldValue, LocalRelease } from '../../support/servers/release';
+import { fieldValue, LocalRelease, PASSWORD } from '../../support/servers/release';
 import { replicasOf } from '../../support/servers/shortcut';
 import { withLogs } from '../../support/servers/with-release';
 
@@ -45,6 +45,9 @@ test("the last release's volumes open, and no longer hold the password", async (
     const master = await orderFailover(release, 0);
     await release.ask(master, (redis) => redis.pipeline().set('kept', 'yes').wait(2, 2000).exec());
     await Promise.all(release.numbers.map((ordinal) => release.crash(ordinal)));
+    // Up to commit eba7a7e0, Sentinel saved its whole file there.
+    const saved = join(release.dataDirectory(0), 'sentinel', 'sentinel.conf');
+    appendFileSync(saved, `sentinel auth-pass redis ${JSON.stringify(PASSWORD)}\n`);
     expect(findPasswordFiles(0)).not.toEqual([]);
 
     release.apply({});

@@ -590,6 +590,48 @@ export const SIBLINGS: ChangeCase[] = [
     after: { tls: Tls.fromSecret('tls', { ca: CaBundle.fromConfigMap('b') }) },
   },
   {
+    name: 'a custom tag with a patch that misreads',
+    rows: 'engine-misreads',
+    before: {
+      engine: Engine.fromImage({
+        image: 'example.com/redis:8.8.6',
+        family: EngineFamily.REDIS,
+        version: '8.8',
+      }),
+    },
+    after: {
+      engine: Engine.fromImage({
+        image: 'example.com/redis:8.8.4',
+        family: EngineFamily.REDIS,
+        version: '8.8',
+      }),
+    },
+  },
+  {
+    name: 'a mirror of a version that misreads',
+    rows: 'engine-misreads engine-upgrade',
+    before: {},
+    after: {
+      engine: Engine.fromImage({
+        image: 'example.com/library/redis:8.8.4',
+        family: EngineFamily.REDIS,
+        version: '8.2.13',
+      }),
+    },
+  },
+  {
+    name: 'a custom image with the tag latest',
+    rows: 'engine-unknown',
+    before: {},
+    after: {
+      engine: Engine.fromImage({
+        image: 'example.com/redis:latest',
+        family: EngineFamily.REDIS,
+        version: '8.2',
+      }),
+    },
+  },
+  {
     name: 'Redis 7.2 to Valkey 7.2',
     rows: '',
     before: { engine: Engine.redis('7.2') },

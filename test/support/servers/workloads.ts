@@ -315,10 +315,10 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
     this.updateTlsVolume(pods);
   }
 
-  /** Changes a ConfigMap of the user's in all pods that run. */
-  changeConfigMap(name: string, keys: Record<string, string>): void {
+  /** Changes a ConfigMap of the user's in some or all of the pods that run. */
+  changeConfigMap(name: string, keys: Record<string, string>, pods = this.allPods): void {
     this.configMaps[name] = keys;
-    this.updateTlsVolume(this.allPods);
+    this.updateTlsVolume(pods);
   }
 
   /** Only these files are read again while a pod runs. */
