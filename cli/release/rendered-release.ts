@@ -56,7 +56,8 @@ export const hasEmptyDir = (pod: PodSpec): boolean =>
  */
 export function mayHaveDataOnEmptyDir(pod: Pod): boolean {
   const server = containerStatuses(pod).find(({ name }) => name === 'redis');
-  return server !== undefined && server.restartCount > 0 && hasEmptyDir(pod.spec);
+  const hasClaim = findVolume(pod.spec, DATA_VOLUME)?.persistentVolumeClaim !== undefined;
+  return server !== undefined && server.restartCount > 0 && !hasClaim;
 }
 
 export const findConfigMapName = (pod: PodSpec) => findVolume(pod, 'config')?.configMap?.name;

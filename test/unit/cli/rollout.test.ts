@@ -9,6 +9,7 @@ import { render } from '../../support';
 jest.mock('node:timers/promises', () => ({ setTimeout: async () => undefined }));
 afterEach(() => jest.restoreAllMocks());
 
+const CLAIM = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }];
 const EMPTY_DIR = [{ name: 'data', emptyDir: {} }];
 
 function createPod(name: string, revision: string, status: object, volumes: object[] = []) {
@@ -47,7 +48,7 @@ test.each([
   { restartCount: 1, volumes: EMPTY_DIR, first: {}, deleted: [] },
   { restartCount: 1, volumes: EMPTY_DIR, first: READY, deleted: ['pod/redis-1', 'pod/redis-2'] },
   { restartCount: 0, volumes: EMPTY_DIR, first: {}, deleted: ['pod/redis-1', 'pod/redis-2'] },
-  { restartCount: 1, volumes: [], first: {}, deleted: ['pod/redis-1', 'pod/redis-2'] },
+  { restartCount: 1, volumes: CLAIM, first: {}, deleted: ['pod/redis-1', 'pod/redis-2'] },
 ])('old pods that have not started: %j', async ({ restartCount, volumes, first, deleted }) => {
   const containerStatuses = [
     { name: 'redis', started: false, restartCount, state: { running: {} } },

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { finished } from 'node:stream/promises';
@@ -29,13 +29,13 @@ const filter = (kind: string) => objects.filter((each) => each.kind === kind);
 const rdb = (fields = '') => Buffer.from(`REDIS0012${fields}\xff12345678`, 'latin1');
 const HALVES = 'shard0.rdb 10 0-8191\nshard1.rdb 10 8192-16383\n';
 
+/** Removed only after the run, because a restore that has failed may still be saving to it. */
 let folder: string;
 const at = (name: string) => join(folder, name);
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'shards-'));
   writeFileSync(at('backup'), createTar({ 'shards.txt': HALVES }));
 });
-afterEach(() => rmSync(folder, { recursive: true }));
 
 /** A gate takes a while to close, so that the command can act too early. */
 const GATE_MS = 50;
