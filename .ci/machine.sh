@@ -91,8 +91,8 @@ unpack_program() {
       tar -xzf "$layer" -C "$root" --exclude='dev/*' || return
     fi
   done
-  printf '#!/bin/sh\nexec %s --argv0 "$0" --library-path %s %s "$@"\n' \
-    "$root/lib64/ld-linux-x86-64.so.2" \
+  printf '#!/bin/sh\nexec %s --argv0 %s --library-path %s %s "$@"\n' \
+    "$root/lib64/ld-linux-x86-64.so.2" "$work/bin/$3" \
     "$root/lib/x86_64-linux-gnu:$root/usr/lib/x86_64-linux-gnu" "$root$2" > "$work/bin/$3"
   chmod 755 "$work/bin/$3"
 }

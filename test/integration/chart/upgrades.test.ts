@@ -114,7 +114,7 @@ const PAIRS: [Values, Values][] = [
   [{}, redis('7.4')],
   [{}, { engine: { valkey: '9.1' } }],
   [redis('7.2'), { engine: { valkey: '8.1' } }],
-  [{}, custom('redis', '8.2.11')],
+  [{}, custom('redis', '8.2.13')],
   [{}, custom('redis', '7.4')],
   [custom('redis', '7.2'), custom('valkey', '8.1')],
   [{ modules: ['JSON'] }, { modules: ['BLOOM', 'JSON'] }],
@@ -122,7 +122,7 @@ const PAIRS: [Values, Values][] = [
   [{}, { redisConfig: { loadmodule: '/opt/own.so an-argument' } }],
   [{ proxy: {} }, { proxy: { image: 'example.com/haproxy:3.2' } }],
   ...[
-    custom('redis', '8.2.11'),
+    custom('redis', '8.2.13'),
     { metrics: { image: 'example.com/exporter:v1.86.0' } },
     { metrics: { env: [{ name: 'REDIS_EXPORTER_LOG_LEVEL', value: 'WARN' }] } },
     { metrics: { serviceMonitor: { namespace: 'monitoring' } } },

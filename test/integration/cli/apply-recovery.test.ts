@@ -200,7 +200,7 @@ test.each([
   );
   expect(code).toBe(1);
   const { output } = await succeed(from);
-  expect(flat(output)).toMatch(/repaired: redis-\d.*redis:8.6.99 -> \S*redis:8.2.11.* is ready/);
+  expect(flat(output)).toMatch(/repaired: redis-\d.*redis:8.6.99 -> \S*redis:8.2.13.* is ready/);
   expect(read()).toEqual(before);
 });
 

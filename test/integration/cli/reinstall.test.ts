@@ -30,8 +30,8 @@ test('an uninstall during an update does not vouch for the settings of the data'
 test.each<[object, RegExp | undefined]>([
   [{}, undefined],
   [{ engine: { redis: '8.6.2' }, ...sized('320Mi', '1Gi') }, undefined],
-  [{ engine: { redis: '8.0.6' } }, /redis 8.2.11/],
-  [{ engine: { valkey: '9.1.5' } }, /redis 8.2.11/],
+  [{ engine: { redis: '8.0.6' } }, /redis 8.2.13/],
+  [{ engine: { valkey: '9.1.5' } }, /redis 8.2.13/],
   [sized('192Mi', '1Gi'), /maxmemory/],
   [SNAPSHOTS, /persistence: aof/],
   [{ redisConfig: { databases: 4 } }, /databases: 16/],

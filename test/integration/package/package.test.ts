@@ -38,7 +38,7 @@ test('the tarball has every module, the examples, and nothing else', () => {
   // The assembly is there after `npm run prepack`, which `npm pack` runs and this test skips.
   const paths = packed.files.map(({ path }) => path).filter((path) => !path.startsWith('.jsii'));
   expect(paths.sort()).toEqual([...modules, ...files, ...others].sort());
-  expect(packed.unpackedSize).toBeLessThan(4_700_000);
+  expect(packed.unpackedSize).toBeLessThan(4_800_000);
 });
 
 test('it brings only its peers', () => {

@@ -63,7 +63,7 @@ export function advanceClock(milliseconds: number): void {
   clock += milliseconds;
 }
 
-export const BASE = { name: 'redis', engine: { redis: '8.2.11' }, ...sized('256Mi', '1Gi') };
+export const BASE = { name: 'redis', engine: { redis: '8.2.13' }, ...sized('256Mi', '1Gi') };
 export const EMPTY_DIR = { storage: { emptyDir: {} } };
 export const inClass = (storageClassName: string) => ({
   storage: { persistentVolumeClaim: { size: '1Gi', storageClassName } },
