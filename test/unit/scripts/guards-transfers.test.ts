@@ -339,10 +339,10 @@ describe('migration:', () => {
   })
     .does('keeps the source from being promoted', ['source CONFIG SET replica-priority 0'])
     // A Sentinel of Redis 8.12 logged "-tls-identity-mismatch", and took the new master for down.
-    .does(
-      "lets the source's Sentinels accept a certificate without its address",
-      ['one:26379 SENTINEL CONFIG SET tls-verify-hostnames no', 'one:26379 SENTINEL MONITOR'],
-    )
+    .does("lets the source's Sentinels accept a certificate without its address", [
+      'one:26379 SENTINEL CONFIG SET tls-verify-hostnames no',
+      'one:26379 SENTINEL MONITOR',
+    ])
     // With redis-ha, it said "the Sentinel at 10.244.3.1 does not accept SENTINEL SET".
     .does(
       'finds a Sentinel that reaches its own pod through a Service',
