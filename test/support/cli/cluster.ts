@@ -668,6 +668,7 @@ export function cluster(faults: Faults = {}): Script {
   for (const [name, selector] of Object.entries(faults.services ?? { redis: {} }))
     fake.add('Service', name, { spec: { selector } });
   addresses.forEach((clusterIP, ordinal) => {
+    const persistentVolumeClaim = { claimName: `data-redis-${ordinal}` };
     fake.add('Service', `redis-${ordinal}`, { spec: { clusterIP } });
     fake.add('Pod', `redis-${ordinal}`, {
       metadata: {
@@ -680,6 +681,7 @@ export function cluster(faults: Faults = {}): Script {
       spec: {
         nodeName: faults.nodeNames?.[ordinal] ?? `node-${ordinal}`,
         containers: [{ name: 'redis', resources: { limits: { memory: '1Gi' } } }],
+        volumes: spec?.volumeClaimTemplates && [{ name: 'data', persistentVolumeClaim }],
       },
       status: {
         phase: 'Running',

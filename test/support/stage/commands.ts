@@ -8,6 +8,7 @@ import { SERVERS } from '../../../tables/servers';
  */
 export const SENTINEL_COMMANDS = [
   'sentinel|ckquorum',
+  'sentinel|config',
   'sentinel|debug',
   'sentinel|failover',
   'sentinel|get-master-addr-by-name',
