@@ -2,7 +2,7 @@
 # helm get values redis
 fullnameOverride: redis
 image:
-  tag: 8.2.11-debian-12-r0
+  tag: 8.2.13-debian-12-r0
 architecture: replication
 sentinel:
   enabled: true
