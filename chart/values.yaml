@@ -100,8 +100,8 @@ placement: {}
   #     operator: Exists
 
 # The pods' metadata, image pulls, security context, variables and volumes.
-pod:
-  terminationGracePeriod: 60s
+pod: {}
+  # terminationGracePeriod: 5m
   # imagePullSecrets: [my-registry]
   # env:
   #   - { name: TZ, value: UTC }

@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-2640163a
+  name: redis-config-5da8f6ae
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -32,7 +32,8 @@ data:
     all pods restart, power cut  until a quorum with the master is up    those not on disk
     This assumes healthy replicas. If no current one can be promoted, Sentinel may promote one that was
     unreachable or frozen, and all that it missed is lost. It also assumes persistence (DURABLE=yes in
-    release.env). WITHOUT IT, a deleted pod's data is gone, and a restart of all pods loses ALL data.
+    release.env). WITHOUT IT, the last pod with the data stays for its grace period, until a new pod has
+    a copy. If none starts in time, or all pods are killed, ALL data is lost.
 
     A dead node is cut off too. Its pod waits until the node is back, deleted or tainted out-of-service.
     MOVE THE MASTER by deleting its pod, without --force. SENTINEL FAILOVER is safe too.
@@ -1237,6 +1238,8 @@ data:
     # The replicas that a master needs to take writes. For a handover, the next master comes on top.
     MIN_REPLICAS=1
     REPLICAS_FOR_HANDOVER=2
+    # The extra time that a stopping member has for new pods to copy data that is not DURABLE.
+    COPY_SECONDS=0
     # Whether a master whose node is silent is replaced before DOWN_AFTER_MS.
     QUICK_FAILOVER=yes
     # The scripts that run beside Sentinel.
@@ -1448,7 +1451,7 @@ data:
         kill_tree "$pid"
       done
       save_state
-      ! has_lost_network "$KNOCK_SECONDS" || exit 0
+      ! may_end_sentinel "$KNOCK_SECONDS" || exit 0
       exec sh "$ENTRYPOINT"
     }
 
@@ -1645,6 +1648,7 @@ data:
     # Changes:   creates STOPPING and holds back this member. A master also stops taking writes, and
     #            takes the shortcut. On any doubt it holds back the replicas that lack writes instead,
     #            and failover.sh goes on when Redis has exited. Creates HOOK_ENDED.
+    # If the data does not outlive its pod, the last member that has it stays until another has a copy.
     # A forced deletion cuts this hook short after a second; confirm_writes in run-redis.sh then takes
     # its place.
     . /etc/redis/library.sh
@@ -1652,15 +1656,52 @@ data:
 
     # An empty reply is a timeout, not a "no", so every step that protects data is repeated.
     START=$(now)
-    # shellcheck disable=SC2034 # for `repeat`
     GIVE_UP_AT=$((START + STOP_SECONDS))
+
+    # A starved pod misses knocks too, so a silent Service counts only while this pod answers at once.
+    may_have_service() {
+      [ -n "$(knock "$SELF" "$REPLY_SECONDS")" ] || [ -z "$(knock "$LOCALHOST" "$KNOCK_SECONDS")" ]
+    }
+
+    # Whether a stop without a successor would lose the data, although a new pod could still copy it.
+    # None can once this pod's Service is gone, as in an uninstall.
+    needs_successor() {
+      [ "$DURABLE" = no ] && [ "$has_service" = yes ] || return
+      retry "$LOST_SERVICE_SECONDS" may_have_service && return
+      log "this pod's Service is gone: no other pod can copy its data"
+      has_service=no
+      return 1
+    }
+
+    # wait_for_copy TEST: ends early enough to leave catch_up its time.
+    wait_for_copy() {
+      retry $((START + SPARE_REPLICA_SECONDS + COPY_SECONDS - $(now))) "$1"
+    }
+
+    # A released replica whose master is gone may have the last copy. Held back, it can't be elected.
+    may_hold_back() {
+      local info
+      info=$(retry "$IDLE_SECONDS" local_info) || return 0
+      is_master "$info" || has_priority_zero "$info" ||
+        is_master "$(redis_info "$(field "$info" master_host)")" || ! needs_successor
+    }
 
     # A new master needs replicas of its own to take writes, so waiting for one that is restarting
     # shortens the outage. If none is left, all pods are stopping.
     is_good_moment() {
       refresh_sentinel
       set -- $(healthy_replicas)
-      [ $# = 0 ] || [ $# -ge "$REPLICAS_FOR_HANDOVER" ]
+      [ $# -ge "$REPLICAS_FOR_HANDOVER" ] || { [ $# = 0 ] && ! needs_successor; }
+    }
+
+    choose_moment() {
+      is_good_moment && return
+      log 'waiting for a replica that the next master needs'
+      retry $((START + SPARE_REPLICA_SECONDS - $(now))) is_good_moment && return
+      if [ -z "$(healthy_replicas)" ] && needs_successor; then
+        log 'this member has the last copy of the data: waiting for new pods to copy it'
+        wait_for_copy is_good_moment
+      fi
     }
 
     # Prints the members that answer. The others would prolong the pause.
@@ -1685,7 +1726,10 @@ data:
 
     # is_wait_over OFFSET
     is_wait_over() {
-      ! has_connected_member || has_class "$(in_parallel "$OTHERS" classify "$SELF" "$1")" successor
+      if ! has_connected_member && ! needs_successor; then
+        return 0
+      fi
+      has_class "$(in_parallel "$OTHERS" classify "$SELF" "$1")" successor
     }
 
     # catch_up OFFSET CLASSES_AT_PAUSE: the slow path.
@@ -1715,16 +1759,14 @@ data:
     hand_over() {
       local replicas epoch deadline offset classes
       configure hz 100 # notice SIGTERM within 10 ms, not 100
+      GIVE_UP_AT=$((GIVE_UP_AT + COPY_SECONDS))
 
       # Speed: choose the moment, and prepare. Clients are still served.
-      if has_lost_network "$LOST_NETWORK_SECONDS"; then
+      if may_end_sentinel "$LOST_NETWORK_SECONDS"; then
         log 'no other pod can be reached: ending Sentinel'
         redis "$LOCALHOST" -p 26379 SHUTDOWN > /dev/null
       fi
-      if ! is_good_moment; then
-        log 'waiting for a replica that the next master needs'
-        retry $((START + SPARE_REPLICA_SECONDS - $(now))) is_good_moment
-      fi
+      choose_moment
       replicas=$(list_answering)
       epoch=$(reserve_epoch)
       deadline=$(($(uptime_ms) + MAX_SILENCE_MS))
@@ -1745,10 +1787,15 @@ data:
     }
 
     main() {
+      has_service=yes
       command exec 2>> /proc/1/fd/2 # log to the container: Kubernetes discards a hook's output
       touch "$STOPPING"
       [ -e "$REDIS_CONF" ] || return 0
 
+      if [ "$DURABLE" = no ] && ! may_hold_back; then
+        log 'this replica may have the last copy of the data: waiting for a master'
+        wait_for_copy may_hold_back
+      fi
       log 'holding back this member'
       repeat hold_back "$LOCALHOST"
       # Safety: until Sentinel has noticed that, it may still promote this replica.
@@ -1766,8 +1813,9 @@ data:
     # Changes:    nothing. This is the table of the scripts' timing constants.
     #
     # Each "Requires" is checked by the generator's tests. It may refer to DOWN_AFTER_MS and
-    # FAILOVER_TIMEOUT_MS (release.env, at least 4000), and to GRACE_SECONDS (the pod's
-    # terminationGracePeriodSeconds, at least 60). Sentinel's timer ticks at least every 100 ms.
+    # FAILOVER_TIMEOUT_MS (release.env, at least 4000), to COPY_SECONDS (release.env), and to
+    # GRACE_SECONDS (the pod's terminationGracePeriodSeconds, at least 60). Sentinel's timer ticks at
+    # least every 100 ms.
 
     # --- SAFETY. A wrong value here can lose data.
 
@@ -1825,9 +1873,14 @@ data:
     # Requires: PROMOTION_SECONDS * 1000 > 2 * DOWN_AFTER_MS
     PROMOTION_SECONDS=$((32 + DOWN_AFTER_MS / 500))
 
-    # All waits of stop-redis.sh end this long after its start. Its last steps need up to 10 s.
-    # Requires: STOP_SECONDS + 6 * REPLY_SECONDS + NOTICE_SECONDS + 2 < GRACE_SECONDS
+    # All waits of stop-redis.sh end this long after its start, plus COPY_SECONDS. Its last steps need
+    # up to 10 s.
+    # Requires: STOP_SECONDS + COPY_SECONDS + 6 * REPLY_SECONDS + NOTICE_SECONDS + 2 < GRACE_SECONDS
     STOP_SECONDS=45
+
+    # A stopping member that its own Service has not led to for this long is being uninstalled.
+    # Requires: LOST_SERVICE_SECONDS > 3 * REPLY_SECONDS
+    LOST_SERVICE_SECONDS=4
 
     # The write pause of a master that will not take writes again, and the period of its PINGs.
     # Requires: ENDLESS_MS > GRACE_SECONDS * 1000
@@ -2015,6 +2068,12 @@ data:
     # then ends its Sentinel, so that watch.sh in the other pods finds it gone.
     has_lost_network() {
       [ -e "$STOPPING" ] && [ -z "$(in_parallel "$OTHERS" knock "$1")" ]
+    }
+
+    # may_end_sentinel SECONDS: for a pod whose Redis may still run. It looks the same if the other pods
+    # are being replaced. If those start without a disk, only this Sentinel can tell them the master.
+    may_end_sentinel() {
+      [ "$DURABLE" = yes ] && has_lost_network "$1"
     }
 
     # --- Sentinel.
@@ -3005,7 +3064,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-2640163a
+            name: redis-config-5da8f6ae
           name: config
         - emptyDir:
             medium: Memory

@@ -194,6 +194,11 @@ installed service): the installed StatefulSet, and the Service of the same name.
   {{- $isPossible = and $isPossible (or (not $row.instead) (eq $id "volatile")) }}
 {{- end }}
 
+{{- $replacesPods := ne $old.pods $new.pods }}
+{{- if and $replacesPods $s.hasReplicas (not $old.isDurable) (not (has "restart-all" $steps)) }}
+  {{- with include "redisha.describeUnavailable" .installed }}{{ $reasons = append $reasons . }}{{ end }}
+{{- end }}
+
 {{- /* The upgrade itself replaces a release's only pod. */}}
 {{- if not $s.hasReplicas }}{{ $steps = without $steps "restart-all" }}{{ end }}
 {{- $steps = without $steps (ternary "save-data" "upgrade-backup" $old.hasBackups) }}
@@ -226,10 +231,28 @@ installed service): the installed StatefulSet, and the Service of the same name.
     "memory-settings" (printf "maxmemory-policy %s repl-backlog-size %d maxmemory %d" $s.maxmemoryPolicy (int64 $s.memory.backlog) (int64 $s.memory.maxmemory))
     "min-replicas" $s.failover.minReplicas
     "size" ($s.storage.claim).size
+    "stop-options" (ternary "" " --grace-period=1" $old.isDurable)
     "label-volumes" $new.claimEdits
     "confirm" (include "redisha.confirmation" .root)
   }}
   {{- include "redisha.fillValues" (dict "text" $text "values" $values) | fail }}
+{{- end }}
+{{- end }}
+
+{{/*
+The reason to ask before a rollout of members that keep nothing on disk, or nothing. Takes their
+StatefulSet. One member down in an unfinished rollout is what the next upgrade usually repairs.
+*/}}
+{{- define "redisha.describeUnavailable" }}
+{{- with .status }}
+  {{- $unavailable := sub $.spec.replicas (.availableReplicas | default 0) }}
+  {{- $isUnfinished := ne (toString .currentRevision) (toString .updateRevision) }}
+  {{- if gt $unavailable (ternary 1 0 $isUnfinished) -}}
+* Replace the pods while members are unavailable [unavailable-members].
+  Members are unready, or only just ready ({{ $unavailable }} of {{ int $.spec.replicas }}), so several may stop at once.
+  The data is not on a disk, and is lost unless a new pod copies it within the grace period.
+  Wait until they are available, and try again. Go on now only if they need this change to recover.
+  {{- end }}
 {{- end }}
 {{- end }}
 

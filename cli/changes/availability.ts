@@ -39,7 +39,7 @@ export async function findAvailabilityRisks(
     findings.push({ kind: 'warning', plan, text: warning });
     if (before.isDurable) continue;
     const storage = before.claimTemplate ? 'without persistence' : 'on emptyDir';
-    const text = `${storage}, lost if all members that have it stop at once`;
+    const text = `${storage}, lost if all members stop at once and no new pod copies it in time`;
     findings.push({ kind: 'dataRisk', plan, text });
   }
   return findings;

@@ -294,7 +294,11 @@ export const ROLLOUT = {
     needs: ['delete pods'],
     // The apply itself replaces a release's only pod.
     isNeeded: ({ after }) => after.groups.flatMap((group) => group.memberNames).length > 1,
-    actions: ({ after }) => [kubectlAction('delete', 'pods', selectMembers(listSets(after)))],
+    actions: ({ before, after }) => {
+      // A master whose data is not on a disk would wait for new pods, which cannot copy from it.
+      const options = before.isDurable ? [] : ['--grace-period=1'];
+      return [kubectlAction('delete', 'pods', selectMembers(listSets(after)), ...options)];
+    },
   },
   'update-clients': { text: 'Roll out the new connection settings to all clients.' },
   'restart-in-order': {

@@ -90,7 +90,7 @@ export function resolveProps(
 
   const servers = resolveServers(release, props);
   const { security, metrics } = servers;
-  const pods = resolvePods(release, props, metrics);
+  const pods = resolvePods(release, props, servers);
 
   // The proxy has metrics even if the members have no exporters.
   const scraped = { ...metrics, enabled: metrics.enabled || release.hasProxy };
@@ -157,12 +157,12 @@ interface ResolvedPods extends Pick<MemberSettings, 'pod' | 'placement'> {
 function resolvePods(
   release: SentinelRelease,
   props: RedisProps,
-  metrics: MetricsSettings,
+  { metrics, graceSeconds }: ResolvedServers,
 ): ResolvedPods {
   const taken = { names: CONTAINER_NAMES, ports: [...release.ports, ...metrics.ports] };
   return {
     placement: resolvePlacement(release.group, props.placement, props.development),
-    pod: resolvePod(props.pod),
+    pod: resolvePod(props.pod, graceSeconds),
     extras: resolveExtras(props.pod, taken),
   };
 }

@@ -8,6 +8,7 @@ import {
   type SecuritySettings,
 } from '../server';
 import { checkBusyThreshold, parseSentinelConfig, RESERVED_IN_REDIS } from './configuration';
+import { resolveGracePeriod } from './grace-period';
 import { resolveMetrics } from './monitoring';
 import { resolveSentinelResources, validateCpuLimits } from './pods';
 import type { RedisProps } from './redis-props';
@@ -21,6 +22,8 @@ export interface ResolvedServers extends ResolvedServer {
   readonly security: SecuritySettings;
   readonly metrics: MetricsSettings;
   readonly sentinelResources: k8s.ResourceRequirements;
+  /** The members' `terminationGracePeriodSeconds`. */
+  readonly graceSeconds: number;
   /** The scripts and config files. */
   readonly files: StringMap;
 }
@@ -54,6 +57,7 @@ export function resolveServers(release: SentinelRelease, props: RedisProps): Res
     release.masterName,
   );
   const sentinelResources = resolveSentinelResources(release, props.resources?.sentinel);
+  const { graceSeconds, copySeconds } = resolveGracePeriod(release, server, props.pod);
 
   const files = memberFiles(release, {
     settings: server.settings,
@@ -62,6 +66,7 @@ export function resolveServers(release: SentinelRelease, props: RedisProps): Res
     sentinelDirectives: sentinelConfig.directives,
     sentinelMemoryLimit: sentinelResources.memoryLimit,
     usersAcl,
+    copySeconds,
   });
 
   return {
@@ -69,6 +74,7 @@ export function resolveServers(release: SentinelRelease, props: RedisProps): Res
     security,
     metrics,
     sentinelResources: sentinelResources.container,
+    graceSeconds,
     files,
     warnings: [
       ...server.warnings,

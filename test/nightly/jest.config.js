@@ -19,7 +19,7 @@ const restOf = (displayName, files, engine) => ({
 /** The files that call `enginesForTier()`. */
 const WITH_SECOND_ENGINES = [
   'sentinel/{backup,configuration,credentials,elections,limits,links,proxy,refusals}',
-  'sentinel/{shortcut,shutdown,single-server,stale-reads,tls}',
+  'sentinel/{last-copy,shortcut,shutdown,single-server,stale-reads,tls}',
   'shards/{guards,shards-backup}',
 ];
 

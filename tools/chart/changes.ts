@@ -48,7 +48,7 @@ const COMMANDS: ByStep<string[]> = {
   'label-volumes': ['{{label-volumes}}'],
   'orphan-pods': [`${KUBECTL} delete statefulset {{name}} --cascade=orphan`],
   'restart-all': [
-    `${KUBECTL} delete pods -l cdk8s-redis-ha/release={{name}},app.kubernetes.io/component=database`,
+    `${KUBECTL} delete pods -l cdk8s-redis-ha/release={{name}},app.kubernetes.io/component=database{{stop-options}}`,
   ],
   'restart-in-order': [forEachMember(`${KUBECTL} delete pod $pod`)],
   'replace-volumes': [

@@ -92,7 +92,7 @@ restart_in_place() {
     kill_tree "$pid"
   done
   save_state
-  ! has_lost_network "$KNOCK_SECONDS" || exit 0
+  ! may_end_sentinel "$KNOCK_SECONDS" || exit 0
   exec sh "$ENTRYPOINT"
 }
 

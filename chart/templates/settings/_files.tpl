@@ -139,6 +139,7 @@
   "stale-reads-released" (get .directives "replica-serve-stale-data" | default "yes")
   "replicas-for-handover" (min (add1 .failover.minReplicas) (sub .members 1))
   "min-replicas" .failover.minReplicas
+  "copy-seconds" (int .pod.copySeconds)
   "quick" .failover.isQuick
   "helpers" (join " " $.helpers.redis)
   "sentinel-helpers" (join " " $.helpers.sentinel)

@@ -1,6 +1,13 @@
 {{- define "redisha.resolve.pods" }}
 {{- $pod := deepCopy (.values.pod | default dict) }}
-{{- $grace := include "redisha.milliseconds" ($pod.terminationGracePeriod | default "60s") | int64 }}
+{{- /* lib/sentinel/grace-period.ts explains the time for a copy. */}}
+{{- $awaitsCopy := and .settings.hasReplicas (not .settings.isDurable) }}
+{{- $copiedPerSecond := mul 10 1048576 }}
+{{- $syncSeconds := div (add .settings.memory.maxmemory $copiedPerSecond -1) $copiedPerSecond }}
+{{- $grace := ternary (min (add 120 $syncSeconds) 3600) 60 $awaitsCopy }}
+{{- with $pod.terminationGracePeriod }}
+  {{- $grace = div (include "redisha.milliseconds" . | add 999) 1000 }}
+{{- end }}
 {{- $given := $pod.securityContext | default dict }}
 {{- $user := $given.runAsUser | default 999 }}
 {{- $group := $given.runAsGroup | default $user }}
@@ -37,7 +44,8 @@
 {{- end }}
 {{- $pod = mergeOverwrite $pod (dict
   "specFields" $specFields
-  "graceSeconds" (div (add $grace 999) 1000)
+  "graceSeconds" $grace
+  "copySeconds" (ternary (sub $grace 60) 0 $awaitsCopy)
   "ids" (empty $given.assignedByPlatform | ternary (dict "runAsUser" $user "runAsGroup" $group "fsGroup" $group) dict)
   "imagePullSecrets" $pullSecrets
 ) }}

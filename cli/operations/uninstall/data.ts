@@ -55,6 +55,12 @@ export function checkKeepsData(name: string, objects: readonly KubeObject[]): vo
     );
 }
 
+/** Whether the data exists only while a member runs. */
+export function keepsNothingOnDisk(objects: readonly KubeObject[]): boolean {
+  const specs = listMemberSpecs(objects);
+  return specs.some((spec) => hasEphemeralData(spec) || hasNoPersistence(spec, objects));
+}
+
 /**
  * The pod specs of the StatefulSets, and of their pods. After an interrupted apply, a pod may
  * differ from its StatefulSet, or have no StatefulSet at all.

@@ -20,7 +20,7 @@ import type { Session } from '../../session';
 import type { Progress } from '../../terminal';
 import { selectTopology } from '../../topology';
 import { pollUntil } from '../../wait';
-import { checkKeepsData, recordDataSettings } from './data';
+import { checkKeepsData, keepsNothingOnDisk, recordDataSettings } from './data';
 import { listIssuedSecrets, planRemoval, type Removal } from './removal';
 
 export interface UninstallResult {
@@ -71,15 +71,19 @@ export async function uninstallRelease(
     for (const set of statefulSets) await recordDataSettings(kubectl, set, objects);
   }
   await labelIssuedSecrets(kubectl, name, objects);
+  // The last member with data that is not on a disk waits for a successor while it has a Service.
+  const isService = (object: string) => object.startsWith('service/');
+  const services = keepsNothingOnDisk(objects) ? others.filter(isService) : [];
+  const rest = others.filter((object) => !services.includes(object));
   await terminal.step('Stopping the pods', async (progress) => {
     // The Secrets are deleted early. `findRemainingObjects` does not search Secrets, so if an
     // interrupted uninstall left nothing else, the next one would not find the release.
-    await kubectl.delete([...producers, ...secrets], '--wait=false');
+    await kubectl.delete([...producers, ...secrets, ...services], '--wait=false');
     await waitForPodsToStop(kubectl, name, statefulSets[0], progress);
   });
-  // These are deleted only now, because the pods need their Services and NetworkPolicies until they
-  // have stopped.
-  await terminal.step('Deleting the other objects', () => kubectl.delete([...others, ...claims]));
+  // These are deleted only now, because pods that keep their data need their Services and
+  // NetworkPolicies until they have stopped.
+  await terminal.step('Deleting the other objects', () => kubectl.delete([...rest, ...claims]));
   return { name, deleted, kept, outcome: 'uninstalled' };
 }
 

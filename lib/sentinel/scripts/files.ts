@@ -27,6 +27,8 @@ export interface SentinelRuntimeSettings extends RuntimeSettings {
   readonly sentinelDirectives: Directive[];
   /** The contents of `users.acl`. */
   readonly usersAcl: string;
+  /** The extra time that a stopping member has for new pods to copy its data. */
+  readonly copySeconds: number;
 }
 
 /** The files of a member with a Sentinel. */
@@ -168,6 +170,7 @@ function renderReleaseEnv(
     // and 3 of five.
     'replicas-for-handover': Math.min(failover.minReplicasToWrite + 1, members - 1),
     'min-replicas': failover.minReplicasToWrite,
+    'copy-seconds': runtime.copySeconds,
     quick: failover.isQuick,
     helpers: helperNames(files, 'redis').join(' '),
     'sentinel-helpers': helperNames(files, 'sentinel').join(' '),

@@ -3,8 +3,9 @@
 # Changes:    nothing. This is the table of the scripts' timing constants.
 #
 # Each "Requires" is checked by the generator's tests. It may refer to DOWN_AFTER_MS and
-# FAILOVER_TIMEOUT_MS (release.env, at least 4000), and to GRACE_SECONDS (the pod's
-# terminationGracePeriodSeconds, at least 60). Sentinel's timer ticks at least every 100 ms.
+# FAILOVER_TIMEOUT_MS (release.env, at least 4000), to COPY_SECONDS (release.env), and to
+# GRACE_SECONDS (the pod's terminationGracePeriodSeconds, at least 60). Sentinel's timer ticks at
+# least every 100 ms.
 
 # --- SAFETY. A wrong value here can lose data.
 
@@ -62,9 +63,14 @@ WARM_UP_SECONDS=4
 # Requires: PROMOTION_SECONDS * 1000 > 2 * DOWN_AFTER_MS
 PROMOTION_SECONDS=$((32 + DOWN_AFTER_MS / 500))
 
-# All waits of stop-redis.sh end this long after its start. Its last steps need up to 10 s.
-# Requires: STOP_SECONDS + 6 * REPLY_SECONDS + NOTICE_SECONDS + 2 < GRACE_SECONDS
+# All waits of stop-redis.sh end this long after its start, plus COPY_SECONDS. Its last steps need
+# up to 10 s.
+# Requires: STOP_SECONDS + COPY_SECONDS + 6 * REPLY_SECONDS + NOTICE_SECONDS + 2 < GRACE_SECONDS
 STOP_SECONDS=45
+
+# A stopping member that its own Service has not led to for this long is being uninstalled.
+# Requires: LOST_SERVICE_SECONDS > 3 * REPLY_SECONDS
+LOST_SERVICE_SECONDS=4
 
 # The write pause of a master that will not take writes again, and the period of its PINGs.
 # Requires: ENDLESS_MS > GRACE_SECONDS * 1000

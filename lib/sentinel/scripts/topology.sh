@@ -100,6 +100,12 @@ has_lost_network() {
   [ -e "$STOPPING" ] && [ -z "$(in_parallel "$OTHERS" knock "$1")" ]
 }
 
+# may_end_sentinel SECONDS: for a pod whose Redis may still run. It looks the same if the other pods
+# are being replaced. If those start without a disk, only this Sentinel can tell them the master.
+may_end_sentinel() {
+  [ "$DURABLE" = yes ] && has_lost_network "$1"
+}
+
 # --- Sentinel.
 
 # sentinel SUBCOMMAND...: asks this pod's Sentinel.

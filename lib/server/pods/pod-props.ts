@@ -107,9 +107,11 @@ export interface RedisPodProps {
   readonly securityContext?: SecurityContextProps;
 
   /**
-   * How long a member pod may take to shut down before Kubernetes kills it.
+   * How long a member pod may take to shut down before Kubernetes kills it. If the data does not
+   * outlive its pods, the last member that has it waits almost this long for a new one to copy it.
    *
-   * @default '60s'
+   * @default - 60s. With several members and no PVCs or no persistence, 120s plus 1s for each
+   * 10 MiB of `maxmemory`, up to an hour
    * @limit { minimum: 60s,
    *   reason: 'the pod would be killed before its replicas catch up, and acknowledged writes would
    *     be lost' }

@@ -19,13 +19,28 @@ export interface PodSettings {
   readonly terminationGracePeriodSeconds: number;
 }
 
+/** The time that a member's scripts need to hand over and exit. */
+export const STOP_GRACE_SECONDS = 60;
+
+/** The `terminationGracePeriod` prop in whole seconds, or else the default. */
+export function resolveGraceSeconds(
+  { terminationGracePeriod }: RedisPodProps = {},
+  defaultSeconds = STOP_GRACE_SECONDS,
+): number {
+  if (terminationGracePeriod === undefined) return defaultSeconds;
+  return Math.ceil(parseDuration(terminationGracePeriod) / 1000);
+}
+
 /**
  * Resolves the pod-level settings.
  *
+ * @param graceSeconds for a topology whose default differs
  * @throws if the user IDs conflict
  */
-export function resolvePod(props: RedisPodProps = {}): PodSettings {
-  const gracePeriodMs = parseDuration(props.terminationGracePeriod ?? '60s');
+export function resolvePod(
+  props: RedisPodProps = {},
+  graceSeconds = resolveGraceSeconds(props),
+): PodSettings {
   return {
     labels: props.labels ?? {},
     annotations: props.annotations ?? {},
@@ -36,7 +51,7 @@ export function resolvePod(props: RedisPodProps = {}): PodSettings {
     imagePullSecrets: (props.imagePullSecrets ?? []).map(secretName),
     specFields: Object.fromEntries(POD_SPEC_FIELDS.map((name) => [name, props[name]])),
     ids: resolveUserIds('pod.securityContext', props.securityContext),
-    terminationGracePeriodSeconds: Math.ceil(gracePeriodMs / 1000),
+    terminationGracePeriodSeconds: graceSeconds,
   };
 }
 

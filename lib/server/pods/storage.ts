@@ -140,7 +140,8 @@ export class RedisStorage {
 
   /**
    * An emptyDir volume for each member. A replacement pod starts empty and resynchronizes from the
-   * master. Losing all pods at once loses all data.
+   * master. If all pods are deleted at once, the master stays until a new one has copied its data.
+   * If all are killed, or no new one starts within the grace period, all data is lost.
    *
    * @throws if the size limit is invalid, or missing for an in-memory volume
    * @see https://kubernetes.io/docs/concepts/storage/volumes/#emptydir

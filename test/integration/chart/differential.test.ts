@@ -131,3 +131,14 @@ test.each([
 test.concurrent.each(importFixtures())('the import of $file', async ({ result }) => {
   await rendersImport(result);
 });
+
+test.concurrent.each<Values>([
+  {},
+  { maxmemory: '200Mi' },
+  { maxmemory: '201Mi' },
+  { maxmemory: '100Gi' },
+  { members: 1 },
+  { pod: { terminationGracePeriod: '90500ms' } },
+])('the grace period on an emptyDir, with %j', async (values) => {
+  expect(await expectSame({ storage: { emptyDir: {} }, ...values })).toBe('equal');
+});

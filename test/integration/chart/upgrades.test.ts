@@ -1,37 +1,14 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { compare } from '../../../cli/changes';
-import { CHART, type Outcome, synth, template, withChart } from '../../support/chart/helm';
-import { find, type Values } from '../../support/manifests';
+import {
+  CHART_ROWS,
+  expectSameRows,
+  findRows,
+  listReasons,
+  upgrade,
+} from '../../support/chart/upgrades';
+import type { Values } from '../../support/manifests';
 import { runWith } from '../../support/run';
 
-// `helm upgrade` finds the same rows of the table of changes as `diff`. Here the installed
-// objects come from values, and lookup.test.ts has the real `lookup`.
-
-const chart = withChart('.', {
-  // These values are valid, and Helm is slow to compile the schema.
-  'values.schema.json': '{}',
-  'templates/probe.yaml': `{{- include "redisha.resolve" . }}
-{{- include "redisha.checkUpgrade" (dict "root" . "installed" .Values.global.installed "service" .Values.global.service) }}`,
-});
-const { rows } = JSON.parse(readFileSync(join(CHART, 'files/changes.json'), 'utf8'));
-
-/** Many upgrades start from the same values. */
-const installs = new Map<string, Promise<Outcome>>();
-
-function install(values: Values): Promise<Outcome> {
-  const key = JSON.stringify(values);
-  const outcome = installs.get(key) ?? template(values);
-  installs.set(key, outcome);
-  return outcome;
-}
-
-async function upgrade(before: Values, after: Values): Promise<string> {
-  const { objects = [] } = await install(before);
-  const installed = find(objects, 'StatefulSet');
-  const service = find(objects, 'Service', installed.metadata.name);
-  return (await template({ ...after, global: { installed, service } }, { chart })).refusal ?? '';
-}
+// `helm upgrade` finds the same rows of the table of changes as `diff`.
 
 const claim = (size: string, more = {}) => ({
   storage: { persistentVolumeClaim: { size, ...more } },
@@ -165,25 +142,11 @@ const CHANGES = PAIRS.flatMap(([one, other]) => [
   [other, one],
 ]);
 
-function findRows(before: Values, after: Values): string[] {
-  const [old, next] = [before, after].map((values) => synth(values).objects ?? []);
-  const found = compare(old, next).plans.flatMap((plan) => plan.rows);
-  return found.map(({ id }) => id).filter((id) => id in rows);
-}
-
-test.concurrent.each(CHANGES)('%j -> %j', async (before, after) => {
-  const found = [...(await upgrade(before, after)).matchAll(/^\* .* \[([\w-]+)\]\.$/gm)];
-  const [ids, expected] = [found.map(([, id]) => id), findRows(before, after)];
-  // The chart does not tell whether a change of the network widens access, so it refuses more.
-  const stricter = ids.includes('exposure') ? ['exposure'] : [];
-  // `diff` says more about a renamed release, which is refused anyway.
-  if (expected.includes('name')) expect(ids).toContain('name');
-  else expect(new Set(ids)).toEqual(new Set([...expected, ...stricter]));
-});
+test.concurrent.each(CHANGES)('%j -> %j', (before, after) => expectSameRows(before, after));
 
 test('every row of the chart has a pair here', () => {
   const found = CHANGES.flatMap(([before, after]) => findRows(before, after));
-  expect(new Set(found)).toEqual(new Set(Object.keys(rows)));
+  expect(new Set(found)).toEqual(new Set(CHART_ROWS));
 });
 
 test('a change with steps passes only with the number of this revision', async () => {
@@ -228,6 +191,11 @@ test('one server without a PVC starts empty once that is confirmed', async () =>
   expect(await upgrade(SINGLE, { ...smaller, confirmRevision: 1 })).toBe('');
 });
 
+test('a full restart does not wait for a copy of data that it discards', async () => {
+  expect(await upgrade(CACHE, { ...CACHE, ...OPEN })).toMatch(/delete pods -l .* --grace-period=1/);
+  expect(await upgrade({}, OPEN)).not.toContain('--grace-period');
+});
+
 test('going back to one member cannot be confirmed', async () => {
   const refusal = await upgrade(GROWN, { ...ONE, confirmRevision: 1 });
   expect(refusal).toMatch(/\[back-to-one\].*backup/s);
@@ -264,4 +232,36 @@ test('the steps for the metadata of the volumes pass each value as one argument'
   const commands = steps.match(/kubectl .* (label|annotate) pvc .*/g) ?? [];
   const script = `kubectl() { for last; do :; done; echo "$last"; }\n${commands.join('\n')}`;
   expect(runWith('.', {}, 'sh', '-c', script)).toBe("note=it's $(here) {{name}}\nold-\n");
+});
+
+describe('while members are unavailable', () => {
+  const REPAIR = { metrics: { image: 'example.com/exporter:v1.86.0' } };
+  const available = (availableReplicas?: number, updateRevision = 'a') => ({
+    replicas: 3,
+    availableReplicas,
+    currentRevision: 'a',
+    updateRevision,
+  });
+
+  test.concurrent.each<[string, Values, object]>([
+    ['all are', CACHE, available(0)],
+    ['the status omits the count', CACHE, available()],
+    ['one is', CACHE, available(2)],
+    ['a stuck rollout has spread', CACHE, available(1, 'b')],
+    ['persistence is off', { redisConfig: { appendonly: false } }, available(0)],
+  ])('a rollout must be confirmed if %s', async (_, both, status) => {
+    const question = await upgrade(both, { ...both, ...REPAIR }, status);
+    expect(listReasons(question)).toEqual(['unavailable-members']);
+    expect(question).toContain('confirmRevision=1');
+    expect(await upgrade(both, { ...both, ...REPAIR, confirmRevision: 1 }, status)).toBe('');
+  });
+
+  test.concurrent.each<[string, Values, Values, object]>([
+    ['they are back', CACHE, REPAIR, available(3)],
+    ['it repairs the first pod of a stuck rollout', CACHE, REPAIR, available(2, 'b')],
+    ['it replaces no pod', CACHE, { networkPolicy: { podNetwork: [] } }, available(0)],
+    ['the data is on PVCs', {}, REPAIR, available(0)],
+  ])('an upgrade passes if %s', async (_, both, edit, status) => {
+    expect(await upgrade(both, { ...both, ...edit }, status)).toBe('');
+  });
 });

@@ -87,7 +87,13 @@ class Lifecycle {
 
     this.event = 'stop of all pods';
     await this.finish(await this.write());
-    await Promise.all(this.ordinals.map((ordinal) => this.release.stop(ordinal)));
+    // No new pod starts meanwhile, for which the last copy of the data would wait.
+    const awaitsCopy = !isAlone && !isDurable(choices);
+    await Promise.all(
+      this.ordinals.map((ordinal) =>
+        awaitsCopy ? this.release.forceStop(ordinal) : this.release.stop(ordinal),
+      ),
+    );
     await this.comeBack(
       { keepsData: isDurable(choices) },
       choices.storage === 'emptyDir' ? this.ordinals : [],

@@ -148,13 +148,19 @@ export class Controller {
     else if (verb === 'scale') await this.scale(parseOrdinal(args[3]));
     else if (verb === 'set' && target === 'env') await this.setEnv(args[2], args[3]);
     else if (verb === 'exec') await this.exec(target, ...args.slice(args.indexOf('--') + 1));
-    else if (verb === 'delete' && target === 'pods') {
-      await this.scale(0);
-      await this.scale();
-    } else if (verb === 'delete' && target !== 'statefulset') {
+    else if (verb === 'delete' && target === 'pods') await this.deleteAll(args);
+    else if (verb === 'delete' && target !== 'statefulset') {
       for (const [pod, number] of this.release.started)
         if (args.includes(`pvc/${claimName(pod)}`)) await this.release.loseVolume(number);
     } else throw new Error(`only a cluster can run kubectl ${args.join(' ')}`);
+  }
+
+  private async deleteAll(args: readonly string[]): Promise<void> {
+    const { release } = this;
+    if (args.includes('--grace-period=1'))
+      await Promise.all(release.running.map((number) => release.forceStop(number)));
+    await this.scale(0);
+    await this.scale();
   }
 
   private async setEnv(deployment: string, assignment: string): Promise<void> {

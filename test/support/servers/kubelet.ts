@@ -104,7 +104,7 @@ export class Pod {
         const hook = container.manifest.lifecycle?.preStop.exec.command;
         if (hook)
           await Promise.race([
-            container.exec(hook),
+            container.exec(hook, this.context.graceSeconds),
             sleep(hooksEnd - Date.now(), undefined, { ref: false }),
           ]);
         container.end('TERM');
@@ -288,7 +288,7 @@ export class Container {
     return server;
   }
 
-  /** Runs a command as `kubectl exec` does, for at most a minute. */
+  /** Runs a command as `kubectl exec` does, by default for at most a minute. */
   async exec(
     command: readonly string[],
     seconds = 60,

@@ -1,3 +1,4 @@
+import { RedisStorage } from '../../../lib';
 import { render } from '../../support';
 import { LOGGED } from '../../support/logged';
 import {
@@ -235,6 +236,45 @@ stage(files, 'stop-redis.sh', {
     [`peer ${HOLD_BACK}`],
     when('self ROLE', { first: null, after: 'sleep 0.1', later: 'master\n101' }),
   );
+
+const ON_EMPTY_DIR = render({ masterName: 'redis', storage: RedisStorage.emptyDir() }).files;
+const KEEPS_LAST_COPY = `*${LOGGED.keepingLastCopy}`;
+const SHUTDOWN = 'self:26379 SHUTDOWN';
+
+const ALONE = {
+  ...HEALTHY,
+  replies: { ...HEALTHY.replies, [REPLICAS]: '', '* INFO': null },
+  sleeps: 60,
+} satisfies Scene;
+
+stage(files, 'stop-redis.sh', ALONE).never('waits for a copy of data that is on a PVC', [
+  `*waiting for`,
+]);
+
+stage(ON_EMPTY_DIR, 'stop-redis.sh', ALONE)
+  .unless('keeps the last copy', [KEEPS_LAST_COPY], {
+    'a replica has it too': when(REPLICAS, listed()),
+    'its Service is gone': { stubs: 'knock() { [ "$1" = self ] || echo 6379; }' },
+  })
+  .does('keeps the last copy if it is too slow to answer any knock', [KEEPS_LAST_COPY], NO_NETWORK)
+  .never('ends the Sentinel that new pods must ask', [SHUTDOWN], NO_NETWORK)
+  .does('still has time for a replica to catch up', [KEEPS_LAST_COPY, REJECT_WRITES, 'sleep 0.1'])
+  .does(
+    'waits for a successor if the replicas stop during the pause',
+    [REJECT_WRITES, 'sleep 0.1', 'peer INFO', 'exit'],
+    { replies: { [REPLICAS]: entries(listed(), listed()), 'self INFO': master({ slave0: '' }) } },
+  );
+
+const follower = (changes: Fields = {}) => replica({ master_host: 'peer', ...changes });
+
+stage(ON_EMPTY_DIR, 'stop-redis.sh', {
+  ...ALONE,
+  replies: { ...ALONE.replies, 'self INFO': follower() },
+}).unless('lets a replica be elected first', [`*${LOGGED.awaitingMaster}`, `self ${HOLD_BACK}`], {
+  'its master runs': when('peer INFO', master()),
+  'it was never in sync': when('self INFO', follower(HELD_BACK)),
+  'it hangs': when('self INFO', null),
+});
 
 const FIVE = ['self', 'peer', 'third', 'unit4', 'unit5'];
 

@@ -125,6 +125,24 @@ test('a later --delete-data finds the Secret that cert-manager issued', async ()
   expect(left()).toEqual([]);
 });
 
+// The last member would otherwise wait for a successor until its grace period ends.
+test.each<[RedisProps, boolean]>([
+  [{}, true],
+  [{ storage: RedisStorage.emptyDir() }, false],
+  [{ redisConfig: { appendonly: false } }, false],
+])('with %j, the stopping pods still have their Services: %s', async (props, expected) => {
+  const { script, left } = namespace(props);
+  let whileStopping: string[] = [];
+  fakeKubectl((call) => {
+    if (call.args[1] === 'pods') whileStopping = left();
+    return script(call);
+  });
+  await run(['uninstall', '--yes', '--delete-data']);
+  expect(whileStopping.includes('service/redis-0')).toBe(expected);
+  expect(whileStopping).toContain('networkpolicy/redis');
+  expect(left()).toEqual(['secret/tls']);
+});
+
 test('goes on after an interruption', async () => {
   const { script, left } = namespace();
   let isAway = true;

@@ -58,6 +58,15 @@ describe('timing.sh', () => {
     },
   );
 
+  it.each([undefined, '60s', '10m'])(
+    'meets its own requirements without persistence, and a grace period of %s',
+    (terminationGracePeriod) => {
+      const redisConfig = { appendonly: false };
+      const { files, pod } = render({ redisConfig, pod: { terminationGracePeriod } });
+      expect(findUnmetTimings(files, pod)).toEqual([]);
+    },
+  );
+
   it('meets its own requirements with one server', () => {
     const { files, pod } = render({ members: 1 });
     expect(findUnmetTimings(files, pod)).toEqual([]);
