@@ -7,7 +7,8 @@ For a parent chart: the variables with which a container connects, as a YAML lis
 `style` is host, sentinel or spring. The default is host for one member, and otherwise sentinel. With
 a proxy, it is required. The host stays the same when one member grows into three with a proxy.
 `user` is an ACL user, and required if auth.acl has several. `database` is the number of a logical
-database. `prefix` goes before each name. With `url` set to false, the style host has no REDIS_URL.
+database. `prefix` goes before each name. `url` says whether the style host has REDIS_URL, which by
+default it has only without a password.
 */}}
 {{- define "redisha.env" }}
 {{- $chart := .chart | default . }}
@@ -17,7 +18,7 @@ database. `prefix` goes before each name. With `url` set to false, the style hos
   {{- include "redisha.refuse" (dict
     "path" "redisha.env"
     "reason" "the release has both a host and Sentinel, so the application must choose one"
-    "fix" "pass the style sentinel to keep the REDIS_SENTINEL variables of a release without a proxy, or host to keep REDIS_HOST and REDIS_URL of one server"
+    "fix" "pass the style sentinel to keep the REDIS_SENTINEL variables of a release without a proxy, or host to keep the REDIS_HOST of one server"
   ) }}
 {{- end }}
 {{- $style := .style | default (ternary "host" "sentinel" $s.hasMasterService) }}
@@ -114,7 +115,12 @@ database. `prefix` goes before each name. With `url` set to false, the style hos
 {{- if and (hasKey . "url") (ne $style "host") }}
   {{- include "redisha.refuse" (dict "path" "redisha.env" "reason" "this style has no REDIS_URL" "fix" "leave url out") }}
 {{- end }}
-{{- if and (eq $style "host") (ne (toString .url) "false") }}
+{{- $hasUrl := ne (toString .url) "false" }}
+{{- if and (eq $style "host") (kindIs "invalid" .url) $login }}
+  {{- include "redisha.checkLosesNoUrl" $s }}
+  {{- $hasUrl = false }}
+{{- end }}
+{{- if and (eq $style "host") $hasUrl }}
 {{- with $login }}{{ include "redisha.checkUrlPassword" (dict "settings" $s "login" . "given" ($chart.Values.auth).password) }}{{ end }}
 - name: {{ $prefix }}URL
   value: "redis{{ if $hasTls }}s{{ end }}://
@@ -123,6 +129,23 @@ database. `prefix` goes before each name. With `url` set to false, the style hos
 {{- end }}
 {{- with $database }}
 - { name: {{ $prefix }}{{ eq $style "spring" | ternary "DATABASE" "DB" }}, value: {{ quote . }} }
+{{- end }}
+{{- end }}
+
+{{/*
+Refuses an upgrade that would silently take REDIS_URL from an application, as adding a password
+would. Takes the settings. An installed release that has no record of it gave the URL by default.
+*/}}
+{{- define "redisha.checkLosesNoUrl" }}
+{{- $installed := lookup "apps/v1" "StatefulSet" .namespace .name }}
+{{- $isOurs := dig "spec" "template" "metadata" "annotations" "cdk8s-redis-ha/descriptor" "" $installed }}
+{{- $state := dig "metadata" "annotations" "cdk8s-redis-ha/chart" "{}" $installed | fromJson }}
+{{- if and $isOurs (dig "givesUrl" true $state) }}
+  {{- include "redisha.refuse" (dict
+    "path" "redisha.env"
+    "reason" "the application would lose REDIS_URL, which a release with a password sets only on request [lost-url]"
+    "fix" "pass url true if the application reads REDIS_URL, and otherwise url false"
+  ) }}
 {{- end }}
 {{- end }}
 

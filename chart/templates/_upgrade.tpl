@@ -18,6 +18,7 @@ the StatefulSet. Takes the chart's context.
   "masterName" .masterName
   "discovery" (not (empty .auth.discovery))
   "passwords" $passwords
+  "givesUrl" (eq .auth.mode "none")
   "clientAuthentication" (.tls.clientAuthentication | default "")
   "certificate" (pick .tls "secret" "certificateKey" "privateKeyKey" "caKey" "ca" "issuerRef")
   "proxy" (empty .proxy | ternary "" (empty .proxy.originatesTls | ternary "passthrough" "originate"))

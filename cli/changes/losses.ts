@@ -29,7 +29,7 @@ import { size } from '../units';
 import { parseUsers } from './config-files';
 import { listPorts } from './exposure';
 import { ANY_PEER, allowedPeers, covers, describePeers } from './peers';
-import { isConnected, listPrefixes, listVariables } from './workloads';
+import { isConnected, listLostUrls, listPrefixes, listVariables } from './workloads';
 
 export function listLosses(change: Change, applications: readonly Pair[]): string[] {
   return [
@@ -53,7 +53,9 @@ function findLostSettings({ before, after }: Pair, change: Change): string[] {
     lost.push(...difference(listSettings(before, old, change.before), kept));
   }
   if (lost.length === 0) return [];
-  return [`${withoutDuplicates(lost).join(', ')} of ${qualifiedTitle(after)}`];
+  const losesUrl = listLostUrls({ before, after }).some((url) => lost.includes(url));
+  const advice = losesUrl ? ' (to keep the URL, pass url: true to connect())' : '';
+  return [`${withoutDuplicates(lost).join(', ')} of ${qualifiedTitle(after)}${advice}`];
 }
 
 /** The variables that `connect()` has set for this release, and the user and database in them. */

@@ -10,6 +10,7 @@ import {
   type KubeObject,
   type Pair,
 } from '../kube';
+import { withoutDuplicates } from '../lists';
 import type { Manifests } from '../manifests';
 import { isSameKey, listReleases, type RenderedRelease } from '../release';
 import { type Change, selectTopology } from '../topology';
@@ -85,6 +86,21 @@ export const changesConnection = (
     listConnection(workload.before, before),
     listConnection(workload.after, after),
   );
+
+/** The variables such as `REDIS_URL` that a workload loses, although it keeps their `REDIS_HOST`. */
+export function listLostUrls({ before, after }: Pair): string[] {
+  const listNames = (container?: Container) => (container?.env ?? []).map(({ name }) => name);
+  const oldContainers = allContainers(findPodSpec(before));
+  const lost = allContainers(findPodSpec(after)).flatMap((container) => {
+    const oldNames = listNames(oldContainers.find(({ name }) => name === container.name));
+    const names = listNames(container);
+    return names
+      .filter((name) => name.endsWith('REDIS_HOST'))
+      .map((host) => host.replace(/HOST$/, 'URL'))
+      .filter((url) => oldNames.includes(url) && !names.includes(url));
+  });
+  return withoutDuplicates(lost);
+}
 
 export const egressPrefix = ({ kind, metadata }: KubeObject) =>
   `${kind.toLowerCase()}.${metadata.name}.egress-to.`;

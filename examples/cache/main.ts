@@ -25,7 +25,7 @@ catalog.addContainer({
   liveness: kplus.Probe.fromHttpGet('/live'),
   securityContext: { user: 10001 },
 });
-cache.connect(catalog, { style: EnvStyle.HOST }); // REDIS_URL, REDIS_HOST, REDIS_PASSWORD ...
+cache.connect(catalog, { style: EnvStyle.HOST, url: true }); // REDIS_URL, REDIS_HOST ...
 
 // Pod Security `restricted` requires two settings for which cdk8s-plus-27 has no props.
 const pod = '/spec/template/spec';

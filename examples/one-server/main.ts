@@ -22,7 +22,7 @@ worker.addContainer({
   liveness: kplus.Probe.fromHttpGet('/live'),
   securityContext: { user: 10001 },
 });
-queue.connect(worker); // REDIS_HOST, REDIS_PORT, REDIS_PASSWORD and REDIS_URL
+queue.connect(worker, { url: true }); // REDIS_HOST, REDIS_PORT, REDIS_PASSWORD and REDIS_URL
 
 // Pod Security `restricted` requires two settings for which cdk8s-plus-27 has no props.
 const pod = '/spec/template/spec';

@@ -24,7 +24,7 @@ web.addContainer({
   liveness: kplus.Probe.fromHttpGet('/live'),
   securityContext: { user: 10001 },
 });
-sessions.connect(web, { style: EnvStyle.HOST }); // REDIS_URL, REDIS_HOST, REDIS_PASSWORD ...
+sessions.connect(web, { style: EnvStyle.HOST, url: true }); // REDIS_URL, REDIS_HOST ...
 
 // Pod Security `restricted` requires two settings for which cdk8s-plus-27 has no props.
 const pod = '/spec/template/spec';

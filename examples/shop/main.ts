@@ -80,8 +80,8 @@ function addShop(app: App, id: string, { namespace, memoryLimit, backupStore }: 
   });
 
   const web = addApplication(chart, 'web');
-  cache.connect(web, { prefix: 'CACHE_', style: EnvStyle.HOST }); // CACHE_REDIS_URL ...
-  sessions.connect(web, { prefix: 'SESSIONS_', style: EnvStyle.HOST });
+  cache.connect(web, { prefix: 'CACHE_', style: EnvStyle.HOST, url: true }); // CACHE_REDIS_URL ...
+  sessions.connect(web, { prefix: 'SESSIONS_', style: EnvStyle.HOST, url: true });
   queue.connect(web, { prefix: 'QUEUE_', user: 'web' }); // QUEUE_REDIS_SENTINELS ...
   queue.connect(addApplication(chart, 'worker'), { user: 'worker' });
   queue.connect(addApplication(chart, 'dashboard'), { user: 'dashboard' });

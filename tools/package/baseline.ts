@@ -33,7 +33,7 @@ const APPS = {
       maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU,
       redisConfig: { appendonly: 'no', save: '60 1' },
     });
-    const containers = [{ name: 'app', env: connection.env({ style: EnvStyle.HOST }) }];
+    const containers = [{ name: 'app', env: connection.env({ style: EnvStyle.HOST, url: true }) }];
     const template = { spec: { initContainers: [connection.waitForMaster()], containers } };
     new k8s.KubeDeployment(chart, 'app', {
       metadata: { name: 'app' },

@@ -54,12 +54,14 @@ export class Connection extends CommonConnection implements IConnection {
     checkType('EnvProps', 'env', props);
     const { style = this.onlyStyle(), user, prefix = '', database, url } = props;
     checkUrlIsUsed(style, url);
+    // Synth can't see whether a password would break the URL, so the user must ask for that one.
+    const hasUrl = url ?? this.account(user).secret === undefined;
     const databaseEnv = (name: string) => this.databaseEnv(`${prefix}${name}`, database);
     switch (style) {
       case EnvStyle.HOST:
         return [
           ...this.hostEnv(prefix, user),
-          ...(url === false ? [] : [this.urlVariable(prefix, user, database)]),
+          ...(hasUrl ? [this.urlVariable(prefix, user, database)] : []),
           ...databaseEnv('REDIS_DB'),
         ];
       case EnvStyle.SPRING:
@@ -101,7 +103,7 @@ export class Connection extends CommonConnection implements IConnection {
       allowed: 'EnvStyle.HOST, EnvStyle.SENTINEL or EnvStyle.SPRING',
       fix:
         'pass { style: EnvStyle.SENTINEL } to keep the REDIS_SENTINEL variables of a release ' +
-        'without a proxy, or { style: EnvStyle.HOST } to keep REDIS_HOST and REDIS_URL of one server',
+        'without a proxy, or { style: EnvStyle.HOST } to keep the REDIS_HOST of one server',
     });
   }
 

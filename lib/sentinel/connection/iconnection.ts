@@ -25,7 +25,8 @@ export enum EnvStyle {
    * - `REDIS_HOST` and `REDIS_PORT`;
    * - with a password, `REDIS_PASSWORD` from the Secret; with ACL users, `REDIS_USERNAME`;
    * - with TLS, unless the proxy originates it, the `REDIS_TLS...` variables;
-   * - `REDIS_URL`, such as `redis://default:PASSWORD@redis-master:6379`. See `EnvProps.url`.
+   * - with `url: true` or without a password, `REDIS_URL`, such as
+   *   `redis://default:PASSWORD@redis-master:6379`.
    */
   HOST = 'host',
   /**
@@ -59,9 +60,9 @@ export interface EnvProps extends CommonEnvProps {
   /**
    * Whether `EnvStyle.HOST` includes `REDIS_URL`. Kubernetes cannot encode the password in it, which
    * may therefore have only letters, digits and `-_.~=`. With any other password, `apply` and the
-   * Helm chart refuse, and `diff` and `status` report a problem.
+   * Helm chart refuse, and `diff` and `status` report a problem. `kubectl apply` cannot check it.
    *
-   * @default true
+   * @default - true in a release without a password, and otherwise false
    * @constraint only with `EnvStyle.HOST`
    */
   readonly url?: boolean;

@@ -4,6 +4,7 @@ import { App } from 'cdk8s';
 import { parse } from 'yaml';
 import { readReleases } from '../../../cli/release-file';
 import { EnvStyle, type Redis } from '../../../lib';
+import { templateOn } from '../../support/chart/api-server';
 import {
   CHART,
   comparable,
@@ -14,7 +15,7 @@ import {
   template,
   withChart,
 } from '../../support/chart/helm';
-import { find, podSpec, type Values } from '../../support/manifests';
+import { find, type Manifest, podSpec, type Values } from '../../support/manifests';
 import { faults } from '../../support/schema';
 
 // What Helm users expect of any chart.
@@ -139,11 +140,51 @@ test.each([
 
 test('a parent gets no URL that its password would break', async () => {
   const queue = { members: 1, auth: { password: 'one/two' } };
-  const { refusal } = await template({ connect: { style: 'host' }, queue }, { chart: parent });
+  const { refusal } = await template(
+    { connect: { style: 'host', url: true }, queue },
+    { chart: parent },
+  );
   expect(refusal).toMatch(/REDIS_URL/);
   expect(refusal).not.toContain('one/two');
-  const env = await readParentEnv({ url: false }, queue);
+  const env = await readParentEnv({ style: 'host' }, queue);
   expect(JSON.stringify(env)).toMatch(/^(?!.*REDIS_URL).*REDIS_PASSWORD/);
+});
+
+test.concurrent.each<[Values, boolean]>([
+  [{ members: 1 }, true],
+  [{ ...USERS, ...TLS, proxy: {} }, true],
+  [{ members: 1, auth: { none: {} } }, false],
+])('with %j, a parent that passes url %s gets what connect() gives', async (release, url) => {
+  const user = 'tls' in release ? 'shop' : undefined;
+  const connect = { style: EnvStyle.HOST, user, url };
+  const file = JSON.stringify({ ...release, name: 'redis-queue', namespace: 'shop' });
+  const [{ redis }] = readReleases(file, 'values.yaml', new App());
+  expect(await readParentEnv(connect, release)).toEqual((redis as Redis).connection.env(connect));
+});
+
+describe.each(HELMS)('%s, an upgrade of a parent', (program) => {
+  const values = (connect: Values, auth?: Values) => ({
+    connect: { style: 'host', ...connect },
+    cache: { enabled: false },
+    queue: { members: 1, auth, confirmRevision: 1 },
+  });
+  const install = async (auth?: Values) =>
+    find((await template(values({}, auth), { chart: parent })).objects ?? [], 'StatefulSet');
+  const upgrade = async (installed: Manifest, connect: Values = {}) =>
+    (await templateOn([installed], values(connect), { chart: parent, program })).refusal ?? '';
+
+  test('asks before it takes away a URL that was there by default', async () => {
+    const unrecorded = await install();
+    unrecorded.metadata.annotations = {};
+    for (const installed of [unrecorded, await install({ none: {} })]) {
+      expect(await upgrade(installed)).toContain('[lost-url]');
+      for (const url of [true, false]) expect(await upgrade(installed, { url })).toBe('');
+    }
+  });
+
+  test('does not ask if there was none', async () => {
+    expect(await upgrade(await install())).toBe('');
+  });
 });
 
 test.each<Values>([

@@ -54,7 +54,7 @@ const users = (user: string, ...others: string[]): Shop => ({
   props: { auth: Auth.acl({ users: [user, ...others].map((name) => ({ name, keys: ['*'] })) }) },
   connect: { user },
 });
-const PROXIED: Shop = { props: { proxy: {} }, connect: { style: EnvStyle.HOST } };
+const PROXIED: Shop = { props: { proxy: {} }, connect: { style: EnvStyle.HOST, url: true } };
 
 test.each<[string, Shop, Shop, string[]]>([
   ['the proxy is added', {}, PROXIED, ['redis', 'web']],
@@ -121,6 +121,26 @@ test('a workload that the user may not change is left to them', async () => {
   expect((await apply(PROXIED)).output).toMatch(/Still to do:.*Deployment web/s);
 });
 
+test.each<[string, Shop, Shop]>([
+  ['nobody asks for it', PROXIED, { ...PROXIED, connect: { style: EnvStyle.HOST } }],
+  ['it gets a password', { props: { members: 1, auth: Auth.none() } }, { props: { members: 1 } }],
+])('apply and diff stop if a workload loses its URL because %s', async (_, from, to) => {
+  await apply(from);
+  cluster.writes.length = 0;
+  for (const result of [
+    await run(['diff', synthesize(from), synthesize(to)]),
+    await run(['diff', synthesize(to)]),
+    await apply(to),
+  ]) {
+    expect(result.code).toBe(2);
+    expect(JSON.stringify(result)).toMatch(/REDIS_URL.*url:/);
+  }
+  expect(cluster.writes).toEqual([]);
+
+  expect(await apply(to, '--checked')).not.toHaveProperty('code');
+  expect(JSON.stringify(cluster.find('Deployment', 'web').spec)).not.toContain('REDIS_URL');
+});
+
 describe.each(['one/two', 'p@ss#word', '%41bc', 'one+two', 'secret\n'])(
   'the password %j',
   (password) => {
@@ -139,8 +159,8 @@ describe.each(['one/two', 'p@ss#word', '%41bc', 'one+two', 'secret\n'])(
       expect(cluster.writes).toEqual([]);
     });
 
-    test('works without the URL', async () => {
-      const connect = { style: EnvStyle.HOST, url: false };
+    test('works by default, which is without the URL', async () => {
+      const connect = { style: EnvStyle.HOST };
       cluster.add('Secret', 'redis', { data: { 'redis-password': btoa(password) } });
       expect(await apply({ ...PROXIED, connect })).not.toHaveProperty('code');
     });

@@ -72,7 +72,9 @@ else {
     const chart = createChart('shop');
     // With a proxy, Spring would get its host instead of the Sentinels.
     const props = program.proxy ? redis : { ...redis, proxy: undefined };
-    const env = new Redis(chart, 'redis', props).connection.env({ user: program.name, style });
+    const { connection } = new Redis(chart, 'redis', props);
+    const url = style === EnvStyle.HOST ? true : undefined;
+    const env = connection.env({ user: program.name, style, url });
     const address = (text: string) =>
       text
         .replaceAll('redis-master.shop.svc', of.proxyAddress)

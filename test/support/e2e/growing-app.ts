@@ -34,7 +34,7 @@ export async function applyWithApp(release: SentinelRelease, props: RedisProps):
     metadata: { name: 'shop' },
     spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec } },
   });
-  redis.connect(app, { style: EnvStyle.HOST, egress: true, waitForMaster: true });
+  redis.connect(app, { style: EnvStyle.HOST, url: true, egress: true, waitForMaster: true });
   await release.kubectl('apply --warnings-as-errors --validate=strict -f -', ...chart.toJson());
 }
 

@@ -80,7 +80,7 @@ const policy = (spec: object) => ({
   spec: { podSelector: {}, ...spec },
 });
 const dropLabels = (pod: Manifest<'Pod'>) => Object.assign(pod.metadata, { labels: {} });
-const PROXIED: Scene = { kind: 'proxy', connect: { style: EnvStyle.HOST } };
+const PROXIED: Scene = { kind: 'proxy', connect: { style: EnvStyle.HOST, url: true } };
 
 describe.each<[string, Scene]>([
   ['with Sentinel', {}],

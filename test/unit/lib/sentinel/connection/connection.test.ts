@@ -54,7 +54,9 @@ describe('connection', () => {
       { name: 'SPRING_DATA_REDIS_PORT', value: '6379' },
       secret('SPRING_DATA_REDIS_PASSWORD'),
     ]);
-    expect(connection.env({ style: EnvStyle.HOST, prefix: 'CACHE_', database: 2 })).toEqual([
+    expect(
+      connection.env({ style: EnvStyle.HOST, prefix: 'CACHE_', database: 2, url: true }),
+    ).toEqual([
       { name: 'CACHE_REDIS_HOST', value: 'redis-master.shop.svc' },
       { name: 'CACHE_REDIS_PORT', value: '6379' },
       secret('CACHE_REDIS_PASSWORD'),
@@ -64,6 +66,16 @@ describe('connection', () => {
       },
       { name: 'CACHE_REDIS_DB', value: '2' },
     ]);
+  });
+
+  it.each([
+    ['a password', undefined, undefined, false],
+    ['users', Auth.acl(), undefined, false],
+    ['no password', Auth.none(), undefined, true],
+    ['no password', Auth.none(), false, false],
+  ])('with %s, has a URL only if that cannot break or was asked for', (_, auth, url, hasUrl) => {
+    const variables = render({ members: 1, auth }).redis.connection.envVariables({ url });
+    expect('REDIS_URL' in variables).toBe(hasUrl);
   });
 
   it('has no Sentinel and no replicas with one server', () => {
