@@ -30,6 +30,7 @@ the StatefulSet. Takes the chart's context.
   "maxmemory" .memory.maxmemory
   "policy" .maxmemoryPolicy
   "hasBackups" (not (empty .backup))
+  "retention" (empty .backup | ternary 0 ((.backup).retention | default 14))
   "room" (sub .memory.maxmemory .memory.backlog)
   "size" (include "redisha.bytes" $claim.size | int64)
   "volume" (pick $claim "storageClassName" "accessModes")
@@ -92,7 +93,8 @@ where a side is a descriptor together with its state.
 {{- $isOlder := semverCompare (print "<" $lines.old.version) $lines.new.version }}
 {{- $returnsToOlderLine := and $isOlder (eq $old.engine.family $new.engine.family) }}
 {{- $misreads := ternary (not $lines.old.hasOwnListpacks) (and $lines.old.hasOwnListpacks $returnsToOlderLine) $lines.new.hasOwnListpacks }}
-{{- $resumes := and $new.isDurable (eq $new.persistence "snapshots") (gt (int $new.group.members) 1) }}
+{{- /* A new pod continues from its snapshot, without a full sync. */}}
+{{- $resumes := and $old.isDurable (not $isSingle) (not (has "aof" (list $old.persistence $new.persistence))) }}
 {{- $disables := false }}
 {{- range $new.disabled }}{{ $disables = or $disables (not (has . $old.disabled)) }}{{ end }}
 {{- $history := dict
@@ -110,6 +112,7 @@ where a side is a descriptor together with its state.
 {{- $shrinks := or (lt $new.maxmemory $old.maxmemory) $losesRoom }}
 {{- $canEvict := and $new.evictsAnyKey (not $old.isDurable) }}
 {{- $scales := ne $old.group.members $new.group.members }}
+{{- $dropsAntiAffinity := and (gt $new.group.members $old.group.members) $old.requiresAntiAffinity (not $new.requiresAntiAffinity) }}
 {{- $replays := and $old.isDurable (eq $old.persistence "aof") $differs.persistence (not $isSingle) (has true (values $history)) }}
 {{- $locksChange := or $restarts.password $restarts.tls $restarts.discovery (ne (eq $old.clientAuthentication "yes") (eq $new.clientAuthentication "yes")) }}
 {{- $gainsRedisPort := and $new.clientRedisPort (not $old.clientRedisPort) (not $isSingle) }}
@@ -141,13 +144,14 @@ where a side is a descriptor together with its state.
   "growth-without-proxy" (and $grows (not $new.proxy))
   "client-redis-port" (and $old.clientRedisPort (not $new.clientRedisPort))
   "back-to-one" $goesBack
-  "combined" (gt (list $scales $differs.persistence $restartsAll $replays $movesVolumes | compact | len) 1)
+  "combined" (gt (list $scales $differs.persistence $restartsAll $replays $movesVolumes $dropsAntiAffinity | compact | len) 1)
   "larger-volumes" (and $old.size (gt $new.size $old.size) (not $needsVolumes))
   "volume-metadata" (not (empty $new.claimEdits))
   "first-volumes" (and $movesVolumes (not $old.size))
   "new-volumes" (and $movesVolumes $old.size $new.size)
   "no-volumes" (and $movesVolumes (not $new.size))
   "other-volumes" (and $needsVolumes (not $movesVolumes))
+  "fewer-backups" (and $new.retention (lt $new.retention $old.retention))
   "file-owner" (and $old.size $differs.runAsUser)
 }}
 {{- range $id, $applies := merge dict $restarts $history $others }}
@@ -175,6 +179,8 @@ installed service): the installed StatefulSet, and the Service of the same name.
 {{- range $key, $value := mergeOverwrite $recorded $descriptor }}{{ $_ := set $old $key $value }}{{ end }}
 {{- $_ := set $old "clientRedisPort" (include "redisha.servicePorts" .service | splitList " " | has "6379") }}
 {{- $_ := set $new "clientRedisPort" $s.clientRedisPort }}
+{{- $_ := set $old "requiresAntiAffinity" (include "redisha.requiresAntiAffinity" .installed.spec.template.spec) }}
+{{- $_ := set $new "requiresAntiAffinity" (include "redisha.requiresAntiAffinity" $s.placement) }}
 {{- $_ := set $new "evictsAnyKey" (hasPrefix "allkeys-" $s.maxmemoryPolicy) }}
 {{- $_ := set $new "claimEdits" (include "redisha.claimEdits" (dict "settings" $s "installed" .installed) | trim) }}
 {{- $facts := .root.Files.Get "files/facts.json" | fromJson }}
@@ -238,6 +244,11 @@ installed service): the installed StatefulSet, and the Service of the same name.
   }}
   {{- include "redisha.fillValues" (dict "text" $text "values" $values) | fail }}
 {{- end }}
+{{- end }}
+
+{{/* Whether these pods must run apart. Takes a pod spec, or its fields that place it. */}}
+{{- define "redisha.requiresAntiAffinity" }}
+{{- if dig "affinity" "podAntiAffinity" "requiredDuringSchedulingIgnoredDuringExecution" nil . }}true{{ end }}
 {{- end }}
 
 {{/*

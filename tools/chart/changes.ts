@@ -13,7 +13,6 @@ type ByStep<T> = Partial<Record<string, T>>;
 const UNCHECKED = {
   'the chart creates the keys, or refuses without them': 'new-secret',
   'it does not know the size of the data': 'memory-below-data encodings',
-  'it cannot compare two schedules': 'fewer-backups',
   'the API server refuses it': 'load-balancer-class',
   'no values make this change':
     'kind stop-deletes-volumes add-restore job ip-family missing-members selector ' +

@@ -1,4 +1,16 @@
 import {
+  APART,
+  backup,
+  CACHE,
+  claim,
+  GROWN,
+  ONE,
+  OPEN,
+  redis,
+  SNAPSHOTS,
+  tls,
+} from '../../support/chart/edits';
+import {
   CHART_ROWS,
   expectSameRows,
   findRows,
@@ -10,26 +22,14 @@ import { runWith } from '../../support/run';
 
 // `helm upgrade` finds the same rows of the table of changes as `diff`.
 
-const claim = (size: string, more = {}) => ({
-  storage: { persistentVolumeClaim: { size, ...more } },
-});
-const tls = (clientAuthentication: string, secret = 'tls') => ({
-  tls: { fromSecret: { secret, clientAuthentication } },
-});
 const users = (...list: object[]) => ({ auth: { acl: { users: list } } });
-const redis = (version: string) => ({ engine: { redis: version } });
 const custom = (family: string, version: string) => ({
   engine: { fromImage: { image: `example.com/server:${version}`, family, version } },
 });
-const OPEN = { auth: { none: {} } };
-const CACHE = { storage: { emptyDir: {} } };
 const EVICTING = { ...CACHE, maxmemoryPolicy: 'allkeys-lru' };
-const ONE = { members: 1 };
-const GROWN = { members: 3, proxy: {} };
 const READ_PORT = { services: { clientRedisPort: true } };
 const SINGLE = { ...CACHE, ...ONE };
 const SMALL = { resources: { redis: { memoryLimit: '128Mi' } } };
-const SNAPSHOTS = { appendonly: false, save: '60 1' };
 const ORIGINATE = { ...tls('REQUIRED'), proxy: { tls: 'originate' } };
 
 /** Each pair is tried in both directions. */
@@ -136,6 +136,15 @@ const PAIRS: [Values, Values][] = [
   [{}, { maxmemoryPolicy: 'volatile-lru' }],
   [{ maxmemoryPolicy: 'volatile-lru' }, { maxmemoryPolicy: 'allkeys-lru' }],
   [{}, { pod: { securityContext: { runAsUser: 1001 } } }],
+  [{}, backup(2)],
+  [backup(30), backup(2)],
+  [backup(), backup(13)],
+  [backup(), backup(14)],
+  [APART, { members: 5 }],
+  [APART, { ...APART, members: 5 }],
+  [redis('7.4'), { redisConfig: SNAPSHOTS }],
+  [{ ...redis('7.4'), redisConfig: SNAPSHOTS }, { redisConfig: SNAPSHOTS }],
+  [{ redisConfig: SNAPSHOTS }, { redisConfig: { appendonly: false, databases: 32 } }],
 ];
 const CHANGES = PAIRS.flatMap(([one, other]) => [
   [one, other],
